@@ -5,11 +5,10 @@ set -euo pipefail
 
 usage() {
     cat <<'HELP'
-usage: app/install-packages.sh run|mpi|tarball|test|full [--list]
+usage: app/install-packages.sh run|mpi|test|full [--list]
 
   run     what building and running the lab needs
   mpi     the same, and OpenMPI for runs on a compute cluster
-  tarball the same as run, and what app/packaging/make-tarball.sh needs
   test    the same as run, and what tests/run.sh needs
   full    all that, and what tests/run.sh --full and the measurements need: PyTorch, clang, Google Benchmark, and the
           checkers of the Debian package
@@ -59,7 +58,7 @@ install_packages() {
 
 what=${1:-}
 case "$what" in
-    run | mpi | tarball | test | full) ;;
+    run | mpi | test | full) ;;
     -h | --help) usage; exit 0 ;;
     *) usage >&2; exit 2 ;;
 esac
@@ -67,14 +66,14 @@ esac
 if ! compgen -G '/usr/lib/*/qt6/plugins/imageformats/libqsvg.so' >/dev/null; then
     packages+=(qt6-svg-plugins)
 fi
-if [[ $what == tarball || $what == full ]]; then
+if [[ $what ==| $what == full ]]; then
     packages+=(patchelf)
 fi
 if [[ $what == test || $what == full ]]; then
     packages+=(clang-format lld locales python3-openpyxl python3-venv poppler-utils iproute2)
 fi
 if [[ $what == full ]]; then
-    packages+=(xvfb x11-utils)   # The window of the tarball opens on a real X server.
+    packages+=(xvfb x11-utils busybox-static)   # The tarball is tried on a real X server, in a system without glibc.
     packages+=(libbenchmark-dev python3-torch clang clang-tidy libclang-rt-dev
         lintian appstream desktop-file-utils shared-mime-info bash-completion)
 fi
@@ -86,10 +85,16 @@ if [[ ${2:-} == --list ]]; then
     exit 0
 fi
 
-if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
-    say "This is not Debian or Ubuntu: nothing is installed. The build will tell if one of these is missing:"
-    say "  ${packages[*]}"
-    exit 0
+# Systems with a glibc older than that of Debian 12, such as Ubuntu 22.04, also have too old a Qt, libcurl and libtiff.
+glibc=$(getconf GNU_LIBC_VERSION 2>/dev/null || echo 0)
+if ! command -v apt-get >/dev/null || ! dpkg --compare-versions "${glibc#glibc }" ge 2.36; then
+    say "Nothing was installed: this command needs Debian 12, Ubuntu 24.04, or something newer of their kind."
+    case "$(uname -s)" in
+        Linux) say "Unpack gossiplab-*-linux-*.tar.gz and start bin/gossiplab, or build with conda-forge; see README.md." ;;
+        Darwin) say "There is no version for macOS. Use Debian in a virtual machine." ;;
+        *) say "On Windows, unpack gossiplab-*-windows-*.zip and start bin/gossiplab.exe; see README.md." ;;
+    esac
+    exit 1
 fi
 
 missing=()

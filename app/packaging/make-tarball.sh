@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Packs both programs with everything that they need except glibc, so that they run from any folder without root.
+# Packs both programs with everything that they need, even glibc, so that they run from any folder without root.
 set -euo pipefail
 umask 022
 
@@ -16,7 +16,7 @@ HELP
 app=$(dirname "$(realpath "${BASH_SOURCE[0]}")")/..
 if [[ $# -eq 0 ]]; then
     cd "$app/.."
-    app/install-packages.sh tarball
+    app/install-packages.sh run
     cmake --preset release -DGOSSIP_GUI=ON
     cmake --build --preset release --parallel "$(nproc)" --target gossiplab gossiplab-cli
     set -- build/release build
@@ -41,7 +41,7 @@ bundle() {
     bundled+=("${@:2}")
 }
 
-# The programs move to libexec, and the launcher takes their place in bin.
+# The launcher takes each program's place in bin. A copy of glibc's loader takes its name, which the process then has too.
 add_programs() {
     local component program
     for component in command window; do
@@ -50,9 +50,11 @@ add_programs() {
     rm -r "$root"/lib/{systemd,sysusers.d}   # Only root could use the service.
     mkdir "$root/libexec"
     for program in gossiplab gossiplab-cli; do
-        mv "$root/bin/$program" "$root/libexec"
+        mv "$root/bin/$program" "$root/libexec/$program.bin"
+        install "$(ldd "$root/libexec/$program.bin" | awk '$1 ~ /ld-linux/ { print $1 }')" "$root/libexec/$program"
         install "$app/packaging/tarball/launcher.sh" "$root/bin/$program"
     done
+    install -D -t "$root/libexec/helpers" "$app/packaging/tarball/xdg-open"
 }
 
 add_plugins_and_fonts() {
@@ -70,17 +72,14 @@ add_plugins_and_fonts() {
 
 add_libraries() {
     local needed libraries
-    needed=$(ldd "$root"/libexec/gossiplab* "$root"/plugins/*/*.so)
+    needed=$(ldd "$root"/libexec/*.bin "$root"/plugins/*/*.so)
     if grep 'not found' <<<"$needed" >&2; then
         exit 1
     fi
-    # glibc must match the loader and the name service modules of the system that runs the programs.
-    mapfile -t libraries < <(awk '$2 == "=>" { print $3 }' <<<"$needed" | sort -u |
-        grep -vE '/(ld-linux.*|lib(c|m|mvec|dl|pthread|resolv|rt))\.so')
+    mapfile -t libraries < <(awk '$2 == "=>" { print $3 }' <<<"$needed" | sort -u)
     bundle lib "${libraries[@]}"
-    # Unlike RUNPATH, RPATH also applies to the libraries and plugins that a program loads.
-    # shellcheck disable=SC2016  # The loader expands it.
-    patchelf --force-rpath --set-rpath '$ORIGIN/../lib' "$root"/libexec/gossiplab*
+    bundle lib/gconv "/usr/lib/$(uname -m)-linux-gnu"/gconv/CP{932,1252}.so
+    printf 'module CP%s// INTERNAL CP%s 1\n' 932 932 1252 1252 >"$root/lib/gconv/gconv-modules"
 }
 
 # Fails if a bundled file belongs to no Debian package, because its license would be unknown.

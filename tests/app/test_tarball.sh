@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Packs the build folder $1, and uses the tarball as an ordinary user in a chroot that has only glibc, sh and readlink.
+# Packs the build folder $1, and uses the tarball as an ordinary user in a chroot that has only a static sh and readlink.
 set -euo pipefail
 umask 022
 
 skip() { echo "SKIP   : test_tarball $*"; exit 77; }
 fail() { echo "FAIL: $*" >&2; exit 1; }
 
-for tool in patchelf dpkg-query Xvfb xwininfo pdftotext; do
+for tool in busybox dpkg-query Xvfb xwininfo pdftotext; do
     command -v $tool >/dev/null || skip "$tool is missing"
 done
 if [[ $EUID -ne 0 ]] || ! unshare --mount --pid --fork --mount-proc true; then
@@ -26,15 +26,13 @@ home=$bare/home/user
 lab="/home/user/my programs"
 
 make_bare_system() {
-    local file
-    mkdir -p "$bare"/{proc,dev,tmp,usr/{bin,lib,lib64}} "$bare$lab"
-    ln -s usr/{bin,lib,lib64} "$bare"   # Debian 13 lists its files under /usr, and Debian 12 outside it.
+    mkdir -p "$bare"/{proc,dev,tmp,usr/bin} "$bare$lab"
+    ln -s usr/bin "$bare"
     chmod 1777 "$bare/tmp"
     mount -t proc proc "$bare/proc"
     mount --bind /dev "$bare/dev"
-    for file in /bin/sh /usr/bin/readlink $(dpkg-query --listfiles libc6 | grep -E '/(ld-|lib)[^/]*\.so\.[0-9]+$'); do
-        install -D "$file" "$bare$file"
-    done
+    install "$(command -v busybox)" "$bare/bin/sh"
+    ln -s sh "$bare/bin/readlink"
 }
 
 as_user() {
@@ -77,6 +75,17 @@ as_user gossiplab-cli run iid-reference --quiet --set dataset.id=stripes --set s
 as_user gossiplab-cli export run report.pdf --language ja
 [[ $(pdftotext "$home/report.pdf" -) == *正解率* ]] || fail "the report has no Japanese text"
 [[ $(pdffonts "$home/report.pdf") == *NotoSansCJKjp* ]] || fail "the report has no Japanese font"
+
+echo "A table in CP932 is read."
+{ echo 幅,判定; printf '1.%s,良品\n' {10..40}; printf '2.%s,不良\n' {10..40}; } | iconv -f UTF-8 -t CP932 >"$home/table.csv"
+[[ $(as_user gossiplab-cli data table.csv --quiet) == *良品* ]] || fail "the table was not decoded"
+
+echo "A viewer gets the user's environment. The launcher is tried with a program that only opens a file."
+printf '#!/bin/sh\nexport -p\n' | install /dev/stdin "$bare/bin/xdg-open"
+printf '#!/bin/sh\nxdg-open report.pdf\n' | install /dev/stdin "$bare$lab/libexec/opener"
+cp "$bare$lab"/bin/{gossiplab,opener}
+environment=$(as_user "$lab/bin/opener")
+[[ $environment == *LANG=* && $environment != *"$lab"* ]] || fail "the viewer got: $environment"
 
 echo "JPEG images are imported. They are different strips of the report's first page."
 mkdir -p "$home"/images/{0,1}

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#ifdef __linux__
+
 #include <sys/resource.h>
 
 #include <csignal>
@@ -30,3 +32,5 @@ private:
 };
 
 }  // namespace gossip::test
+
+#endif

@@ -6,10 +6,12 @@
 
 #include <QtTest>
 
+#ifdef __linux__
 #include <spawn.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#endif
 
 #include <algorithm>
 #include <atomic>
@@ -20,7 +22,6 @@
 namespace test_platform {
 
 using namespace gossip;
-using gossip::test::FileSizeLimit;
 
 namespace {
 
@@ -69,16 +70,20 @@ void TestPlatform::atomicWriteReplacesTheWholeContentAndLeavesNothingBeside()
 
 void TestPlatform::failedAtomicWriteKeepsTheOldContent()
 {
+#ifdef __linux__
     const std::string file = path("kept");
     QVERIFY(platform::writeFileAtomically(file, "old"));
     {
-        const FileSizeLimit full(1000);
+        const test::FileSizeLimit full(1000);
         const Result<void> result = platform::writeFileAtomically(file, std::string(5000, 'x'));
         QVERIFY(!result);
         QVERIFY2(result.error().str().find("free up space") != std::string::npos, result.error().str().c_str());
     }
     QCOMPARE(content(QString::fromStdString(file)), QByteArray("old"));
     QVERIFY(QDir(m_folder.path()).entryList({QStringLiteral("*.part")}).isEmpty());
+#else
+    QSKIP("This needs setrlimit().");
+#endif
 }
 
 void TestPlatform::unwritablePlaceIsNamedWithTheCause()
@@ -98,11 +103,12 @@ void TestPlatform::appendFileRefusesAnExistingFile()
 
 void TestPlatform::fullDiskRollsBackAPartialAppend()
 {
+#ifdef __linux__
     auto file = platform::AppendFile::create(path("rows.csv"));
     QVERIFY(file);
     QVERIFY(file->append(std::string(990, 'a') + "\n"));
     {
-        const FileSizeLimit full(1000);
+        const test::FileSizeLimit full(1000);
         const Result<void> result = file->append("this line fits only in part\n");
         QVERIFY(!result);
         QVERIFY(result.error().str().starts_with(path("rows.csv") + ": "));
@@ -110,6 +116,9 @@ void TestPlatform::fullDiskRollsBackAPartialAppend()
     QCOMPARE(content(QString::fromStdString(path("rows.csv"))), QByteArray(990, 'a') + '\n');
     QVERIFY(file->append("after\n"));
     QCOMPARE(content(QString::fromStdString(path("rows.csv"))), QByteArray(990, 'a') + "\nafter\n");
+#else
+    QSKIP("This needs setrlimit().");
+#endif
 }
 
 void TestPlatform::aLockedFolderIsRefusedAndTheOwnerNamed()
@@ -133,6 +142,7 @@ void TestPlatform::aLockedFolderIsRefusedAndTheOwnerNamed()
 
 void TestPlatform::aLockEndsWithItsProcessHoweverThatEnds()
 {
+#ifdef __linux__
     const std::string folder = m_folder.path().toStdString();
     const pid_t child = fork();
     if (child == 0) {
@@ -148,10 +158,14 @@ void TestPlatform::aLockEndsWithItsProcessHoweverThatEnds()
     QVERIFY(QFile::exists(m_folder.filePath(QStringLiteral(".lock"))));
     QVERIFY(!platform::FolderLock::isHeld(folder));
     QVERIFY(platform::FolderLock::acquire(folder));
+#else
+    QSKIP("This needs fork().");
+#endif
 }
 
 void TestPlatform::programsThatAreStartedDoNotInheritALock()
 {
+#ifdef __linux__
     const std::string folder = m_folder.path().toStdString();
     std::string name = "sleep", seconds = "60";
     char* const arguments[] = {name.data(), seconds.data(), nullptr};
@@ -165,10 +179,14 @@ void TestPlatform::programsThatAreStartedDoNotInheritALock()
     QVERIFY(platform::FolderLock::acquire(folder));
     QCOMPARE(kill(program, SIGKILL), 0);
     QCOMPARE(waitpid(program, nullptr, 0), program);
+#else
+    QSKIP("This needs posix_spawn().");
+#endif
 }
 
 void TestPlatform::lowerPriorityTouchesOnlyTheCallingThread()
 {
+#ifdef __linux__
     const int before = getpriority(PRIO_PROCESS, 0);
     int inThread = -100;
     std::thread([&] {
@@ -178,6 +196,9 @@ void TestPlatform::lowerPriorityTouchesOnlyTheCallingThread()
     }).join();
     QCOMPARE(inThread, std::max(4, before));
     QCOMPARE(getpriority(PRIO_PROCESS, 0), before);
+#else
+    QSKIP("This needs getpriority().");
+#endif
 }
 
 void TestPlatform::threadTimeCountsOnlyItsOwnThread()

@@ -55,6 +55,7 @@ void TestFailure::tooLargeLearningRateIsReportedAsDivergence()
 
 void TestFailure::aFullDiskIsRecordedAndTheRunCanResume()
 {
+#ifdef __linux__
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
     Scenario scenario = vectors(16, 1.0, 0.2);
@@ -64,7 +65,7 @@ void TestFailure::aFullDiskIsRecordedAndTheRunCanResume()
     const QString state = QDir(QString::fromStdString(folder)).filePath(QStringLiteral("checkpoint/state"));
     QVERIFY(watcher.until([&] { return QFile::exists(state); }));
     {
-        const FileSizeLimit full(rlim_t(contentOf(folder + "/workers.csv").size() + 10'000));
+        const test::FileSizeLimit full(rlim_t(contentOf(folder + "/workers.csv").size() + 10'000));
         run->wait();
     }
     const Summary& summary = run->wait();
@@ -85,6 +86,9 @@ void TestFailure::aFullDiskIsRecordedAndTheRunCanResume()
     QVERIFY2(bool(resumed), resumed ? "" : resumed.error().str().c_str());
     QVERIFY(QFile::remove(state));
     QCOMPARE(remediesFor(summary.failure, scenario, folder).size(), std::size_t(1));
+#else
+    QSKIP("This needs setrlimit().");
+#endif
 }
 
 void TestFailure::aRemovedFolderAsksForAnother()

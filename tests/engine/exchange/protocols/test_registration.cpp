@@ -14,9 +14,11 @@
 #include <limits>
 #include <stdexcept>
 
+#ifdef __linux__
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#endif
 
 namespace test_registration {
 
@@ -87,6 +89,7 @@ ProtocolEntry entryOf(const std::string& id)
     return makeEntry<Scripted>({.id = id, .label = "Scripted"});
 }
 
+#ifdef __linux__
 void runScript(const Hook& script)
 {
     Scripted::script = script;
@@ -116,6 +119,7 @@ bool aborts(const Hook& script, void (*run)(const Hook&) = runScript)
     int status = 0;
     return waitpid(child, &status, 0) == child && WIFSIGNALED(status) && WTERMSIG(status) == SIGABRT;
 }
+#endif
 
 }  // namespace
 
@@ -188,6 +192,7 @@ void TestRegistration::theCatalogClosesWhenItIsRead()
 
 void TestRegistration::invalidMessagesAndReplicasAbort()
 {
+#ifdef __linux__
     const auto sendsOneValue = [](OutgoingMessage message) -> Hook {
         return [message](Worker& worker) mutable {
             message.values = worker.parameters().first(1);
@@ -206,6 +211,9 @@ void TestRegistration::invalidMessagesAndReplicasAbort()
     QVERIFY(aborts([](Worker& worker) { (void)worker.canReach(kWorkers); }));
     QVERIFY(aborts([](Worker& worker) { worker.recordMix(kWorkers, 0, 0.5); }));
     QVERIFY(aborts([](Worker& worker) { worker.setGradientPoint(worker.parameters().first(1)); }));
+#else
+    QSKIP("This needs fork().");
+#endif
 }
 
 void TestRegistration::theLargestTimerTokenComesBack()
@@ -315,6 +323,7 @@ void TestRegistration::anExceptionFailsTheRunWhichCanBeResumed()
 
 void TestRegistration::mixingDuringAStepAborts()
 {
+#ifdef __linux__
     for (const bool mixes : {false, true}) {
         const auto push = [mixes](Worker& worker) {
             Scripted::mixesOnArrival = mixes;
@@ -322,6 +331,9 @@ void TestRegistration::mixingDuringAStepAborts()
         };
         QCOMPARE(aborts(push, runScriptWithLatency), mixes);
     }
+#else
+    QSKIP("This needs fork().");
+#endif
 }
 
 QTEST_GUILESS_MAIN(TestRegistration)

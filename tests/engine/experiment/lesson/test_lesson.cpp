@@ -186,12 +186,16 @@ void TestLesson::oneLanguageIsEnough()
 
 void TestLesson::onlyRegularFilesAreRead()
 {
+#ifdef __linux__
     QVERIFY(QFile::remove(file(QStringLiteral("lesson.json"))));
     QCOMPARE(mkfifo(file(QStringLiteral("lesson.json")).toLocal8Bit().constData(), 0600), 0);  // Reading would block.
     const Result<Lesson> lesson = read();
     QVERIFY(!lesson);
     QVERIFY(lesson.error().str().starts_with("lesson.json cannot be read"));
     QVERIFY(!readLesson("/nowhere"));
+#else
+    QSKIP("This needs mkfifo().");
+#endif
 }
 
 void TestLesson::placeholdersAreFilled()

@@ -131,8 +131,10 @@ private Q_SLOTS:
         writeRandomBackbone(path("data/gossiplab/models/dinov2-small.safetensors"));
         QVERIFY(failsWith(loadBackbone(kDefaultBackbone), "damaged"));
         QVERIFY(failsWith(loadBackbone("resnet50"), "cannot read resnet50"));
+#ifdef __linux__
         QCOMPARE(mkfifo(path("pipe").c_str(), 0600), 0);
         QVERIFY(failsWith(loadBackbone(path("pipe")), "cannot read"));
+#endif
 
         std::ofstream(path("other"), std::ios::binary)
             << contentOf(path("random.safetensors")).replace("11.mlp.fc2", "11.mlp.fc3").toStdString();

@@ -114,12 +114,16 @@ private Q_SLOTS:
 
     void aHeadOpensNoSpecialFiles()
     {
+#ifdef __linux__
         QCOMPARE(::mkfifo(path("pipe").c_str(), 0600), 0);
         for (const std::string& source : std::vector<std::string>{path("pipe"), "/dev/zero", "/proc/self/maps", "/"}) {
             m_model.backboneSource = source;
             QVERIFY(io::writeModel(m_model, path("head.onnx")));
             QVERIFY2(refusalOf(path("head.onnx")).contains("cannot read"), source.c_str());
         }
+#else
+        QSKIP("This needs mkfifo().");
+#endif
     }
 
     void aHeadMustFitItsBackbone()

@@ -6,13 +6,15 @@
 #include "engine/run/folder/summary_json.h"
 #include "engine/run/folder/summary_writer.h"
 #include "engine/run/scenario/parser.h"
+#include "tests/support/file_size_limit.h"
 
 #include <QtTest>
 
 #include <nlohmann/json.hpp>
-#include <sys/resource.h>
+#ifdef __linux__
 #include <sys/wait.h>
 #include <unistd.h>
+#endif
 
 #include <charconv>
 #include <csignal>
@@ -251,22 +253,22 @@ void TestRunFolder::folderThatHoldsSomethingIsRefusedUntouched()
 
 void TestRunFolder::unwritableFolderIsRefusedAndLeavesNothing()
 {
+#ifdef __linux__
     QFile blocker(m_base->path() + "/blocker");
     QVERIFY(blocker.open(QIODevice::WriteOnly));
     const auto inside = RunFolder::create((m_base->path() + "/blocker/run").toStdString(), {});
     QVERIFY(!inside);
     QVERIFY(inside.error().str().find("blocker/run") != std::string::npos);
 
-    void (*const handler)(int) = std::signal(SIGXFSZ, SIG_IGN);
-    rlimit before{};
-    getrlimit(RLIMIT_FSIZE, &before);
-    const rlimit full{10, before.rlim_max};
-    setrlimit(RLIMIT_FSIZE, &full);
-    const bool created = create() != nullptr;
-    setrlimit(RLIMIT_FSIZE, &before);
-    std::signal(SIGXFSZ, handler);
+    const bool created = [this] {
+        const test::FileSizeLimit full(10);
+        return create() != nullptr;
+    }();
     QVERIFY(!created);
     QVERIFY(!QFile::exists(m_base->path() + "/run"));
+#else
+    QSKIP("This needs setrlimit().");
+#endif
 }
 
 void TestRunFolder::firstFailureIsReturnedByEveryLaterCall()
@@ -323,6 +325,7 @@ void TestRunFolder::aRemovedFileIsAFailure()
 
 void TestRunFolder::killedWriterLeavesWholeLinesButForTheLast()
 {
+#ifdef __linux__
     int rows = 0;
     for (int attempt = 0; attempt < 20; ++attempt) {
         init();
@@ -354,6 +357,9 @@ void TestRunFolder::killedWriterLeavesWholeLinesButForTheLast()
         }
     }
     QVERIFY2(rows > 1000, "hardly anything was written: the test proved nothing");
+#else
+    QSKIP("This needs fork().");
+#endif
 }
 
 void TestRunFolder::tablesReadWhatTheyWrite()

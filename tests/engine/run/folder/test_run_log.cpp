@@ -159,6 +159,7 @@ void TestRunLog::itsFilesAreBoundedAndTheNewestStays()
 
 void TestRunLog::aFullDiskDropsEntriesSilently()
 {
+#ifdef __linux__
     const auto log = open();
     const std::size_t before = lines().size();
     {
@@ -169,6 +170,9 @@ void TestRunLog::aFullDiskDropsEntriesSilently()
     }
     QCOMPARE(lines().size(), before);
     const RunLog nowhere(m_folder->filePath(QStringLiteral("log.jsonl/below")).toStdString(), LogLevel::info, "{}");
+#else
+    QSKIP("This needs setrlimit().");
+#endif
 }
 
 QTEST_GUILESS_MAIN(TestRunLog)

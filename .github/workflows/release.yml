@@ -1,0 +1,30 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+name: Release
+on:
+  push:
+    tags: ["v*"]
+permissions:
+  contents: read
+jobs:
+  linux:
+    runs-on: ubuntu-24.04
+    container: debian:12
+    steps:
+      - uses: actions/checkout@v4
+      - run: app/packaging/make-tarball.sh
+      - run: apt-get install --yes dpkg-dev file && cmake --build --preset release --target deb
+      - uses: actions/upload-artifact@v4
+        with:
+          name: linux
+          path: |
+            build/*.tar.gz
+            build/release/*.deb
+  windows:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v4
+      - run: sudo app/packaging/windows/make-zip.sh --test
+      - uses: actions/upload-artifact@v4
+        with:
+          name: windows
+          path: build/*.zip
