@@ -66,9 +66,6 @@ esac
 if ! compgen -G '/usr/lib/*/qt6/plugins/imageformats/libqsvg.so' >/dev/null; then
     packages+=(qt6-svg-plugins)
 fi
-if [[ $what ==| $what == full ]]; then
-    packages+=(patchelf)
-fi
 if [[ $what == test || $what == full ]]; then
     packages+=(clang-format lld locales python3-openpyxl python3-venv poppler-utils iproute2)
 fi

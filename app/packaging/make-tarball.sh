@@ -102,6 +102,7 @@ add_licenses() {
 add_programs
 add_plugins_and_fonts
 add_libraries
+bundle share/gossiplab/datasets/fashion-mnist /usr/share/datasets/fashion-mnist/*
 add_licenses
 tar --create --gzip --owner=0 --group=0 --file "$tarball" --directory "$work" "$name"
 realpath "$tarball"

@@ -11,6 +11,7 @@
 #include "datasets/import/user_dataset.h"
 #include "datasets/import/validation_holdout.h"
 #include "engine/core/spec/data_path.h"
+#include "engine/core/system/process.h"
 #include "engine/core/system/standard_folders.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/learning/backbone/backbone.h"
@@ -43,6 +44,7 @@ std::vector<fs::path> datasetSearchPaths()
         found.push_back(folder / "gossiplab" / "datasets");
         found.push_back(folder / "datasets");
     }
+    found.push_back(fs::path(resourceFolder()) / "datasets");  // The zip and the tarball bring Fashion-MNIST.
     return found;
 }
 

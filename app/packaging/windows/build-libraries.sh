@@ -7,7 +7,8 @@ set -euo pipefail
 here=$(dirname "$(realpath "${BASH_SOURCE[0]}")")
 prefix=/opt/windows
 target=x86_64-w64-mingw32ucrt
-export PKG_CONFIG_LIBDIR=$prefix/lib/pkgconfig MAKEFLAGS=-j$(nproc) CMAKE_BUILD_PARALLEL_LEVEL=$(nproc)
+jobs=$(nproc)
+export PKG_CONFIG_LIBDIR=$prefix/lib/pkgconfig MAKEFLAGS=-j$jobs CMAKE_BUILD_PARALLEL_LEVEL=$jobs
 mkdir -p $prefix/{bin,include,lib,licenses} /opt/sources
 
 # library PACKAGE=VERSION COMMAND...: runs the command among the sources. The license, copied last, marks it as done.

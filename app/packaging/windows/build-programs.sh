@@ -35,10 +35,11 @@ done
 add_imports "$root"/bin/*.exe "$root"/plugins/*/*.dll
 install -D -t "$root/translations" /usr/share/qt6/translations/qtbase_ja.qm
 install -D -t "$root/share/gossiplab/fonts" /usr/share/fonts/opentype/noto/NotoSansCJK-{Regular,Bold}.ttc
+install -D -t "$root/share/gossiplab/datasets/fashion-mnist" /usr/share/datasets/fashion-mnist/*
 
 cp -r $prefix/licenses "$root"
 cp -rL /usr/share/common-licenses "$root/licenses"
-for package in fonts-noto-cjk qt6-translations-l10n gcc-mingw-w64-base mingw-w64-common; do
+for package in dataset-fashion-mnist fonts-noto-cjk qt6-translations-l10n gcc-mingw-w64-base mingw-w64-common; do
     cp /usr/share/doc/$package/copyright "$root/licenses/$package.txt"
 done
 cp LICENSE "$root/LICENSE.txt"

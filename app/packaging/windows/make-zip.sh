@@ -20,8 +20,9 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 system=$PWD/build/windows-system
 mirror=${DEBIAN_MIRROR:-http://deb.debian.org/debian}
 packages=(g++-mingw-w64-ucrt64 cmake ninja-build make pkgconf autoconf automake libtool nasm ccache dpkg-dev python3-pip zip unzip
-    qt6-base-dev qt6-base-private-dev qt6-tools-dev qt6-l10n-tools qt6-translations-l10n protobuf-compiler fonts-noto-cjk)
-[[ $# -eq 0 ]] || packages+=(wine wine64 xvfb xauth poppler-utils dataset-fashion-mnist)
+    qt6-base-dev qt6-base-private-dev qt6-tools-dev qt6-l10n-tools qt6-translations-l10n protobuf-compiler fonts-noto-cjk
+    dataset-fashion-mnist)
+[[ $# -eq 0 ]] || packages+=(wine wine64 xvfb xauth poppler-utils)
 
 # inside COMMAND...: runs it in the chroot, among the sources. Its processes and mounts end with it.
 inside() {

@@ -7,8 +7,6 @@
 #include <fstream>
 #include <string>
 
-#include <unistd.h>
-
 namespace gossip::bench {
 namespace {
 
@@ -35,7 +33,7 @@ SystemCpuUsage systemCpuUsage()
     for (double& tick : ticks) {
         stat >> tick;
     }
-    const double ticksPerSecond = double(::sysconf(_SC_CLK_TCK));
+    const double ticksPerSecond = 100.0;  // USER_HZ
     if (stat && name == "cpu") {
         use.busySeconds = (ticks[0] + ticks[1] + ticks[2] + ticks[5] + ticks[6]) / ticksPerSecond;
         use.stolenSeconds = ticks[7] / ticksPerSecond;
