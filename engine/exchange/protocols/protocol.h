@@ -63,9 +63,9 @@ struct Notice {
         /// The worker has crashed or diverged, and its step in progress is dropped. Discard pending messages, waits and
         /// all sum-weight, which the engine has already written off.
         crashed,
-        returned,         ///< The worker's own `message` never arrived, and its sum-weight is to be taken back.
-        probabilitySet,   ///< The exchange probability is now `probability`, which may be the same as before.
-        corruptionEnded,  ///< The worker's messages are no longer corrupted.
+        returned,        ///< The worker's own `message` never arrived, and its sum-weight is to be taken back.
+        probabilitySet,  ///< The exchange probability is now `probability`, which may be the same as before.
+        driftEnded,      ///< Corruption or private steps have ended, during which its model has drifted away.
     };
     Kind kind;
     Message* message = nullptr;  ///< The protocol may move from it.

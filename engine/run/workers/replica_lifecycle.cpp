@@ -110,7 +110,7 @@ void ReplicaLifecycle::syncReplicasWithFaults(const std::vector<int>& revived, d
         {
             const Lock lock(worker->mutex);
             if (std::exchange(worker->corruption, now->corruption(worker->id)) && !worker->corruption) {
-                m_shared.inform(*worker, {Notice::corruptionEnded}, nowS);
+                m_shared.inform(*worker, {Notice::driftEnded}, nowS);
             }
             if (hasProbability) {
                 m_shared.inform(*worker, {.kind = Notice::probabilitySet, .probability = now->probability(worker->id)},

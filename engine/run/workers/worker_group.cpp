@@ -82,7 +82,7 @@ bool WorkerGroup::finishStep(const StepTicket& ticket, float loss, double nowS, 
             if (worker.isPrivate()) {
                 // Protocols that exchange only updates would otherwise keep the differences of these steps for good.
                 if (--worker.privateStepsLeft == 0) {
-                    m_shared.inform(worker, {Notice::corruptionEnded}, nowS);
+                    m_shared.inform(worker, {Notice::driftEnded}, nowS);
                 }
             } else {
                 view.reportingMix([&, &protocol = *worker.protocol] { protocol.afterStep(view); });

@@ -148,7 +148,7 @@ public:
         if (notice.kind == Notice::crashed) {
             m_model.clear();
             m_recent.clear();
-        } else if (notice.kind == Notice::rejoined || notice.kind == Notice::corruptionEnded) {
+        } else if (notice.kind == Notice::rejoined || notice.kind == Notice::driftEnded) {
             askForModels(worker);
         }
     }

@@ -40,7 +40,7 @@ public:
 
     void handle(Worker& worker, const Notice& notice) override
     {
-        if (notice.kind == Notice::corruptionEnded && sharesGradients(worker)) {
+        if (notice.kind == Notice::driftEnded && sharesGradients(worker)) {
             requestNewGroup();
         }
         GlobalAverage::handle(worker, notice);
