@@ -132,9 +132,11 @@ Result<UserData> inspectUserData(const std::string& path, const std::vector<std:
         ofModel.empty() ? datasets::decideModel(import->report, kDefaultBackbone) : datasets::ModelDecision();
     if (const std::string backbone = ofModel.empty() ? decision.backbone : scenario->model.backbone;
         !backbone.empty()) {
+        import->report.proposal.model.backbone.clear();  // So far, the images were read as without one.
         Scenario requested = datasets::requestModel(import->report.proposal, import->report, backbone);
-        if (std::ranges::any_of(settings,
-                                [](const std::string& each) { return each.starts_with("dataset.import.fit"); })) {
+        if (!scenario->model.init.empty() || std::ranges::any_of(settings, [](const std::string& each) {
+                return each.starts_with("dataset.import.fit");
+            })) {
             requested.dataset.import.fit = scenario->dataset.import.fit;
         }
         import = inspectWithProgress(requested, datasets::ValidationPolicy::fromScenario, quiet);
