@@ -317,6 +317,9 @@ Result<void> GraphBuilder::build()
     if (!hasParameters(m_model, nn::parameterShapes(*shapes))) {
         return onnxExportError("its parameters do not fit its layers");
     }
+    if (shapes->empty() || shapes->back().out.size() != m_model.classNames.size()) {
+        return onnxExportError("its classes do not fit its last layer");
+    }
     addInputsAndOutputs();
     if (m_model.repeatsRows()) {
         addConcat({m_current, m_current});
