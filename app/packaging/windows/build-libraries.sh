@@ -46,6 +46,12 @@ zlib() {
     with_cmake ZLIB_BUILD_EXAMPLES
 }
 
+# Debian's patches expect the macro to have a value, as it has with Autoconf.
+expat() {
+    sed -i 's/cmakedefine XML_DTD$/& 1/' expat/expat_config.h.cmake
+    with_cmake "$(echo EXPAT_BUILD_{TOOLS,EXAMPLES,TESTS,DOCS})" -S expat
+}
+
 sodium() {
     autoreconf --install
     ./configure --host=x86_64-w64-mingw32 CC=$target-gcc AR=$target-ar RANLIB=$target-ranlib --prefix=$prefix \
@@ -76,7 +82,7 @@ protobuf_and_onnx() {
     apt-get download libonnx-dev=1.17.0-3+b1
     dpkg-deb --extract libonnx-dev_*.deb onnx
     install -D -t $prefix/include/onnx onnx/usr/include/onnx/onnx_pb.h
-    { grep -v optimize_for onnx/usr/include/onnx/onnx-ml.proto; echo 'option optimize_for = LITE_RUNTIME;'; } >onnx/onnx-ml.proto
+    { grep -v optimize_for onnx/usr/include/onnx/onnx.proto; echo 'option optimize_for = LITE_RUNTIME;'; } >onnx/onnx-ml.proto
     protoc --cpp_out=$prefix/include onnx/onnx-ml.proto
     $target-g++ -c -O1 -DNDEBUG -I$prefix/include $prefix/include/onnx/onnx-ml.pb.cc
     $target-ar rcs $prefix/lib/libonnx_proto.a onnx-ml.pb.o
@@ -113,10 +119,10 @@ library libjpeg-turbo=1:2.1.5-4 with_cmake 'ENABLE_STATIC WITH_TURBOJPEG'
 library qt6-base=6.8.2+dfsg-9+deb13u2 qt \
     "$(echo FEATURE_{network,sql,dbus,xml,concurrent,printsupport,vulkan,tabletevent,freetype,mdiarea,wizard,dynamicgl})" -DINPUT_opengl=no
 library qt6-svg=6.8.2-3 qt ''
-library qt6-charts=6.8.2-2 qt "$(echo FEATURE_charts_{spline,bar,boxplot,candlestick,pie}_chart)"
+library qt6-charts=6.8.2-2 qt ''
 library onetbb=2021.8.0-2+deb12u1 with_cmake "TBBMALLOC_BUILD $(echo TBB_{TEST,STRICT,ENABLE_IPO})"
 library tiff=4.7.0-3+deb13u3 with_cmake "cxx $(echo tiff-{tools,tests,contrib,docs})"
-library expat=2.5.0-1+deb12u2 with_cmake "$(echo EXPAT_BUILD_{TOOLS,EXAMPLES,TESTS,DOCS})" -S expat
+library expat=2.5.0-1+deb12u2 expat
 library libzip=1.11.3-2 with_cmake "$(echo BUILD_{TOOLS,REGRESS,OSSFUZZ,EXAMPLES,DOC})"
 library libarchive=3.7.4-4+deb13u1 with_cmake "BUILD_SHARED_LIBS $(echo ENABLE_{TAR,CPIO,CAT,UNZIP,TEST,EXPAT,ZLIB,CNG,ICONV,WERROR})"
 library libxlsxwriter=1.2.1-1 with_cmake ''
