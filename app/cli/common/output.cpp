@@ -2,6 +2,7 @@
 #include "cli/common/output.h"
 
 #include "cli/common/signals.h"
+#include "engine/core/system/system_info.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -24,7 +25,7 @@ int printDiagnostic(const std::string& sentence, int exitCode)
     std::string line = sentence;
     std::replace_if(
         line.begin(), line.end(), [](unsigned char c) { return c < 0x20 || c == 0x7F; }, '?');
-    std::fprintf(stderr, "%s: %s\n", program_invocation_short_name, line.c_str());
+    std::fprintf(stderr, "%s: %s\n", platform::executablePath().stem().string().c_str(), line.c_str());
     return exitCode;
 }
 

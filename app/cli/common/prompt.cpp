@@ -13,11 +13,10 @@ std::optional<std::size_t> askOnTerminal(const std::string& question, const std:
     if (!canAskUser()) {
         return std::nullopt;
     }
-    std::string text = question;
+    printDiagnostic(question, kExitDone);
     for (std::size_t i = 0; i < choices.size(); ++i) {
-        text += "\n  " + std::to_string(i + 1) + "  " + choices[i];
+        printDiagnostic("  " + std::to_string(i + 1) + "  " + choices[i], kExitDone);
     }
-    printDiagnostic(text, kExitDone);
     for (std::string answer; std::cerr << "Number: " << std::flush, std::getline(std::cin, answer);) {
         for (std::size_t i = 0; i < choices.size(); ++i) {
             if (answer == std::to_string(i + 1)) {
