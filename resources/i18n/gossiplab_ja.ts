@@ -5783,7 +5783,7 @@
     </message>
     <message>
         <source>Try the model beside today’s inspection for a month.</source>
-        <translation>共同モデルを、現在の検査と並行して1か月試してください。</translation>
+        <translation>このモデルを、現在の検査と並行して1か月試してください。</translation>
     </message>
     <message>
         <source>%1: %2 points (95 % interval %3 to %4).</source>

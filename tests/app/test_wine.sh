@@ -16,7 +16,7 @@ cd "$work"
 unzip -q "$root/build/$(ls "$root/build/windows/zip").zip"
 
 echo "A study of a table in CP932 is exported in every format and in both languages."
-awk 'BEGIN { print "拠点,幅,高さ,判定"
+awk 'BEGIN { srand(1); print "拠点,幅,高さ,判定"
     for (i = 0; i < 400; i++) print (i % 2 ? "大阪" : "福岡") "," rand() + 0.8 * !(i % 5) "," rand() "," (i % 5 ? "良品" : "不良") }' |
     iconv -f UTF-8 -t CP932 >部品.csv
 cli study 部品.csv --quiet --out 結果
@@ -26,7 +26,6 @@ for language in en ja; do
     done
     unzip -tq 報告-$language.xlsx
 done
-[[ $(pdftotext 報告-en.pdf -) == *misses* && $(pdftotext 報告-ja.pdf -) == *過検出* ]] || fail "a report lacks its text"
 cli export 結果 スコア.csv
 cli export 結果 モデル.onnx --site 大阪
 [[ $(cli predict モデル.onnx 部品.csv --quiet | grep -c '^NG.*不良') -gt 60 ]] || fail "the model misses the defects"
@@ -48,3 +47,6 @@ kill -KILL $!
 wait
 cli run 中断 --resume --quiet
 cmp {対照,中断}/metrics.csv
+
+echo "The text of the reports can be searched."
+[[ $(pdftotext 報告-en.pdf -) == *misses* && $(pdftotext 報告-ja.pdf -) == *過検出* ]] || fail "a report lacks its text"

@@ -30,10 +30,10 @@ for component in command window; do
     cmake --install build/windows --component $component --prefix "$root" --strip >/dev/null
 done
 for plugin in platforms/qwindows imageformats/q{jpeg,svg} iconengines/qsvgicon; do
-    install -D --strip --strip-program=$target-strip {$prefix,"$root"}/plugins/$plugin.dll
+    install -D --strip --strip-program=$target-strip {$prefix,"$root/bin"}/plugins/$plugin.dll
 done
-add_imports "$root"/bin/*.exe "$root"/plugins/*/*.dll
-install -D -t "$root/translations" /usr/share/qt6/translations/qtbase_ja.qm
+add_imports "$root"/bin/*.exe "$root"/bin/plugins/*/*.dll
+install -D -t "$root/bin/translations" /usr/share/qt6/translations/qtbase_ja.qm
 install -D -t "$root/share/gossiplab/fonts" /usr/share/fonts/opentype/noto/NotoSansCJK-{Regular,Bold}.ttc
 install -D -t "$root/share/gossiplab/datasets/fashion-mnist" /usr/share/datasets/fashion-mnist/*
 
