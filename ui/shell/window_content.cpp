@@ -16,7 +16,6 @@
 #include "ui/shell/view_menu.h"
 #include "ui/shell/window_sessions.h"
 
-#include <QApplication>
 #include <QDir>
 #include <QGraphicsView>
 #include <QMenuBar>
@@ -55,13 +54,6 @@ WindowContent::WindowContent(MainWindow& mainWindow, WindowSessions& sessions, L
         }
     });
     connect(m_topRow, &TopRow::demoRequested, &mainWindow, &MainWindow::startDemo);
-    // When the focused control disappears with its parent, Qt would later mark the first tab.
-    const auto keepFocus = [this] {
-        if (isVisible() && window()->focusWidget() == nullptr) {
-            setFocus();
-        }
-    };
-    connect(qApp, &QApplication::focusChanged, this, keepFocus, Qt::QueuedConnection);
 }
 
 void WindowContent::makePages()

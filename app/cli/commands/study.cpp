@@ -169,7 +169,7 @@ Result<int> studyCommand(StudyArguments arguments)
         arguments.cluster.memberFile.empty() ? "" : " --join " + shellQuoted(arguments.cluster.memberFile);
     return printDiagnostic(
         study.error().str() +
-            (hasBegun ? "\nTo continue: gossiplab-cli study " + shellQuoted(options.folder) + " --resume" + join : ""),
+            (hasBegun ? " To continue: gossiplab-cli study " + shellQuoted(options.folder) + " --resume" + join : ""),
         signalExitCodeOr(hasBegun || !join.empty() ? kExitFailed : kExitBadInput));
 }
 
