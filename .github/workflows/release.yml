@@ -20,9 +20,14 @@ jobs:
             build/*.tar.gz
             build/release/*.deb
   windows:
+    needs: linux   # A Windows node is tested together with a node from the tarball.
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with:
+          name: linux
+          path: build
       - run: sudo app/packaging/windows/make-zip.sh --test
       - uses: actions/upload-artifact@v4
         with:

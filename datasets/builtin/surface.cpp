@@ -234,14 +234,14 @@ void addPits(Plate& plate, SurfaceRandom& random)
     }
 }
 
-/// Draws a label. The defect types are divided among the sites; \p ownShare of the defects are drawn from the site's
+/// Draws a label. The defect types are divided among the sites; 90 % of the defects are drawn from the site's
 /// own types, the rest from all types.
-int drawLabel(int site, const SurfaceSpec& spec, double ownShare, SurfaceRandom& random)
+int drawLabel(int site, const SurfaceSpec& spec, SurfaceRandom& random)
 {
     if (random.chance(spec.imbalance / (1.0 + spec.imbalance))) {
         return kGoodLabel;
     }
-    const bool isOwn = random.chance(ownShare);
+    const bool isOwn = random.chance(0.9);
     for (;;) {
         const int defect = random.below(kDefectTypeCount);
         if (!isOwn || defect * spec.sites / kDefectTypeCount == site) {
@@ -250,7 +250,7 @@ int drawLabel(int site, const SurfaceSpec& spec, double ownShare, SurfaceRandom&
     }
 }
 
-LabeledSamples makeSurfaceImages(int count, const SurfaceSpec& spec, double ownShare, std::uint32_t seed)
+LabeledSamples makeSurfaceImages(int count, const SurfaceSpec& spec, std::uint32_t seed)
 {
     constexpr std::array<void (*)(Plate&, SurfaceRandom&), kDefectTypeCount> kDraw{addScratch, addDent, addStain,
                                                                                    addPits};
@@ -259,7 +259,7 @@ LabeledSamples makeSurfaceImages(int count, const SurfaceSpec& spec, double ownS
     SurfaceRandom random(seed);
     for (int i = 0; i < count; ++i) {
         const int site = i % spec.sites;
-        const int label = drawLabel(site, spec, ownShare, random);
+        const int label = drawLabel(site, spec, random);
         Plate plate{};
         addLighting(plate, kSiteLighting[std::size_t(site)], random);
         addBrushedTexture(plate, random);
@@ -284,15 +284,15 @@ std::vector<std::string> surfaceClassNames()
             GOSSIP_TEXT("pits")};
 }
 
-Dataset makeSurface(const SurfaceSpec& spec, double trainingOwn, double testOwn)
+Dataset makeSurface(const SurfaceSpec& spec)
 {
     const int training = surfaceTrainCount(spec);
     Dataset surface;
     surface.id = "surface";
     surface.shape = kSurfaceShape;
     surface.classNames = surfaceClassNames();
-    surface.train = makeSurfaceImages(training, spec, trainingOwn, 1);
-    surface.test = makeSurfaceImages(spec.count - training, spec, testOwn, 2);
+    surface.train = makeSurfaceImages(training, spec, 1);
+    surface.test = makeSurfaceImages(spec.count - training, spec, 2);
     for (int site = 0; site < spec.sites; ++site) {
         surface.groupNames.emplace_back(1, char('A' + site));
     }

@@ -25,7 +25,6 @@ inline int surfaceTrainCount(const SurfaceSpec& spec)
 /// either good or with a scratch, a dent, a stain or pits.
 /// The sites differ in lighting, and each mostly sees its own defect types, so the data is non-IID. Only sums, products
 /// and square roots are used, which makes the images identical on every platform.
-/// \param trainingOwn, testOwn  The shares of the defects that are drawn from a site's own types instead of from all.
-Dataset makeSurface(const SurfaceSpec& spec, double trainingOwn = 0.9, double testOwn = 0.9);
+Dataset makeSurface(const SurfaceSpec& spec);
 
 }  // namespace gossip::datasets

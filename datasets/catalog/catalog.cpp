@@ -37,7 +37,7 @@ namespace {
 std::vector<fs::path> datasetSearchPaths()
 {
     std::vector<fs::path> found;
-    if (const char* own = std::getenv("GOSSIPLAB_DATA"); own != nullptr && *own != '\0') {
+    if (const std::string own = variableOrDefault("GOSSIPLAB_DATA"); !own.empty()) {
         found.emplace_back(own);
     }
     for (const fs::path& folder : dataFolders()) {
@@ -210,15 +210,6 @@ DatasetInfo describeSurface(const DatasetSpec& spec)
     return info;
 }
 
-DatasetInfo describeSurfaceNextMonth(const DatasetSpec& spec)
-{
-    DatasetInfo info = describeSurface(spec);
-    info.label = GOSSIP_TEXT("Surface inspection, next month (synthetic, 5 classes)");
-    info.help = GOSSIP_TEXT("The same synthetic surfaces, but each factory has seen only its own kinds of defects. Its "
-                            "test images are next month's production, with every kind.");
-    return info;
-}
-
 Result<Dataset> loadFashionMnist(const DatasetSpec& spec, const LoadProgress& progress)
 {
     const fs::path folder = findIdxSet({"fashion-mnist"});
@@ -270,11 +261,6 @@ constexpr std::array kBuiltInDatasets{
         "surface", describeSurface,
         [](const DatasetSpec& spec, const LoadProgress&) -> Result<Dataset> { return makeSurface(spec.surface); },
         true},
-    BuiltInDataset{"surface-next-month", describeSurfaceNextMonth,
-                   [](const DatasetSpec& spec, const LoadProgress&) -> Result<Dataset> {
-                       return makeSurface(spec.surface, 1.0, 0.0);
-                   },
-                   true},
     BuiltInDataset{"stripes", describeStripes,
                    [](const DatasetSpec&, const LoadProgress&) -> Result<Dataset> { return makeStripes(); }, true}};
 

@@ -81,7 +81,7 @@ private:
         if (vanished) {
             return {};
         }
-        filePaths.push_back(place.string());
+        filePaths.push_back(place.generic_string());
         return builder.addFile(filePaths.back(), bytes, modificationTimeNs(entry.path()), filePaths.size() - 1,
                                platform::changeTime(entry.path().string()));
     }

@@ -5754,14 +5754,6 @@
         <translation>次のステップ：</translation>
     </message>
     <message>
-        <source>Surface inspection, next month (synthetic, 5 classes)</source>
-        <translation>表面検査・翌月の生産（合成画像、5クラス）</translation>
-    </message>
-    <message>
-        <source>The same synthetic surfaces, but each factory has seen only its own kinds of defects. Its test images are next month&apos;s production, with every kind.</source>
-        <translation>同じ合成画像ですが、各工場は自工場の不良しか見たことがありません。テスト画像は翌月の生産分で、すべての不良を含みます。</translation>
-    </message>
-    <message>
         <source>These columns were confirmed as legitimate inputs: %1.</source>
         <translation>次の列は、入力に使ってよいことを確認済みです：%1。</translation>
     </message>

@@ -2,6 +2,7 @@
 #include "cli/common/terminal_format.h"
 
 #include "cli/common/numbers.h"
+#include "engine/core/system/standard_folders.h"
 #include "engine/core/system/system_info.h"
 #include "engine/core/text/utf8.h"
 
@@ -9,7 +10,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdlib>
 #include <string_view>
 #include <utility>
 
@@ -58,8 +58,7 @@ int outputWidth(int otherwise)
 {
     constexpr int kMinWidth = 50;
     int width = otherwise;
-    const char* const stated = std::getenv("COLUMNS");
-    if (const Result<double> columns = readNumber(stated != nullptr ? stated : "", {1, 10000})) {
+    if (const Result<double> columns = readNumber(variableOrDefault("COLUMNS"), {1, 10000})) {
         width = int(*columns);
     } else if (const int actual = platform::terminalColumns(); actual > 0) {
         width = actual;

@@ -116,8 +116,9 @@ onednn() {
 library zlib=1:1.3.dfsg+really1.3.1-1+deb13u1 zlib
 library libpng1.6=1.6.39-2+deb12u5 with_cmake "$(echo PNG_{STATIC,TESTS,EXECUTABLES})"
 library libjpeg-turbo=1:2.1.5-4 with_cmake 'ENABLE_STATIC WITH_TURBOJPEG'
+library freetype=2.13.3+dfsg-1+deb13u2 with_cmake '' -DFT_DISABLE_{PNG,BZIP2,BROTLI,HARFBUZZ}=ON
 library qt6-base=6.8.2+dfsg-9+deb13u2 qt \
-    "$(echo FEATURE_{network,sql,dbus,xml,concurrent,printsupport,vulkan,tabletevent,freetype,mdiarea,wizard,dynamicgl})" -DINPUT_opengl=no
+    "$(echo FEATURE_{network,sql,dbus,xml,concurrent,printsupport,vulkan,tabletevent,mdiarea,wizard,dynamicgl})" -DINPUT_opengl=no
 library qt6-svg=6.8.2-3 qt ''
 library qt6-charts=6.8.2-2 qt ''
 library onetbb=2021.8.0-2+deb12u1 with_cmake "TBBMALLOC_BUILD $(echo TBB_{TEST,STRICT,ENABLE_IPO})"

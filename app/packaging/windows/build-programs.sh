@@ -33,6 +33,8 @@ for plugin in platforms/qwindows imageformats/q{jpeg,svg} iconengines/qsvgicon; 
     install -D --strip --strip-program=$target-strip {$prefix,"$root/bin"}/plugins/$plugin.dll
 done
 add_imports "$root"/bin/*.exe "$root"/bin/plugins/*/*.dll
+# Qt can embed the bundled fonts in a PDF only when FreeType has loaded them.
+printf '[Platforms]\nWindowsArguments = fontengine=freetype\n' >"$root/bin/qt.conf"
 install -D -t "$root/bin/translations" /usr/share/qt6/translations/qtbase_ja.qm
 install -D -t "$root/share/gossiplab/fonts" /usr/share/fonts/opentype/noto/NotoSansCJK-{Regular,Bold}.ttc
 install -D -t "$root/share/gossiplab/datasets/fashion-mnist" /usr/share/datasets/fashion-mnist/*

@@ -35,7 +35,7 @@ std::optional<std::size_t> FileFinder::find(std::string_view cell, std::string_v
     std::string path = foldCaseAndWidth(cell);
     std::ranges::replace(path, '\\', '/');
     const std::filesystem::path fromList = '/' + foldCaseAndWidth(folderPartOf(list)) + path;
-    if (const auto found = m_endings.find(fromList.lexically_normal().string()); found != m_endings.end()) {
+    if (const auto found = m_endings.find(fromList.lexically_normal().generic_string()); found != m_endings.end()) {
         return found->second;
     }
     // A list made on another PC has other leading folders. The last one dropped must not exist here,

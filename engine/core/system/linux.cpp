@@ -470,6 +470,11 @@ std::optional<Datagram> receiveDatagram(int descriptor, std::size_t maxBytes)
     return datagram;
 }
 
+bool canLimitRetransmissions()
+{
+    return true;
+}
+
 TcpConnection::TcpConnection(int descriptor) : m_descriptor(descriptor), m_identity(PinnedSocket(descriptor).inode()) {}
 
 bool TcpConnection::exists() const

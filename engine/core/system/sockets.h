@@ -46,6 +46,9 @@ struct Datagram {
 std::optional<Datagram> receiveDatagram(int descriptor, std::size_t maxBytes);
 void sendDatagram(int descriptor, std::string_view bytes, const std::string& ip, int port);
 
+/// Returns whether a TCP connection can be told when to give up retransmitting. Under Wine it cannot.
+bool canLimitRetransmissions();
+
 /// Looks at a TCP connection that ZeroMQ owns, for which ZeroMQ has no calls. ZeroMQ may close the descriptor at any
 /// time, and the system may reuse its number; the object then acts like a default-constructed one and does nothing.
 class TcpConnection {

@@ -459,6 +459,16 @@ std::optional<Datagram> receiveDatagram(int descriptor, std::size_t maxBytes)
                     unsigned(sender.ss_family == AF_INET ? control.four.ipi_ifindex : control.six.ipi6_ifindex)};
 }
 
+bool canLimitRetransmissions()
+{
+    const SOCKET probe = socket(AF_INET, SOCK_STREAM, 0);
+    const int seconds = 1;
+    const int result =
+        setsockopt(probe, IPPROTO_TCP, TCP_MAXRT, reinterpret_cast<const char*>(&seconds), sizeof seconds);
+    closesocket(probe);
+    return result == 0;
+}
+
 TcpConnection::TcpConnection(int descriptor) : m_descriptor(descriptor), m_identity(identityOf(descriptor)) {}
 
 bool TcpConnection::exists() const

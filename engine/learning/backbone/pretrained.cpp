@@ -13,7 +13,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdlib>
 #include <filesystem>
 #include <initializer_list>
 #include <memory>
@@ -37,8 +36,7 @@ struct DownloadSetting {
 DownloadSetting firstSetting(std::initializer_list<const char*> names)
 {
     for (const char* name : names) {
-        const char* value = std::getenv(name);  // Safe, because this program never changes the environment.
-        if (value != nullptr && *value != '\0') {
+        if (const std::string value = variableOrDefault(name); !value.empty()) {
             return {name, value};
         }
     }
@@ -52,7 +50,7 @@ DownloadSetting proxyFor(const std::string& url)
                                        ? firstSetting({"https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY"})
                                        : firstSetting({"http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY"});
     // A mirror usually lies on this side of the system's proxy.
-    const std::string system = firstSetting({"HF_ENDPOINT"}).value.empty() ? platform::systemProxy() : "";
+    const std::string system = variableOrDefault("HF_ENDPOINT").empty() ? platform::systemProxy() : "";
     return stated.value.empty() && !system.empty() ? DownloadSetting{"Windows", system} : stated;
 }
 
@@ -65,7 +63,7 @@ DownloadSetting certificateBundle()
 /// first.
 long stallSeconds()
 {
-    const std::optional<double> chosen = parseCsvNumber(firstSetting({"HF_HUB_DOWNLOAD_TIMEOUT"}).value);
+    const std::optional<double> chosen = parseCsvNumber(variableOrDefault("HF_HUB_DOWNLOAD_TIMEOUT"));
     return chosen && *chosen >= 1.0 ? long(std::min(*chosen, 3600.0)) : 60L;
 }
 
@@ -91,7 +89,7 @@ std::string serverOf(const std::string& url)
 
 std::string urlWithCredentials(const PretrainedBackbone& backbone)
 {
-    std::string endpoint = firstSetting({"HF_ENDPOINT"}).value;
+    std::string endpoint = variableOrDefault("HF_ENDPOINT");
     endpoint.erase(endpoint.find_last_not_of('/') + 1);
     return (endpoint.empty() ? "https://huggingface.co" : endpoint) + "/" + backbone.repository +
            "/resolve/main/model.safetensors";
@@ -129,7 +127,7 @@ void configureRequest(CURL* request, HttpReply& reply)
         curl_easy_setopt(request, CURLOPT_CAINFO, file.c_str());
         curl_easy_setopt(request, CURLOPT_PROXY_CAINFO, file.c_str());
     }
-    if (const std::string folder = firstSetting({"SSL_CERT_DIR"}).value; !folder.empty()) {
+    if (const std::string folder = variableOrDefault("SSL_CERT_DIR"); !folder.empty()) {
         curl_easy_setopt(request, CURLOPT_CAPATH, folder.c_str());
         curl_easy_setopt(request, CURLOPT_PROXY_CAPATH, folder.c_str());
     }
@@ -206,7 +204,7 @@ Error connectionError(const HttpReply& reply)
         break;
     }
     const bool isDirect = proxy.value.empty() || reply.code == CURLE_COULDNT_RESOLVE_HOST;
-    if (isDirect && server == serverOf(firstSetting({"HF_ENDPOINT"}).value)) {
+    if (isDirect && server == serverOf(variableOrDefault("HF_ENDPOINT"))) {
         return error(
             GOSSIP_TEXT("%1 could not be reached (%2). Check the environment variable HF_ENDPOINT, which names this "
                         "server. If your network requires a proxy, set the environment variable HTTPS_PROXY."),

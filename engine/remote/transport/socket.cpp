@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/transport/socket.h"
 
+#include "engine/core/system/sockets.h"
 #include "engine/remote/transport/wire.h"
 
 #include <cerrno>
@@ -61,7 +62,8 @@ void Socket::configureForNetwork()
     set(zmq::sockopt::rcvhwm, 64);     // In frames. A ROUTER socket hangs with a value of 1.
     set(zmq::sockopt::sndhwm, 65536);  // All frames of a model are queued at once, without copying.
     set(zmq::sockopt::backlog, 1024);  // With a full backlog, the system would turn away members along with strangers.
-    set(zmq::sockopt::tcp_maxrt, 10000);  // Lets the system close a dead connection and free the data queued for it.
+    // Lets the system close a dead connection and free its queue. ZeroMQ drops connections that refuse the option.
+    set(zmq::sockopt::tcp_maxrt, platform::canLimitRetransmissions() ? 10000 : 0);
     set(zmq::sockopt::tcp_keepalive, 1);
     set(zmq::sockopt::tcp_keepalive_idle, 10);
     const std::string endpoint = "inproc://events-" + std::to_string(randomId());

@@ -352,8 +352,8 @@ void TestCli::listsAreComplete_data()
                                 << QStringList{
                                        "complete", "ring",        "torus",       "exponential", "one-peer-exponential",
                                        "star",     "erdos-renyi", "small-world", "edges"};
-    QTest::newRow("datasets") << "datasets" << QStringList{"fashion-mnist", "cifar-10",           "mnist",  "digits",
-                                                           "surface",       "surface-next-month", "stripes"};
+    QTest::newRow("datasets") << "datasets"
+                              << QStringList{"fashion-mnist", "cifar-10", "mnist", "digits", "surface", "stripes"};
 }
 
 void TestCli::listsAreComplete()

@@ -64,7 +64,7 @@ QString RunTexts::replicaTitle(const Scenario& scenario, int replica)
     if (name.front().isDigit()) {
         return tr("Worker %1").arg(name);
     }
-    return name.size() == 1 && scenario.dataset.id.starts_with("surface") ? tr("Factory %1").arg(name) : name;
+    return name.size() == 1 && scenario.dataset.id == "surface" ? tr("Factory %1").arg(name) : name;
 }
 
 QString RunTexts::names(const Scenario& scenario, const std::vector<int>& workers)

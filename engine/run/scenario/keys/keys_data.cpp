@@ -274,8 +274,7 @@ void addDatasetKeys(const Rows& rows)
                            "per worker, use indices starting from 0: {\"3\": 0.4}."))
         .percent();
     addImportKeys(rows);
-    addSurfaceKeys(
-        rows.onlyIf([](const Scenario& s) { return !hasUserData(s) && s.dataset.id.starts_with("surface"); }));
+    addSurfaceKeys(rows.onlyIf([](const Scenario& s) { return !hasUserData(s) && s.dataset.id == "surface"; }));
 }
 
 void addModelKeys(const Rows& rows)
