@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/catalog.h"
+#include "engine/core/system/standard_folders.h"
 #include "engine/learning/backbone/backbone.h"
 #include "engine/learning/backbone/feature_cache.h"
 #include "engine/learning/backbone/pretrained.h"
@@ -53,7 +54,7 @@ class TestBackbone : public QObject {
     [[nodiscard]] std::string path(const char* name) const { return m_folder->filePath(name).toStdString(); }
     [[nodiscard]] std::vector<fs::path> cacheFiles() const
     {
-        return {fs::directory_iterator(path("cache/gossiplab/features")), fs::directory_iterator()};
+        return {fs::directory_iterator(cacheLocation() / "features"), fs::directory_iterator()};
     }
     /// Returns 100 training and 100 test images of stripes, under a head that four workers train.
     [[nodiscard]] Scenario headScenario(std::vector<std::string> settings = {}) const
@@ -88,6 +89,7 @@ private Q_SLOTS:
         m_folder = std::make_unique<QTemporaryDir>();
         qputenv("XDG_CACHE_HOME", path("cache").c_str());
         qputenv("XDG_DATA_HOME", path("data").c_str());
+        qputenv("LOCALAPPDATA", path("data").c_str());
         qputenv("XDG_DATA_DIRS", path("system").c_str());
         const Result<BackbonePtr> loaded = loadBackbone(writeRandomBackbone(path("random.safetensors")));
         QVERIFY(loaded);
@@ -207,6 +209,7 @@ private Q_SLOTS:
     void worksWithoutACacheFolder()
     {
         qputenv("XDG_CACHE_HOME", path("random.safetensors").c_str());
+        qputenv("LOCALAPPDATA", path("random.safetensors").c_str());
         QVERIFY(addFeatures(m_images, m_backbone));
     }
 
