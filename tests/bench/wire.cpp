@@ -89,7 +89,7 @@ struct Pc {
     {
         const auto arrivals = mesh->receive(0.02);
         Outbox none;
-        const remote::ReliableChannel::CallContext now{serial.cluster(), codec, 0.0, none};
+        const remote::ReliableChannel::CallContext now{serial.group(), codec, 0.0, none};
         if (const auto contacts = mesh->connectedPeers(); !contacts.empty() && !std::exchange(isUp, true)) {
             reliableChannel.onHostUp(other, contacts.begin()->first, now);
         }
@@ -170,19 +170,19 @@ void push(benchmark::State& state)
     while (!from.isUp) {
         from.pollOnce();
     }
-    Cluster& cluster = from.serial.cluster();
+    WorkerGroup& group = from.serial.group();
     std::uint64_t sent = 0;
     std::uint64_t arrived = 0;
     timeModels(state, [&] {
         for (; sent < arrived + std::uint64_t(state.range(1)); ++sent) {
             RoutedMessage message;
             message.to = 1;
-            message.parameters = cluster.arrays().acquire();
+            message.parameters = group.arrays().acquire();
             message.count = message.parameters->size();
             message.payloadBytes = std::size_t(state.range(0));
             from.reliableChannel.send(std::move(message));
         }
-        for (++arrived; cluster.network().totals().delivered < arrived;) {
+        for (++arrived; group.network().totals().delivered < arrived;) {
             from.pollOnce();
         }
     });

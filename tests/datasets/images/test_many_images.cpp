@@ -84,6 +84,7 @@ std::size_t TestManyImages::imported(std::size_t images) const
 void TestManyImages::photographsOfTwentyMegapixels()
 {
     // Twenty different images, each under a hundred names. Noise makes the files as large as a camera's.
+    // A name has only one number, because a second one would be taken for the part, and join all images into one.
     std::minstd_rand random(1);
     for (int i = 0; i < 20; ++i) {
         QImage photograph = images::colourful(5472, 3648, i);
@@ -92,12 +93,13 @@ void TestManyImages::photographsOfTwentyMegapixels()
             std::transform(row, row + photograph.width(), row,
                            [&](QRgb pixel) { return pixel ^ (random() & 0x0F0F0FU); });
         }
-        const QByteArray folder = i % 2 == 0 ? "ok/" : "ng/";
-        const QByteArray name = folder + QByteArray::number(i);
-        user_files::write(data(), {{name + ".jpg", images::written(photograph, "jpeg", 90)}});
-        const std::string file = data().filePath(QString::fromLatin1(name)).toStdString();
+        const auto name = [i](int copy) {
+            return (i % 2 == 0 ? "ok/photo" : "ng/photo") + QByteArray::number(100 * i + copy) + ".jpg";
+        };
+        const auto path = [&](int copy) { return data().filePath(QString::fromLatin1(name(copy))).toStdString(); };
+        user_files::write(data(), {{name(0), images::written(photograph, "jpeg", 90)}});
         for (int copy = 1; copy < 100; ++copy) {
-            std::filesystem::create_hard_link(file + ".jpg", file + "-" + std::to_string(copy) + ".jpg");
+            std::filesystem::create_hard_link(path(0), path(copy));
         }
     }
     QVERIFY(imported(2000) < std::size_t{400} << 20U);
