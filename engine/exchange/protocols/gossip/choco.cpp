@@ -175,8 +175,8 @@ public:
 
 private:
     struct NeighborState {
-        FlatArray copy;           ///< The neighbor's x̂; empty if not received yet or invalidated.
-        std::uint32_t round = 0;  ///< Round of the latest applied difference or rejected message; 0 if there was none.
+        FlatArray copy;                ///< The neighbor's x̂; empty if not received yet or invalidated.
+        std::uint32_t round = 0;       ///< Round of the latest applied or discarded message; 0 if there was none.
         std::uint64_t senderStep = 0;  ///< The sender's step count when that message was sent.
         std::vector<Message> early;    ///< Buffered differences of later rounds or after a gap.
         bool absent = false;           ///< True if the neighbor is skipped until it is heard from again.
@@ -339,9 +339,12 @@ private:
     {
         // The next difference will not apply, which triggers a request for the full copy.
         NeighborState& link = m_neighbors[message.from];
+        // Buffered differences are lost too. Their rounds are skipped, because nobody will send them again.
+        const Message& newest = link.early.empty() ? message : link.early.back();
+        link.round = std::max({link.round, message.round, newest.round});
+        link.senderStep = std::max({link.senderStep, message.senderStep, newest.senderStep});
         link.copy.clear();
         link.early.clear();
-        link.round = std::max(link.round, message.round);
         if (message.kind == kChocoGreeting && !m_publicCopy.empty()) {
             sendOrQueueFullCopy(worker, message.from);
         }
