@@ -112,7 +112,8 @@ public:
     {
         const std::uint32_t round = message.round;
         if (message.kind == kPushSumGreeting || message.kind == kFirstRound) {
-            m_firstRounds[message.from] = round;
+            std::uint32_t& first = m_firstRounds[message.from];
+            first = std::max(first, round);  // An older greeting may have been overtaken.
             if (message.kind == kPushSumGreeting) {
                 sendNextRound(worker, message.from, kFirstRound);
             }

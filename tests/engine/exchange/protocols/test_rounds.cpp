@@ -301,7 +301,12 @@ void TestRounds::allWorkersResumeAfterCrashesWithoutATimeout_data()
 void TestRounds::allWorkersResumeAfterCrashesWithoutATimeout()
 {
     QFETCH(QString, protocol);
-    for (std::uint64_t seed = 1; seed <= std::uint64_t(seeds(60)); ++seed) {
+    // With these two seeds, a message from around a crash is overtaken in CHOCO-SGD and in push-sum.
+    std::set<std::uint64_t> chosen{42, 79};
+    for (int seed = 1; seed <= seeds(60); ++seed) {
+        chosen.insert(std::uint64_t(seed));
+    }
+    for (const std::uint64_t seed : chosen) {
         Scenario scenario = scenarioOf(protocol.toStdString(), often(protocol), Workload::averaging, seed);
         scenario.protocol.timeoutS = 0.0;
         scenario.topology.id = std::array{"complete", "ring", "exponential", "one-peer-exponential"}[seed % 4];
