@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Tries the Windows zip under Wine, from a Japanese folder on drive C. app/packaging/windows/make-zip.sh --test runs it.
+# Tries the Windows zip under Wine, from a Japanese folder on drive C, and then runs the engine's tests.
+# app/packaging/windows/make-zip.sh --test runs it.
 set -euo pipefail
 
 fail() { echo "FAIL: $*" >&2; exit 1; }
@@ -13,7 +14,10 @@ work=$HOME/.wine/drive_c/users/$(id -un)/検査\ 表
 rm -rf "$work"
 mkdir "$work"
 cd "$work"
-unzip -q "$root/build/$(ls "$root/build/windows/zip").zip"
+zip=$root/build/$(ls "$root/build/windows/zip").zip
+unzip -q "$zip"
+mkdir linux
+tar --extract --file "${zip/%-windows-x86_64.zip/-linux-x86_64.tar.gz}" --directory linux --strip-components 1
 
 echo "A study of a table in CP932 is exported in every format and in both languages."
 awk 'BEGIN { srand(1); print "拠点,幅,高さ,判定"
@@ -45,8 +49,35 @@ kill -STOP $!
 [[ $(cli run 中断 --resume 2>&1) == *"being written by gossiplab-cli"* ]] || fail "two writers share a folder"
 kill -KILL $!
 wait
-cli run 中断 --resume --quiet
+cli run 中断 --resume --quiet >/dev/null
 cmp {対照,中断}/metrics.csv
 
 echo "The text of the reports can be searched."
 [[ $(pdftotext 報告-en.pdf -) == *misses* && $(pdftotext 報告-ja.pdf -) == *過検出* ]] || fail "a report lacks its text"
+
+echo "The backbone is downloaded, and a study of images finds their defects."
+cli models download dinov2-small --yes --quiet
+mkdir -p 画像/{大阪,福岡}/{良品,不良}
+seed=0
+for folder in 画像/*/*; do
+    awk -v folder="$folder" -v seed=$((++seed)) 'BEGIN { srand(seed)
+        for (i = 0; i < 25; i++) {
+            file = folder "/" i ".pgm"; x = 4 + 20 * rand(); y = 4 + 20 * rand()
+            print "P2 28 28 255" >file
+            for (p = 0; p < 28 * 28; p++) print (folder ~ /不良/ && (p % 28 - x) ^ 2 + (p / 28 - y) ^ 2 < 9 ? 20 : int(90 + 60 * rand())) >file
+            close(file)
+        } }'
+done
+cli study 画像 --quiet --out 画像の結果
+cli export 画像の結果 画像.onnx --site 大阪 --heat-map
+[[ $(cli predict 画像.onnx 画像/福岡/不良 --quiet | grep -c '^NG') -gt 20 ]] || fail "the model misses the spots"
+
+echo "A Windows node trains with a Linux node."
+GOSSIP_CLI=linux/bin/gossiplab-cli GOSSIP_WINDOWS_CLI=$(realpath gossiplab-*/bin/gossiplab-cli.exe) \
+    python3 -B "$root/tests/engine/remote/test_windows_node.py"
+
+echo "The engine's tests pass."
+cd "$root"
+cmake --build build/windows --parallel "$(nproc)"
+WINEPATH="/opt/windows/bin;$(dirname "$(x86_64-w64-mingw32ucrt-g++ -print-file-name=libstdc++-6.dll)")" GOSSIP_TEST_SEEDS=3 \
+    ctest --test-dir build/windows --output-on-failure --no-tests=error --parallel "$(nproc)" --label-exclude 'stress|fuzz|slow'
