@@ -111,7 +111,6 @@ target_link_libraries(tests_engine_learning_nn PRIVATE gossip_bench)
 target_link_libraries(tests_engine_run PRIVATE gossip_bench)
 target_link_libraries(tests_engine_remote PRIVATE gossip::zeromq)
 if(WIN32)
-    set_property(TEST test_pretrained PROPERTY DISABLED ON)   # Its servers need Python and OpenSSL.
     return()   # The other tests need Linux. app/test_wine.sh tries the programs.
 endif()
 gossip_add_tests(datasets unit gossip_test)

@@ -7476,8 +7476,8 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>始めるために必要なもの</translation>
     </message>
     <message>
-        <source>One existing Linux PC per factory, without a GPU.</source>
-        <translation>各工場に既存のLinux PCが1台あれば始められます。GPUは不要です。</translation>
+        <source>One existing PC per factory, without a GPU.</source>
+        <translation>各工場に既存のPCが1台あれば始められます。GPUは不要です。</translation>
     </message>
     <message>
         <source>No server. If a link fails, the others go on.</source>

@@ -9,6 +9,7 @@ cli() { wine gossiplab-*/bin/gossiplab-cli.exe "$@"; }
 
 root=$PWD
 export WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml=;winedbg.exe='
+export WINEQT_FORCE_STDERR_LOGGING=1   # Qt Test would otherwise report only to a debugger. Wine removes the prefix.
 wineboot
 work=$HOME/.wine/drive_c/users/$(id -un)/検査\ 表
 rm -rf "$work"
@@ -68,9 +69,13 @@ for folder in 画像/*/*; do
             close(file)
         } }'
 done
-cli study 画像 --quiet --out 画像の結果
+cli study 画像 --quiet --out 画像の結果 >/dev/null
 cli export 画像の結果 画像.onnx --site 大阪 --heat-map
 [[ $(cli predict 画像.onnx 画像/福岡/不良 --quiet | grep -c '^NG') -gt 20 ]] || fail "the model misses the spots"
+
+echo "Only its owner can read a key. Wine turns the access list into the file's mode."
+cli cluster init 鍵.net A >/dev/null
+[[ $(stat --format %a 鍵.net/owner.key) == ?00 ]] || fail "others can read a key"
 
 echo "A Windows node trains with a Linux node."
 GOSSIP_CLI=linux/bin/gossiplab-cli GOSSIP_WINDOWS_CLI=$(realpath gossiplab-*/bin/gossiplab-cli.exe) \
@@ -79,5 +84,7 @@ GOSSIP_CLI=linux/bin/gossiplab-cli GOSSIP_WINDOWS_CLI=$(realpath gossiplab-*/bin
 echo "The engine's tests pass."
 cd "$root"
 cmake --build build/windows --parallel "$(nproc)"
-WINEPATH="/opt/windows/bin;$(dirname "$(x86_64-w64-mingw32ucrt-g++ -print-file-name=libstdc++-6.dll)")" GOSSIP_TEST_SEEDS=3 \
-    ctest --test-dir build/windows --output-on-failure --no-tests=error --parallel "$(nproc)" --label-exclude 'stress|fuzz|slow'
+# The long tests are left out as in tests/run.sh, and so are those that start Python servers or configure a Linux build.
+WINEPATH="/opt/windows/bin;$(realpath "$work"/gossiplab-*/bin)" GOSSIP_TEST_SEEDS=3 \
+    ctest --test-dir build/windows --output-on-failure --no-tests=error \
+    --exclude-regex 'fuzz|fault_schedules|live_commands|lesson_answers|pretrained|without_'

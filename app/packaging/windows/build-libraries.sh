@@ -59,6 +59,13 @@ sodium() {
     make -C src install
 }
 
+# The transport shuts down the connections of intruders. ZeroMQ expects that on Linux, but would abort on Windows.
+zeromq() {
+    sed -i 's/last_error == WSAECONNABORTED/(& || last_error == WSAESHUTDOWN)/' src/tcp.cpp
+    with_cmake "ZMQ_HAVE_IPC $(echo BUILD_{STATIC,TESTS} WITH_{DOCS,PERF_TOOL} ENABLE_{DRAFTS,WS,CPACK})" \
+        -D{ENABLE_CURVE,WITH_LIBSODIUM,WITH_LIBSODIUM_STATIC}=ON -DZMQ_WIN32_WINNT=0x0A00 -DPOLLER=select
+}
+
 # Only the distribution functions are needed, which are a fifth of the library.
 gsl() {
     local part
@@ -134,8 +141,7 @@ library spdlog=1:1.15.2+ds-2 with_cmake 'BUILD_SHARED_LIBS SPDLOG_BUILD_EXAMPLE'
 library curl=8.14.1-2+deb13u7 with_cmake "CURL_USE_LIBPSL ENABLE_CURL_MANUAL $(echo BUILD_{CURL_EXE,EXAMPLES,LIBCURL_DOCS,MISC_DOCS})" \
     -D{HTTP_ONLY,CURL_USE_SCHANNEL,CMAKE_UNITY_BUILD}=ON
 library libsodium=1.0.18-1+deb13u1 sodium
-library zeromq3=4.3.5-1 with_cmake "ZMQ_HAVE_IPC $(echo BUILD_{STATIC,TESTS} WITH_{DOCS,PERF_TOOL} ENABLE_{DRAFTS,WS,CPACK})" \
-    -D{ENABLE_CURVE,WITH_LIBSODIUM,WITH_LIBSODIUM_STATIC}=ON -DZMQ_WIN32_WINNT=0x0A00 -DPOLLER=select
+library zeromq3=4.3.5-1 zeromq
 library gsl=2.8+dfsg-5 gsl
 library protobuf=3.21.12-11+deb13u1 protobuf_and_onnx
 for package in libeigen3-dev=3.4.0-5 nlohmann-json3-dev=3.11.3-2.1 libcli11-dev=2.4.1+ds-2 cppzmq-dev=4.10.0-1+b2; do

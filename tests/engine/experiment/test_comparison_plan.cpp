@@ -6,6 +6,8 @@
 #include <QDir>
 #include <QTest>
 
+#include <filesystem>
+
 namespace test_comparison_plan {
 
 using namespace gossip;
@@ -108,7 +110,7 @@ void TestComparisonPlan::aValueForAllProtocolsReplacesTheirOverrides()
 void TestComparisonPlan::pathsAreRelativeToTheFile()
 {
     const ExperimentPlan plan = planOf(smallComparison(R"("vary": {"dataset.path": ["a", "b"]})"));
-    QCOMPARE(plan.firstScenario.dataset.path, std::string("/nowhere/a"));
+    QCOMPARE(plan.firstScenario.dataset.path, std::filesystem::absolute("/nowhere/a").string());
 }
 
 void TestComparisonPlan::everyReadyComparisonPlans()

@@ -207,7 +207,7 @@ void TestExperimentRuns::otherRunsAndSpecificationsAreRefused()
         R"("protocols": ["gosgd", "easgd"], "seeds": [1, 2], "vary": {"protocol.probability": [0.2, 0.5, 1]})"));
     QVERIFY(QDir().mkpath(QString::fromStdString(at("mixed"))));
     QVERIFY(experiment::writePlan(alike, at("mixed")));
-    QVERIFY(QFile::link(QString::fromStdString(at("whole/runs")), QString::fromStdString(at("mixed/runs"))));
+    std::filesystem::copy(at("whole/runs"), at("mixed/runs"), std::filesystem::copy_options::recursive);
     const std::string errorText = refusal(alike, {.folder = at("mixed"), .resume = true});
     QVERIFY2(errorText.find("1-gosgd-1 holds a run of another experiment") != std::string::npos, errorText.c_str());
     QVERIFY(refusal(m_plan, {.folder = at("x"), .workers = 257}).find("workers: 257 is out of range") !=

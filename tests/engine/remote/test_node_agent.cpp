@@ -156,11 +156,13 @@ class TestNodeAgent : public QObject {
 private Q_SLOTS:
     void keyFilesArePrivateAndNeverOverwritten()
     {
-        using std::filesystem::perms;
         const Site site;
+#ifdef __linux__  // Windows has access lists instead, which tests/app/test_wine.sh checks.
+        using std::filesystem::perms;
         for (const std::string& path : {site.file("A"), ownerMemberFile(site.net), site.net + "/owner.key"}) {
             QVERIFY(std::filesystem::status(path).permissions() == (perms::owner_read | perms::owner_write));
         }
+#endif
         QVERIFY(!createCluster(site.net));
         QVERIFY(!inviteMember(site.net, {"C"}, site.file("A")));
         QVERIFY(!inviteMember(site.net, {"C"}, site.file("nowhere/C")));
@@ -447,13 +449,13 @@ private Q_SLOTS:
             return applyNodeConfigFile(station, node);
         };
         QVERIFY(with(R"({"data": "pictures", "port": 9, "interface": "lo", "threads": 3, "peers": ["b:1"]})"));
-        QCOMPARE(node.dataPath, path + "/pictures");
+        QCOMPARE(std::filesystem::path(node.dataPath).generic_string(), path + "/pictures");
         QVERIFY(station.port == 0);
         QVERIFY(station.interface == "lo");
         QVERIFY(node.threads == 3);
         QVERIFY(station.peers.size() == 1);
         for (const char* wrong : {"", "[]", R"({"prot": 1})", R"({"port": 70000})", R"({"peers": "b"})"}) {
-            QVERIFY(with(wrong).error().str().starts_with(path + "/node.json: "));
+            QVERIFY(with(wrong).error().str().starts_with((std::filesystem::path(path) / "node.json: ").string()));
         }
     }
 

@@ -96,6 +96,11 @@ struct Rig {
     std::size_t received = 0;
 };
 
+bool isUnderWine()
+{
+    return qEnvironmentVariableIsSet("WINECONFIGDIR");
+}
+
 }  // namespace
 
 /// Tests addresses, and that no member can make the transport hold more than a fixed amount of memory.
@@ -132,6 +137,9 @@ private Q_SLOTS:
     /// An error of one byte per frame would close an honest connection after some days, or let a limit grow.
     void wireBytesAreWhatTheSystemCounts()
     {
+        if (isUnderWine()) {
+            QSKIP("Wine does not count the bytes of a connection.");
+        }
         Rig rig;
         Socket server(rig.context, zmq::socket_type::dealer);
         server.set(zmq::sockopt::curve_server, 1);
@@ -178,6 +186,9 @@ private Q_SLOTS:
     /// If the message had been buffered to its end, it would count as malformed instead.
     void aLongMultipartMessageIsCutOff()
     {
+        if (isUnderWine()) {
+            QSKIP("Wine does not count the bytes of a connection.");
+        }
         for (const bool greets : {false, true}) {
             Rig rig;
             if (greets) {
@@ -195,6 +206,9 @@ private Q_SLOTS:
 
     void aLongMultipartMessageIsCutOffOnAnOutgoingConnectionToo()
     {
+        if (isUnderWine()) {
+            QSKIP("Wine does not count the bytes of a connection.");
+        }
         Rig rig;
         Socket server(rig.context, zmq::socket_type::dealer);
         server.set(zmq::sockopt::curve_server, 1);

@@ -93,6 +93,9 @@ void TestFailure::aFullDiskIsRecordedAndTheRunCanResume()
 
 void TestFailure::aRemovedFolderAsksForAnother()
 {
+#ifdef _WIN32
+    QSKIP("On Windows, the files of a run cannot be removed while it writes them.");
+#endif
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
     const auto run = startRun(vectors(2, 1.0, 0.2), {.folder = folder});

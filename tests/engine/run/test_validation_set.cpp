@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <filesystem>
 #include <memory>
 #include <string>
 #include <vector>
@@ -106,7 +107,7 @@ void TestValidationSet::theTestSetNeitherStopsTheRunNorChoosesTheBestModel()
     QVERIFY(run->evaluate(best, {})->accuracy < 0.6);
     QVERIFY(run->exportModel(path("best.onnx"), best));
     QVERIFY(contentOf(path("best.onnx")) == contentOf(path("run/best.onnx")));
-    QCOMPARE(modelFileIn(path("run"), best), path("run/best.onnx"));
+    QVERIFY(std::filesystem::equivalent(modelFileIn(path("run"), best), path("run/best.onnx")));
 }
 
 void TestValidationSet::withoutAValidationSetThereIsNoBestModel()

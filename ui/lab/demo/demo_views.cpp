@@ -125,7 +125,7 @@ void DemoResultView::refresh(const DemoSession& demo)
         m_answers[i]->setText(demoLine(titles[i], 24, theme().ink) + answers[i]);
     }
     m_needs->setText(demoLine(tr("What it takes to start"), 24, theme().ink) +
-                     demoLine(tr("One existing Linux PC per factory, without a GPU."), 22) +
+                     demoLine(tr("One existing PC per factory, without a GPU."), 22) +
                      demoLine(tr("No server. If a link fails, the others go on."), 22) +
                      demoLine(tr("The images stay in their factory. Only what the models learn is sent."), 22));
 }

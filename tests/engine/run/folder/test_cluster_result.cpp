@@ -154,8 +154,8 @@ private Q_SLOTS:
         const std::string folder = dir.path().toStdString();
         QVERIFY(describeNodeModel(folder).empty());
         writeTestFile(folder + "/model.onnx", "");
-        QVERIFY(
-            joined(describeNodeModel(folder)).startsWith("This PC's local model is in " + dir.filePath("model.onnx")));
+        QVERIFY(QDir::fromNativeSeparators(joined(describeNodeModel(folder)))
+                    .startsWith("This PC's local model is in " + dir.filePath("model.onnx")));
         ClusterResult result = threeSites();
         writeClusterResult(result, folder);
         QVERIFY(joined(describeNodeModel(folder)).contains("|Partial model: "));

@@ -7,6 +7,7 @@
 #include "engine/run/folder/summary_writer.h"
 #include "engine/run/scenario/parser.h"
 #include "tests/support/file_size_limit.h"
+#include "tests/support/printed_json.h"
 
 #include <QtTest>
 
@@ -273,6 +274,9 @@ void TestRunFolder::unwritableFolderIsRefusedAndLeavesNothing()
 
 void TestRunFolder::firstFailureIsReturnedByEveryLaterCall()
 {
+#ifdef _WIN32
+    QSKIP("On Windows, the files of a run cannot be removed while it writes them.");
+#endif
     const auto folder = create();
     QVERIFY(folder);
     QVERIFY(QDir(m_base->path() + "/run").removeRecursively());
@@ -305,6 +309,9 @@ void TestRunFolder::nothingIsWrittenAfterAnotherProcessHasTakenOver()
 
 void TestRunFolder::aRemovedFileIsAFailure()
 {
+#ifdef _WIN32
+    QSKIP("On Windows, the files of a run cannot be removed while it writes them.");
+#endif
     const auto folder = create();
     QVERIFY(folder);
     QVERIFY(folder->append(someRecord()));

@@ -2,6 +2,7 @@
 #include "engine/exchange/network/event_format.h"
 #include "engine/run/folder/run_log.h"
 #include "tests/support/file_size_limit.h"
+#include "tests/support/printed_json.h"
 
 #include <QtTest>
 #include <nlohmann/json.hpp>

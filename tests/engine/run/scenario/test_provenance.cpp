@@ -5,6 +5,7 @@
 #include <QtTest>
 
 #include <algorithm>
+#include <filesystem>
 
 namespace test_provenance {
 
@@ -54,7 +55,7 @@ void TestProvenance::textCanBeEmbeddedInAnyFormat()
 void TestProvenance::pathsAreRelativeToTheFile()
 {
     Scenario scenario = someScenario();
-    scenario.dataset.path = "/data/here/images";
+    scenario.dataset.path = std::filesystem::absolute("/data/here/images").generic_string();
     const std::string text = provenanceJson(scenario, "/data/here");
     QCOMPARE(text.find("/data/here"), std::string::npos);
     QCOMPARE(scenarioInProvenance(text).value().dataset.path, std::string("images"));
