@@ -71,7 +71,7 @@ if [[ $what == test || $what == full ]]; then
 fi
 if [[ $what == full ]]; then
     packages+=(xvfb x11-utils busybox-static)   # The tarball is tried on a real X server, in a system without glibc.
-    packages+=(libbenchmark-dev python3-torch clang clang-tidy libclang-rt-dev
+    packages+=(libbenchmark-dev python3-torch clang clang-tidy libclang-rt-dev llvm
         lintian appstream desktop-file-utils shared-mime-info bash-completion)
 fi
 if [[ $what == mpi || $what == full ]]; then

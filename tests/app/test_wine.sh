@@ -73,9 +73,9 @@ cli study 画像 --quiet --out 画像の結果 >/dev/null
 cli export 画像の結果 画像.onnx --site 大阪 --heat-map
 [[ $(cli predict 画像.onnx 画像/福岡/不良 --quiet | grep -c '^NG') -gt 20 ]] || fail "the model misses the spots"
 
-echo "Only its owner can read a key. Wine turns the access list into the file's mode."
+echo "Other users cannot read a key. Wine grants the owner's rights to the file's group as well."
 cli cluster init 鍵.net A >/dev/null
-[[ $(stat --format %a 鍵.net/owner.key) == ?00 ]] || fail "others can read a key"
+[[ $(stat --format %a 鍵.net/owner.key) == ??0 ]] || fail "others can read a key"
 
 echo "A Windows node trains with a Linux node."
 GOSSIP_CLI=linux/bin/gossiplab-cli GOSSIP_WINDOWS_CLI=$(realpath gossiplab-*/bin/gossiplab-cli.exe) \
