@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/report/study_painting.h"
 
+#include "ui/report/figures.h"
 #include "ui/report/image_grid_layout.h"
 
 #include <QPainter>

@@ -2,6 +2,7 @@
 #include "engine/experiment/study/study_training.h"
 
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/run.h"
 
 #include <algorithm>

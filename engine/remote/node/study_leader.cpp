@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/text/string_utils.h"
+#include "engine/core/text/utf8.h"
 #include "engine/experiment/study/study_training.h"
 #include "engine/learning/model_files/onnx_reader.h"
 #include "engine/remote/node/node_agent_impl.h"
 #include "engine/remote/node/study_exchange.h"
+#include "engine/remote/session/run_start.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -3,6 +3,7 @@
 
 #include "engine/core/aligned.h"
 #include "engine/core/gaussian_noise.h"
+#include "engine/core/vector_ops.h"
 #include "engine/exchange/protocols/worker.h"
 #include "engine/learning/data/augment.h"
 #include "engine/learning/data/initial_vector.h"

@@ -2,6 +2,7 @@
 #include "ui/data/study/study_screen.h"
 
 #include "engine/report/report.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/prices/price_dialog.h"
 #include "ui/common/report_dialog.h"

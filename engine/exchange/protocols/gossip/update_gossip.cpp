@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/vector_ops.h"
 #include "engine/exchange/protocols/common/sparse_code.h"
 #include "engine/exchange/protocols/registration.h"
 
