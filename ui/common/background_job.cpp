@@ -11,6 +11,19 @@
 #include <utility>
 
 namespace gossip::ui {
+namespace {
+
+/// The event queue is its only owner, so the captures are destroyed on the GUI thread. With invokeMethod(), that
+/// happens on whichever thread is done last.
+struct CallbackEvent : QEvent {
+    using Callback = OrderedTask<std::function<void()>>;
+
+    explicit CallbackEvent(Callback task) : QEvent(User), callback(std::move(task)) {}
+
+    Callback callback;
+};
+
+}  // namespace
 
 bool BackgroundJob::start(const Work& work)
 {
@@ -27,7 +40,7 @@ bool BackgroundJob::start(const Work& work)
 QString BackgroundJob::startCancelable(CancelableWork work)
 {
     m_thread = {};  // Stops and joins a running task.
-    QCoreApplication::removePostedEvents(this, QEvent::MetaCall);
+    QCoreApplication::removePostedEvents(this, QEvent::User);
     try {
         m_thread =
             std::jthread([this, task = std::move(work)](const std::stop_token& stop) { postCompletion(task(stop)); });
@@ -41,7 +54,12 @@ QString BackgroundJob::startCancelable(CancelableWork work)
 
 void BackgroundJob::post(std::function<void()> callback)
 {
-    QMetaObject::invokeMethod(this, OrderedTask(std::move(callback)), Qt::QueuedConnection);
+    QCoreApplication::postEvent(this, new CallbackEvent(OrderedTask(std::move(callback))));
+}
+
+void BackgroundJob::customEvent(QEvent* event)
+{
+    static_cast<CallbackEvent*>(event)->callback();
 }
 
 void BackgroundJob::setBusy(bool busy)

@@ -50,6 +50,7 @@ Q_SIGNALS:
     void busyChanged(bool busy);
 
 private:
+    void customEvent(QEvent* event) override;
     void setBusy(bool busy);
     void postCompletion(Completion completion);
 
