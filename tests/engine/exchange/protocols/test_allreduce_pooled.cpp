@@ -26,13 +26,26 @@ struct TrainingRig {
     explicit TrainingRig(const RunSetup& setup)
         : serial({setup.effective, setup.work, listener, ledger}),
           group(serial.group()),
-          slot(setup.net)
+          slot(setup.net),
+          net(*setup.net)
     {}
+
+    /// Returns the parameters in plain order, because oneDNN may choose another layout for another batch size.
+    FlatArray parametersOf(int worker)
+    {
+        FlatArray flat;
+        group.copyParameters(worker, flat);
+        FlatArray plain(net.parameterCount());
+        net.exportPlain(flat, plain);
+        return plain;
+    }
+
     Listener listener;
     LostWeightLedger ledger;
     SerialScheduler serial;
     WorkerGroup& group;
     nn::ExecutionSlot slot;
+    const nn::Net& net;
 };
 
 Scenario scenarioOf(const char* protocol, const std::vector<std::string>& settings)
@@ -131,19 +144,16 @@ void TestAllreducePooled::allReduceIsPooled()
 
     TrainingRig workers(*many);
     TrainingRig pooled(*one);
-    FlatArray start;
-    pooled.group.copyParameters(0, start);
+    const FlatArray start = pooled.parametersOf(0);
     for (int step = 0; step < kSteps; ++step) {
         workers.serial.round(&workers.slot);
         pooled.serial.round(&pooled.slot);
     }
     QCOMPARE(workers.group.stepsDone(), std::uint64_t(kSteps * kWorkers));
-    FlatArray expected;
-    pooled.group.copyParameters(0, expected);
+    const FlatArray expected = pooled.parametersOf(0);
     QVERIFY(std::sqrt(squaredDistance(start, expected)) > 0.1);  // it did learn
     for (int worker = 0; worker < kWorkers; ++worker) {
-        FlatArray found;
-        workers.group.copyParameters(worker, found);
+        const FlatArray found = workers.parametersOf(worker);
         double largest = 0.0;
         for (std::size_t i = 0; i < found.size(); ++i) {
             largest = std::max(largest, double(std::abs(found[i] - expected[i])));
