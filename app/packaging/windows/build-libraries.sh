@@ -59,10 +59,9 @@ sodium() {
     make -C src install
 }
 
-# The transport shuts down the connections of intruders. ZeroMQ expects that on Linux, but would abort on Windows.
-# Its poller is the one that it uses with Microsoft's compiler. With select, some messages never arrive under Wine.
+# The poller is the one that ZeroMQ uses with Microsoft's compiler. With select, some messages never arrive under Wine.
 zeromq() {
-    sed -i 's/last_error == WSAECONNABORTED/(& || last_error == WSAESHUTDOWN)/' src/tcp.cpp
+    patch -p1 <"$here/zeromq.patch"
     with_cmake "ZMQ_HAVE_IPC $(echo BUILD_{STATIC,TESTS} WITH_{DOCS,PERF_TOOL} ENABLE_{DRAFTS,WS,CPACK})" \
         -D{ENABLE_CURVE,WITH_LIBSODIUM,WITH_LIBSODIUM_STATIC}=ON -DZMQ_WIN32_WINNT=0x0A00 -DPOLLER=epoll -DAPI_POLLER=select
     cp external/wepoll/license.txt $prefix/licenses/wepoll.txt
