@@ -360,7 +360,8 @@ void TestComparisonRuns::aTunedComparisonIsTheSameAfterStops()
     for (bool isComplete = false; !isComplete;) {
         const auto before = std::max<qsizetype>(1, endedRuns());
         const auto comparison = started(scenario, options, data);
-        QTRY_VERIFY_WITH_TIMEOUT(comparison->hasEnded() || endedRuns() > before, 60'000);
+        // Unlike QTRY_VERIFY, this does not look again after a success, when the file may be unreadable for a moment.
+        QVERIFY(QTest::qWaitFor([&] { return comparison->hasEnded() || endedRuns() > before; }, 60'000));
         comparison->requestStop();
         isComplete = comparison->wait().isComplete;
     }

@@ -239,8 +239,11 @@ private Q_SLOTS:
     {
         Rig rig;
         rig.node->maxBodyBytes = kMiB;
+        rig.greet(Lane::control, 1);  // Without it, the next heartbeat would close the bulk lanes uncounted.
+        rig.greet(Lane::bulk, 1);
+        QVERIFY(rig.until([&] { return rig.node->connectedPeers().size() == 2; }));
         for (int i = 0; i < 6; ++i) {
-            rig.greet(Lane::bulk).send(MessageStart{"", kMiB});
+            rig.greet(Lane::bulk, 1).send(MessageStart{"", kMiB});
         }
         QVERIFY(rig.until([&] { return rig.node->refused["too-many"] == 4; }));
         QVERIFY(rig.servesTheHonestPeer());
