@@ -22,7 +22,7 @@ namespace gossip {
 
 /// Version of the format that Archive writes and accepts. Increment it whenever the serialized form of any object
 /// changes.
-inline constexpr std::uint32_t kStateVersion = 20;
+inline constexpr std::uint32_t kStateVersion = 21;
 
 /// Upper bound on any time in a run, in seconds.
 inline constexpr double kMaxTimeS = 1e12;

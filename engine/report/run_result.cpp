@@ -164,10 +164,8 @@ void addRunTraffic(const Scenario& scenario, const Summary& summary, RankedMetri
 
 void addRunNotes(const Scenario& scenario, const Summary& summary, std::vector<LocalizedText>& notes)
 {
-    for (const std::optional<LocalizedText>& note : {evaluatedWorkerNote(scenario, summary), mergeNote(summary)}) {
-        if (note) {
-            notes.push_back(*note);
-        }
+    if (const std::optional<LocalizedText> note = evaluatedWorkerNote(scenario, summary)) {
+        notes.push_back(*note);
     }
     // Lost weight shifts the mean that plain averaging must find, but says little about a trained model.
     if (scenario.workload != Workload::training && summary.sumWeightLost + summary.sumWeightWaiting > 0.0) {

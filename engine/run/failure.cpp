@@ -61,21 +61,6 @@ void offerClipping(const TrainingSpec& training, std::vector<Remedy>& remedies)
     }
 }
 
-void offerRobustAggregation(const Scenario& scenario, std::vector<Remedy>& remedies)
-{
-    // Messages of NaN are rejected anyway.
-    const bool isAttacked = std::ranges::any_of(scenario.faults, [](const Fault& fault) {
-        return fault.kind == FaultKind::corrupt && fault.mode != CorruptMode::nan;
-    });
-    const auto merge = scenario.protocol.parameters.find("merge");
-    if (isAttacked && merge != scenario.protocol.parameters.end() && merge->second == 0.0) {
-        remedies.push_back({RemedyAction::change,
-                            {GOSSIP_TEXT("Try robust aggregation"), {}},
-                            {GOSSIP_TEXT("The median of several senders keeps a Byzantine worker's models out."), {}},
-                            {"protocol.merge=median"}});
-    }
-}
-
 /// Offered only if the test set shows that a class is rare and nothing makes up for that yet.
 void offerBalancedSampling(const TrainingSpec& training, const Summary& summary, std::vector<Remedy>& remedies)
 {
@@ -144,7 +129,6 @@ std::vector<Remedy> notLearnedRemedies(const Scenario& scenario, const Summary& 
     // A tenth of the lowest rate that is usual for the optimizer. Such steps are too short to do any damage.
     const bool isRateTiny = training.learningRate < (training.optimizer == Optimizer::adamw ? 1e-5 : 1e-3);
     std::vector<Remedy> remedies;
-    offerRobustAggregation(scenario, remedies);
     if (isRateTiny && training.learningRate > 0.0) {
         remedies.push_back(learningRateRemedy(GOSSIP_TEXT("Try ten times the learning rate"), training, 10.0));
     }
@@ -168,7 +152,6 @@ std::vector<Remedy> divergenceRemedies(const Scenario& scenario)
 {
     const TrainingSpec& training = scenario.training;
     std::vector<Remedy> remedies;
-    offerRobustAggregation(scenario, remedies);
     remedies.push_back(lowerLearningRate(training));
     offerClipping(training, remedies);
     if (training.momentum > 0.0 && training.optimizer == Optimizer::sgd) {

@@ -262,7 +262,6 @@ RunEnding RunEngine::conclude(const std::optional<RemoteSnapshot>& remote)
     history.busySByReplica = m_group.network().busyByReplica(history.final.metrics.timeS);
     history.rejectedMessages = m_group.rejectedCount();
     history.halfExchanges = m_group.incompleteExchanges();
-    history.altered = m_group.robustnessTotals();
     history.meanMoved = m_group.meanDrift();
     history.sumWeightLost = m_ledger.lostWeight();
     history.sumWeightWaiting = m_group.weightAwaitingResend();

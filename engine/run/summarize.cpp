@@ -114,8 +114,6 @@ void addCommunication(const RunSetup& setup, const History& history, Summary& su
     summary.busySByReplica = history.busySByReplica;
     summary.rejectedMessages = history.rejectedMessages;
     summary.halfExchanges = history.halfExchanges;
-    summary.alteredMessages = history.altered.messages;
-    summary.weightedSumMoved = history.altered.weightedSum;
     summary.meanMoved = history.meanMoved;
     summary.weights = history.final.weights;
     summary.sumWeightLost =

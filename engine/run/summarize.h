@@ -40,7 +40,6 @@ struct History {
     std::vector<double> busySByReplica;
     std::uint64_t rejectedMessages = 0;
     std::uint64_t halfExchanges = 0;
-    GroupView::RobustnessTotals altered;
     std::optional<double> meanMoved;
     double sumWeightLost = 0.0;  ///< In this process.
     double sumWeightWaiting = 0.0;

@@ -1218,14 +1218,6 @@
         <translation>勾配のノルムを%1までに抑え、1回の更新でモデルが壊れるのを防ぎます。</translation>
     </message>
     <message>
-        <source>Try robust aggregation</source>
-        <translation>異常PC対策を有効にして再実行</translation>
-    </message>
-    <message>
-        <source>The median of several senders keeps a Byzantine worker&apos;s models out.</source>
-        <translation>複数の送信元の中央値を使い、異常なモデルの影響を除きます。</translation>
-    </message>
-    <message>
         <source>Try balanced sampling</source>
         <translation>クラス均等サンプリングで再実行</translation>
     </message>
@@ -1376,14 +1368,6 @@
     <message>
         <source>Optimizer</source>
         <translation>オプティマイザー</translation>
-    </message>
-    <message>
-        <source>trimmed mean</source>
-        <translation>トリム平均</translation>
-    </message>
-    <message>
-        <source>median</source>
-        <translation>中央値</translation>
     </message>
     <message>
         <source>The processors of %1 and %2 lay the model out differently, and this protocol or int8 sends it in parts. Start all nodes with ONEDNN_MAX_CPU_ISA=AVX2, or send whole models by adding:%3</source>
@@ -2322,14 +2306,6 @@
         <translation>各PCが単独で学習したため、結果は各PCのモデルの平均値です。誤判定、クラス別の結果、エクスポートするモデルはPC %1のものです。</translation>
     </message>
     <message>
-        <source>Messages modified by robust aggregation: %1. This shifted the weighted sum of the models by a distance of %2.</source>
-        <translation>ロバスト集約でメッセージ%1件を補正しました。これにより、モデルの加重和が距離%2だけ変化しました。</translation>
-    </message>
-    <message>
-        <source>Messages modified by robust aggregation: %1.</source>
-        <translation>ロバスト集約でメッセージ%1件を補正しました。</translation>
-    </message>
-    <message>
         <source>None of %1 defects was missed, so the miss rate in production is below %2 (95 % confidence).</source>
         <translation>不良品%1個に対して見逃しはありませんでした。運用時の見逃し率は%2未満と推定されます（信頼水準95%）。</translation>
     </message>
@@ -2700,46 +2676,6 @@
     <message>
         <source>Local steps between communication rounds. More steps save bandwidth but let the models drift apart.</source>
         <translation>通信と通信の間に各PCが単独で学習するステップ数です。多いほど通信量が減り、モデルのばらつきが大きくなります。</translation>
-    </message>
-    <message>
-        <source>clip limits how far one message can move a model. This may not protect the training, because the other workers&apos; sums pass through the Byzantine worker.</source>
-        <translation>「クリッピング」は、1件のメッセージによるモデルの変化量を制限します。ほかのPCの合計値も異常PCを経由するため、学習を保護できない場合があります。</translation>
-    </message>
-    <message>
-        <source>Incoming values are clipped to this distance. With this protocol, 0 disables clipping, so set a positive value.</source>
-        <translation>受信した値をこの距離以内に制限します。この方式では0にすると制限されないため、正の値を指定してください。</translation>
-    </message>
-    <message>
-        <source>Robust aggregation</source>
-        <translation>異常PC対策（ロバスト集約）</translation>
-    </message>
-    <message>
-        <source>Defense against Byzantine workers. none merges incoming models as they are. clip limits their distance first. trimmed and median compare each parameter across recent senders and discard the extremes.</source>
-        <translation>異常PCへの対策です。「クリッピング」は、離れすぎたモデルの距離を制限してから統合します。「トリム平均」と「中央値」は、パラメータごとに直近の送信元の値を比較し、極端な値を除外します。</translation>
-    </message>
-    <message>
-        <source>Clipping radius</source>
-        <translation>クリッピング半径</translation>
-    </message>
-    <message>
-        <source>Incoming models are clipped to this distance. 0 uses the second-largest distance among recent senders.</source>
-        <translation>受信したモデルをこの距離以内に制限します。0の場合は、直近の送信元のうち2番目に大きい距離を使用します。</translation>
-    </message>
-    <message>
-        <source>Sender window</source>
-        <translation>比較する送信元の数</translation>
-    </message>
-    <message>
-        <source>Number of senders whose latest model is kept for comparison. A larger window tolerates more Byzantine senders but is staler.</source>
-        <translation>比較用に最新のモデルを保持する送信元の数です。多いほど異常PCに強くなりますが、古いモデルが含まれやすくなります。</translation>
-    </message>
-    <message>
-        <source>Values trimmed per side</source>
-        <translation>両端から除外する数</translation>
-    </message>
-    <message>
-        <source>Number of largest and of smallest values to discard. Set it to the number of Byzantine senders to tolerate.</source>
-        <translation>最大側と最小側からそれぞれ除外する値の数です。想定する異常PCの台数に合わせてください。</translation>
     </message>
     <message>
         <source>Step size of the outer optimizer, applied to the update from each round of local steps. 1 applies the full update.</source>
@@ -3660,10 +3596,6 @@
     <message>
         <source>by traffic budget (tokens)</source>
         <translation>通信量の上限</translation>
-    </message>
-    <message>
-        <source>clipping</source>
-        <translation>クリッピング</translation>
     </message>
     <message>
         <source>per sender (EL-Local)</source>
@@ -6676,6 +6608,10 @@
     <message>
         <source>Collect more examples of defects, and repeat the study.</source>
         <translation>不良の例をさらに集めて、導入評価をやり直してください。</translation>
+    </message>
+    <message>
+        <source>%1: robust aggregation was removed after version 2.0; delete this key</source>
+        <translation>%1：ロバスト集約はバージョン2.0を最後に廃止されました。このキーを削除してください</translation>
     </message>
 </context>
 <context>

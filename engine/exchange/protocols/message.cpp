@@ -55,7 +55,7 @@ void Message::serialize(Archive& archive)
     if (content == MessageContent::encoded) {
         serializeCode(archive, code);
     }
-    archive(senderStep, weight, kind, isTrusted, round, tag, scalar);
+    archive(senderStep, weight, kind, round, tag, scalar);
     archive.require(std::isfinite(scalar) && scalar >= 0.0F);
     serializeMembership(archive, members);
 }

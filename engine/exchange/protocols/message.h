@@ -74,8 +74,8 @@ struct OutgoingMessage {
 
 /// A message as a protocol receives it. The fields that it shares with OutgoingMessage have the same meaning.
 ///
-/// A protocol gets at the values through Worker::mix() or Worker::read(), which apply robust aggregation and record
-/// staleness. Only the functions with "raw" in their names go around both.
+/// Worker::mix() uses the values and records their staleness. A protocol that takes them from a function with "raw" in
+/// its name calls Worker::recordMix() itself.
 class Message {
 public:
     int from = 0;
@@ -84,8 +84,6 @@ public:
     SumWeight weight;
     MessageContent content = MessageContent::model;
     std::uint8_t kind = 0;
-    /// True if robust aggregation has already seen the values, or they are the receiver's own. It never travels.
-    bool isTrusted = false;
     std::uint32_t round = 0;
     std::uint32_t tag = 0;
     float scalar = 0.0F;
@@ -95,12 +93,9 @@ public:
     [[nodiscard]] std::size_t valueCount() const { return count; }
     /// Returns true if the message carries a complete parameter array.
     [[nodiscard]] bool isWhole() const { return parameters && count == parameters.get_deleter().pool->arraySize(); }
-    /// Returns the part of \p array, which is as long as the parameters, for which the message carries values.
-    [[nodiscard]] std::span<float> partOf(std::span<float> array) const { return array.subspan(offset, count); }
-    /// Returns an array that begins with the valueCount() values, or an empty one if there are none. Calling
-    /// Worker::robustify() and Worker::recordMix() is then up to the protocol.
+    /// Returns an array that begins with the valueCount() values, or an empty one if there are none.
     [[nodiscard]] std::span<float> rawValues() const { return parameters ? *parameters : std::span<float>(); }
-    /// Returns the payload of MessageContent::encoded, or null. Pass what it decodes to Worker::admit().
+    /// Returns the payload of MessageContent::encoded, or null.
     [[nodiscard]] const std::shared_ptr<const std::string>& rawCode() const { return code; }
     /// Returns the array to its pool and keeps the other fields.
     void dropValues();

@@ -4,7 +4,6 @@
 #include "engine/core/mutex.h"
 #include "engine/exchange/network/compression.h"
 #include "engine/exchange/network/network.h"
-#include "engine/exchange/protocols/common/robust_aggregator.h"
 #include "engine/exchange/protocols/registration.h"
 
 #include <algorithm>
@@ -16,18 +15,8 @@ namespace gossip {
 
 namespace {
 
-void addAggregationKeys(ProtocolEntry& entry)
-{
-    if (ProtocolInfo& info = entry.info; info.exchanges) {
-        std::ranges::move(OptionKeys::list(RobustAggregator::Options{.clipsOnly = info.clipsOnly}),
-                          std::back_inserter(info.parameters));
-    }
-}
-
 /// The entries as registerProtocol() collects them.
 struct Registrations {
-    Registrations() { std::ranges::for_each(entries, addAggregationKeys); }
-
     Mutex mutex;
     std::vector<ProtocolEntry> entries GOSSIP_GUARDED_BY(mutex) = builtInEntries();
     bool isClosed GOSSIP_GUARDED_BY(mutex) = false;
@@ -91,7 +80,6 @@ Result<void> checkEntry(const ProtocolEntry& entry)
 
 Result<void> registerProtocol(ProtocolEntry entry)
 {
-    addAggregationKeys(entry);
     GOSSIP_TRY(checkEntry(entry));
     const std::string& id = entry.info.id;
     Registrations& all = registrations();

@@ -46,9 +46,6 @@ struct ProtocolInfo {
     bool needsFixedLinks = false;  ///< Neighbors count rounds together, so the topology must not change with time.
     /// Sends slices of the flat parameter array, whose memory layout depends on the processor.
     bool sendsFragments = false;
-    /// The only robust aggregation is clipping to a fixed radius, because a sender represents many workers and must not
-    /// be outvoted, or because all workers must compute the same result.
-    bool clipsOnly = false;
     /// Why the protocol cannot run on several nodes (GOSSIP_TEXT). Empty if it can.
     std::string singleNodeReason = {};
 };

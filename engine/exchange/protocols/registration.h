@@ -76,8 +76,7 @@ ProtocolEntry makeEntry(ProtocolInfo info,
 /// Returns the entries that built_in.cpp lists.
 std::vector<ProtocolEntry> builtInEntries();
 
-/// Appends a protocol to the catalog of this process. Call it at the start of main(). The catalog adds the keys of
-/// robust aggregation to every protocol that exchanges anything.
+/// Appends a protocol to the catalog of this process. Call it at the start of main().
 ///
 /// The catalog closes when it is first read, whether by protocols() or findProtocol() or indirectly, for example by
 /// parsing a scenario. It never changes afterwards, so pointers into it stay valid and reading it needs no lock.

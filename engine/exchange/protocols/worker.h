@@ -14,7 +14,6 @@
 
 namespace gossip {
 
-class RobustAggregator;
 struct Scenario;
 
 /// What is the same for all workers throughout a run.
@@ -110,25 +109,12 @@ public:
 
     // --- Receiving ---
 
-    /// Mixes the message's values v into the parameters, x ← x + share (v − x), by way of read(). Aborts during a step.
-    void mix(Message& message, double share);
-    /// Returns the values of a message, as in Message::rawValues(), for a protocol with its own mixing rule. It applies
-    /// robust aggregation and records staleness.
-    /// \param share  Weight that the values will have in the result.
-    [[nodiscard]] std::span<float> read(Message& message, double share);
-    /// Like read(), for \p values that the protocol has decoded or reconstructed; they are changed in place.
-    /// \param reference  What an honest sender's values would be close to, of the same length. Empty means zeros.
-    void admit(int from, std::uint64_t senderStep, std::span<float> values, std::span<const float> reference,
-               double share);
-    /// The first half of read(): applies the scenario's defense against Byzantine senders, once per message.
-    /// \param reference  As for admit(); by default the corresponding parameters.
-    /// \param modelCount  Number of models of which the values are the sum.
-    void robustify(Message& message, std::optional<std::span<const float>> reference = {},
-                   std::uint32_t modelCount = 1);
-    /// The second half of read(): records the staleness of a model that is being mixed in.
+    /// Mixes the message's values v into the parameters, x ← x + share (v − x), and calls recordMix(). Aborts during a
+    /// step.
+    void mix(const Message& message, double share);
+    /// Records the staleness of a model that the protocol mixes in by a rule of its own.
+    /// \param share  Weight that the model has in the result.
     virtual void recordMix(int from, std::uint64_t senderStep, double share) = 0;
-    /// Returns false if no received value is ever changed, so that callers can skip preparing for that.
-    [[nodiscard]] bool hasRobustAggregator() const { return m_parts.aggregator != nullptr; }
 
     // --- Waiting ---
 
@@ -154,7 +140,6 @@ protected:
         const bool* isStepping;
         const std::atomic<std::uint64_t>* steps;
         RandomStream* random;
-        RobustAggregator* aggregator;  ///< Null if received values are used as they are.
     };
     explicit Worker(const Parts& parts) : m_parts(parts) {}
     ~Worker() = default;

@@ -51,12 +51,7 @@ double modelCopiesOfNode(const Scenario& scenario, int node)
     constexpr double kNotSaved = 4.0;          // The gradient, and the snapshots for evaluation and observers.
     const TrainingSpec& training = scenario.training;
     const double moments = training.optimizer == Optimizer::adamw ? 2.0 : training.momentum > 0.0 ? 1.0 : 0.0;
-    const double compared =
-        protocolParameter(scenario, "merge", 0.0) == 0.0
-            ? 0.0
-            : std::min(protocolParameter(scenario, "merge_senders", 1.0), 1.0 * scenario.workers.count);
-    return kWithCheckpoint * (kModelAndProtocol + moments + compared + kPerPeer * simultaneousPeers(scenario, node)) +
-           kNotSaved;
+    return kWithCheckpoint * (kModelAndProtocol + moments + kPerPeer * simultaneousPeers(scenario, node)) + kNotSaved;
 }
 
 double backboneBytes(const Dataset& dataset)

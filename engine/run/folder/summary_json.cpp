@@ -219,8 +219,6 @@ void diagnosticFields(JsonArchive& json, Summary& summary)
     json.field("sum_weight_lost", summary.sumWeightLost);
     json.optionalField("sum_weights", summary.weights, sumWeightFields);
     json.field("mean_moved", summary.meanMoved);
-    json.field("altered_messages", summary.alteredMessages);
-    json.field("weighted_sum_moved", summary.weightedSumMoved);
     json.field("sum_weight_waiting", summary.sumWeightWaiting);
     json.field("half_exchanges", summary.halfExchanges);
     json.field("evaluation_share", summary.evaluationShare);

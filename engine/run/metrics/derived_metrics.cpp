@@ -108,18 +108,6 @@ std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const
         {scenario.workerName(*summary.evaluatedWorker)}};
 }
 
-std::optional<LocalizedText> mergeNote(const Summary& summary)
-{
-    if (summary.alteredMessages == 0) {
-        return std::nullopt;
-    }
-    return LocalizedText{summary.weightedSumMoved > 0.0
-                             ? GOSSIP_TEXT("Messages modified by robust aggregation: %1. This shifted the weighted sum "
-                                           "of the models by a distance of %2.")
-                             : GOSSIP_TEXT("Messages modified by robust aggregation: %1."),
-                         {std::to_string(summary.alteredMessages), formatDistance(summary.weightedSumMoved)}};
-}
-
 TargetAccuracyMonitor::TargetAccuracyMonitor(const Scenario& scenario)
     : m_target(scenario.workload == Workload::training ? scenario.effectiveTargetAccuracy() : 0.0),
       m_metric(scenario.evaluation.metric)

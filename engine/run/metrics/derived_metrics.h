@@ -30,9 +30,6 @@ std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const Da
 /// Says whose model the detailed results belong to, or returns nullopt unless Summary::evaluatedWorker is set.
 std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary);
 
-/// Returns a note on how many messages robust aggregation (`protocol.merge`) altered, or nullopt if it altered none.
-std::optional<LocalizedText> mergeNote(const Summary& summary);
-
 /// Returns the mean share of the time up to \p record that the workers have waited, or nullopt at time 0.
 std::optional<double> waitedShare(const Record& record);
 

@@ -195,9 +195,6 @@ struct Summary {
     /// How far the averaged model drifted because workers mixed without neighbors that timed out, in the units of
     /// consensus_distance. Unset if no neighbor was left out.
     std::optional<double> meanMoved;
-    std::uint64_t alteredMessages = 0;  ///< Messages that protocol.merge altered before they were mixed.
-    /// The resulting shift ‖Σ w (altered − sent)‖, over the messages that had a sum-weight.
-    double weightedSumMoved = 0.0;
     /// For the averaging workload: the factor by which the consensus distance shrank per round (see ConsensusRate).
     std::optional<double> consensusContraction;
     std::size_t modelParameters = 0;

@@ -4,7 +4,9 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/scenario/scenario_document.h"
 
+#include <algorithm>
 #include <array>
+#include <string>
 
 namespace gossip::scenario {
 
@@ -12,6 +14,30 @@ namespace {
 
 constexpr std::array kRemovedLists{"network.matrix", "network.trace", "workers.trace"};  // They were empty by default.
 constexpr std::array kRemovedProtocols{"decoupled", "divshare", "gasloc", "noloco", "relay"};
+constexpr std::array kRemovedParameters{"merge", "clip_radius", "merge_senders", "trim"};
+
+/// Erases the removed parameters from \p section, which is at \p path and holds the settings of the protocol \p id.
+Result<void> dropRemovedParameters(Json& section, const std::string& path, const Json& id)
+{
+    const ProtocolInfo* protocol = id.is_string() ? findProtocol(id.get<std::string>()) : nullptr;
+    if (protocol == nullptr || !section.is_object()) {
+        return {};  // The parser reports this.
+    }
+    // A program may have registered its own protocol with such a parameter.
+    const auto isRemoved = [protocol](const char* key) {
+        return std::ranges::count(protocol->parameters, key, &ParameterInfo::key) == 0;
+    };
+    if (isRemoved("merge") && section.value("merge", Json("none")) != "none") {
+        return error(GOSSIP_TEXT("%1: robust aggregation was removed after version 2.0; delete this key"),
+                     {pathTo(path, "merge")});
+    }
+    for (const char* key : kRemovedParameters) {
+        if (isRemoved(key)) {
+            section.erase(key);
+        }
+    }
+    return {};
+}
 
 }  // namespace
 
@@ -29,8 +55,18 @@ Result<void> dropRemovedFeatures(Json& document)
             eraseValue(document, pathTo("protocol_overrides", id));
         }
     }
-    const Json* id = findValue(document, "protocol.id");
-    return id != nullptr ? refuseRemovedProtocol(*id) : Result<void>();
+    if (const auto all = document.find("protocol_overrides"); all != document.end() && all->is_object()) {
+        for (const auto& [id, section] : all->items()) {
+            GOSSIP_TRY(dropRemovedParameters(section, pathTo("protocol_overrides", id), id));
+        }
+    }
+    const auto section = document.find("protocol");
+    if (section == document.end() || !section->is_object()) {
+        return {};
+    }
+    const Json id = section->value("id", Json(ProtocolSpec().id));
+    GOSSIP_TRY(refuseRemovedProtocol(id));
+    return dropRemovedParameters(*section, "protocol", id);
 }
 
 Result<void> refuseRemovedProtocol(const Json& id)

@@ -89,7 +89,6 @@ bool GroupState::returnMessage(Replica& replica, RoutedMessage& message, double 
     if (!replica.protocol->state().weight || !message.hasValues() || !allFinite(message.values())) {
         return false;
     }
-    message.isTrusted = true;
     inform(replica, {Notice::returned, &message}, nowS);
     return true;
 }

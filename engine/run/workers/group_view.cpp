@@ -134,21 +134,6 @@ void GroupView::visitWeights(const WeightVisitor& visit) const
     }
 }
 
-GroupView::RobustnessTotals GroupView::robustnessTotals() const
-{
-    std::vector<double> sum(m_shared.work->flatSize(), 0.0);
-    std::uint64_t messages = 0;
-    for (const auto& replica : m_shared.replicas) {
-        const Lock lock(replica->mutex);
-        if (replica->aggregator) {
-            messages += replica->aggregator->alteredCount();
-            addTo(std::span(sum).first(replica->aggregator->weightedShift().size()),
-                  replica->aggregator->weightedShift());
-        }
-    }
-    return {messages, std::sqrt(std::inner_product(sum.begin(), sum.end(), sum.begin(), 0.0))};
-}
-
 std::optional<double> GroupView::meanDrift() const
 {
     std::vector<double> sum(m_shared.work->flatSize(), 0.0);

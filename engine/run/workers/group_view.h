@@ -73,12 +73,6 @@ public:
     [[nodiscard]] std::uint64_t rejectedCount() const { return m_shared.rejected.load(); }
     /// Returns how far skipped neighbors have shifted the global mean, or nullopt if no neighbor was skipped.
     [[nodiscard]] std::optional<double> meanDrift() const;
-    /// The total effect of robust aggregation.
-    struct RobustnessTotals {
-        std::uint64_t messages = 0;  ///< Number of modified messages.
-        double weightedSum = 0.0;    ///< Norm of the resulting change of Σ w·x.
-    };
-    [[nodiscard]] RobustnessTotals robustnessTotals() const;  ///< Summed over the RobustAggregator of every replica.
     [[nodiscard]] double weightAwaitingResend() const;
     /// Returns the number of pairwise exchanges applied on one side only, because the reply was lost permanently or
     /// awaits retransmission.

@@ -31,7 +31,6 @@ Replica::Replica(int number, const Scenario& scenario, FlatArray start, std::uni
       x(std::move(start)),
       work(std::move(ownWork)),
       protocol(std::move(ownProtocol)),
-      aggregator(RobustAggregator::create(scenario.protocol)),
       exchangeRandom(scenario.seed, RandomPurpose::exchange, std::uint32_t(number)),
       rejoinRandom(scenario.seed, RandomPurpose::scheduler, std::uint32_t(number)),
       corruptNoise(scenario.seed, RandomPurpose::noise, std::uint32_t(number) | 0x80000000U)
@@ -69,9 +68,6 @@ void Replica::serialize(Archive& archive)
         work->serialize(archive, stepping);
     }
     protocol->serialize(archive);
-    if (aggregator) {
-        aggregator->serialize(archive);
-    }
     archive(exchangeRandom, rejoinRandom, corruptNoise);
     archive.paddedOptional(corruption, [&](CorruptMode& mode) { archive.enumeration(mode, CorruptMode::labelFlip); });
     archive(steps);

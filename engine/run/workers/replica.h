@@ -5,7 +5,6 @@
 #include "engine/core/mutex.h"
 #include "engine/core/philox.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/exchange/protocols/common/robust_aggregator.h"
 #include "engine/exchange/protocols/protocol.h"
 #include "engine/run/workers/routed_message.h"
 #include "engine/run/workers/work.h"
@@ -78,8 +77,6 @@ struct alignas(64) Replica {
     FlatArray x GOSSIP_GUARDED_BY(mutex);
     const std::unique_ptr<LocalWork> work;  ///< Its compute() runs without the lock; its other members need it.
     const std::unique_ptr<Protocol> protocol GOSSIP_PT_GUARDED_BY(mutex);
-    /// Null if received models are mixed unmodified.
-    const std::unique_ptr<RobustAggregator> aggregator GOSSIP_PT_GUARDED_BY(mutex);
     /// The point at which the current step evaluates its gradient, usually x. The step reads it without the lock, so it
     /// must not be modified until the step has ended.
     std::span<const float> gradientPoint;

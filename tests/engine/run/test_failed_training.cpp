@@ -239,9 +239,9 @@ void TestFailedTraining::aDivergedModelCannotBeExported()
 
 void TestFailedTraining::aSurvivedAttackIsNoFailure()
 {
-    for (const std::string mode : {"nan", "scale"}) {
-        const auto run = startRun(onStripes(
-            {"protocol.merge=clip", R"(faults=[{"kind": "corrupt", "workers": [3], "mode": ")" + mode + R"("}])"}));
+    for (const std::string mode : {"nan", "noise"}) {
+        const auto run =
+            startRun(onStripes({R"(faults=[{"kind": "corrupt", "workers": [3], "mode": ")" + mode + R"("}])"}));
         QCOMPARE(run->wait().outcome, RunState::finished);
         QVERIFY(run->wait().warnings.empty());
     }
@@ -321,8 +321,6 @@ void TestFailedTraining::remediesFitTheScenario()
     QCOMPARE(remedySettings(tuned, summary), (Settings{"training.learning_rate=0.01", "stop.steps=600"}));
     QCOMPARE(remedySettings(onStripes({"protocol.id=allreduce", "training.learning_rate=1e-5"}), summary),
              (Settings{"training.learning_rate=0.0001", "stop.steps=600"}));
-    const std::string attack = R"(faults=[{"kind": "corrupt", "workers": [3], "mode": "scale"}])";
-    QCOMPARE(remedySettings(onStripes({attack}), summary).front(), std::string("protocol.merge=median"));
 
     summary.final.metrics.steps = 200;
     QCOMPARE(remedySettings(tuned, summary).front(), std::string("stop.steps=600"));

@@ -169,7 +169,7 @@ void GlobalAverage::sendStage(Worker& worker)
     }
 }
 
-void GlobalAverage::addRingChunk(Worker& worker, Message& message)
+void GlobalAverage::addRingChunk(const Worker& worker, const Message& message)
 {
     const auto n = std::uint32_t(m_members->workers.size());
     const auto [first, count] =
@@ -179,7 +179,6 @@ void GlobalAverage::addRingChunk(Worker& worker, Message& message)
     const auto scale = [mine](float factor, float divisor) {
         std::ranges::transform(mine, mine.begin(), [=](float value) { return factor * value / divisor; });
     };
-    worker.robustify(message, worker.parameters().subspan(first, count), isSum ? m_stage + 1 : 1);
     if (!message.hasValues()) {  // The worker's own values, or later its partial sum, replace a rejected chunk.
         isSum ? scale(float(m_stage + 2), 1.0F) : scale(1.0F, float(m_stage + 2 - n));
     } else if (isSum) {
@@ -193,7 +192,7 @@ void GlobalAverage::addRingChunk(Worker& worker, Message& message)
 }
 
 /// \param messages  One from each other member, in ascending order.
-void GlobalAverage::addChunksOfAll(Worker& worker, std::span<Message> messages)
+void GlobalAverage::addChunksOfAll(const Worker& worker, std::span<const Message> messages)
 {
     const auto partOf = [&](std::span<float> array, int from) {
         const auto [first, count] =
@@ -208,8 +207,7 @@ void GlobalAverage::addChunksOfAll(Worker& worker, std::span<Message> messages)
     for (std::size_t place = 0; place <= messages.size(); ++place) {
         std::span<const float> values = mine;
         if (place != ownPlace) {
-            Message& message = messages[place < ownPlace ? place : place - 1];
-            worker.robustify(message, partOf(worker.parameters(), message.from));
+            const Message& message = messages[place < ownPlace ? place : place - 1];
             values = message.rawValues().first(message.valueCount());
             if (m_stage > 0) {
                 std::ranges::copy(values, partOf(m_work, message.from).begin());

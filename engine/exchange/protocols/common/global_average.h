@@ -74,8 +74,8 @@ private:
     void start(Worker& worker);
     void setTimer(Worker& worker);
     void sendStage(Worker& worker);
-    void addRingChunk(Worker& worker, Message& message);
-    void addChunksOfAll(Worker& worker, std::span<Message> messages);
+    void addRingChunk(const Worker& worker, const Message& message);
+    void addChunksOfAll(const Worker& worker, std::span<const Message> messages);
     void keepChunk(Worker& worker, Message message);
     void processBufferedChunks(Worker& worker);
     void finish(Worker& worker);

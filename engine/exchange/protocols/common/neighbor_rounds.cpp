@@ -113,7 +113,8 @@ bool NeighborRounds::tryMix(Worker& worker)
             ++m_balance.skippedCount;
             continue;
         }
-        const std::span<const float> other = worker.read(*message, column.weight);
+        worker.recordMix(message->from, message->senderStep, column.weight);
+        const std::span<const float> other = message->rawValues();
         const auto weight = float(column.weight);
         for (std::size_t i = 0; i < x.size(); ++i) {
             x[i] += weight * (other[i] - m_sentParameters[i]);
@@ -134,7 +135,6 @@ void NeighborRounds::startWaiting(Worker& worker)
 
 void NeighborRounds::receive(Worker& worker, Message message)
 {
-    worker.robustify(message);
     m_absent.erase(message.from);
     if (message.kind == kNeighborGreeting && !m_sentParameters.empty()) {
         send(worker, message.from, kNeighborAnswer);  // Messages sent to it earlier were lost in its crash.

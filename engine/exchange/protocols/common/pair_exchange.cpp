@@ -15,21 +15,6 @@ enum PairMessage : std::uint8_t { kPairRejoinState, kOffer, kPairAnswer, kRefusa
 
 constexpr double kMaxOfferLifetimeS = 60.0;  ///< Applies unless the timeout itself is longer.
 
-/// An answer is a move toward the partner's model. Reconstructs that model, robustifies it and converts it back.
-void robustifyAnswer(Worker& worker, Message& answer, float rate)
-{
-    if (!worker.hasRobustAggregator()) {
-        return;
-    }
-    const std::span<const float> x = worker.parameters();
-    const std::span<float> values = answer.rawValues();
-    std::transform(values.begin(), values.end(), x.begin(), values.begin(),
-                   [rate](float move, float own) { return own + move / rate; });
-    worker.robustify(answer);
-    std::transform(values.begin(), values.end(), x.begin(), values.begin(),
-                   [rate](float other, float own) { return rate * (other - own); });
-}
-
 }  // namespace
 
 void PairExchange::offer(Worker& worker, int to)
@@ -104,8 +89,8 @@ void PairExchange::processDeferred(Worker& worker)
 void PairExchange::process(Worker& worker, Message& message)
 {
     if (message.kind == kPairAnswer) {
-        robustifyAnswer(worker, message, m_rate);
-        addScaled(worker.parameters(), worker.read(message, double(m_rate)), 1.0F);
+        worker.recordMix(message.from, message.senderStep, double(m_rate));
+        addScaled(worker.parameters(), message.rawValues(), 1.0F);
     }
     if (message.kind != kOffer) {
         resolveOffer(worker, message);
@@ -125,7 +110,8 @@ void PairExchange::answer(Worker& worker, Message& offered)
         return;  // The link is saturated with answers to workers that timed out and offered again.
     }
     const std::span<float> x = worker.parameters();
-    const std::span<float> other = worker.read(offered, double(m_rate));
+    const std::span<float> other = offered.rawValues();
+    worker.recordMix(offered.from, offered.senderStep, double(m_rate));
     for (std::size_t i = 0; i < x.size(); ++i) {
         const float delta = m_rate * (other[i] - x[i]);
         x[i] += delta;

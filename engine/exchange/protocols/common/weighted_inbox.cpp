@@ -8,9 +8,8 @@
 
 namespace gossip {
 
-void WeightedInbox::add(Worker& worker, Message message)
+void WeightedInbox::add(Message message)
 {
-    worker.robustify(message);
     recordOrigin(message);
     if (m_merged) {
         m_merged->merge(message, MergePolicy::byWeight);

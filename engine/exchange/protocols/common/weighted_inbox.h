@@ -12,8 +12,7 @@ namespace gossip {
 /// unchanged, so the inbox holds one array however many messages arrive.
 class WeightedInbox {
 public:
-    /// Applies robust aggregation to a model and merges it into the inbox.
-    void add(Worker& worker, Message message);
+    void add(Message message);
     /// Mixes the inbox (x_s, w_s), which must not be empty, into the parameters: x ← (w x + w_s x_s)/(w + w_s), where w
     /// is \p own. Records each sender's staleness and empties the inbox.
     /// \return w_s

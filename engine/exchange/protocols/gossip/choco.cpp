@@ -307,13 +307,10 @@ private:
                 ++m_balance.skippedCount;
                 continue;
             }
-            // The stored copy must remain exactly what its owner published.
-            FlatArray scratch = worker.hasRobustAggregator() ? link.copy : FlatArray();
-            FlatArray& other = worker.hasRobustAggregator() ? scratch : link.copy;
             const auto pull = float(m_options.gamma * column.weight);
-            worker.admit(column.worker, link.senderStep, other, m_publicCopy, double(pull));
+            worker.recordMix(column.worker, link.senderStep, double(pull));
             for (std::size_t i = 0; i < x.size(); ++i) {
-                x[i] += pull * (other[i] - m_publicCopy[i]);
+                x[i] += pull * (link.copy[i] - m_publicCopy[i]);
             }
         }
         if (worker.timeoutS() > 0.0) {

@@ -93,7 +93,8 @@ public:
     {
         float count = 1.0F;
         for (auto& [from, message] : m_inbox) {  // A running mean gives all models the same share in the end.
-            mixInto(worker.parameters(), worker.read(message, 1.0 / double(1 + m_inbox.size())), 1.0F / ++count);
+            worker.recordMix(from, message.senderStep, 1.0 / double(1 + m_inbox.size()));
+            mixInto(worker.parameters(), message.rawValues(), 1.0F / ++count);
         }
         m_inbox.clear();
     }
@@ -110,9 +111,8 @@ public:
         }
     }
 
-    void receive(Worker& worker, Message message) override
+    void receive(Worker&, Message message) override
     {
-        worker.robustify(message);
         if (message.isWhole() && message.round >= m_inbox[message.from].round) {
             m_inbox[message.from] = std::move(message);
         }

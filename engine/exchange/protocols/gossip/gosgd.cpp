@@ -41,14 +41,14 @@ void GoSgd::push(Worker& worker, OutgoingMessage outgoing)
     m_probability.spendToken();
 }
 
-void GoSgd::receive(Worker& worker, Message message)
+void GoSgd::receive(Worker&, Message message)
 {
-    m_inbox.add(worker, std::move(message));
+    m_inbox.add(std::move(message));
 }
 
 // --- Faults and measurements ---
 
-void GoSgd::handle(Worker& worker, const Notice& notice)
+void GoSgd::handle(Worker&, const Notice& notice)
 {
     if (notice.kind == Notice::crashed) {
         m_weight = SumWeight();
@@ -56,7 +56,7 @@ void GoSgd::handle(Worker& worker, const Notice& notice)
     } else if (notice.kind == Notice::rejoined) {
         m_weight = notice.weight;
     } else if (notice.kind == Notice::returned) {
-        m_inbox.add(worker, std::move(*notice.message));
+        m_inbox.add(std::move(*notice.message));
     } else if (notice.kind == Notice::probabilitySet) {
         m_probability.setProbability(notice.probability);
     }

@@ -45,10 +45,9 @@ public:
         }
     }
 
-    void receive(Worker& worker, Message message) override
+    void receive(Worker&, Message message) override
     {
         Message& newest = m_inbox.emplace_back(std::move(message));
-        worker.robustify(newest);
         if (m_inbox.size() > 1) {
             mixInto(m_inbox.front().rawValues(), newest.rawValues(), float(0.5 / inboxShare()));
             newest.dropValues();

@@ -129,17 +129,12 @@ public:
         startIfNew(worker);
         if (message.rawCode()) {
             readHeader(message);
-            SparseVector update = decodeSparse(*message.rawCode(), m_model.size()).value_or(SparseVector());
-            const std::vector<float> unclipped = worker.hasRobustAggregator() ? update.values : std::vector<float>();
-            worker.admit(message.from, message.senderStep, update.values, {}, 1.0 / worker.workers());
-            if (worker.hasRobustAggregator() && update.values != unclipped) {
-                askForModels(worker);  // The sender has applied the whole update.
-            }
-            apply(worker, update);
+            worker.recordMix(message.from, message.senderStep, 1.0 / worker.workers());
+            apply(worker, decodeSparse(*message.rawCode(), m_model.size()).value_or(SparseVector()));
         } else if (message.isWhole() && wantsModels()) {
-            const std::span<float> pushed = worker.read(message, 0.5);
-            addScaled(pushed, m_recent, std::min(1.0F, 2.0F * delay()));
-            mixInto(worker.parameters(), pushed, 0.5F);
+            addScaled(message.rawValues(), m_recent, std::min(1.0F, 2.0F * delay()));
+            worker.recordMix(message.from, message.senderStep, 0.5);
+            mixInto(worker.parameters(), message.rawValues(), 0.5F);
             std::ranges::copy(worker.parameters(), m_model.begin());
         }
     }
@@ -300,8 +295,7 @@ ProtocolEntry updateGossipEntry()
                          "waits, which pays off on slow links and with stragglers. It ignores the topology, and suits "
                          "tens of workers, not thousands."),
          .source = "after Zhu et al. 2021, Demers et al. 1987",
-         .sendsFragments = true,
-         .clipsOnly = true},
+         .sendsFragments = true},
         traffic);
     entry.applyOverrides = [](Scenario& scenario) {
         // These workers start apart, and updates alone would never bring them together.

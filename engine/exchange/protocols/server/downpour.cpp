@@ -92,7 +92,6 @@ public:
 private:
     std::span<const float> applyPush(Worker& server, Message& push) override
     {
-        server.robustify(push, std::span<const float>());  // A push is an update, so it is compared with zero.
         addScaled(server.parameters(), push.rawValues(), 1.0F);
         return server.parameters();
     }

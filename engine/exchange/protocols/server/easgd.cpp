@@ -89,7 +89,6 @@ public:
 private:
     std::span<const float> applyPush(Worker& server, Message& push) override
     {
-        server.robustify(push);
         const std::span<float> center = server.parameters();
         const std::span<float> move = push.rawValues();
         for (std::size_t i = 0; i < center.size(); ++i) {

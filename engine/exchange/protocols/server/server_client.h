@@ -9,8 +9,7 @@ namespace gossip {
 /// server and waits for the reply. After a timeout it continues training without the exchange. A rejoining worker
 /// restores the server's parameters. Messages: 2/tau per step.
 ///
-/// Workers trust their server, so only pushes go through robust aggregation. Staleness counts the steps of a sender,
-/// and a server takes none, so these protocols report no staleness.
+/// Staleness counts the steps of a sender, and a server takes none, so these protocols report no staleness.
 class ServerClient : public Protocol {
 public:
     /// \param replies  The merge policy with which the server replies.

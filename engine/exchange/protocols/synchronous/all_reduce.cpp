@@ -14,8 +14,8 @@ namespace {
 /// schedule in time gives each a slightly different one.
 ///
 /// Equal updates keep the models equal but cannot make them so. After a fault, a new group therefore first averages
-/// its parameters and restarts its optimizers. Robust aggregation gives each worker its own result, and some workloads
-/// have no gradients; there the workers average their updated parameters at every step.
+/// its parameters and restarts its optimizers. In a workload without gradients, the workers average their
+/// parameters at every step.
 class AllReduceSgd : public GlobalAverage {
 public:
     struct Options {
@@ -56,14 +56,11 @@ public:
 private:
     enum class Gradient { none, computed, sent };
 
-    static bool sharesGradients(Worker& worker)
-    {
-        return worker.optimizer() != nullptr && !worker.hasRobustAggregator();
-    }
+    static bool sharesGradients(Worker& worker) { return worker.optimizer() != nullptr; }
 
     Operand contribution(Worker& worker) override
     {
-        WorkerOptimizer* optimizer = sharesGradients(worker) ? worker.optimizer() : nullptr;
+        WorkerOptimizer* optimizer = worker.optimizer();
         if (optimizer != nullptr && !isNewGroup()) {
             m_gradient = Gradient::sent;
             return {optimizer->gradient(), optimizer->learningRate()};
@@ -115,8 +112,7 @@ ProtocolEntry allReduceEntry()
          .reliable = true,
          .barrier = true,
          .family = ProtocolFamily::allReduce,
-         .sendsFragments = true,
-         .clipsOnly = true},
+         .sendsFragments = true},
         traffic);
     entry.applyOverrides = [](Scenario& scenario) {
         // All-reduce is the exact reference. Sparse broadcast is its compressed counterpart.

@@ -58,7 +58,6 @@ public:
             m_group = message.members;
             m_round = message.round;
             m_pendingState.assign(message.rawValues().begin(), message.rawValues().end());
-            message.isTrusted = true;  // It becomes this worker's own model.
             m_rounds.restart(m_round);
             m_rounds.receive(worker, std::move(message));
             if (!worker.isStepping()) {

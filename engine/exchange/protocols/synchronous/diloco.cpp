@@ -104,8 +104,7 @@ ProtocolEntry dilocoEntry()
          .reliable = true,
          .barrier = true,
          .family = ProtocolFamily::localSgd,
-         .sendsFragments = true,
-         .clipsOnly = true},
+         .sendsFragments = true},
         traffic);
 }
 

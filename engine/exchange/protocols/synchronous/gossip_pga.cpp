@@ -131,8 +131,7 @@ ProtocolEntry gossipPgaEntry()
          .barrier = true,
          .mixing = MixingModel::neighborsInPart,
          .needsFixedLinks = true,
-         .sendsFragments = true,
-         .clipsOnly = true},
+         .sendsFragments = true},
         traffic);
 }
 

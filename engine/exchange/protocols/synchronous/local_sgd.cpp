@@ -41,8 +41,7 @@ ProtocolEntry localSgdEntry()
          .reliable = true,
          .barrier = true,
          .family = ProtocolFamily::localSgd,
-         .sendsFragments = true,
-         .clipsOnly = true},
+         .sendsFragments = true},
         traffic);
 }
 

@@ -243,10 +243,11 @@ private:
         }
         const float share = 1.0F / float(round.size());
         for (const auto& [from, update] : round) {
-            // The worker decodes and clips its own update too, so that it computes exactly what the others do.
-            SparseVector sparse = decodeSparse(*update.code, m_shared.size()).value_or(SparseVector());
-            worker.admit(from, update.senderStep, sparse.values, {}, double(share));
-            sparse.addTo(m_shared, share);
+            // The worker decodes its own update too, so that it computes exactly what the others do.
+            decodeSparse(*update.code, m_shared.size()).value_or(SparseVector()).addTo(m_shared, share);
+            if (from != worker.id()) {
+                worker.recordMix(from, update.senderStep, double(share));
+            }
         }
         beginVersion(worker, {m_version.updates + std::uint32_t(round.size()), checksumOfModel(m_shared)});
     }
@@ -302,8 +303,7 @@ ProtocolEntry sparseBroadcastEntry()
          .source = "after Sattler et al. 2019, arXiv 1903.02891",
          .reliable = true,
          .family = ProtocolFamily::allReduce,
-         .sendsFragments = true,
-         .clipsOnly = true},
+         .sendsFragments = true},
         traffic);
     // The updates have their own code, and a worker that catches up needs the exact model.
     entry.applyOverrides = [](Scenario& scenario) { scenario.network.compression = Compression::none; };

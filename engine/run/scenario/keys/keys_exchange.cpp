@@ -186,9 +186,6 @@ void addParameterKeys(const Rows& rows, const std::string& section, const Info& 
                                        {"ring", GOSSIP_TEXT("ring")},
                                        {"sharded", GOSSIP_TEXT("sharded exchange")},
                                        {"direct", GOSSIP_TEXT("direct exchange")},
-                                       {"clip", GOSSIP_TEXT("clipping")},
-                                       {"trimmed", GOSSIP_TEXT("trimmed mean")},
-                                       {"median", GOSSIP_TEXT("median")},
                                        {"local", GOSSIP_TEXT("per sender (EL-Local)")},
                                        {"oracle", GOSSIP_TEXT("coordinated (EL-Oracle)")}};
     Key::Writer variant;

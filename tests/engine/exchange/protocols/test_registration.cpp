@@ -134,7 +134,6 @@ private Q_SLOTS:
     void mixingDuringAStepAborts();
     void theLargestTimerTokenComesBack();
     void mixingRecordsStaleness();
-    void mixingAppliesRobustAggregation();
     void aRejoiningWorkerIsAnswered();
     void keptMessagesSurviveACheckpoint();
     void anyArrayCanBeTheGradientPoint();
@@ -164,7 +163,6 @@ void TestRegistration::initTestCase()
     QVERIFY(refuses([](ProtocolEntry& e) { e.info.parameters[0].key = "timeout_s"; }));
     QVERIFY(refuses([](ProtocolEntry& e) { e.info.parameters[0].key = "a.b"; }));
     QVERIFY(refuses([](ProtocolEntry& e) { e.info.parameters[0].defaultValue = 0; }));
-    QVERIFY(refuses([](ProtocolEntry& e) { e.info.parameters[0].key = "merge"; }));
     QVERIFY(findProtocol("refused") == nullptr);
 }
 
@@ -234,13 +232,6 @@ void TestRegistration::mixingRecordsStaleness()
     // A step takes 10 ms, so a model is mixed in three steps after it was sent.
     DriftingRig rig({"protocol.id=minimal", "network.latency_ms=25"});
     QCOMPARE(rig.simulated.group().snapshot(1.0).metrics.stalenessMean.value_or(0.0), 3.0);
-}
-
-void TestRegistration::mixingAppliesRobustAggregation()
-{
-    const DriftingRig rig(
-        {"workload=averaging", "protocol.id=minimal", "protocol.merge=clip", "protocol.clip_radius=0.01"});
-    QVERIFY(std::abs(std::sqrt(squaredDistance(rig.held[0][1], rig.held[0][0])) - 0.005) < 1e-5);
 }
 
 void TestRegistration::aRejoiningWorkerIsAnswered()

@@ -10,13 +10,14 @@ namespace test_old_scenarios {
 using namespace gossip;
 using namespace gossip::test;
 
-/// Tests files that version 1.0 shipped or wrote.
+/// Tests files that earlier versions shipped or wrote.
 class TestOldScenarios : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void filesLoadWithAllTheirValues();
     void aRemovedKeyIsRefusedOnlyIfItIsUsed();
     void aRemovedProtocolIsRefusedOnlyIfItIsUsed();
+    void robustAggregationIsRefusedOnlyIfItIsUsed();
 };
 
 void TestOldScenarios::filesLoadWithAllTheirValues()
@@ -31,6 +32,9 @@ void TestOldScenarios::filesLoadWithAllTheirValues()
         both.merge_patch(nlohmann::json::parse(text));
         for (const char* removed : {"decoupled", "gasloc", "noloco", "relay"}) {
             both["protocol_overrides"].erase(removed);
+        }
+        for (const char* removed : {"merge", "clip_radius", "merge_senders", "trim"}) {
+            both["protocol"].erase(removed);
         }
         QCOMPARE(both.dump(), loaded.dump());
     }
@@ -53,6 +57,26 @@ void TestOldScenarios::aRemovedProtocolIsRefusedOnlyIfItIsUsed()
         const std::string json = R"({"protocol": {"tau": 3, "id": ")" + id + R"("}})";
         QVERIFY(parseScenario(json).error().str().starts_with("protocol.id: " + id + " was removed"));
         QVERIFY(parseScenario(json, {"protocol.id=gosgd"}));
+    }
+}
+
+void TestOldScenarios::robustAggregationIsRefusedOnlyIfItIsUsed()
+{
+    const auto read = [](const std::string& before, const std::string& merge, const std::string& after) {
+        return parseScenario(before + R"({"clip_radius": 2, "merge_senders": 5, "trim": 2, "merge": ")" + merge +
+                             "\"}" + after);
+    };
+    QCOMPARE(toJson(*read(R"({"protocol": )", "none", "}")), toJson(*parseScenario("{}")));
+    QVERIFY(read(R"({"protocol_overrides": {"easgd": )", "none", "}}"));
+    for (const char* merge : {"clip", "trimmed", "median"}) {
+        QVERIFY(read(R"({"protocol": )", merge, "}")
+                    .error()
+                    .str()
+                    .starts_with("protocol.merge: robust aggregation was removed"));
+        QVERIFY(read(R"({"protocol_overrides": {"easgd": )", merge, "}}")
+                    .error()
+                    .str()
+                    .starts_with("protocol_overrides.easgd.merge: robust aggregation was removed"));
     }
 }
 

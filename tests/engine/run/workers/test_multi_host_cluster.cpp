@@ -496,12 +496,7 @@ private Q_SLOTS:
     }
 
     /// This test finds most defects only under AddressSanitizer.
-    void forgedMessagesBreakNoProtocol_data()
-    {
-        addRows(multiHostProtocols() +
-                    multiHostProtocols().replaceInStrings("protocol.id", "protocol.merge=clip protocol.id"),
-                8);
-    }
+    void forgedMessagesBreakNoProtocol_data() { addRows(multiHostProtocols(), 8); }
     void forgedMessagesBreakNoProtocol()
     {
         QFETCH(QString, settings);
