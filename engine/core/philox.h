@@ -23,7 +23,6 @@ enum class RandomPurpose : std::uint32_t {
     scheduler,
     topology,
     speed,
-    matching,
     search = 15  ///< The numbers select the streams, so they must not change.
 };
 

@@ -2638,30 +2638,6 @@
         <translation>CHOCO-SGD（choco）は1台のPCでのみ実行できます。実際の回線では、圧縮した差分もモデル全体と同じ通信量になるためです。d-psgdとnetwork.compressionの併用をお試しください。</translation>
     </message>
     <message>
-        <source>Fan-out s</source>
-        <translation>送信先の台数s</translation>
-    </message>
-    <message>
-        <source>Number of random peers that each model is sent to.</source>
-        <translation>モデルを送る相手の数です。相手はランダムに選びます。</translation>
-    </message>
-    <message>
-        <source>Epidemic Learning</source>
-        <translation>Epidemic Learning</translation>
-    </message>
-    <message>
-        <source>Each worker sends its model to a few random peers and averages the models it receives. No worker waits and updates spread quickly, but without weights the global average drifts.</source>
-        <translation>各PCがランダムな数台にモデルを送信し、受信したモデルと単純平均します。待ち合わせがなく更新が速く伝わりますが、重みを使わないため全体の平均は少しずつずれます。</translation>
-    </message>
-    <message>
-        <source>Peer sampling</source>
-        <translation>送信先の選択方法</translation>
-    </message>
-    <message>
-        <source>local: each sender samples from its neighbors. oracle: sampling is coordinated and ignores the topology, so that every worker receives the same number of models.</source>
-        <translation>「送信元ごと」では、各PCが隣接PCの中から選びます。「全体で調整」では、トポロジーに関係なく、全PCの受信数が同じになるように選びます。</translation>
-    </message>
-    <message>
         <source>Gossip probability</source>
         <translation>ゴシップ確率</translation>
     </message>
@@ -3596,14 +3572,6 @@
     <message>
         <source>by traffic budget (tokens)</source>
         <translation>通信量の上限</translation>
-    </message>
-    <message>
-        <source>per sender (EL-Local)</source>
-        <translation>送信元ごと（EL-Local）</translation>
-    </message>
-    <message>
-        <source>coordinated (EL-Oracle)</source>
-        <translation>全体で調整（EL-Oracle）</translation>
     </message>
     <message>
         <source>SGD</source>
@@ -6062,8 +6030,8 @@
         <translation>%1：このキーはバージョン1.0を最後に廃止されました。代わりにlinkまたはslowの障害を指定してください</translation>
     </message>
     <message>
-        <source>protocol.id: %1 was removed after version 1.0; choose another protocol</source>
-        <translation>protocol.id：%1はバージョン1.0を最後に廃止されました。別のプロトコルを選択してください</translation>
+        <source>protocol.id: %1 was removed after version %2; choose another protocol</source>
+        <translation>protocol.id：%1はバージョン%2を最後に廃止されました。別のプロトコルを選択してください</translation>
     </message>
     <message>
         <source>network: a run on multiple PCs uses the real network; set latency, jitter, bandwidth, loss and server time to 0</source>

@@ -21,7 +21,6 @@ std::vector<ProtocolEntry> builtInEntries()
     GOSSIP_ADD_PROTOCOL(adPsgdEntry);
     GOSSIP_ADD_PROTOCOL(pushSumEntry);
     GOSSIP_ADD_PROTOCOL(chocoEntry);
-    GOSSIP_ADD_PROTOCOL(epidemicEntry);
     GOSSIP_ADD_PROTOCOL(allReduceEntry);
     GOSSIP_ADD_PROTOCOL(localSgdEntry);
     GOSSIP_ADD_PROTOCOL(dPsgdEntry);

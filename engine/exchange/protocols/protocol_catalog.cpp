@@ -150,7 +150,6 @@ void applyProtocolOverrides(Scenario& scenario)
 RunConstants runConstantsOf(const Scenario& scenario, std::size_t parameterCount)
 {
     return {.workers = scenario.workers.count,
-            .seed = scenario.seed,
             .parameterCount = parameterCount,
             .modelBytes = wireBytes(parameterCount, scenario.network.compression),
             .network = scenario.network,
@@ -168,16 +167,9 @@ ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParam
     Scenario effective = scenario;
     applyProtocolOverrides(effective);
     const double allNeighbors = double(topology->linkCount()) / workers;
-    const auto cappedNeighbors = [&](double most) {
-        double sum = 0.0;
-        for (int worker = 0; worker < workers; ++worker) {
-            sum += std::min(most, double(topology->out(worker, 0).size()));
-        }
-        return sum / workers;
-    };
     ExpectedTraffic sent = entry.traffic(effective.protocol,
                                          {runConstantsOf(effective, modelParameters), allNeighbors / topology->period(),
-                                          allNeighbors, scenario.workers.stepMs * 1e-3, cappedNeighbors});
+                                          allNeighbors, scenario.workers.stepMs * 1e-3});
     sent.bytes += sent.messages * double(kHeaderBytes);
     return sent;
 }

@@ -21,8 +21,6 @@ struct TrafficInputs : RunConstants {
     double neighbors;     ///< Mean number of out-neighbors in one round.
     double allNeighbors;  ///< Mean number of out-neighbors over all rounds together.
     double stepS;         ///< Duration of a step [s]; 0 if unknown.
-    /// Like `neighbors`, with each worker's count capped at the argument.
-    std::function<double(double limit)> cappedNeighbors;
 };
 
 inline ExpectedTraffic trafficOf(double messages, double bytesPerMessage)

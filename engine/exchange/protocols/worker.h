@@ -19,7 +19,6 @@ struct Scenario;
 /// What is the same for all workers throughout a run.
 struct RunConstants {
     int workers = 1;                 ///< Including crashed ones and excluding the server.
-    std::uint64_t seed = 0;          ///< For random draws on which all workers must agree.
     std::size_t parameterCount = 0;  ///< The parameter array also contains padding, which is zero on every worker.
     std::size_t modelBytes = 0;      ///< Size of one model on the wire, without the header.
     NetworkSpec network = {};        ///< The modeled network without faults.

@@ -36,7 +36,7 @@ double simultaneousPeers(const Scenario& scenario, int node)
         return scenario.workers.count;
     }
     if (!findProtocol(scenario.protocol.id)->needsFixedLinks) {
-        return std::min(protocolParameter(scenario, "receivers", 1.0), double(scenario.workers.count));
+        return 1.0;
     }
     const Result<Topology> topology = Topology::make(scenario.topology, scenario.workers.count, scenario.seed);
     return topology ? double(std::max(topology->in(node).size(), topology->out(node).size())) : scenario.workers.count;

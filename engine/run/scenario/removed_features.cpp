@@ -7,13 +7,17 @@
 #include <algorithm>
 #include <array>
 #include <string>
+#include <utility>
 
 namespace gossip::scenario {
 
 namespace {
 
 constexpr std::array kRemovedLists{"network.matrix", "network.trace", "workers.trace"};  // They were empty by default.
-constexpr std::array kRemovedProtocols{"decoupled", "divshare", "gasloc", "noloco", "relay"};
+/// Each protocol comes with the last version that had it.
+constexpr std::array kRemovedProtocols{std::pair("decoupled", "1.0"), std::pair("divshare", "1.0"),
+                                       std::pair("gasloc", "1.0"),    std::pair("noloco", "1.0"),
+                                       std::pair("relay", "1.0"),     std::pair("epidemic", "2.0")};
 constexpr std::array kRemovedParameters{"merge", "clip_radius", "merge_senders", "trim"};
 
 /// Erases the removed parameters from \p section, which is at \p path and holds the settings of the protocol \p id.
@@ -50,7 +54,7 @@ Result<void> dropRemovedFeatures(Json& document)
         }
         eraseValue(document, path);
     }
-    for (const char* id : kRemovedProtocols) {
+    for (const auto& [id, lastVersion] : kRemovedProtocols) {
         if (findProtocol(id) == nullptr) {  // A program may have registered its own protocol under this id.
             eraseValue(document, pathTo("protocol_overrides", id));
         }
@@ -71,10 +75,10 @@ Result<void> dropRemovedFeatures(Json& document)
 
 Result<void> refuseRemovedProtocol(const Json& id)
 {
-    for (const char* removed : kRemovedProtocols) {
+    for (const auto& [removed, lastVersion] : kRemovedProtocols) {
         if (id == removed && findProtocol(removed) == nullptr) {
-            return error(GOSSIP_TEXT("protocol.id: %1 was removed after version 1.0; choose another protocol"),
-                         {removed});
+            return error(GOSSIP_TEXT("protocol.id: %1 was removed after version %2; choose another protocol"),
+                         {removed, lastVersion});
         }
     }
     return {};

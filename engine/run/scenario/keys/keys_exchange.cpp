@@ -185,9 +185,7 @@ void addParameterKeys(const Rows& rows, const std::string& section, const Info& 
                                        {"auto", GOSSIP_TEXT("fastest")},
                                        {"ring", GOSSIP_TEXT("ring")},
                                        {"sharded", GOSSIP_TEXT("sharded exchange")},
-                                       {"direct", GOSSIP_TEXT("direct exchange")},
-                                       {"local", GOSSIP_TEXT("per sender (EL-Local)")},
-                                       {"oracle", GOSSIP_TEXT("coordinated (EL-Oracle)")}};
+                                       {"direct", GOSSIP_TEXT("direct exchange")}};
     Key::Writer variant;
     for (const ParameterInfo& parameter : owner.parameters) {
         Key& key = rows.custom(pathTo(section, parameter.key), {}, {})

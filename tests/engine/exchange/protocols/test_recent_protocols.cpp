@@ -40,39 +40,13 @@ double meanOver(int workers, const Of& of)
     return sum / workers;
 }
 
-/// Mean square distance at \p step from the mean at the start.
-double spreadAt(const DriftingRig& rig, int step)
-{
-    const int workers = rig.scenario.workers.count;
-    double sum = 0.0;
-    for (std::size_t i = 0; i < std::size_t(rig.scenario.dimension); ++i) {
-        const double mean = meanOver(workers, [&](int worker) { return rig.at(worker, 0, i); });
-        sum += meanOver(workers, [&](int worker) { return std::pow(rig.at(worker, step, i) - mean, 2); });
-    }
-    return sum;
-}
-
-/// Returns the contraction of the first round, averaged over many seeds.
-double contractionOf(Settings settings)
-{
-    constexpr int kSeeds = 200;
-    settings.insert(settings.end(), {"workload=averaging", "protocol.tau=1", "stop.seconds=0.025", ""});
-    return meanOver(kSeeds, [&](int seed) {
-        settings.back() = set("seed", seed);
-        const DriftingRig rig(settings);
-        return spreadAt(rig, 1) / spreadAt(rig, 0);
-    });
-}
-
 }  // namespace
 
-/// Tests DiLoCo, Epidemic Learning and the traffic budget against their closed-form properties.
+/// Tests DiLoCo and the traffic budget against their closed-form properties.
 class TestRecentProtocols : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theMeanFollowsTheOuterOptimiser();
-    void epidemicsShrinkTheSpreadAsPredicted();
-    void onlyTheOraclesEpidemicKeepsTheMean();
     void afterFaultsAllAgreeAgain();
     void aBudgetIsNeverExceeded();
 };
@@ -98,45 +72,20 @@ void TestRecentProtocols::theMeanFollowsTheOuterOptimiser()
     }
 }
 
-void TestRecentProtocols::epidemicsShrinkTheSpreadAsPredicted()
-{
-    for (const double s : {2.0, 7.0}) {
-        const std::map<std::string, double> all = {{"local", (1.0 - std::pow(1.0 - s / 15.0, 16.0)) / s - 1.0 / 15.0},
-                                                   {"oracle", (1.0 - s / 15.0) / (s + 1.0)}};
-        for (const auto& [draw, expected] : all) {
-            const double measured = contractionOf(
-                {"protocol.id=epidemic", "workers.count=16", set("protocol.receivers", s), "protocol.draw=" + draw});
-            qInfo("%s, s %.0f: %.4f, expected %.4f", draw.c_str(), s, measured, expected);
-            QVERIFY(std::abs(measured / expected - 1.0) < 0.05);
-        }
-    }
-}
-
-void TestRecentProtocols::onlyTheOraclesEpidemicKeepsTheMean()
-{
-    const auto left = [](const char* draw) {
-        return spreadAt(DriftingRig({"workload=averaging", "protocol.id=epidemic", "protocol.tau=1", draw}), 90);
-    };
-    QVERIFY(left("protocol.draw=oracle") < 1e-9);
-    QVERIFY(left("protocol.draw=local") > 1e-2);
-}
-
 /// It is not enough that all workers step again: those that were separated must also return to the same round.
 void TestRecentProtocols::afterFaultsAllAgreeAgain()
 {
-    for (const char* id : {"diloco", "epidemic"}) {
-        for (int seed = 1; seed <= seeds(5); ++seed) {
-            const DriftingRig rig(
-                {"workload=averaging", std::string("protocol.id=") + id, set("seed", seed), "stop.seconds=40",
-                 "workers.step_jitter=0.3", "network.jitter_ms=3", "protocol.timeout_s=1",
-                 R"(faults=[{"at_s": 0, "kind": "partition", "groups": [[0, 1, 2]], "for_s": 6}, {"at_s": 0, "kind": "slow", "workers": [1], "factor": 9, "for_s": 7},
+    for (int seed = 1; seed <= seeds(5); ++seed) {
+        const DriftingRig rig(
+            {"workload=averaging", "protocol.id=diloco", set("seed", seed), "stop.seconds=40",
+             "workers.step_jitter=0.3", "network.jitter_ms=3", "protocol.timeout_s=1",
+             R"(faults=[{"at_s": 0, "kind": "partition", "groups": [[0, 1, 2]], "for_s": 6}, {"at_s": 0, "kind": "slow", "workers": [1], "factor": 9, "for_s": 7},
                            {"at_s": 0.3, "kind": "crash", "workers": [4], "for_s": 7}])"});
-            for (const std::vector<FlatArray>& course : rig.held) {
-                QVERIFY2(course.size() > 2000,
-                         qPrintable(QStringLiteral("%1, seed %2, %3 steps").arg(id).arg(seed).arg(course.size())));
-                QVERIFY2(squaredDistance(course.back(), rig.held[0].back()) < 1e-4,
-                         qPrintable(QStringLiteral("%1, seed %2, %3 steps").arg(id).arg(seed).arg(course.size())));
-            }
+        for (const std::vector<FlatArray>& course : rig.held) {
+            QVERIFY2(course.size() > 2000,
+                     qPrintable(QStringLiteral("seed %1, %2 steps").arg(seed).arg(course.size())));
+            QVERIFY2(squaredDistance(course.back(), rig.held[0].back()) < 1e-4,
+                     qPrintable(QStringLiteral("seed %1, %2 steps").arg(seed).arg(course.size())));
         }
     }
 }

@@ -52,7 +52,7 @@ void TestOldScenarios::aRemovedKeyIsRefusedOnlyIfItIsUsed()
 
 void TestOldScenarios::aRemovedProtocolIsRefusedOnlyIfItIsUsed()
 {
-    for (const std::string id : {"decoupled", "divshare", "gasloc", "noloco", "relay"}) {
+    for (const std::string id : {"decoupled", "divshare", "epidemic", "gasloc", "noloco", "relay"}) {
         QVERIFY(scenarioFrom("{}", {"protocol_overrides." + id + ".tau=3"}).protocolOverrides.empty());
         const std::string json = R"({"protocol": {"tau": 3, "id": ")" + id + R"("}})";
         QVERIFY(parseScenario(json).error().str().starts_with("protocol.id: " + id + " was removed"));

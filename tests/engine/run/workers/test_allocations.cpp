@@ -131,7 +131,7 @@ void TestAllocations::slowLinksHoldFewModels_data()
     // A push holds two models per worker, a request and its reply four, and whole rounds three for each of seven peers.
     const std::map<std::string, int> fewerThanRounds{{"gosgd", 2},    {"gosgd-rr", 2},       {"gossip-average", 2},
                                                      {"push-sum", 2}, {"elastic-gossip", 4}, {"ad-psgd", 4},
-                                                     {"easgd", 4},    {"downpour", 4},       {"epidemic", 6}};
+                                                     {"easgd", 4},    {"downpour", 4}};
     for (const ProtocolInfo& info : protocols()) {
         if (info.id != "isolated" && info.id != "pooled") {
             const int perWorker = fewerThanRounds.contains(info.id) ? fewerThanRounds.at(info.id) : 3 * 7;
