@@ -1314,10 +1314,6 @@
         <translation>引き伸ばし</translation>
     </message>
     <message>
-        <source>by schedule</source>
-        <translation>スケジュール</translation>
-    </message>
-    <message>
         <source>MLP (256, 128)</source>
         <translation>MLP（256、128）</translation>
     </message>
@@ -2478,10 +2474,6 @@
         <translation>pの自動調整</translation>
     </message>
     <message>
-        <source>How the gossip probability p adapts. none keeps it fixed. consensus raises it when received models are far from the worker&apos;s own. network matches it to the link capacity. schedule moves it from its initial to its final value. tokens keeps traffic within a budget.</source>
-        <translation>ゴシップ確率pの調整方法です。「コンセンサス距離」は受信したモデルとの差が大きいほどpを上げ、「回線の容量」は送信できる量に合わせます。「スケジュール」は初期値から最終値まで変化させ、「通信量の上限」は指定した通信量以内に抑えます。</translation>
-    </message>
-    <message>
         <source>Minimum p</source>
         <translation>pの下限</translation>
     </message>
@@ -2504,22 +2496,6 @@
     <message>
         <source>The distance between models, relative to their norm, that p is adjusted to maintain.</source>
         <translation>モデル間の距離の目標値です。モデルのノルムに対する比で指定し、この値を保つようにpを調整します。</translation>
-    </message>
-    <message>
-        <source>Final p</source>
-        <translation>pの最終値</translation>
-    </message>
-    <message>
-        <source>Gossip probability at the end of the schedule. It can be lower or higher than the initial value.</source>
-        <translation>スケジュール終了時のゴシップ確率です。初期値より小さい値も大きい値も指定できます。</translation>
-    </message>
-    <message>
-        <source>Steps to final p</source>
-        <translation>最終値までのステップ数</translation>
-    </message>
-    <message>
-        <source>Number of local steps after which a worker&apos;s p reaches its final value.</source>
-        <translation>各PCのpが最終値に達するまでのステップ数です。</translation>
     </message>
     <message>
         <source>Traffic budget per worker</source>
@@ -6580,6 +6556,14 @@
     <message>
         <source>%1: robust aggregation was removed after version 2.0; delete this key</source>
         <translation>%1：ロバスト集約はバージョン2.0を最後に廃止されました。このキーを削除してください</translation>
+    </message>
+    <message>
+        <source>How the gossip probability p adapts. none keeps it fixed. consensus raises it when received models are far from the worker&apos;s own. network matches it to the link capacity. tokens keeps traffic within a budget.</source>
+        <translation>ゴシップ確率pの調整方法です。「コンセンサス距離」は受信したモデルとの差が大きいほどpを上げ、「回線の容量」は送信できる量に合わせます。「通信量の上限」は指定した通信量以内に抑えます。</translation>
+    </message>
+    <message>
+        <source>%1: the mode schedule was removed after version 2.0; use probability faults to change p during a run</source>
+        <translation>%1：scheduleはバージョン2.0を最後に廃止されました。実行中にpを変えるには、probabilityの障害を指定してください</translation>
     </message>
 </context>
 <context>

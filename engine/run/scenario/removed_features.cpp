@@ -18,7 +18,7 @@ constexpr std::array kRemovedLists{"network.matrix", "network.trace", "workers.t
 constexpr std::array kRemovedProtocols{std::pair("decoupled", "1.0"), std::pair("divshare", "1.0"),
                                        std::pair("gasloc", "1.0"),    std::pair("noloco", "1.0"),
                                        std::pair("relay", "1.0"),     std::pair("epidemic", "2.0")};
-constexpr std::array kRemovedParameters{"merge", "clip_radius", "merge_senders", "trim"};
+constexpr std::array kRemovedParameters{"merge", "clip_radius", "merge_senders", "trim", "p_end", "schedule_steps"};
 
 /// Erases the removed parameters from \p section, which is at \p path and holds the settings of the protocol \p id.
 Result<void> dropRemovedParameters(Json& section, const std::string& path, const Json& id)
@@ -34,6 +34,12 @@ Result<void> dropRemovedParameters(Json& section, const std::string& path, const
     if (isRemoved("merge") && section.value("merge", Json("none")) != "none") {
         return error(GOSSIP_TEXT("%1: robust aggregation was removed after version 2.0; delete this key"),
                      {pathTo(path, "merge")});
+    }
+    if (isRemoved("p_end") && section.value("adapt", Json()) == "schedule") {
+        return error(
+            GOSSIP_TEXT(
+                "%1: the mode schedule was removed after version 2.0; use probability faults to change p during a run"),
+            {pathTo(path, "adapt")});
     }
     for (const char* key : kRemovedParameters) {
         if (isRemoved(key)) {

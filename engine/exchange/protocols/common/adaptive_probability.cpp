@@ -23,15 +23,15 @@ void updateRunningMean(double& mean, double value)
 
 void AdaptiveProbability::Options::describe(OptionKeys& keys)
 {
-    const std::vector<const char*> adaptive = {"consensus", "network", "schedule", "tokens"};
+    const std::vector<const char*> adaptive = {"consensus", "network", "tokens"};
     keys.add(probability, probabilityKey());
     keys.add(kind, {.key = "adapt",
                     .label = GOSSIP_TEXT("Adaptive p"),
                     .help = GOSSIP_TEXT(
                         "How the gossip probability p adapts. none keeps it fixed. consensus raises it when received "
-                        "models are far from the worker's own. network matches it to the link capacity. schedule "
-                        "moves it from its initial to its final value. tokens keeps traffic within a budget."),
-                    .choices = {"none", "consensus", "network", "schedule", "tokens"}});
+                        "models are far from the worker's own. network matches it to the link capacity. tokens keeps "
+                        "traffic within a budget."),
+                    .choices = {"none", "consensus", "network", "tokens"}});
     keys.add(minimum, {.key = "p_min",
                        .label = GOSSIP_TEXT("Minimum p"),
                        .help = GOSSIP_TEXT("Lower bound of the adaptive gossip probability."),
@@ -47,18 +47,6 @@ void AdaptiveProbability::Options::describe(OptionKeys& keys)
                       .help = GOSSIP_TEXT(
                           "The distance between models, relative to their norm, that p is adjusted to maintain."),
                       .onlyFor = {"consensus"}});
-    keys.add(end,
-             {.key = "p_end",
-              .label = GOSSIP_TEXT("Final p"),
-              .help = GOSSIP_TEXT(
-                  "Gossip probability at the end of the schedule. It can be lower or higher than the initial value."),
-              .onlyFor = {"schedule"}});
-    keys.add(steps, {.key = "schedule_steps",
-                     .minimum = 1,
-                     .maximum = 1e9,
-                     .label = GOSSIP_TEXT("Steps to final p"),
-                     .help = GOSSIP_TEXT("Number of local steps after which a worker's p reaches its final value."),
-                     .onlyFor = {"schedule"}});
     keys.add(budgetMbPerH,
              {.key = "budget_mb_per_h",
               .minimum = 0.001,
@@ -90,7 +78,6 @@ void AdaptiveProbability::setProbability(double probability)
 {
     if (probability != m_commanded) {
         m_commanded = m_probability = probability;
-        m_steps = 0;
     }
 }
 
@@ -110,9 +97,6 @@ double AdaptiveProbability::onStep(Worker& worker)
         setClamped(std::exchange(m_hasMixed, false) || m_tokens == m_options.capacity ? m_options.maximum
                                                                                       : m_commanded);
         m_probability = canSend ? m_probability : 0.0;
-    } else if (m_options.kind == Kind::schedule && m_options.end > 0.0) {
-        const double part = std::min(1.0, double(++m_steps) / m_options.steps);
-        setClamped(m_commanded * std::pow(m_options.end / m_commanded, part));
     }
     return m_probability;
 }
@@ -176,7 +160,7 @@ void AdaptiveProbability::serialize(Archive& archive)
     archive.bounded(m_probability, 0.0, 1.0);
     archive.bounded(m_lastStepS, -1.0, kMaxTimeS);
     archive.seconds(m_stepS, m_messageS, m_queueS, m_tokens, m_earnedS);
-    archive(m_steps, m_pushed, m_hasMixed);
+    archive(m_pushed, m_hasMixed);
 }
 
 }  // namespace gossip

@@ -17,9 +17,6 @@ namespace gossip {
 /// Network: p ← u × (step time ÷ time to transmit one message), using running means and u = 0.8. The worker sends as
 /// often as its link allows without queuing. Based on NetMax (arXiv 2009.05766).
 ///
-/// Schedule: p moves geometrically from its initial value to \c end over \c steps local steps, either downward
-/// (post-local SGD, Kong et al.) or upward (AdaComm, arXiv 1810.08313).
-///
 /// Tokens: based on the simple token account of Danner and Jelasity ("Token Account Algorithms", ICDCS 2018). The
 /// worker earns one token for each message's worth of traffic budget, saves up to C, and spends one per message. p is 0
 /// without a token, the maximum when the account is full or in the step after a model was received, and otherwise the
@@ -30,15 +27,13 @@ namespace gossip {
 /// adapted.
 class AdaptiveProbability {
 public:
-    enum class Kind { none, consensus, network, schedule, tokens };
+    enum class Kind { none, consensus, network, tokens };
     struct Options {
         double probability = kDefaultGossipProbability;  ///< Initial value of p.
         Kind kind = Kind::none;
         double minimum = 0.001;
         double maximum = 0.5;
         double target = 0.05;          ///< Consensus rule: target relative distance to the mean.
-        double end = 0.01;             ///< Schedule rule: final value of p.
-        int steps = 1000;              ///< Schedule rule: duration in local steps.
         double budgetMbPerH = 1000.0;  ///< Token rule: traffic budget.
         int capacity = 3;              ///< Token rule: account capacity C.
 
@@ -48,7 +43,7 @@ public:
     explicit AdaptiveProbability(const Options& options);
 
     [[nodiscard]] double probability() const { return m_probability; }
-    /// Sets p by command and restarts the schedule. Repeating the same value has no effect.
+    /// Sets p by command. Repeating the same value has no effect.
     void setProbability(double probability);
     /// Updates p at the end of a step.
     /// \return The probability for this step's exchange decision.
@@ -70,7 +65,6 @@ private:
     Options m_options;
     double m_commanded;  ///< The latest commanded value, or the initial one.
     double m_probability;
-    std::uint64_t m_steps = 0;
     double m_lastStepS = -1.0;  ///< Negative before the first step.
     double m_stepS = 0.0;       ///< This and m_messageS are running means; 0 until measured.
     double m_messageS = 0.0;

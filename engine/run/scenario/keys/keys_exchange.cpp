@@ -180,7 +180,6 @@ void addParameterKeys(const Rows& rows, const std::string& section, const Info& 
                                        {"top-k", GOSSIP_TEXT("top-k sparsification")},
                                        {"consensus", GOSSIP_TEXT("by consensus distance")},
                                        {"network", GOSSIP_TEXT("by network capacity")},
-                                       {"schedule", GOSSIP_TEXT("by schedule")},
                                        {"tokens", GOSSIP_TEXT("by traffic budget (tokens)")},
                                        {"auto", GOSSIP_TEXT("fastest")},
                                        {"ring", GOSSIP_TEXT("ring")},

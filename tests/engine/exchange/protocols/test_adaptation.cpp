@@ -18,7 +18,7 @@ namespace {
 
 constexpr double kConsensus = 1.0;
 constexpr double kNetwork = 2.0;
-constexpr double kSchedule = 3.0;
+constexpr double kTokens = 3.0;
 
 std::vector<WorkerRow> rowsAfter(SerialRig& rig, int rounds)
 {
@@ -49,8 +49,6 @@ private Q_SLOTS:
     void consensusHoldsTheWantedDistance();
     void networkModeFillsEachWorkersLink();
     void networkModeUsesTheMaximumOnAnIdleLink();
-    void scheduleGoesEvenlyInItsLogarithm_data();
-    void scheduleGoesEvenlyInItsLogarithm();
     void adaptationContinuesFromCommandedValues();
     void onlyProtocolsWithAProbabilityRecordOne();
     void namedChoicesAreParsedAndWritten();
@@ -125,26 +123,6 @@ void TestAdaptation::networkModeUsesTheMaximumOnAnIdleLink()
     }
 }
 
-void TestAdaptation::scheduleGoesEvenlyInItsLogarithm_data()
-{
-    QTest::addColumn<double>("first");
-    QTest::addColumn<double>("last");
-    QTest::newRow("often at first") << 0.4 << 0.004;
-    QTest::newRow("rarely at first") << 0.004 << 0.4;
-}
-
-void TestAdaptation::scheduleGoesEvenlyInItsLogarithm()
-{
-    QFETCH(double, first);
-    QFETCH(double, last);
-    SerialRig rig(scenarioOf("gosgd",
-                             {{"probability", first}, {"adapt", kSchedule}, {"p_end", last}, {"schedule_steps", 100.0}},
-                             Workload::randomWalk, 4));
-    QVERIFY(std::abs(*rowsAfter(rig, 50)[0].probability - 0.04) < 1e-9);  // half way
-    QVERIFY(std::abs(*rowsAfter(rig, 50)[0].probability - last) < 1e-9);
-    QVERIFY(std::abs(*rowsAfter(rig, 50)[0].probability - last) < 1e-9);
-}
-
 void TestAdaptation::adaptationContinuesFromCommandedValues()
 {
     SerialRig rig(
@@ -182,8 +160,8 @@ void TestAdaptation::namedChoicesAreParsedAndWritten()
     QVERIFY(toJson(*scenario).find("\"adapt\": \"network\"") != std::string::npos);
     QCOMPARE(fieldValue(*scenario, "protocol.adapt"), std::string("\"network\""));
     Scenario changed = *scenario;
-    QVERIFY(setFieldValue(changed, "protocol.adapt", "\"schedule\""));
-    QCOMPARE(changed.protocol.parameters.at("adapt"), kSchedule);
+    QVERIFY(setFieldValue(changed, "protocol.adapt", "\"tokens\""));
+    QCOMPARE(changed.protocol.parameters.at("adapt"), kTokens);
     QVERIFY(!setFieldValue(changed, "protocol.adapt", "2"));
     QVERIFY(!setFieldValue(changed, "protocol.adapt", "\"often\""));
     changed.protocol.parameters["adapt"] = 7.0;  // Bypasses the parser.
@@ -191,9 +169,9 @@ void TestAdaptation::namedChoicesAreParsedAndWritten()
     changed.protocol.parameters["adapt"] = std::nan("");
     QVERIFY(!checkScenario(changed));
     const Result<Scenario> compared =
-        parseScenario(R"({"protocol_overrides": {"gosgd": {"adapt": "schedule"}, "choco": {"compressor": "int8"}}})");
+        parseScenario(R"({"protocol_overrides": {"gosgd": {"adapt": "tokens"}, "choco": {"compressor": "int8"}}})");
     QVERIFY(compared);
-    QVERIFY(compared->protocolOverrides.at("gosgd").at("adapt") == kSchedule);
+    QVERIFY(compared->protocolOverrides.at("gosgd").at("adapt") == kTokens);
     const Result<Scenario> again = parseScenario(toJson(*compared));
     QVERIFY(again);
     QVERIFY(again->protocolOverrides == compared->protocolOverrides);

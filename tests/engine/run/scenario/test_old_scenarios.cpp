@@ -18,6 +18,7 @@ private Q_SLOTS:
     void aRemovedKeyIsRefusedOnlyIfItIsUsed();
     void aRemovedProtocolIsRefusedOnlyIfItIsUsed();
     void robustAggregationIsRefusedOnlyIfItIsUsed();
+    void theScheduleOfPIsRefusedOnlyIfItIsUsed();
 };
 
 void TestOldScenarios::filesLoadWithAllTheirValues()
@@ -33,7 +34,7 @@ void TestOldScenarios::filesLoadWithAllTheirValues()
         for (const char* removed : {"decoupled", "gasloc", "noloco", "relay"}) {
             both["protocol_overrides"].erase(removed);
         }
-        for (const char* removed : {"merge", "clip_radius", "merge_senders", "trim"}) {
+        for (const char* removed : {"merge", "clip_radius", "merge_senders", "trim", "p_end", "schedule_steps"}) {
             both["protocol"].erase(removed);
         }
         QCOMPARE(both.dump(), loaded.dump());
@@ -78,6 +79,13 @@ void TestOldScenarios::robustAggregationIsRefusedOnlyIfItIsUsed()
                     .str()
                     .starts_with("protocol_overrides.easgd.merge: robust aggregation was removed"));
     }
+}
+
+void TestOldScenarios::theScheduleOfPIsRefusedOnlyIfItIsUsed()
+{
+    QVERIFY(parseScenario(R"({"protocol": {"adapt": "tokens", "p_end": 0.2, "schedule_steps": 50}})"));
+    const Result<Scenario> used = parseScenario(R"({"protocol": {"adapt": "schedule"}})");
+    QVERIFY(used.error().str().starts_with("protocol.adapt: the mode schedule was removed"));
 }
 
 QTEST_GUILESS_MAIN(TestOldScenarios)
