@@ -20,9 +20,11 @@
 
 namespace gossip {
 
+struct HeaderType;
+
 /// Version of the format that Archive writes and accepts. Increment it whenever the serialized form of any object
 /// changes.
-inline constexpr std::uint32_t kStateVersion = 21;
+inline constexpr std::uint32_t kStateVersion = 22;
 
 /// Upper bound on any time in a run, in seconds.
 inline constexpr double kMaxTimeS = 1e12;
@@ -135,6 +137,9 @@ public:
     /// Sets the number of workers, including a server. The engine does so before it calls Protocol::serialize().
     void setReplicaCount(int replicas) { m_replicaCount = replicas; }
     [[nodiscard]] int replicaCount() const { return m_replicaCount; }
+    /// Sets the types that the headers of messages can have. The engine does so before it saves or loads a message.
+    void setHeaderTypes(std::span<const HeaderType* const> types) { m_headerTypes = types; }
+    [[nodiscard]] std::span<const HeaderType* const> headerTypes() const { return m_headerTypes; }
 
     /// Ends saving: appends the checksum and hands over the bytes.
     [[nodiscard]] std::string finish();
@@ -204,6 +209,7 @@ private:
     std::optional<Error> m_failure;
     ArrayPool* m_arrayPool = nullptr;
     int m_replicaCount = 0;
+    std::span<const HeaderType* const> m_headerTypes;
 };
 
 template <class Container, class Function>

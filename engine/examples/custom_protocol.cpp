@@ -14,19 +14,26 @@ using namespace gossip;
 
 /// Every tau steps, a worker pushes its model to the worker 1, 2, 4, ... places ahead, which averages it with its own
 /// (the one-peer exponential graph; Ying et al., arXiv 2110.13363). Unlike with GoSGD's random pushes, each worker
-/// receives one model per round.
+/// receives one model per round. A model that is more than a round old counts half as much.
 class ExponentialPush : public Protocol {
 public:
     struct Options {
         unsigned tau = 10;  // Scenarios can set it as protocol.tau.
         void describe(OptionKeys& keys) { keys.add(tau, localStepsKey()); }
     };
+    struct Header {
+        unsigned round = 0;
+        void serialize(Archive& archive) { archive(round); }  // A member that is used as an index needs bounded().
+    };
+    using Headers = HeaderTypes<Header>;
+
     explicit ExponentialPush(const Options& options) : m_tau(options.tau) {}
 
     void beforeStep(Worker& worker) override
     {
-        for (Message& message : m_inbox) {
-            worker.mix(message, 0.5);
+        for (const Message& message : m_inbox) {
+            const bool isStale = message.header.as<Header>().round + 1 < m_steps / m_tau;
+            worker.mix(message, isStale ? 0.25 : 0.5);
         }
         m_inbox.clear();
     }
@@ -34,7 +41,9 @@ public:
     void afterStep(Worker& worker) override
     {
         if (++m_steps % m_tau == 0 && worker.workers() > 1 && worker.linkIsFree()) {
-            worker.send({.to = (worker.id() + m_hop) % worker.workers(), .values = worker.parameters()});
+            worker.send({.to = (worker.id() + m_hop) % worker.workers(),
+                         .values = worker.parameters(),
+                         .header = Header{m_steps / m_tau}});
             m_hop = 2 * m_hop < worker.workers() ? 2 * m_hop : 1;
         }
     }

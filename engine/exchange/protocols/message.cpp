@@ -4,7 +4,6 @@
 #include "engine/core/vector_ops.h"
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 #include <vector>
 
@@ -13,6 +12,26 @@ namespace gossip {
 std::uint32_t Membership::rankOf(const WorkerSet& workers)
 {
     return 2 * std::uint32_t(workers.size()) + (workers.contains(0) ? 1 : 0);
+}
+
+void MessageHeader::merge(const MessageHeader& other)
+{
+    if (m_type != nullptr) {
+        m_type->merge(*this, other);
+    }
+}
+
+void MessageHeader::serialize(Archive& archive)
+{
+    // The number after those of the types stands for a header that holds nothing.
+    const std::span<const HeaderType* const> types = archive.headerTypes();
+    auto number = std::uint8_t(std::ranges::find(types, m_type) - types.begin());
+    archive.bounded(number, 0, std::uint8_t(types.size()));
+    if (number < types.size()) {
+        types[number]->serialize(*this, archive);
+    } else if (archive.isLoading()) {
+        *this = MessageHeader();
+    }
 }
 
 void Message::dropValues()
@@ -31,7 +50,7 @@ void Message::merge(const Message& other, MergePolicy policy)
         addScaled(*parameters, *other.parameters, 1.0F);
     }
     weight += other.weight;
-    round = std::max(round, other.round);
+    header.merge(other.header);
     const double step = double(senderStep);
     senderStep = std::uint64_t(step + share * (double(other.senderStep) - step));
 }
@@ -55,8 +74,7 @@ void Message::serialize(Archive& archive)
     if (content == MessageContent::encoded) {
         serializeCode(archive, code);
     }
-    archive(senderStep, weight, kind, round, tag, scalar);
-    archive.require(std::isfinite(scalar) && scalar >= 0.0F);
+    archive(senderStep, weight, header);
     serializeMembership(archive, members);
 }
 

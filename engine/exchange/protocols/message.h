@@ -4,6 +4,7 @@
 #include "engine/core/aligned.h"
 #include "engine/core/archive.h"
 #include "engine/core/sum_weight.h"
+#include "engine/exchange/protocols/message_header.h"
 #include "engine/exchange/protocols/worker_set.h"
 
 #include <cstddef>
@@ -23,7 +24,7 @@ inline constexpr std::size_t kWeightBytes = 8;
 enum class MessageContent : std::uint8_t {
     model,         ///< A complete model. A worker that is rejoining after a crash may restore its state from it.
     part,          ///< Values that are not a usable model on their own: a slice, a difference, a sum.
-    headerOnly,    ///< No values; only the protocol-defined header fields.
+    headerOnly,    ///< No values; only the header.
     encoded,       ///< No values; bytes that the protocol has encoded itself, in `code`.
     stateRequest,  ///< No values; a rejoining worker asks for a model. Sent by the engine only.
 };
@@ -55,11 +56,8 @@ struct OutgoingMessage {
     std::span<const float> values = {};  ///< The payload, copied during send(). May be empty.
     SumWeight weight = {};               ///< Sum-weight that accompanies the values; zero if the protocol uses none.
     MessageContent content = MessageContent::model;
-    std::uint8_t kind = 0;    ///< Protocol-defined message type; delivered unchanged.
-    std::uint32_t round = 0;  ///< Protocol-defined, usually the communication round.
-    std::uint32_t tag = 0;    ///< Protocol-defined extra value.
-    float scalar = 0.0F;      ///< Protocol-defined extra value; finite and not negative.
-    std::size_t offset = 0;   ///< Index in the parameter array at which `values` begin.
+    MessageHeader header = {};  ///< One of the structs in Protocol::Headers, or nothing.
+    std::size_t offset = 0;     ///< Index in the parameter array at which `values` begin.
     /// Payload size on the wire. By default, the size of the values or the code, plus kWeightBytes for a weight.
     std::optional<std::size_t> bytes = {};
     bool exact = false;             ///< If true, the scenario's lossy compression is not applied to the values.
@@ -83,10 +81,7 @@ public:
     std::uint64_t senderStep = 0;  ///< Number of local steps that the sender had completed.
     SumWeight weight;
     MessageContent content = MessageContent::model;
-    std::uint8_t kind = 0;
-    std::uint32_t round = 0;
-    std::uint32_t tag = 0;
-    float scalar = 0.0F;
+    MessageHeader header;
     std::shared_ptr<const Membership> members;
 
     [[nodiscard]] bool hasValues() const { return parameters != nullptr; }

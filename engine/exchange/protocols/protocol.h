@@ -96,14 +96,16 @@ public:
     struct Options {
         void describe(OptionKeys&) {}
     };
+    /// A protocol whose messages have a header hides this list with its own; see MessageHeader.
+    using Headers = HeaderTypes<>;
     virtual ~Protocol() = default;
 
     /// This is where most protocols mix pending messages into the parameters.
     virtual void beforeStep(Worker&) {}
     /// This is where most protocols send.
     virtual void afterStep(Worker&) {}
-    /// Returns true if this protocol could have sent a message that came from another PC; others are dropped. Override
-    /// it if the protocol sends anything but complete parameter arrays.
+    /// Returns true if this protocol could have sent a message that came from another PC; others are dropped. The
+    /// header is already within its bounds. Override this if the protocol sends anything but complete parameter arrays.
     /// \param size  Length of the parameter array.
     [[nodiscard]] virtual bool accepts(const Message& message, std::size_t /*size*/) const { return message.isWhole(); }
     /// Called when a message arrives at a live worker; its values are all finite. This can happen during a step, in
@@ -127,6 +129,8 @@ public:
 
 /// Overrides the settings of a resolved scenario that the protocol's parameters determine, such as momentum.
 void applyProtocolOverrides(Scenario& scenario);
+/// Returns the Protocol::Headers of a registered protocol.
+std::span<const HeaderType* const> headerTypesOf(const ProtocolSpec& spec);
 /// Creates one worker's instance of a registered protocol.
 std::unique_ptr<Protocol> makeProtocol(const ProtocolSpec& spec, int workers);
 /// Creates the server's instance, or returns null if the protocol has no server.

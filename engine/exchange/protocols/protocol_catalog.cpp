@@ -174,6 +174,11 @@ ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParam
     return sent;
 }
 
+std::span<const HeaderType* const> headerTypesOf(const ProtocolSpec& spec)
+{
+    return entryOf(spec).headerTypes;
+}
+
 std::unique_ptr<Protocol> makeProtocol(const ProtocolSpec& spec, int workers)
 {
     return entryOf(spec).make(spec, workers);

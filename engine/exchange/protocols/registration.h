@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <functional>
 #include <memory>
+#include <span>
 #include <type_traits>
 #include <utility>
 #include <vector>
@@ -36,6 +37,7 @@ struct ProtocolEntry {
     std::function<ExpectedTraffic(const ProtocolSpec&, const TrafficInputs&)> traffic;
     /// Creates one worker's instance, never null.
     std::function<std::unique_ptr<Protocol>(const ProtocolSpec&, int workers)> make;
+    std::span<const HeaderType* const> headerTypes = {};  ///< Those of the workers and of the server.
     /// Creates the server's instance. Set if and only if `info.hasServer` is.
     std::function<std::unique_ptr<Protocol>(const ProtocolSpec&, int workers)> makeServer = {};
     /// Overrides other scenario settings that the protocol's parameters determine. May be empty.
@@ -68,7 +70,7 @@ ProtocolEntry makeEntry(ProtocolInfo info,
     const auto trafficOfSpec = [traffic](const ProtocolSpec& spec, const TrafficInputs& inputs) {
         return traffic ? traffic(OptionKeys::read<Options>(spec), inputs) : ExpectedTraffic();
     };
-    return {std::move(info), trafficOfSpec, makeInstance<Class>};
+    return {std::move(info), trafficOfSpec, makeInstance<Class>, Class::Headers::kAll};
 }
 
 /// Returns the entries that built_in.cpp lists.

@@ -101,7 +101,7 @@ public:
     /// applied to the copy.
     ///
     /// The values must fit into the parameter array at their offset. A message with MessageContent::model or with a
-    /// merge policy must carry the whole array.
+    /// merge policy must carry the whole array. The type of a header must be in Protocol::Headers.
     virtual void send(const OutgoingMessage& outgoing) = 0;
     /// Applies this replica's corruption fault, if it has one, to values that the protocol is about to encode itself.
     virtual void applyCorruption(std::span<float> values) = 0;

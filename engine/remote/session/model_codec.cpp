@@ -3,38 +3,19 @@
 
 #include "engine/core/archive.h"
 #include "engine/exchange/network/compression.h"
+#include "engine/exchange/protocols/protocol.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace gossip::remote {
-
-namespace {
-
-/// Saves or loads the fields of a RoutedMessage that its receiver needs.
-void serializeHeader(Archive& archive, RoutedMessage& message, int replicas)
-{
-    archive.setReplicaCount(replicas);
-    archive.replica(message.from);
-    archive.replica(message.to);
-    archive(message.offset, message.count, message.weight);
-    archive.enumeration(message.content, MessageContent::stateRequest);
-    archive(message.kind, message.round, message.tag, message.scalar);
-    archive.require(std::isfinite(message.scalar) && message.scalar >= 0.0F);
-    archive.enumeration(message.mergePolicy, MergePolicy::bySum);
-    archive.bounded(message.senderStep, 0, kMaxReportedSteps);
-    archive(message.id, message.sentS, message.attempts);
-    serializeMembership(archive, message.members);
-}
-
-}  // namespace
 
 ModelCodec::ModelCodec(const Scenario& scenario, std::shared_ptr<const nn::Net> net)
     : m_net(std::move(net)),
       m_flatSize(m_net ? m_net->flatSize() : std::size_t(scenario.dimension)),
       m_parameters(m_net ? m_net->parameterCount() : m_flatSize),
       m_replicas(scenario.workers.count + (findProtocol(scenario.protocol.id)->hasServer ? 1 : 0)),
+      m_headerTypes(headerTypesOf(scenario.protocol)),
       m_seed(scenario.seed),
       m_compression(scenario.network.compression),
       m_usesMemoryLayout(findProtocol(scenario.protocol.id)->sendsFragments || m_compression == Compression::int8)
@@ -85,10 +66,25 @@ void ModelCodec::decodePlain(std::string_view bytes, Compression compression, st
         {unpacked.empty() ? reinterpret_cast<const float*>(bytes.data()) : unpacked.data(), m_parameters}, x);
 }
 
-std::string ModelCodec::encodeHeader(const RoutedMessage& message)
+/// Saves or loads the fields of a RoutedMessage that its receiver needs.
+void ModelCodec::serializeHeader(Archive& archive, RoutedMessage& message) const
+{
+    archive.setReplicaCount(m_replicas);
+    archive.setHeaderTypes(m_headerTypes);
+    archive.replica(message.from);
+    archive.replica(message.to);
+    archive(message.offset, message.count, message.weight, message.header);
+    archive.enumeration(message.content, MessageContent::stateRequest);
+    archive.enumeration(message.mergePolicy, MergePolicy::bySum);
+    archive.bounded(message.senderStep, 0, kMaxReportedSteps);
+    archive(message.id, message.sentS, message.attempts);
+    serializeMembership(archive, message.members);
+}
+
+std::string ModelCodec::encodeHeader(const RoutedMessage& message) const
 {
     Archive archive = Archive::forSaving();
-    serializeHeader(archive, const_cast<RoutedMessage&>(message), 0);  // Saving only reads, and ignores the bounds.
+    serializeHeader(archive, const_cast<RoutedMessage&>(message));  // Saving only reads, and ignores the bounds.
     return archive.finish();
 }
 
@@ -106,7 +102,7 @@ std::optional<RoutedMessage> ModelCodec::decodeMessage(std::string_view header, 
 {
     RoutedMessage message;
     Archive archive = Archive::forLoading(header);
-    serializeHeader(archive, message, m_replicas);
+    serializeHeader(archive, message);
     // The sender's array may be padded differently.
     message.count = m_usesMemoryLayout || message.count == 0 ? message.count : m_flatSize;
     const bool isWhole = message.count == m_flatSize;

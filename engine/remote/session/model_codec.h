@@ -24,7 +24,7 @@ public:
     /// Returns the size in bytes of the largest valid message body.
     [[nodiscard]] std::size_t maxBodyBytes() const;
 
-    [[nodiscard]] static std::string encodeHeader(const RoutedMessage& message);
+    [[nodiscard]] std::string encodeHeader(const RoutedMessage& message) const;
     [[nodiscard]] MessageBody encodeBody(const RoutedMessage& message) const;
     /// Decodes the output of encodeHeader() and encodeBody(). Returns nullopt if they do not form a valid message.
     [[nodiscard]] std::optional<RoutedMessage> decodeMessage(std::string_view header, const MessageBody& body,
@@ -42,6 +42,7 @@ public:
     [[nodiscard]] FlatArray sketch(std::span<const float> x) const;
 
 private:
+    void serializeHeader(Archive& archive, RoutedMessage& message) const;
     [[nodiscard]] MessageBody encodeModel(std::span<const float> x, Compression compression) const;
     void decodePlain(std::string_view bytes, Compression compression, std::span<float> x) const;
 
@@ -49,6 +50,7 @@ private:
     std::size_t m_flatSize;
     std::size_t m_parameters;
     int m_replicas;
+    std::span<const HeaderType* const> m_headerTypes;
     std::uint64_t m_seed;
     Compression m_compression;
     bool m_usesMemoryLayout;

@@ -127,7 +127,7 @@ void ReliableChannel::flush(Host& host, const CallContext& context)
         link.netSent.add(message.weight.value(), message.values());
         const RoutedMessage& kept = link.unacknowledged[++link.sent] = std::move(message);
         m_sender.send(host.process,
-                      Push{link.sent, link.unacknowledged.begin()->first, ModelCodec::encodeHeader(kept), cutNumber},
+                      Push{link.sent, link.unacknowledged.begin()->first, context.codec.encodeHeader(kept), cutNumber},
                       Lane::bulk, context.codec.encodeBody(kept));
     }
 }

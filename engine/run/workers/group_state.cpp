@@ -46,6 +46,7 @@ GroupState::GroupState(const GroupSetup& setup, GroupDriver& owner)
     : scenario(setup.scenario),
       work(setup.work),
       constants(runConstantsOf(scenario, work->parameterCount())),
+      headerTypes(headerTypesOf(scenario.protocol)),
       driver(owner),
       listener(setup.listener),
       ledger(setup.ledger),

@@ -84,6 +84,7 @@ struct GroupState {
     const Scenario scenario;
     const std::shared_ptr<const WorkFactory> work;
     const RunConstants constants;
+    const std::span<const HeaderType* const> headerTypes;
     GroupDriver& driver;
     GroupListener& listener;
     WeightLedger& ledger;

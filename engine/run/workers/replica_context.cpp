@@ -91,6 +91,8 @@ void ReplicaContext::send(const OutgoingMessage& outgoing)
             "sent a model or a mergeable message that is not a whole parameter array");
     require(outgoing.content == MessageContent::encoded ? outgoing.code && outgoing.values.empty() : !outgoing.code,
             "sent a code that does not agree with the content of its message");
+    require(outgoing.header.type() == nullptr || std::ranges::count(m_shared.headerTypes, outgoing.header.type()) > 0,
+            "sent a header whose type is not among its Headers");
     if (m_replica.isPrivate() && (!outgoing.values.empty() || outgoing.code)) {
         return;  // Only a protocol that announces a restart gets here.
     }
@@ -100,10 +102,7 @@ void ReplicaContext::send(const OutgoingMessage& outgoing)
     message.count = outgoing.values.size();
     message.weight = outgoing.weight;
     message.content = outgoing.content;
-    message.kind = outgoing.kind;
-    message.round = outgoing.round;
-    message.tag = outgoing.tag;
-    message.scalar = outgoing.scalar;
+    message.header = outgoing.header;
     message.mergePolicy = outgoing.mergePolicy;
     message.members = outgoing.members;
     message.code = outgoing.code;

@@ -14,6 +14,7 @@ struct RoutedMessage : Message {
     using Message::code, Message::count, Message::offset, Message::parameters;
 
     MergePolicy mergePolicy = MergePolicy::never;
+    std::uint32_t attempts = 0;
     std::size_t payloadBytes = 0;  ///< Size on the wire without the header.
     /// The sender's crash count; pending retransmissions are dropped when it crashes.
     std::uint64_t senderIncarnation = 0;
@@ -21,7 +22,6 @@ struct RoutedMessage : Message {
     double sentS = 0.0;      ///< Time of the latest attempt [s].
     double deadlineS = 0.0;  ///< No retransmission after this time [s]; 0 means no deadline.
     double retryS = 0.0;     ///< Base delay before the next attempt [s].
-    std::uint32_t attempts = 0;
 
     /// Returns the values that the message carries, or an empty span.
     [[nodiscard]] std::span<const float> values() const

@@ -216,6 +216,7 @@ void WorkerGroup::serialize(Archive& archive)
     const auto replicas = int(m_shared.replicas.size());
     archive.setArrayPool(m_shared.arrays);
     archive.setReplicaCount(replicas);
+    archive.setHeaderTypes(m_shared.headerTypes);
     archive.section("cluster");
     for (const std::size_t expected : {m_shared.replicas.size(), m_shared.work->flatSize()}) {
         std::size_t stored = expected;

@@ -379,7 +379,7 @@ private Q_SLOTS:
         message.weight = SumWeight(0.125);
         std::uint64_t number = 0;
         for (const auto& cutAndHeld : {std::pair(5U, 0.5), {6U, 0.625}}) {
-            b.send({encodeEnvelope({b.run, Push{++number, 1, ModelCodec::encodeHeader(message), cutAndHeld.first}}),
+            b.send({encodeEnvelope({b.run, Push{++number, 1, codec.encodeHeader(message), cutAndHeld.first}}),
                     codec.encodeModel(FlatArray(message.count, 1.0F))});
             SnapshotReply last;
             QVERIFY(b.until([&] {

@@ -13,14 +13,17 @@ namespace gossip {
 
 namespace {
 
-/// The kind of a chunk is kFirstChunkKind plus its Collective, and its tag is the stage.
-enum AverageMessage : std::uint8_t { kStateRequest = 100, kState, kFirstChunkKind };
-
-/// Returns nullopt if \p message is not a chunk.
-std::optional<Collective> collectiveOf(const Message& message)
+GlobalAverage::ChunkHeader chunkHeaderOf(const Message& message)
 {
-    const int number = message.kind - kFirstChunkKind;
-    return number > 0 && number <= int(Collective::direct) ? std::optional(Collective(number)) : std::nullopt;
+    return message.header.as<GlobalAverage::ChunkHeader>();
+}
+
+/// Returns the rank and the round of the sender's state. The greater pair prevails.
+std::pair<std::uint32_t, std::uint32_t> precedenceOf(const Message& message)
+{
+    using StateHeader = GlobalAverage::StateHeader;
+    return {message.members->rank,
+            message.header.is<StateHeader>() ? message.header.as<StateHeader>().round : chunkHeaderOf(message).round};
 }
 
 std::uint32_t stageCount(Collective collective, const WorkerSet& members)
@@ -55,18 +58,26 @@ Chunk chunkOf(Collective collective, const WorkerSet& members, std::uint32_t sta
 /// A chunk without values stands for one that was rejected.
 bool isUsableChunk(const Message& message, std::size_t size)
 {
-    const std::optional<Collective> collective = collectiveOf(message);
-    if (!collective || !message.members) {
+    if (!message.header.is<GlobalAverage::ChunkHeader>() || !message.members) {
         return false;
     }
+    const GlobalAverage::ChunkHeader chunk = chunkHeaderOf(message);
     const WorkerSet& members = message.members->workers;
     return message.from != message.to && members.contains(message.from) && members.contains(message.to) &&
-           message.tag < stageCount(*collective, members) &&
+           chunk.stage < stageCount(chunk.collective, members) &&
            (!message.hasValues() ||
-            chunkOf(*collective, members, message.tag, message.from, message.to, size).count == message.valueCount());
+            chunkOf(chunk.collective, members, chunk.stage, message.from, message.to, size).count ==
+                message.valueCount());
 }
 
 }  // namespace
+
+void GlobalAverage::ChunkHeader::serialize(Archive& archive)
+{
+    archive.enumeration(collective, Collective::direct);
+    archive(round, stage, learningRate);
+    archive.require(collective != Collective::fastest && std::isfinite(learningRate) && learningRate >= 0.0F);
+}
 
 GlobalAverage::GlobalAverage(int period, Collective collective, int workers)
     : m_period(std::uint32_t(period)),
@@ -78,8 +89,8 @@ GlobalAverage::GlobalAverage(int period, Collective collective, int workers)
 
 bool GlobalAverage::accepts(const Message& message, std::size_t size) const
 {
-    return message.members && (message.kind == kStateRequest || (message.kind == kState && message.isWhole()) ||
-                               isUsableChunk(message, size));
+    return message.header.is<StateHeader>() ? message.members && (message.isWhole() || !message.hasValues())
+                                            : isUsableChunk(message, size);
 }
 
 ProtocolState GlobalAverage::state() const
@@ -131,7 +142,7 @@ void GlobalAverage::start(Worker& worker)
 {
     const Operand own = contribution(worker);
     m_work.assign(own.values.begin(), own.values.end());
-    m_scalar = own.scalar;
+    m_learningRate = own.learningRate;
     m_stage = 0;
     ++m_starts;
     setTimer(worker);
@@ -157,10 +168,7 @@ void GlobalAverage::sendStage(Worker& worker)
         worker.send({.to = to,
                      .values = values,
                      .content = MessageContent::part,
-                     .kind = std::uint8_t(kFirstChunkKind + int(collective)),
-                     .round = m_round,
-                     .tag = m_stage,
-                     .scalar = m_scalar,
+                     .header = ChunkHeader{collective, m_round, m_stage, m_learningRate},
                      .offset = first,
                      .members = m_members});
     }
@@ -195,8 +203,8 @@ void GlobalAverage::addRingChunk(const Worker& worker, const Message& message)
 void GlobalAverage::addChunksOfAll(const Worker& worker, std::span<const Message> messages)
 {
     const auto partOf = [&](std::span<float> array, int from) {
-        const auto [first, count] =
-            chunkOf(*collectiveOf(messages.front()), m_members->workers, m_stage, from, worker.id(), array.size());
+        const auto [first, count] = chunkOf(chunkHeaderOf(messages.front()).collective, m_members->workers, m_stage,
+                                            from, worker.id(), array.size());
         return array.subspan(first, count);
     };
     const std::span<float> mine = partOf(m_work, worker.id());
@@ -228,15 +236,16 @@ void GlobalAverage::processBufferedChunks(Worker& worker)
     const Collective collective = chosenCollective(m_collective, worker.run());
     while (m_active) {
         const int needed = collective == Collective::ring ? 1 : m_members->workers.size() - 1;
-        const auto first = std::partition(m_early.begin(), m_early.end(),
-                                          [this](const Message& m) { return m.round != m_round || m.tag != m_stage; });
+        const auto first = std::partition(m_early.begin(), m_early.end(), [this](const Message& m) {
+            return chunkHeaderOf(m).round != m_round || chunkHeaderOf(m).stage != m_stage;
+        });
         const std::span<Message> due(first, m_early.end());
         if (due.empty() || std::ssize(due) < needed) {
             return;
         }
         std::ranges::sort(due, {}, &Message::from);
-        // The first member's scalar reaches all others, directly or along the ring.
-        m_scalar = due.front().from < worker.id() ? due.front().scalar : m_scalar;
+        // The first member's learning rate reaches all others, directly or along the ring.
+        m_learningRate = due.front().from < worker.id() ? chunkHeaderOf(due.front()).learningRate : m_learningRate;
         collective == Collective::ring ? addRingChunk(worker, due.front()) : addChunksOfAll(worker, due);
         m_early.erase(first, m_early.end());
         ++m_stage < stageCount(collective, m_members->workers) ? sendStage(worker) : finish(worker);
@@ -250,7 +259,7 @@ void GlobalAverage::applyMean(Worker& worker, const Operand& mean)
 
 void GlobalAverage::finish(Worker& worker)
 {
-    applyMean(worker, {m_work, m_scalar});
+    applyMean(worker, {m_work, m_learningRate});
     m_previous.swap(m_latest);
     m_latest.assign(worker.parameters().begin(), worker.parameters().end());
     m_isNewGroup = false;
@@ -258,7 +267,7 @@ void GlobalAverage::finish(Worker& worker)
     m_restarts = 0;
     m_askNext = -1;
     ++m_round;
-    std::erase_if(m_early, [this](const Message& m) { return m.round < m_round; });
+    std::erase_if(m_early, [this](const Message& m) { return chunkHeaderOf(m).round < m_round; });
     if (m_members->rank != Membership::rankOf(m_members->workers)) {
         m_members = std::make_shared<const Membership>(
             Membership{m_members->version, Membership::rankOf(m_members->workers), m_members->workers});
@@ -277,14 +286,15 @@ void GlobalAverage::receive(Worker& worker, Message message)
     if (!message.members) {
         return;
     }
-    if (message.kind == kState) {
+    const bool isAboutState = message.header.is<StateHeader>();
+    if (isAboutState && message.hasValues()) {
         m_state = std::move(message);
         processDeferred(worker);
     } else if (isNewer(*message.members)) {
         adoptMembership(worker, message);
         // If this worker is behind, the chunk is used once the state has arrived.
         keepChunk(worker, std::move(message));
-    } else if (message.kind == kStateRequest) {
+    } else if (isAboutState) {
         sendState(worker, message.from);
     } else {
         keepChunk(worker, std::move(message));
@@ -293,11 +303,12 @@ void GlobalAverage::receive(Worker& worker, Message message)
 
 void GlobalAverage::keepChunk(Worker& worker, Message message)
 {
+    const ChunkHeader chunk = chunkHeaderOf(message);
     const auto isRepeated = [&](const Message& m) {
-        return m.from == message.from && m.round == message.round && m.tag == message.tag;
+        return m.from == message.from && chunkHeaderOf(m).round == chunk.round && chunkHeaderOf(m).stage == chunk.stage;
     };
     if (message.members->version != m_members->version || message.members->workers != m_members->workers ||
-        message.round < m_round || collectiveOf(message) != chosenCollective(m_collective, worker.run()) ||
+        chunk.round < m_round || chunk.collective != chosenCollective(m_collective, worker.run()) ||
         !isUsableChunk(message, worker.parameters().size()) || std::ranges::any_of(m_early, isRepeated)) {
         return;
     }
@@ -307,11 +318,10 @@ void GlobalAverage::keepChunk(Worker& worker, Message message)
 
 void GlobalAverage::onRejected(Worker& worker, Message message)
 {
-    if (collectiveOf(message)) {  // A corrupt sender must not block the others.
+    if (message.header.is<ChunkHeader>()) {  // A corrupt sender must not block the others.
         message.dropValues();
         receive(worker, std::move(message));
-    } else if (message.kind == kState &&
-               std::pair(message.members->rank, message.round) > std::pair(m_members->rank, m_round)) {
+    } else if (message.members && precedenceOf(message) > std::pair(m_members->rank, m_round)) {
         scheduleStateRequest(worker, message.from);
     }
 }
@@ -333,8 +343,7 @@ void GlobalAverage::requestState(Worker& worker, int peer)
 {
     worker.send({.to = peer,
                  .content = MessageContent::headerOnly,
-                 .kind = kStateRequest,
-                 .round = m_round,
+                 .header = StateHeader{m_round, m_phase},
                  .members = m_members});
 }
 
@@ -371,7 +380,7 @@ void GlobalAverage::setMembership(std::uint32_t version, WorkerSet workers)
 
 void GlobalAverage::adoptMembership(Worker& worker, const Message& message)
 {
-    const auto theirs = std::pair(message.members->rank, message.round);
+    const auto theirs = precedenceOf(message);
     const auto ours = std::pair(m_members->rank, m_round);
     setMembership(message.members->version, message.members->workers);
     if (theirs > ours) {
@@ -386,12 +395,8 @@ void GlobalAverage::adoptMembership(Worker& worker, const Message& message)
 
 void GlobalAverage::sendState(Worker& worker, int to)
 {
-    worker.send({.to = to,
-                 .values = worker.parameters(),
-                 .kind = kState,
-                 .round = m_round,
-                 .tag = m_phase,
-                 .members = m_members});
+    worker.send(
+        {.to = to, .values = worker.parameters(), .header = StateHeader{m_round, m_phase}, .members = m_members});
 }
 
 void GlobalAverage::processDeferred(Worker& worker)
@@ -399,7 +404,7 @@ void GlobalAverage::processDeferred(Worker& worker)
     if (m_state && !worker.isStepping()) {
         const Message message = std::move(*m_state);
         m_state.reset();
-        if (std::pair(message.members->rank, message.round) > std::pair(m_members->rank, m_round)) {
+        if (precedenceOf(message) > std::pair(m_members->rank, m_round)) {
             adoptState(worker, message);
         } else if (m_askNext >= 0) {  // This state is no newer, but another worker is known to be ahead.
             scheduleStateRequest(worker, message.from);
@@ -411,14 +416,15 @@ void GlobalAverage::adoptState(Worker& worker, const Message& message)
 {
     std::ranges::copy(message.rawValues(), worker.parameters().begin());
     m_askNext = -1;
-    m_round = message.round;
+    const auto [round, phase] = message.header.as<StateHeader>();
+    m_round = round;
     const Membership& newest = isNewer(*message.members) ? *message.members : *m_members;
     m_members = std::make_shared<const Membership>(Membership{newest.version, message.members->rank, newest.workers});
     // Use a new version, so that other lagging workers notice the change instead of buffering these chunks as early.
     setMembership(nextVersion(worker), m_members->workers);
     m_active = false;
     worker.resume();
-    resumeAtPhase(worker, message.tag);
+    resumeAtPhase(worker, phase);
 }
 
 void GlobalAverage::onTimer(Worker& worker, std::uint32_t token)
@@ -452,16 +458,18 @@ void GlobalAverage::setTimer(Worker& worker)
 
 void GlobalAverage::rejoin(Worker& worker, const Message* reply)
 {
-    if (reply != nullptr) {
+    StateHeader state{m_round, m_phase};
+    if (reply != nullptr && reply->members) {
         const Membership& theirs = *reply->members;
         WorkerSet workers = theirs.workers;
         workers.insert(worker.id());
         m_members = std::make_shared<const Membership>(
             Membership{std::max(m_members->version, theirs.version), theirs.rank, std::move(workers)});
-        m_round = reply->round;
+        state = reply->header.as<StateHeader>();
     }
+    m_round = state.round;
     setMembership(nextVersion(worker), m_members->workers);
-    resumeAtPhase(worker, reply != nullptr ? reply->tag : m_phase);
+    resumeAtPhase(worker, state.phase);
 }
 
 void GlobalAverage::resumeAtPhase(Worker& worker, std::uint32_t phase)
@@ -480,7 +488,7 @@ void GlobalAverage::serialize(Archive& archive)
     serializeMembership(archive, m_members);
     archive.require(m_members != nullptr);
     archive(m_phase, m_round, m_stage, m_stageAtTimer, m_restarts, m_active, m_starts);
-    archive(m_isNewGroup, m_wantsNewGroup, m_scalar);
+    archive(m_isNewGroup, m_wantsNewGroup, m_learningRate);
     archive.bounded(m_askNext, -1, archive.replicaCount() - 1);
     archive.parameters(m_work);
     archive.parameters(m_latest);

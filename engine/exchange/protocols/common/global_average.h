@@ -21,6 +21,24 @@ namespace gossip {
 /// a timeout, the average waits indefinitely.
 class GlobalAverage : public Protocol {
 public:
+    /// The header of a part of the array in one stage of an average.
+    struct ChunkHeader {
+        Collective collective = Collective::ring;
+        std::uint32_t round = 0;
+        std::uint32_t stage = 0;
+        float learningRate = 0.0F;  ///< See Operand.
+
+        void serialize(Archive& archive);
+    };
+    /// The header of a worker's state. Without values, the message asks for the receiver's state.
+    struct StateHeader {
+        std::uint32_t round = 0;
+        std::uint32_t phase = 0;  ///< Local steps since the last average.
+
+        void serialize(Archive& archive) { archive(round, phase); }
+    };
+    using Headers = HeaderTypes<ChunkHeader, StateHeader>;
+
     GlobalAverage(int period, Collective collective, int workers);
 
     void beforeStep(Worker& worker) override;
@@ -47,7 +65,7 @@ protected:
     /// What a worker puts into an average, or gets out of it.
     struct Operand {
         std::span<const float> values;  ///< As long as the parameters.
-        float scalar = 0.0F;            ///< The result has that of the first member.
+        float learningRate = 0.0F;      ///< For an average of gradients. The result has that of the first member.
     };
     /// Called whenever an average starts or restarts.
     virtual Operand contribution(Worker& worker) { return {worker.parameters()}; }
@@ -103,7 +121,7 @@ private:
     std::uint32_t m_restarts = 0;  ///< Restarts of this average after timeouts; each doubles the next wait.
     std::uint64_t m_starts = 0;    ///< Distinguishes the current timer from those of earlier starts.
     FlatArray m_work;              ///< This worker's contribution, replaced chunk by chunk with sums and then means.
-    float m_scalar = 0.0F;
+    float m_learningRate = 0.0F;
     FlatArray m_sum;     ///< Scratch space.
     FlatArray m_latest;  ///< The parameters after the last average; empty if there was none.
     FlatArray m_previous;

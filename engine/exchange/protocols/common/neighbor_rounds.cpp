@@ -6,12 +6,6 @@
 
 namespace gossip {
 
-namespace {
-
-enum NeighborMessage : std::uint8_t { kParameters = 50, kNeighborGreeting, kNeighborAnswer };
-
-}  // namespace
-
 std::vector<Topology::Weight> neighborWeights(const Worker& worker, std::uint32_t round)
 {
     std::vector<Topology::Weight> row = worker.topology().mixingRow(worker.id(), round);
@@ -42,11 +36,6 @@ std::uint32_t maxRoundsAhead(const Topology& topology)
     return topology.isSymmetric() ? 2 : std::uint32_t(topology.workers()) + 1;
 }
 
-bool NeighborRounds::handles(const Message& message)
-{
-    return message.kind >= kParameters && message.kind <= kNeighborAnswer;
-}
-
 void NeighborRounds::begin(Worker& worker, std::uint32_t round, std::shared_ptr<const Membership> members)
 {
     const std::span<const float> x = worker.parameters();
@@ -54,17 +43,17 @@ void NeighborRounds::begin(Worker& worker, std::uint32_t round, std::shared_ptr<
     m_round = round;
     m_members = std::move(members);
     m_open = true;
-    std::erase_if(m_inbox, [this](const Message& m) { return m.round < m_round; });
+    std::erase_if(m_inbox, [this](const Message& m) { return headerOf(m).round < m_round; });
     const Neighbors receivers = worker.topology().out(worker.id(), round);
     if (worker.timeoutS() > 0.0 && !worker.linkIsFree(receivers.size())) {
         return;  // Messages to neighbors that have timed out are still in flight.
     }
     for (const int to : receivers) {
-        send(worker, to, kParameters);
+        send(worker, to, Kind::parameters);
     }
 }
 
-void NeighborRounds::send(Worker& worker, int to, std::uint8_t kind)
+void NeighborRounds::send(Worker& worker, int to, Kind kind)
 {
     if (worker.timeoutS() > 0.0 && !worker.canReach(to)) {
         return;  // The neighbor will time out, so the message need not be kept for it.
@@ -72,8 +61,7 @@ void NeighborRounds::send(Worker& worker, int to, std::uint8_t kind)
     worker.send({.to = to,
                  .values = m_sentParameters,
                  .content = MessageContent::part,
-                 .kind = kind,
-                 .round = m_round,
+                 .header = Header{kind, m_round},
                  .deliveryTimeoutS = worker.timeoutS(),
                  .members = m_members});
 }
@@ -82,9 +70,12 @@ Message* NeighborRounds::messageFrom(const Worker& worker, int neighbor)
 {
     const std::uint32_t maxRound = m_round + maxRoundsAhead(worker.topology());
     Message* best = nullptr;
-    const auto isCurrentRound = [this](const Message& m) { return m.round == m_round && m.kind == kParameters; };
+    const auto isCurrentRound = [this](const Message& m) {
+        return headerOf(m).round == m_round && headerOf(m).kind == Kind::parameters;
+    };
     for (Message& message : m_inbox) {
-        const bool counts = isCurrentRound(message) || message.kind != kParameters || message.round > maxRound;
+        const bool counts =
+            isCurrentRound(message) || headerOf(message).kind != Kind::parameters || headerOf(message).round > maxRound;
         if (message.from == neighbor && counts &&
             (best == nullptr || std::pair(isCurrentRound(message), message.senderStep) >
                                     std::pair(isCurrentRound(*best), best->senderStep))) {
@@ -135,19 +126,21 @@ void NeighborRounds::startWaiting(Worker& worker)
 
 void NeighborRounds::receive(Worker& worker, Message message)
 {
+    const Header header = headerOf(message);
     m_absent.erase(message.from);
-    if (message.kind == kNeighborGreeting && !m_sentParameters.empty()) {
-        send(worker, message.from, kNeighborAnswer);  // Messages sent to it earlier were lost in its crash.
+    if (header.kind == Kind::greeting && !m_sentParameters.empty()) {
+        send(worker, message.from, Kind::answer);  // Messages sent to it earlier were lost in its crash.
     }
-    if (message.round < m_round) {
+    if (header.round < m_round) {
         return;
     }
     // Keep only the newest message of a round (a restarted sender may repeat one). From a neighbor that no longer waits
     // for this worker and may keep sending, keep only the newest of its far-ahead messages.
     const std::uint32_t maxRound = m_round + maxRoundsAhead(worker.topology());
     std::erase_if(m_inbox, [&](const Message& m) {
-        const bool same = m.kind == message.kind && m.round == message.round && m.senderStep <= message.senderStep;
-        return m.from == message.from && (same || (m.round > maxRound && m.round < message.round));
+        const Header kept = headerOf(m);
+        const bool same = kept.kind == header.kind && kept.round == header.round && m.senderStep <= message.senderStep;
+        return m.from == message.from && (same || (kept.round > maxRound && kept.round < header.round));
     });
     m_inbox.push_back(std::move(message));
 }
@@ -156,7 +149,7 @@ std::uint32_t NeighborRounds::catchUpRound(const Worker& worker, std::uint32_t n
 {
     std::uint32_t newest = next;
     for (const Message& message : m_inbox) {
-        newest = std::max(newest, message.round);
+        newest = std::max(newest, headerOf(message).round);
     }
     // Without a timeout no worker is left behind, because the others wait for the rounds in between.
     return worker.timeoutS() > 0.0 && newest > next + maxRoundsAhead(worker.topology()) ? newest : next;
@@ -181,7 +174,7 @@ void NeighborRounds::announceRestart(Worker& worker, std::uint32_t round, std::s
     m_sentParameters.assign(x.begin(), x.end());
     m_members = std::move(members);
     for (const int peer : inAndOutNeighbors(worker)) {
-        send(worker, peer, kNeighborGreeting);
+        send(worker, peer, Kind::greeting);
     }
 }
 

@@ -29,6 +29,10 @@ std::uint32_t maxRoundsAhead(const Topology& topology);
 /// (Worker::linkIsFree()) sends nothing in that round. Rejected parameters are replaced by the worker's own.
 class NeighborRounds {
 public:
+    /// A worker that has restarted sends a greeting, and gets an answer. All kinds carry the sender's parameters.
+    enum class Kind : std::uint8_t { parameters, greeting, answer };
+    using Header = RoundHeader<Kind::answer>;
+
     /// Starts \p round by sending the current parameters. \p members is attached to every message until the next round.
     void begin(Worker& worker, std::uint32_t round, std::shared_ptr<const Membership> members = {});
     /// Mixes the neighbors' parameters into the worker's if all expected messages have arrived.
@@ -46,15 +50,16 @@ public:
     void restart(std::uint32_t round);
     /// Returns the round to start: \p next, or the round of neighbors that have left this worker behind.
     [[nodiscard]] std::uint32_t catchUpRound(const Worker& worker, std::uint32_t next) const;
-    [[nodiscard]] static bool handles(const Message& message);
+    [[nodiscard]] static bool handles(const Message& message) { return message.header.is<Header>(); }
     [[nodiscard]] ProtocolState state() const { return {.inbox = int(m_inbox.size()), .balance = &m_balance}; }
 
     void serialize(Archive& archive);
 
 private:
+    [[nodiscard]] static Header headerOf(const Message& message) { return message.header.as<Header>(); }
     /// Returns the message that counts as the neighbor's parameters for the current round, or null if none has arrived.
     [[nodiscard]] Message* messageFrom(const Worker& worker, int neighbor);
-    void send(Worker& worker, int to, std::uint8_t kind);
+    void send(Worker& worker, int to, Kind kind);
     /// Always odd; GlobalAverage uses the even tokens.
     [[nodiscard]] std::uint32_t timerToken() const { return std::uint32_t(2 * m_waitCount + 1); }
 

@@ -10,10 +10,12 @@ namespace gossip {
 
 namespace {
 
-/// The first kind is the one that Protocol::sendState() sends.
-enum PairMessage : std::uint8_t { kPairRejoinState, kOffer, kPairAnswer, kRefusal };
-
 constexpr double kMaxOfferLifetimeS = 60.0;  ///< Applies unless the timeout itself is longer.
+
+PairExchange::Header pairHeaderOf(const Message& message)
+{
+    return message.header.as<PairExchange::Header>();
+}
 
 }  // namespace
 
@@ -33,8 +35,7 @@ void PairExchange::offer(Worker& worker, int to)
     worker.send({.to = to,
                  .values = worker.parameters(),
                  .content = MessageContent::part,
-                 .kind = kOffer,
-                 .round = m_round,
+                 .header = Header{Kind::offer, m_round},
                  .deliveryTimeoutS = offerLifetimeS(worker)});
     if (worker.timeoutS() > 0.0) {
         worker.startTimer(worker.timeoutS(), m_round);
@@ -49,12 +50,12 @@ bool PairExchange::mayStillBeAnswered(const Worker& worker) const
 
 bool PairExchange::accepts(const Message& message, std::size_t) const
 {
-    return message.kind == kRefusal ? !message.hasValues() : message.kind < kRefusal && message.isWhole();
+    return pairHeaderOf(message).kind == Kind::refusal ? !message.hasValues() : message.isWhole();
 }
 
 void PairExchange::receive(Worker& worker, Message message)
 {
-    if (message.kind == kPairRejoinState) {
+    if (pairHeaderOf(message).kind == Kind::rejoinState) {
         return;  // The state was already restored from another peer's reply.
     }
     if (message.hasValues() && worker.isStepping() && !changesDuringSteps()) {
@@ -68,13 +69,13 @@ void PairExchange::receive(Worker& worker, Message message)
 void PairExchange::defer(Message message)
 {
     const auto earlier = std::find_if(m_inbox.begin(), m_inbox.end(), [&](const Message& kept) {
-        return kept.from == message.from && kept.kind == message.kind;
+        return kept.from == message.from && pairHeaderOf(kept).kind == pairHeaderOf(message).kind;
     });
     if (earlier == m_inbox.end()) {
         m_inbox.push_back(std::move(message));
-    } else if (message.kind == kPairAnswer) {
+    } else if (pairHeaderOf(message).kind == Kind::answer) {
         earlier->merge(message, MergePolicy::bySum);
-    } else if (message.round > earlier->round) {
+    } else if (pairHeaderOf(message).round > pairHeaderOf(*earlier).round) {
         *earlier = std::move(message);
     }
 }
@@ -88,11 +89,11 @@ void PairExchange::processDeferred(Worker& worker)
 
 void PairExchange::process(Worker& worker, Message& message)
 {
-    if (message.kind == kPairAnswer) {
+    if (pairHeaderOf(message).kind == Kind::answer) {
         worker.recordMix(message.from, message.senderStep, double(m_rate));
         addScaled(worker.parameters(), message.rawValues(), 1.0F);
     }
-    if (message.kind != kOffer) {
+    if (pairHeaderOf(message).kind != Kind::offer) {
         resolveOffer(worker, message);
     } else if (message.from == m_partner && worker.id() < message.from && mayStillBeAnswered(worker)) {
         refuse(worker, message);  // It crosses this worker's own offer.
@@ -120,8 +121,7 @@ void PairExchange::answer(Worker& worker, Message& offered)
     worker.send({.to = offered.from,
                  .values = other,
                  .content = MessageContent::part,
-                 .kind = kPairAnswer,
-                 .round = offered.round,
+                 .header = Header{Kind::answer, pairHeaderOf(offered).round},
                  .mergePolicy = MergePolicy::bySum});
 }
 
@@ -129,15 +129,14 @@ void PairExchange::refuse(Worker& worker, const Message& offered)
 {
     worker.send({.to = offered.from,
                  .content = MessageContent::headerOnly,
-                 .kind = kRefusal,
-                 .round = offered.round,
+                 .header = Header{Kind::refusal, pairHeaderOf(offered).round},
                  .deliveryTimeoutS = offerLifetimeS(worker)});
 }
 
 /// Closes the open offer if \p message is its answer or refusal.
 void PairExchange::resolveOffer(Worker& worker, const Message& message)
 {
-    if (m_offerOpen && message.from == m_partner && message.round == m_round) {
+    if (m_offerOpen && message.from == m_partner && pairHeaderOf(message).round == m_round) {
         m_offerLifetimeS =
             worker.timeoutS() > 0.0 ? std::max(worker.timeoutS(), 2.0 * (worker.nowS() - m_offeredS)) : 0.0;
         closeOffer(worker);
@@ -156,7 +155,7 @@ void PairExchange::handle(Worker& worker, const Notice& notice)
     if (notice.kind == Notice::timer && m_waiting && notice.token == m_round) {
         m_waiting = false;
         worker.resume();
-    } else if (notice.kind == Notice::rejected && notice.message->kind == kOffer) {
+    } else if (notice.kind == Notice::rejected && pairHeaderOf(*notice.message).kind == Kind::offer) {
         refuse(worker, *notice.message);
     } else if (notice.kind == Notice::rejected) {
         resolveOffer(worker, *notice.message);
@@ -171,7 +170,7 @@ ProtocolState PairExchange::state() const
 {
     ProtocolState result{.inbox = int(m_inbox.size())};
     for (const Message& message : m_inbox) {
-        if (message.kind == kPairAnswer) {
+        if (pairHeaderOf(message).kind == Kind::answer) {
             result.conserved.push_back(&message);
         }
     }

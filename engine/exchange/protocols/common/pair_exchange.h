@@ -21,6 +21,11 @@ namespace gossip {
 /// sender). WorkerGroup::incompleteExchanges() counts these cases.
 class PairExchange : public Protocol {
 public:
+    /// The first kind is that of Protocol::sendState(), which sends no header.
+    enum class Kind : std::uint8_t { rejoinState, offer, answer, refusal };
+    using Header = RoundHeader<Kind::refusal>;  ///< A reply has the round of its offer.
+    using Headers = HeaderTypes<Header>;
+
     explicit PairExchange(double rate) : m_rate(float(rate)) {}
 
     [[nodiscard]] bool accepts(const Message& message, std::size_t size) const override;

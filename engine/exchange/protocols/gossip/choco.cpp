@@ -15,8 +15,6 @@ namespace gossip {
 
 namespace {
 
-enum ChocoMessage : std::uint8_t { kDifference, kFullCopy, kChocoGreeting, kRequest, kChocoRejoinState };
-
 /// CHOCO-SGD (Koloskova, Stich, Jaggi: "Decentralized Stochastic Optimization and Gossip Algorithms with Compressed
 /// Communication", ICML 2019, arXiv 1902.00340, algorithm 2). Every worker keeps a public copy x̂ of its own parameters
 /// and of each neighbor's. After an update it sends q_i = Q(x_i − x̂_i) to all neighbors, and every copy is advanced,
@@ -74,6 +72,20 @@ public:
             return wireBytes(parameterCount, compressor == Compressor::int8 ? Compression::int8 : Compression::none);
         }
     };
+    enum class Kind : std::uint8_t { difference, fullCopy, greeting, request, rejoinState };
+    struct Header {
+        Kind kind = Kind::difference;
+        std::uint32_t round = 0;
+        std::uint32_t baseRound = 0;  ///< For a difference: the round of the copy to which it applies.
+
+        void serialize(Archive& archive)
+        {
+            archive.enumeration(kind, Kind::rejoinState);
+            archive(round, baseRound);
+        }
+    };
+    using Headers = HeaderTypes<Header>;
+
     explicit Choco(const Options& options) : m_options(options) {}
 
     void afterStep(Worker& worker) override
@@ -83,7 +95,7 @@ public:
         if (m_publicCopy.empty()) {
             m_publicCopy.assign(x.begin(), x.end());
             for (const int to : worker.topology().out(worker.id())) {
-                sendFullCopy(worker, to, kFullCopy);
+                sendFullCopy(worker, to, Kind::fullCopy);
             }
         } else {
             m_difference.assign(x.begin(), x.end());
@@ -97,15 +109,16 @@ public:
 
     void receive(Worker& worker, Message message) override
     {
-        if ((message.kind == kRequest || message.kind == kChocoGreeting) && !m_publicCopy.empty()) {
+        const Kind kind = headerOf(message).kind;
+        if ((kind == Kind::request || kind == Kind::greeting) && !m_publicCopy.empty()) {
             sendOrQueueFullCopy(worker, message.from);
         }
-        if (message.kind == kRequest || message.kind == kChocoRejoinState || !message.hasValues()) {
+        if (kind == Kind::request || kind == Kind::rejoinState || !message.hasValues()) {
             return;  // A rejoin reply is obsolete: the state was restored from another peer.
         }
         NeighborState& link = m_neighbors[message.from];
         link.absent = false;
-        if (message.kind == kDifference) {
+        if (kind == Kind::difference) {
             // A first copy that is merely late will still arrive, and with one peer per round, differences are buffered
             // until their turn.
             const bool lost = (link.copy.empty() && link.round > 0) ||
@@ -114,16 +127,16 @@ public:
                 link.early.clear();
                 requestFullCopy(worker, message.from);
             }
-            const auto later = [](std::uint32_t round, const Message& m) { return round < m.round; };
-            link.early.insert(std::upper_bound(link.early.begin(), link.early.end(), message.round, later),
+            const auto later = [](std::uint32_t round, const Message& m) { return round < headerOf(m).round; };
+            link.early.insert(std::upper_bound(link.early.begin(), link.early.end(), headerOf(message).round, later),
                               std::move(message));
         } else if (message.senderStep < link.senderStep) {
             // The copy was overtaken by a later message.
-        } else if (message.kind == kChocoGreeting || link.copy.empty() || message.round >= link.round) {
+        } else if (kind == Kind::greeting || link.copy.empty() || headerOf(message).round >= link.round) {
             link.copy.assign(message.rawValues().begin(), message.rawValues().end());
-            link.round = message.round;
+            link.round = headerOf(message).round;
             link.senderStep = message.senderStep;
-            if (message.kind == kChocoGreeting) {
+            if (kind == Kind::greeting) {
                 std::erase_if(link.early, [&](const Message& m) { return m.senderStep <= message.senderStep; });
             }
         }
@@ -137,7 +150,7 @@ public:
         } else if (notice.kind == Notice::rejected) {
             onRejected(worker, *notice.message);
         } else if (notice.kind == Notice::rejoined) {
-            m_round = notice.message ? std::max(m_round, notice.message->round) : m_round;
+            m_round = notice.message ? std::max(m_round, headerOf(*notice.message).round) : m_round;
             announceRestart(worker);
         } else if (notice.kind == Notice::crashed) {
             m_waiting = false;
@@ -148,7 +161,7 @@ public:
 
     void sendState(Worker& worker, int rejoiner) override
     {
-        worker.send({.to = rejoiner, .values = worker.parameters(), .kind = kChocoRejoinState, .round = m_round});
+        worker.send({.to = rejoiner, .values = worker.parameters(), .header = Header{Kind::rejoinState, m_round}});
     }
 
     [[nodiscard]] ProtocolState state() const override
@@ -182,13 +195,15 @@ private:
         bool absent = false;           ///< True if the neighbor is skipped until it is heard from again.
     };
 
+    static Header headerOf(const Message& message) { return message.header.as<Header>(); }
+
     /// Returns the next round, or the round of neighbors that have left this worker behind.
     [[nodiscard]] std::uint32_t nextRound(const Worker& worker) const
     {
         const std::uint32_t next = m_round + 1;
         std::uint32_t newest = next;
         for (const auto& [from, link] : m_neighbors) {
-            newest = std::max({newest, link.round, link.early.empty() ? 0 : link.early.back().round});
+            newest = std::max({newest, link.round, link.early.empty() ? 0 : headerOf(link.early.back()).round});
         }
         return worker.timeoutS() > 0.0 && newest > next + maxRoundsAhead(worker.topology()) ? newest : next;
     }
@@ -207,14 +222,12 @@ private:
             if (busy || (worker.timeoutS() > 0.0 && !worker.canReach(to))) {
                 m_needFullCopy.insert(to);
             } else if (m_needFullCopy.erase(to) > 0) {
-                sendFullCopy(worker, to, kFullCopy);
+                sendFullCopy(worker, to, Kind::fullCopy);
             } else {
                 worker.send({.to = to,
                              .values = m_difference,
                              .content = MessageContent::part,
-                             .kind = kDifference,
-                             .round = m_round,
-                             .tag = before,
+                             .header = Header{Kind::difference, m_round, before},
                              .bytes = m_options.messageBytes(parameterCount),
                              .exact = true,
                              .deliveryTimeoutS = worker.timeoutS()});
@@ -222,13 +235,12 @@ private:
         }
     }
 
-    void sendFullCopy(Worker& worker, int to, std::uint8_t kind)
+    void sendFullCopy(Worker& worker, int to, Kind kind)
     {
         worker.send({.to = to,
                      .values = m_publicCopy,
                      .content = MessageContent::part,
-                     .kind = kind,
-                     .round = m_round,
+                     .header = Header{kind, m_round},
                      .exact = true,
                      .deliveryTimeoutS = worker.timeoutS()});
     }
@@ -239,7 +251,7 @@ private:
         if (isBusy(worker)) {
             m_needFullCopy.insert(to);
         } else {
-            sendFullCopy(worker, to, kFullCopy);
+            sendFullCopy(worker, to, Kind::fullCopy);
         }
     }
 
@@ -253,7 +265,7 @@ private:
     {
         worker.send({.to = from,
                      .content = MessageContent::headerOnly,
-                     .kind = kRequest,
+                     .header = Header{Kind::request},
                      .deliveryTimeoutS = worker.timeoutS()});
     }
 
@@ -262,7 +274,7 @@ private:
         const std::span<const float> x = worker.parameters();
         m_publicCopy.assign(x.begin(), x.end());
         for (const int peer : inAndOutNeighbors(worker)) {
-            sendFullCopy(worker, peer, kChocoGreeting);
+            sendFullCopy(worker, peer, Kind::greeting);
         }
     }
 
@@ -272,12 +284,12 @@ private:
         std::size_t used = 0;
         for (; used < link.early.size(); ++used) {
             const Message& message = link.early[used];
-            if (message.round > link.round) {
-                if (link.copy.empty() || message.tag != link.round || link.round >= m_round) {
+            if (headerOf(message).round > link.round) {
+                if (link.copy.empty() || headerOf(message).baseRound != link.round || link.round >= m_round) {
                     break;
                 }
                 addScaled(link.copy, message.rawValues(), 1.0F);
-                link.round = message.round;
+                link.round = headerOf(message).round;
                 link.senderStep = message.senderStep;
             }
         }
@@ -338,11 +350,11 @@ private:
         NeighborState& link = m_neighbors[message.from];
         // Buffered differences are lost too. Their rounds are skipped, because nobody will send them again.
         const Message& newest = link.early.empty() ? message : link.early.back();
-        link.round = std::max({link.round, message.round, newest.round});
+        link.round = std::max({link.round, headerOf(message).round, headerOf(newest).round});
         link.senderStep = std::max({link.senderStep, message.senderStep, newest.senderStep});
         link.copy.clear();
         link.early.clear();
-        if (message.kind == kChocoGreeting && !m_publicCopy.empty()) {
+        if (headerOf(message).kind == Kind::greeting && !m_publicCopy.empty()) {
             sendOrQueueFullCopy(worker, message.from);
         }
         tryFinishRound(worker);

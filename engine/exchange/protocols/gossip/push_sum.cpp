@@ -14,13 +14,6 @@ namespace gossip {
 
 namespace {
 
-enum PushSumMessage : std::uint8_t {
-    kPush,
-    kPushSumRejoinState,  ///< Parameters and weight for a rejoining worker, outside any round.
-    kPushSumGreeting,     ///< A restarted worker announces its first round and asks for the neighbor's.
-    kFirstRound,          ///< The reply to kPushSumGreeting.
-};
-
 constexpr double kMaxScale = 10.0;
 
 /// Returns the worker to which \p sender sends in \p round, or \p sender itself if it has no out-neighbor.
@@ -69,6 +62,15 @@ public:
                                    "the incoming push at every step.")});
         }
     };
+    enum class Kind : std::uint8_t {
+        push,
+        rejoinState,  ///< Parameters and weight for a rejoining worker, outside any round.
+        greeting,     ///< A restarted worker announces its first round and asks for the neighbor's.
+        firstRound,   ///< The reply to a greeting.
+    };
+    using Header = RoundHeader<Kind::firstRound>;
+    using Headers = HeaderTypes<Header>;
+
     PushSum(const Options& options, int workers) : GoSgd({.probability = 1.0}, workers), m_overlap(options.overlap) {}
 
     void beforeStep(Worker& worker) override
@@ -88,8 +90,7 @@ public:
         if (to != worker.id() && (waitsForever(worker) || (worker.canReach(to) && worker.linkIsFree()))) {
             push(worker,
                  {.to = to,
-                  .kind = kPush,
-                  .round = m_round,
+                  .header = Header{Kind::push, m_round},
                   .deliveryTimeoutS = m_overlap ? 0.0 : worker.timeoutS(),  // With overlap, pushes never expire.
                   .mergePolicy = m_overlap ? MergePolicy::byWeight : MergePolicy::never});
         }
@@ -104,24 +105,24 @@ public:
 
     [[nodiscard]] bool accepts(const Message& message, std::size_t) const override
     {
-        return message.kind == kPushSumGreeting || message.kind == kFirstRound ? !message.hasValues()
-                                                                               : message.isWhole();
+        const Kind kind = headerOf(message).kind;
+        return kind == Kind::greeting || kind == Kind::firstRound ? !message.hasValues() : message.isWhole();
     }
 
     void receive(Worker& worker, Message message) override
     {
-        const std::uint32_t round = message.round;
-        if (message.kind == kPushSumGreeting || message.kind == kFirstRound) {
+        const auto [kind, round] = headerOf(message);
+        if (kind == Kind::greeting || kind == Kind::firstRound) {
             std::uint32_t& first = m_firstRounds[message.from];
             first = std::max(first, round);  // An older greeting may have been overtaken.
-            if (message.kind == kPushSumGreeting) {
-                sendNextRound(worker, message.from, kFirstRound);
+            if (kind == Kind::greeting) {
+                sendNextRound(worker, message.from, Kind::firstRound);
             }
             tryFinishRound(worker);
             return;
         }
         markReceived(message);
-        if (m_overlap || round < m_round || message.kind == kPushSumRejoinState) {
+        if (m_overlap || round < m_round || kind == Kind::rejoinState) {
             GoSgd::receive(worker, std::move(message));
         } else {
             m_early.push_back(std::move(message));
@@ -141,7 +142,7 @@ public:
             markReceived(*notice.message);
             tryFinishRound(worker);
         } else if (notice.kind == Notice::rejoined) {
-            m_round = notice.message ? notice.message->round : m_round;
+            m_round = notice.message ? headerOf(*notice.message).round : m_round;
             announceRestart(worker);
         } else if (notice.kind == Notice::crashed) {
             m_waiting = false;
@@ -153,7 +154,7 @@ public:
 
     void sendState(Worker& worker, int rejoiner) override
     {
-        push(worker, {.to = rejoiner, .kind = kPushSumRejoinState, .round = m_round});
+        push(worker, {.to = rejoiner, .header = Header{Kind::rejoinState, m_round}});
     }
 
     [[nodiscard]] ProtocolState state() const override
@@ -184,6 +185,8 @@ public:
     }
 
 private:
+    static Header headerOf(const Message& message) { return message.header.as<Header>(); }
+
     void rescaleUpdate(Worker& worker) const
     {
         const std::span<float> z = worker.parameters();
@@ -195,18 +198,17 @@ private:
 
     void markReceived(const Message& message)
     {
-        if (!m_overlap && message.kind == kPush && message.round >= m_round) {
-            m_received.insert({message.round, message.from});
+        if (const auto [kind, round] = headerOf(message); !m_overlap && kind == Kind::push && round >= m_round) {
+            m_received.insert({round, message.from});
         }
     }
 
     /// Sends the round of this worker's next push.
-    void sendNextRound(Worker& worker, int to, std::uint8_t kind)
+    void sendNextRound(Worker& worker, int to, Kind kind)
     {
         worker.send({.to = to,
                      .content = MessageContent::headerOnly,
-                     .kind = kind,
-                     .round = m_round + (m_waiting ? 1 : 0),
+                     .header = Header{kind, m_round + (m_waiting ? 1 : 0)},
                      .deliveryTimeoutS = worker.timeoutS()});
     }
 
@@ -214,7 +216,7 @@ private:
     {
         if (!m_overlap) {
             for (const int peer : inAndOutNeighbors(worker)) {
-                sendNextRound(worker, peer, kPushSumGreeting);
+                sendNextRound(worker, peer, Kind::greeting);
             }
         }
     }
@@ -257,9 +259,9 @@ private:
         std::erase_if(m_firstRounds, [this](const auto& each) { return each.second <= m_round; });
         // Sort so that the result does not depend on the order of arrival.
         const auto due = std::partition(m_early.begin(), m_early.end(),
-                                        [this](const Message& message) { return message.round >= m_round; });
+                                        [this](const Message& message) { return headerOf(message).round >= m_round; });
         std::sort(due, m_early.end(), [](const Message& a, const Message& b) {
-            return std::pair(a.round, a.from) < std::pair(b.round, b.from);
+            return std::pair(headerOf(a).round, a.from) < std::pair(headerOf(b).round, b.from);
         });
         for (auto message = due; message != m_early.end(); ++message) {
             GoSgd::receive(worker, std::move(*message));

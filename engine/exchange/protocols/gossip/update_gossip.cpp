@@ -47,10 +47,6 @@ float decayed(float value, float factor)
 ///    Demers et al.: "Epidemic Algorithms for Replicated Database Maintenance", 1987). A pushed model is one delay old,
 ///    so the receiver first adds its recent changes. That is not exact, which is why complete models are left alone.
 /// 4. A straggler's update counts for the steps that its peers take meanwhile, so that its data keep their share.
-///
-/// No clocks are compared. An update has its sender's step count in `round`, and echoes the receiver's in `tag`, which
-/// gives the round trip in steps. `scalar` is the sender's time per step [s]. `kind` is twice the number of steps that
-/// the update covers, plus 1 if the sender wants models.
 class UpdateGossip : public Protocol {
 public:
     struct Options : SparseOptions {
@@ -74,6 +70,22 @@ public:
             return pushPeriod > 0 ? 1.0 / pushPeriod : std::min(1.0, density / kUsualDensity) / kUsualPushPeriod;
         }
     };
+    /// The header of an update. No clocks are compared: the echo gives the round trip in steps.
+    struct Header {
+        std::uint32_t steps = 0;   ///< The sender's step count.
+        std::uint32_t echo = 0;    ///< The receiver's step count in its latest update, or 0 if that was echoed before.
+        float stepS = 0.0F;        ///< The sender's time per step.
+        std::uint8_t covered = 0;  ///< The number of steps that the update covers.
+        bool wantsModels = false;
+
+        void serialize(Archive& archive)
+        {
+            archive(steps, echo, stepS, covered, wantsModels);
+            archive.require(std::isfinite(stepS) && stepS >= 0.0F);
+        }
+    };
+    using Headers = HeaderTypes<Header>;
+
     UpdateGossip(const Options& options, int workers) : m_options(options), m_peers(std::size_t(workers)) {}
 
     void beforeStep(Worker& worker) override
@@ -128,7 +140,7 @@ public:
     {
         startIfNew(worker);
         if (message.rawCode()) {
-            readHeader(message);
+            readHeader(m_peers[std::size_t(message.from)], message.header.as<Header>());
             worker.recordMix(message.from, message.senderStep, 1.0 / worker.workers());
             apply(worker, decodeSparse(*message.rawCode(), m_model.size()).value_or(SparseVector()));
         } else if (message.isWhole() && wantsModels()) {
@@ -200,19 +212,18 @@ private:
     void askForModels(Worker& worker) { m_recent.resize(worker.parameters().size()); }
     [[nodiscard]] bool wantsModels() const { return !m_recent.empty(); }
 
-    void readHeader(const Message& update)
+    void readHeader(Peer& peer, const Header& update)
     {
         constexpr int kWindow = 50;
-        Peer& peer = m_peers[std::size_t(update.from)];
-        peer.wantsModels = update.kind % 2 == 1;
-        peer.covered += update.kind / 2U;
-        peer.newest = std::max(peer.newest, update.round);
+        peer.wantsModels = update.wantsModels;
+        peer.covered += update.covered;
+        peer.newest = std::max(peer.newest, update.steps);
         peer.completeAt = peer.covered == peer.newest ? m_steps : peer.completeAt;
-        peer.echo = update.round;
-        if (update.tag > 0 && update.tag <= m_steps) {
-            m_roundTrip.add(m_steps - update.tag, kWindow);
+        peer.echo = update.steps;
+        if (update.echo > 0 && update.echo <= m_steps) {
+            m_roundTrip.add(m_steps - update.echo, kWindow);
         }
-        m_peerStepS.add(double(update.scalar), kWindow);
+        m_peerStepS.add(double(update.stepS), kWindow);
     }
 
     void apply(Worker& worker, const SparseVector& update)
@@ -237,14 +248,12 @@ private:
             const int to = (worker.id() + hop) % worker.workers();
             const std::uint32_t echo = std::exchange(m_peers[std::size_t(to)].echo, 0);
             if (worker.canReach(to)) {
-                worker.send({.to = to,
-                             .content = MessageContent::encoded,
-                             .kind = std::uint8_t(2 * covered + (wantsModels() ? 1 : 0)),
-                             .round = m_steps,
-                             .tag = echo,
-                             .scalar = float(m_stepS.value),
-                             .deliveryTimeoutS = worker.timeoutS(),
-                             .code = code});
+                worker.send(
+                    {.to = to,
+                     .content = MessageContent::encoded,
+                     .header = Header{m_steps, echo, float(m_stepS.value), std::uint8_t(covered), wantsModels()},
+                     .deliveryTimeoutS = worker.timeoutS(),
+                     .code = code});
             }
         }
     }

@@ -5,13 +5,6 @@
 
 namespace gossip {
 
-namespace {
-
-/// The first kind is the one that Protocol::sendState() sends.
-enum ServerMessage : std::uint8_t { kServerRejoinState, kClientPush, kServerAnswer };
-
-}  // namespace
-
 void ServerClient::beforeStep(Worker& worker)
 {
     if (m_lateReply) {
@@ -33,18 +26,18 @@ void ServerClient::afterStep(Worker& worker)
     worker.send({.to = server,
                  .values = valuesToPush(worker),
                  .content = MessageContent::part,
-                 .kind = kClientPush,
-                 .round = m_round,
+                 .header = Header{Kind::push, m_round},
                  .deliveryTimeoutS = worker.timeoutS()});
     worker.wait(m_round);
 }
 
 void ServerClient::receive(Worker& worker, Message message)
 {
-    if (message.kind != kServerAnswer) {
+    const auto [kind, round] = message.header.as<Header>();
+    if (kind != Kind::answer) {
         return;  // A late reply to a rejoin that has already completed.
     }
-    if (m_waiting && message.round == m_round) {
+    if (m_waiting && round == m_round) {
         m_waiting = false;
         applyReply(worker, message.rawValues(), false);
         worker.resume();
@@ -79,13 +72,13 @@ void ServerClient::serialize(Archive& archive)
 
 void ParameterServer::receive(Worker& worker, Message message)
 {
+    const auto [kind, round] = message.header.as<ServerClient::Header>();
     // A saturated link means that workers keep timing out and pushing again while replies are queued; drop such pushes.
-    if (message.kind == kClientPush && worker.linkIsFree(std::size_t(worker.workers()))) {
+    if (kind == ServerClient::Kind::push && worker.linkIsFree(std::size_t(worker.workers()))) {
         worker.send({.to = message.from,
                      .values = applyPush(worker, message),
                      .content = MessageContent::part,
-                     .kind = kServerAnswer,
-                     .round = message.round,
+                     .header = ServerClient::Header{ServerClient::Kind::answer, round},
                      .deliveryTimeoutS = m_replyMergePolicy == MergePolicy::never ? worker.timeoutS() : 0.0,
                      .mergePolicy = m_replyMergePolicy});
     }

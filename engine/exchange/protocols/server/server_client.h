@@ -12,6 +12,11 @@ namespace gossip {
 /// Staleness counts the steps of a sender, and a server takes none, so these protocols report no staleness.
 class ServerClient : public Protocol {
 public:
+    /// The first kind is that of Protocol::sendState(), which sends no header.
+    enum class Kind : std::uint8_t { rejoinState, push, answer };
+    using Header = RoundHeader<Kind::answer>;  ///< An answer has the round of its push.
+    using Headers = HeaderTypes<Header>;
+
     /// \param replies  The merge policy with which the server replies.
     ServerClient(int tau, MergePolicy replies) : m_tau(std::uint32_t(tau)), m_replyMergePolicy(replies) {}
 

@@ -84,7 +84,7 @@ private:
             optimizer.reset();
         }
         std::ranges::copy(mean.values, optimizer.gradient().begin());
-        optimizer.applyDeferred(worker.parameters(), mean.scalar);
+        optimizer.applyDeferred(worker.parameters(), mean.learningRate);
         m_gradient = Gradient::none;
     }
 

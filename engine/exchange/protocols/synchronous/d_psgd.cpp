@@ -25,6 +25,13 @@ std::shared_ptr<const Membership> groupOf(const WorkerSet& workers)
 /// with its round, and its neighbors in turn adopt it from that worker.
 class DPsgd : public Protocol {
 public:
+    /// The header of the state for a rejoining worker.
+    struct StateHeader {
+        std::uint32_t round = 0;
+        void serialize(Archive& archive) { archive(round); }
+    };
+    using Headers = HeaderTypes<NeighborRounds::Header, StateHeader>;
+
     DPsgd(const Options&, int workers) : m_group(groupOf(WorkerSet::allWorkers(workers))), m_reachable(m_group->workers)
     {}
 
@@ -56,7 +63,7 @@ public:
                 return;  // The sender will adopt this group's state.
             }
             m_group = message.members;
-            m_round = message.round;
+            m_round = message.header.as<NeighborRounds::Header>().round;
             m_pendingState.assign(message.rawValues().begin(), message.rawValues().end());
             m_rounds.restart(m_round);
             m_rounds.receive(worker, std::move(message));
@@ -87,7 +94,8 @@ public:
 
     void sendState(Worker& worker, int rejoiner) override
     {
-        worker.send({.to = rejoiner, .values = worker.parameters(), .round = m_round, .members = m_group});
+        worker.send(
+            {.to = rejoiner, .values = worker.parameters(), .header = StateHeader{m_round}, .members = m_group});
     }
 
     [[nodiscard]] ProtocolState state() const override { return m_rounds.state(); }
@@ -106,7 +114,7 @@ private:
     void rejoin(Worker& worker, const Message* reply)
     {
         if (reply != nullptr) {
-            m_round = reply->round;
+            m_round = reply->header.as<StateHeader>().round;
             m_group = reply->members ? reply->members : m_group;
             m_reachable = reachableWorkers(worker);
         } else {

@@ -33,6 +33,8 @@ public:
             keys.add(collective, collectiveKey());
         }
     };
+    using Headers = HeaderTypes<ChunkHeader, StateHeader, NeighborRounds::Header>;
+
     GossipPga(const Options& options, int workers) : GlobalAverage(options.period, options.collective, workers) {}
 
     [[nodiscard]] bool accepts(const Message& message, std::size_t size) const override

@@ -14,9 +14,6 @@ namespace gossip {
 
 namespace {
 
-/// Every message carries its sender's version in `round` and `tag`.
-enum SparseMessage : std::uint8_t { kSparseUpdate, kOutdatedNotice, kSharedModelRequest, kSharedModel };
-
 /// A multiplicative hash. The rotation keeps two changes of sign from canceling out.
 std::uint32_t checksumOfModel(std::span<const float> x)
 {
@@ -46,6 +43,26 @@ std::uint32_t checksumOfModel(std::span<const float> x)
 class SparseBroadcast : public Protocol {
 public:
     using Options = SparseOptions;
+    /// Identifies a shared model. Of two different models, the one with the greater version is called newer.
+    struct Version {
+        std::uint32_t updates = 0;  ///< Number of updates that the model contains.
+        std::uint32_t checksum = 0;
+        auto operator<=>(const Version&) const = default;
+        void serialize(Archive& archive) { archive(updates, checksum); }
+    };
+    enum class Kind : std::uint8_t { update, outdatedNotice, modelRequest, model };
+    struct Header {
+        Kind kind = Kind::update;
+        Version version;  ///< That of the sender's model.
+
+        void serialize(Archive& archive)
+        {
+            archive.enumeration(kind, Kind::model);
+            archive(version);
+        }
+    };
+    using Headers = HeaderTypes<Header>;
+
     explicit SparseBroadcast(const Options& options) : m_options(options) {}
 
     void beforeStep(Worker& worker) override
@@ -82,27 +99,27 @@ public:
 
     [[nodiscard]] bool accepts(const Message& message, std::size_t size) const override
     {
-        switch (message.kind) {
-        case kSparseUpdate:
+        switch (message.header.as<Header>().kind) {
+        case Kind::update:
             return message.rawCode() && decodeSparse(*message.rawCode(), size);
-        case kOutdatedNotice:
-        case kSharedModelRequest:
+        case Kind::outdatedNotice:
+        case Kind::modelRequest:
             return message.content == MessageContent::headerOnly && !message.hasValues();
         default:
-            return message.kind == kSharedModel && message.isWhole();
+            return message.isWhole();
         }
     }
 
     void receive(Worker& worker, Message message) override
     {
         startIfNew(worker);
-        const Version version{message.round, message.tag};
-        if (message.kind == kSparseUpdate && message.rawCode()) {
-            keepUpdate(worker, message);
-        } else if (message.kind == kOutdatedNotice && version > m_version && !m_hasRequested) {
+        const auto [kind, version] = message.header.as<Header>();
+        if (kind == Kind::update && message.rawCode()) {
+            keepUpdate(worker, message, version);
+        } else if (kind == Kind::outdatedNotice && version > m_version && !m_hasRequested) {
             m_hasRequested = true;  // Every worker sends a notice, and one model is enough.
-            send(worker, {.to = message.from, .content = MessageContent::headerOnly, .kind = kSharedModelRequest});
-        } else if (message.kind == kSharedModelRequest && version < m_version && hasRoomToSend(worker)) {
+            send(worker, Kind::modelRequest, {.to = message.from, .content = MessageContent::headerOnly});
+        } else if (kind == Kind::modelRequest && version < m_version && hasRoomToSend(worker)) {
             sendState(worker, message.from);
         } else if (message.isWhole() && version > m_version &&
                    checksumOfModel(message.rawValues()) == version.checksum) {
@@ -120,7 +137,8 @@ public:
             m_shared.clear();
             startIfNew(worker);
             // A corrupt model counts as containing no updates, so that it is replaced instead of spreading.
-            m_version.updates = m_version.checksum == notice.message->tag ? notice.message->round : 0;
+            const Version claimed = notice.message->header.as<Header>().version;
+            m_version.updates = m_version.checksum == claimed.checksum ? claimed.updates : 0;
         } else if (notice.kind == Notice::crashed) {
             std::ranges::fill(m_residual, 0.0F);
             m_updates.clear();
@@ -131,7 +149,7 @@ public:
     void sendState(Worker& worker, int rejoiner) override
     {
         startIfNew(worker);
-        send(worker, {.to = rejoiner, .values = m_shared, .kind = kSharedModel});
+        send(worker, Kind::model, {.to = rejoiner, .values = m_shared});
     }
 
     [[nodiscard]] ProtocolState state() const override
@@ -143,11 +161,11 @@ public:
     {
         archive.parameters(m_shared);
         archive.parameters(m_residual);
-        archive(m_version.updates, m_version.checksum, m_waitCount, m_hasRequested);
+        archive(m_version, m_waitCount, m_hasRequested);
         archive.map(m_updates, [&](int& from, std::map<Version, Update>& updates) {
             archive.replica(from);
             archive.map(updates, [&](Version& version, Update& update) {
-                archive(version.updates, version.checksum, update.senderStep);
+                archive(version, update.senderStep);
                 serializeCode(archive, update.code);
             });
         });
@@ -158,12 +176,6 @@ public:
     }
 
 private:
-    /// Identifies a shared model. Of two different models, the one with the greater version is called newer.
-    struct Version {
-        std::uint32_t updates = 0;  ///< Number of updates that the model contains.
-        std::uint32_t checksum = 0;
-        auto operator<=>(const Version&) const = default;
-    };
     struct Update {
         std::shared_ptr<const std::string> code;
         std::uint64_t senderStep = 0;
@@ -178,20 +190,18 @@ private:
         }
     }
 
-    void send(Worker& worker, OutgoingMessage outgoing) const
+    void send(Worker& worker, Kind kind, OutgoingMessage outgoing) const
     {
-        outgoing.round = m_version.updates;
-        outgoing.tag = m_version.checksum;
+        outgoing.header = Header{kind, m_version};
         outgoing.exact = true;
         outgoing.deliveryTimeoutS = worker.timeoutS();
         worker.send(outgoing);
     }
 
-    void keepUpdate(Worker& worker, const Message& message)
+    void keepUpdate(Worker& worker, const Message& message, Version version)
     {
-        const Version version{message.round, message.tag};
         if (version < m_version) {
-            send(worker, {.to = message.from, .content = MessageContent::headerOnly, .kind = kOutdatedNotice});
+            send(worker, Kind::outdatedNotice, {.to = message.from, .content = MessageContent::headerOnly});
             return;
         }
         // A sender that still waits for this worker is at most one round ahead, so two updates are enough.
@@ -223,8 +233,7 @@ private:
             const int peer = (worker.id() + hop) % worker.workers();
             if (!m_sentTo.contains(peer) && worker.canReach(peer)) {
                 m_sentTo.insert(peer);
-                send(worker,
-                     {.to = peer, .content = MessageContent::encoded, .kind = kSparseUpdate, .code = own->code});
+                send(worker, Kind::update, {.to = peer, .content = MessageContent::encoded, .code = own->code});
             }
             isComplete = isComplete && (currentUpdateOf(peer) != nullptr || !worker.canReach(peer));
         }
@@ -263,7 +272,7 @@ private:
             const bool hadUpdates = !updates.empty();
             updates.erase(updates.begin(), updates.lower_bound(m_version));
             if (hadUpdates && updates.empty()) {
-                send(worker, {.to = from, .content = MessageContent::headerOnly, .kind = kOutdatedNotice});
+                send(worker, Kind::outdatedNotice, {.to = from, .content = MessageContent::headerOnly});
             }
         }
         worker.resume();

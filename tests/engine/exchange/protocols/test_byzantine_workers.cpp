@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/server/server_client.h"
 #include "tests/support/drifting_rig.h"
 #include "tests/support/protocol_rig.h"
 
@@ -32,7 +33,7 @@ void TestByzantineWorkers::downpourSurvivesAReplyBeforeItsFirstStep()
     SerialRig rig(scenarioOf("downpour", {}, Workload::averaging, 1));
     RoutedMessage reply;
     reply.from = kWorkers;
-    reply.kind = 2;  // The server's answer.
+    reply.header = ServerClient::Header{ServerClient::Kind::answer};
     reply.parameters = rig.group.arrays().acquire();
     reply.count = reply.parameters->size();
     const FlatArray sent = *reply.parameters;

@@ -206,6 +206,7 @@ void TestRegistration::invalidMessagesAndReplicasAbort()
     QVERIFY(aborts(sendsOneValue({.content = kPart, .offset = std::numeric_limits<std::size_t>::max()})));
     QVERIFY(aborts(sendsOneValue({.content = MessageContent::model})));
     QVERIFY(aborts(sendsOneValue({.content = kPart, .mergePolicy = MergePolicy::bySum})));
+    QVERIFY(aborts(sendsOneValue({.content = kPart, .header = RoundHeader<kPart>()})));  // It has no Headers.
     QVERIFY(aborts([](Worker& worker) { (void)worker.canReach(kWorkers); }));
     QVERIFY(aborts([](Worker& worker) { worker.recordMix(kWorkers, 0, 0.5); }));
     QVERIFY(aborts([](Worker& worker) { worker.setGradientPoint(worker.parameters().first(1)); }));

@@ -236,7 +236,7 @@ private Q_SLOTS:
         const remote::ModelCodec codec(scenario, nullptr);
         QVERIFY(rig.serial.inFlight() > 0);
         rig.serial.visitMessagesInFlight([&](const RoutedMessage& sent) {
-            const std::string header = remote::ModelCodec::encodeHeader(sent);
+            const std::string header = codec.encodeHeader(sent);
             const remote::MessageBody body = codec.encodeBody(sent);
             QCOMPARE(body->size(), sent.payloadBytes);
             const std::optional<RoutedMessage> received = codec.decodeMessage(header, body, rig.group.arrays());

@@ -120,23 +120,40 @@ std::optional<Kind> contentOf(const SplitRig::InTransit& each)
     return std::holds_alternative<Kind>(dispatch) ? std::optional(std::get<Kind>(dispatch)) : std::nullopt;
 }
 
+/// Returns a header of one of the protocol's types in which one byte is changed, if that still parses.
+MessageHeader forgedHeader(MessageHeader header, std::span<const HeaderType* const> types, RandomStream& random)
+{
+    constexpr std::size_t kHeadBytes = 20;  // The magic and the version.
+    constexpr std::size_t kChecksumBytes = 4;
+    Archive honest = Archive::forSaving();
+    honest.setHeaderTypes(types);
+    honest(header);
+    std::string content = honest.finish().substr(kHeadBytes);
+    content.resize(content.size() - kChecksumBytes);
+    content[random.below(std::uint32_t(content.size()))] = char(random.below(2) == 0 ? random.below(6) : random());
+    content.append(MessageHeader::kMaxBytes, char(random.below(2) == 0 ? 0 : 0xFF));  // Another type may be longer.
+    Archive changed = Archive::forSaving();
+    std::ranges::for_each(content, std::ref(changed));
+    const std::string bytes = changed.finish();
+    Archive in = Archive::forLoading(bytes);
+    in.setHeaderTypes(types);
+    MessageHeader forged;
+    in(forged);
+    return in.failed() ? header : forged;
+}
+
 /// Changes one field of a message in such a way that it still parses.
-void forge(RoutedMessage& message, ArrayPool& arrays, RandomStream& random)
+void forge(RoutedMessage& message, const Scenario& scenario, ArrayPool& arrays, RandomStream& random)
 {
     const auto odd = [&] { return std::array<std::uint32_t, 4>{0, random.below(20), random(), ~0U}[random.below(4)]; };
     switch (random.below(11)) {
     case 0:
-        message.kind = std::uint8_t(50 * random.below(3) + random.below(7));
-        break;
     case 1:
-        message.content = MessageContent(random.below(4));
-        break;
     case 2:
-        message.round = odd();
+        message.header = forgedHeader(message.header, headerTypesOf(scenario.protocol), random);
         break;
     case 3:
-        message.tag = odd();
-        message.scalar = float(odd());
+        message.content = MessageContent(random.below(4));
         break;
     case 4:
         message.mergePolicy = MergePolicy(random.below(3));
@@ -511,8 +528,8 @@ private Q_SLOTS:
             auto message = push ? rig.codec.decodeMessage(push->message, each.wireMessage.body, arrays) : std::nullopt;
             // A forgery can cause several answers, and no time passes here, so an endless attack would never settle.
             for (; message && forged < 5000 && random.below(3) == 0; ++forged) {
-                forge(*message, arrays, random);
-                push->message = ModelCodec::encodeHeader(*message);
+                forge(*message, rig.scenario, arrays, random);
+                push->message = rig.codec.encodeHeader(*message);
                 each.wireMessage = {encodeEnvelope({0, *push}), rig.codec.encodeBody(*message)};
             }
         };
