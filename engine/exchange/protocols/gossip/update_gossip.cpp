@@ -4,6 +4,7 @@
 #include "engine/exchange/protocols/registration.h"
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 #include <utility>
 #include <vector>
@@ -46,6 +47,7 @@ float decayed(float value, float factor)
 /// 3. Once it has missed an update, its peers push their models to it in turn, and it averages them in (anti-entropy;
 ///    Demers et al.: "Epidemic Algorithms for Replicated Database Maintenance", 1987). A pushed model is one delay old,
 ///    so the receiver first adds its recent changes. That is not exact, which is why complete models are left alone.
+///    Two such averages halve the distance between models, so the repair ends after about 2 log₂(missed steps) of them.
 /// 4. A straggler's update counts for the steps that its peers take meanwhile, so that its data keep their share.
 class UpdateGossip : public Protocol {
 public:
@@ -72,10 +74,10 @@ public:
     };
     /// The header of an update. No clocks are compared: the echo gives the round trip in steps.
     struct Header {
-        std::uint32_t steps = 0;   ///< The sender's step count.
-        std::uint32_t echo = 0;    ///< The receiver's step count in its latest update, or 0 if that was echoed before.
-        float stepS = 0.0F;        ///< The sender's time per step.
-        std::uint8_t covered = 0;  ///< The number of steps that the update covers.
+        std::uint32_t steps = 0;    ///< The sender's step count.
+        std::uint32_t echo = 0;     ///< The receiver's step count in its latest update, or 0 if that was echoed before.
+        float stepS = 0.0F;         ///< The sender's time per step.
+        std::uint16_t covered = 0;  ///< The number of steps that the update covers.
         bool wantsModels = false;
 
         void serialize(Archive& archive)
@@ -122,9 +124,8 @@ public:
         for (float& change : m_recent) {
             change = decayed(change, recentDecay);
         }
-        if (m_options.pushPeriod > 0 || hasMissedAnUpdate(worker)) {
-            askForModels(worker);
-        }
+        noteMissedUpdates(worker);
+        m_recent.resize(m_options.pushPeriod > 0 || m_modelsWanted > 0 ? x.size() : 0);
         if (worker.linkIsFree(m_peers.size())) {
             sendUpdate(worker);
             pushModelIfDue(worker);
@@ -148,6 +149,7 @@ public:
             worker.recordMix(message.from, message.senderStep, 0.5);
             mixInto(worker.parameters(), message.rawValues(), 0.5F);
             std::ranges::copy(worker.parameters(), m_model.begin());
+            m_modelsWanted -= m_modelsWanted > 0 ? 1 : 0;
         }
     }
 
@@ -157,7 +159,8 @@ public:
             m_model.clear();
             m_recent.clear();
         } else if (notice.kind == Notice::rejoined || notice.kind == Notice::driftEnded) {
-            askForModels(worker);
+            constexpr std::uint32_t kLongAbsence = 500;  // How far the model is off is unknown.
+            askForModels(worker, kLongAbsence);
         }
     }
 
@@ -170,7 +173,7 @@ public:
         for (Peer& peer : m_peers) {
             archive(peer.newest, peer.covered, peer.completeAt, peer.echo, peer.wantsModels);
         }
-        archive(m_stepS, m_peerStepS, m_roundTrip, m_steps, m_sentAt, m_pushes);
+        archive(m_stepS, m_peerStepS, m_roundTrip, m_steps, m_sentAt, m_pushes, m_modelsWanted);
         archive.seconds(m_steppedS);
         archive.bounded(m_pushCredit, 0.0, 1.0);
     }
@@ -178,7 +181,7 @@ public:
 private:
     struct Peer {
         std::uint32_t newest = 0;      ///< The highest step count that it has sent.
-        std::uint32_t covered = 0;     ///< The number of its steps whose updates have arrived.
+        std::uint32_t covered = 0;     ///< The number of its steps whose updates have arrived or were given up.
         std::uint32_t completeAt = 0;  ///< This worker's step count when an update last made these two equal.
         std::uint32_t echo = 0;        ///< Its step count to send back, or 0 if that has been done.
         bool wantsModels = false;
@@ -200,24 +203,42 @@ private:
         return 0.5F * float(m_roundTrip.count > 0 ? m_roundTrip.value : std::min(double(m_steps), RecentMean::kMax));
     }
 
-    /// Updates may overtake each other, so only a gap or a silence that lasts counts.
-    [[nodiscard]] bool hasMissedAnUpdate(const Worker& worker) const
+    /// Updates may overtake each other, so only a gap or a silence that lasts for so many steps counts.
+    [[nodiscard]] float patience() const { return 20.0F + 2.0F * delay(); }
+
+    void noteMissedUpdates(Worker& worker)
     {
-        const float patience = 20.0F + 2.0F * delay();
-        return std::ranges::any_of(m_peers, [&](const Peer& peer) {
-            return &peer != &m_peers[std::size_t(worker.id())] && float(m_steps - peer.completeAt) > patience;
-        });
+        const float limit = patience();
+        for (int id = 0; id < worker.workers(); ++id) {
+            Peer& peer = m_peers[std::size_t(id)];
+            if (id == worker.id() || float(m_steps - peer.completeAt) <= limit) {
+                continue;
+            }
+            // What a crashed or separated worker does not send, all reachable workers lack alike. A real network,
+            // however, may have lost only the link between these two.
+            if (peer.covered != peer.newest || worker.canReach(id) || worker.run().isDistributed) {
+                askForModels(worker, peer.newest - peer.covered);
+                peer.covered = peer.newest;
+            }
+        }
     }
 
-    void askForModels(Worker& worker) { m_recent.resize(worker.parameters().size()); }
+    void askForModels(Worker& worker, std::uint32_t missedSteps)
+    {
+        m_modelsWanted = std::max(m_modelsWanted, 2 * std::uint32_t(std::bit_width(missedSteps)) + 2);
+        m_recent.resize(worker.parameters().size());
+    }
     [[nodiscard]] bool wantsModels() const { return !m_recent.empty(); }
 
     void readHeader(Peer& peer, const Header& update)
     {
         constexpr int kWindow = 50;
         peer.wantsModels = update.wantsModels;
-        peer.covered += update.covered;
+        if (update.steps<peer.newest&& float(peer.newest - update.steps)> patience()) {
+            peer.newest = peer.covered = 0;  // The peer's process has restarted, and counts its steps anew.
+        }
         peer.newest = std::max(peer.newest, update.steps);
+        peer.covered = std::min(peer.covered + update.covered, peer.newest);  // It may have been given up already.
         peer.completeAt = peer.covered == peer.newest ? m_steps : peer.completeAt;
         peer.echo = update.steps;
         if (update.echo > 0 && update.echo <= m_steps) {
@@ -243,7 +264,7 @@ private:
         apply(worker, update);
         worker.applyCorruption(update.values);
         const auto code = std::make_shared<const std::string>(encodeSparse(update, m_model.size()));
-        const std::uint32_t covered = std::min(m_steps - std::exchange(m_sentAt, m_steps), 127U);
+        const std::uint32_t covered = std::min(m_steps - std::exchange(m_sentAt, m_steps), 0xFFFFU);
         for (int hop = 1; hop < worker.workers(); ++hop) {
             const int to = (worker.id() + hop) % worker.workers();
             const std::uint32_t echo = std::exchange(m_peers[std::size_t(to)].echo, 0);
@@ -251,7 +272,7 @@ private:
                 worker.send(
                     {.to = to,
                      .content = MessageContent::encoded,
-                     .header = Header{m_steps, echo, float(m_stepS.value), std::uint8_t(covered), wantsModels()},
+                     .header = Header{m_steps, echo, float(m_stepS.value), std::uint16_t(covered), wantsModels()},
                      .deliveryTimeoutS = worker.timeoutS(),
                      .code = code});
             }
@@ -275,13 +296,14 @@ private:
     FlatArray m_model;          ///< x without the optimizer's update; empty until the worker first steps or receives.
     FlatArray m_residual;       ///< e
     FlatArray m_lead;           ///< l
-    FlatArray m_recent;         ///< A decaying sum of what rule 1 has added to x; empty until the worker wants models.
+    FlatArray m_recent;         ///< A decaying sum of what rule 1 has added to x; empty unless the worker wants models.
     RecentMean m_stepS;
     RecentMean m_peerStepS;
     RecentMean m_roundTrip;  ///< In this worker's steps.
     std::uint32_t m_steps = 0;
     std::uint32_t m_sentAt = 0;  ///< m_steps at the latest update. A busy link makes one update cover several steps.
     std::uint32_t m_pushes = 0;
+    std::uint32_t m_modelsWanted = 0;  ///< The number of models to average in until the repair ends.
     double m_steppedS = 0.0;
     double m_pushCredit = 0.0;
 };
@@ -292,7 +314,7 @@ ProtocolEntry updateGossipEntry()
 {
     const auto traffic = [](const UpdateGossip::Options& options, const TrafficInputs& run) {
         const ExpectedTraffic updates = options.updateTraffic(run);
-        const bool needsRepair = options.pushPeriod > 0 || run.network.loss > 0.0 || run.isDistributed;
+        const bool needsRepair = options.pushPeriod > 0 || run.network.loss > 0.0;
         const ExpectedTraffic pushes = trafficOf(needsRepair ? options.pushesPerStep() : 0.0, double(run.modelBytes));
         return ExpectedTraffic{updates.messages + pushes.messages, updates.bytes + pushes.bytes};
     };

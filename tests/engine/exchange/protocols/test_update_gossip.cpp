@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/digit_runs.h"
+#include "tests/support/drifting_rig.h"
 #include "tests/support/protocol_rig.h"
 #include "tests/support/simulated_rig.h"
 
 #include <QtTest>
 
 #include <cmath>
+#include <set>
+#include <tuple>
 
 namespace test_update_gossip {
 
@@ -72,6 +75,7 @@ private Q_SLOTS:
     void aStaleModelUndoesNoProgress();
     void withoutLossItSendsOnlyUpdatesAndNeverWaits();
     void missedUpdatesAreRepaired();
+    void theRepairEndsAfterEveryKindOfFault();
 };
 
 void TestUpdateGossip::theLeadStandsInForTheUpdatesUnderWay()
@@ -117,6 +121,24 @@ void TestUpdateGossip::missedUpdatesAreRepaired()
         const double unrepaired =
             *runOnDigits(settings + " protocol.push_period=1000000").final.metrics.consensusDistance;
         QVERIFY2(end.score > 0.8 && end.final.metrics.consensusDistance < 0.1 * unrepaired, qPrintable(fault));
+    }
+}
+
+void TestUpdateGossip::theRepairEndsAfterEveryKindOfFault()
+{
+    for (const std::string fault :
+         {R"("partition","groups":[[0,1]],"for_s":0.05)", R"("network","loss":0.5,"for_s":0.5)",
+          R"("link","from":0,"to":1,"loss":1,"for_s":0.5)", R"("corrupt","mode":"nan","workers":[1],"for_s":0.5)",
+          R"("crash","workers":[1],"for_s":0.5)", R"("crash","workers":[1])"}) {
+        const DriftingRig rig({"protocol.id=update-gossip", "workers.count=4", "network.latency_ms=15",
+                               "stop.seconds=8", R"(faults=[{"at_s":0.2,"kind":)" + fault + "}]"});
+        // A push is a second message to the same receiver in one step.
+        std::set<std::tuple<double, int, int>> updates;
+        double lastPushS = 0.0;
+        for (const MessageTrace& sent : rig.sent()) {
+            lastPushS = updates.emplace(sent.sentS, sent.from, sent.to).second ? lastPushS : sent.sentS;
+        }
+        QVERIFY2(lastPushS < 6.0 && (lastPushS > 0.0) == (fault.find("for_s") != std::string::npos), fault.c_str());
     }
 }
 
