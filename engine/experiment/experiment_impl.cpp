@@ -30,7 +30,7 @@ constexpr std::chrono::milliseconds kClaimRetryInterval{250};
 /// Returns how many runs like \p setup can execute in parallel, given all of its threads.
 int automaticWorkers(const RunSetup& setup, std::size_t runs)
 {
-    constexpr double kMemoryMargin = 4.0;  // Messages in flight and checkpoints take memory too.
+    constexpr double kMemoryMargin = 4.0;  // Checkpoints and the protocol's own arrays take memory too.
     const double available = platform::systemMemory().available;
     const double needed = kMemoryMargin * runMemoryBytes(setup, setup.scenario.workers.count);
     const double fitting = available > 0.0 && needed > 0.0 ? available / needed : double(runs);

@@ -15,6 +15,7 @@
 #include "engine/learning/nn/table_data.h"
 #include "engine/learning/scores/inspection.h"
 #include "engine/run/scenario/parser.h"
+#include "engine/run/workers/message_router.h"
 
 #include <algorithm>
 #include <array>
@@ -357,8 +358,12 @@ std::optional<int> RunSetup::goodClass() const
 double runMemoryBytes(const RunSetup& setup, int workers)
 {
     constexpr double kArrays = 3.0;  // Per worker: the model, the gradient and the snapshot copy.
-    const double models = kArrays * sizeof(float) * double(setup.work->flatSize()) * workers;
-    return models + (setup.net ? double(setup.net->slotBytes()) * setup.threads : 0.0);
+    // A message lies in its sender's outbox or receiver's inbox, and in the calendar, whose array grows by doubling.
+    constexpr double kMessageBytes = 2.0 * sizeof(Flight);
+    const ExpectedTraffic sent = expectedTraffic(setup.scenario, setup.work->parameterCount());
+    const double modelBytes = sizeof(float) * double(setup.work->flatSize());
+    const double perWorker = (kArrays + sent.modelsAtOnce) * modelBytes + sent.messagesAtOnce * kMessageBytes;
+    return perWorker * workers + (setup.net ? double(setup.net->slotBytes()) * setup.threads : 0.0);
 }
 
 }  // namespace gossip

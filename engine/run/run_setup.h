@@ -44,7 +44,7 @@ struct NodeShare {
     data::Standardization pixelStatistics = {};  ///< With a backbone: of the training images in all processes.
 };
 
-/// Returns the least memory that a run with this many workers needs, not counting the dataset.
+/// Returns the least memory that a run with this many workers and their messages needs, not counting the dataset.
 double runMemoryBytes(const RunSetup& setup, int workers);
 
 /// Validates the scenario against the data, partitions the data and compiles the neural network.

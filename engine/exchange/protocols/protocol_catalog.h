@@ -68,6 +68,10 @@ bool isGossip(const std::string& protocol);
 struct ExpectedTraffic {
     double messages = 0.0;
     double bytes = 0.0;  ///< Including headers.
+    /// For the memory check: how many of the worker's messages exist at the same time, and how many whole parameter
+    /// arrays they amount to.
+    double messagesAtOnce = messages;
+    double modelsAtOnce = messagesAtOnce;
 };
 
 /// Returns the expected traffic without faults, at the initial exchange probability. Protocol parameters that the

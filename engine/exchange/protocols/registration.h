@@ -6,6 +6,7 @@
 #include "engine/exchange/protocols/protocol.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <functional>
 #include <memory>
@@ -27,6 +28,18 @@ struct TrafficInputs : RunConstants {
 inline ExpectedTraffic trafficOf(double messages, double bytesPerMessage)
 {
     return {messages, messages * bytesPerMessage};
+}
+
+/// Returns \p step for a protocol that sends on without waiting, so that the messages of a whole latency exist at once.
+inline ExpectedTraffic withoutWaiting(ExpectedTraffic step, const TrafficInputs& run)
+{
+    // A limited link holds the sender back; see Worker::linkIsFree().
+    if (run.stepS > 0.0 && run.network.bandwidthMbps == 0.0) {
+        const double steps = std::max(1.0, 1e-3 * run.network.latencyMs / run.stepS);
+        step.messagesAtOnce *= steps;
+        step.modelsAtOnce *= steps;
+    }
+    return step;
 }
 
 /// Everything that the engine needs to know of a protocol. Start with makeEntry().

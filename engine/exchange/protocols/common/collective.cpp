@@ -41,9 +41,14 @@ Collective chosenCollective(Collective wanted, const RunConstants& run)
 ExpectedTraffic collectiveTraffic(Collective wanted, const RunConstants& run, double steps)
 {
     const double peers = run.workers - 1;
-    return chosenCollective(wanted, run) == Collective::direct
-               ? trafficOf(peers / steps, double(run.modelBytes))
-               : trafficOf(2.0 * peers / steps, double(run.modelBytes) / run.workers);
+    const Collective collective = chosenCollective(wanted, run);
+    if (collective == Collective::direct) {
+        return {peers / steps, peers / steps * double(run.modelBytes), peers};
+    }
+    ExpectedTraffic chunks = trafficOf(2.0 * peers / steps, double(run.modelBytes) / run.workers);
+    chunks.messagesAtOnce = collective == Collective::ring ? 1.0 : peers;
+    chunks.modelsAtOnce = chunks.messagesAtOnce / run.workers;
+    return chunks;
 }
 
 }  // namespace gossip

@@ -70,7 +70,10 @@ struct SparseOptions {
     }
     [[nodiscard]] ExpectedTraffic updateTraffic(const RunConstants& run) const
     {
-        return trafficOf(run.workers - 1, expectedSparseBytes(valueCount(run.parameterCount), run.parameterCount));
+        ExpectedTraffic updates =
+            trafficOf(run.workers - 1, expectedSparseBytes(valueCount(run.parameterCount), run.parameterCount));
+        updates.modelsAtOnce = 0.0;  // All receivers share one code.
+        return updates;
     }
 };
 

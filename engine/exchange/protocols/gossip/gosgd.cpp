@@ -85,7 +85,7 @@ ExpectedTraffic GoSgd::traffic(const Options& options, const TrafficInputs& run)
     const double paid = options.bytesPerS() * run.stepS / (bytes + double(kHeaderBytes));
     const bool isByBudget =
         options.kind == AdaptiveProbability::Kind::tokens && paid > 0.0 && options.probability > 0.0;
-    return trafficOf(isByBudget ? std::min(paid, options.maximum) : options.probability, bytes);
+    return withoutWaiting(trafficOf(isByBudget ? std::min(paid, options.maximum) : options.probability, bytes), run);
 }
 
 ProtocolEntry goSgdEntry()

@@ -92,7 +92,7 @@ private:
 ProtocolEntry gossipAverageEntry()
 {
     const auto traffic = [](const GossipAverage::Options& options, const TrafficInputs& run) {
-        return trafficOf(options.probability, double(run.modelBytes));
+        return withoutWaiting(trafficOf(options.probability, double(run.modelBytes)), run);
     };
     return makeEntry<GossipAverage>(
         {.id = "gossip-average",

@@ -300,8 +300,9 @@ private:
 
 ProtocolEntry pushSumEntry()
 {
-    const auto traffic = [](const PushSum::Options&, const TrafficInputs& run) {
-        return trafficOf(1.0, double(run.modelBytes) + double(kWeightBytes));
+    const auto traffic = [](const PushSum::Options& options, const TrafficInputs& run) {
+        const ExpectedTraffic push = trafficOf(1.0, double(run.modelBytes) + double(kWeightBytes));
+        return options.overlap ? withoutWaiting(push, run) : push;
     };
     return makeEntry<PushSum>(
         {.id = "push-sum",

@@ -316,7 +316,8 @@ ProtocolEntry updateGossipEntry()
         const ExpectedTraffic updates = options.updateTraffic(run);
         const bool needsRepair = options.pushPeriod > 0 || run.network.loss > 0.0;
         const ExpectedTraffic pushes = trafficOf(needsRepair ? options.pushesPerStep() : 0.0, double(run.modelBytes));
-        return ExpectedTraffic{updates.messages + pushes.messages, updates.bytes + pushes.bytes};
+        const double messages = updates.messages + pushes.messages;
+        return withoutWaiting({messages, updates.bytes + pushes.bytes, messages, pushes.modelsAtOnce}, run);
     };
     ProtocolEntry entry = makeEntry<UpdateGossip>(
         {.id = "update-gossip",

@@ -3,6 +3,7 @@
 #include "engine/exchange/protocols/common/neighbor_rounds.h"
 #include "engine/exchange/protocols/registration.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace gossip {
@@ -120,7 +121,9 @@ ProtocolEntry gossipPgaEntry()
         const double period = options.period;
         const ExpectedTraffic mixing = trafficOf(run.neighbors * (period - 1.0) / period, double(run.modelBytes));
         const ExpectedTraffic average = collectiveTraffic(options.collective, run, period);
-        return ExpectedTraffic{mixing.messages + average.messages, mixing.bytes + average.bytes};
+        return ExpectedTraffic{mixing.messages + average.messages, mixing.bytes + average.bytes,
+                               std::max(mixing.messagesAtOnce, average.messagesAtOnce),
+                               std::max(mixing.modelsAtOnce, average.modelsAtOnce)};
     };
     return makeEntry<GossipPga>(
         {.id = "gossip-pga",

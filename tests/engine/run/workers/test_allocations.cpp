@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/run/run_setup.h"
 #include "tests/engine/run/workers/counted_new.h"
 #include "tests/support/group_rig.h"
+#include "tests/support/run_files.h"
+#include "tests/support/simulated_rig.h"
 
 #include <QtTest>
 
@@ -22,6 +25,8 @@ private Q_SLOTS:
     void slowLinksHoldFewModels();
     void aWorkerNeedsNoMoreInALargerGroup_data();
     void aWorkerNeedsNoMoreInALargerGroup();
+    void theMemoryCheckCountsTheMessagesUnderWay();
+    void tenThousandWorkersThatSendToAllNeedTensOfGigabytes();
 };
 
 namespace {
@@ -209,6 +214,64 @@ void TestAllocations::aWorkerNeedsNoMoreInALargerGroup()
     qInfo("made: %.0f and %.0f bytes, saved: %.0f and %.0f", madeOfFew, madeOfMany, savedOfFew, savedOfMany);
     QVERIFY(madeOfMany < 1.1 * madeOfFew);
     QVERIFY(savedOfMany < 1.1 * savedOfFew);
+}
+
+void TestAllocations::theMemoryCheckCountsTheMessagesUnderWay()
+{
+    constexpr int kMany = 40;
+    std::vector<std::vector<std::string>> cases{{"protocol.id=local-sgd", "protocol.collective=direct"},
+                                                {"protocol.id=local-sgd", "protocol.collective=ring"},
+                                                {"protocol.id=push-sum", "protocol.overlap=1"},
+                                                {"protocol.probability=1"}};
+    for (const ProtocolInfo& info : protocols()) {
+        if (info.exchanges) {
+            cases.push_back({"protocol.id=" + info.id});
+        }
+    }
+    for (const std::vector<std::string>& settings : cases) {
+        const Scenario scenario = test::scenarioFrom(R"({"workload": "random-walk", "clock": "simulated",
+            "workload_options": {"dimension": 400}, "workers": {"count": 40, "step_ms": 10},
+            "network": {"latency_ms": 50}, "stop": {"seconds": 0.8}})",
+                                                     settings);
+        test::SimulatedRig rig(scenario);
+        double messages = 0.0;
+        double models = 0.0;
+        for (int step = 1; step < 80; ++step) {
+            rig.runTo(0.01 * step - 0.005);
+            double count = 0.0;
+            double values = 0.0;
+            rig.simulated.visitMessages([&](const RoutedMessage& message) {
+                ++count;
+                values += double(message.valueCount());
+            });
+            messages = std::max(messages, count / kMany);
+            models = std::max(models, values / scenario.dimension / kMany);
+        }
+        // A few models of each worker are counted in any case.
+        const auto isClose = [](double a, double b) { return a <= 1.3 * b + 2.0 && b <= 1.3 * a + 2.0; };
+        const ExpectedTraffic expected = expectedTraffic(scenario, std::size_t(scenario.dimension));
+        QVERIFY2(
+            isClose(expected.messagesAtOnce, messages) && isClose(expected.modelsAtOnce, models),
+            qPrintable(
+                QStringLiteral("%1: %2 messages, %3 models").arg(settings.back().c_str()).arg(messages).arg(models)));
+    }
+}
+
+void TestAllocations::tenThousandWorkersThatSendToAllNeedTensOfGigabytes()
+{
+    const auto gigabytes = [](const std::vector<std::string>& settings) {
+        RunSetup setup;
+        setup.scenario = test::scenarioFrom(R"({"workload": "averaging", "workers": {"count": 10000}})", settings);
+        setup.work = makeWorkFactory(setup.scenario, nullptr, nullptr);
+        return 1e-9 * runMemoryBytes(setup, setup.scenario.workers.count);
+    };
+    for (const std::string id : {"update-gossip", "sparse-broadcast", "d-psgd", "choco", "gossip-pga"}) {
+        QVERIFY2(gigabytes({"protocol.id=" + id}) > 30.0, id.c_str());
+    }
+    QVERIFY(gigabytes({"protocol.id=local-sgd", "protocol.collective=sharded"}) > 30.0);
+    QVERIFY(gigabytes({"protocol.id=d-psgd", "topology.id=ring"}) < 1.0);
+    QVERIFY(gigabytes({"protocol.id=allreduce"}) < 1.0);
+    QVERIFY(gigabytes({"protocol.id=gosgd"}) < 1.0);
 }
 
 QTEST_GUILESS_MAIN(TestAllocations)
