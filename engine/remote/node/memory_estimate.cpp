@@ -32,7 +32,8 @@ double protocolParameter(const Scenario& scenario, const char* key, double other
 double simultaneousPeers(const Scenario& scenario, int node)
 {
     const auto collective = Collective(protocolParameter(scenario, "collective", double(Collective::ring)));
-    if (node == kServerReplica || chosenCollective(collective, runConstantsOf(scenario, 0)) != Collective::ring) {
+    // The chunks of the other collectives add up to one model.
+    if (node == kServerReplica || chosenCollective(collective, runConstantsOf(scenario, 0)) == Collective::direct) {
         return scenario.workers.count;
     }
     if (!findProtocol(scenario.protocol.id)->needsFixedLinks) {

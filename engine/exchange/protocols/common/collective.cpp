@@ -25,9 +25,12 @@ Collective chosenCollective(Collective wanted, const RunConstants& run)
         return wanted;
     }
     const auto n = std::size_t(run.workers);
-    // Real PCs reserve memory for few messages at a time, and are assumed to share a LAN unless a latency is modeled.
-    if (n > kMaxWorkersWithoutRing || (run.isDistributed && run.network.latencyMs == 0.0)) {
+    if (n > kMaxWorkersWithoutRing) {
         return Collective::ring;
+    }
+    // Nothing is known of a real network. This sends as little as the ring, and pays the latency only twice.
+    if (run.isDistributed && run.network.latencyMs == 0.0) {
+        return Collective::sharded;
     }
     const auto stageS = [&](std::size_t bytes) {
         return 1e-3 * (run.network.latencyMs + run.network.jitterMs) +

@@ -25,6 +25,7 @@ class TestFairRivals : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void collectivesTakeTheTextbookTime();
+    void realPcsDoNotPayTheLatenciesOfARing();
     void everyCollectiveGivesTheMeanAndSurvivesFaults();
     void theScoreIsThatOfTheLastRound();
     void allReduceKeepsOneModelThroughFaults();
@@ -59,6 +60,18 @@ void TestFairRivals::collectivesTakeTheTextbookTime()
             rig.runTo(100.0);
             QVERIFY(std::abs(rig.simulated.now() - kRounds * (0.01 + roundS) - 0.01) < 1e-6);
         }
+    }
+}
+
+void TestFairRivals::realPcsDoNotPayTheLatenciesOfARing()
+{
+    for (const int workers : {2, 8, 128}) {
+        Scenario scenario = scenarioOf("allreduce", {}, Workload::averaging, 1, workers);
+        scenario.clock = Clock::distributed;
+        const RunConstants run = runConstantsOf(scenario, 1000);
+        QCOMPARE(chosenCollective(Collective::fastest, run), Collective::sharded);
+        QCOMPARE(collectiveTraffic(Collective::fastest, run, 1.0).bytes,
+                 collectiveTraffic(Collective::ring, run, 1.0).bytes);
     }
 }
 
