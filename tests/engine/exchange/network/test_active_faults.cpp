@@ -146,7 +146,7 @@ std::vector<Event> eventsOf(const ActiveFaults& now, const ActiveFaults::Change&
 class TestActiveFaults : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void theLatestWinsAndWhatWasBeforeIsBack()
+    void theLatestFaultAppliesAndItsEndRestoresTheEarlierOne()
     {
         ActiveFaults all(eightWorkers(), false);
         all.apply(faultOf(FaultKind::slow, {3}, 2.0), 1.0);
@@ -197,7 +197,7 @@ private Q_SLOTS:
         }
     }
 
-    void rejoiningSomeDividesAFault()
+    void rejoiningSomeWorkersSplitsTheirCrashFault()
     {
         ActiveFaults all(eightWorkers(), false);
         all.apply(faultOf(FaultKind::crash, {0, 1, 2}), 1.0);
@@ -235,7 +235,7 @@ private Q_SLOTS:
         QVERIFY(all.canDeliver(0, 1));
     }
 
-    void aSliderThatIsMovedBackLeavesNothing()
+    void aSliderThatIsMovedBackLeavesNoFault()
     {
         ActiveFaults all(eightWorkers(), false);
         for (int i = 1; i < 100; ++i) {
@@ -295,7 +295,7 @@ private Q_SLOTS:
     }
 
     /// A reader of events.csv reconstructs the run's active faults, through starts and ends.
-    void theTextsOfEventsGiveTheSameValue()
+    void faultsAreRebuiltFromTheTextsOfTheirEvents()
     {
         for (std::uint32_t seed = 1; seed <= 200; ++seed) {
             RandomStream random(seed, RandomPurpose::exchange, 2);

@@ -48,20 +48,20 @@ Scenario compressed(const char* id, Compression compression, std::uint64_t seed)
 class TestCompression : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void bf16();
-    void int8();
-    void whatIsNotFiniteStaysSo();
-    void bytesOnTheWire();
-    void largestAreKept();
-    void messagesCountWhatTheyCarry_data();
-    void messagesCountWhatTheyCarry();
+    void bf16KeepsItsRoundingErrorSmall();
+    void int8KeepsItsRoundingErrorSmall();
+    void nonFiniteValuesStayNonFinite();
+    void wireSizesFollowTheCompression();
+    void topKKeepsTheLargestValues();
+    void trafficCountsTheCompressedSize_data();
+    void trafficCountsTheCompressedSize();
     void receiversGetRoundedNumbers();
     void sumWeightsStayExactAndTheMeanWithinBounds_data();
     void sumWeightsStayExactAndTheMeanWithinBounds();
     void pairsKeepTheMeanWithinBounds();
 };
 
-void TestCompression::bf16()
+void TestCompression::bf16KeepsItsRoundingErrorSmall()
 {
     std::vector<float> exact = {0.0F, -0.0F, 1.0F, -2.5F, 1.0078125F, 3.0e38F};
     const std::vector<float> before = exact;
@@ -84,7 +84,7 @@ void TestCompression::bf16()
     QVERIFY(anyRounded);
 }
 
-void TestCompression::int8()
+void TestCompression::int8KeepsItsRoundingErrorSmall()
 {
     std::vector<float> values = someValues(1000);
     const std::vector<float> were = values;
@@ -108,7 +108,7 @@ void TestCompression::int8()
     QCOMPARE(untouched, were);
 }
 
-void TestCompression::whatIsNotFiniteStaysSo()
+void TestCompression::nonFiniteValuesStayNonFinite()
 {
     for (const Compression compression : {Compression::bf16, Compression::int8}) {
         for (const float bad : {std::numeric_limits<float>::quiet_NaN(), std::numeric_limits<float>::infinity()}) {
@@ -126,7 +126,7 @@ void TestCompression::whatIsNotFiniteStaysSo()
     QVERIFY(!allFinite(values));
 }
 
-void TestCompression::bytesOnTheWire()
+void TestCompression::wireSizesFollowTheCompression()
 {
     QCOMPARE(wireBytes(1000, Compression::none), std::size_t(4000));
     QCOMPARE(wireBytes(1000, Compression::bf16), std::size_t(2000));
@@ -139,7 +139,7 @@ void TestCompression::bytesOnTheWire()
     QCOMPARE(modelBytes(training, nullptr, 260 + kHeaderBytes, 1).value_or(0.0), 1024.0);
 }
 
-void TestCompression::largestAreKept()
+void TestCompression::topKKeepsTheLargestValues()
 {
     std::vector<float> values = {0.1F, -5.0F, 3.0F, -3.0F, 0.0F, 3.0F};
     keepTopK(values, 3);
@@ -156,7 +156,7 @@ void TestCompression::largestAreKept()
     QCOMPARE(topKCount(100, 0.07), std::size_t(7));  // although 0.07 × 100 is a little more
 }
 
-void TestCompression::messagesCountWhatTheyCarry_data()
+void TestCompression::trafficCountsTheCompressedSize_data()
 {
     QTest::addColumn<QString>("id");
     for (const char* id : {"gosgd", "elastic-gossip", "easgd", "d-psgd", "allreduce"}) {
@@ -164,7 +164,7 @@ void TestCompression::messagesCountWhatTheyCarry_data()
     }
 }
 
-void TestCompression::messagesCountWhatTheyCarry()
+void TestCompression::trafficCountsTheCompressedSize()
 {
     QFETCH(QString, id);
     std::map<Compression, double> bytes;

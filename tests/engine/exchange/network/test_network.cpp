@@ -18,14 +18,14 @@ class TestNetwork : public QObject {
 private Q_SLOTS:
     void withoutSettingsAMessageArrivesAtOnce();
     void manyReplicasAreCountedBySender();
-    void theServersQueueIsWhatHasReachedItAndIsNotHandled();
+    void theServersQueueCountsArrivedButUnhandledMessages();
     void latencyAndBandwidthAddUp();
-    void anUplinkSerialisesWhatItsReplicaSends();
-    void aDownlinkSerialisesWhatItsReplicaReceives();
+    void anUplinkSendsOneMessageAtATime();
+    void aDownlinkReceivesOneMessageAtATime();
     void messagesInFlightAreCounted();
     void lossHasItsRateAndStillOccupiesTheUplink();
     void jitterIsHalfNormal();
-    void strengthZeroIsExactlyNoFault();
+    void aFaultOfZeroStrengthChangesNothing();
     void aCutLosesOnlyWhatCrossesIt();
     void aLinkFaultTouchesOnlyItsLink();
     void everyMessageIsCounted();
@@ -53,7 +53,7 @@ void TestNetwork::latencyAndBandwidthAddUp()
     QCOMPARE(network.arrive(0, 1, departure), 1.04);
 }
 
-void TestNetwork::anUplinkSerialisesWhatItsReplicaSends()
+void TestNetwork::anUplinkSendsOneMessageAtATime()
 {
     NetworkSpec spec;
     spec.bandwidthMbps = 8.0;  // 1 MB/s
@@ -63,7 +63,7 @@ void TestNetwork::anUplinkSerialisesWhatItsReplicaSends()
     QCOMPARE(network.depart(1, 2, 1000000, 0.0).firstBitS, 0.0);  // another replica's uplink is free
 }
 
-void TestNetwork::aDownlinkSerialisesWhatItsReplicaReceives()
+void TestNetwork::aDownlinkReceivesOneMessageAtATime()
 {
     NetworkSpec spec;
     spec.bandwidthMbps = 8.0;
@@ -129,7 +129,7 @@ void TestNetwork::jitterIsHalfNormal()
     QVERIFY(std::abs(sum / kMessages - 0.01 * std::sqrt(2.0 / M_PI)) < 0.0003);
 }
 
-void TestNetwork::strengthZeroIsExactlyNoFault()
+void TestNetwork::aFaultOfZeroStrengthChangesNothing()
 {
     // A network fault of zero strength does not change later random draws.
     NetworkSpec spec;
@@ -238,7 +238,7 @@ void TestNetwork::manyReplicasAreCountedBySender()
     QVERIFY(rows[0].bytes == 300);
 }
 
-void TestNetwork::theServersQueueIsWhatHasReachedItAndIsNotHandled()
+void TestNetwork::theServersQueueCountsArrivedButUnhandledMessages()
 {
     NetworkSpec spec;
     spec.latencyMs = 10.0;

@@ -44,9 +44,9 @@ double relativeDistance(const SerialRig& rig)
 class TestAdaptation : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void withoutItNothingChanges();
-    void consensusHoldsTheWantedDistance_data();
-    void consensusHoldsTheWantedDistance();
+    void withoutAdaptationTheProbabilityStaysFixed();
+    void consensusModeHoldsTheTargetDistance_data();
+    void consensusModeHoldsTheTargetDistance();
     void networkModeFillsEachWorkersLink();
     void networkModeUsesTheMaximumOnAnIdleLink();
     void adaptationContinuesFromCommandedValues();
@@ -54,7 +54,7 @@ private Q_SLOTS:
     void namedChoicesAreParsedAndWritten();
 };
 
-void TestAdaptation::withoutItNothingChanges()
+void TestAdaptation::withoutAdaptationTheProbabilityStaysFixed()
 {
     SerialRig rig(scenarioOf("gosgd", {{"probability", 0.3}, {"p_min", 0.4}}, Workload::randomWalk, 1));
     for (const WorkerRow& row : rowsAfter(rig, 200)) {
@@ -62,14 +62,14 @@ void TestAdaptation::withoutItNothingChanges()
     }
 }
 
-void TestAdaptation::consensusHoldsTheWantedDistance_data()
+void TestAdaptation::consensusModeHoldsTheTargetDistance_data()
 {
     QTest::addColumn<double>("target");
     QTest::newRow("a fifth") << 0.2;
     QTest::newRow("a half") << 0.5;
 }
 
-void TestAdaptation::consensusHoldsTheWantedDistance()
+void TestAdaptation::consensusModeHoldsTheTargetDistance()
 {
     // The random walk moves away from 0, so the same relative distance needs fewer and fewer exchanges.
     QFETCH(double, target);

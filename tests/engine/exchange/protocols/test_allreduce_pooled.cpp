@@ -102,11 +102,11 @@ std::shared_ptr<Dataset> asPooledDraws(const Dataset& set, const RunSetup& setup
 class TestAllreducePooled : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void allReduceIsPooled_data();
-    void allReduceIsPooled();
+    void allReduceEqualsCentralizedTraining_data();
+    void allReduceEqualsCentralizedTraining();
 };
 
-void TestAllreducePooled::allReduceIsPooled_data()
+void TestAllreducePooled::allReduceEqualsCentralizedTraining_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<QString>("training");
@@ -120,7 +120,7 @@ void TestAllreducePooled::allReduceIsPooled_data()
                                                           << "clip_norm=0";
 }
 
-void TestAllreducePooled::allReduceIsPooled()
+void TestAllreducePooled::allReduceEqualsCentralizedTraining()
 {
     QFETCH(QString, id);
     QFETCH(QString, training);

@@ -84,27 +84,27 @@ Scenario weighted(Workload workload, int dimension, double probability)
 class TestGosgd : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void sumWeightsAndLedgerAlwaysMakeOneUnderRandomFaults_data();
-    void sumWeightsAndLedgerAlwaysMakeOneUnderRandomFaults();
+    void sumWeightsAndLedgerAddUpToOneUnderRandomFaults_data();
+    void sumWeightsAndLedgerAddUpToOneUnderRandomFaults();
     void communicationLeavesTheWeightedSumUnchanged_data() { addWeighted(20); }
     void communicationLeavesTheWeightedSumUnchanged();
     void pushesAreNeverGivenUp_data();
     void pushesAreNeverGivenUp();
     void inboxNeverHoldsMoreThanOneModel();
     void averagingWithoutFaultsReachesTheMeanOfTheStart();
-    void steadyDivergenceOfTheRandomWalk_data();
-    void steadyDivergenceOfTheRandomWalk();
+    void theRandomWalkSettlesAtThePredictedConsensusDistance_data();
+    void theRandomWalkSettlesAtThePredictedConsensusDistance();
     void weightsNeverUnderflowUnderEndlessLoss();
     void sameSeedGivesTheSameBits();
     void isolatedWorkersNeverSend();
 };
 
-void TestGosgd::sumWeightsAndLedgerAlwaysMakeOneUnderRandomFaults_data()
+void TestGosgd::sumWeightsAndLedgerAddUpToOneUnderRandomFaults_data()
 {
     addWeighted(30);
 }
 
-void TestGosgd::sumWeightsAndLedgerAlwaysMakeOneUnderRandomFaults()
+void TestGosgd::sumWeightsAndLedgerAddUpToOneUnderRandomFaults()
 {
     QFETCH(quint64, seed);
     SerialRig rig(weighted(Workload::randomWalk, 16, 0.3));
@@ -201,7 +201,7 @@ void TestGosgd::averagingWithoutFaultsReachesTheMeanOfTheStart()
     }
 }
 
-void TestGosgd::steadyDivergenceOfTheRandomWalk_data()
+void TestGosgd::theRandomWalkSettlesAtThePredictedConsensusDistance_data()
 {
     QTest::addColumn<double>("probability");
     QTest::addColumn<double>("expected");
@@ -210,7 +210,7 @@ void TestGosgd::steadyDivergenceOfTheRandomWalk_data()
     QTest::newRow("p 1") << 1.0 << 1.91;
 }
 
-void TestGosgd::steadyDivergenceOfTheRandomWalk()
+void TestGosgd::theRandomWalkSettlesAtThePredictedConsensusDistance()
 {
     QFETCH(double, probability);
     QFETCH(double, expected);

@@ -66,7 +66,7 @@ private Q_SLOTS:
     void aBusyLinkCostsNoReceiverItsTurn();
     void pushesFollowAChangingTopology();
     void aWorkerThatComesBackGetsItsTurnsAgain();
-    void aRoundIsItsMatrixForm();
+    void aRoundMatchesItsMatrixForm();
     void anySurvivorsAgreeAndLoseNoWeight_data();
     void anySurvivorsAgreeAndLoseNoWeight();
     void averagingEndsAtTheMeanOnEveryGraph_data();
@@ -200,7 +200,7 @@ void TestGosgdRoundRobin::aWorkerThatComesBackGetsItsTurnsAgain()
     }
 }
 
-void TestGosgdRoundRobin::aRoundIsItsMatrixForm()
+void TestGosgdRoundRobin::aRoundMatchesItsMatrixForm()
 {
     // In a round all workers push, and the pushes arrive before the next one. The weights therefore stay equal, and
     // round t is K = (I + Sʰ)/2, where S shifts the workers cyclically and h = 2^(t mod 3).

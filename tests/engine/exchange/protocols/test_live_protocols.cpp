@@ -13,14 +13,14 @@ using namespace gossip::test;
 class TestLiveProtocols : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void learns_data();
-    void learns();
-    void recoversFromFaults_data() { learns_data(); }
-    void recoversFromFaults();
+    void everyProtocolLearns_data();
+    void everyProtocolLearns();
+    void everyProtocolRecoversFromFaults_data() { learns_data(); }
+    void everyProtocolRecoversFromFaults();
     void noWorkerRejoinsAFailedRun();
 };
 
-void TestLiveProtocols::learns_data()
+void TestLiveProtocols::everyProtocolLearns_data()
 {
     QTest::addColumn<QString>("id");
     for (const ProtocolInfo& info : protocols()) {
@@ -28,7 +28,7 @@ void TestLiveProtocols::learns_data()
     }
 }
 
-void TestLiveProtocols::learns()
+void TestLiveProtocols::everyProtocolLearns()
 {
     QFETCH(QString, id);
     Scenario scenario = liveScenario(id.toStdString());
@@ -49,7 +49,7 @@ void TestLiveProtocols::learns()
     QCOMPARE(end.messagesDelivered, end.messagesSent);  // a faultless network
 }
 
-void TestLiveProtocols::recoversFromFaults()
+void TestLiveProtocols::everyProtocolRecoversFromFaults()
 {
     QFETCH(QString, id);
     const QString trouble = surviveLiveFaults(id.toStdString(), 1, 40);

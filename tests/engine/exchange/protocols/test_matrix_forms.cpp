@@ -20,22 +20,22 @@ constexpr double kTolerance = 2e-6;
 class TestMatrixForms : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void halfAverage();
-    void pairs_data();
-    void pairs();
-    void mean_data();
-    void mean();
-    void elasticServer();
-    void downpourServer();
+    void unweightedGossipMatchesItsMatrixForm();
+    void pairwiseExchangesMatchTheirMatrixForm_data();
+    void pairwiseExchangesMatchTheirMatrixForm();
+    void globalAveragesMatchTheirMatrixForm_data();
+    void globalAveragesMatchTheirMatrixForm();
+    void easgdMatchesItsMatrixForm();
+    void downpourMatchesItsMatrixForm();
     void lostMessagesAreSentAgain();
-    void waitsEndByTimeOut();
-    void barrierStallsUntilTheCrashedOneIsBack();
+    void aTimeoutEndsAWait();
+    void aBarrierStallsUntilTheCrashedWorkerRejoins();
     void barrierWithTimeoutContinuesAcrossAPartition();
     void serverHandlesOneMessageAtATime();
     void serverMayCrash();
 };
 
-void TestMatrixForms::halfAverage()
+void TestMatrixForms::unweightedGossipMatchesItsMatrixForm()
 {
     SerialRig rig(scenarioOf("gossip-average", {{"probability", 1.0}}, Workload::averaging, 4, 2, 6));
     const std::vector<FlatArray> start = models(rig);
@@ -49,7 +49,7 @@ void TestMatrixForms::halfAverage()
     QVERIFY(gap(product(k, rowsOf(start)), models(rig)) < kTolerance);
 }
 
-void TestMatrixForms::pairs_data()
+void TestMatrixForms::pairwiseExchangesMatchTheirMatrixForm_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<double>("rate");
@@ -58,7 +58,7 @@ void TestMatrixForms::pairs_data()
     QTest::newRow("ad-psgd") << "ad-psgd" << 0.5;
 }
 
-void TestMatrixForms::pairs()
+void TestMatrixForms::pairwiseExchangesMatchTheirMatrixForm()
 {
     QFETCH(QString, id);
     QFETCH(double, rate);
@@ -86,7 +86,7 @@ void TestMatrixForms::pairs()
     }
 }
 
-void TestMatrixForms::mean_data()
+void TestMatrixForms::globalAveragesMatchTheirMatrixForm_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<int>("every");
@@ -94,7 +94,7 @@ void TestMatrixForms::mean_data()
     QTest::newRow("local SGD") << "local-sgd" << 3;
 }
 
-void TestMatrixForms::mean()
+void TestMatrixForms::globalAveragesMatchTheirMatrixForm()
 {
     QFETCH(QString, id);
     QFETCH(int, every);
@@ -122,7 +122,7 @@ void TestMatrixForms::mean()
     }
 }
 
-void TestMatrixForms::elasticServer()
+void TestMatrixForms::easgdMatchesItsMatrixForm()
 {
     constexpr double kAlpha = 0.3;
     SerialRig rig(scenarioOf("easgd", {{"tau", 1.0}, {"alpha", kAlpha}}, Workload::averaging, 7, 4, 6));
@@ -142,7 +142,7 @@ void TestMatrixForms::elasticServer()
     }
 }
 
-void TestMatrixForms::downpourServer()
+void TestMatrixForms::downpourMatchesItsMatrixForm()
 {
     SerialRig rig(scenarioOf("downpour", {{"tau", 1.0}}, Workload::randomWalk, 8, 4, 6));
     SerialRig alone(scenarioOf("isolated", {}, Workload::randomWalk, 8, 4, 6));
@@ -192,7 +192,7 @@ void TestMatrixForms::lostMessagesAreSentAgain()
                          [](const MessageTrace& t) { return t.resent; }));
 }
 
-void TestMatrixForms::waitsEndByTimeOut()
+void TestMatrixForms::aTimeoutEndsAWait()
 {
     Scenario scenario = scenarioOf("elastic-gossip", {{"probability", 1.0}}, Workload::averaging, 9);
     scenario.network.loss = 1.0;
@@ -210,7 +210,7 @@ void TestMatrixForms::waitsEndByTimeOut()
     }
 }
 
-void TestMatrixForms::barrierStallsUntilTheCrashedOneIsBack()
+void TestMatrixForms::aBarrierStallsUntilTheCrashedWorkerRejoins()
 {
     SerialRig rig(scenarioOf("allreduce", {}, Workload::randomWalk, 10));
     const auto run = [&](int rounds) {

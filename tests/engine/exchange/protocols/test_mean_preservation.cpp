@@ -54,13 +54,13 @@ double spread(const Record& record)
 class TestMeanPreservation : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void exchangesKeepIt_data();
-    void exchangesKeepIt();
-    void whereSomethingIsLostItMoves_data();
-    void whereSomethingIsLostItMoves();
+    void exchangesPreserveTheMean_data();
+    void exchangesPreserveTheMean();
+    void lostMessagesMoveTheMean_data();
+    void lostMessagesMoveTheMean();
 };
 
-void TestMeanPreservation::exchangesKeepIt_data()
+void TestMeanPreservation::exchangesPreserveTheMean_data()
 {
     QTest::addColumn<QString>("settings");
     QTest::newRow("gosgd") << "protocol.id=gosgd protocol.probability=0.3";
@@ -78,7 +78,7 @@ void TestMeanPreservation::exchangesKeepIt_data()
     QTest::newRow("allreduce") << "protocol.id=allreduce";
 }
 
-void TestMeanPreservation::exchangesKeepIt()
+void TestMeanPreservation::exchangesPreserveTheMean()
 {
     QFETCH(QString, settings);
     for (const quint64 seed : {1, 2, 3}) {
@@ -90,14 +90,14 @@ void TestMeanPreservation::exchangesKeepIt()
     }
 }
 
-void TestMeanPreservation::whereSomethingIsLostItMoves_data()
+void TestMeanPreservation::lostMessagesMoveTheMean_data()
 {
     QTest::addColumn<QString>("settings");
     QTest::newRow("one-way averages") << "protocol.id=gossip-average protocol.probability=0.3";
     QTest::newRow("lost messages") << "protocol.id=gosgd protocol.probability=0.3 network.loss=0.5";
 }
 
-void TestMeanPreservation::whereSomethingIsLostItMoves()
+void TestMeanPreservation::lostMessagesMoveTheMean()
 {
     QFETCH(QString, settings);
     for (const quint64 seed : {1, 2, 3}) {

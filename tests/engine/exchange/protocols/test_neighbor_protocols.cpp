@@ -135,29 +135,29 @@ void addTopologies()
 class TestNeighborProtocols : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void dPsgd_data() { addTopologies(); }
-    void dPsgd();
-    void gossipPga_data() { addTopologies(); }
-    void gossipPga();
+    void dPsgdMatchesItsMatrixForm_data() { addTopologies(); }
+    void dPsgdMatchesItsMatrixForm();
+    void gossipPgaMatchesItsMatrixForm_data() { addTopologies(); }
+    void gossipPgaMatchesItsMatrixForm();
     void gossipPgaOfPeriodOneIsAllReduce();
-    void choco_data();
-    void choco();
-    void chocoChoosesAmongParametersOnly_data();
-    void chocoChoosesAmongParametersOnly();
-    void chocoOfEverythingIsDPsgd_data() { addTopologies(); }
-    void chocoOfEverythingIsDPsgd();
-    void pushSum_data() { addTopologies(); }
-    void pushSum();
+    void chocoMatchesItsMatrixForm_data();
+    void chocoMatchesItsMatrixForm();
+    void chocoNeverSelectsPadding_data();
+    void chocoNeverSelectsPadding();
+    void uncompressedChocoEqualsDPsgd_data() { addTopologies(); }
+    void uncompressedChocoEqualsDPsgd();
+    void pushSumMatchesItsMatrixForm_data() { addTopologies(); }
+    void pushSumMatchesItsMatrixForm();
     void pushSumKeepsItsWeightsOnRegularGraphs_data();
     void pushSumKeepsItsWeightsOnRegularGraphs();
     void overlappedPushSumNeverWaits();
     void dPsgdAdoptsTheLargerGroupsModelAfterAPartition_data();
     void dPsgdAdoptsTheLargerGroupsModelAfterAPartition();
-    void barriersStallUntilTheCrashedOneIsBack_data();
-    void barriersStallUntilTheCrashedOneIsBack();
+    void barriersStallUntilTheCrashedWorkerRejoins_data();
+    void barriersStallUntilTheCrashedWorkerRejoins();
 };
 
-void TestNeighborProtocols::dPsgd()
+void TestNeighborProtocols::dPsgdMatchesItsMatrixForm()
 {
     QFETCH(QString, topology);
     const Scenario scenario = on(qPrintable(topology), "d-psgd", {}, Workload::randomWalk, 8);
@@ -171,7 +171,7 @@ void TestNeighborProtocols::dPsgd()
     }
 }
 
-void TestNeighborProtocols::gossipPga()
+void TestNeighborProtocols::gossipPgaMatchesItsMatrixForm()
 {
     QFETCH(QString, topology);
     constexpr std::uint64_t kPeriod = 3;
@@ -199,7 +199,7 @@ void TestNeighborProtocols::gossipPgaOfPeriodOneIsAllReduce()
     QCOMPARE(gossip.group.network().totals().bytes, reduce.group.network().totals().bytes);
 }
 
-void TestNeighborProtocols::choco_data()
+void TestNeighborProtocols::chocoMatchesItsMatrixForm_data()
 {
     QTest::addColumn<QString>("topology");
     QTest::addColumn<int>("compressor");
@@ -209,7 +209,7 @@ void TestNeighborProtocols::choco_data()
     }
 }
 
-void TestNeighborProtocols::choco()
+void TestNeighborProtocols::chocoMatchesItsMatrixForm()
 {
     QFETCH(QString, topology);
     QFETCH(int, compressor);
@@ -242,7 +242,7 @@ void TestNeighborProtocols::choco()
     }
 }
 
-void TestNeighborProtocols::chocoChoosesAmongParametersOnly_data()
+void TestNeighborProtocols::chocoNeverSelectsPadding_data()
 {
     QTest::addColumn<int>("compressor");
     QTest::addColumn<std::size_t>("payload");  // Bytes of one compressed difference.
@@ -250,7 +250,7 @@ void TestNeighborProtocols::chocoChoosesAmongParametersOnly_data()
     QTest::newRow("int8") << 2 << std::size_t(40 + 4);
 }
 
-void TestNeighborProtocols::chocoChoosesAmongParametersOnly()
+void TestNeighborProtocols::chocoNeverSelectsPadding()
 {
     QFETCH(int, compressor);
     QFETCH(std::size_t, payload);
@@ -270,7 +270,7 @@ void TestNeighborProtocols::chocoChoosesAmongParametersOnly()
     QCOMPARE((after.bytes - before.bytes) / (after.sent - before.sent), std::uint64_t(payload + kHeaderBytes));
 }
 
-void TestNeighborProtocols::chocoOfEverythingIsDPsgd()
+void TestNeighborProtocols::uncompressedChocoEqualsDPsgd()
 {
     QFETCH(QString, topology);
     SerialRig choco(on(qPrintable(topology), "choco", {{"gamma", 1.0}, {"compressor", 0.0}}, Workload::averaging, 8));
@@ -288,7 +288,7 @@ void TestNeighborProtocols::chocoOfEverythingIsDPsgd()
     QVERIFY(spread(models(choco)) < (topology == "complete" ? 1e-3 : 2.0));
 }
 
-void TestNeighborProtocols::pushSum()
+void TestNeighborProtocols::pushSumMatchesItsMatrixForm()
 {
     QFETCH(QString, topology);
     constexpr int kNodes = 4;
@@ -435,7 +435,7 @@ void TestNeighborProtocols::dPsgdAdoptsTheLargerGroupsModelAfterAPartition()
     QVERIFY2(spread(joined) < 1e-3, qPrintable(QString::number(spread(joined))));
 }
 
-void TestNeighborProtocols::barriersStallUntilTheCrashedOneIsBack_data()
+void TestNeighborProtocols::barriersStallUntilTheCrashedWorkerRejoins_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<QString>("topology");
@@ -446,7 +446,7 @@ void TestNeighborProtocols::barriersStallUntilTheCrashedOneIsBack_data()
     }
 }
 
-void TestNeighborProtocols::barriersStallUntilTheCrashedOneIsBack()
+void TestNeighborProtocols::barriersStallUntilTheCrashedWorkerRejoins()
 {
     QFETCH(QString, id);
     QFETCH(QString, topology);

@@ -129,10 +129,10 @@ class TestPairs : public QObject {
 private Q_SLOTS:
     void timeoutsShorterThanTheLatencyKeepTheMean_data();
     void timeoutsShorterThanTheLatencyKeepTheMean();
-    void bothMoveOrNoneOnAnyNetwork();
-    void bothMoveOrNoneOnTheLiveClock_data();
-    void bothMoveOrNoneOnTheLiveClock();
-    void lostHalvesAreCounted();
+    void bothPartnersMoveOrNeitherOnAnyNetwork();
+    void bothPartnersMoveOrNeitherOnTheLiveClock_data();
+    void bothPartnersMoveOrNeitherOnTheLiveClock();
+    void oneSidedExchangesAreCounted();
     void aDeadLinkHoldsOneModel();
     void noWorkerWaitsForCrashedPeers();
 };
@@ -162,7 +162,7 @@ void TestPairs::timeoutsShorterThanTheLatencyKeepTheMean()
     QVERIFY(spread(rig) < 1e-3 * apart);
 }
 
-void TestPairs::bothMoveOrNoneOnAnyNetwork()
+void TestPairs::bothPartnersMoveOrNeitherOnAnyNetwork()
 {
     for (std::uint64_t seed = 1; seed <= std::uint64_t(seeds(300)); ++seed) {
         SimulatedRig rig(randomNetwork(seed));
@@ -195,14 +195,14 @@ void TestPairs::bothMoveOrNoneOnAnyNetwork()
     }
 }
 
-void TestPairs::bothMoveOrNoneOnTheLiveClock_data()
+void TestPairs::bothPartnersMoveOrNeitherOnTheLiveClock_data()
 {
     QTest::addColumn<QString>("id");
     QTest::newRow("ad-psgd") << "ad-psgd";
     QTest::newRow("elastic-gossip") << "elastic-gossip";
 }
 
-void TestPairs::bothMoveOrNoneOnTheLiveClock()
+void TestPairs::bothPartnersMoveOrNeitherOnTheLiveClock()
 {
     QFETCH(QString, id);
     Scenario scenario = four(id.toStdString());
@@ -224,7 +224,7 @@ void TestPairs::bothMoveOrNoneOnTheLiveClock()
     QTRY_VERIFY(largestGap(before, sumOfWorkers(group)) < 1e-5);  // once the last answers have arrived
 }
 
-void TestPairs::lostHalvesAreCounted()
+void TestPairs::oneSidedExchangesAreCounted()
 {
     Scenario scenario = four("ad-psgd");
     scenario.network.loss = 0.3;

@@ -43,23 +43,23 @@ double steadyDivergence(const Scenario& scenario, int rounds)
 class TestProtocolInvariants : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void steadyDivergenceOfTheRandomWalk_data();
-    void steadyDivergenceOfTheRandomWalk();
-    void messagesOfAStep_data();
-    void messagesOfAStep();
+    void theRandomWalkSettlesAtThePredictedConsensusDistance_data();
+    void theRandomWalkSettlesAtThePredictedConsensusDistance();
+    void aStepSendsTheExpectedNumberOfMessages_data();
+    void aStepSendsTheExpectedNumberOfMessages();
     void trafficIsAsExpectedOnEveryGraph_data();
     void trafficIsAsExpectedOnEveryGraph();
-    void sumStaysWhereNothingIsLost_data();
-    void sumStaysWhereNothingIsLost();
+    void theSumIsPreservedWithoutLoss_data();
+    void theSumIsPreservedWithoutLoss();
     void averagingThroughAServerEndsAtTheMean_data();
     void averagingThroughAServerEndsAtTheMean();
     void allWorkersResumeAfterRandomFaults_data();
     void allWorkersResumeAfterRandomFaults();
-    void whatOvertakesAGreetingIsKept();
+    void messagesThatOvertakeAGreetingAreKept();
     void corruptStateIsNotRequestedForever();
 };
 
-void TestProtocolInvariants::steadyDivergenceOfTheRandomWalk_data()
+void TestProtocolInvariants::theRandomWalkSettlesAtThePredictedConsensusDistance_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<QString>("key");
@@ -83,7 +83,7 @@ void TestProtocolInvariants::steadyDivergenceOfTheRandomWalk_data()
                                 << "" << 0.0 << 0.0;
 }
 
-void TestProtocolInvariants::steadyDivergenceOfTheRandomWalk()
+void TestProtocolInvariants::theRandomWalkSettlesAtThePredictedConsensusDistance()
 {
     QFETCH(QString, id);
     QFETCH(QString, key);
@@ -99,7 +99,7 @@ void TestProtocolInvariants::steadyDivergenceOfTheRandomWalk()
     QVERIFY2(std::abs(measured - expected) <= 0.06 * expected, qPrintable(QString::number(measured)));
 }
 
-void TestProtocolInvariants::messagesOfAStep_data()
+void TestProtocolInvariants::aStepSendsTheExpectedNumberOfMessages_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<QString>("key");
@@ -142,7 +142,7 @@ void TestProtocolInvariants::messagesOfAStep_data()
                                 << "compressor" << 0.0 << 7.0 << 7.0;
 }
 
-void TestProtocolInvariants::messagesOfAStep()
+void TestProtocolInvariants::aStepSendsTheExpectedNumberOfMessages()
 {
     QFETCH(QString, id);
     QFETCH(QString, key);
@@ -206,7 +206,7 @@ void TestProtocolInvariants::trafficIsAsExpectedOnEveryGraph()
              qPrintable(QStringLiteral("%1 bytes, expected %2").arg(bytes).arg(expected.bytes)));
 }
 
-void TestProtocolInvariants::sumStaysWhereNothingIsLost_data()
+void TestProtocolInvariants::theSumIsPreservedWithoutLoss_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<double>("latencyMs");
@@ -221,7 +221,7 @@ void TestProtocolInvariants::sumStaysWhereNothingIsLost_data()
     }
 }
 
-void TestProtocolInvariants::sumStaysWhereNothingIsLost()
+void TestProtocolInvariants::theSumIsPreservedWithoutLoss()
 {
     QFETCH(QString, id);
     QFETCH(double, latencyMs);
@@ -305,7 +305,7 @@ void TestProtocolInvariants::allWorkersResumeAfterRandomFaults()
 
 /// Replays two schedules in which a restarted worker's messages overtake its greeting. In one, so do messages from
 /// before its crash.
-void TestProtocolInvariants::whatOvertakesAGreetingIsKept()
+void TestProtocolInvariants::messagesThatOvertakeAGreetingAreKept()
 {
     for (const std::uint64_t seed : {1015, 1957}) {
         const QString trouble = surviveRandomFaults(

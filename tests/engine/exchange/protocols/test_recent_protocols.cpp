@@ -46,12 +46,12 @@ double meanOver(int workers, const Of& of)
 class TestRecentProtocols : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void theMeanFollowsTheOuterOptimiser();
-    void afterFaultsAllAgreeAgain();
+    void dilocoFollowsItsOuterOptimizer();
+    void dilocoWorkersAgreeAgainAfterFaults();
     void aBudgetIsNeverExceeded();
 };
 
-void TestRecentProtocols::theMeanFollowsTheOuterOptimiser()
+void TestRecentProtocols::dilocoFollowsItsOuterOptimizer()
 {
     constexpr int kTau = 3;
     for (int seed = 1; seed <= seeds(6); ++seed) {
@@ -73,7 +73,7 @@ void TestRecentProtocols::theMeanFollowsTheOuterOptimiser()
 }
 
 /// It is not enough that all workers step again: those that were separated must also return to the same round.
-void TestRecentProtocols::afterFaultsAllAgreeAgain()
+void TestRecentProtocols::dilocoWorkersAgreeAgainAfterFaults()
 {
     for (int seed = 1; seed <= seeds(5); ++seed) {
         const DriftingRig rig(

@@ -180,8 +180,8 @@ Rows ringMixed(const Rows& x)
 class TestRounds : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void everyStepIsThatOfANetworkWithoutFaults_data();
-    void everyStepIsThatOfANetworkWithoutFaults();
+    void delaysAndRetransmissionsChangeNoStep_data();
+    void delaysAndRetransmissionsChangeNoStep();
     void lateMessagesLeaveTheMeanAlone_data();
     void lateMessagesLeaveTheMeanAlone();
     void skippedNeighborsMoveTheMeanAsReported_data();
@@ -190,7 +190,7 @@ private Q_SLOTS:
     void allWorkersResumeAfterCrashesWithoutATimeout();
 };
 
-void TestRounds::everyStepIsThatOfANetworkWithoutFaults_data()
+void TestRounds::delaysAndRetransmissionsChangeNoStep_data()
 {
     QTest::addColumn<QString>("protocol");
     QTest::addColumn<QString>("topology");
@@ -206,7 +206,7 @@ void TestRounds::everyStepIsThatOfANetworkWithoutFaults_data()
                                << "complete";
 }
 
-void TestRounds::everyStepIsThatOfANetworkWithoutFaults()
+void TestRounds::delaysAndRetransmissionsChangeNoStep()
 {
     QFETCH(QString, protocol);
     QFETCH(QString, topology);

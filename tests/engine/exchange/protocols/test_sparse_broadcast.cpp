@@ -71,7 +71,7 @@ bool becomeIdentical(SimulatedRig& rig)
 class TestSparseBroadcast : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aCodeByHand()
+    void theCodeMatchesAHandComputedExample()
     {
         const SparseVector sparse = quantizeLargest(std::vector{0.5F, 0.0F, -2.0F, 1.0F, 0.0F, 0.0F, 0.0F, 6.5F}, 2);
         QVERIFY((sparse == SparseVector{2.0F, {2, 7}, {-2.0F, 6.0F}}));

@@ -18,7 +18,7 @@ class TestWorkerSet : public QObject {
 private Q_SLOTS:
     void behavesAsAPlainSet();
     void contiguousRangesSerializeToTheSameSize();
-    void savedSetsComeBackAndWrongOnesAreRefused();
+    void setsRoundTripAndInvalidOnesAreRefused();
 };
 
 void TestWorkerSet::behavesAsAPlainSet()
@@ -66,7 +66,7 @@ void TestWorkerSet::contiguousRangesSerializeToTheSameSize()
     QVERIFY(WorkerSet::allWorkers(8) < site);  // The set with the lowest worker number sorts first.
 }
 
-void TestWorkerSet::savedSetsComeBackAndWrongOnesAreRefused()
+void TestWorkerSet::setsRoundTripAndInvalidOnesAreRefused()
 {
     WorkerSet set = WorkerSet::allWorkers(3);
     set.insert(7);

@@ -82,24 +82,24 @@ class TestTopology : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void neighborsOfEach();
-    void completeStoresNothing();
-    void gapsOfTheTable_data();
-    void gapsOfTheTable();
-    void gapsOfRandomGraphs_data();
-    void gapsOfRandomGraphs();
+    void eachTopologyHasTheExpectedNeighbors();
+    void theCompleteGraphStoresNoEdges();
+    void spectralGapsMatchKnownValues_data();
+    void spectralGapsMatchKnownValues();
+    void randomGraphsHaveTheExpectedSpectralGaps_data();
+    void randomGraphsHaveTheExpectedSpectralGaps();
     void onePeerAveragesExactly_data();
     void onePeerAveragesExactly();
-    void closedFormsAgree();
-    void iterationAgrees();
+    void closedFormGapsMatchTheEigenvalues();
+    void iterativeGapsMatchTheEigenvalues();
     void pushGapsMatchTheSecondMoments();
     void everyGraphMixes_data();
     void everyGraphMixes();
     void randomGraphsFollowTheirSeed();
-    void refusals();
+    void invalidTopologiesAreRefused();
 };
 
-void TestTopology::neighborsOfEach()
+void TestTopology::eachTopologyHasTheExpectedNeighbors()
 {
     QCOMPARE(listed(graph("ring", 5).out(0)), (std::vector<int>{1, 4}));
     QCOMPARE(listed(graph("ring", 2).out(0)), (std::vector<int>{1}));
@@ -132,7 +132,7 @@ void TestTopology::neighborsOfEach()
     }
 }
 
-void TestTopology::completeStoresNothing()
+void TestTopology::theCompleteGraphStoresNoEdges()
 {
     const Topology complete = graph("complete", 10000);
     QCOMPARE(complete.linkCount(), std::uint64_t(10000) * 9999);
@@ -144,7 +144,7 @@ void TestTopology::completeStoresNothing()
     QCOMPARE(listed(graph("complete", 4).out(2)), (std::vector<int>{0, 1, 3}));
 }
 
-void TestTopology::gapsOfTheTable_data()
+void TestTopology::spectralGapsMatchKnownValues_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<int>("workers");
@@ -167,7 +167,7 @@ void TestTopology::gapsOfTheTable_data()
     row("one-peer-exponential", 6, 1.0 - std::sqrt(2.0 / 3.0), 1e-12);
 }
 
-void TestTopology::gapsOfTheTable()
+void TestTopology::spectralGapsMatchKnownValues()
 {
     QFETCH(QString, id);
     QFETCH(int, workers);
@@ -178,7 +178,7 @@ void TestTopology::gapsOfTheTable()
     QVERIFY2(std::abs(found.gap - gap) <= 0.5 * lastDigit + 1e-9, qPrintable(QString::number(found.gap, 'g', 10)));
 }
 
-void TestTopology::gapsOfRandomGraphs_data()
+void TestTopology::randomGraphsHaveTheExpectedSpectralGaps_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<int>("workers");
@@ -191,7 +191,7 @@ void TestTopology::gapsOfRandomGraphs_data()
     QTest::addRow("ws 64") << "small-world" << 64 << .027;
 }
 
-void TestTopology::gapsOfRandomGraphs()
+void TestTopology::randomGraphsHaveTheExpectedSpectralGaps()
 {
     QFETCH(QString, id);
     QFETCH(int, workers);
@@ -242,7 +242,7 @@ void TestTopology::onePeerAveragesExactly()
              qPrintable(QString::number(largest, 'g', 17)));
 }
 
-void TestTopology::closedFormsAgree()
+void TestTopology::closedFormGapsMatchTheEigenvalues()
 {
     // Compares the ring's closed form with the dense solver, which is used when the same graph is given as an edge
     // list.
@@ -265,7 +265,7 @@ void TestTopology::closedFormsAgree()
     QVERIFY(std::abs(spectralGap(*Topology::make(cycle, 7, 1)).gap - (1.0 - std::cos(std::numbers::pi / 7))) < 1e-12);
 }
 
-void TestTopology::iterationAgrees()
+void TestTopology::iterativeGapsMatchTheEigenvalues()
 {
     const SpectralGap star = spectralGap(graph("star", 1500));
     QVERIFY(star.converged);
@@ -372,7 +372,7 @@ void TestTopology::randomGraphsFollowTheirSeed()
     QCOMPARE(Topology::make(half, 20, 1)->linkCount(), std::uint64_t(20 * 19));
 }
 
-void TestTopology::refusals()
+void TestTopology::invalidTopologiesAreRefused()
 {
     QVERIFY(refusal(spec("torus"), 7).find("a torus needs rows and columns, which 7 workers cannot form") !=
             std::string::npos);

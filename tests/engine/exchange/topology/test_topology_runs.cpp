@@ -77,14 +77,14 @@ private Q_SLOTS:
     void onePeerTakesTurns();
     void theTopologyChangesOverTime();
     void islandsFollowTheLinks();
-    void oneWayIslands();
+    void islandsRespectOneWayLinks();
     void rejoiningWorkersAskTheirInNeighbors();
     void workersAgreeAboutAsFastAsPredicted_data();
     void workersAgreeAboutAsFastAsPredicted();
     void pushGapsRankTopologiesAsRunsDo();
     void dPsgdConvergesAtTheSpectralGapRate_data();
     void dPsgdConvergesAtTheSpectralGapRate();
-    void predictsOnlyWhereItHolds();
+    void aRateIsPredictedOnlyWhereTheTheoryApplies();
 };
 
 void TestTopologyRuns::messagesFollowTheLinks_data()
@@ -163,7 +163,7 @@ void TestTopologyRuns::islandsFollowTheLinks()
     QCOMPARE(star.group.islands().size(), std::size_t(kReplicas - 1));
 }
 
-void TestTopologyRuns::oneWayIslands()
+void TestTopologyRuns::islandsRespectOneWayLinks()
 {
     // A directed cycle with one bidirectional pair. Without worker 3, only that pair is still strongly connected.
     SerialRig rig(scenarioOnTopology("edges", {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 0}, {1, 0}}));
@@ -281,7 +281,7 @@ void TestTopologyRuns::dPsgdConvergesAtTheSpectralGapRate()
     QVERIFY2(ratio < 1.1, qPrintable(QString::number(ratio)));
 }
 
-void TestTopologyRuns::predictsOnlyWhereItHolds()
+void TestTopologyRuns::aRateIsPredictedOnlyWhereTheTheoryApplies()
 {
     const auto predicted = [](const Scenario& scenario) { return predictedContraction(scenario); };
     for (const char* id : {"ring", "star", "exponential"}) {

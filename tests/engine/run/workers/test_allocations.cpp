@@ -18,13 +18,13 @@ class TestAllocations : public QObject {
 
 private Q_SLOTS:
     void steadyExchangeAllocatesNoArrays();
-    void whatIsAllocatedDoesNotGrowWithTheModel();
+    void allocationsDoNotGrowWithTheModel();
     void pausedReceiverHoldsOneModelAndThePoolStaysSmall();
     void aPartitionHoldsOneModelPerSender();
     void slowLinksHoldFewModels_data();
     void slowLinksHoldFewModels();
-    void aWorkerNeedsNoMoreInALargerGroup_data();
-    void aWorkerNeedsNoMoreInALargerGroup();
+    void memoryPerWorkerDoesNotGrowWithTheGroup_data();
+    void memoryPerWorkerDoesNotGrowWithTheGroup();
     void theMemoryCheckCountsTheMessagesUnderWay();
     void tenThousandWorkersThatSendToAllNeedTensOfGigabytes();
 };
@@ -67,7 +67,7 @@ void TestAllocations::steadyExchangeAllocatesNoArrays()
     QCOMPARE(allocated.arrays, std::size_t(0));
 }
 
-void TestAllocations::whatIsAllocatedDoesNotGrowWithTheModel()
+void TestAllocations::allocationsDoNotGrowWithTheModel()
 {
     QCOMPARE(duringSteadyExchange(50'000).bytes, duringSteadyExchange(200'000).bytes);
 }
@@ -181,7 +181,7 @@ void TestAllocations::slowLinksHoldFewModels()
     QVERIFY(rig.group.network().totals().delivered > 60);
 }
 
-void TestAllocations::aWorkerNeedsNoMoreInALargerGroup_data()
+void TestAllocations::memoryPerWorkerDoesNotGrowWithTheGroup_data()
 {
     QTest::addColumn<QString>("protocol");
     for (const ProtocolInfo& info : protocols()) {
@@ -192,7 +192,7 @@ void TestAllocations::aWorkerNeedsNoMoreInALargerGroup_data()
     }
 }
 
-void TestAllocations::aWorkerNeedsNoMoreInALargerGroup()
+void TestAllocations::memoryPerWorkerDoesNotGrowWithTheGroup()
 {
     QFETCH(QString, protocol);
     const auto needs = [&](int workers) {  // Returns bytes per worker: allocated, and checkpointed.

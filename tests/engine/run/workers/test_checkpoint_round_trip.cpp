@@ -103,7 +103,7 @@ private Q_SLOTS:
     void aRestoredGroupContinuesBitForBit_data();
     void aRestoredGroupContinuesBitForBit();
     void trainingContinuesBitForBit();
-    void sumWeightsStillMakeOne();
+    void restoredSumWeightsAddUpToOne();
     void damagedStatesAreRefused();
     void statesOfOtherGroupsAreRefused();
 };
@@ -185,7 +185,7 @@ void TestCheckpointRoundTrip::trainingContinuesBitForBit()
     QVERIFY(bitsOf(again.group) == bitsOf(rig.group));
 }
 
-void TestCheckpointRoundTrip::sumWeightsStillMakeOne()
+void TestCheckpointRoundTrip::restoredSumWeightsAddUpToOne()
 {
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
         SerialRig rig(vectorScenario(Workload::randomWalk, kFaultWorkers, 16, 0.4, seed));

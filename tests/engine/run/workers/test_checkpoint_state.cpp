@@ -107,20 +107,20 @@ class TestCheckpointState : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void valuesRoundTrip();
-    void containersComeBack();
+    void containersRoundTrip();
     void pooledArraysRoundTrip();
     void everyTruncationAndEveryFlippedBitIsNoticed();
     void anotherVersionIsNamed();
     void hostileSizesAllocateNothing();
-    void theFirstFailureNamesItsPart();
+    void theFirstFailureNamesItsSection();
     void impossibleValuesAreRefused();
     void aStreamResumesAfterAnyNumberOfDraws();
     void aTinySumWeightRoundTripsExactly();
     void batchesResumeInMidEpoch();
-    void ordersOfOtherImagesAreRefused();
+    void aSampleOrderOfAnotherDatasetIsRefused();
     void aNetworkResumesUnderItsFaults();
     void faultsAndMessagesRoundTrip();
-    void theServerIsKnownOnlyWhereThereIsOne();
+    void faultsMayNameTheServerOnlyIfThereIsOne();
 };
 
 void TestCheckpointState::valuesRoundTrip()
@@ -167,7 +167,7 @@ void TestCheckpointState::valuesRoundTrip()
     QCOMPARE(toBytes(std::uint32_t(0x01020304)).substr(kHeadBytes, 4), std::string("\x04\x03\x02\x01"));
 }
 
-void TestCheckpointState::containersComeBack()
+void TestCheckpointState::containersRoundTrip()
 {
     using Nested = std::map<std::string, std::vector<std::optional<std::variant<int, std::string>>>>;
     const Nested nested = {{"empty", {}}, {"mixed", {-3, std::nullopt, "text"}}};
@@ -255,7 +255,7 @@ void TestCheckpointState::hostileSizesAllocateNothing()
     }
 }
 
-void TestCheckpointState::theFirstFailureNamesItsPart()
+void TestCheckpointState::theFirstFailureNamesItsSection()
 {
     const std::string bytes = someState();
     Archive in = Archive::forLoading(bytes);
@@ -350,7 +350,7 @@ void TestCheckpointState::batchesResumeInMidEpoch()
     }
 }
 
-void TestCheckpointState::ordersOfOtherImagesAreRefused()
+void TestCheckpointState::aSampleOrderOfAnotherDatasetIsRefused()
 {
     data::BatchSampler order({1, 2, 3}, 5, 2);
     Archive out = Archive::forSaving();
@@ -467,7 +467,7 @@ void TestCheckpointState::faultsAndMessagesRoundTrip()
     QVERIFY(in.failed());
 }
 
-void TestCheckpointState::theServerIsKnownOnlyWhereThereIsOne()
+void TestCheckpointState::faultsMayNameTheServerOnlyIfThereIsOne()
 {
     std::vector<Fault> faults(3);
     faults[0].workers = {0, kServerReplica};

@@ -14,11 +14,11 @@ using namespace gossip::test;
 class TestFaultSchedules : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void survive_data();
-    void survive();
+    void workersSurviveRandomFaultSchedules_data();
+    void workersSurviveRandomFaultSchedules();
 };
 
-void TestFaultSchedules::survive_data()
+void TestFaultSchedules::workersSurviveRandomFaultSchedules_data()
 {
     QTest::addColumn<QString>("id");
     for (const ProtocolInfo& info : protocols()) {
@@ -28,7 +28,7 @@ void TestFaultSchedules::survive_data()
     }
 }
 
-void TestFaultSchedules::survive()
+void TestFaultSchedules::workersSurviveRandomFaultSchedules()
 {
     QFETCH(QString, id);
     for (std::uint64_t seed = 1001; seed <= 1000 + std::uint64_t(seeds(10000)); ++seed) {

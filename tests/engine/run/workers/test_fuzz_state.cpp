@@ -59,12 +59,12 @@ std::string contentAfterFaults(const Scenario& scenario)
 class TestFuzzState : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void changedBytes();
-    void cutAndGlued();
-    void anyBytes();
+    void statesWithChangedBytesDoNoHarm();
+    void truncatedAndSplicedStatesDoNoHarm();
+    void randomBytesDoNoHarm();
 };
 
-void TestFuzzState::changedBytes()
+void TestFuzzState::statesWithChangedBytesDoNoHarm()
 {
     RandomStream random(1, RandomPurpose::noise, 0);
     int accepted = 0;
@@ -86,7 +86,7 @@ void TestFuzzState::changedBytes()
     QVERIFY(refused > 100);  // Both outcomes occurred.
 }
 
-void TestFuzzState::cutAndGlued()
+void TestFuzzState::truncatedAndSplicedStatesDoNoHarm()
 {
     RandomStream random(2, RandomPurpose::noise, 0);
     const Scenario scenario = vectorScenario(Workload::randomWalk, kFaultWorkers, 4, 0.4, 7);
@@ -99,7 +99,7 @@ void TestFuzzState::cutAndGlued()
     }
 }
 
-void TestFuzzState::anyBytes()
+void TestFuzzState::randomBytesDoNoHarm()
 {
     RandomStream random(3, RandomPurpose::noise, 0);
     const Scenario scenario = vectorScenario(Workload::randomWalk, kFaultWorkers, 4, 0.4, 7);

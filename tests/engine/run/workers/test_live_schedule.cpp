@@ -130,14 +130,14 @@ class TestLiveSchedule : public QObject {
 private Q_SLOTS:
     void faultsAtTimeZeroPrecedeTheFirstStep_data();
     void faultsAtTimeZeroPrecedeTheFirstStep();
-    void commandsDoNotWaitForWhatIsDue();
+    void commandsDoNotWaitForOverdueEvents();
     void workersTakeTurns_data();
     void workersTakeTurns();
     void waitingForAStragglerDoesNotSlowItFurther();
     void aSleepingWorkerWakesWhenItsDelayEnds_data();
     void aSleepingWorkerWakesWhenItsDelayEnds();
-    void asManyThreadsAsAskedForAndNotOneMore_data();
-    void asManyThreadsAsAskedForAndNotOneMore();
+    void exactlyTheRequestedThreadsAreUsed_data();
+    void exactlyTheRequestedThreadsAreUsed();
     void schedulersInOneProcessDoNotShareTheirThreads();
 };
 
@@ -171,7 +171,7 @@ void TestLiveSchedule::faultsAtTimeZeroPrecedeTheFirstStep()
     QVERIFY(all[1].steps > 0);
 }
 
-void TestLiveSchedule::commandsDoNotWaitForWhatIsDue()
+void TestLiveSchedule::commandsDoNotWaitForOverdueEvents()
 {
     ConcurrencyCounter concurrency;
     Scenario scenario = test::vectorScenario(Workload::averaging, 3, 16, 0.5, 3);
@@ -256,7 +256,7 @@ void TestLiveSchedule::aSleepingWorkerWakesWhenItsDelayEnds()
     QTRY_VERIFY_WITH_TIMEOUT(stepsOf(0) > 1, 30000);
 }
 
-void TestLiveSchedule::asManyThreadsAsAskedForAndNotOneMore_data()
+void TestLiveSchedule::exactlyTheRequestedThreadsAreUsed_data()
 {
     QTest::addColumn<int>("threads");
     for (const int threads : {1, 2, 3, 5}) {
@@ -264,7 +264,7 @@ void TestLiveSchedule::asManyThreadsAsAskedForAndNotOneMore_data()
     }
 }
 
-void TestLiveSchedule::asManyThreadsAsAskedForAndNotOneMore()
+void TestLiveSchedule::exactlyTheRequestedThreadsAreUsed()
 {
     QFETCH(int, threads);
     QCOMPARE(runOn(8, threads, 25).mostAtOnce, threads);  // 8 workers always have work for 5

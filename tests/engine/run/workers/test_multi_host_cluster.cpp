@@ -302,8 +302,8 @@ private Q_SLOTS:
         QCOMPARE(earliest, kPrivateSteps);
     }
 
-    void theLedgerMakesOneUnderFaultsAndKills_data() { addRows(kWeighted, 5); }
-    void theLedgerMakesOneUnderFaultsAndKills()
+    void sumWeightsAddUpToOneUnderFaultsAndKills_data() { addRows(kWeighted, 5); }
+    void sumWeightsAddUpToOneUnderFaultsAndKills()
     {
         SplitRig rig = fetchedRig();
         RandomStream random(rig.scenario.seed, RandomPurpose::link, 1000);
@@ -327,7 +327,7 @@ private Q_SLOTS:
         }
     }
 
-    void survivorsKnowWhatDiedWithAProcess()
+    void survivorsAccountForTheWeightLostWithAProcess()
     {
         SplitRig rig(averaging("protocol.probability=0.4"), 4);
         rig.rounds(20);
@@ -360,13 +360,13 @@ private Q_SLOTS:
     }
 
     /// The expected values are the steady-state divergence of the random walk in a single process.
-    void steadyDivergenceOfTheRandomWalk_data()
+    void theRandomWalkSettlesAtThePredictedConsensusDistance_data()
     {
         addRows({"protocol.id=gosgd protocol.probability=0.1", "protocol.id=gossip-average protocol.probability=0.02",
                  "protocol.id=local-sgd protocol.tau=10"},
                 1);
     }
-    void steadyDivergenceOfTheRandomWalk()
+    void theRandomWalkSettlesAtThePredictedConsensusDistance()
     {
         constexpr int kRounds = 6000;
         const std::map<std::string, double> expected{
@@ -554,7 +554,7 @@ private Q_SLOTS:
         QVERIFY(std::abs(rig.account().living - 1.0) < 1e-12);
     }
 
-    void largeModelsComeOneAtATimeWhenSoAsked()
+    void anInboxOfOneAdmitsOneLargeModelAtATime()
     {
         SplitRig rig(averaging("nodes.inbox_models=1 protocol.probability=1 workload_options.dimension=" +
                                QString::number(kLarge)),

@@ -26,26 +26,26 @@ using namespace gossip::test;
 class TestSimulatedClock : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void filesDoNotDependOnThreadsNorOnTheRun_data();
-    void filesDoNotDependOnThreadsNorOnTheRun();
+    void filesAreTheSameForEveryRunAndThreadCount_data();
+    void filesAreTheSameForEveryRunAndThreadCount();
     void commandsAndTheirReplayLeaveTheSameFiles();
     void stepsTakeExactlyTheirTime();
     void aSlowFaultCountsFromTheNextStepOn();
     void jitterHasMeanOneAndChangesNoOtherDraw();
     void speedsAndJitterAreDrawnApart();
     void messagesIncurLatencyAndQueueOnTheLink();
-    void whatArrivesAtAnInstantIsThereWhenStepsStart();
+    void messagesAreDeliveredBeforeStepsOfTheSameInstant();
     void eventsOfOneInstantKeepTheirOrder();
-    void eventsComeInOrderWhateverIsPushedMeanwhile();
+    void eventsStayInOrderWhileOthersAreAdded();
     void aCrashDropsTheStepInFlightAtOnce();
     void twoWorkersThatAlwaysExchangeAgreeAtOnce();
     void randomWalkSpreadMatchesTheReference();
-    void sumWeightsAndLedgerMakeOneUnderRandomFaults();
-    void aMeasuredStepIsWrittenDown();
+    void sumWeightsAndLedgerAddUpToOneUnderRandomFaults();
+    void aMeasuredStepTimeIsRecorded();
     void manySoftmaxWorkersLearn();
 };
 
-void TestSimulatedClock::filesDoNotDependOnThreadsNorOnTheRun_data()
+void TestSimulatedClock::filesAreTheSameForEveryRunAndThreadCount_data()
 {
     QTest::addColumn<bool>("trains");
     QTest::addColumn<int>("seed");
@@ -55,7 +55,7 @@ void TestSimulatedClock::filesDoNotDependOnThreadsNorOnTheRun_data()
     }
 }
 
-void TestSimulatedClock::filesDoNotDependOnThreadsNorOnTheRun()
+void TestSimulatedClock::filesAreTheSameForEveryRunAndThreadCount()
 {
     QFETCH(bool, trains);
     QFETCH(int, seed);
@@ -190,7 +190,7 @@ void TestSimulatedClock::messagesIncurLatencyAndQueueOnTheLink()
     }
 }
 
-void TestSimulatedClock::whatArrivesAtAnInstantIsThereWhenStepsStart()
+void TestSimulatedClock::messagesAreDeliveredBeforeStepsOfTheSameInstant()
 {
     Scenario scenario = simulated(Workload::averaging, 2, 1.0);
     scenario.network.latencyMs = 10.0;  // exactly a step
@@ -228,7 +228,7 @@ void TestSimulatedClock::eventsOfOneInstantKeepTheirOrder()
     QVERIFY(order > 6000);
 }
 
-void TestSimulatedClock::eventsComeInOrderWhateverIsPushedMeanwhile()
+void TestSimulatedClock::eventsStayInOrderWhileOthersAreAdded()
 {
     for (std::uint32_t seed = 1; seed <= 100; ++seed) {
         RandomStream random(seed, RandomPurpose::noise, 0);
@@ -317,7 +317,7 @@ void TestSimulatedClock::randomWalkSpreadMatchesTheReference()
     }
 }
 
-void TestSimulatedClock::sumWeightsAndLedgerMakeOneUnderRandomFaults()
+void TestSimulatedClock::sumWeightsAndLedgerAddUpToOneUnderRandomFaults()
 {
     for (std::uint64_t seed = 0; seed < std::uint64_t(test::seeds(40)); ++seed) {
         Scenario scenario = simulated(Workload::averaging, 8, 0.5, seed);
@@ -343,7 +343,7 @@ void TestSimulatedClock::sumWeightsAndLedgerMakeOneUnderRandomFaults()
     }
 }
 
-void TestSimulatedClock::aMeasuredStepIsWrittenDown()
+void TestSimulatedClock::aMeasuredStepTimeIsRecorded()
 {
     const auto run = startRun(scenarioFrom(kTraining, {"workers.step_ms=measure", "stop.seconds=0", "stop.steps=50"}));
     run->wait();

@@ -17,7 +17,7 @@ class TestSimulatedSchedule : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void pausesPaceAndDrainingChangeNothing();
-    void endsAreExact();
+    void runsStopExactlyAtTheirLimits();
     void everyInstantHasOneRecord();
     void withAWatcherAStalledRunWaits();
     void aPaceIsKept();
@@ -43,7 +43,7 @@ void TestSimulatedSchedule::pausesPaceAndDrainingChangeNothing()
     compare(disturbed, undisturbed);
 }
 
-void TestSimulatedSchedule::endsAreExact()
+void TestSimulatedSchedule::runsStopExactlyAtTheirLimits()
 {
     Scenario scenario = simulated(Workload::averaging, 5, 0.5);
     scenario.stop.steps = 1003;
