@@ -164,7 +164,6 @@ std::string remedyText(const Remedy& remedy, const std::string& folder)
 std::string summaryText(const Scenario& resolved, const Summary& summary, const DatasetPtr& data,
                         const std::string& folder)
 {
-    const std::optional<Inspection> inspection = readInspection(folder);
     std::string text = titleText(resolved) + "\n";
     if (const std::optional<ClusterResult> sites = readClusterResult(folder)) {
         text += "\n" + blocksText(report::sitesResult(*sites)) + "\n";
@@ -184,9 +183,9 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
             ", seed " + std::to_string(resolved.seed) +
             (resolved.clock == Clock::simulated ? ", simulated time" : ", " + clockName(resolved.clock) + " clock"));
     text += resolved.model.init.empty() ? "" : initialModelRow(resolved, folder);
-    text += blocksText(report::runMetrics(resolved, summary, inspection));
+    text += blocksText(report::runMetrics(resolved, summary));
     text += siteRows(summary, data, resolved.evaluation.metric);
-    if (report::needsClassTable(summary, inspection)) {
+    if (!summary.classes.empty()) {
         report::Table classes = report::classTable(summary.classes, false, summary.classes.size());
         classes.title = {"The exported model, by class:", {}};
         text += blocksText({classes});

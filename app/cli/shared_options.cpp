@@ -1,37 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/shared_options.h"
 
-#include "cli/common/numbers.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/experiment/study/study.h"
-#include "engine/run/folder/prices_file.h"
 
 namespace gossip::cli {
-namespace {
-
-/// Parses "35%" or "0.35". Throws CLI::ValidationError for anything else.
-double parseThresholdOption(const std::string& text)
-{
-    const bool isPercent = text.ends_with('%');
-    const double whole = isPercent ? 100.0 : 1.0;
-    const std::string digits = isPercent ? text.substr(0, text.find_last_not_of(' ', text.size() - 2) + 1) : text;
-    const Result<double> number = readNumber(digits, {0.0, whole, false});
-    if (!number) {
-        throw CLI::ValidationError("--threshold", text + " is not allowed; expected 0% to 100%, or 0 to 1");
-    }
-    return *number / whole;
-}
-
-}  // namespace
-
-void addThresholdOption(CLI::App& command, std::optional<double>& threshold, const std::string& byDefault)
-{
-    command
-        .add_option_function<std::string>(
-            "--threshold", [&threshold](const std::string& text) { threshold = parseThresholdOption(text); },
-            "Decision threshold: the defect score at which a part is NG, e.g. 35% or 0.35 (default: " + byDefault + ")")
-        ->type_name("T");
-}
 
 void addScenarioArgument(CLI::App& command, std::string& scenario, const std::string& otherwise)
 {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/learning/scores/inspection.h"
+#include "engine/experiment/study/prices.h"
 #include "engine/remote/node/node_agent.h"
 
 #include <CLI/CLI.hpp>
@@ -21,8 +21,6 @@ void addSetOption(CLI::App& command, std::vector<std::string>& settings, const s
 void addOutOption(CLI::App& command, std::string& folder, const std::string& help);
 /// Adds -q and --quiet.
 void addQuietFlag(CLI::App& command, bool& quiet);
-/// Adds --threshold T. \p byDefault says in its help where the threshold comes from otherwise.
-void addThresholdOption(CLI::App& command, std::optional<double>& threshold, const std::string& byDefault);
 /// Adds --false-alarms RATE.
 void addFalseAlarmsOption(CLI::App& command, std::optional<double>& rate, const std::string& help);
 /// Adds --prices FILE.

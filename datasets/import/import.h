@@ -41,9 +41,8 @@ enum class ValidationPolicy {
 
 /// The proposed share of the training data to hold out for validation.
 inline constexpr double kValidationShare = 0.15;
-/// Returns kValidationShare if the validation set can be expected to hold ten samples of every class, or enough good
-/// and defective samples to choose a threshold. Otherwise it returns 0, because fewer samples measure little and are
-/// better used for training.
+/// Returns kValidationShare if the validation set can be expected to hold ten samples of every class, or 30 good and 30
+/// defective ones. Otherwise it returns 0, because fewer samples measure little and are better used for training.
 double proposedValidationShare(const ImportReport& report);
 
 /// Estimates the CPU-seconds of a study of a proposed scenario, from times that were measured on one PC. It assumes

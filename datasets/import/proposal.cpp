@@ -7,7 +7,6 @@
 #include "engine/learning/nn/model_catalog.h"
 #include "engine/learning/nn/table_data.h"
 #include "engine/learning/scores/class_scores.h"
-#include "engine/learning/scores/inspection.h"
 
 #include <algorithm>
 #include <cmath>
@@ -147,15 +146,18 @@ std::string scenarioNameFor(const Dataset& data)
 double proposedValidationShare(const ImportReport& report)
 {
     constexpr std::uint64_t kMinPerClass = 10;
-    PieceCounts held;
+    constexpr std::uint64_t kMinGoodAndDefective = 30;
+    std::uint64_t good = 0;
+    std::uint64_t defective = 0;
     bool coversEveryClass = true;
     for (const ClassReport& counts : report.classes) {
         const auto expected = std::uint64_t(kValidationShare * double(counts.training + counts.validation));
-        (counts.name == report.goodClass ? held.good : held.defects) += expected;
+        (counts.name == report.goodClass ? good : defective) += expected;
         coversEveryClass = coversEveryClass && expected >= kMinPerClass;
     }
     const bool isUserDataset = !report.samples.empty();
-    return isUserDataset && (coversEveryClass || hasEnoughPieces(held)) ? kValidationShare : 0.0;
+    return isUserDataset && (coversEveryClass || std::min(good, defective) >= kMinGoodAndDefective) ? kValidationShare
+                                                                                                    : 0.0;
 }
 
 Scenario proposeScenario(const Scenario& base, const ImportReport& report, const Dataset& data)

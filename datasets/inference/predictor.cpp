@@ -144,11 +144,12 @@ std::string formatShortestFloat(float value)
 
 }  // namespace
 
-void decideVerdict(SamplePrediction& prediction, int goodClass, double threshold)
+void decideVerdict(SamplePrediction& prediction, int goodClass, std::optional<double> threshold)
 {
     std::vector<float> candidates = prediction.answer.probabilities;
     prediction.defectScore = defectScore(candidates, goodClass);
-    const bool isDefect = prediction.defectScore >= threshold;
+    const bool isDefect = threshold ? prediction.defectScore >= *threshold
+                                    : std::ranges::max_element(candidates) - candidates.begin() != goodClass;
     prediction.verdict = isDefect ? Verdict::defect : Verdict::good;
     candidates[std::size_t(goodClass)] = -1.0F;
     prediction.answer.label = isDefect ? int(std::ranges::max_element(candidates) - candidates.begin()) : goodClass;

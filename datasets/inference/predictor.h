@@ -35,7 +35,8 @@ struct SamplePrediction {
 };
 
 /// Sets the defect score, the verdict and the label of \p prediction from its probabilities.
-void decideVerdict(SamplePrediction& prediction, int goodClass, double threshold);
+/// \param threshold  See InspectionRule::threshold.
+void decideVerdict(SamplePrediction& prediction, int goodClass, std::optional<double> threshold);
 
 /// Returns "OK" or "NG", or an empty string if there is no verdict. A warning adds a question mark.
 std::string verdictText(const SamplePrediction& prediction);

@@ -20,18 +20,6 @@ constexpr std::uint64_t kSmallTestSetSize = 300;
 
 }  // namespace
 
-LocalizedText describeInspectionErrors(const Proportion& misses, const Proportion& falseAlarms)
-{
-    if (misses.count == 0) {
-        return {GOSSIP_TEXT("None of the %1 defects was missed; %2 of %3 good parts (%4) were false alarms."),
-                {formatCount(misses.total), formatCount(falseAlarms.count), formatCount(falseAlarms.total),
-                 formatPercent(falseAlarms.rate())}};
-    }
-    return {GOSSIP_TEXT("Of %1 defects, %2 were missed (%3); %4 of %5 good parts (%6) were false alarms."),
-            {formatCount(misses.total), formatCount(misses.count), formatPercent(misses.rate()),
-             formatCount(falseAlarms.count), formatCount(falseAlarms.total), formatPercent(falseAlarms.rate())}};
-}
-
 std::optional<LocalizedText> describeFaults(const std::vector<FaultImpact>& effects)
 {
     std::optional<double> least;

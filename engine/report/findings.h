@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/core/spec/scenario.h"
-#include "engine/learning/scores/inspection.h"
+#include "engine/learning/scores/statistics.h"
 #include "engine/report/fault_impact.h"
 
 #include <cstdint>
@@ -12,9 +12,6 @@
 
 /// Functions that interpret metrics as sentences for a report. They are pure functions and read no files.
 namespace gossip::report {
-
-/// Describes the missed defects and the false alarms of an inspection.
-LocalizedText describeInspectionErrors(const Proportion& misses, const Proportion& falseAlarms);
 
 /// States whether faults slowed down the unaffected workers. Returns nullopt if there were no faults or their impact
 /// could not be measured.

@@ -6,6 +6,7 @@
 #include "engine/experiment/study/study_folder.h"
 #include "engine/learning/data/fingerprint.h"
 #include "engine/learning/model_files/model_file.h"
+#include "engine/learning/scores/inspection.h"
 #include "engine/report/comparison_report.h"
 #include "engine/report/findings.h"
 #include "engine/report/report_format.h"
@@ -143,7 +144,6 @@ Document buildRunReport(const RunReportData& run, const Options& options)
     addSection(blocks, faultsSection(run));
     addSection(blocks, exchangesSection({run}));
     addSection(blocks, withSinglePcNote(errorsSection(run, options), run));
-    addSection(blocks, costsSection(run, options.line));
     addSection(blocks, settingsSection({.scenario = scenario,
                                         .datasetLabel = datasetLabelOf(scenario, options),
                                         .versions = run.files.versions,

@@ -3,10 +3,10 @@
 
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
+#include "engine/experiment/study/prices.h"
 #include "engine/experiment/study/study_folder.h"
 #include "engine/experiment/study/study_page.h"
 #include "engine/learning/data/dataset.h"
-#include "engine/learning/scores/inspection.h"
 #include "engine/report/blocks.h"
 
 #include <optional>
@@ -45,7 +45,7 @@ struct StudyReportOptions {
 
 /// Inputs to a report that the folder does not contain.
 struct Options {
-    ProductionAssumptions line;  ///< Parameters of the production line, for inspection reports.
+    ProductionAssumptions line;  ///< The prices of a study.
     /// Set to datasets::isSynthetic(). It is injected because the engine does not depend on the datasets module.
     bool (*isSynthetic)(const DatasetSpec& data) = nullptr;
     /// Set to datasets::datasetLabel(), for the same reason.

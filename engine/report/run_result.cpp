@@ -4,7 +4,6 @@
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/learning/scores/threshold.h"
 #include "engine/report/report_format.h"
 #include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/metrics/derived_metrics.h"
@@ -108,29 +107,20 @@ void addRunTarget(const Summary& summary, RankedMetrics& metrics)
 }
 
 /// Adds the worst class, the missed defects and the false alarms.
-void addRunErrors(const Scenario& scenario, const Summary& summary, const std::optional<Inspection>& inspection,
-                  RankedMetrics& metrics)
+void addRunErrors(const Scenario& scenario, const Summary& summary, RankedMetrics& metrics)
 {
-    if (const std::optional<RunScore> score = finalScore(scenario, summary);
-        needsClassTable(summary, inspection) && score && score->worstClass) {
+    if (const std::optional<RunScore> score = finalScore(scenario, summary); score && score->worstClass) {
         metrics.details.push_back(namedValue(GOSSIP_TEXT("Worst class"),
                                              verbatim(formatPercent(*score->worstClass->localRecall)),
                                              {GOSSIP_TEXT("recall of “%1” in the local models"),
                                               {classLabel(score->worstClass->name, scenario.dataset.path.empty())}}));
     }
-    if (!inspection) {
-        return;
+    metrics.errors = inspectionMetrics(inspectionErrorsOf(scenario, summary));
+    if (!metrics.errors.empty()) {
+        metrics.notes.push_back({GOSSIP_TEXT("Missed defects and false alarms follow from the confusion matrix of the "
+                                             "exported model. To choose a threshold, make a study."),
+                                 {}});
     }
-    const ThresholdPoint& at = inspection->point();
-    for (const auto& [name, errors] :
-         {std::pair<const char*, Proportion>(GOSSIP_TEXT("Missed defects"), inspection->misses(at)),
-          std::pair<const char*, Proportion>(GOSSIP_TEXT("False alarms"), inspection->falseAlarms(at))}) {
-        metrics.errors.push_back(namedValue(name, countOutOf(errors), intervalNote(confidenceIntervalOf(errors))));
-    }
-    metrics.notes.push_back(
-        {GOSSIP_TEXT("Missed defects and false alarms are counted at the exported model's threshold, "
-                     "%1. Accuracy and the confusion matrix use the most probable class."),
-         {formatThreshold(at.threshold)}});
 }
 
 void addRunTraffic(const Scenario& scenario, const Summary& summary, RankedMetrics& metrics)
@@ -207,13 +197,13 @@ LocalizedText runHeadline(const Scenario& scenario, const Summary& summary)
              formatPercent(score->lowest.value_or(score->value))}};
 }
 
-Blocks runMetrics(const Scenario& scenario, const Summary& summary, const std::optional<Inspection>& inspection)
+Blocks runMetrics(const Scenario& scenario, const Summary& summary)
 {
     RankedMetrics metrics;
     if (scenario.workload == Workload::training) {
         addRunScore(scenario, summary, metrics);
         addRunTarget(summary, metrics);
-        addRunErrors(scenario, summary, inspection, metrics);
+        addRunErrors(scenario, summary, metrics);
     } else {
         metrics.key.push_back(namedValue(GOSSIP_TEXT("Consensus distance"), verbatim(finalDistanceText(summary))));
     }
@@ -225,10 +215,18 @@ Blocks runMetrics(const Scenario& scenario, const Summary& summary, const std::o
     return blocks;
 }
 
-bool needsClassTable(const Summary& summary, const std::optional<Inspection>& inspection)
+std::vector<MetricGroup::Item> inspectionMetrics(const InspectionErrors& errors)
 {
-    const bool isGoodOrDefective = inspection && summary.classes.size() == 2;
-    return !summary.classes.empty() && !isGoodOrDefective;
+    std::vector<MetricGroup::Item> items;
+    const auto add = [&items](const char* name, const std::optional<Proportion>& share) {
+        if (share) {
+            items.push_back(namedValue(name, countOutOf(*share),
+                                       intervalNote(wilsonInterval(share->rate(), double(share->total)))));
+        }
+    };
+    add(GOSSIP_TEXT("Missed defects"), errors.misses);
+    add(GOSSIP_TEXT("False alarms"), errors.falseAlarms);
+    return items;
 }
 
 Table classTable(std::vector<ClassScore> classes, bool isBuiltIn, std::size_t maxRows)

@@ -8,7 +8,6 @@
 #include "engine/run/metrics/records.h"
 
 #include <cstddef>
-#include <optional>
 #include <vector>
 
 /// The result of a run, for the window, the terminal and the report. The functions are pure.
@@ -19,11 +18,10 @@ LocalizedText runHeadline(const Scenario& scenario, const Summary& summary);
 
 /// Returns groups of metrics, the key metrics first, and then small print on how they were obtained. The time and the
 /// traffic are those of the last row of metrics.csv.
-/// \param inspection  Errors are counted at its selected threshold, which must be that of the exported model.
-Blocks runMetrics(const Scenario& scenario, const Summary& summary, const std::optional<Inspection>& inspection = {});
+Blocks runMetrics(const Scenario& scenario, const Summary& summary);
 
-/// Returns false if the results by class would only count the missed defects and false alarms again, by another rule.
-bool needsClassTable(const Summary& summary, const std::optional<Inspection>& inspection);
+/// Returns the missed defects and the false alarms, as far as they were measured.
+std::vector<MetricGroup::Item> inspectionMetrics(const InspectionErrors& errors);
 
 /// Returns the results by class. Of more than \p maxRows classes, it lists those with the lowest recall.
 /// \param isBuiltIn  True if the class names are to be translated.

@@ -38,8 +38,7 @@ Result<RunReportData> readRun(const std::string& folder)
             {folder});
     }
     GOSSIP_TRY(requireWholeRunFolder(files->scenario, folder));
-    RunReportData run{
-        .folder = folder, .files = std::move(*files), .inspection = readInspection(folder), .faultImpacts = {}};
+    RunReportData run{.folder = folder, .files = std::move(*files), .faultImpacts = {}};
     run.summary = run.files.summary ? *run.files.summary : summarySoFar(run.files);
     run.faultImpacts = faultImpactsOf(run.files);
     run.clusterResult = readClusterResult(folder);

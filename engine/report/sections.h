@@ -22,7 +22,6 @@ namespace gossip::report {
 struct RunReportData {
     std::string folder;
     RunFiles files;
-    std::optional<Inspection> inspection;
     std::vector<FaultImpact> faultImpacts;
     std::optional<ClusterResult> clusterResult = {};  ///< Set for a run on several PCs that has a result per site.
     Summary summary = {};                             ///< For a run that has not ended, it covers the records so far.
@@ -44,14 +43,13 @@ Result<RunReportData> readRun(const std::string& folder);
 void addAnswer(const RunReportData& run, Blocks& blocks);  ///< Appends the headline and the key metrics.
 Section metricsSection(const RunReportData& run);
 Section faultsSection(const RunReportData& run);
-Section costsSection(const RunReportData& run, const ProductionAssumptions& prices);
 /// Puts singlePcTestNote() at the top of a section with test results, if it applies to the run.
 Section withSinglePcNote(Section section, const RunReportData& run);
 
 // Parts of both run and comparison reports.
 std::vector<FaultSpan> faultSpansOf(const RunReportData& run);
 Section exchangesSection(const std::vector<RunReportData>& runs);
-/// Describes the model's misclassifications and their consequences on an inspection line.
+/// Describes the model's misclassifications.
 Section errorsSection(const RunReportData& run, const Options& options);
 
 /// The information needed to reproduce an experiment.

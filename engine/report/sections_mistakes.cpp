@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/text/format.h"
-#include "engine/report/findings.h"
 #include "engine/report/report_format.h"
 #include "engine/report/sections.h"
 #include "engine/run/metrics/derived_metrics.h"
@@ -27,20 +26,6 @@ HeatMap confusionFigureOf(const Evaluation& evaluation, const std::vector<TextAr
     return matrix;
 }
 
-void addInspection(const Inspection& inspection, const ProductionAssumptions& terms, Blocks& blocks)
-{
-    const ThresholdPoint& at = inspection.point();
-    const ProductionForecast line = forecastProduction(inspection.test, at.test, terms);
-    blocks.emplace_back(
-        Paragraph{Paragraph::Kind::plain,
-                  {describeInspectionErrors(inspection.misses(at), inspection.falseAlarms(at)),
-                   {GOSSIP_TEXT("In 1,000 parts with %1 defects, expect %2 missed defects and %3 parts to reinspect."),
-                    {formatFixed(line.defects, 0), formatFixed(line.missed, 1), formatFixed(line.rejected(), 0)}}}});
-    for (const LocalizedText& conclusion : inspectionConclusions(inspection)) {
-        blocks.emplace_back(Paragraph{Paragraph::Kind::listItem, {conclusion}});
-    }
-}
-
 }  // namespace
 
 Section errorsSection(const RunReportData& run, const Options& options)
@@ -49,10 +34,7 @@ Section errorsSection(const RunReportData& run, const Options& options)
     if (const auto note = run.files.summary ? evaluatedWorkerNote(run.scenario(), *run.files.summary) : std::nullopt) {
         section.blocks.emplace_back(Paragraph{Paragraph::Kind::plain, {*note}});
     }
-    if (run.inspection) {
-        addInspection(*run.inspection, options.line, section.blocks);
-    }
-    if (run.summary.evaluation && needsClassTable(run.summary, run.inspection)) {
+    if (run.summary.evaluation) {
         const Evaluation& evaluation = *run.summary.evaluation;
         const bool isBuiltIn = options.areBuiltInClasses != nullptr && options.areBuiltInClasses(run.files.classNames);
         std::vector<TextArgument> names;

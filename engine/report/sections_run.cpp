@@ -97,9 +97,6 @@ std::optional<RunAnswer> answerOfSites(const RunReportData& run)
                    "On the sites' own test data (%1 sites), the %2 is %3 overall and lowest at \"%4\", with %5."),
          {coverage, translatable(metricName(run.metric())), formatPercent(score(total)), lowest.site,
           formatPercent(score(lowest))}});
-    if (total.missedDefects && total.falseAlarms) {
-        answer.sentences.push_back(describeInspectionErrors(*total.missedDefects, *total.falseAlarms));
-    }
     answer.metrics.items = {{{metricTitle(run.metric()), {}},
                              percentOrDash(score(total)),
                              {GOSSIP_TEXT("on the test data of %1 sites"), {coverage}}},
@@ -173,9 +170,8 @@ std::vector<FaultSpan> faultSpansOf(const RunReportData& run)
 
 Section metricsSection(const RunReportData& run)
 {
-    const std::optional<Inspection> inspection = run.files.summary ? run.inspection : std::nullopt;
     Section section{{GOSSIP_TEXT("Time, traffic and accuracy"), {}},
-                    withMetricsAsTable(runMetrics(run.scenario(), run.summary, inspection))};
+                    withMetricsAsTable(runMetrics(run.scenario(), run.summary))};
     if (run.score()) {
         section.blocks.emplace_back(FigureRow{{accuracyLines(run)}});
         section.blocks.emplace_back(

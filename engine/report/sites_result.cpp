@@ -38,8 +38,8 @@ Table siteTable(const ClusterResult& result, const std::vector<SiteMetrics>& met
             name = {GOSSIP_TEXT("%1 (not included)"), {site.site}};
         }
         table.rows.push_back({{name, verbatim(formatCount(site.testSamples)), percentOrDash(site.accuracy),
-                               percentOrDash(site.balancedAccuracy), siteErrorCell(site.missedDefects),
-                               siteErrorCell(site.falseAlarms)}});
+                               percentOrDash(site.balancedAccuracy), siteErrorCell(site.errors.misses),
+                               siteErrorCell(site.errors.falseAlarms)}});
         table.rows.back().cells.resize(table.columns.size());
     }
     return table;
@@ -103,11 +103,6 @@ Section sitesSection(const ClusterResult& result)
                      {}});
     const std::vector<SiteMetrics> metrics = siteMetrics(result);
     addUntestedNotes(result, metrics, notes);
-    if (result.goodClass && !result.isOfSeparateModels) {
-        notes.push_back({GOSSIP_TEXT("The averaged model has the default threshold, because a threshold tuned at "
-                                     "one site would not suit the others."),
-                         {}});
-    }
     return {title, {siteTable(result, metrics), Paragraph{Paragraph::Kind::plain, notes}}};
 }
 

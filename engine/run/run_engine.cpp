@@ -322,30 +322,19 @@ Result<void> RunEngine::writeResults(const RunEnding& ending)
 {
     GOSSIP_TRY(writeEvents());
     GOSSIP_TRY(m_checkpointer.finish());
-    // All PCs get the same model, so its rule neither depends on the test set of one nor is tuned on its data.
-    const bool isShared = m_setup.scenario.clock == Clock::distributed;
-    const std::optional<int> good = m_setup.goodClass();
-    std::optional<Inspection> inspected;
-    if (const ScoredModel* exported = ending.models.exported(); good && exported && !ending.history.hasFailed()) {
-        inspected = computeInspection(*m_setup.data->dataset, *good, exported->test,
-                                      isShared ? Evaluation() : exported->validation);
-    }
-    InspectionRule rule = inspected ? inspected->rule() : InspectionRule();
-    if (isShared && good) {
-        rule.goodClass = m_setup.classNames()[std::size_t(*good)];
-    }
     if (m_setup.net && !ending.history.hasOutputModelDiverged) {
-        GOSSIP_TRY(m_models.save(ending.models, rule, m_options, *m_folder));
+        GOSSIP_TRY(m_models.save(ending.models, m_options, *m_folder));
     }
     for (const auto& [name, contents] : ending.otherFiles) {
         GOSSIP_TRY(m_folder->writeFile(name, contents));
     }
     if (m_options.writesPredictions && m_summary.score && m_summary.evaluation) {
-        GOSSIP_TRY(m_folder->writeFile("predictions.csv",
-                                       predictionsCsv(predictionsOf(ending.models, *m_setup.data->dataset, good))));
+        GOSSIP_TRY(m_folder->writeFile(
+            "predictions.csv",
+            predictionsCsv(predictionsOf(ending.models, *m_setup.data->dataset, m_setup.goodClass()))));
     }
     GOSSIP_TRY(m_folder->writeExchanges(m_summary.exchanges));
-    return m_folder->writeSummary(m_setup.scenario, m_summary, m_setup.classNames(), inspected);
+    return m_folder->writeSummary(m_setup.scenario, m_summary, m_setup.classNames());
 }
 
 // --- Called from any thread ---

@@ -154,19 +154,17 @@ Result<io::TrainedModel> RunModels::trainedModel(ModelChoice choice) const
     if (isMarked || !allFinite(*parameters)) {
         return error(GOSSIP_TEXT("The training of this model diverged, so there is nothing to export."));
     }
-    const InspectionRule rule{.goodClass = m_setup.scenario.dataset.import.goodClass};
-    return withParameters(describe(choice, rule), *parameters);
+    return withParameters(describe(choice), *parameters);
 }
 
-Result<void> RunModels::save(const FinalModels& models, const InspectionRule& rule, const RunOptions& options,
-                             io::RunFolder& folder) const
+Result<void> RunModels::save(const FinalModels& models, const RunOptions& options, io::RunFolder& folder) const
 {
     // If all workers have crashed, nothing was scored, and the output model is what they held last.
     const Result<FlatArray> output = models.exported() ? models.exported()->parameters : parametersOf({});
     if (!output) {
         return {};
     }
-    io::TrainedModel model = describe({}, rule);
+    io::TrainedModel model = describe({});
     const std::string& backbone = m_setup.scenario.model.backbone;
     const std::string source = !model.backbone                    ? ""
                                : findPretrainedBackbone(backbone) ? backbone
@@ -174,9 +172,8 @@ Result<void> RunModels::save(const FinalModels& models, const InspectionRule& ru
     model.backboneSource = options.writesBackbone ? "" : source;
     GOSSIP_TRY(saveWithScript(withParameters(model, *output), "model.onnx", folder));
 
-    // The missing sites and the tuned threshold belong to the output model.
+    // The missing sites belong to the output model.
     model.missingSites.clear();
-    model.inspection.threshold = InspectionRule().threshold;
     if (m_recorder.isPastBest()) {
         GOSSIP_TRY(saveWithScript(withParameters(model, m_recorder.best()->parameters), "best.onnx", folder));
     }
@@ -201,7 +198,7 @@ io::TrainedModel RunModels::withParameters(io::TrainedModel model, const FlatArr
     return model;
 }
 
-io::TrainedModel RunModels::describe(ModelChoice choice, const InspectionRule& rule) const
+io::TrainedModel RunModels::describe(ModelChoice choice) const
 {
     const Dataset& dataset = *m_setup.data->dataset;
     io::TrainedModel model;
@@ -219,7 +216,9 @@ io::TrainedModel RunModels::describe(ModelChoice choice, const InspectionRule& r
         model.deviation[i] = dataset.tableScaling.deviation[i];
     }
     model.classNames = dataset.classNames;
-    model.inspection = rule;
+    const std::optional<int> good = m_setup.goodClass();
+    model.inspection.goodClass =
+        good ? dataset.classNames[std::size_t(*good)] : m_setup.scenario.dataset.import.goodClass;
     model.preprocessing = dataset.preprocessing;
     model.backbone = dataset.backbone;
     if (const Lock lock(m_mutex); m_shared) {

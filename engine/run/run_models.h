@@ -47,13 +47,12 @@ public:
     [[nodiscard]] Result<io::TrainedModel> trainedModel(ModelChoice choice) const;
     /// Writes the models of a run that has ended without diverging. Every later export of the folder converts one of
     /// them.
-    [[nodiscard]] Result<void> save(const FinalModels& models, const InspectionRule& rule, const RunOptions& options,
-                                    io::RunFolder& folder) const;
+    [[nodiscard]] Result<void> save(const FinalModels& models, const RunOptions& options, io::RunFolder& folder) const;
 
 private:
     [[nodiscard]] FlatArray averageOf(const std::vector<int>& workers) const;
     /// Returns everything that a model file holds, except for the parameters.
-    [[nodiscard]] io::TrainedModel describe(ModelChoice choice, const InspectionRule& rule) const;
+    [[nodiscard]] io::TrainedModel describe(ModelChoice choice) const;
     [[nodiscard]] io::TrainedModel withParameters(io::TrainedModel model, const FlatArray& parameters) const;
 
     const RunSetup& m_setup;

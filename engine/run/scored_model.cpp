@@ -3,7 +3,6 @@
 
 #include "engine/learning/scores/class_scores.h"
 #include "engine/learning/scores/inspection.h"
-#include "engine/run/metrics/learning_check.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -54,29 +53,6 @@ std::vector<ClassScore> classScoresOf(const FinalModels& models, const std::vect
         }
     }
     return scores;
-}
-
-bool hasLearned(const ScoredModel& model, const Dataset& data, std::optional<int> goodClass)
-{
-    if (!failedToLearn(model.test.confusion)) {
-        return true;
-    }
-    const auto inspected = goodClass ? computeInspection(data, *goodClass, model.test, model.validation) : std::nullopt;
-    return inspected && separatesDefects(*inspected);
-}
-
-std::vector<ClassCounts> testCountsOf(const ScoredModel& model, const Dataset& data, std::optional<int> goodClass)
-{
-    const SplitPredictions answers = splitPredictionsOf(model.test, data.test, goodClass);
-    std::vector<ClassCounts> counts(data.classNames.size());
-    for (std::size_t sample = 0; sample < data.test.count(); ++sample) {
-        ClassCounts& own = counts[data.test.labels[sample]];
-        ++own.tested;
-        own.correct += answers.predicted[sample] == data.test.labels[sample] ? 1 : 0;
-        // The model in use judges by its threshold, and may reject a piece whose most probable class is the good one.
-        own.calledGood += goodClass && answers.defectScores[sample] < InspectionRule().threshold ? 1 : 0;
-    }
-    return counts;
 }
 
 std::vector<ModelPredictions> predictionsOf(const FinalModels& models, const Dataset& data,

@@ -3,7 +3,6 @@
 
 #include "engine/core/aligned.h"
 #include "engine/learning/data/dataset.h"
-#include "engine/run/folder/cluster_result.h"
 #include "engine/run/folder/predictions.h"
 #include "engine/run/metrics/records.h"
 
@@ -32,12 +31,6 @@ struct FinalModels {
 
 /// Returns the scores of the exported model for each class, with the local models' mean recall beside them.
 std::vector<ClassScore> classScoresOf(const FinalModels& models, const std::vector<std::string>& classNames);
-
-/// Applies the rule of learning_check.h. The evaluations must include probabilities.
-bool hasLearned(const ScoredModel& model, const Dataset& data, std::optional<int> goodClass);
-
-/// Returns how the model did on the test samples of each class. The evaluation must include probabilities.
-std::vector<ClassCounts> testCountsOf(const ScoredModel& model, const Dataset& data, std::optional<int> goodClass);
 
 /// Returns the answers of the output model and then of each local model. The evaluations must include probabilities.
 std::vector<ModelPredictions> predictionsOf(const FinalModels& models, const Dataset& data,

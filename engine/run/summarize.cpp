@@ -4,6 +4,7 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/failure.h"
 #include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/metrics/learning_check.h"
 #include "engine/run/metrics/primary_metric.h"
 #include "engine/run/metrics/traffic.h"
 
@@ -36,9 +37,7 @@ void addInitialModelWarnings(const RunSetup& setup, Summary& summary)
 void addWarnings(const RunSetup& setup, const FinalModels& models, Summary& summary)
 {
     if (models.exported() != nullptr) {
-        const auto learned = [&setup](const ScoredModel& model) {
-            return hasLearned(model, *setup.data->dataset, setup.goodClass());
-        };
+        const auto learned = [](const ScoredModel& model) { return !failedToLearn(model.test.confusion); };
         const bool areSeparate = !summary.final.averagedModelAttainable;
         if (!learned(*models.exported()) && !(areSeparate && std::ranges::any_of(models.local, learned))) {
             summary.warnings.push_back(RunWarning::notLearned);

@@ -2302,34 +2302,6 @@
         <translation>各PCが単独で学習したため、結果は各PCのモデルの平均値です。誤判定、クラス別の結果、エクスポートするモデルはPC %1のものです。</translation>
     </message>
     <message>
-        <source>None of %1 defects was missed, so the miss rate in production is below %2 (95 % confidence).</source>
-        <translation>不良品%1個に対して見逃しはありませんでした。運用時の見逃し率は%2未満と推定されます（信頼水準95%）。</translation>
-    </message>
-    <message>
-        <source>None of %1 defects was missed, but the miss rate in production could be as high as %2. Showing that it is below %3 takes about %4 defects without a miss.</source>
-        <translation>不良品%1個に対して見逃しはありませんでしたが、運用時の見逃し率は最大%2の可能性があります。%3未満であることを確認するには、約%4個の不良品で見逃しがないことが必要です。</translation>
-    </message>
-    <message>
-        <source>Only %1 defects were tested, so the miss rate in production could be anywhere from %2 to %3.</source>
-        <translation>テストした不良品が%1個と少ないため、運用時の見逃し率の推定には%2～%3の幅があります。</translation>
-    </message>
-    <message>
-        <source>The current threshold, %1, was chosen on %2 validation parts, so its test result is unbiased.</source>
-        <translation>現在の判定しきい値%1は検証データ%2個で選んだため、テストデータでの結果に偏りはありません。</translation>
-    </message>
-    <message>
-        <source>The current threshold is the default, %1. Tuning it without bias requires a validation set of at least %2 defects and %2 good parts.</source>
-        <translation>現在の判定しきい値は既定値の%1です。偏りなく調整するには、不良品と良品を各%2個以上含む検証データが必要です。</translation>
-    </message>
-    <message>
-        <source>Only %1 good parts were tested, so the false alarm rate in production could be anywhere from %2 to %3.</source>
-        <translation>テストした良品が%1個と少ないため、運用時の過検出率の推定には%2～%3の幅があります。</translation>
-    </message>
-    <message>
-        <source>The production ranges apply to this model and to parts like those tested. Retraining gives a different model with different results.</source>
-        <translation>運用時の推定範囲は、このモデルをテストデータと同様の部品に使用した場合のものです。再学習するとモデルが変わり、結果も変わります。</translation>
-    </message>
-    <message>
         <source>The models have not learned: no local model is clearly better than always predicting the majority class.</source>
         <translation>モデルは学習できていません。どのPCのモデルも、常に最多のクラスと判定した場合を明確には上回っていません。</translation>
     </message>
@@ -2750,14 +2722,6 @@
         <translation>パラメータのばらつき</translation>
     </message>
     <message>
-        <source>None of the %1 defects was missed; %2 of %3 good parts (%4) were false alarms.</source>
-        <translation>見逃しは不良品%1個中0個、過検出は良品%3個中%2個（%4）です。</translation>
-    </message>
-    <message>
-        <source>Of %1 defects, %2 were missed (%3); %4 of %5 good parts (%6) were false alarms.</source>
-        <translation>見逃しは不良品%1個中%2個（%3）、過検出は良品%5個中%4個（%6）です。</translation>
-    </message>
-    <message>
         <source>During the faults, the unaffected workers kept training at full speed.</source>
         <translation>障害の発生中も、ほかのPCは通常の速度で学習を継続しました。</translation>
     </message>
@@ -2878,18 +2842,6 @@
         <translation>%1の実行は記録の開始前に中断されたため、報告書を作成できません。</translation>
     </message>
     <message>
-        <source>Estimated cost</source>
-        <translation>費用の試算</translation>
-    </message>
-    <message>
-        <source>Errors cost %1 %4 per 1,000 parts, at %2 %4 per missed defect and %3 %4 per false alarm.</source>
-        <translation>誤判定による費用は1,000個あたり%1%4です（見逃し1件%2%4、過検出1件%3%4）。</translation>
-    </message>
-    <message>
-        <source>At %1 parts per month, that is %2 %3 per year.</source>
-        <translation>月間の検査数が%1個の場合、年間%2%3になります。</translation>
-    </message>
-    <message>
         <source>Messages between workers</source>
         <translation>PC間の通信</translation>
     </message>
@@ -2920,10 +2872,6 @@
     <message>
         <source>Predicted class</source>
         <translation>判定したクラス</translation>
-    </message>
-    <message>
-        <source>In 1,000 parts with %1 defects, expect %2 missed defects and %3 parts to reinspect.</source>
-        <translation>1,000個中に不良品が%1個ある場合、見逃しは%2個、再検査は%3個となる見込みです。</translation>
     </message>
     <message>
         <source>Error analysis</source>
@@ -3244,10 +3192,6 @@
     <message>
         <source>The averaged model at each site</source>
         <translation>共同モデルの拠点別の結果</translation>
-    </message>
-    <message>
-        <source>The averaged model has the default threshold, because a threshold tuned at one site would not suit the others.</source>
-        <translation>1つの拠点で調整した値はほかの拠点に適さないため、共同モデルの判定しきい値は既定値です。</translation>
     </message>
     <message>
         <source>The test results below were measured only on this PC&apos;s test data; other sites may get different results.</source>
@@ -4882,10 +4826,6 @@
         <translation>再現率が最も低いクラス</translation>
     </message>
     <message>
-        <source>Missed defects and false alarms are counted at the exported model&apos;s threshold, %1. Accuracy and the confusion matrix use the most probable class.</source>
-        <translation>見逃しと過検出は、モデルに保存された判定しきい値%1で数えています。正解率と混同行列は、確率が最も高いクラスに基づきます。</translation>
-    </message>
-    <message>
         <source>%1 of all-reduce</source>
         <translation>All-reduceの%1</translation>
     </message>
@@ -5608,10 +5548,6 @@
     <message>
         <source>The sheet of an Excel workbook. If it is empty, the first one is read.</source>
         <translation>Excelブックのシートです。空欄の場合は最初のシートを読み込みます。</translation>
-    </message>
-    <message>
-        <source>Fraction of the training data that is held out for validation. It is used to check the target accuracy and to select the best model and the decision threshold, which keeps the test result unbiased. 0 means no validation set.</source>
-        <translation>学習データから検証データとして取り分ける割合です。目標の達成判定、最良モデルと判定しきい値の選択に使用し、テスト結果に偏りが出るのを防ぎます。0の場合は検証データを作成しません。</translation>
     </message>
     <message>
         <source>Whether near duplicates stay in one split, so that they do not inflate the test result.</source>
@@ -6564,6 +6500,14 @@
     <message>
         <source>%1: the mode schedule was removed after version 2.0; use probability faults to change p during a run</source>
         <translation>%1：scheduleはバージョン2.0を最後に廃止されました。実行中にpを変えるには、probabilityの障害を指定してください</translation>
+    </message>
+    <message>
+        <source>Missed defects and false alarms follow from the confusion matrix of the exported model. To choose a threshold, make a study.</source>
+        <translation>見逃しと過検出は、エクスポートされるモデルの混同行列から数えています。判定しきい値を決めるには、導入評価を行ってください。</translation>
+    </message>
+    <message>
+        <source>Fraction of the training data that is held out for validation. It is used to check the target accuracy and to select the best model, which keeps the test result unbiased. 0 means no validation set.</source>
+        <translation>学習データから検証データとして取り分ける割合です。目標の達成判定と最良モデルの選択に使用し、テスト結果に偏りが出るのを防ぎます。0の場合は検証データを作成しません。</translation>
     </message>
 </context>
 <context>

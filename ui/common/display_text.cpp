@@ -4,7 +4,6 @@
 #include "datasets/catalog/catalog.h"
 #include "engine/core/text/format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/learning/scores/threshold.h"
 #include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/metrics/primary_metric.h"
 #include "engine/run/scenario/key_labels.h"

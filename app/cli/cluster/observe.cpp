@@ -11,7 +11,6 @@
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
 #include "datasets/import/import.h"
-#include "engine/learning/scores/inspection.h"
 #include "engine/remote/node/node_agent.h"
 #include "engine/report/sites_result.h"
 #include "engine/run/evaluation_interval.h"
@@ -91,7 +90,7 @@ std::string observedRunJson(const Scenario& scenario, const Summary& summary, co
                             const std::string& folder)
 {
     auto json = nlohmann::ordered_json::parse(
-        summaryJson(scenario, summary, data ? data->classNames : std::vector<std::string>(), readInspection(folder)));
+        summaryJson(scenario, summary, data ? data->classNames : std::vector<std::string>()));
     if (const std::optional<ClusterResult> result = readClusterResult(folder)) {
         json["cluster_result"] = nlohmann::ordered_json::parse(clusterResultFiles(*result).front().second);
     }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
+#include "cli/common/numbers.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
@@ -40,6 +41,19 @@ struct PredictArguments {
     PredictionFormat format = PredictionFormat::text;
     bool quiet = false;
 };
+
+/// Parses "35%" or "0.35". Throws CLI::ValidationError for anything else.
+double parseThresholdOption(const std::string& text)
+{
+    const bool isPercent = text.ends_with('%');
+    const double whole = isPercent ? 100.0 : 1.0;
+    const std::string digits = isPercent ? text.substr(0, text.find_last_not_of(' ', text.size() - 2) + 1) : text;
+    const Result<double> number = readNumber(digits, {0.0, whole, false});
+    if (!number) {
+        throw CLI::ValidationError("--threshold", text + " is not allowed; expected 0% to 100%, or 0 to 1");
+    }
+    return *number / whole;
+}
 
 /// Formats predictions in one output format as they arrive.
 class PredictionFormatter {
@@ -93,7 +107,7 @@ private:
         const bool isDoubtful = !sample.warning.text.empty();
         const std::string verdict = sample.verdict == Verdict::none ? "" : padded(verdictText(sample), 4);
         const float probability = sample.answer.probabilities[std::size_t(sample.answer.label)];
-        // As in the window, a verdict comes with the score that has decided it.
+        // As in the window, a verdict comes with the defect score.
         const std::string number = verdict.empty() ? padded(formatPercent(double(probability)), 7, true)
                                                    : "score " + padded(formatPercent(sample.defectScore), 7, true);
         const std::string text = verdict + padded(elided(classNameOf(sample.answer)), nameWidth) + "  " + number +
@@ -121,7 +135,7 @@ public:
         Json head{{"class_names", predictor().model().classNames()}};
         if (!predictor().rule().goodClass.empty()) {
             head["good_class"] = predictor().rule().goodClass;
-            head["threshold"] = predictor().rule().threshold;
+            head["threshold"] = predictor().rule().threshold ? Json(*predictor().rule().threshold) : Json();
         }
         if (!predictor().model().missingSites().empty()) {
             head["missing_sites"] = predictor().model().missingSites();
@@ -292,7 +306,7 @@ Result<int> predictCommand(const PredictArguments& arguments)
         printDiagnostic(warning->str(), kExitDone);
     }
     InspectionRule rule = (*model)->inspection();
-    rule.threshold = arguments.threshold.value_or(rule.threshold);
+    rule.threshold = arguments.threshold ? arguments.threshold : rule.threshold;
     Predictor predictor(*model, rule);
     if (arguments.threshold && predictor.rule().goodClass.empty()) {
         return printDiagnostic("--threshold needs a model with a good class, and this model has none", kExitBadInput);
@@ -327,7 +341,12 @@ void addPredictCommand(CLI::App& app, int& exitCode)
     CLI::App* predict = app.add_subcommand("predict", "Classify images or table rows with a trained model");
     predict->add_option("MODEL", arguments->model, "The model.onnx in a run folder, or an exported model")->required();
     predict->add_option("FILES", arguments->files, "Images, folders of images, or tables (CSV or .xlsx)")->required();
-    addThresholdOption(*predict, arguments->threshold, "stored in the model");
+    predict
+        ->add_option_function<std::string>(
+            "--threshold", [arguments](const std::string& text) { arguments->threshold = parseThresholdOption(text); },
+            "The defect score at which a part is NG, e.g. 35% or 0.35 (default: that of a study's model; a run's model "
+            "answers with the most probable class)")
+        ->type_name("T");
     predict->add_option("--site", arguments->site, "The site that the files come from (default: as exported)")
         ->type_name("NAME");
     predict->add_option("--heat-maps", arguments->heatMaps, "Write the heat map of each NG image into this new folder")

@@ -140,9 +140,8 @@ int printRunResult(const RunArguments& arguments, const Scenario& resolved, cons
                    const DatasetPtr& data, const std::string& folder)
 {
     const auto classNames = data ? data->classNames : std::vector<std::string>{};
-    const int printed =
-        printOutput(arguments.json ? summaryJson(resolved, summary, classNames, readInspection(folder)) + "\n"
-                                   : summaryText(resolved, summary, data, folder));
+    const int printed = printOutput(arguments.json ? summaryJson(resolved, summary, classNames) + "\n"
+                                                   : summaryText(resolved, summary, data, folder));
     if (summary.outcome != RunState::failed) {
         return signalExitCodeOr(printed);
     }

@@ -18,10 +18,10 @@ namespace gossip::io {
 /// Writes or reads one JSON object of a file that the program itself produces, so that a single function lists the
 /// fields for both directions:
 ///
-///     void pieceFields(JsonArchive& json, PieceCounts& pieces)
+///     void transferFields(JsonArchive& json, Transfer& transfer)
 ///     {
-///         json.field("defects", pieces.defects);
-///         json.field("good", pieces.good);
+///         json.field("seconds", transfer.seconds);
+///         json.field("bytes", transfer.bytes);
 ///     }
 ///
 /// The input is untrusted. A field that is missing or invalid keeps its value, a list loses its invalid entries, and

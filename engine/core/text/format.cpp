@@ -82,12 +82,6 @@ std::string formatCompactPercent(double share)
     return formatPercent(share, isWhole ? 0 : 1);
 }
 
-std::string formatErrorRate(double share)
-{
-    const double percent = 100.0 * share;
-    return formatPercent(share, percent >= 9.95 || percent == 0.0 ? 0 : percent >= 0.995 ? 1 : 2);
-}
-
 std::string formatSeconds(double seconds)
 {
     return formatFixed(seconds, seconds >= 99.95 ? 0 : seconds >= 9.995 ? 1 : 2);

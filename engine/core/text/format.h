@@ -27,7 +27,6 @@ std::string formatRatio(double ratio);
 std::string formatPercent(double share, int decimals = 1);  ///< "86.1 %"
 std::string formatPercentagePoints(double share);           ///< Without the unit: "86.1".
 std::string formatCompactPercent(double share);             ///< Without a decimal of zero: "80.5 %", "80 %".
-std::string formatErrorRate(double share);                  ///< With about two digits: "43 %", "7.1 %", "0.95 %".
 
 // --- Times ---
 

@@ -3,6 +3,7 @@
 
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
+#include "engine/experiment/study/prices.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/learning/scores/inspection.h"
 #include "engine/learning/scores/statistics.h"

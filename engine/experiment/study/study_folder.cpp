@@ -5,7 +5,7 @@
 #include "engine/core/system/files.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/run/folder/prices_file.h"
+#include "engine/experiment/study/prices.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/scenario/effective_settings.h"
 

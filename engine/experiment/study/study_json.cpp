@@ -3,10 +3,10 @@
 #include "engine/core/json/json_document.h"
 #include "engine/core/spec/data_path.h"
 #include "engine/core/spec/enum_names.h"
+#include "engine/experiment/study/prices.h"
 #include "engine/experiment/study/study_folder.h"
 #include "engine/experiment/study/study_page.h"
 #include "engine/learning/nn/table_data.h"
-#include "engine/run/folder/prices_file.h"
 #include "engine/run/scenario/parser.h"
 
 #include <array>

@@ -126,20 +126,21 @@ Description describeInput(const TrainedModel& model)
 std::string describeModel(const TrainedModel& model, std::string_view onnx)
 {
     const std::optional<int> good = findGoodClass(model.classNames, model.inspection.goodClass);
-    Description description{
-        {"format", kModelDescriptionFormat},
-        {"schema_version", 1},
-        {"model_checksum", std::string(onnx.substr(onnx.size() - kChecksumDigits))},
-        {"class_names", model.classNames},
-        {"good_class", good ? Description(model.classNames[std::size_t(*good)]) : Description()},
-        {"threshold", good ? Description(model.inspection.threshold) : Description()},
-        {"verdict", good ? Description("NG if the probabilities of all classes other than good_class add up to at "
-                                       "least threshold, and otherwise OK.")
-                         : Description()},
-        {"input", describeInput(model)},
-        {"outputs", Description::array({kProbabilitiesOutputName})},
-        {"preprocessing", describePreprocessing(model)},
-        {kProvenanceName, model.provenance}};
+    const std::optional<double>& threshold = model.inspection.threshold;
+    const char* const verdict = threshold ? "NG if the probabilities of all classes other than good_class add up to at "
+                                            "least threshold, and otherwise OK."
+                                          : "OK if good_class is the most probable class, and otherwise NG.";
+    Description description{{"format", kModelDescriptionFormat},
+                            {"schema_version", 1},
+                            {"model_checksum", std::string(onnx.substr(onnx.size() - kChecksumDigits))},
+                            {"class_names", model.classNames},
+                            {"good_class", good ? Description(model.classNames[std::size_t(*good)]) : Description()},
+                            {"threshold", good && threshold ? Description(*threshold) : Description()},
+                            {"verdict", good ? Description(verdict) : Description()},
+                            {"input", describeInput(model)},
+                            {"outputs", Description::array({kProbabilitiesOutputName})},
+                            {"preprocessing", describePreprocessing(model)},
+                            {kProvenanceName, model.provenance}};
     if (model.outputsHeatMap) {
         description["outputs"].push_back(kHeatMapOutputName);
     }

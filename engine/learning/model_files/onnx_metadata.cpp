@@ -67,7 +67,7 @@ void modelInputFields(JsonArchive& json, TrainedModel& model)
 void inspectionRuleFields(JsonArchive& json, InspectionRule& rule)
 {
     json.field("good_class", rule.goodClass);
-    json.field("threshold", rule.threshold);
+    json.optionalField("threshold", rule.threshold);
     if (json.isReading() || rule.isSetByHand) {
         json.optionalField("set_by_hand", rule.isSetByHand);
     }

@@ -280,8 +280,12 @@ class Classifier:
         A warning adds a question mark."""
         if self.good_class is None:
             return ""
-        defect_score = sum(float(p) for name, p in zip(self.classes, probabilities) if name != self.good_class)
-        return ("OK" if defect_score < self.threshold else "NG") + ("?" if warning else "")
+        if self.threshold is None:  # Only the model of a study has one.
+            is_good = self.classes[int(np.argmax(probabilities))] == self.good_class
+        else:
+            defect_score = sum(float(p) for name, p in zip(self.classes, probabilities) if name != self.good_class)
+            is_good = defect_score < self.threshold
+        return ("OK" if is_good else "NG") + ("?" if warning else "")
 
     def class_of(self, probabilities, verdict):
         """Returns the index of the most probable of the classes that agree with the verdict."""

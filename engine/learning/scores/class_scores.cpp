@@ -19,11 +19,9 @@ std::vector<ClassScore> classScores(const std::vector<std::vector<std::uint64_t>
                                     const std::vector<std::string>& classNames)
 {
     std::vector<std::uint64_t> predicted(confusion.size(), 0);
-    std::uint64_t all = 0;
     for (const auto& row : confusion) {
         for (std::size_t k = 0; k < row.size() && k < predicted.size(); ++k) {
             predicted[k] += row[k];
-            all += row[k];
         }
     }
     std::vector<ClassScore> scores(confusion.size());
@@ -34,8 +32,6 @@ std::vector<ClassScore> classScores(const std::vector<std::vector<std::uint64_t>
         scores[k].samples = samples;
         scores[k].precision = ratioIfDefined(right, predicted[k]);
         scores[k].recall = ratioIfDefined(right, samples);
-        scores[k].falseAlarmRate = ratioIfDefined(predicted[k] - right, all - samples);
-        scores[k].missRate = ratioIfDefined(samples - right, samples);
     }
     return scores;
 }

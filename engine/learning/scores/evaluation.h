@@ -12,14 +12,12 @@
 /// How well one model does on a set of samples. Scores and rates range from 0 to 1. All functions are pure.
 namespace gossip {
 
-/// One-vs-rest precision, recall and error rates of one class.
+/// One-vs-rest precision and recall of one class.
 struct ClassScore {
     std::string name;
     std::uint64_t samples = 0;
     std::optional<double> precision;
     std::optional<double> recall;
-    std::optional<double> falseAlarmRate;  ///< Fraction of the other classes' images that are predicted as this class.
-    std::optional<double> missRate;        ///< 1 − recall
     /// In a Summary: the mean recall of the local models. The other rates are those of Summary::evaluation.
     std::optional<double> localRecall = {};
 };

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/scores/statistics.h"
 
-#include "engine/learning/scores/inspection.h"
-
 #include <gsl/gsl_cdf.h>
 
 #include <algorithm>
@@ -117,10 +115,10 @@ Estimate estimateRate(const SeedValues& values, double testVariance, double samp
     if (const double binomial = estimate.mean * (1.0 - estimate.mean); binomial > 0.0 && standardError > 0.0) {
         effectiveSamples = std::min(samples, binomial / (standardError * standardError));
     }
-    // A rate of zero has the same bound as in the results of a single run.
-    estimate.interval = estimate.mean == 0.0
-                            ? ConfidenceInterval{0.0, zeroCountUpperBound(std::uint64_t(std::llround(samples)))}
-                            : wilsonInterval(estimate.mean, effectiveSamples);
+    // A rate of zero has the exact one-sided bound.
+    const double zeroBound = 1.0 - std::pow(kSignificanceLevel, 1.0 / std::round(samples));
+    estimate.interval =
+        estimate.mean == 0.0 ? ConfidenceInterval{0.0, zeroBound} : wilsonInterval(estimate.mean, effectiveSamples);
     return estimate;
 }
 

@@ -141,8 +141,8 @@ void DistributedRun::exchangeTestCounts(RunEnding& ending)
     const std::optional<int> good = setup.goodClass();
     const ScoredModel* tested =
         m_session->isObserver() || ending.history.hasFailed() ? nullptr : ending.models.exported();
-    std::vector<SiteResult> sites = m_session->exchangeTestCounts(
-        tested ? testCountsOf(*tested, *setup.data->dataset, good) : std::vector<ClassCounts>());
+    std::vector<SiteResult> sites = m_session->exchangeTestCounts(tested ? classCountsOf(tested->test.confusion, good)
+                                                                         : std::vector<ClassCounts>());
     for (SiteResult& site : sites) {
         site.counts.resize(arePossible(site.counts, good) ? site.counts.size() : 0);
     }

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "engine/core/result.h"
-#include "engine/learning/scores/inspection.h"
 #include "engine/run/run.h"
 
 #include <functional>

@@ -104,7 +104,7 @@ std::string sitesCsv(const ClusterResult& result)
         csv.field(row.site.empty() ? "all sites" : printableName(row.site));
         csv.field(int(row.contributed)).field(row.testSamples).field(row.accuracy).field(row.balancedAccuracy);
         if (result.goodClass) {
-            for (const std::optional<Proportion>& errors : {row.missedDefects, row.falseAlarms}) {
+            for (const std::optional<Proportion>& errors : {row.errors.misses, row.errors.falseAlarms}) {
                 csv.field(errors ? errors->total : 0).field(errors ? std::to_string(errors->count) : "");
             }
         }
@@ -124,9 +124,9 @@ SiteMetrics metricsOfSite(const SiteResult& site, const ClusterResult& result)
     SiteMetrics row;
     row.site = site.name;
     row.contributed = site.contributed;
+    row.errors = countInspectionErrors(site.counts, result.goodClass);
     std::uint64_t correct = 0;
     double recallSum = 0.0;
-    Proportion missed{0, 0};
     for (std::size_t i = 0; i < result.classNames.size(); ++i) {
         const ClassCounts counts = i < site.counts.size() ? site.counts[i] : ClassCounts();
         if (counts.tested == 0) {
@@ -136,13 +136,6 @@ SiteMetrics metricsOfSite(const SiteResult& site, const ClusterResult& result)
         row.testSamples += counts.tested;
         correct += counts.correct;
         recallSum += double(counts.correct) / double(counts.tested);
-        if (result.goodClass == int(i)) {
-            row.falseAlarms = Proportion{counts.tested - counts.calledGood, counts.tested};
-        } else if (result.goodClass) {
-            missed.count += counts.calledGood;
-            missed.total += counts.tested;
-            row.missedDefects = missed;
-        }
     }
     if (row.testSamples > 0) {
         row.accuracy = double(correct) / double(row.testSamples);

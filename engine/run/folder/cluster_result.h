@@ -14,15 +14,6 @@
 /// The result of a run on several PCs: whose training the final model contains, and how it did at each site.
 namespace gossip {
 
-/// How the final model classified one site's test samples of one class.
-struct ClassCounts {
-    std::uint64_t tested = 0;
-    std::uint64_t correct = 0;
-    std::uint64_t calledGood = 0;  ///< With a defect score below the threshold; 0 if there is no good class.
-
-    bool operator==(const ClassCounts&) const = default;
-};
-
 /// Returns true if \p counts, one entry per class, can be the result of a test.
 bool arePossible(const std::vector<ClassCounts>& counts, std::optional<int> goodClass);
 
@@ -67,10 +58,9 @@ struct SiteMetrics {
     std::string site;          ///< Empty for all sites together.
     bool contributed = false;  ///< For all sites together: true if every site did.
     std::uint64_t testSamples = 0;
-    std::optional<double> accuracy;           ///< Unset without test samples.
-    std::optional<double> balancedAccuracy;   ///< The mean recall of the classes that were tested.
-    std::optional<Proportion> missedDefects;  ///< Unset without a good class, or if no defect was tested.
-    std::optional<Proportion> falseAlarms;    ///< Unset without a good class, or if it was not tested.
+    std::optional<double> accuracy;          ///< Unset without test samples.
+    std::optional<double> balancedAccuracy;  ///< The mean recall of the classes that were tested.
+    InspectionErrors errors;
     std::vector<std::string> untestedClasses;
 };
 

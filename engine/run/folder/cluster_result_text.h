@@ -17,8 +17,8 @@ std::optional<LocalizedText> partialModelWarning(const std::vector<std::string>&
 /// Returns the same warning for a result, which also knows whether the missing sites have tested the model.
 std::optional<LocalizedText> partialModelWarning(const ClusterResult& result);
 
-/// Returns the note that must precede the test results of a run on each site's own data, because the summary, the
-/// metrics and the inspection of such a run cover only one PC's test data. Returns nullopt for other runs.
+/// Returns the note that must precede the test results of a run on each site's own data, because the summary and
+/// the metrics of such a run cover only one PC's test data. Returns nullopt for other runs.
 std::optional<LocalizedText> singlePcTestNote(const Scenario& resolved);
 
 /// Tells the user of a node, after its run has ended, which model the run folder \p folder holds and where.

@@ -311,16 +311,15 @@ Result<void> RunFolder::writeExchanges(const std::vector<ExchangeRow>& rows)
 }
 
 Result<void> RunFolder::writeSummary(const Scenario& resolved, const Summary& summary,
-                                     const std::vector<std::string>& classNames,
-                                     const std::optional<Inspection>& inspection)
+                                     const std::vector<std::string>& classNames)
 {
     m_impl->detectTakeover();
     if (m_impl->isTakenOver) {
         return *m_impl->failure;
     }
     m_impl->log->addSummary(summary);
-    return m_impl->latchError(platform::writeFileAtomically(m_impl->file("summary.json"),
-                                                            summaryJson(resolved, summary, classNames, inspection)));
+    return m_impl->latchError(
+        platform::writeFileAtomically(m_impl->file("summary.json"), summaryJson(resolved, summary, classNames)));
 }
 
 Result<void> RunFolder::writeFile(const std::string& name, const std::string& bytes)

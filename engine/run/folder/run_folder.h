@@ -6,7 +6,6 @@
 #include "engine/core/system/files.h"
 #include "engine/core/system/folder_lock.h"
 #include "engine/learning/data/dataset.h"
-#include "engine/learning/scores/inspection.h"
 #include "engine/run/metrics/records.h"
 
 #include <cstdint>
@@ -65,8 +64,7 @@ public:
     /// Writes summary.json. This is attempted even after an error, so that the directory records why the run failed.
     /// Nothing is written, not even the log, once another process has taken over the directory.
     Result<void> writeSummary(const Scenario& resolved, const Summary& summary,
-                              const std::vector<std::string>& classNames,
-                              const std::optional<Inspection>& inspection = {});
+                              const std::vector<std::string>& classNames);
     /// Atomically writes a file such as model.onnx.
     Result<void> writeFile(const std::string& name, const std::string& bytes);
     [[nodiscard]] const std::string& path() const;

@@ -8,7 +8,6 @@
 #include "engine/exchange/topology/topology.h"
 #include "engine/learning/nn/versions.h"
 #include "engine/learning/scores/class_scores.h"
-#include "engine/run/folder/inspection_json.h"
 #include "engine/run/folder/run_tables.h"
 #include "engine/run/folder/summary_writer.h"
 #include "engine/run/metrics/derived_metrics.h"
@@ -93,6 +92,18 @@ Json worstClassJson(const Scenario& scenario, const Summary& summary)
     return score && score->worstClass
                ? Json{{"name", score->worstClass->name}, {"recall", *score->worstClass->localRecall}}
                : Json();
+}
+
+Json inspectionJson(const InspectionErrors& errors)
+{
+    Json json;
+    for (const auto& [key, share] :
+         {std::pair("misses", errors.misses), std::pair("false_alarms", errors.falseAlarms)}) {
+        if (share) {
+            json[key] = {{"count", share->count}, {"of", share->total}, {"rate", share->rate()}};
+        }
+    }
+    return json;
 }
 
 Json exchangeTotals(const std::vector<ExchangeRow>& rows)
@@ -194,7 +205,7 @@ void waitingFields(JsonArchive& json, SummaryFile& file)
     }
 }
 
-void classFields(JsonArchive& json, SummaryFile& file)
+void classFields(JsonArchive& json, const Scenario& scenario, SummaryFile& file)
 {
     Summary& summary = file.summary;
     json.field("class_names", file.classNames);
@@ -204,7 +215,7 @@ void classFields(JsonArchive& json, SummaryFile& file)
     } else {
         json.derived("confusion_matrix", nullptr);
     }
-    json.optionalField("inspection", file.inspection, inspectionFields);
+    json.derived("inspection", [&] { return inspectionJson(inspectionErrorsOf(scenario, summary)); });
 }
 
 void diagnosticFields(JsonArchive& json, Summary& summary)
@@ -237,7 +248,7 @@ void summaryFields(JsonArchive& json, const Scenario& scenario, SummaryFile& fil
     outcomeFields(json, scenario, file.summary);
     scoreFields(json, scenario, file.summary);
     waitingFields(json, file);
-    classFields(json, file);
+    classFields(json, scenario, file);
     diagnosticFields(json, file.summary);
     json.field("versions", file.versions);
     json.field("machine", file.machine);
@@ -293,20 +304,13 @@ std::optional<SummaryFile> parseSummary(const std::string& text)
 
 namespace gossip {
 
-std::string summaryJson(const Scenario& resolved, const Summary& summary, const std::vector<std::string>& classNames,
-                        const std::optional<Inspection>& inspection)
+std::string summaryJson(const Scenario& resolved, const Summary& summary, const std::vector<std::string>& classNames)
 {
-    io::SummaryFile file{summary, {}, classNames, inspection, versions(), platform::cpuDescription()};
+    io::SummaryFile file{summary, {}, classNames, versions(), platform::cpuDescription()};
     io::JsonArchive json;
     io::summaryFields(json, resolved, file);
     // Class names come from file names, so invalid UTF-8 is replaced instead of rejected.
     return json.output().dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
-}
-
-std::optional<Inspection> readInspection(const std::string& folder)
-{
-    const auto file = io::readSummaryFile(folder);
-    return file ? file->inspection : std::nullopt;
 }
 
 }  // namespace gossip

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/learning/scores/inspection.h"
 #include "engine/run/metrics/records.h"
 
 #include <optional>
@@ -16,7 +15,6 @@ struct SummaryFile {
     Summary summary;                    ///< Summary::final lacks workers and groups, and the exchanges are empty.
     std::optional<double> meanWaitedS;  ///< Time spent waiting for others, averaged over the workers.
     std::vector<std::string> classNames;
-    std::optional<Inspection> inspection;
     std::string versions;  ///< Versions of the program that did the run.
     std::string machine;   ///< The computer that did the run.
 };

@@ -3,10 +3,8 @@
 
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/learning/scores/inspection.h"
 #include "engine/run/metrics/records.h"
 
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,9 +12,7 @@
 namespace gossip {
 
 /// Returns the text of summary.json.
-/// \param inspection  The inspection results, if the dataset has a known good class.
-std::string summaryJson(const Scenario& resolved, const Summary& summary, const std::vector<std::string>& classNames,
-                        const std::optional<Inspection>& inspection = {});
+std::string summaryJson(const Scenario& resolved, const Summary& summary, const std::vector<std::string>& classNames);
 
 /// Returns the name of a run's outcome in summary.json: "finished", "stopped", "stalled" or "failed".
 std::string outcomeName(RunState outcome);

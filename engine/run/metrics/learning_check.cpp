@@ -20,7 +20,6 @@ constexpr double kChanceQuantile = 1.96;  // Guessing exceeds this many standard
 // A gain is the balanced accuracy on a scale from 0 (guessing) to 1 (perfect). For two classes it is Youden's J.
 constexpr double kMinGain = 0.05;
 constexpr double kMinGainBelowMajority = 0.2;  // Justifies a lower accuracy than that of the majority class.
-constexpr double kMinGainAtThreshold = 0.5;
 
 /// The margins and the diagonal of a confusion matrix.
 struct ConfusionTotals {
@@ -121,14 +120,6 @@ bool failedToLearn(const std::vector<std::vector<std::uint64_t>>& confusion)
     }
     const double neededGain = totals.totalCorrect > totals.majority() ? kMinGain : kMinGainBelowMajority;
     return totals.constantAnswer() || totals.gain() < neededGain || totals.isWithinNoiseOfChance();
-}
-
-bool separatesDefects(const Inspection& inspection)
-{
-    const InspectionErrors& errors = inspection.point().test;
-    const ConfusionTotals totals({{inspection.test.good - errors.falseAlarms, errors.falseAlarms},
-                                  {errors.misses, inspection.test.defects - errors.misses}});
-    return inspection.validation && totals.gain() >= kMinGainAtThreshold && !totals.isWithinNoiseOfChance();
 }
 
 LocalizedText describeWarning(RunWarning warning, const Scenario& scenario, const Summary& summary)

@@ -3,7 +3,6 @@
 
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/learning/scores/inspection.h"
 #include "engine/run/metrics/records.h"
 
 #include <cstdint>
@@ -18,10 +17,6 @@ namespace gossip {
 /// be concluded then.
 /// \param confusion  A square matrix of counts: [true class][predicted class].
 bool failedToLearn(const std::vector<std::vector<std::uint64_t>>& confusion);
-
-/// Returns true if the model tells defects from good pieces well at a threshold that was selected on the validation
-/// set. Such a model has learned, even if the good class is always the most probable one.
-bool separatesDefects(const Inspection& inspection);
 
 /// Explains a warning of \p summary with the relevant numbers. The text is derived from the summary's evaluation, so a
 /// saved run can be explained in any language.

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/metrics/primary_metric.h"
 
-#include "engine/learning/scores/inspection.h"
-
 #include <algorithm>
 #include <cstddef>
 #include <numeric>
@@ -75,6 +73,17 @@ std::optional<RunScore> finalScore(const Scenario& scenario, const Summary& summ
                                                           : meanOfRatesInterval(counts);
     }
     return score;
+}
+
+InspectionErrors inspectionErrorsOf(const Scenario& scenario, const Summary& summary)
+{
+    if (!summary.evaluation) {
+        return {};
+    }
+    std::vector<std::string> names(summary.classes.size());
+    std::ranges::transform(summary.classes, names.begin(), &ClassScore::name);
+    const std::optional<int> good = findGoodClass(names, scenario.dataset.import.goodClass);
+    return countInspectionErrors(classCountsOf(summary.evaluation->confusion, good), good);
 }
 
 }  // namespace gossip

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/core/spec/scenario.h"
+#include "engine/learning/scores/inspection.h"
 #include "engine/learning/scores/statistics.h"
 #include "engine/run/metrics/records.h"
 
@@ -48,5 +49,8 @@ struct RunScore {
 
 /// Returns the result of a run that has ended, or nullopt if it did not end with an evaluation.
 std::optional<RunScore> finalScore(const Scenario& scenario, const Summary& summary);
+
+/// Returns the misses and false alarms that follow from the confusion matrix of the exported model, if there is one.
+InspectionErrors inspectionErrorsOf(const Scenario& scenario, const Summary& summary);
 
 }  // namespace gossip

@@ -179,8 +179,8 @@ struct Summary {
     std::optional<std::uint64_t> stepsToTarget;
     std::optional<std::uint64_t> messagesToTarget;
     std::optional<Evaluation> evaluation;  ///< Of the final output model, on the whole test set.
-    /// Set if the workers trained alone. They then have no common model, so `evaluation`, `classes`, the inspection
-    /// results and the exported model are those of this worker.
+    /// Set if the workers trained alone. They then have no common model, so `evaluation`, `classes` and the exported
+    /// model are those of this worker.
     std::optional<int> evaluatedWorker;
     std::vector<ClassScore> classes;
     double evaluationShare = 0.0;  ///< Fraction of the cores' time spent on evaluations (live clock).

@@ -417,7 +417,9 @@ void TestCli::terminalSummaryAndCsvAgree()
                                 .arg(errors[QStringLiteral("of")].toInt());
         QVERIFY2(out.contains(row), qPrintable(row + u'\n' + out));
     }
-    QVERIFY2(!out.contains(QStringLiteral("Precision")), qPrintable(out));  // No table counts them by another rule.
+    const int good = summary["class_names"][0] == "good" ? 0 : 1;
+    QCOMPARE(inspection["misses"]["count"], summary["confusion_matrix"][1 - good][good]);
+    QCOMPARE(inspection["false_alarms"]["count"], summary["confusion_matrix"][good][1 - good]);
 }
 
 void TestCli::aRunReportsTheAccuracyLimitOfOneSite()

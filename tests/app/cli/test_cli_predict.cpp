@@ -74,6 +74,7 @@ private Q_SLOTS:
     void aFolderGivesEveryImageAndNothingElse();
     void archivesGiveTheSameOutputAsFolders();
     void unreadableFilesAreReportedAndSkipped();
+    void withoutAThresholdTheMostProbableClassDecides();
     void verdictsFollowTheThreshold();
     void aFailedExposureGetsAWarning();
     void aPartialModelIsUsedWithAWarning();
@@ -176,6 +177,22 @@ void TestCliPredict::aFailedExposureGetsAWarning()
     const QStringList warned = linesOf(cli({"predict", m_model, "exposures"})).filter(QStringLiteral("the lighting"));
     QCOMPARE(warned.size(), 2);
     QVERIFY(warned.filter(QStringLiteral("usual")).isEmpty());
+}
+
+void TestCliPredict::withoutAThresholdTheMostProbableClassDecides()
+{
+    const QString model = m_folder.filePath(QStringLiteral("plain.onnx"));
+    QVERIFY(bool(gossip::test::copyWithRule(m_model.toStdString(), model.toStdString(), {stripes()->classNames[1]})));
+    const auto answersOf = [](const QString& file) {
+        return QJsonDocument::fromJson(cli({"predict", file, "pictures", "--json"}).out.toUtf8())["answers"].toArray();
+    };
+    const QJsonArray plain = answersOf(m_model);
+    const QJsonArray judged = answersOf(model);
+    QCOMPARE(judged.size(), kImages);
+    for (qsizetype i = 0; i < judged.size(); ++i) {
+        QCOMPARE(judged[i]["class"], plain[i]["class"]);
+        QCOMPARE(judged[i]["verdict"] == "OK", plain[i]["class"].toString().toStdString() == stripes()->classNames[1]);
+    }
 }
 
 void TestCliPredict::verdictsFollowTheThreshold()

@@ -2,7 +2,6 @@
 #include "datasets/catalog/catalog.h"
 #include "datasets/import/import.h"
 #include "engine/experiment/proposal/inspect.h"
-#include "engine/learning/scores/inspection.h"
 #include "engine/run/scenario/parser.h"
 #include "tests/datasets/support/user_files.h"
 
@@ -20,7 +19,7 @@ class TestProposedSplit : public QObject {
 
 private Q_SLOTS:
     void init();
-    void enoughDefectsAreHeldBackForTheThreshold();
+    void enoughDefectsAreHeldBackForValidation();
     void aValidationSplitNeedsEnoughSamples_data();
     void aValidationSplitNeedsEnoughSamples();
 
@@ -47,7 +46,7 @@ void TestProposedSplit::init()
     qputenv("XDG_CACHE_HOME", m_folder->filePath(QStringLiteral("cache")).toUtf8());
 }
 
-void TestProposedSplit::enoughDefectsAreHeldBackForTheThreshold()
+void TestProposedSplit::enoughDefectsAreHeldBackForValidation()
 {
     const user_files::Files files =
         user_files::images("good", 500, 1) + user_files::images("dent", 300, 2) + user_files::images("scratch", 200, 3);
@@ -58,7 +57,7 @@ void TestProposedSplit::enoughDefectsAreHeldBackForTheThreshold()
     for (const ClassReport& each : import.report.classes) {
         defects += each.name == "good" ? 0 : each.validation;
     }
-    QVERIFY(hasEnoughPieces({defects, import.data->validation.count() - defects}));
+    QVERIFY(defects >= 30 && import.data->validation.count() - defects >= 30);
     const Result<DatasetPtr> loaded = load(spec);
     QVERIFY2(bool(loaded), loaded ? "" : loaded.error().str().c_str());
     QCOMPARE((*loaded)->validation.names, import.data->validation.names);

@@ -73,10 +73,6 @@ void TestFormat::percentages()
     QCOMPARE(formatPercentagePoints(0.861), "86.1");
     QCOMPARE(formatCompactPercent(0.8), "80 %");
     QCOMPARE(formatCompactPercent(0.805), "80.5 %");
-    QCOMPARE(formatErrorRate(0.0), "0 %");
-    QCOMPARE(formatErrorRate(0.0095), "0.95 %");
-    QCOMPARE(formatErrorRate(0.071), "7.1 %");
-    QCOMPARE(formatErrorRate(0.43), "43 %");
 }
 
 void TestFormat::times()

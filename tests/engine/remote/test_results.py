@@ -100,13 +100,15 @@ class Results(unittest.TestCase):
         with Cluster("ABC", nodes=False) as c:
             start_sites(c)
             self.assertIn("""--set 'dataset.classes=["OK","dent","scratch","stain"]'""", c.start(OWN, "dataset.classes=[]", code=2))
-            # With so much smoothing, good parts are most probably good, but with less than the 50 % that they need to pass.
+            # With so much smoothing, good parts are most probably good, but a threshold of 50 % would reject them.
             c.start(OWN, "training.label_smoothing=0.8", "training.learning_rate=0.002")
             folder = result_of(c, "A")
-            verdicts = c.call("predict", str(folder / "model.onnx"), "a/OK").splitlines()
-            self.assertGreater(sum(line.startswith("NG  ") for line in verdicts), 20)
-            own = json.loads((folder / "sites.json").read_text())["sites"][0]
-            self.assertLess(own["called_good"][0], own["correct"][0])
+            def rejected(*options):
+                verdicts = c.call("predict", str(folder / "model.onnx"), "a/OK", *options).splitlines()
+                return sum(line.startswith("NG  ") for line in verdicts)
+            self.assertGreater(rejected("--threshold=50%"), 20)
+            self.assertEqual(rejected(), 0)
+            self.assertEqual(rows(folder / "sites.csv")[0]["false_alarms"], "0")
 
     def test_a_site_that_is_absent_at_the_end_is_named(self):
         with Cluster("ABC", nodes=False) as c:

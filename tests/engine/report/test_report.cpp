@@ -104,7 +104,6 @@ private Q_SLOTS:
     void aRunBecomesADocument();
     void anInterruptedRunGetsAWarning();
     void aModelThatHasNotLearnedIsNamedFirst();
-    void pricesAreNeverInvented();
     void aFaultInjectedByHandIsReported();
     void averagingHasNoAccuracy();
     void aComparisonIsReadBack();
@@ -192,18 +191,6 @@ void TestReport::aModelThatHasNotLearnedIsNamedFirst()
     }
     QCOMPARE(rates.size(), std::size_t(2));
     QCOMPARE(rates[0], std::string("GoSGD: Learning rate 1e-09"));
-}
-
-void TestReport::pricesAreNeverInvented()
-{
-    const QTemporaryDir dir;
-    Scenario scenario = crashing();
-    scenario.dataset.import.goodClass = stripes()->classNames.front();
-    const std::string folder = runIn(dir, scenario);
-    QVERIFY(sectionOf(read(folder), "Estimated cost").empty());
-    report::Options options;
-    options.line = {.missPrice = 5000.0, .falseAlarmPrice = 50.0};
-    QCOMPARE(textsOf(read(folder, options)).filter(QStringLiteral("5,000 yen per missed defect")).size(), 1);
 }
 
 void TestReport::aFaultInjectedByHandIsReported()

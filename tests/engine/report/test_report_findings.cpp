@@ -51,13 +51,12 @@ class TestReportFindings : public QObject {
 private Q_SLOTS:
     void thePageSaysWhetherTheTargetWasReached();
     void thePageKeepsTheFinalAveragingApart();
-    void thePageCountsErrorsAtTheThreshold();
+    void thePageCountsErrorsFromTheConfusionMatrix();
     void aSlowdownOfUpToATenthIsNotWaiting();
     void withoutFaultsThereIsNoFaultFinding();
     void aHotSpotIsOneFromTwiceTheEvenShare();
     void fewImagesAreCalledFew();
     void oneSeedIsNotASpread();
-    void missedDefectsAreCounted();
 };
 
 void TestReportFindings::thePageSaysWhetherTheTargetWasReached()
@@ -85,23 +84,18 @@ void TestReportFindings::thePageKeepsTheFinalAveragingApart()
     QVERIFY(figureOf(page, "Final averaging").starts_with("3.3 MB|"));
 }
 
-void TestReportFindings::thePageCountsErrorsAtTheThreshold()
+void TestReportFindings::thePageCountsErrorsFromTheConfusionMatrix()
 {
     Summary summary;
-    summary.classes = classScores({{100, 0}, {11, 29}}, {"good", "dent"});
+    summary.evaluation = Evaluation{.confusion = {{98, 2}, {11, 29}}};
+    summary.classes = classScores(summary.evaluation->confusion, {"good", "dent"});
     summary.classes[0].localRecall = 0.9;
     summary.classes[1].localRecall = 0.6;
     summary.final.metrics.testAccuracy = 0.81;
     QCOMPARE(figureOf(runMetrics({}, summary), "Worst class"),
              std::string("60.0 %|recall of “dent” in the local models"));
-    QVERIFY(needsClassTable(summary, {}));
-
-    const Inspection inspection{"good", {40, 100}, {}, {{0.2, {}, {4, 2}}, {0.5, {}, {11, 0}}}, 0};
-    const Blocks page = runMetrics({}, summary, inspection);
-    QVERIFY(figureOf(page, "Missed defects").starts_with("4 of 40 "));
-    QVERIFY(figureOf(page, "False alarms").starts_with("2 of 100 "));
-    QCOMPARE(figureOf(page, "Worst class"), std::string());  // It would count the same errors by another rule.
-    QVERIFY(!needsClassTable(summary, inspection));
+    QVERIFY(figureOf(runMetrics({}, summary), "Missed defects").starts_with("11 of 40 "));
+    QVERIFY(figureOf(runMetrics({}, summary), "False alarms").starts_with("2 of 100 "));
 }
 
 void TestReportFindings::aSlowdownOfUpToATenthIsNotWaiting()
@@ -143,12 +137,6 @@ void TestReportFindings::oneSeedIsNotASpread()
 {
     QVERIFY(containsText(describeSeedCount(1), "Only one seed"));
     QVERIFY(containsText(describeSeedCount(2), "2 seeds"));
-}
-
-void TestReportFindings::missedDefectsAreCounted()
-{
-    QVERIFY(containsText(describeInspectionErrors({0, 20}, {1, 10}), "None of the 20 defects"));
-    QVERIFY(containsText(describeInspectionErrors({1, 20}, {1, 10}), "Of 20 defects, 1"));
 }
 
 QTEST_GUILESS_MAIN(TestReportFindings)

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
-#include "engine/learning/scores/inspection.h"
 #include "engine/run/scenario/parser.h"
 #include "tests/support/faults.h"
 #include "tests/support/watched_run.h"
+
+#include <nlohmann/json.hpp>
 
 #include <QDir>
 #include <QFile>
@@ -398,15 +399,13 @@ void TestRun::withAGoodClassARunWritesInspectionMetrics()
     const auto run = Run::start(scenario, data, {.folder = folder});
     QVERIFY2(bool(run), run ? "" : run.error().str().c_str());
     const Summary& summary = (*run)->wait();
-    const auto storedInspection = readInspection(folder);
-    QVERIFY(storedInspection.has_value());
-    const auto validation = (*run)->evaluate({}, {.onValidation = true, .probabilities = true});
-    QVERIFY(bool(validation));
-    const auto expected = computeInspection(*data, 2, *summary.evaluation, *validation);
-    QVERIFY(storedInspection->curve == expected->curve);
-    QVERIFY(storedInspection->selectedIndex == expected->selectedIndex);
-    QVERIFY(storedInspection->validation == expected->validation);
-    QCOMPARE(storedInspection->test.defects, std::uint64_t(half - half / 4));
+    std::uint64_t missed = 0;
+    for (const std::size_t defect : {0U, 1U, 3U}) {
+        missed += summary.evaluation->confusion[defect][2];
+    }
+    const auto misses = nlohmann::json::parse(*io::readSummaryText(folder))["inspection"]["misses"];
+    QCOMPARE(misses["count"].get<std::uint64_t>(), missed);
+    QCOMPARE(misses["of"].get<std::size_t>(), half - half / 4);
 
     scenario.dataset.import.goodClass = "round";
     const auto refused = Run::start(scenario, data, {});
@@ -475,4 +474,5 @@ QTEST_GUILESS_MAIN(TestRun)
 
 }  // namespace test_run
 
+#include "engine/run/folder/summary_json.h"
 #include "test_run.moc"

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/model_files/model_file.h"
 #include "engine/learning/model_files/onnx_reader.h"
-#include "engine/learning/scores/inspection.h"
 #include "engine/report/export/run_export.h"
 #include "engine/run/folder/predictions.h"
 #include "engine/run/folder/run_files.h"
@@ -199,8 +198,8 @@ void TestScoredModels::trainingAloneReportsNothingOfTheAverage()
 
         QCOMPARE(run.files.summary->evaluatedWorker, std::optional(0));
         QCOMPARE(run.files.summary->evaluation->confusion, run.engine->evaluate({0}, {})->confusion);
-        const Inspection inspection = *readInspection(run.folder);
-        QVERIFY(inspection.misses(inspection.point()).rate() < 0.4);  // The average would have the labels flipped.
+        // The average would have the labels flipped.
+        QVERIFY(inspectionErrorsOf(run.files.scenario, *run.files.summary).misses.value().rate() < 0.4);
         const std::string first = run.folder + "/first.onnx";
         const std::string output = run.folder + "/output.onnx";
         QVERIFY(run.engine->exportModel(first, {0}) && run.engine->exportModel(output, {}));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/learning/scores/inspection.h"
 #include "engine/remote/node/node_agent.h"
 
 #include <functional>

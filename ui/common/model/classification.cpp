@@ -49,7 +49,11 @@ void Classification::setThreshold(double threshold)
 
 std::size_t Classification::defectCount() const
 {
-    return std::size_t(std::ranges::count_if(defectScores, [this](double score) { return score >= rule.threshold; }));
+    if (rule.threshold) {
+        return std::size_t(std::ranges::count_if(defectScores, [&](double score) { return score >= *rule.threshold; }));
+    }
+    const std::optional<int> good = findGoodClass(classNames, rule.goodClass);
+    return good ? defectScores.size() - countByClass[std::size_t(*good)] : 0;
 }
 
 Classification classifyFiles(const ModelFilePtr& model, const QStringList& paths,

@@ -194,7 +194,9 @@ void PredictionPanel::classify(const QStringList& paths)
             return [this, result, stop] {
                 if (!stop.stop_requested()) {
                     m_result = result;
-                    m_result.setThreshold(m_threshold.value_or(result.rule.threshold));
+                    if (m_threshold) {
+                        m_result.setThreshold(*m_threshold);
+                    }
                     showClassification();
                 }
             };

@@ -76,22 +76,22 @@ struct InspectDialog::Findings {
     {
         // The summary of an interrupted run is empty, so that run is read from its tables like one in progress.
         if (summary && !summary->final.workers.empty() && !summary->isCutShort()) {
-            describe(scenario, *summary, readInspection(folder));
+            describe(scenario, *summary);
             exchanges = summary->exchanges;
         } else if (Result<RunFiles> files = readRunFolder(folder); files && !files->records.empty()) {
             exchanges = files->exchanges;
-            describe(files->scenario, report::summarySoFar(*files), std::nullopt);
+            describe(files->scenario, report::summarySoFar(*files));
         }
     }
 
-    void describe(const Scenario& scenario, const Summary& summary, const std::optional<Inspection>& inspection)
+    void describe(const Scenario& scenario, const Summary& summary)
     {
         headline = report::runHeadline(scenario, summary);
         for (const RunWarning warning : summary.warnings) {
             report::addParagraph(blocks, report::Paragraph::Kind::warning,
                                  {describeWarning(warning, scenario, summary)});
         }
-        std::ranges::move(report::runMetrics(scenario, summary, inspection), std::back_inserter(blocks));
+        std::ranges::move(report::runMetrics(scenario, summary), std::back_inserter(blocks));
     }
 
     std::optional<ClusterResult> cluster;

@@ -246,8 +246,8 @@ void addSplitKeys(const Rows& rows)
     rows.number("dataset.split.validation_share", GOSSIP_MEMBER(dataset.split.validationShare), 0, 0.5)
         .texts(GOSSIP_TEXT("Validation fraction"),
                GOSSIP_TEXT("Fraction of the training data that is held out for validation. It is used to check the "
-                           "target accuracy and to select the best model and the decision threshold, which keeps the "
-                           "test result unbiased. 0 means no validation set."))
+                           "target accuracy and to select the best model, which keeps the test result unbiased. "
+                           "0 means no validation set."))
         .percent();
     rows.number("dataset.split.seed", GOSSIP_MEMBER(dataset.split.seed), 0, kMaxSafeInteger)
         .texts(GOSSIP_TEXT("Split seed"),

@@ -109,7 +109,7 @@ private Q_SLOTS:
     void aPartialModelKeepsItsMark();
     void predictionsMatchThoseOfTheRun_data();
     void predictionsMatchThoseOfTheRun();
-    void theRunsFolderHasItsThreshold();
+    void theModelOfARunHasAGoodClassButNoThreshold();
     void anotherThresholdLeavesTheRestAlone();
     void theDescriptionStatesTheContract();
     void aTablesDescriptionListsItsColumns();
@@ -224,7 +224,7 @@ void TestModelFile::predictionsMatchThoseOfTheRun()
     }
 }
 
-void TestModelFile::theRunsFolderHasItsThreshold()
+void TestModelFile::theModelOfARunHasAGoodClassButNoThreshold()
 {
     Dataset data = *stripes();
     data.classNames[2] = "good";
@@ -235,10 +235,8 @@ void TestModelFile::theRunsFolderHasItsThreshold()
     (*run)->wait();
     const auto model = ModelFile::read(folder + "/model.onnx");
     QVERIFY2(bool(model), model ? "" : model.error().str().c_str());
-    const std::optional<Inspection> inspection = readInspection(folder);
-    QVERIFY(inspection.has_value());
     QCOMPARE((*model)->inspection().goodClass, std::string("good"));
-    QCOMPARE((*model)->inspection().threshold, inspection->rule().threshold);
+    QVERIFY(!(*model)->inspection().threshold);
 }
 
 void TestModelFile::anotherThresholdLeavesTheRestAlone()

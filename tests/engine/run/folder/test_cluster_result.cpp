@@ -180,7 +180,7 @@ private Q_SLOTS:
         QCOMPARE(joined({answerOf(document).front()}),
                  "On the sites' own test data (2 / 3 sites), the accuracy is 80.0 % "
                  "overall and lowest at \"osaka\", with 70.0 %.");
-        QVERIFY(joined(answerOf(document)).contains("Of 60 defects, 34 were missed"));
+        QVERIFY(joined(firstBlock<report::Table>(document.blocks)->rows.back().cells).endsWith("|34 / 60|4 / 140"));
         QCOMPARE(keyMetricsOf(document).size(), 2U);
         QCOMPARE(joined({keyMetricsOf(document)[0].value, keyMetricsOf(document)[1].value}), "80.0 %|70.0 %");
         QCOMPARE(firstBlock<report::Table>(document.blocks)->rows.size(), 4U);

@@ -450,8 +450,7 @@ void TestRunFolder::summaryHoldsEveryMetricUnderItsName()
     summary.target = 0.8;
     summary.timeToTargetS = 2.5;
     summary.evaluation = Evaluation{0.5, 0.75, {{3, 1}, {1, 3}}};
-    summary.classes = {
-        {.name = "a", .samples = 4, .precision = 0.75, .recall = 0.5, .falseAlarmRate = {}, .missRate = 0.5}};
+    summary.classes = {{.name = "a", .samples = 4, .precision = 0.75, .recall = 0.5}};
     summary.rejectedMessages = 3;
     summary.sumWeightLost = 0.25;
     summary.meanMoved = 0.125;

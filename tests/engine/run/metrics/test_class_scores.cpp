@@ -23,17 +23,14 @@ private Q_SLOTS:
 
 void TestClassScores::countsOneClassAgainstAllOthers()
 {
-    // Rows are true classes. For "b": 3 correct, 1 + 3 + 2 = 6 predicted, 5 actual, and 11 images of other classes.
+    // Rows are true classes. For "b": 3 correct, 1 + 3 + 2 = 6 predicted and 5 actual.
     const auto scores = classScores({{4, 1, 0}, {1, 3, 1}, {2, 2, 2}}, {"a", "b", "c"});
     QCOMPARE(scores.size(), std::size_t(3));
     QCOMPARE(scores[1].name, std::string("b"));
     QCOMPARE(scores[1].samples, std::uint64_t(5));
     QCOMPARE(*scores[1].precision, 3.0 / 6.0);
     QCOMPARE(*scores[1].recall, 3.0 / 5.0);
-    QCOMPARE(*scores[1].falseAlarmRate, 3.0 / 11.0);
-    QCOMPARE(*scores[1].missRate, 2.0 / 5.0);
     QCOMPARE(*scores[0].precision, 4.0 / 7.0);
-    QCOMPARE(*scores[2].missRate, 4.0 / 6.0);
 }
 
 void TestClassScores::undefinedMetricsStayEmpty()
@@ -41,12 +38,9 @@ void TestClassScores::undefinedMetricsStayEmpty()
     // Class 1 has no images and is never predicted. All images belong to class 0.
     const auto scores = classScores({{5, 0}, {0, 0}}, {"only"});
     QCOMPARE(*scores[0].recall, 1.0);
-    QVERIFY(!scores[0].falseAlarmRate);
     QCOMPARE(scores[1].name, std::string("1"));
     QVERIFY(!scores[1].precision);
     QVERIFY(!scores[1].recall);
-    QVERIFY(!scores[1].missRate);
-    QCOMPARE(*scores[1].falseAlarmRate, 0.0);
 }
 
 void TestClassScores::emptyMatrixGivesNoScores()

@@ -58,7 +58,6 @@ private Q_SLOTS:
     void oneClassInTheTestSetProvesNothing();
     void guessingIsRarelyMissed();
     void skillRarelyRaisesAnAlarm();
-    void aSelectedThresholdCanRedeemAModel();
     void theWarningGivesTheNumbers();
 };
 
@@ -121,18 +120,6 @@ void TestLearningCheck::skillRarelyRaisesAnAlarm()
               100.0 * alarms);
         QVERIFY(alarms <= 0.01);
     }
-}
-
-void TestLearningCheck::aSelectedThresholdCanRedeemAModel()
-{
-    Inspection inspection;
-    inspection.test = {.defects = 40, .good = 960};
-    inspection.curve = {{.threshold = 0.1, .selection = {}, .test = {.misses = 4, .falseAlarms = 50}}};
-    QVERIFY(!separatesDefects(inspection));  // No threshold was selected.
-    inspection.validation = inspection.test;
-    QVERIFY(separatesDefects(inspection));
-    inspection.curve[0].test = {.misses = 15, .falseAlarms = 400};
-    QVERIFY(!separatesDefects(inspection));
 }
 
 void TestLearningCheck::theWarningGivesTheNumbers()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/run/folder/prices_file.h"
+#include "engine/experiment/study/prices.h"
 
 #include "engine/core/system/files.h"
 #include "engine/core/text/format.h"
@@ -17,6 +17,8 @@
 namespace gossip {
 
 namespace {
+
+constexpr double kMonthsPerYear = 12.0;
 
 constexpr std::size_t kMaxPricesFileBytes = 16'384;
 constexpr std::size_t kMaxShownKeyLength = 40;
@@ -86,6 +88,31 @@ Result<void> readPrice(const std::string& path, const std::string& name, const n
 }
 
 }  // namespace
+
+TextArgument currencyName(const std::string& currency)
+{
+    return currency == "JPY" ? translatable(GOSSIP_TEXT("yen")) : TextArgument(currency);
+}
+
+std::optional<double> yearlyCost(const ProductionAssumptions& assumptions, double missRate, double falseAlarmRate)
+{
+    if (!assumptions.hasPrices() || assumptions.partsPerMonth <= 0.0 || assumptions.defectsPerThousand <= 0.0) {
+        return std::nullopt;
+    }
+    const double defectRate = assumptions.defectsPerThousand / 1000.0;
+    const double perPart = defectRate * missRate * assumptions.missPrice +
+                           (1.0 - defectRate) * falseAlarmRate * assumptions.falseAlarmPrice;
+    return kMonthsPerYear * assumptions.partsPerMonth * perPart;
+}
+
+std::optional<double> todaysYearlyCost(const ProductionAssumptions& assumptions)
+{
+    if (!assumptions.todaysMonthlyCost || !assumptions.todaysMissRate) {
+        return std::nullopt;
+    }
+    const std::optional<double> misses = yearlyCost(assumptions, *assumptions.todaysMissRate, 0.0);
+    return misses ? std::optional(*misses + kMonthsPerYear * *assumptions.todaysMonthlyCost) : std::nullopt;
+}
 
 Result<ProductionAssumptions> readPricesFile(const std::string& path)
 {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/run/folder/prices_file.h"
+#include "engine/experiment/study/prices.h"
 
 #include <QFile>
 #include <QTemporaryDir>
