@@ -2,11 +2,9 @@
 #pragma once
 
 #include "engine/core/result.h"
-#include "engine/learning/data/dataset.h"
 #include "engine/report/figure.h"
 
 #include <array>
-#include <cstdint>
 #include <map>
 #include <string>
 #include <variant>
@@ -74,19 +72,6 @@ struct Table {
 /// Figures laid out side by side with equal widths.
 struct FigureRow {
     std::vector<Figure> figures;
-    LocalizedText note = {};
-};
-
-/// A grid of images from the user's dataset. They are embedded in the report and so leave this computer with it.
-struct ImageGrid {
-    struct Image {
-        std::vector<std::uint8_t> pixels;  ///< Planar, C × H × W.
-        LocalizedText trueLabel;
-        LocalizedText prediction;
-    };
-    LocalizedText title;
-    ImageShape shape;
-    std::vector<Image> images;
 };
 
 /// A drawing of three sites that keep their data and exchange models.
@@ -96,7 +81,7 @@ struct GossipDrawing {
     LocalizedText linkCaption;
 };
 
-using Block = std::variant<Paragraph, Description, MetricGroup, Table, FigureRow, ImageGrid, GossipDrawing>;
+using Block = std::variant<Paragraph, Description, MetricGroup, Table, FigureRow, GossipDrawing>;
 using Blocks = std::vector<Block>;
 
 /// Appends a paragraph, unless there are no sentences.

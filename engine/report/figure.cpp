@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numeric>
 
 namespace gossip::report {
 
@@ -30,30 +29,6 @@ std::vector<Point> downsamplePoints(const std::vector<Point>& points)
         }
     }
     return kept;
-}
-
-void fillWithCounts(HeatMap& map, const std::vector<std::vector<std::uint64_t>>& counts, bool isConfusion)
-{
-    std::uint64_t most = 1;
-    for (const auto& row : counts) {
-        for (const std::uint64_t count : row) {
-            most = std::max(most, count);
-        }
-    }
-    map.columnNames = map.rowNames;
-    map.hasSquareCells = true;
-    for (std::size_t row = 0; row < counts.size(); ++row) {
-        const std::uint64_t full =
-            isConfusion ? std::accumulate(counts[row].begin(), counts[row].end(), std::uint64_t(0)) : most;
-        std::vector<HeatMap::Cell>& cells = map.cells.emplace_back(counts[row].size());
-        for (std::size_t column = 0; column < cells.size(); ++column) {
-            if (const std::uint64_t count = counts[row][column]; count > 0) {
-                cells[column] = {.text = verbatim(std::to_string(count)),
-                                 .score = double(count) / double(full),
-                                 .isMistake = isConfusion && row != column};
-            }
-        }
-    }
 }
 
 }  // namespace gossip::report

@@ -4,11 +4,7 @@
 #include "engine/core/text/format.h"
 #include "engine/experiment/experiment.h"
 #include "engine/experiment/study/study_folder.h"
-#include "engine/learning/data/fingerprint.h"
-#include "engine/learning/model_files/model_file.h"
-#include "engine/learning/scores/inspection.h"
 #include "engine/report/comparison_report.h"
-#include "engine/report/findings.h"
 #include "engine/report/report_format.h"
 #include "engine/report/sections.h"
 #include "engine/report/sites_result.h"
@@ -26,15 +22,12 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <iterator>
 #include <utility>
 
 namespace gossip::report {
 
 namespace {
-
-constexpr std::size_t kMaxReportImages = 24;  // Fills one page.
-constexpr std::size_t kMaxPredictedImages = 10'000;
-constexpr std::size_t kMaxPredictedImagesWithBackbone = 500;  // Each takes tens of milliseconds.
 
 /// Returns the file's modification date, or an empty string on failure.
 std::string modificationDateOf(const std::string& folder, const char* name)
@@ -65,36 +58,6 @@ std::string commandLineOf(const Scenario& scenario, const std::string& command)
     return bundledScenarioCommand(scenario, command).value_or("gossiplab-cli " + command + " scenario.json");
 }
 
-/// Begins a section about one of several runs with a note that names the run.
-Section withRunNote(Section section, const RunReportData& run, const TextArgument& name)
-{
-    if (!section.blocks.empty()) {
-        const LocalizedText note{GOSSIP_TEXT("Shown for %1, seed %2."), {name, std::to_string(run.scenario().seed)}};
-        section.blocks.insert(section.blocks.begin(), Paragraph{Paragraph::Kind::note, {note}});
-    }
-    return section;
-}
-
-LocalizedText questionOf(const RunReportData& run)
-{
-    const Scenario& scenario = run.scenario();
-    const std::string workers = std::to_string(scenario.workers.count);
-    if (scenario.workload != Workload::training) {
-        return {GOSSIP_TEXT("How quickly do %1 workers reach consensus?"), {workers}};
-    }
-    if (!communicates(scenario.protocol)) {
-        return {GOSSIP_TEXT("How accurate do %1 workers get when each trains alone?"), {workers}};
-    }
-    if (!faultSpansOf(run).empty()) {  // Unlike the scenario, these include the faults that were injected by hand.
-        return {GOSSIP_TEXT("Can %1 workers keep training one model when workers or links fail?"), {workers}};
-    }
-    if (scenario.workers.groups.size() > 1) {
-        return {GOSSIP_TEXT("Can %1 sites train one model together without sharing their data?"),
-                {std::to_string(scenario.workers.groups.size())}};
-    }
-    return {GOSSIP_TEXT("Can %1 workers train one model together, and how much traffic does it take?"), {workers}};
-}
-
 std::vector<LocalizedText> warningsOf(const RunReportData& run)
 {
     std::vector<LocalizedText> warnings;
@@ -110,7 +73,7 @@ std::vector<LocalizedText> warningsOf(const RunReportData& run)
     if (!run.files.summary) {
         warnings.push_back(
             {GOSSIP_TEXT("This run was interrupted or is still in progress. The report covers its first %1 s."),
-             {formatSeconds(run.durationS())}});
+             {formatSeconds(run.summary.final.metrics.timeS)}});
     } else if (run.files.summary->outcome != RunState::finished) {
         warnings.push_back({GOSSIP_TEXT("This run ended early:"), {}});
         warnings.push_back(run.files.summary->reason);
@@ -134,24 +97,20 @@ Document buildRunReport(const RunReportData& run, const Options& options)
     document.chartContext = dataAndModelLabels(scenario, datasetLabelOf(scenario, options));
     Blocks& blocks = document.blocks;
     addParagraph(blocks, Paragraph::Kind::warning, warningsOf(run));
-    addParagraph(blocks, Paragraph::Kind::question, {questionOf(run)});
-    addAnswer(run, blocks);
+    std::ranges::move(runAnswer(run), std::back_inserter(blocks));
     blocks.emplace_back(Description{scenario.description});
     if (run.clusterResult) {
         addSection(blocks, sitesSection(*run.clusterResult));
     }
-    addSection(blocks, withSinglePcNote(metricsSection(run), run));
-    addSection(blocks, faultsSection(run));
-    addSection(blocks, exchangesSection({run}));
-    addSection(blocks, withSinglePcNote(errorsSection(run, options), run));
+    addSection(blocks, summarySection(run));
+    addSection(blocks, curvesSection(run));
+    addSection(blocks, classesSection(run, options));
     addSection(blocks, settingsSection({.scenario = scenario,
                                         .datasetLabel = datasetLabelOf(scenario, options),
                                         .versions = run.files.versions,
                                         .machine = run.files.machine,
                                         .commandLine = commandLineOf(scenario, startSubcommand(scenario)),
                                         .wallSeconds = run.files.summary ? run.files.summary->wallSeconds : 0.0}));
-    addSection(blocks,
-               limitationsSection({.scenario = scenario, .run = &run, .isSynthetic = isSynthetic(scenario, options)}));
     return document;
 }
 
@@ -165,7 +124,7 @@ Result<ComparisonResult> readComparisonResult(const std::string& folder)
     return comparisonResult(*outcome, folder);
 }
 
-/// Returns the arm whose first run a comparison report shows.
+/// Returns the arm whose first run supplies the faults and the environment of a comparison's report.
 const ArmResult& featuredArm(const ComparisonResult& result)
 {
     return result.arms[result.leader.value_or(0)];
@@ -190,19 +149,6 @@ std::vector<Table::Row> armSettingRows(const ComparisonResult& result)
         }
     }
     return rows;
-}
-
-/// Returns the first run of each arm if the arms differ in their protocols, by which some sections name the runs.
-std::vector<RunReportData> runsByProtocol(const ComparisonResult& result, const std::string& folder)
-{
-    std::vector<RunReportData> runs;
-    for (std::size_t i = 0; i < result.arms.size() && result.arms.size() == result.plan.protocols.size(); ++i) {
-        if (Result<RunReportData> run = readRun(trialFolder(folder, result.arms[i].firstRun));
-            run && run->files.summary) {
-            runs.push_back(std::move(*run));
-        }
-    }
-    return runs;
 }
 
 Document buildComparisonReport(const ComparisonResult& result, const std::string& folder, const Options& options)
@@ -245,15 +191,11 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     Section results{{GOSSIP_TEXT("Results"), {}}, {armTable(result)}};
     for (Figure& figure : armFigures(result)) {
         if (auto* curves = std::get_if<LineFigure>(&figure); curves != nullptr && run && !curves->x.isBytes) {
-            curves->faultSpans = faultSpansOf(*run);
+            curves->faultSpans = run->faultSpans;
         }
         results.blocks.emplace_back(FigureRow{{std::move(figure)}});
     }
     addSection(blocks, results);
-    addSection(blocks, exchangesSection(runsByProtocol(result, folder)));
-    if (run) {
-        addSection(blocks, withRunNote(errorsSection(*run, options), *run, featured.name));
-    }
     addSection(blocks, settingsSection({.scenario = scenario,
                                         .datasetLabel = datasetLabelOf(scenario, options),
                                         .versions = run ? run->files.versions : "",
@@ -267,31 +209,6 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
                                            .settings = result.arms.size(),
                                            .isSynthetic = isSynthetic(scenario, options)}));
     return document;
-}
-
-/// Returns the folder of the run whose model the report describes.
-Result<std::string> featuredModelFolder(const std::string& folder)
-{
-    if (isComparisonFolder(folder)) {
-        const Result<ComparisonResult> result = readComparisonResult(folder);
-        return result ? Result<std::string>(trialFolder(folder, featuredArm(*result).firstRun)) : result.error();
-    }
-    return folder;
-}
-
-Evaluation predictSubsample(const ModelFile& model, const Dataset& data)
-{
-    const LabeledSamples& images = data.test;
-    Evaluation answers;
-    const std::size_t stride =
-        images.count() / (data.backbone ? kMaxPredictedImagesWithBackbone : kMaxPredictedImages) + 1;
-    for (std::size_t i = 0; i < images.count(); i += stride) {
-        const Prediction answer = model.predict(images, i);
-        answers.sampleIndices.push_back(std::uint32_t(i));
-        answers.probabilities.insert(answers.probabilities.end(), answer.probabilities.begin(),
-                                     answer.probabilities.end());
-    }
-    return answers;
 }
 
 }  // namespace
@@ -327,53 +244,6 @@ Result<Document> buildReport(const std::string& folder, const Options& options)
     Result<RunReportData> run = readRun(folder);
     GOSSIP_TRY(run);
     return buildRunReport(*run, options);
-}
-
-Result<Scenario> readReportScenario(const std::string& folder)
-{
-    if (isComparisonFolder(folder)) {
-        const Result<ComparisonResult> result = readComparisonResult(folder);
-        return result ? trialScenario(result->plan, featuredArm(*result).firstRun) : result.error();
-    }
-    Result<RunFiles> run = readRunFolder(folder);
-    return run ? Result<Scenario>(std::move(run->scenario)) : run.error();
-}
-
-Result<ImageGrid> misclassifiedImages(const std::string& folder, const Dataset& data)
-{
-    const Result<std::string> shown = featuredModelFolder(folder);
-    GOSSIP_TRY(shown);
-    const Result<ModelFilePtr> model = ModelFile::read((std::filesystem::path(*shown) / "model.onnx").string());
-    GOSSIP_TRY(model);
-    if ((*model)->isTabular()) {
-        return error(GOSSIP_TEXT("The model in %1 was trained on a table, so there are no images to show."), {*shown});
-    }
-    if (!((*model)->shape() == data.shape) || (*model)->classNames().size() != data.classNames.size()) {
-        return error(GOSSIP_TEXT("The model in %1 was trained on different images."), {*shown});
-    }
-    const bool isBuiltIn = data.preprocessing.empty();  // Only a user's dataset describes its preprocessing.
-    // A user's files, or the way they are split, may have changed since the run.
-    if (const Result<RunFiles> run = readRunFolder(*shown);
-        !isBuiltIn && run && run->summary && !run->summary->data.empty() && run->scenario.clock != Clock::distributed &&
-        run->summary->data != data::DatasetFingerprint(data).str()) {
-        return error(
-            GOSSIP_TEXT("The run in %1 was tested on other images: the data or their split have changed since."),
-            {*shown});
-    }
-    ImageGrid wrong{{GOSSIP_TEXT("Most confident errors"), {}}, data.shape, {}};
-    for (const ConfidentMistake& sure : mistakesByConfidence(predictSubsample(**model, data), data.test)) {
-        if (wrong.images.size() == kMaxReportImages) {
-            break;
-        }
-        const std::size_t size = data.shape.size();
-        const auto begin = data.test.pixels.begin() + std::ptrdiff_t(size * sure.mistake.image);
-        wrong.images.push_back({{begin, begin + std::ptrdiff_t(size)},
-                                nameMessage(classLabel(data.classNames[std::size_t(sure.mistake.truth)], isBuiltIn)),
-                                {GOSSIP_TEXT("predicted %1 (%2)"),
-                                 {classLabel(data.classNames[std::size_t(sure.mistake.predicted)], isBuiltIn),
-                                  formatPercent(double(sure.probability))}}});
-    }
-    return wrong;
 }
 
 std::vector<LocalizedText> dataAndModelLabels(const Scenario& scenario, const std::string& datasetLabel,

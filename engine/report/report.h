@@ -6,7 +6,6 @@
 #include "engine/experiment/study/prices.h"
 #include "engine/experiment/study/study_folder.h"
 #include "engine/experiment/study/study_page.h"
-#include "engine/learning/data/dataset.h"
 #include "engine/report/blocks.h"
 
 #include <optional>
@@ -52,7 +51,6 @@ struct Options {
     std::string (*datasetLabel)(const DatasetSpec& data) = nullptr;
     /// Set to datasets::areBuiltInClasses(). Only such class names are translated.
     bool (*areBuiltInClasses)(const std::vector<std::string>& names) = nullptr;
-    ImageGrid images;  ///< The result of misclassifiedImages() if the report should show them; otherwise empty.
     StudyReportOptions study = {};
 };
 
@@ -65,14 +63,5 @@ std::vector<Figure> mainChartsOf(const Document& document);
 
 /// Returns the question that a study answers, which is the default title of its report.
 LocalizedText studyQuestion();
-
-/// Reads the scenario of a run or comparison folder, from which the test images for misclassifiedImages() can
-/// be loaded. For a comparison, returns the scenario of its leading arm.
-Result<Scenario> readReportScenario(const std::string& folder);
-
-/// Returns the test images that the folder's model misclassifies with the highest confidence. Runs inference on the
-/// test split of \p data, which can take several seconds. Fails if the folder has no model or the model was trained on
-/// other data.
-Result<ImageGrid> misclassifiedImages(const std::string& folder, const Dataset& data);
 
 }  // namespace gossip::report

@@ -14,6 +14,29 @@
 
 namespace gossip::report {
 
+namespace {
+
+TextArgument replicaName(const Scenario& scenario, int replica)
+{
+    return replica == kServerReplica ? translatable(GOSSIP_TEXT("Server")) : scenario.workerName(replica);
+}
+
+/// Formats replica names as "2, 5". A long list is cut short and followed by its length.
+TextArgument formatReplicaNames(const std::vector<int>& replicas, const Scenario& scenario)
+{
+    if (replicas.size() == 1) {
+        return replicaName(scenario, replicas.front());
+    }
+    constexpr std::size_t kShown = 4;
+    std::string names;
+    for (std::size_t i = 0; i < std::min(replicas.size(), kShown); ++i) {
+        names += (i == 0 ? "" : ", ") + replicaName(scenario, replicas[i]).text;
+    }
+    return replicas.size() > kShown ? names + " … (" + std::to_string(replicas.size()) + ")" : names;
+}
+
+}  // namespace
+
 LocalizedText verbatim(std::string text)
 {
     return nameMessage(std::move(text));
@@ -82,24 +105,6 @@ TextArgument protocolLabel(const std::string& protocol)
 TextArgument classLabel(const std::string& name, bool isBuiltIn)
 {
     return isBuiltIn ? translatable(name) : name;
-}
-
-TextArgument replicaName(const Scenario& scenario, int replica)
-{
-    return replica == kServerReplica ? translatable(GOSSIP_TEXT("Server")) : scenario.workerName(replica);
-}
-
-TextArgument formatReplicaNames(const std::vector<int>& replicas, const Scenario& scenario)
-{
-    if (replicas.size() == 1) {
-        return replicaName(scenario, replicas.front());
-    }
-    constexpr std::size_t kShown = 4;
-    std::string names;
-    for (std::size_t i = 0; i < std::min(replicas.size(), kShown); ++i) {
-        names += (i == 0 ? "" : ", ") + replicaName(scenario, replicas[i]).text;
-    }
-    return replicas.size() > kShown ? names + " … (" + std::to_string(replicas.size()) + ")" : names;
 }
 
 LocalizedText faultLabel(const Fault& fault, const Scenario& scenario)

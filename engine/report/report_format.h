@@ -28,18 +28,10 @@ std::string formatLocalDate(std::chrono::system_clock::time_point time);
 /// Keeps at most about 400 evenly spaced points, including the last. More cannot be told apart in a chart.
 std::vector<Point> downsamplePoints(const std::vector<Point>& points);
 
-/// Fills a map that has its row names with a square matrix of counts. A confusion matrix is shaded by the share of the
-/// row, and any other by the share of the largest count.
-void fillWithCounts(HeatMap& map, const std::vector<std::vector<std::uint64_t>>& counts, bool isConfusion);
-
 TextArgument protocolLabel(const std::string& protocol);
 /// Returns a class name, which is translatable only if it belongs to a built-in dataset.
 TextArgument classLabel(const std::string& name, bool isBuiltIn);
 
-/// Returns a worker's name, or the translatable name of the server.
-TextArgument replicaName(const Scenario& scenario, int replica);
-/// Formats replica names as "2, 5". A long list is cut short and followed by its length.
-TextArgument formatReplicaNames(const std::vector<int>& replicas, const Scenario& scenario);
 /// Returns a short label for a fault in charts and tables, such as "Down: 2, 5".
 LocalizedText faultLabel(const Fault& fault, const Scenario& scenario);
 ColorRole colorRoleOf(FaultKind kind);

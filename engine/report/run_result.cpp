@@ -115,7 +115,15 @@ void addRunErrors(const Scenario& scenario, const Summary& summary, RankedMetric
                                              {GOSSIP_TEXT("recall of “%1” in the local models"),
                                               {classLabel(score->worstClass->name, scenario.dataset.path.empty())}}));
     }
-    metrics.errors = inspectionMetrics(inspectionErrorsOf(scenario, summary));
+    const auto add = [&metrics](const char* name, const std::optional<Proportion>& share) {
+        if (share) {
+            const ConfidenceInterval interval = wilsonInterval(share->rate(), double(share->total));
+            metrics.errors.push_back(namedValue(name, countOutOf(*share), intervalNote(interval)));
+        }
+    };
+    const InspectionErrors errors = inspectionErrorsOf(scenario, summary);
+    add(GOSSIP_TEXT("Missed defects"), errors.misses);
+    add(GOSSIP_TEXT("False alarms"), errors.falseAlarms);
     if (!metrics.errors.empty()) {
         metrics.notes.push_back({GOSSIP_TEXT("Missed defects and false alarms follow from the confusion matrix of the "
                                              "exported model. To choose a threshold, make a study."),
@@ -215,23 +223,9 @@ Blocks runMetrics(const Scenario& scenario, const Summary& summary)
     return blocks;
 }
 
-std::vector<MetricGroup::Item> inspectionMetrics(const InspectionErrors& errors)
-{
-    std::vector<MetricGroup::Item> items;
-    const auto add = [&items](const char* name, const std::optional<Proportion>& share) {
-        if (share) {
-            items.push_back(namedValue(name, countOutOf(*share),
-                                       intervalNote(wilsonInterval(share->rate(), double(share->total)))));
-        }
-    };
-    add(GOSSIP_TEXT("Missed defects"), errors.misses);
-    add(GOSSIP_TEXT("False alarms"), errors.falseAlarms);
-    return items;
-}
-
 Table classTable(std::vector<ClassScore> classes, bool isBuiltIn, std::size_t maxRows)
 {
-    Table table{.title = {GOSSIP_TEXT("Results by class"), {}},
+    Table table{.title = {},
                 .columns = {{{GOSSIP_TEXT("Class"), {}}},
                             {{GOSSIP_TEXT("Test samples"), {}}, true},
                             {{GOSSIP_TEXT("Recall"), {}}, true},

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "engine/core/spec/scenario.h"
-#include "engine/learning/scores/inspection.h"
 #include "engine/report/blocks.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/metrics/records.h"
@@ -19,9 +18,6 @@ LocalizedText runHeadline(const Scenario& scenario, const Summary& summary);
 /// Returns groups of metrics, the key metrics first, and then small print on how they were obtained. The time and the
 /// traffic are those of the last row of metrics.csv.
 Blocks runMetrics(const Scenario& scenario, const Summary& summary);
-
-/// Returns the missed defects and the false alarms, as far as they were measured.
-std::vector<MetricGroup::Item> inspectionMetrics(const InspectionErrors& errors);
 
 /// Returns the results by class. Of more than \p maxRows classes, it lists those with the lowest recall.
 /// \param isBuiltIn  True if the class names are to be translated.

@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/report/fault_impact.h"
 #include "engine/report/report.h"
 #include "engine/report/report_format.h"
 #include "engine/report/run_result.h"
 #include "engine/run/folder/cluster_result.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/metrics/primary_metric.h"
-#include "engine/run/metrics/traffic.h"
 
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -22,35 +19,22 @@ namespace gossip::report {
 struct RunReportData {
     std::string folder;
     RunFiles files;
-    std::vector<FaultImpact> faultImpacts;
-    std::optional<ClusterResult> clusterResult = {};  ///< Set for a run on several PCs that has a result per site.
-    Summary summary = {};                             ///< For a run that has not ended, it covers the records so far.
+    Summary summary;                    ///< For a run that has not ended, it covers the records so far.
+    std::vector<FaultSpan> faultSpans;  ///< Unlike the scenario, these include the faults that were injected by hand.
+    std::optional<ClusterResult> clusterResult;  ///< Set for a run on several PCs that has a result per site.
 
     [[nodiscard]] const Scenario& scenario() const { return files.scenario; }
-    [[nodiscard]] bool isTraining() const { return scenario().workload == Workload::training; }
-    /// 0 if the run has no target.
-    [[nodiscard]] double targetAccuracy() const { return isTraining() ? scenario().effectiveTargetAccuracy() : 0.0; }
-    [[nodiscard]] double durationS() const;
     [[nodiscard]] Metric metric() const { return scenario().evaluation.metric; }
-    /// Returns the run's result or, if it did not end with an evaluation, the latest score.
-    [[nodiscard]] std::optional<RunScore> score() const;
-    [[nodiscard]] const MetricsRow& lastMetrics() const;  ///< Metrics of the last record; there is always at least one.
 };
 /// Reads a run folder. Fails if it cannot be read, has no records yet or holds only a part of a run.
 Result<RunReportData> readRun(const std::string& folder);
 
-// Parts of a run report.
-void addAnswer(const RunReportData& run, Blocks& blocks);  ///< Appends the headline and the key metrics.
-Section metricsSection(const RunReportData& run);
-Section faultsSection(const RunReportData& run);
-/// Puts singlePcTestNote() at the top of a section with test results, if it applies to the run.
-Section withSinglePcNote(Section section, const RunReportData& run);
-
-// Parts of both run and comparison reports.
-std::vector<FaultSpan> faultSpansOf(const RunReportData& run);
-Section exchangesSection(const std::vector<RunReportData>& runs);
-/// Describes the model's misclassifications.
-Section errorsSection(const RunReportData& run, const Options& options);
+/// Returns the headline and the key metrics.
+Blocks runAnswer(const RunReportData& run);
+Section summarySection(const RunReportData& run);
+Section curvesSection(const RunReportData& run);
+/// Shows the confusion matrix of the exported model, and the scores that follow from it.
+Section classesSection(const RunReportData& run, const Options& options);
 
 /// The information needed to reproduce an experiment.
 struct ReproductionInfo {
@@ -66,10 +50,10 @@ struct ReproductionInfo {
 };
 Section settingsSection(const ReproductionInfo& making);
 
-/// The input of the section on limitations, which warns against conclusions that the results do not support.
+/// The input of the limitations of a comparison, which warn against conclusions that its results do not support.
 struct LimitationsInput {
     const Scenario& scenario;
-    const RunReportData* run;  ///< The run whose model is shown; nullptr if its run folder was not kept.
+    const RunReportData* run;  ///< The first run of the leading variant; nullptr if its run folder was not kept.
     int seeds = 1;
     std::size_t settings = 1;  ///< Number of settings from which the best one was selected.
     bool isSynthetic = false;

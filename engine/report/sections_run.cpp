@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/spec/fault_kinds.h"
 #include "engine/core/text/format.h"
+#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/curves.h"
 #include "engine/report/dash_pattern.h"
-#include "engine/report/findings.h"
 #include "engine/report/report_format.h"
 #include "engine/report/sections.h"
 #include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/metrics/outage_tracker.h"
 #include "engine/run/metrics/primary_metric.h"
 
 #include <algorithm>
@@ -16,6 +18,27 @@
 namespace gossip::report {
 
 namespace {
+
+std::vector<FaultSpan> faultSpansOf(const RunFiles& run)
+{
+    const ProtocolInfo* protocol = findProtocol(run.scenario.protocol.id);
+    ActiveFaults all(run.scenario, protocol != nullptr && protocol->hasServer);
+    OutageTracker outages(run.scenario);
+    for (const Event& event : run.events) {
+        all.replay(event);
+        outages.update(event);
+    }
+    std::vector<FaultSpan> spans;
+    for (const FaultInstance& each : outages.combinedWith(all)) {
+        const Fault& fault = each.fault;
+        const double endS = std::min(each.endedS, run.records.back().metrics.timeS);
+        // A changed setting of the protocol is no failure.
+        if (endS > fault.atS && faultKindInfo(fault.kind).target != FaultTarget::protocol) {
+            spans.push_back({faultLabel(fault, run.scenario), colorRoleOf(fault.kind), fault.atS, endS});
+        }
+    }
+    return spans;
+}
 
 LineFigure accuracyLines(const RunReportData& run)
 {
@@ -41,12 +64,12 @@ LineFigure accuracyLines(const RunReportData& run)
                                  colorRoleOf(scenario.protocol.id),
                                  downsamplePoints(own),
                                  dashPatternOf(scenario.protocol.id)}},
-                      .faultSpans = faultSpansOf(run)};
+                      .faultSpans = run.faultSpans};
     if (!averaged.empty() && scenario.workers.count > 1) {
         figure.lines.push_back({{GOSSIP_TEXT("Averaged model"), {}}, ColorRole::running, downsamplePoints(averaged)});
     }
-    if (run.targetAccuracy() > 0.0) {
-        figure.targetLine = {targetAccuracyLabel(run.targetAccuracy()), run.targetAccuracy()};
+    if (const double target = scenario.effectiveTargetAccuracy(); target > 0.0) {
+        figure.targetLine = {targetAccuracyLabel(target), target};
         if (!validation.empty()) {  // This is the curve that reaches the target.
             figure.lines.push_back(
                 {{GOSSIP_TEXT("Validation set"), {}}, ColorRole::muted, downsamplePoints(validation)});
@@ -60,8 +83,33 @@ LineFigure runCurve(const RunReportData& run, CurveMetric metric)
     const CurveGroup group{{}, run.scenario().protocol.id, {curveOf(run.files.records, run.metric())}};
     LineFigure figure =
         curveFigure({.groups = {group}, .isSimulated = run.scenario().clock == Clock::simulated}, metric);
-    figure.faultSpans = faultSpansOf(run);
+    figure.faultSpans = run.faultSpans;
     return figure;
+}
+
+/// Shades each count by its share of the true class.
+HeatMap confusionFigure(const Summary& summary, bool isBuiltIn)
+{
+    HeatMap matrix{.title = {GOSSIP_TEXT("Confusion matrix"), {}},
+                   .rowTitle = {GOSSIP_TEXT("True class"), {}},
+                   .columnTitle = {GOSSIP_TEXT("Predicted class"), {}},
+                   .rowNames = {},
+                   .columnNames = {},
+                   .cells = {},
+                   .hasSquareCells = true};
+    for (std::size_t truth = 0; truth < summary.classes.size(); ++truth) {
+        matrix.rowNames.push_back(nameMessage(classLabel(summary.classes[truth].name, isBuiltIn)));
+        std::vector<HeatMap::Cell>& cells = matrix.cells.emplace_back(summary.classes.size());
+        for (std::size_t predicted = 0; predicted < cells.size(); ++predicted) {
+            if (const std::uint64_t count = summary.evaluation->confusion[truth][predicted]; count > 0) {
+                cells[predicted] = {.text = verbatim(std::to_string(count)),
+                                    .score = double(count) / double(std::max(count, summary.classes[truth].samples)),
+                                    .isMistake = truth != predicted};
+            }
+        }
+    }
+    matrix.columnNames = matrix.rowNames;
+    return matrix;
 }
 
 /// The top of a run report.
@@ -136,74 +184,68 @@ Blocks withMetricsAsTable(const Blocks& blocks)
     return result;
 }
 
-}  // namespace
-
-void addAnswer(const RunReportData& run, Blocks& blocks)
-{
-    RunAnswer answer = answerOfSites(run).value_or(answerOfThisPc(run));
-    if (const auto faults = describeFaults(run.faultImpacts)) {
-        answer.sentences.push_back(*faults);
-    }
-    addParagraph(blocks, Paragraph::Kind::headline, answer.sentences);
-    blocks.emplace_back(answer.metrics);
-}
-
+/// Puts singlePcTestNote() at the top of a section with test results, if it applies to the run.
 Section withSinglePcNote(Section section, const RunReportData& run)
 {
-    if (const auto note = singlePcTestNote(run.scenario()); note && !section.blocks.empty()) {
+    if (const auto note = singlePcTestNote(run.scenario())) {
         section.blocks.insert(section.blocks.begin(), Paragraph{Paragraph::Kind::plain, {*note}});
     }
     return section;
 }
 
-std::vector<FaultSpan> faultSpansOf(const RunReportData& run)
+}  // namespace
+
+Result<RunReportData> readRun(const std::string& folder)
 {
-    std::vector<FaultSpan> stretches;
-    for (const FaultImpact& effect : run.faultImpacts) {
-        if (faultKindInfo(effect.fault.kind).target != FaultTarget::protocol) {  // A changed setting is no failure.
-            stretches.push_back(
-                {faultLabel(effect.fault, run.scenario()), colorRoleOf(effect.fault.kind), effect.fromS, effect.toS});
-        }
+    Result<RunFiles> files = readRunFolder(folder);
+    GOSSIP_TRY(files);
+    if (files->records.empty()) {
+        return error(
+            GOSSIP_TEXT("The run in %1 was interrupted before anything was recorded; there is nothing to report."),
+            {folder});
     }
-    return stretches;
+    GOSSIP_TRY(requireWholeRunFolder(files->scenario, folder));
+    Summary summary = files->summary ? *files->summary : summarySoFar(*files);
+    std::vector<FaultSpan> spans = faultSpansOf(*files);
+    return RunReportData{folder, std::move(*files), std::move(summary), std::move(spans), readClusterResult(folder)};
 }
 
-Section metricsSection(const RunReportData& run)
+Blocks runAnswer(const RunReportData& run)
 {
-    Section section{{GOSSIP_TEXT("Time, traffic and accuracy"), {}},
-                    withMetricsAsTable(runMetrics(run.scenario(), run.summary))};
-    if (run.score()) {
-        section.blocks.emplace_back(FigureRow{{accuracyLines(run)}});
-        section.blocks.emplace_back(
-            FigureRow{{runCurve(run, CurveMetric::loss), runCurve(run, CurveMetric::consensusDistance)}});
-    } else if (!run.isTraining()) {
-        section.blocks.emplace_back(FigureRow{{runCurve(run, CurveMetric::consensusDistance)}});
+    const RunAnswer answer = answerOfSites(run).value_or(answerOfThisPc(run));
+    return {Paragraph{Paragraph::Kind::headline, answer.sentences}, answer.metrics};
+}
+
+Section summarySection(const RunReportData& run)
+{
+    return withSinglePcNote({{GOSSIP_TEXT("Summary"), {}}, withMetricsAsTable(runMetrics(run.scenario(), run.summary))},
+                            run);
+}
+
+Section curvesSection(const RunReportData& run)
+{
+    Section section{{GOSSIP_TEXT("Curves"), {}}, {}};
+    const auto isEvaluated = [](const Record& record) { return record.metrics.testAccuracy.has_value(); };
+    if (run.scenario().workload != Workload::training) {
+        section.blocks = {FigureRow{{runCurve(run, CurveMetric::consensusDistance)}}};
+    } else if (std::ranges::any_of(run.files.records, isEvaluated)) {
+        section.blocks = {FigureRow{{accuracyLines(run)}},
+                          FigureRow{{runCurve(run, CurveMetric::loss), runCurve(run, CurveMetric::consensusDistance)}}};
     }
     return section;
 }
 
-Section faultsSection(const RunReportData& run)
+Section classesSection(const RunReportData& run, const Options& options)
 {
-    Table table{.title = {},
-                .columns = {{{GOSSIP_TEXT("Fault"), {}}},
-                            {{GOSSIP_TEXT("From [s]"), {}}, true},
-                            {{GOSSIP_TEXT("To [s]"), {}}, true},
-                            {{GOSSIP_TEXT("%1 before"), {translatable(metricTitle(run.metric()))}}, true},
-                            {{GOSSIP_TEXT("At end of fault"), {}}, true},
-                            {{GOSSIP_TEXT("Other workers"), {}}}},
-                .rows = {}};
-    for (const FaultImpact& effect : run.faultImpacts) {
-        table.rows.push_back(
-            {{faultLabel(effect.fault, run.scenario()), verbatim(formatSeconds(effect.fromS)),
-              effect.hasEnded ? verbatim(formatSeconds(effect.toS)) : LocalizedText{GOSSIP_TEXT("end"), {}},
-              percentOrDash(effect.accuracyBefore), percentOrDash(effect.accuracyAfter),
-              describeFaultImpact(effect).value_or(verbatim("–"))}});
+    constexpr std::size_t kMaxClassRows = 24;
+    if (!run.summary.evaluation) {
+        return {};
     }
-    Section section{{GOSSIP_TEXT("Impact of faults"), {}}, {}};
-    if (!table.rows.empty()) {
-        section.blocks.emplace_back(std::move(table));
-    }
-    return section;
+    const bool isBuiltIn = options.areBuiltInClasses != nullptr && options.areBuiltInClasses(run.files.classNames);
+    return withSinglePcNote({{GOSSIP_TEXT("The exported model, by class"), {}},
+                             {classTable(run.summary.classes, isBuiltIn, kMaxClassRows),
+                              FigureRow{{confusionFigure(run.summary, isBuiltIn)}}}},
+                            run);
 }
 
 }  // namespace gossip::report

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/spec/data_path.h"
 #include "engine/core/text/format.h"
-#include "engine/report/findings.h"
 #include "engine/report/report_format.h"
 #include "engine/report/sections.h"
 #include "engine/run/scenario/effective_settings.h"
@@ -106,6 +105,25 @@ Table settingsTable(const ReproductionInfo& reproduction)
     return table;
 }
 
+LocalizedText describeSampleSize(Metric metric, std::uint64_t images, const ConfidenceInterval& interval)
+{
+    constexpr std::uint64_t kSmallTestSetSize = 300;
+    return {images < kSmallTestSetSize
+                ? GOSSIP_TEXT("The %2 was measured on only %1 test samples. Its 95 % confidence interval is %3.")
+                : GOSSIP_TEXT("The %2 was measured on %1 test samples. Its 95 % confidence interval is %3."),
+            {formatCount(images), translatable(metricName(metric)), formatPercentRange(interval.low, interval.high)}};
+}
+
+LocalizedText describeSeedCount(int seeds)
+{
+    return {seeds <= 1 ? GOSSIP_TEXT("Only one seed was run, so the run-to-run variance is unknown.")
+            : seeds < kMinSeedsForClaim
+                ? GOSSIP_TEXT("Only %1 seeds were run, which is too few to estimate the run-to-run variance.")
+                : GOSSIP_TEXT(
+                      "%1 seeds were run. Tables and whiskers show the mean with its 95 % confidence interval (CI)."),
+            {std::to_string(seeds)}};
+}
+
 }  // namespace
 
 Section settingsSection(const ReproductionInfo& reproduction)
@@ -154,15 +172,12 @@ Section limitationsSection(const LimitationsInput& input)
                                 "The training was really computed, but the durations of steps and transfers are "
                                 "simulated. Use them to compare protocols, not to predict the time on your PCs."),
                             {}}
-        : scenario.clock == Clock::distributed
-            ? LocalizedText{GOSSIP_TEXT("The times were measured on %1 real PCs and their network. Other hardware will "
-                                        "give different times."),
-                            {std::to_string(scenario.nodes.hosts.size())}}
             : LocalizedText{
                   GOSSIP_TEXT(
                       "All %1 workers shared one PC's processor, so the times cannot be used to compare protocols."),
                   {std::to_string(scenario.workers.count)}});
-    const std::optional<RunScore> score = input.run != nullptr ? input.run->score() : std::nullopt;
+    const std::optional<RunScore> score =
+        input.run != nullptr ? finalScore(scenario, input.run->summary) : std::nullopt;
     if (score && score->interval) {
         add(GOSSIP_TEXT("Test set size."), describeSampleSize(score->metric, score->samples, *score->interval));
     }
@@ -185,12 +200,12 @@ Section limitationsSection(const LimitationsInput& input)
             : LocalizedText{GOSSIP_TEXT("The test data come from the same source as the training data. A different "
                                         "camera, lighting or product needs a new test."),
                             {}});
-    if (scenario.workers.groups.size() > 1 || scenario.clock == Clock::distributed) {
+    if (scenario.workers.groups.size() > 1) {
         add(GOSSIP_TEXT("Privacy."),
             {GOSSIP_TEXT("Model parameters can reveal information about the data; there is no differential privacy."),
              {}});
     }
-    if (input.run != nullptr ? input.run->faultImpacts.empty() && input.run->files.readWarnings.empty()
+    if (input.run != nullptr ? input.run->faultSpans.empty() && input.run->files.readWarnings.empty()
                              : scenario.faults.empty()) {
         add(GOSSIP_TEXT("Faults."),
             {GOSSIP_TEXT("No worker or link failed here. To test fault tolerance, run a scenario with faults."), {}});

@@ -918,10 +918,6 @@
         <translation>検証データ</translation>
     </message>
     <message>
-        <source>did not wait</source>
-        <translation>待機せず学習を継続</translation>
-    </message>
-    <message>
         <source>The model is not fit for use, whatever its accuracy suggests.</source>
         <translation>正解率の値にかかわらず、このモデルは実用に適しません。</translation>
     </message>
@@ -1006,14 +1002,6 @@
         <translation>最も低い拠点</translation>
     </message>
     <message>
-        <source>Shown for %1, seed %2.</source>
-        <translation>%1、シード%2の結果です。</translation>
-    </message>
-    <message>
-        <source>The run in %1 was tested on other images: the data or their split have changed since.</source>
-        <translation>%1の実行後にデータまたは分割方法が変更されたため、テスト画像が一致しません。</translation>
-    </message>
-    <message>
         <source>%1 s</source>
         <translation>%1秒</translation>
     </message>
@@ -1024,14 +1012,6 @@
     <message>
         <source>not reached</source>
         <translation>未到達</translation>
-    </message>
-    <message>
-        <source>From</source>
-        <translation>送信元</translation>
-    </message>
-    <message>
-        <source>To</source>
-        <translation>送信先</translation>
     </message>
     <message>
         <source>Test data</source>
@@ -1078,10 +1058,6 @@
         <translation>%1の推移</translation>
     </message>
     <message>
-        <source>%1 before</source>
-        <translation>障害前の%1</translation>
-    </message>
-    <message>
         <source>%1 of %2 (%3)</source>
         <translation>%2個中%1個（%3）</translation>
     </message>
@@ -1092,18 +1068,6 @@
     <message>
         <source>How it was measured</source>
         <translation>測定条件</translation>
-    </message>
-    <message>
-        <source>From [s]</source>
-        <translation>開始［秒］</translation>
-    </message>
-    <message>
-        <source>To [s]</source>
-        <translation>終了［秒］</translation>
-    </message>
-    <message>
-        <source>end</source>
-        <translation>最後まで</translation>
     </message>
     <message>
         <source>Setting</source>
@@ -2722,34 +2686,6 @@
         <translation>パラメータのばらつき</translation>
     </message>
     <message>
-        <source>During the faults, the unaffected workers kept training at full speed.</source>
-        <translation>障害の発生中も、ほかのPCは通常の速度で学習を継続しました。</translation>
-    </message>
-    <message>
-        <source>During the faults, even the unaffected workers slowed to %1 of their normal speed.</source>
-        <translation>障害の発生中は、ほかのPCの学習速度も通常の%1に低下しました。</translation>
-    </message>
-    <message>
-        <source>stalled</source>
-        <translation>続行不可</translation>
-    </message>
-    <message>
-        <source>slowed from %1 to %2 steps/s</source>
-        <translation>毎秒%1ステップから%2ステップに低下</translation>
-    </message>
-    <message>
-        <source>Traffic goes through the server, which sends or receives %1 of all messages.</source>
-        <translation>通信はサーバーを経由します。全メッセージの%1をサーバーが送受信しました。</translation>
-    </message>
-    <message>
-        <source>One worker (%1) is a hot spot: it sends or receives %2 of all messages.</source>
-        <translation>通信が1台（%1）に集中しています。全メッセージの%2を送受信しました。</translation>
-    </message>
-    <message>
-        <source>There is no bottleneck: the busiest worker (%1) sends or receives %2 of all messages.</source>
-        <translation>通信の集中はありません。最も多いPC（%1）でも、送受信は全メッセージの%2です。</translation>
-    </message>
-    <message>
         <source>The %2 was measured on only %1 test samples. Its 95 % confidence interval is %3.</source>
         <translation>%2の測定に使用したテストデータは%1件のみです。95%信頼区間は%3です。</translation>
     </message>
@@ -2764,26 +2700,6 @@
     <message>
         <source>%1 seeds were run. Tables and whiskers show the mean with its 95 % confidence interval (CI).</source>
         <translation>試行回数は%1回です。表と棒グラフの細線は、平均とその95%信頼区間を示します。</translation>
-    </message>
-    <message>
-        <source>How quickly do %1 workers reach consensus?</source>
-        <translation>PC %1台が合意に達する速さの評価</translation>
-    </message>
-    <message>
-        <source>How accurate do %1 workers get when each trains alone?</source>
-        <translation>PC %1台がそれぞれ単独で学習した場合の評価</translation>
-    </message>
-    <message>
-        <source>Can %1 workers keep training one model when workers or links fail?</source>
-        <translation>PCや回線の障害時における、PC %1台での共同学習の評価</translation>
-    </message>
-    <message>
-        <source>Can %1 sites train one model together without sharing their data?</source>
-        <translation>データを持ち出さない、%1拠点での共同学習の評価</translation>
-    </message>
-    <message>
-        <source>Can %1 workers train one model together, and how much traffic does it take?</source>
-        <translation>PC %1台での共同学習の正解率と通信量の評価</translation>
     </message>
     <message>
         <source>This run was interrupted or is still in progress. The report covers its first %1 s.</source>
@@ -2810,22 +2726,6 @@
         <translation>この比較は完了していません。完了した実行のみを集計しています。</translation>
     </message>
     <message>
-        <source>The model in %1 was trained on a table, so there are no images to show.</source>
-        <translation>%1のモデルは表データで学習したため、掲載できる画像はありません。</translation>
-    </message>
-    <message>
-        <source>The model in %1 was trained on different images.</source>
-        <translation>%1のモデルは別の画像で学習されています。</translation>
-    </message>
-    <message>
-        <source>Most confident errors</source>
-        <translation>要確認の誤判定</translation>
-    </message>
-    <message>
-        <source>predicted %1 (%2)</source>
-        <translation>判定：%1（%2）</translation>
-    </message>
-    <message>
         <source>real time on several PCs</source>
         <translation>複数台のPCでの実時間</translation>
     </message>
@@ -2840,18 +2740,6 @@
     <message>
         <source>The run in %1 was interrupted before anything was recorded; there is nothing to report.</source>
         <translation>%1の実行は記録の開始前に中断されたため、報告書を作成できません。</translation>
-    </message>
-    <message>
-        <source>Messages between workers</source>
-        <translation>PC間の通信</translation>
-    </message>
-    <message>
-        <source>Messages delivered from the worker in each row to the worker in each column. Darker means more.</source>
-        <translation>行のPCから列のPCに届いたメッセージ数です。色が濃いほど多いことを示します。</translation>
-    </message>
-    <message>
-        <source>Results by class</source>
-        <translation>クラス別の結果</translation>
     </message>
     <message>
         <source>Recall</source>
@@ -2874,22 +2762,6 @@
         <translation>判定したクラス</translation>
     </message>
     <message>
-        <source>Error analysis</source>
-        <translation>誤判定の分析</translation>
-    </message>
-    <message>
-        <source>Time, traffic and accuracy</source>
-        <translation>時間・通信量・正解率</translation>
-    </message>
-    <message>
-        <source>Impact of faults</source>
-        <translation>障害の影響</translation>
-    </message>
-    <message>
-        <source>At end of fault</source>
-        <translation>障害終了時</translation>
-    </message>
-    <message>
         <source>Averaged model</source>
         <translation>共同モデル</translation>
     </message>
@@ -2900,14 +2772,6 @@
     <message>
         <source>Metric</source>
         <translation>指標</translation>
-    </message>
-    <message>
-        <source>Fault</source>
-        <translation>障害</translation>
-    </message>
-    <message>
-        <source>Other workers</source>
-        <translation>ほかのPC</translation>
     </message>
     <message>
         <source>Scenario key</source>
@@ -2940,10 +2804,6 @@
     <message>
         <source>The training was really computed, but the durations of steps and transfers are simulated. Use them to compare protocols, not to predict the time on your PCs.</source>
         <translation>学習は実際に行っていますが、時間は仮定に基づく試算です。方式の比較を目的としており、実機での所要時間を保証するものではありません。</translation>
-    </message>
-    <message>
-        <source>The times were measured on %1 real PCs and their network. Other hardware will give different times.</source>
-        <translation>時間は実機%1台とその回線での実測値です。PCや回線が異なると、時間も変わります。</translation>
     </message>
     <message>
         <source>All %1 workers shared one PC&apos;s processor, so the times cannot be used to compare protocols.</source>
@@ -6508,6 +6368,18 @@
     <message>
         <source>Fraction of the training data that is held out for validation. It is used to check the target accuracy and to select the best model, which keeps the test result unbiased. 0 means no validation set.</source>
         <translation>学習データから検証データとして取り分ける割合です。目標の達成判定と最良モデルの選択に使用し、テスト結果に偏りが出るのを防ぎます。0の場合は検証データを作成しません。</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>概要</translation>
+    </message>
+    <message>
+        <source>Curves</source>
+        <translation>推移</translation>
+    </message>
+    <message>
+        <source>The exported model, by class</source>
+        <translation>エクスポートされるモデルのクラス別の結果</translation>
     </message>
 </context>
 <context>

@@ -173,9 +173,6 @@ void BlockView::add(const report::FigureRow& row)
         chart->setFigure(figure);
         m_column->setStretchFactor(chart, 1);
     }
-    if (!row.note.text.empty()) {
-        add(report::Paragraph{report::Paragraph::Kind::note, {row.note}});
-    }
 }
 
 }  // namespace gossip::ui

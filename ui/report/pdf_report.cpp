@@ -3,7 +3,6 @@
 
 #include "engine/run/scenario/provenance.h"
 #include "ui/report/figures.h"
-#include "ui/report/image_grid_layout.h"
 #include "ui/report/pagination.h"
 #include "ui/report/pdf_updates.h"
 #include "ui/report/study_layout.h"
@@ -245,39 +244,23 @@ private:
         }
     }
 
-    void add(const rep::FigureRow& figures)
+    void add(const rep::FigureRow& row)
     {
-        const std::size_t perRow = figures.figures.size() == 1 ? 1 : 2;
-        const double width = (kPageContentWidth - kBetweenFigures * double(perRow - 1)) / double(perRow);
-        for (std::size_t first = 0; first < figures.figures.size(); first += perRow) {
-            const std::size_t end = std::min(first + perRow, figures.figures.size());
-            FigureHeight height;
-            for (std::size_t i = first; i < end; ++i) {
-                const FigureHeight own = figureHeight(figures.figures[i], width, m_language.textFunction());
-                height = {std::max(height.preferred, own.preferred), std::max(height.minimum, own.minimum)};
+        const auto count = double(row.figures.size());
+        const double width = (kPageContentWidth - kBetweenFigures * (count - 1.0)) / count;
+        FigureHeight height;
+        for (const rep::Figure& figure : row.figures) {
+            const FigureHeight own = figureHeight(figure, width, m_language.textFunction());
+            height = {std::max(height.preferred, own.preferred), std::max(height.minimum, own.minimum)};
+        }
+        const auto draw = [&language = m_language, &row, width](const QRectF& rect, Canvas& canvas) {
+            QRectF place(rect.topLeft(), QSizeF(width, rect.height()));
+            for (const rep::Figure& figure : row.figures) {
+                drawFigure(figure, place, {canvas, language.textFunction()});
+                place.translate(width + kBetweenFigures, 0.0);
             }
-            m_items.push_back(
-                {.height = height.preferred,
-                 .minHeight = height.minimum,
-                 .gap = 16.0,
-                 .draw = [&language = m_language, &figures, first, end, width](const QRectF& rect, Canvas& canvas) {
-                     for (std::size_t i = first; i < end; ++i) {
-                         const double left = rect.left() + double(i - first) * (width + kBetweenFigures);
-                         gossip::ui::drawFigure(figures.figures[i], QRectF(left, rect.top(), width, rect.height()),
-                                                {canvas, language.textFunction()});
-                     }
-                 }});
-        }
-        if (!figures.note.text.empty()) {
-            m_items.back().keepWithNext = true;
-            add(rep::Paragraph{rep::Paragraph::Kind::note, {figures.note}});
-        }
-    }
-
-    void add(const rep::ImageGrid& images)
-    {
-        addText(m_language.text(images.title), {.size = 9.0, .isBold = true}, 16.0, true);
-        std::ranges::move(layoutImageGrid(images, kPageContentWidth, m_language), std::back_inserter(m_items));
+        };
+        m_items.push_back({.height = height.preferred, .minHeight = height.minimum, .gap = 16.0, .draw = draw});
     }
 
     void add(const rep::GossipDrawing& drawing) { m_items.push_back(layoutGossipDrawing(drawing, m_language)); }

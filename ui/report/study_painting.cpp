@@ -2,7 +2,6 @@
 #include "ui/report/study_painting.h"
 
 #include "ui/report/figures.h"
-#include "ui/report/image_grid_layout.h"
 
 #include <QPainter>
 
@@ -42,6 +41,22 @@ void paintStudyChart(QPainter& painter, const QRectF& rect, const StudyPage::Cha
                         {size, isMain ? primary : ink, true});
     }
     painter.restore();
+}
+
+QImage planarImage(const std::vector<std::uint8_t>& pixels, const ImageShape& shape)
+{
+    const std::size_t plane = std::size_t(shape.width) * std::size_t(shape.height);
+    QImage image(shape.width, shape.height, QImage::Format_RGB32);
+    for (int row = 0; row < shape.height; ++row) {
+        for (int column = 0; column < shape.width; ++column) {
+            const std::size_t at = std::size_t(row) * std::size_t(shape.width) + std::size_t(column);
+            const auto value = [&](int channel) { return int(pixels[plane * std::size_t(channel) + at]); };
+            image.setPixel(column, row,
+                           shape.channels >= 3 ? qRgb(value(0), value(1), value(2))
+                                               : qRgb(value(0), value(0), value(0)));
+        }
+    }
+    return image;
 }
 
 std::vector<QRectF> studyImagePlaces(const StudyImages& images, double width, double textSize)

@@ -5,6 +5,7 @@
 #include "engine/experiment/study/study_page.h"
 #include "ui/report/report_language.h"
 
+#include <QImage>
 #include <QRectF>
 
 #include <optional>
@@ -29,6 +30,9 @@ inline constexpr double kStudyChartHeight = 8.0;
 /// same unit and the same width have the same scale.
 void paintStudyChart(QPainter& painter, const QRectF& rect, const StudyPage::Chart& chart, StudyArm mainArm,
                      const StudyPaintStyle& style);
+
+/// Converts C × H × W pixels to an image, which is gray unless there are three channels.
+QImage planarImage(const std::vector<std::uint8_t>& pixels, const ImageShape& shape);
 
 /// Returns the place of each image in a row of the given \p width, below the titles and above the captions.
 std::vector<QRectF> studyImagePlaces(const StudyImages& images, double width, double textSize);

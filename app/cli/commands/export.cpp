@@ -5,7 +5,6 @@
 #include "cli/common/prompt.h"
 #include "cli/common/terminal_format.h"
 #include "cli/document_file.h"
-#include "cli/scenario_file.h"
 #include "cli/shared_options.h"
 #include "datasets/catalog/catalog.h"
 #include "engine/core/text/class_names.h"
@@ -38,8 +37,7 @@ struct ExportArguments {
     std::string site;
     std::optional<double> falseAlarmRate;
     bool heatMap = false;
-    report::Options pdf;  ///< Its `study.hasImages` applies to every kind of report.
-    bool quiet = false;
+    report::Options pdf;
 };
 
 constexpr const char* kPdfOptionGroup = "PDF";
@@ -129,23 +127,13 @@ Result<int> exportFromStudy(const ExportArguments& arguments)
     return printOutput(arguments.file + "\n");
 }
 
-/// Builds the report of the folder, with the names of the built-in data and, if they are asked for, the images.
+/// Builds the report of the folder, with the names of the built-in data.
 Result<report::Document> reportToExport(const ExportArguments& arguments)
 {
     report::Options options = arguments.pdf;
     options.isSynthetic = datasets::isSynthetic;
     options.datasetLabel = datasets::labelOf;
     options.areBuiltInClasses = datasets::areBuiltInClasses;
-    if (options.study.hasImages && !isStudyFolder(arguments.folder)) {
-        const Result<Scenario> scenario = report::readReportScenario(arguments.folder);
-        GOSSIP_TRY(scenario);
-        const Result<DatasetPtr> data = loadData(*scenario, arguments.quiet);
-        GOSSIP_TRY(data);
-        const Result<report::ImageGrid> images =
-            *data ? report::misclassifiedImages(arguments.folder, **data) : report::ImageGrid();
-        GOSSIP_TRY(images);
-        options.images = *images;
-    }
     return report::buildReport(arguments.folder, options);
 }
 
@@ -219,11 +207,10 @@ void addExportCommand(CLI::App& app, int& exitCode)
                          "For a study's model: the share of good parts to reject (default: as in the study)");
     command->add_flag("--heat-map", arguments->heatMap, "For a study's model: add the heat map as a second output");
     addLanguageOption(*command, arguments->language);
-    addQuietFlag(*command, arguments->quiet);
     command->option_defaults()->group(kPdfOptionGroup);
     report::StudyReportOptions& study = arguments->pdf.study;
     command->add_flag("--images", study.hasImages,
-                      "For a PDF: include examples of test images; anyone who gets the report can see them");
+                      "For a study's PDF: include examples of test images; anyone who gets the report can see them");
     command->add_option("--title", study.title, "For a study's PDF: the title (default: the study's question)");
     command->add_option("--author", study.author, "For a study's PDF: the author");
     command->add_option("--company", study.company, "For a study's PDF: the company or department");

@@ -142,8 +142,8 @@ void TestCliExport::eachWorkerHasItsOwnModel()
 {
     const auto model = [this](const QString& which) {
         const QString file = at(QStringLiteral("%1.onnx").arg(which));
-        const test::Ended ended = test::cli({QStringLiteral("export"), at(QStringLiteral("gossip")), file,
-                                             QStringLiteral("--model"), which, QStringLiteral("--quiet")});
+        const test::Ended ended =
+            test::cli({QStringLiteral("export"), at(QStringLiteral("gossip")), file, QStringLiteral("--model"), which});
         return ended.code == 0 ? test::contentOf(file) : ended.err.toUtf8();
     };
     const QByteArray mean = model(QStringLiteral("mean"));

@@ -1,11 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests that the command line writes reports without a display and in the requested language.
 #include "tests/support/programs.h"
-#include "tests/support/random_backbone.h"
 
-#include <QDir>
-#include <QImage>
-#include <QRandomGenerator>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
@@ -41,7 +37,6 @@ private Q_SLOTS:
     void aServerMakesReportsInBothLanguages();
     void aMissingJapaneseFontIsAnError();
     void aComparisonsFolderGivesAReport();
-    void aRunWithABackboneShowsItsMistakes();
     void invalidReportArgumentsAreRejected();
 
 private:
@@ -118,29 +113,6 @@ void TestCliReports::aComparisonsFolderGivesAReport()
         cli({QStringLiteral("export"), folder, pdf, QStringLiteral("--language"), QStringLiteral("en")});
     QVERIFY2(report.code == 0, qPrintable(report.err));
     QVERIFY(textOf(pdf).contains("Comparison of 2 variants"));
-}
-
-void TestCliReports::aRunWithABackboneShowsItsMistakes()
-{
-    QRandomGenerator random(1);
-    for (int i = 0; i < 60; ++i) {  // Noise cannot be classified, so there are mistakes.
-        const QDir folder(m_folder.filePath(i % 2 == 0 ? "noise/a" : "noise/b"));
-        QImage image(32, 32, QImage::Format_Grayscale8);
-        random.fillRange(reinterpret_cast<quint32*>(image.bits()), image.sizeInBytes() / 4);
-        QVERIFY(folder.mkpath(".") && image.save(folder.filePath(QString::number(i) + ".png")));
-    }
-    const std::string backbone = writeRandomBackbone(m_folder.filePath("random.safetensors").toStdString());
-    const QString scenario = m_folder.filePath("noise.json");
-    const QString run = m_folder.filePath("noise-run");
-    const QString pdf = m_folder.filePath("noise.pdf");
-    QCOMPARE(cli({"data", m_folder.filePath("noise"), "--set", "model.backbone=" + QString::fromStdString(backbone),
-                  "--scenario", scenario})
-                 .code,
-             0);
-    QCOMPARE(cli({"run", scenario, "--set", "stop.steps=60", "--out", run}).code, 0);
-    const Ended report = cli({"export", run, pdf, "--images", "--language", "en"});
-    QVERIFY2(report.code == 0, qPrintable(report.err));
-    QVERIFY(textOf(pdf).contains("Most confident errors"));
 }
 
 void TestCliReports::invalidReportArgumentsAreRejected()

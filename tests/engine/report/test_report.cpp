@@ -86,6 +86,20 @@ QStringList textsOf(const report::Document& document)
     return texts;
 }
 
+QStringList headingsOf(const report::Document& document)
+{
+    QStringList headings;
+    for (const LocalizedText& heading : sentencesOf(document.blocks, ParagraphKind::heading)) {
+        headings << QString::fromStdString(heading.str());
+    }
+    return headings;
+}
+
+std::vector<report::FaultSpan> faultSpansOf(const report::Document& document)
+{
+    return std::get<report::LineFigure>(report::mainChartsOf(document).at(0)).faultSpans;
+}
+
 /// Returns a comparison whose runs reach the target accuracy.
 std::string easyComparison(const std::string& rest)
 {
@@ -113,8 +127,6 @@ private Q_SLOTS:
     void theNumberOfVariedKeysDecidesTheChart_data();
     void theNumberOfVariedKeysDecidesTheChart();
     void anUnreachedTargetIsReported();
-    void misclassifiedImagesAreIncludedOnlyOnRequest();
-    void misclassifiedImagesNeedTheSplitOfTheRun();
     void otherFoldersAreRefused();
     void withoutATargetNoneIsMentioned();
     void faultsThatCannotBeReadAreNotDenied();
@@ -131,18 +143,13 @@ void TestReport::aRunBecomesADocument()
     QCOMPARE(document.date.size(), std::size_t(10));
     QVERIFY(answerOf(document).size() <= 3);
 
-    const auto* faults = firstBlock<report::Table>(sectionOf(document, "Impact of faults"));
-    QVERIFY(faults != nullptr);
-    QCOMPARE(faults->rows.size(), std::size_t(1));
-    QCOMPARE(faults->rows[0].cells[0].str(), std::string("Down: 1"));
-    QCOMPARE(faults->rows[0].cells[5].str(), std::string("did not wait"));
-
-    const auto* exchanges = firstBlock<report::FigureRow>(sectionOf(document, "Messages between workers"));
-    QVERIFY(exchanges != nullptr);
-    QCOMPARE(std::get<report::HeatMap>(exchanges->figures[0]).cells.size(), std::size_t(4));
-    for (const char* title : {"Time, traffic and accuracy", "Error analysis", "Setup", "Limitations"}) {
-        QVERIFY2(!sectionOf(document, title).empty(), title);
-    }
+    QCOMPARE(headingsOf(document), QStringList({"Summary", "Curves", "The exported model, by class", "Setup"}));
+    const std::vector<report::FaultSpan> faults = faultSpansOf(document);
+    QCOMPARE(faults.size(), std::size_t(1));
+    QCOMPARE(faults[0].name.str(), std::string("Down: 1"));
+    QVERIFY(faults[0].from == 1.0 && faults[0].to == 2.0);
+    const auto* matrix = firstBlock<report::FigureRow>(sectionOf(document, "The exported model, by class"));
+    QCOMPARE(std::get<report::HeatMap>(matrix->figures.at(0)).cells.size(), std::size_t(4));
     QVERIFY(isWhole(document));
     const auto* made = firstBlock<report::Table>(sectionOf(document, "Setup"));
     QCOMPARE(valueOf(made, "dataset.partition.kind"), std::string("IID (uniform)"));
@@ -206,8 +213,7 @@ void TestReport::aFaultInjectedByHandIsReported()
     run->post(crash);
     run->wait();
     const report::Document document = read(folder);
-    QVERIFY(sentencesOf(document.blocks, ParagraphKind::question).at(0).str().ends_with("when workers or links fail?"));
-    QCOMPARE(firstBlock<report::Table>(sectionOf(document, "Impact of faults"))->rows.size(), std::size_t(1));
+    QCOMPARE(faultSpansOf(document).size(), std::size_t(1));
     QCOMPARE(textsOf(document).filter(QStringLiteral("without any faults or changes that were added")).size(), 1);
 }
 
@@ -221,7 +227,7 @@ void TestReport::averagingHasNoAccuracy()
     QVERIFY(!answerOf(document).empty());
     QVERIFY2(answerOf(document)[0].str().find("The final consensus distance is ") != std::string::npos,
              answerOf(document)[0].str().c_str());
-    QVERIFY(sectionOf(document, "Error analysis").empty());
+    QCOMPARE(headingsOf(document), QStringList({"Summary", "Curves", "Setup"}));
 }
 
 void TestReport::aComparisonIsReadBack()
@@ -239,9 +245,9 @@ void TestReport::aComparisonIsReadBack()
     QCOMPARE(answerOf(document).size(), std::size_t(1));
     QVERIFY(answerOf(document)[0].str().ends_with("A winner needs at least three seeds."));
     QCOMPARE(firstBlock<report::Table>(sectionOf(document, "Results"))->rows.size(), std::size_t(2));
-    const auto* exchanges = firstBlock<report::FigureRow>(sectionOf(document, "Messages between workers"));
-    QVERIFY(exchanges != nullptr);
-    QCOMPARE(exchanges->figures.size(), std::size_t(2));
+    QCOMPARE(headingsOf(document), QStringList({"Results", "Setup", "Limitations"}));
+    QCOMPARE(textsOf(document).filter("Only 2 seeds were run").size(), 1);
+    QCOMPARE(textsOf(document).filter("test samples. Its 95 % confidence interval is").size(), 1);
 }
 
 void TestReport::damagedComparisonsAreReadAsFarAsTheyGo()
@@ -284,11 +290,6 @@ void TestReport::twoVariedKeysGiveAHeatMap()
 
     QCOMPARE(table->rows[3].cells[0].str(),
              std::string("Gossip probability 100 %, ") + keyLabel("network.loss").str() + " 50 %");
-    const Result<Scenario> best1 = report::readReportScenario(folder);
-    QVERIFY(best1);
-    QVERIFY(best1->network.loss == document.scenario.network.loss);
-    const Result<report::ImageGrid> wrong = report::misclassifiedImages(folder, *stripes());
-    QVERIFY2(wrong, wrong ? "" : wrong.error().str().c_str());
 }
 
 void TestReport::anInterruptedComparisonGetsAWarning()
@@ -349,43 +350,6 @@ void TestReport::anUnreachedTargetIsReported()
     const auto& map = std::get<report::HeatMap>(firstBlock<report::FigureRow>(settings)->figures.at(0));
     QCOMPARE(map.title.str(), std::string("Accuracy"));
     QCOMPARE(firstBlock<report::Table>(settings)->rows.at(0).cells.at(1).str(), std::string("not reached"));
-}
-
-void TestReport::misclassifiedImagesAreIncludedOnlyOnRequest()
-{
-    const QTemporaryDir dir;
-    const std::string folder = runIn(dir, crashing());
-    const report::Document without = read(folder);
-    QVERIFY(firstBlock<report::ImageGrid>(sectionOf(without, "Error analysis")) == nullptr);
-    Dataset mislabeled = *stripes();  // Makes sure that even a perfect model has mistakes to show.
-    for (std::uint16_t& label : mislabeled.test.labels) {
-        label = std::uint16_t((label + 1U) % mislabeled.classNames.size());
-    }
-    const Result<report::ImageGrid> wrong = report::misclassifiedImages(folder, mislabeled);
-    QVERIFY2(wrong, wrong ? "" : wrong.error().str().c_str());
-    report::Options options;
-    options.images = *wrong;
-    QVERIFY(!wrong->images.empty());
-    QCOMPARE(wrong->images[0].pixels.size(), wrong->shape.size());
-    const report::Document with = read(folder, options);
-    QVERIFY(firstBlock<report::ImageGrid>(sectionOf(with, "Error analysis")) != nullptr);
-}
-
-void TestReport::misclassifiedImagesNeedTheSplitOfTheRun()
-{
-    const QTemporaryDir dir;
-    Scenario scenario = crashing();
-    scenario.faults.clear();
-    scenario.stop = {.steps = 8};
-    const std::string folder = runIn(dir, scenario);
-    Dataset own = *stripes();
-    own.preprocessing = "{}";  // Marks it as a user's dataset.
-    QVERIFY(report::misclassifiedImages(folder, own));
-    std::swap_ranges(own.test.pixels.begin(), own.test.pixels.begin() + std::ptrdiff_t(own.shape.size()),
-                     own.train.pixels.begin());
-    const Result<report::ImageGrid> wrong = report::misclassifiedImages(folder, own);
-    QVERIFY(!wrong);
-    QVERIFY(wrong.error().str().find("their split have changed") != std::string::npos);
 }
 
 void TestReport::otherFoldersAreRefused()

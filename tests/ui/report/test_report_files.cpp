@@ -73,7 +73,6 @@ private Q_SLOTS:
     void theTextOfAPdfIsSearchable();
     void theExportCommandWritesCharts();
     void aComparisonIsReadBackInBothLanguages();
-    void sixtyFourWorkersHaveRoom();
     void anInterruptedRunIsReported();
     void nothingLeavesItsPage();
     void piecesThatBelongTogetherStayTogether();
@@ -96,11 +95,10 @@ void TestReportFiles::aPdfIsReadBackInBothLanguages()
     if (!hasPdfToText()) {
         QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
     }
-    for (const char* part :
-         {"One of them fails", "Impact of faults", "Down: 1", "did not wait", "Limitations", "Page 1 of"}) {
+    for (const char* part : {"One of them fails", "Summary", "Down: 1", "Confusion matrix", "Setup", "Page 1 of"}) {
         QVERIFY2(textOf(english).contains(QLatin1String(part)), part);
     }
-    for (const char* part : {"1台が故障", "障害の影響", "停止中：1", "留意事項"}) {
+    for (const char* part : {"1台が故障", "概要", "停止中：1", "混同行列", "評価条件"}) {
         QVERIFY2(textOf(japanese).contains(QString::fromUtf8(part)), part);
     }
 }
@@ -168,18 +166,6 @@ void TestReportFiles::aComparisonIsReadBackInBothLanguages()
     }
 }
 
-void TestReportFiles::sixtyFourWorkersHaveRoom()
-{
-    const QTemporaryDir dir;
-    const QString pdf = write(dir, runIn(dir, crashing(64)), "many.pdf", "en");
-    QVERIFY(QFileInfo(pdf).size() > 10000);
-    if (!hasPdfToText()) {
-        QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
-    }
-    QVERIFY(textOf(pdf).contains(QStringLiteral("64 workers")));
-    QVERIFY(textOf(pdf).contains(QStringLiteral("Messages between workers")));
-}
-
 void TestReportFiles::anInterruptedRunIsReported()
 {
     const QTemporaryDir dir;
@@ -207,7 +193,7 @@ void TestReportFiles::nothingLeavesItsPage()
                                                    pdf, dir.filePath(QLatin1String(language))});
         QVERIFY(painter.waitForFinished());
         const QStringList pages = QDir(dir.path()).entryList({QLatin1String(language) + QStringLiteral("-*.png")});
-        QVERIFY(pages.size() > 2);
+        QVERIFY(pages.size() > 1);
         for (const QString& name : pages) {
             QVERIFY2(hasEmptyMargins(QImage(dir.filePath(name)), 50), qPrintable(name));
         }

@@ -6,7 +6,6 @@
 #include "ui/common/sample_image.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/report/image_grid_layout.h"
 #include "ui/report/study_painting.h"
 
 #include <QBoxLayout>

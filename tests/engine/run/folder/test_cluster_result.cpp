@@ -184,8 +184,8 @@ private Q_SLOTS:
         QCOMPARE(keyMetricsOf(document).size(), 2U);
         QCOMPARE(joined({keyMetricsOf(document)[0].value, keyMetricsOf(document)[1].value}), "80.0 %|70.0 %");
         QCOMPARE(firstBlock<report::Table>(document.blocks)->rows.size(), 4U);
-        QVERIFY(joined(std::get<report::Paragraph>(sectionOf(document, "Time, traffic and accuracy").front()).sentences)
-                    .contains("this PC"));
+        QVERIFY(
+            joined(std::get<report::Paragraph>(sectionOf(document, "Summary").front()).sentences).contains("this PC"));
 
         const std::string book = dir.filePath("run.xlsx").toStdString();
         QVERIFY(bool(exportFolder(folder, book)));

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests the result of a run as the window, the terminal and the report word it.
+#include "engine/learning/scores/class_scores.h"
+#include "engine/report/run_result.h"
+
+#include <QTest>
+
+namespace test_run_result {
+
+using namespace gossip;
+using namespace gossip::report;
+
+namespace {
+
+/// Returns the value and the note of a metric, or an empty string if there is none of that name.
+std::string figureOf(const Blocks& blocks, const std::string& name)
+{
+    for (const Block& block : blocks) {
+        if (const auto* group = std::get_if<MetricGroup>(&block)) {
+            for (const MetricGroup::Item& metric : group->items) {
+                if (metric.name.str() == name) {
+                    return metric.value.str() + "|" + metric.note.str();
+                }
+            }
+        }
+    }
+    return {};
+}
+
+}  // namespace
+
+class TestRunResult : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void thePageSaysWhetherTheTargetWasReached();
+    void thePageKeepsTheFinalAveragingApart();
+    void thePageCountsErrorsFromTheConfusionMatrix();
+};
+
+void TestRunResult::thePageSaysWhetherTheTargetWasReached()
+{
+    Summary summary;
+    QCOMPARE(runHeadline({}, summary).str(), std::string("The run has no test result."));
+    summary.final.metrics.testAccuracy = 0.85;
+    summary.final.metrics.workerAccuracyMin = 0.6;
+    summary.target = 0.8;
+    QCOMPARE(runHeadline({}, summary).str(),
+             std::string("The mean accuracy of the workers' own models is 85.0 % (lowest: 60.0 %)."));
+    QCOMPARE(figureOf(runMetrics({}, summary), "Time to 80 %"), std::string("not reached|"));
+    summary.timeToTargetS = 2.5;
+    summary.bytesToTarget = 3'000'000;
+    QCOMPARE(figureOf(runMetrics({}, summary), "Time to 80 %"), std::string("2.50 s|after 3.0 MB sent"));
+}
+
+void TestRunResult::thePageKeepsTheFinalAveragingApart()
+{
+    Summary summary;
+    summary.final.metrics.bytesSent = 21'500'000;
+    summary.finalAveraging = {1.0, 3'300'000};
+    const Blocks page = runMetrics({}, summary);
+    QCOMPARE(figureOf(page, "Data sent"), std::string("21.5 MB|"));
+    QVERIFY(figureOf(page, "Final averaging").starts_with("3.3 MB|"));
+}
+
+void TestRunResult::thePageCountsErrorsFromTheConfusionMatrix()
+{
+    Summary summary;
+    summary.evaluation = Evaluation{.confusion = {{98, 2}, {11, 29}}};
+    summary.classes = classScores(summary.evaluation->confusion, {"good", "dent"});
+    summary.classes[0].localRecall = 0.9;
+    summary.classes[1].localRecall = 0.6;
+    summary.final.metrics.testAccuracy = 0.81;
+    QCOMPARE(figureOf(runMetrics({}, summary), "Worst class"),
+             std::string("60.0 %|recall of “dent” in the local models"));
+    QVERIFY(figureOf(runMetrics({}, summary), "Missed defects").starts_with("11 of 40 "));
+    QVERIFY(figureOf(runMetrics({}, summary), "False alarms").starts_with("2 of 100 "));
+}
+
+QTEST_GUILESS_MAIN(TestRunResult)
+
+}  // namespace test_run_result
+
+#include "test_run_result.moc"
