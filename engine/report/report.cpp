@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/report/report.h"
 
+#include "datasets/catalog/catalog.h"
 #include "engine/core/text/format.h"
 #include "engine/experiment/experiment.h"
 #include "engine/experiment/study/study_folder.h"
@@ -42,15 +43,30 @@ TextByLanguage titleOf(const Scenario& scenario)
     return scenario.title.empty() ? TextByLanguage{{"en", scenario.name}} : scenario.title;
 }
 
-bool isSynthetic(const Scenario& scenario, const Options& options)
+bool isSynthetic(const Scenario& scenario)
 {
-    return scenario.workload == Workload::training && options.isSynthetic != nullptr &&
-           options.isSynthetic(scenario.dataset);
+    return scenario.workload == Workload::training && datasets::isSynthetic(scenario.dataset);
 }
 
-std::string datasetLabelOf(const Scenario& scenario, const Options& options)
+/// Names the dataset and the model for the caption of a chart, except those that one of \p variedKeys changes.
+std::vector<LocalizedText> dataAndModelLabels(const Scenario& scenario, const std::vector<std::string>& variedKeys = {})
 {
-    return options.datasetLabel != nullptr ? options.datasetLabel(scenario.dataset) : "";
+    const auto isShared = [&](const std::string& key) {
+        return scenario.workload == Workload::training &&
+               std::ranges::none_of(variedKeys, [&key](const std::string& varied) { return key.starts_with(varied); });
+    };
+    std::vector<LocalizedText> labels;
+    if (isShared("dataset.id") && isShared("dataset.path")) {  // Only the file name: the user's folders are private.
+        const std::string& path = scenario.dataset.path;
+        labels.push_back({"%1",
+                          {path.empty() ? translatable(datasets::labelOf(scenario.dataset))
+                                        : TextArgument(std::filesystem::path(path).filename().string())}});
+    }
+    if (isShared("model.id") && isShared("model.layers") && isShared("model.backbone") &&
+        !(scenario.model.id.empty() && scenario.model.backbone.empty())) {
+        labels.push_back(modelLabel(scenario.model));
+    }
+    return labels;
 }
 
 std::string commandLineOf(const Scenario& scenario, const std::string& command)
@@ -82,19 +98,18 @@ std::vector<LocalizedText> warningsOf(const RunReportData& run)
     return warnings;
 }
 
-Document buildRunReport(const RunReportData& run, const Options& options)
+Document buildRunReport(const RunReportData& run)
 {
     const Scenario& scenario = run.scenario();
-    Document document{.title = titleOf(scenario),
-                      .kind = {isSynthetic(scenario, options) ? GOSSIP_TEXT("Run report (synthetic data)")
-                                                              : GOSSIP_TEXT("Run report"),
-                               {}},
-                      .conditions = {GOSSIP_TEXT("%1 · %2 workers · %3 · seed %4"),
-                                     {protocolLabel(scenario.protocol.id), std::to_string(scenario.workers.count),
-                                      translatable(clockName(scenario)), std::to_string(scenario.seed)}},
-                      .date = modificationDateOf(run.folder, "metrics.csv"),
-                      .scenario = scenario};
-    document.chartContext = dataAndModelLabels(scenario, datasetLabelOf(scenario, options));
+    Document document{
+        .title = titleOf(scenario),
+        .kind = {isSynthetic(scenario) ? GOSSIP_TEXT("Run report (synthetic data)") : GOSSIP_TEXT("Run report"), {}},
+        .conditions = {GOSSIP_TEXT("%1 · %2 workers · %3 · seed %4"),
+                       {protocolLabel(scenario.protocol.id), std::to_string(scenario.workers.count),
+                        translatable(clockName(scenario)), std::to_string(scenario.seed)}},
+        .date = modificationDateOf(run.folder, "metrics.csv"),
+        .scenario = scenario};
+    document.chartContext = dataAndModelLabels(scenario);
     Blocks& blocks = document.blocks;
     addParagraph(blocks, Paragraph::Kind::warning, warningsOf(run));
     std::ranges::move(runAnswer(run), std::back_inserter(blocks));
@@ -104,9 +119,8 @@ Document buildRunReport(const RunReportData& run, const Options& options)
     }
     addSection(blocks, summarySection(run));
     addSection(blocks, curvesSection(run));
-    addSection(blocks, classesSection(run, options));
+    addSection(blocks, classesSection(run));
     addSection(blocks, settingsSection({.scenario = scenario,
-                                        .datasetLabel = datasetLabelOf(scenario, options),
                                         .versions = run.files.versions,
                                         .machine = run.files.machine,
                                         .commandLine = commandLineOf(scenario, startSubcommand(scenario)),
@@ -151,22 +165,21 @@ std::vector<Table::Row> armSettingRows(const ComparisonResult& result)
     return rows;
 }
 
-Document buildComparisonReport(const ComparisonResult& result, const std::string& folder, const Options& options)
+Document buildComparisonReport(const ComparisonResult& result, const std::string& folder)
 {
     const ExperimentPlan& plan = result.plan;
     const ArmResult& featured = featuredArm(result);
     const Scenario scenario = *trialScenario(plan, featured.firstRun);
     const std::string arms = std::to_string(result.arms.size());
     Document document{.title = titleOf(scenario),
-                      .kind = {isSynthetic(scenario, options)
-                                   ? GOSSIP_TEXT("Comparison of %1 variants on synthetic data")
-                                   : GOSSIP_TEXT("Comparison of %1 variants"),
+                      .kind = {isSynthetic(scenario) ? GOSSIP_TEXT("Comparison of %1 variants on synthetic data")
+                                                     : GOSSIP_TEXT("Comparison of %1 variants"),
                                {arms}},
                       .conditions = {GOSSIP_TEXT("%1 · seeds: %2"),
                                      {translatable(clockName(scenario)), std::to_string(plan.seeds.size())}},
                       .date = modificationDateOf(folder, "runs.csv"),
                       .scenario = scenario};
-    document.chartContext = dataAndModelLabels(scenario, datasetLabelOf(scenario, options), plan.keys);
+    document.chartContext = dataAndModelLabels(scenario, plan.keys);
     std::vector<LocalizedText> warnings = armWarnings(result);
     const Result<RunReportData> run = readRun(trialFolder(folder, featured.firstRun));
     if (run) {
@@ -197,7 +210,6 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     }
     addSection(blocks, results);
     addSection(blocks, settingsSection({.scenario = scenario,
-                                        .datasetLabel = datasetLabelOf(scenario, options),
                                         .versions = run ? run->files.versions : "",
                                         .machine = run ? run->files.machine : "",
                                         .commandLine = "gossiplab-cli compare experiment.json",
@@ -207,7 +219,7 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
                                            .run = run ? &*run : nullptr,
                                            .seeds = std::max(1, featured.runs),
                                            .settings = result.arms.size(),
-                                           .isSynthetic = isSynthetic(scenario, options)}));
+                                           .isSynthetic = isSynthetic(scenario)}));
     return document;
 }
 
@@ -230,41 +242,20 @@ std::vector<Figure> mainChartsOf(const Document& document)
     return charts;
 }
 
-Result<Document> buildReport(const std::string& folder, const Options& options)
+Result<Document> buildReport(const std::string& folder, const StudyReportOptions& options)
 {
     if (isStudyFolder(folder)) {
-        const Result<Study> study = readStudyAtPrices(folder, options.line);
+        const Result<Study> study = readStudyAtPrices(folder, options.prices);
         GOSSIP_TRY(study);
-        return buildStudyReport(*study, options.study.hasImages ? readStudyImages(folder) : StudyImages(), options);
+        return buildStudyReport(*study, options.hasImages ? readStudyImages(folder) : StudyImages(), options);
     }
     if (isComparisonFolder(folder)) {
         const Result<ComparisonResult> result = readComparisonResult(folder);
-        return result ? Result<Document>(buildComparisonReport(*result, folder, options)) : result.error();
+        return result ? Result<Document>(buildComparisonReport(*result, folder)) : result.error();
     }
     Result<RunReportData> run = readRun(folder);
     GOSSIP_TRY(run);
-    return buildRunReport(*run, options);
-}
-
-std::vector<LocalizedText> dataAndModelLabels(const Scenario& scenario, const std::string& datasetLabel,
-                                              const std::vector<std::string>& variedKeys)
-{
-    const auto isShared = [&](const std::string& key) {
-        return scenario.workload == Workload::training &&
-               std::ranges::none_of(variedKeys, [&key](const std::string& varied) { return key.starts_with(varied); });
-    };
-    std::vector<LocalizedText> labels;
-    if (isShared("dataset.id") && isShared("dataset.path")) {  // Only the file name: the user's folders are private.
-        const std::string& path = scenario.dataset.path;
-        labels.push_back({"%1",
-                          {path.empty() ? translatable(datasetLabel.empty() ? scenario.dataset.id : datasetLabel)
-                                        : TextArgument(std::filesystem::path(path).filename().string())}});
-    }
-    if (isShared("model.id") && isShared("model.layers") && isShared("model.backbone") &&
-        !(scenario.model.id.empty() && scenario.model.backbone.empty())) {
-        labels.push_back(modelLabel(scenario.model));
-    }
-    return labels;
+    return buildRunReport(*run);
 }
 
 }  // namespace gossip::report

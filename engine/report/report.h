@@ -29,34 +29,17 @@ struct Document {
     std::vector<LocalizedText> chartContext = {};  ///< What a chart needs besides `conditions` to stand on its own.
 };
 
-/// Names the dataset and the model for the caption of a chart, except those that one of \p variedKeys changes.
-/// \param datasetLabel  The display name of a built-in dataset.
-std::vector<LocalizedText> dataAndModelLabels(const Scenario& scenario, const std::string& datasetLabel,
-                                              const std::vector<std::string>& variedKeys = {});
-
 /// The choices that apply only to the report of a study. Each text may be empty.
 struct StudyReportOptions {
-    std::string title;
-    std::string author;
-    std::string company;
+    std::string title = {};
+    std::string author = {};
+    std::string company = {};
     bool hasImages = false;  ///< Shows test images on page 1, which then leave this computer with the report.
-};
-
-/// Inputs to a report that the folder does not contain.
-struct Options {
-    ProductionAssumptions line;  ///< The prices of a study.
-    /// Set to datasets::isSynthetic(). It is injected because the engine does not depend on the datasets module.
-    bool (*isSynthetic)(const DatasetSpec& data) = nullptr;
-    /// Set to datasets::datasetLabel(), for the same reason.
-    std::string (*datasetLabel)(const DatasetSpec& data) = nullptr;
-    /// Set to datasets::areBuiltInClasses(). Only such class names are translated.
-    bool (*areBuiltInClasses)(const std::vector<std::string>& names) = nullptr;
-    StudyReportOptions study = {};
+    ProductionAssumptions prices = {};  ///< Unless they are blank, they replace those in the folder.
 };
 
 /// Builds the report for a run, comparison or study folder, which may be incomplete. Blocks while reading the folder.
-/// If `options.line` has prices, they replace those in a study's folder.
-Result<Document> buildReport(const std::string& folder, const Options& options = {});
+Result<Document> buildReport(const std::string& folder, const StudyReportOptions& options = {});
 
 /// Returns the charts that sum up a report: its curves over time or, if it has none, its first figure.
 std::vector<Figure> mainChartsOf(const Document& document);

@@ -34,12 +34,11 @@ Blocks runAnswer(const RunReportData& run);
 Section summarySection(const RunReportData& run);
 Section curvesSection(const RunReportData& run);
 /// Shows the confusion matrix of the exported model, and the scores that follow from it.
-Section classesSection(const RunReportData& run, const Options& options);
+Section classesSection(const RunReportData& run);
 
 /// The information needed to reproduce an experiment.
 struct ReproductionInfo {
     const Scenario& scenario;
-    std::string datasetLabel;  ///< Display name of the dataset.
     std::string versions;
     std::string machine;
     std::string commandLine;  ///< Shell command that repeats the experiment.

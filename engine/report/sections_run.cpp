@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/catalog.h"
 #include "engine/core/spec/fault_kinds.h"
 #include "engine/core/text/format.h"
 #include "engine/exchange/network/active_faults.h"
@@ -235,13 +236,13 @@ Section curvesSection(const RunReportData& run)
     return section;
 }
 
-Section classesSection(const RunReportData& run, const Options& options)
+Section classesSection(const RunReportData& run)
 {
     constexpr std::size_t kMaxClassRows = 24;
     if (!run.summary.evaluation) {
         return {};
     }
-    const bool isBuiltIn = options.areBuiltInClasses != nullptr && options.areBuiltInClasses(run.files.classNames);
+    const bool isBuiltIn = datasets::areBuiltInClasses(run.files.classNames);
     return withSinglePcNote({{GOSSIP_TEXT("The exported model, by class"), {}},
                              {classTable(run.summary.classes, isBuiltIn, kMaxClassRows),
                               FigureRow{{confusionFigure(run.summary, isBuiltIn)}}}},

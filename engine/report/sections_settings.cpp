@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/catalog.h"
 #include "engine/core/spec/data_path.h"
 #include "engine/core/text/format.h"
 #include "engine/report/report_format.h"
@@ -24,9 +25,8 @@ LocalizedText settingValueOf(const ReproductionInfo& reproduction, const std::st
     if (path == "dataset.id" && !datasetPath.empty()) {
         return verbatim(std::filesystem::path(datasetPath).filename().string());
     }
-    return path == "dataset.id" && !reproduction.datasetLabel.empty()
-               ? LocalizedText{reproduction.datasetLabel, {}}
-               : valueLabel(path, fieldValue(withoutFolders(reproduction.scenario), path));
+    return path == "dataset.id" ? LocalizedText{datasets::labelOf(reproduction.scenario.dataset), {}}
+                                : valueLabel(path, fieldValue(withoutFolders(reproduction.scenario), path));
 }
 
 /// Returns true if the key has a row in ReproductionInfo::armRows.

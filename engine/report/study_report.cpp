@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/report/study_report.h"
 
+#include "datasets/catalog/catalog.h"
 #include "engine/core/text/utf8.h"
 #include "engine/experiment/study/study_page.h"
 #include "engine/report/report_format.h"
@@ -53,14 +54,14 @@ StudyPage abridgedPage(const Study& study)
 }
 
 /// Returns the name of the data. It omits the path, because the user's folder structure is private.
-TextArgument studyDataName(const Study& study, const Options& options)
+TextArgument studyDataName(const Study& study)
 {
     if (study.data.isOnSeveralPcs && !study.scenario.title.empty()) {
         return study.scenario.title.begin()->second;  // It names the sites, whereas the path is that of one of them.
     }
     const DatasetSpec& data = study.scenario.dataset;
     if (data.path.empty()) {
-        return options.datasetLabel != nullptr ? translatable(options.datasetLabel(data)) : data.id;
+        return translatable(datasets::labelOf(data));
     }
     const std::filesystem::path path(data.path);
     return truncateForDisplay((path.has_filename() ? path : path.parent_path()).filename().string(),
@@ -115,14 +116,14 @@ LocalizedText studyQuestion()
     return {GOSSIP_TEXT("How well can a model inspect these parts?"), {}};
 }
 
-Document buildStudyReport(const Study& study, StudyImages images, const Options& options)
+Document buildStudyReport(const Study& study, StudyImages images, const StudyReportOptions& options)
 {
     Document document;
-    if (!options.study.title.empty()) {
-        document.title = {{"en", truncateForDisplay(options.study.title, kMaxStudyTitleLength)}};
+    if (!options.title.empty()) {
+        document.title = {{"en", truncateForDisplay(options.title, kMaxStudyTitleLength)}};
     }
-    document.kind = {GOSSIP_TEXT("Study report: %1"), {studyDataName(study, options)}};
-    document.conditions = bylineOf(options.study);
+    document.kind = {GOSSIP_TEXT("Study report: %1"), {studyDataName(study)}};
+    document.conditions = bylineOf(options);
     document.date = formatLocalDate(std::chrono::system_clock::now());
     document.scenario = study.scenario;
     document.studyPage = abridgedPage(study);

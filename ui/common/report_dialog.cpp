@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/report_dialog.h"
 
-#include "datasets/catalog/catalog.h"
 #include "engine/report/export/run_export.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
@@ -39,7 +38,7 @@ constexpr std::chrono::seconds kReportProgressDelay{1};
 constexpr int kReportDialogWidth = 560;
 
 /// Writes the workbook if \p path ends in .xlsx, and otherwise the PDF.
-gossip::Result<void> writeStudyFile(const std::string& folder, const gossip::report::Options& options,
+gossip::Result<void> writeStudyFile(const std::string& folder, const gossip::report::StudyReportOptions& options,
                                     const QString& path, const std::string& language)
 {
     if (path.endsWith(QLatin1String(".xlsx"), Qt::CaseInsensitive)) {
@@ -52,15 +51,6 @@ gossip::Result<void> writeStudyFile(const std::string& folder, const gossip::rep
 }
 
 }  // namespace
-
-gossip::report::Options windowReportOptions()
-{
-    gossip::report::Options options;
-    options.isSynthetic = gossip::datasets::isSynthetic;
-    options.datasetLabel = gossip::datasets::labelOf;
-    options.areBuiltInClasses = gossip::datasets::areBuiltInClasses;
-    return options;
-}
 
 ReportDialog::ReportDialog(std::string folder, bool hasImages, QWidget* parent)
     : QDialog(parent),
@@ -220,12 +210,10 @@ void ReportDialog::askForPathAndGenerate()
 void ReportDialog::generate(const QString& path)
 {
     const std::string language = m_language->currentData().toString().toStdString();
-    gossip::report::Options options = windowReportOptions();
-    options.study = studyOptions();
     m_writtenPath.clear();
     m_status->clear();
     m_progressDelay.start();
-    m_job.start([this, folder = m_folder, options, path, language]() -> BackgroundJob::Completion {
+    m_job.start([this, folder = m_folder, options = studyOptions(), path, language]() -> BackgroundJob::Completion {
         const gossip::Result<void> written = writeStudyFile(folder, options, path, language);
         return [this, written, path] {
             m_writtenPath = written ? path : QString();

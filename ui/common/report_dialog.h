@@ -20,9 +20,6 @@ class QPushButton;
 
 namespace gossip::ui {
 
-/// Returns the options that all reports of the window share: the names of the built-in data.
-gossip::report::Options windowReportOptions();
-
 /// A dialog that asks for the language, format and content of a study's report, writes it in the background, and offers
 /// to open it. It remembers the author and the company, and proposes a new file so that one click saves. The report
 /// uses the prices in the study's folder.

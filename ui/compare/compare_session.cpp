@@ -6,7 +6,6 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"
 #include "ui/common/recent_files.h"
-#include "ui/common/report_dialog.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/report/report_file.h"
 
@@ -38,7 +37,7 @@ Result<void> writeComparisonFile(const ComparisonResult& result, const std::stri
         return error(QT_TRANSLATE_NOOP("engine", "%1: the file extension selects the format; use one of %2"),
                      {path.toStdString(), ".pdf, .csv, .xlsx, .png, .svg"});
     }
-    Result<report::Document> document = report::buildReport(folder, windowReportOptions());
+    Result<report::Document> document = report::buildReport(folder);
     GOSSIP_TRY(document);
     if (!isChart) {
         return writeReport(*document, path.toStdString(), language);

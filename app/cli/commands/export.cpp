@@ -6,7 +6,6 @@
 #include "cli/common/terminal_format.h"
 #include "cli/document_file.h"
 #include "cli/shared_options.h"
-#include "datasets/catalog/catalog.h"
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/experiment/experiment.h"
@@ -37,7 +36,7 @@ struct ExportArguments {
     std::string site;
     std::optional<double> falseAlarmRate;
     bool heatMap = false;
-    report::Options pdf;
+    report::StudyReportOptions pdf;
 };
 
 constexpr const char* kPdfOptionGroup = "PDF";
@@ -127,16 +126,6 @@ Result<int> exportFromStudy(const ExportArguments& arguments)
     return printOutput(arguments.file + "\n");
 }
 
-/// Builds the report of the folder, with the names of the built-in data.
-Result<report::Document> reportToExport(const ExportArguments& arguments)
-{
-    report::Options options = arguments.pdf;
-    options.isSynthetic = datasets::isSynthetic;
-    options.datasetLabel = datasets::labelOf;
-    options.areBuiltInClasses = datasets::areBuiltInClasses;
-    return report::buildReport(arguments.folder, options);
-}
-
 /// Exports a folder to a file for another program. Returns the exit code.
 Result<int> exportCommand(const CLI::App& command, const ExportArguments& arguments)
 {
@@ -156,7 +145,7 @@ Result<int> exportCommand(const CLI::App& command, const ExportArguments& argume
         return exportFromStudy(arguments);
     }
     if (isPdf || arguments.file.ends_with(".svg") || arguments.file.ends_with(".png")) {
-        const Result<report::Document> document = reportToExport(arguments);
+        const Result<report::Document> document = report::buildReport(arguments.folder, arguments.pdf);
         GOSSIP_TRY(document);
         const Result<void> written = writeDocument(*document, arguments.file, arguments.language);
         return written ? kExitDone : printDiagnostic(written.error().str(), isPdf ? kExitFailed : kExitBadInput);
@@ -208,13 +197,13 @@ void addExportCommand(CLI::App& app, int& exitCode)
     command->add_flag("--heat-map", arguments->heatMap, "For a study's model: add the heat map as a second output");
     addLanguageOption(*command, arguments->language);
     command->option_defaults()->group(kPdfOptionGroup);
-    report::StudyReportOptions& study = arguments->pdf.study;
+    report::StudyReportOptions& study = arguments->pdf;
     command->add_flag("--images", study.hasImages,
                       "For a study's PDF: include examples of test images; anyone who gets the report can see them");
     command->add_option("--title", study.title, "For a study's PDF: the title (default: the study's question)");
     command->add_option("--author", study.author, "For a study's PDF: the author");
     command->add_option("--company", study.company, "For a study's PDF: the company or department");
-    addPricesOption(*command, arguments->pdf.line);
+    addPricesOption(*command, study.prices);
     std::string formats = "Formats:\n";
     formats += labeledText("  .pdf", "A report. Prices given here replace those stored with a study", 16, 80);
     for (const ExportFormat& format : exportFormats()) {

@@ -17,9 +17,9 @@ using namespace gossip::test;
 
 namespace {
 
-report::Document read(const std::string& folder, const report::Options& options = {})
+report::Document read(const std::string& folder)
 {
-    Result<report::Document> document = report::buildReport(folder, options);
+    Result<report::Document> document = report::buildReport(folder);
     if (!document) {
         qFatal("%s", document.error().str().c_str());
     }

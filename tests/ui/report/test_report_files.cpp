@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the report files by reading them back with independent programs.
-#include "datasets/catalog/catalog.h"
 #include "engine/run/scenario/provenance.h"
 #include "tests/support/programs.h"
 #include "tests/support/report_blocks.h"
@@ -251,9 +250,7 @@ void TestReportFiles::onlyBuiltInClassNamesAreTranslated()
         Scenario scenario = crashing();
         scenario.stop.seconds = 0.1;
         (*Run::start(scenario, data, {.folder = folder, .threads = 2}))->wait();
-        report::Options options;
-        options.areBuiltInClasses = datasets::areBuiltInClasses;
-        const Result<void> written = writeReport(*report::buildReport(folder, options), folder + ".pdf", "ja");
+        const Result<void> written = writeReport(*report::buildReport(folder), folder + ".pdf", "ja");
         return written ? textOf(QString::fromStdString(folder + ".pdf")) : QString();
     };
     const ReportLanguage japanese("ja");

@@ -167,8 +167,7 @@ void TestStudyReport::fourPagesSufficeForAnyData()
 {
     for (const auto& [code, letter] : {std::pair("en", "W"), std::pair("ja", "傷")}) {
         const std::string name = QString(letter).repeated(500).toStdString();
-        report::Options options;
-        options.study = {.title = name, .author = name, .company = name};
+        const report::StudyReportOptions options{.title = name, .author = name, .company = name};
         const report::Document document = report::buildStudyReport(largeStudy(name), sampleStudyImages(), options);
         const QStringList pages = pagesOf(write(document, "large.pdf", code));
         QVERIFY2(pages.size() <= 4, qPrintable(QString::number(pages.size())));
@@ -201,9 +200,7 @@ void TestStudyReport::givenPricesReplaceTheStoredOnes()
 {
     const ReportLanguage english("en");
     const auto pageWith = [&](const ProductionAssumptions& prices) {
-        report::Options options;
-        options.line = prices;
-        return textsOf(*report::buildReport(m_folder, options)->studyPage, english);
+        return textsOf(*report::buildReport(m_folder, {.prices = prices})->studyPage, english);
     };
     const QStringList unpriced = textsOf(studyPage(*setStudyPrices(m_folder, {})), english);
     const QStringList priced = pageWith(somePrices(7000.0));

@@ -4,7 +4,6 @@
 #include "engine/report/export/run_export.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"
-#include "ui/common/report_dialog.h"
 #include "ui/common/save_dialog.h"
 #include "ui/lab/inspect/run_model.h"
 #include "ui/report/report_file.h"
@@ -37,9 +36,8 @@ ExportTask makeExportTask(RunExporter::Kind kind, const LabRun& run, const std::
     if (kind == RunExporter::Kind::csv) {
         return [folder, path] { return exportFolder(folder, path); };
     }
-    return [folder, path, options = windowReportOptions(),
-            language = Language::current().toStdString()]() -> ExportResult {
-        const Result<report::Document> document = report::buildReport(folder, options);
+    return [folder, path, language = Language::current().toStdString()]() -> ExportResult {
+        const Result<report::Document> document = report::buildReport(folder);
         GOSSIP_TRY(document);
         const auto write = hasReportExtension(path) ? writeReport : writeCharts;
         GOSSIP_TRY(write(*document, path, language));
