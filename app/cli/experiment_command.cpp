@@ -192,9 +192,8 @@ Result<int> runExperiment(ExperimentPlan plan, const ExperimentArguments& argume
     }
     if (!outcome.problems.empty()) {
         const ExperimentProblem& first = outcome.problems.front();
-        return printDiagnostic(std::to_string(outcome.problems.size()) +
-                                   " runs could not be completed. The first was " + first.name + ": " +
-                                   first.reason.str(),
+        return printDiagnostic("Runs that could not be completed: " + std::to_string(outcome.problems.size()) +
+                                   ". The first was " + first.name + ": " + first.reason.str(),
                                kExitFailed);
     }
     const bool allFailed =

@@ -28,14 +28,21 @@ std::string summaryRow(const std::string& name, const std::string& value)
     return labeledText(name, value, kSummaryIndent);
 }
 
+/// Formats "1 worker" or "8 workers".
+std::string counted(std::uint64_t count, const std::string& noun)
+{
+    return formatCount(count) + " " + noun + (count == 1 ? "" : "s");
+}
+
 std::string workersText(const Scenario& resolved, const Summary& summary)
 {
     const auto threads = std::uint64_t(summary.threads);
     const auto workers = std::uint64_t(effectiveWorkerCount(resolved));
+    if (resolved.clock == Clock::distributed) {
+        return counted(workers, "worker") + " on " + counted(resolved.nodes.hosts.size(), "PC");
+    }
     const bool areShared = threads > 0 && workers > threads;  // A summary that was read back has no thread count.
-    const std::string share =
-        areShared ? " sharing " + formatCount(threads) + (threads == 1 ? " thread" : " threads") : "";
-    return formatCount(workers) + (workers == 1 ? " worker" : " workers") + share;
+    return counted(workers, "worker") + (areShared ? " sharing " + counted(threads, "thread") : "");
 }
 
 std::string warningRows(const Scenario& resolved, const Summary& summary, const std::string& folder)
@@ -176,11 +183,7 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
     text += warningRows(resolved, summary, folder);
     text += summaryRow(
         "Conditions",
-        resolved.protocol.id + ", " +
-            (resolved.clock == Clock::distributed ? formatCount(resolved.workers.count) + " workers on " +
-                                                        formatCount(resolved.nodes.hosts.size()) + " PCs"
-                                                  : workersText(resolved, summary)) +
-            ", seed " + std::to_string(resolved.seed) +
+        resolved.protocol.id + ", " + workersText(resolved, summary) + ", seed " + std::to_string(resolved.seed) +
             (resolved.clock == Clock::simulated ? ", simulated time" : ", " + clockName(resolved.clock) + " clock"));
     text += resolved.model.init.empty() ? "" : initialModelRow(resolved, folder);
     text += blocksText(report::runMetrics(resolved, summary));

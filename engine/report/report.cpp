@@ -48,6 +48,11 @@ bool isSynthetic(const Scenario& scenario)
     return scenario.workload == Workload::training && datasets::isSynthetic(scenario.dataset);
 }
 
+LocalizedText markedIfSynthetic(const LocalizedText& kind, const Scenario& scenario)
+{
+    return isSynthetic(scenario) ? LocalizedText{GOSSIP_TEXT("%1 (synthetic data)"), {kind}} : kind;
+}
+
 /// Names the dataset and the model for the caption of a chart, except those that one of \p variedKeys changes.
 std::vector<LocalizedText> dataAndModelLabels(const Scenario& scenario, const std::vector<std::string>& variedKeys = {})
 {
@@ -101,14 +106,16 @@ std::vector<LocalizedText> warningsOf(const RunReportData& run)
 Document buildRunReport(const RunReportData& run)
 {
     const Scenario& scenario = run.scenario();
-    Document document{
-        .title = titleOf(scenario),
-        .kind = {isSynthetic(scenario) ? GOSSIP_TEXT("Run report (synthetic data)") : GOSSIP_TEXT("Run report"), {}},
-        .conditions = {GOSSIP_TEXT("%1 · %2 workers · %3 · seed %4"),
-                       {protocolLabel(scenario.protocol.id), std::to_string(scenario.workers.count),
-                        translatable(clockName(scenario)), std::to_string(scenario.seed)}},
-        .date = modificationDateOf(run.folder, "metrics.csv"),
-        .scenario = scenario};
+    const int count = effectiveWorkerCount(scenario);
+    const LocalizedText workers{count == 1 ? GOSSIP_TEXT("1 worker") : GOSSIP_TEXT("%1 workers"),
+                                {std::to_string(count)}};
+    Document document{.title = titleOf(scenario),
+                      .kind = markedIfSynthetic({GOSSIP_TEXT("Run report"), {}}, scenario),
+                      .conditions = {GOSSIP_TEXT("%1 · %2 · %3 · seed %4"),
+                                     {protocolLabel(scenario.protocol.id), workers, translatable(clockName(scenario)),
+                                      std::to_string(scenario.seed)}},
+                      .date = modificationDateOf(run.folder, "metrics.csv"),
+                      .scenario = scenario};
     document.chartContext = dataAndModelLabels(scenario);
     Blocks& blocks = document.blocks;
     addParagraph(blocks, Paragraph::Kind::warning, warningsOf(run));
@@ -170,11 +177,12 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     const ExperimentPlan& plan = result.plan;
     const ArmResult& featured = featuredArm(result);
     const Scenario scenario = *trialScenario(plan, featured.firstRun);
-    const std::string arms = std::to_string(result.arms.size());
+    const bool hasRivals = result.arms.size() > 1;
+    const LocalizedText kind{hasRivals ? GOSSIP_TEXT("Comparison of %1 variants")
+                                       : GOSSIP_TEXT("Report on one variant"),
+                             {std::to_string(result.arms.size())}};
     Document document{.title = titleOf(scenario),
-                      .kind = {isSynthetic(scenario) ? GOSSIP_TEXT("Comparison of %1 variants on synthetic data")
-                                                     : GOSSIP_TEXT("Comparison of %1 variants"),
-                               {arms}},
+                      .kind = markedIfSynthetic(kind, scenario),
                       .conditions = {GOSSIP_TEXT("%1 · seeds: %2"),
                                      {translatable(clockName(scenario)), std::to_string(plan.seeds.size())}},
                       .date = modificationDateOf(folder, "runs.csv"),
@@ -190,14 +198,16 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
         warnings.insert(warnings.begin(), note);
         document.chartContext.push_back(note);
     }
-    const LocalizedText question{
-        result.ranksByTime    ? GOSSIP_TEXT("Which of %1 settings reaches the target accuracy first?")
-        : result.isTraining() ? GOSSIP_TEXT("Which of %1 settings gives the most accurate model?")
-                              : GOSSIP_TEXT("Which of %1 settings gives the smallest consensus distance?"),
-        {arms}};
+    const LocalizedText question{result.ranksByTime ? GOSSIP_TEXT("Which variant reaches the target accuracy first?")
+                                 : result.isTraining()
+                                     ? GOSSIP_TEXT("Which variant gives the most accurate model?")
+                                     : GOSSIP_TEXT("Which variant gives the smallest consensus distance?"),
+                                 {}};
     Blocks& blocks = document.blocks;
     addParagraph(blocks, Paragraph::Kind::warning, warnings);
-    addParagraph(blocks, Paragraph::Kind::question, {question});
+    if (hasRivals) {
+        addParagraph(blocks, Paragraph::Kind::question, {question});
+    }
     addParagraph(blocks, Paragraph::Kind::headline, {result.verdict});
     blocks.emplace_back(Description{scenario.description});
 

@@ -110,10 +110,11 @@ void addRunTarget(const Summary& summary, RankedMetrics& metrics)
 void addRunErrors(const Scenario& scenario, const Summary& summary, RankedMetrics& metrics)
 {
     if (const std::optional<RunScore> score = finalScore(scenario, summary); score && score->worstClass) {
-        metrics.details.push_back(namedValue(GOSSIP_TEXT("Worst class"),
-                                             verbatim(formatPercent(*score->worstClass->localRecall)),
-                                             {GOSSIP_TEXT("recall of “%1” in the local models"),
-                                              {classLabel(score->worstClass->name, scenario.dataset.path.empty())}}));
+        metrics.details.push_back(
+            namedValue(GOSSIP_TEXT("Worst class"), verbatim(formatPercent(*score->worstClass->localRecall)),
+                       {effectiveWorkerCount(scenario) > 1 ? GOSSIP_TEXT("recall of “%1” in the local models")
+                                                           : GOSSIP_TEXT("recall of “%1”"),
+                        {classLabel(score->worstClass->name, scenario.dataset.path.empty())}}));
     }
     const auto add = [&metrics](const char* name, const std::optional<Proportion>& share) {
         if (share) {

@@ -58,15 +58,16 @@ LineFigure accuracyLines(const RunReportData& run)
             own.push_back({record.metrics.timeS, *local});
         }
     }
+    const bool hasSeveralModels = effectiveWorkerCount(scenario) > 1;
     LineFigure figure{.title = {GOSSIP_TEXT("%1 over time"), {translatable(metricTitle(run.metric()))}},
                       .x = timeAxis(scenario),
                       .y = accuracyAxis(scenario),
-                      .lines = {{{GOSSIP_TEXT("Local models (mean)"), {}},
+                      .lines = {{{hasSeveralModels ? GOSSIP_TEXT("Local models (mean)") : GOSSIP_TEXT("Test set"), {}},
                                  colorRoleOf(scenario.protocol.id),
                                  downsamplePoints(own),
                                  dashPatternOf(scenario.protocol.id)}},
                       .faultSpans = run.faultSpans};
-    if (!averaged.empty() && scenario.workers.count > 1) {
+    if (!averaged.empty() && hasSeveralModels) {
         figure.lines.push_back({{GOSSIP_TEXT("Averaged model"), {}}, ColorRole::running, downsamplePoints(averaged)});
     }
     if (const double target = scenario.effectiveTargetAccuracy(); target > 0.0) {
@@ -230,8 +231,11 @@ Section curvesSection(const RunReportData& run)
     if (run.scenario().workload != Workload::training) {
         section.blocks = {FigureRow{{runCurve(run, CurveMetric::consensusDistance)}}};
     } else if (std::ranges::any_of(run.files.records, isEvaluated)) {
-        section.blocks = {FigureRow{{accuracyLines(run)}},
-                          FigureRow{{runCurve(run, CurveMetric::loss), runCurve(run, CurveMetric::consensusDistance)}}};
+        FigureRow details{{runCurve(run, CurveMetric::loss)}};
+        if (effectiveWorkerCount(run.scenario()) > 1) {
+            details.figures.emplace_back(runCurve(run, CurveMetric::consensusDistance));
+        }
+        section.blocks = {FigureRow{{accuracyLines(run)}}, details};
     }
     return section;
 }

@@ -174,8 +174,8 @@ Section limitationsSection(const LimitationsInput& input)
                             {}}
             : LocalizedText{
                   GOSSIP_TEXT(
-                      "All %1 workers shared one PC's processor, so the times cannot be used to compare protocols."),
-                  {std::to_string(scenario.workers.count)}});
+                      "The workers shared one PC's processor, so the times cannot be used to compare protocols."),
+                  {}});
     const std::optional<RunScore> score =
         input.run != nullptr ? finalScore(scenario, input.run->summary) : std::nullopt;
     if (score && score->interval) {

@@ -2710,16 +2710,8 @@
         <translation>この実行は途中で終了しました。</translation>
     </message>
     <message>
-        <source>Run report (synthetic data)</source>
-        <translation>評価報告書（合成データ）</translation>
-    </message>
-    <message>
         <source>Run report</source>
         <translation>評価報告書</translation>
-    </message>
-    <message>
-        <source>%1 · %2 workers · %3 · seed %4</source>
-        <translation>%1 · PC %2台 · %3 · シード%4</translation>
     </message>
     <message>
         <source>This comparison is incomplete. Only the finished runs are counted.</source>
@@ -2806,10 +2798,6 @@
         <translation>学習は実際に行っていますが、時間は仮定に基づく試算です。方式の比較を目的としており、実機での所要時間を保証するものではありません。</translation>
     </message>
     <message>
-        <source>All %1 workers shared one PC&apos;s processor, so the times cannot be used to compare protocols.</source>
-        <translation>%1台分の処理を1台のPCで実行したため、時間は方式の比較には使用できません。</translation>
-    </message>
-    <message>
         <source>Test set size.</source>
         <translation>テストデータ数：</translation>
     </message>
@@ -2856,14 +2844,6 @@
     <message>
         <source>The data are synthetic. The results say nothing about real products.</source>
         <translation>合成データによる結果のため、実際の製品には当てはまりません。</translation>
-    </message>
-    <message>
-        <source>Which of %1 settings gives the smallest consensus distance?</source>
-        <translation>コンセンサス距離が最小となる設定の探索（%1通り）</translation>
-    </message>
-    <message>
-        <source>Which of %1 settings gives the most accurate model?</source>
-        <translation>正解率が最も高くなる設定の探索（%1通り）</translation>
     </message>
     <message>
         <source>Key concepts</source>
@@ -5762,10 +5742,6 @@
         <translation>%1 1か所に集約して学習する場合のデータ転送は、表には含まれますが、曲線には含まれません。</translation>
     </message>
     <message>
-        <source>Comparison of %1 variants on synthetic data</source>
-        <translation>%1条件の比較（合成データ）</translation>
-    </message>
-    <message>
         <source>Comparison of %1 variants</source>
         <translation>%1条件の比較</translation>
     </message>
@@ -5892,10 +5868,6 @@
     <message>
         <source>Every variant had %2 s. %1</source>
         <translation>どの条件も制限時間は%2秒です。%1</translation>
-    </message>
-    <message>
-        <source>Which of %1 settings reaches the target accuracy first?</source>
-        <translation>%1通りの設定のうち、目標の正解率に最も早く達するのはどれですか。</translation>
     </message>
     <message>
         <source>fastest</source>
@@ -6380,6 +6352,50 @@
     <message>
         <source>The exported model, by class</source>
         <translation>エクスポートされるモデルのクラス別の結果</translation>
+    </message>
+    <message>
+        <source>%1 (synthetic data)</source>
+        <translation>%1（合成データ）</translation>
+    </message>
+    <message>
+        <source>1 worker</source>
+        <translation>PC 1台</translation>
+    </message>
+    <message>
+        <source>%1 workers</source>
+        <translation>PC %1台</translation>
+    </message>
+    <message>
+        <source>Report on one variant</source>
+        <translation>1条件の評価報告書</translation>
+    </message>
+    <message>
+        <source>Which variant reaches the target accuracy first?</source>
+        <translation>目標の正解率に最も早く達するのは、どの条件ですか。</translation>
+    </message>
+    <message>
+        <source>Which variant gives the most accurate model?</source>
+        <translation>正解率が最も高くなるのは、どの条件ですか。</translation>
+    </message>
+    <message>
+        <source>Which variant gives the smallest consensus distance?</source>
+        <translation>コンセンサス距離が最も小さくなるのは、どの条件ですか。</translation>
+    </message>
+    <message>
+        <source>recall of “%1”</source>
+        <translation>「%1」の再現率</translation>
+    </message>
+    <message>
+        <source>Test set</source>
+        <translation>テストデータ</translation>
+    </message>
+    <message>
+        <source>The workers shared one PC&apos;s processor, so the times cannot be used to compare protocols.</source>
+        <translation>すべての処理を1台のPCで実行したため、時間は方式の比較には使用できません。</translation>
+    </message>
+    <message>
+        <source>%1 · %2 · %3 · seed %4</source>
+        <translation>%1 · %2 · %3 · シード%4</translation>
     </message>
 </context>
 <context>

@@ -120,6 +120,7 @@ private Q_SLOTS:
     void aModelThatHasNotLearnedIsNamedFirst();
     void aFaultInjectedByHandIsReported();
     void averagingHasNoAccuracy();
+    void oneWorkerOrVariantIsNotSpokenOfAsSeveral();
     void aComparisonIsReadBack();
     void damagedComparisonsAreReadAsFarAsTheyGo();
     void twoVariedKeysGiveAHeatMap();
@@ -228,6 +229,25 @@ void TestReport::averagingHasNoAccuracy()
     QVERIFY2(answerOf(document)[0].str().find("The final consensus distance is ") != std::string::npos,
              answerOf(document)[0].str().c_str());
     QCOMPARE(headingsOf(document), QStringList({"Summary", "Curves", "Setup"}));
+}
+
+void TestReport::oneWorkerOrVariantIsNotSpokenOfAsSeveral()
+{
+    const QRegularExpression plural(
+        QStringLiteral(R"((?<![\d,.])1 (worker|variant|setting|seed|site)s|local models|Which )"));
+    for (const char* setting : {"protocol.id=pooled", "workers.count=1"}) {
+        const QTemporaryDir dir;
+        const Scenario scenario = scenarioFrom(kSmallScenario, {setting});
+        for (const std::string& folder :
+             {runIn(dir, scenario), protocolsComparedIn(dir, {scenario.protocol.id}, {1}, scenario)}) {
+            const report::Document document = read(folder);
+            QStringList texts = textsOf(document);
+            texts << QString::fromStdString(document.kind.str()) << QString::fromStdString(document.conditions.str());
+            QCOMPARE(texts.filter(plural).join(u'\n'), QString());
+        }
+        // One model has no consensus distance.
+        QCOMPARE(report::mainChartsOf(read(dir.filePath("run").toStdString())).size(), std::size_t(2));
+    }
 }
 
 void TestReport::aComparisonIsReadBack()
