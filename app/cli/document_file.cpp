@@ -23,8 +23,7 @@ std::string orSystemLanguage(const std::string& language)
 
 Result<void> writeDocument(const report::Document& document, const std::string& file, const std::string& language)
 {
-    const auto writeFile = ui::hasReportExtension(file) ? ui::writeReport : ui::writeCharts;
-    return writeFile(document, file, orSystemLanguage(language));
+    return ui::writeReport(document, file, orSystemLanguage(language));
 }
 
 Result<TextTranslator> exportTranslator(const std::string& language)

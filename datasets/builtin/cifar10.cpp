@@ -5,6 +5,7 @@
 #include "datasets/io/byte_source.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/tar_reader.h"
+#include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <array>

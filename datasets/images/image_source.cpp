@@ -237,7 +237,8 @@ Result<void> ImageReading::readFolders()
     // In a set for object detection, all images lie in folders of one name, and each has a file of annotations.
     const auto isAlike = [this](const Sample& each) { return each.foundClass == manifest.samples[0].foundClass; };
     const auto isAnnotation = [](const std::string& name) {
-        return name.ends_with(".txt") || name.ends_with(".xml") || name.ends_with(".json");
+        const std::string extension = lowercaseExtension(name);
+        return extension == "txt" || extension == "xml" || extension == "json";
     };
     const bool isAnnotated =
         std::ranges::all_of(manifest.samples, isAlike) &&

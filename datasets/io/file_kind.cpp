@@ -3,6 +3,7 @@
 
 #include "datasets/io/byte_source.h"
 #include "datasets/io/file_names.h"
+#include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <array>
@@ -106,7 +107,7 @@ Result<FileKind> kindOfFile(const std::string& path)
     if (head.starts_with("PK\3\4") || head.starts_with("PK\5\6") || extension == "zip") {
         return kindOfZipFile(path);
     }
-    if (extension == "tar" || extension == "tgz" || path.ends_with(".tar.gz")) {
+    if (extension == "tar" || extension == "tgz" || toLowerAscii(path).ends_with(".tar.gz")) {
         return FileKind::tar;
     }
     if (!hasZeros || looksLikeTable(path) || extension == "txt") {

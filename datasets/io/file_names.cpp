@@ -56,12 +56,6 @@ void normalizeNames(std::vector<std::string>& names, const std::string& source)
     }
 }
 
-std::string lowercaseExtension(std::string_view name)
-{
-    const std::size_t dot = name.rfind('.');
-    return dot == std::string_view::npos || dot == 0 ? "" : toLowerAscii(name.substr(dot + 1));
-}
-
 bool isJunkFileName(std::string_view name)
 {
     static constexpr auto kNames = std::to_array<std::string_view>(
@@ -87,7 +81,7 @@ bool looksLikeImage(std::string_view name)
 bool looksLikeTable(std::string_view name)
 {
     static constexpr auto kEndings = std::to_array<std::string_view>({"csv", "tsv", "xlsx", "xlsm"});
-    name.remove_suffix(name.ends_with(".gz") ? 3 : 0);
+    name.remove_suffix(lowercaseExtension(name) == "gz" ? 3 : 0);
     return isOneOf(lowercaseExtension(name), kEndings);
 }
 

@@ -15,9 +15,6 @@ namespace gossip::datasets {
 /// characters. The names come from one system, so the encoding is detected from all of them together.
 void normalizeNames(std::vector<std::string>& names, const std::string& source);
 
-/// Returns the extension of a file name in lower case and without the dot; empty if there is none.
-std::string lowercaseExtension(std::string_view name);
-
 /// Returns true for hidden files and the clutter of operating systems and file servers, such as Thumbs.db and @eaDir.
 /// \param name  A single file or folder name without its parent folders.
 bool isJunkFileName(std::string_view name);

@@ -52,6 +52,8 @@ CONFINED = [
      r"engine/core/mutex\.h", ("ui/session/a.h", "QMutex m;"), "use gossip::Mutex, whose use clang checks"),
     (r'protocol\.id [!=]= "', r"$", ("engine/run/a.h", 'if (s.protocol.id == "gosgd")'),
      "ask ProtocolInfo what a protocol does, instead of comparing its name"),
+    (r'(ends_with|endsWith)\(\w*\(?"\.(csv|gz|json|onnx|pdf|png|safetensors|svg|xlsx)"|\.suffix\(\) [!=]=', r"$",
+     ("app/cli/a.cpp", 'file.ends_with(".png")'), "tell a format with lowercaseExtension(), because users also write X.PNG"),
 ]
 
 

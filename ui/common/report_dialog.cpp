@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/report_dialog.h"
 
+#include "engine/core/text/string_utils.h"
 #include "engine/report/export/run_export.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
@@ -41,7 +42,7 @@ constexpr int kReportDialogWidth = 560;
 gossip::Result<void> writeStudyFile(const std::string& folder, const gossip::report::StudyReportOptions& options,
                                     const QString& path, const std::string& language)
 {
-    if (path.endsWith(QLatin1String(".xlsx"), Qt::CaseInsensitive)) {
+    if (lowercaseExtension(path.toStdString()) == "xlsx") {
         GOSSIP_TRY(gossip::exportFolder(folder, path.toStdString(), {}, {translatorFor(language)}));
         return {};
     }
@@ -177,7 +178,8 @@ void ReportDialog::refresh()
     }
     m_destination->setText(QDir::toNativeSeparators(proposedPath()));
     // Once the file is saved, the status names it, and the name of a further copy would only confuse.
-    m_form->setRowVisible(m_destination, QFileInfo(m_writtenPath).suffix() != m_format->currentData().toString());
+    m_form->setRowVisible(m_destination, lowercaseExtension(m_writtenPath.toStdString()) !=
+                                             m_format->currentData().toString().toStdString());
     m_saveButton->setEnabled(!m_job.isBusy());
     m_generateButton->setEnabled(!m_job.isBusy());
     m_openButton->setVisible(!m_writtenPath.isEmpty() && !m_job.isBusy());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/compare_session.h"
 
+#include "engine/core/text/string_utils.h"
 #include "engine/report/comparison_report.h"
 #include "engine/report/export/run_export.h"
 #include "ui/common/engine_text.h"
@@ -27,24 +28,22 @@ Result<ComparisonResult> readComparisonResult(const std::string& folder)
 Result<void> writeComparisonFile(const ComparisonResult& result, const std::string& folder, const QString& path,
                                  const std::string& language)
 {
-    const QString suffix = QFileInfo(path).suffix().toLower();
-    if (suffix == u"csv" || suffix == u"xlsx") {
+    const std::string suffix = lowercaseExtension(path.toStdString());
+    if (suffix == "csv" || suffix == "xlsx") {
         GOSSIP_TRY(exportFolder(folder, path.toStdString()));
         return {};
     }
-    const bool isChart = suffix == u"png" || suffix == u"svg";
-    if (!isChart && suffix != u"pdf") {
+    const bool isChart = suffix == "png" || suffix == "svg";
+    if (!isChart && suffix != "pdf") {
         return error(QT_TRANSLATE_NOOP("engine", "%1: the file extension selects the format; use one of %2"),
                      {path.toStdString(), ".pdf, .csv, .xlsx, .png, .svg"});
     }
     Result<report::Document> document = report::buildReport(folder);
     GOSSIP_TRY(document);
-    if (!isChart) {
-        return writeReport(*document, path.toStdString(), language);
+    if (isChart) {  // An image has the report's caption, but only the chart that the page shows.
+        document->blocks = report::comparisonOverview(result);
     }
-    // An image has the report's caption, but only the chart that the page shows.
-    document->blocks = report::comparisonOverview(result);
-    return writeCharts(*document, path.toStdString(), language);
+    return writeReport(*document, path.toStdString(), language);
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 #include "ui/report/report_file.h"
 
 #include "engine/core/system/process.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/run/scenario/provenance.h"
 #include "ui/report/pdf_report.h"
 #include "ui/report/slide.h"
@@ -37,15 +38,10 @@ std::unique_ptr<QGuiApplication> ensureOffscreenApplication()
     return application;
 }
 
-bool endsWith(const std::string& path, const char* ending)
-{
-    return QString::fromStdString(path).endsWith(QLatin1String(ending), Qt::CaseInsensitive);
-}
-
 /// Fails if the text of a file would be drawn as boxes. SVG uses the fonts of the PC that shows it.
 Result<void> checkFontFor(const std::string& path, bool hasJapanese)
 {
-    const bool usesViewerFonts = endsWith(path, ".svg");
+    const bool usesViewerFonts = lowercaseExtension(path) == "svg";
     if (hasJapanese && !usesViewerFonts && QFontDatabase::families(QFontDatabase::Japanese).isEmpty()) {
         return error(QT_TRANSLATE_NOOP("engine", "Japanese text cannot be drawn, because no Japanese font is "
                                                  "installed. Install the package fonts-noto-cjk."));
@@ -90,13 +86,12 @@ TextTranslator translatorFor(const std::string& language)
     };
 }
 
-bool hasReportExtension(const std::string& path)
+Result<void> writeReport(const report::Document& document, const std::string& path, const std::string& language)
 {
-    return endsWith(path, ".pdf");
-}
-
-Result<void> writeCharts(const report::Document& document, const std::string& path, const std::string& language)
-{
+    const std::string extension = lowercaseExtension(path);
+    if (extension != "svg" && extension != "png") {
+        return writeRendered(document, path, language, std::bind_front(renderPdf, std::cref(document)));
+    }
     const std::vector<report::Figure> charts = report::mainChartsOf(document);
     if (charts.empty()) {
         return error(QT_TRANSLATE_NOOP("engine", "This folder has no charts. Use the folder of a run or comparison."));
@@ -106,13 +101,8 @@ Result<void> writeCharts(const report::Document& document, const std::string& pa
         for (const LocalizedText& part : document.chartContext) {
             slide.conditions += QStringLiteral(" · ") + texts.text(part);
         }
-        return endsWith(path, ".svg") ? renderSvg(slide, provenance) : renderPng(slide, provenance);
+        return extension == "svg" ? renderSvg(slide, provenance) : renderPng(slide, provenance);
     });
-}
-
-Result<void> writeReport(const report::Document& document, const std::string& path, const std::string& language)
-{
-    return writeRendered(document, path, language, std::bind_front(renderPdf, std::cref(document)));
 }
 
 }  // namespace gossip::ui

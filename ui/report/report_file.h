@@ -10,20 +10,13 @@
 /// Writes reports to files. This header uses no Qt types, so that the command-line program can include it.
 namespace gossip::ui {
 
-/// Writes a report as PDF. An existing file is replaced only once the new one is complete. Needs no display.
-/// Threading: may be called from any thread. Blocks for a few tenths of a second.
-/// \param language "ja" or "en", independent of the system language.
+/// Writes a report as PDF or, if \p path ends in .svg or .png, its report::mainChartsOf() as one image. An existing
+/// file is replaced only once the new one is complete. Needs no display. Threading: may be called from any thread.
+/// Blocks for a few tenths of a second. \param language "ja" or "en", independent of the system language.
 Result<void> writeReport(const report::Document& document, const std::string& path, const std::string& language);
-
-/// Writes report::mainChartsOf() as one image: SVG or PNG, depending on the file extension. Otherwise like
-/// writeReport().
-Result<void> writeCharts(const report::Document& document, const std::string& path, const std::string& language);
 
 /// Returns the function with which exportFolder() translates into "ja" or "en". It must be used by one thread only.
 TextTranslator translatorFor(const std::string& language);
-
-/// Returns true if \p path has the extension of a report, .pdf.
-bool hasReportExtension(const std::string& path);
 
 /// Makes the fonts of the Windows zip available. Call it once, after the application has been created.
 void loadBundledFonts();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/path_opener.h"
 
+#include "engine/core/text/string_utils.h"
 #include "engine/experiment/experiment.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/recent_files.h"
@@ -59,8 +60,9 @@ PathOpener::Outcome PathOpener::openPath(const QString& path)
         return openRunFolder(path);
     }
     const QString parent = info.absolutePath();
-    const bool isResultJson = info.fileName() == u"summary.json" || path.endsWith(u".onnx.json");
-    if (info.suffix() == u"json" && !isResultJson) {
+    const bool isResultJson =
+        info.fileName() == u"summary.json" || lowercaseExtension(info.completeBaseName().toStdString()) == "onnx";
+    if (lowercaseExtension(path.toStdString()) == "json" && !isResultJson) {
         return openScenario(path);
     }
     // Any file that a run has written (metrics.csv, model.onnx, checkpoint/state) stands for its folder.

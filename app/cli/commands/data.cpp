@@ -12,6 +12,7 @@
 #include "engine/core/system/atomic_file.h"
 #include "engine/core/system/files.h"
 #include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/experiment/proposal/import_export.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/model_label.h"
@@ -194,7 +195,7 @@ int dataCommand(const DataArguments& arguments)
 {
     for (const std::string& output : {arguments.csv, arguments.scenario}) {
         if (const Result<void> kept = platform::checkKeepsInput(output, arguments.path);
-            !kept && !output.ends_with(".json")) {
+            !kept && lowercaseExtension(output) != "json") {
             return printDiagnostic(kept.error().str(), kExitBadInput);
         }
     }

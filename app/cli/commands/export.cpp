@@ -135,7 +135,8 @@ Result<int> exportCommand(const CLI::App& command, const ExportArguments& argume
         return printDiagnostic("--site, --false-alarms and --heat-map apply only to the model of a study",
                                kExitBadInput);
     }
-    const bool isPdf = toLowerAscii(arguments.file).ends_with(".pdf");
+    const std::string extension = lowercaseExtension(arguments.file);
+    const bool isPdf = extension == "pdf";
     for (const CLI::Option* option : command.get_options()) {
         if (!isPdf && option->get_group() == kPdfOptionGroup && option->count() > 0) {
             return printDiagnostic(option->get_name() + " applies only to a .pdf file", kExitBadInput);
@@ -144,7 +145,7 @@ Result<int> exportCommand(const CLI::App& command, const ExportArguments& argume
     if (isStudyModel) {
         return exportFromStudy(arguments);
     }
-    if (isPdf || arguments.file.ends_with(".svg") || arguments.file.ends_with(".png")) {
+    if (isPdf || extension == "svg" || extension == "png") {
         const Result<report::Document> document = report::buildReport(arguments.folder, arguments.pdf);
         GOSSIP_TRY(document);
         const Result<void> written = writeDocument(*document, arguments.file, arguments.language);
@@ -154,7 +155,7 @@ Result<int> exportCommand(const CLI::App& command, const ExportArguments& argume
     bool isKnown = false;
     for (const ExportFormat& format : exportFormats()) {
         extensions += std::string(format.extension) + ", ";
-        isKnown = isKnown || toLowerAscii(arguments.file).ends_with(format.extension);
+        isKnown = isKnown || format.extension == "." + extension;
     }
     if (!isKnown) {
         return printDiagnostic("\"" + arguments.file + "\" must end in " + extensions + ".pdf, .svg or .png",

@@ -53,7 +53,7 @@ struct StudyArguments {
 bool namesUserData(const std::string& path)
 {
     std::error_code unreadable;
-    return !path.ends_with(".json") && std::filesystem::exists(path, unreadable) && !isStudyFolder(path);
+    return lowercaseExtension(path) != "json" && std::filesystem::exists(path, unreadable) && !isStudyFolder(path);
 }
 
 /// Returns the scenario that is proposed for the user's data. On a terminal, it asks the open questions first, and

@@ -61,6 +61,12 @@ std::string toLowerAscii(std::string_view text)
     return small;
 }
 
+std::string lowercaseExtension(std::string_view name)
+{
+    const std::size_t dot = name.rfind('.');
+    return dot == std::string_view::npos || dot == 0 ? "" : toLowerAscii(name.substr(dot + 1));
+}
+
 std::optional<double> parseCsvNumber(std::string_view text)
 {
     if (text == "nan") {

@@ -21,6 +21,10 @@ std::string withoutFormula(const std::string& text);
 /// Converts ASCII letters to lower case and leaves all other bytes unchanged.
 std::string toLowerAscii(std::string_view text);
 
+/// Returns the extension of a file name in lower case and without the dot; empty if there is none. This is the one way
+/// to tell a format from a name that a user has chosen.
+std::string lowercaseExtension(std::string_view name);
+
 /// Parses all of \p text as a number, including "nan", "inf" and "-inf". Returns nullopt on
 /// failure.
 std::optional<double> parseCsvNumber(std::string_view text);

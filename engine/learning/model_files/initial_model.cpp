@@ -64,7 +64,7 @@ Result<InitFile> readInitFile(std::string path)
     }
     const Result<std::string> bytes = readModelBytes(path);
     GOSSIP_TRY(bytes);
-    if (toLowerAscii(path).ends_with(".onnx")) {
+    if (lowercaseExtension(path) == "onnx") {
         return readOnnxInit(*bytes, path);
     }
     Result<nn::StoredWeights> weights = nn::parseSafetensors(*bytes, path);

@@ -47,7 +47,7 @@ Result<std::vector<ExportedFile>> onnxFiles(const TrainedModel& model, const std
 
 Result<void> writeModel(const TrainedModel& model, const std::string& path)
 {
-    if (toLowerAscii(path).ends_with(".safetensors")) {
+    if (lowercaseExtension(path) == "safetensors") {
         const Result<std::string> bytes = toSafetensors(model);
         return bytes ? platform::writeFileAtomically(path, *bytes) : Result<void>(bytes.error());
     }

@@ -74,7 +74,7 @@ const std::vector<ExporterEntry>& exporterTable()
 
 const ExporterEntry* findExporter(const std::string& path)
 {
-    const std::string extension = toLowerAscii(std::filesystem::path(path).extension().string());
+    const std::string extension = "." + lowercaseExtension(path);
     const auto found = std::find_if(exporterTable().begin(), exporterTable().end(),
                                     [&](const ExporterEntry& format) { return format.info.extension == extension; });
     return found == exporterTable().end() ? nullptr : &*found;

@@ -71,6 +71,7 @@ private Q_SLOTS:
     void aPdfIsReadBackInBothLanguages();
     void theTextOfAPdfIsSearchable();
     void theExportCommandWritesCharts();
+    void anExtensionInCapitalsSelectsTheSameFormat();
     void aComparisonIsReadBackInBothLanguages();
     void anInterruptedRunIsReported();
     void nothingLeavesItsPage();
@@ -139,6 +140,18 @@ void TestReportFiles::theExportCommandWritesCharts()
     QCOMPARE(QImage(dir.filePath("protocols.png")).width(), 2560);
     QVERIFY(scenarioInProvenance(QImage(dir.filePath("protocols.png")).text(kProvenanceName).toStdString()));
     QVERIFY(exported(protocols, "missing/protocols.png").contains("Cannot write"));
+}
+
+void TestReportFiles::anExtensionInCapitalsSelectsTheSameFormat()
+{
+    const QTemporaryDir dir;
+    const QString folder = QString::fromStdString(runIn(dir, crashing()));
+    for (const auto& [name, start] : {std::pair("A.PDF", "%PDF-"), std::pair("A.PNG", "\x89PNG"),
+                                      std::pair("A.Svg", "<?xml"), std::pair("A.CSV", "time_s,")}) {
+        const Ended ended = cli({"export", folder, dir.filePath(name)});
+        QVERIFY2(ended.code == 0, qPrintable(ended.err));
+        QVERIFY2(contentOf(dir.filePath(name).toStdString()).startsWith(start), name);
+    }
 }
 
 void TestReportFiles::aComparisonIsReadBackInBothLanguages()
@@ -235,8 +248,6 @@ void TestReportFiles::writeFailuresAreReported()
     const Result<report::Document> document = report::buildReport(runIn(dir, crashing()));
     QVERIFY(document);
     QVERIFY(!writeReport(*document, "/nowhere/report.pdf", "en"));
-    QVERIFY(hasReportExtension("a.PDF"));
-    QVERIFY(!hasReportExtension("a.html"));
 }
 
 void TestReportFiles::onlyBuiltInClassNamesAreTranslated()

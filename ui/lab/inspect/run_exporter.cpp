@@ -39,8 +39,7 @@ ExportTask makeExportTask(RunExporter::Kind kind, const LabRun& run, const std::
     return [folder, path, language = Language::current().toStdString()]() -> ExportResult {
         const Result<report::Document> document = report::buildReport(folder);
         GOSSIP_TRY(document);
-        const auto write = hasReportExtension(path) ? writeReport : writeCharts;
-        GOSSIP_TRY(write(*document, path, language));
+        GOSSIP_TRY(writeReport(*document, path, language));
         return std::vector<LocalizedText>();
     };
 }
