@@ -6,6 +6,16 @@
 
 namespace gossip::cli {
 
+Result<void> refuseOptions(const CLI::App& command, std::initializer_list<const char*> names, const std::string& reason)
+{
+    for (const char* name : names) {
+        if (command.count(name) > 0) {
+            return error("%1 %2", {name, reason});
+        }
+    }
+    return {};
+}
+
 void addScenarioArgument(CLI::App& command, std::string& scenario, const std::string& otherwise)
 {
     command
@@ -62,6 +72,11 @@ void addPricesOption(CLI::App& command, ProductionAssumptions& prices)
         .add_option_function<std::string>(
             "--prices", read, "JSON file with parts per month, defect rate and cost of errors (see the manual)")
         ->type_name("FILE");
+}
+
+Result<void> refuseInspectionOptions(const CLI::App& command)
+{
+    return refuseOptions(command, {"--false-alarms", "--prices"}, "needs a good class, and these data have none");
 }
 
 void addLanguageOption(CLI::App& command, std::string& language)

@@ -6,12 +6,18 @@
 
 #include <CLI/CLI.hpp>
 
+#include <initializer_list>
 #include <optional>
 #include <string>
 #include <vector>
 
 /// Groups of options that several commands have. The variables that they fill must outlive the parsing.
 namespace gossip::cli {
+
+/// Fails if the user has given one of the options \p names, which would have no effect.
+/// \param reason  Follows the name of the option in the error, such as "applies only to a model".
+Result<void> refuseOptions(const CLI::App& command, std::initializer_list<const char*> names,
+                           const std::string& reason);
 
 /// Adds the required argument SCENARIO. \p otherwise ends its help with what else it may be.
 void addScenarioArgument(CLI::App& command, std::string& scenario, const std::string& otherwise = {});
@@ -25,6 +31,8 @@ void addQuietFlag(CLI::App& command, bool& quiet);
 void addFalseAlarmsOption(CLI::App& command, std::optional<double>& rate, const std::string& help);
 /// Adds --prices FILE.
 void addPricesOption(CLI::App& command, ProductionAssumptions& prices);
+/// Refuses --false-alarms and --prices, for data without a good class.
+Result<void> refuseInspectionOptions(const CLI::App& command);
 void addLanguageOption(CLI::App& command, std::string& language);
 /// Adds the options that say how to find the nodes of a cluster.
 void addDiscoveryOptions(CLI::App& command, NodeAgentOptions& agent);

@@ -92,8 +92,11 @@ Result<int> inviteCommand(const MemberArguments& arguments)
 }
 
 /// A new cluster has no node that could be asked or told.
-Result<int> initCommand(const MemberArguments& arguments)
+Result<int> initCommand(const CLI::App& command, const MemberArguments& arguments)
 {
+    if (arguments.names.empty()) {
+        GOSSIP_TRY(refuseOptions(command, {"--roles"}, "applies only to the PCs that are named after the folder"));
+    }
     const Result<Roles> roles = parseRoles(arguments.roles);
     const Result<void> possible = roles ? checkInitialMembers(arguments.names) : roles.error();
     GOSSIP_TRY(possible ? createCluster(arguments.net) : possible);
@@ -118,7 +121,7 @@ void addMemberCommands(CLI::App& cluster, int& exitCode)
 {
     const auto arguments = std::make_shared<MemberArguments>();
     CLI::App& init = *cluster.add_subcommand("init", "Create the owner's key and the signed member list");
-    init.callback([arguments, &exitCode] { exitCode = exitCodeOf(initCommand(*arguments)); });
+    init.callback([&init, arguments, &exitCode] { exitCode = exitCodeOf(initCommand(init, *arguments)); });
     init.add_option("FOLDER", arguments->net, "A new folder for the cluster, such as sites.net")->required();
     init.add_option("NAMES", arguments->names, "PCs to invite right away");
     CLI::App& invite =

@@ -153,6 +153,9 @@ Result<int> observeCommand(const ObserveArguments& arguments)
     if (!run) {
         return printDiagnostic(run.error().str(), kExitFailed);
     }
+    if (!run->usesUserDataset && !arguments.data.empty()) {
+        return error("--data applies only to a run on your data, and this run uses none");
+    }
     return run->usesUserDataset && arguments.data.empty() ? fetchResult(**agent, arguments)
                                                           : recordObservedRun(**agent, *run, arguments);
 }

@@ -148,8 +148,11 @@ std::string comparisonText(const ComparisonResult& result, const std::string& fo
 }
 
 /// Runs a comparison, or prints or continues the one in a folder. Returns the exit code.
-Result<int> compareCommand(CompareArguments arguments)
+Result<int> compareCommand(const CLI::App& command, CompareArguments arguments)
 {
+    if (arguments.common.dryRun) {
+        GOSSIP_TRY(refuseOptions(command, {"--out", "--jobs"}, "has no effect with --dry-run"));
+    }
     const DataLoader load = experimentLoader(arguments.common.quiet, DataWarnings::print);
     const auto print = [&arguments](const ExperimentOutcome& outcome, const std::string& folder) {
         const ComparisonResult result = comparisonResult(outcome, folder);
@@ -158,6 +161,10 @@ Result<int> compareCommand(CompareArguments arguments)
     const bool changesPlan = arguments.variesSomething() || !arguments.settings.empty() || !arguments.equal.empty() ||
                              arguments.tunes || (!arguments.seeds.empty() && !arguments.common.options.resume);
     if (!changesPlan && isComparisonFolder(arguments.source)) {
+        if (!arguments.common.options.resume) {
+            GOSSIP_TRY(refuseOptions(command, {"--jobs", "--threads"},
+                                     "applies to an existing comparison only with --resume"));
+        }
         Result<ExperimentOutcome> there = openExperiment(arguments.source, arguments.common);
         GOSSIP_TRY(there);
         if (!arguments.seeds.empty()) {
@@ -230,7 +237,7 @@ void addCompareCommand(CLI::App& app, int& exitCode)
         ->type_name("time|epochs");
     addExperimentOptions(*command, arguments->common);
     command->footer(kCompareHelp);
-    command->callback([arguments, &exitCode] { exitCode = exitCodeOf(compareCommand(*arguments)); });
+    command->callback([command, arguments, &exitCode] { exitCode = exitCodeOf(compareCommand(*command, *arguments)); });
 }
 
 }  // namespace gossip::cli

@@ -39,7 +39,6 @@ struct ExportArguments {
     report::StudyReportOptions pdf;
 };
 
-constexpr const char* kPdfOptionGroup = "PDF";
 constexpr OptionRange kWorkerIndexRange{0, 1e6};
 
 /// Parses "mean", "best" or a worker's index.
@@ -104,62 +103,93 @@ Result<StudyModel> chooseStudyModel(const Study& study, const ExportArguments& a
     return model;
 }
 
-Result<int> exportFromStudy(const ExportArguments& arguments)
+Result<int> exportFromStudy(const Study& study, const ExportArguments& arguments)
 {
-    const Result<Study> study = readStudy(arguments.folder);
-    GOSSIP_TRY(study);
-    if (arguments.falseAlarmRate && !study->data.goodClass) {
-        return error("--false-alarms needs a model with a good class, and this model has none");
-    }
-    if (arguments.heatMap && !study->hasHeatMaps()) {
+    if (arguments.heatMap && !study.hasHeatMaps()) {
         return error("--heat-map needs the pretrained model and a good class");
     }
-    const Result<StudyModel> chosen = chooseStudyModel(*study, arguments);
-    Result<io::TrainedModel> model = chosen ? loadStudyModel(*study, arguments.folder, *chosen) : chosen.error();
+    const Result<StudyModel> chosen = chooseStudyModel(study, arguments);
+    Result<io::TrainedModel> model = chosen ? loadStudyModel(study, arguments.folder, *chosen) : chosen.error();
     GOSSIP_TRY(model);
     model->outputsHeatMap = arguments.heatMap;
     GOSSIP_TRY(io::writeModel(*model, arguments.file));
-    if (study->verdict == StudyVerdict::checkData || study->verdict == StudyVerdict::notUsable) {
-        printDiagnostic("Warning: " + studyPage(*study).headline.str() + " " + studyPage(*study).explanation.str(),
+    if (study.verdict == StudyVerdict::checkData || study.verdict == StudyVerdict::notUsable) {
+        printDiagnostic("Warning: " + studyPage(study).headline.str() + " " + studyPage(study).explanation.str(),
                         kExitDone);
     }
     return printOutput(arguments.file + "\n");
 }
 
-/// Exports a folder to a file for another program. Returns the exit code.
-Result<int> exportCommand(const CLI::App& command, const ExportArguments& arguments)
+/// Returns true for the formats that writeDocument() writes.
+bool isDocumentFormat(const std::string& extension)
 {
-    const bool isStudyModel = isModelFormat(arguments.file) && isStudyFolder(arguments.folder);
-    GOSSIP_TRY(checkKeepsSources(arguments.file, arguments.folder));
-    if ((arguments.falseAlarmRate || arguments.heatMap || !arguments.site.empty()) && !isStudyModel) {
-        return printDiagnostic("--site, --false-alarms and --heat-map apply only to the model of a study",
-                               kExitBadInput);
-    }
+    return extension == "pdf" || extension == "svg" || extension == "png";
+}
+
+/// Fails if the format is unknown, or if an option has no effect on it.
+Result<void> checkFormatAndOptions(const CLI::App& command, const ExportArguments& arguments)
+{
     const std::string extension = lowercaseExtension(arguments.file);
-    const bool isPdf = extension == "pdf";
-    for (const CLI::Option* option : command.get_options()) {
-        if (!isPdf && option->get_group() == kPdfOptionGroup && option->count() > 0) {
-            return printDiagnostic(option->get_name() + " applies only to a .pdf file", kExitBadInput);
-        }
-    }
-    if (isStudyModel) {
-        return exportFromStudy(arguments);
-    }
-    if (isPdf || extension == "svg" || extension == "png") {
-        const Result<report::Document> document = report::buildReport(arguments.folder, arguments.pdf);
-        GOSSIP_TRY(document);
-        const Result<void> written = writeDocument(*document, arguments.file, arguments.language);
-        return written ? kExitDone : printDiagnostic(written.error().str(), isPdf ? kExitFailed : kExitBadInput);
-    }
     std::string extensions;
-    bool isKnown = false;
+    bool isKnown = isDocumentFormat(extension);
     for (const ExportFormat& format : exportFormats()) {
-        extensions += std::string(format.extension) + ", ";
+        extensions += format.extension + ", ";
         isKnown = isKnown || format.extension == "." + extension;
     }
     if (!isKnown) {
-        return printDiagnostic("\"" + arguments.file + "\" must end in " + extensions + ".pdf, .svg or .png",
-                               kExitBadInput);
+        return error("\"%1\" must end in %2.pdf, .svg or .png", {arguments.file, extensions});
+    }
+    const bool isModel = isModelFormat(arguments.file);
+    const bool isStudy = isStudyFolder(arguments.folder);
+    if (!isModel) {
+        GOSSIP_TRY(refuseOptions(command, {"--model"}, "applies only to a model (.onnx or .safetensors)"));
+    }
+    if (!isStudy || !isModel) {
+        GOSSIP_TRY(
+            refuseOptions(command, {"--site", "--false-alarms", "--heat-map"}, "applies only to the model of a study"));
+    }
+    if (extension == "safetensors") {
+        GOSSIP_TRY(
+            refuseOptions(command, {"--heat-map"}, "applies only to an .onnx file, because tensors have no outputs"));
+    }
+    if (!isStudy || extension != "pdf") {
+        GOSSIP_TRY(refuseOptions(command, {"--images", "--title", "--author", "--company", "--prices"},
+                                 "applies only to the PDF of a study"));
+    }
+    if (!isDocumentFormat(extension) && !(isStudy && extension == "xlsx")) {
+        GOSSIP_TRY(
+            refuseOptions(command, {"--language"}, "applies only to a PDF, to charts and to the workbook of a study"));
+    }
+    return {};
+}
+
+Result<int> exportDocument(const ExportArguments& arguments)
+{
+    const Result<report::Document> document = report::buildReport(arguments.folder, arguments.pdf);
+    GOSSIP_TRY(document);
+    if (arguments.pdf.hasImages && document->studyImages.empty()) {
+        return error("--images has no effect, because the folder of this study has no images");
+    }
+    const Result<void> written = writeDocument(*document, arguments.file, arguments.language);
+    const bool isPdf = lowercaseExtension(arguments.file) == "pdf";
+    return written ? kExitDone : printDiagnostic(written.error().str(), isPdf ? kExitFailed : kExitBadInput);
+}
+
+/// Exports a folder to a file for another program. Returns the exit code.
+Result<int> exportCommand(const CLI::App& command, const ExportArguments& arguments)
+{
+    GOSSIP_TRY(checkKeepsSources(arguments.file, arguments.folder));
+    GOSSIP_TRY(checkFormatAndOptions(command, arguments));
+    if (isStudyFolder(arguments.folder)) {
+        const Result<Study> study = readStudy(arguments.folder);
+        GOSSIP_TRY(study);
+        GOSSIP_TRY(study->data.goodClass ? Result<void>() : refuseInspectionOptions(command));
+        if (isModelFormat(arguments.file)) {
+            return exportFromStudy(*study, arguments);
+        }
+    }
+    if (isDocumentFormat(lowercaseExtension(arguments.file))) {
+        return exportDocument(arguments);
     }
     const Result<ModelChoice> model = readModelChoice(arguments.model);
     GOSSIP_TRY(model);
@@ -197,7 +227,7 @@ void addExportCommand(CLI::App& app, int& exitCode)
                          "For a study's model: the share of good parts to reject (default: as in the study)");
     command->add_flag("--heat-map", arguments->heatMap, "For a study's model: add the heat map as a second output");
     addLanguageOption(*command, arguments->language);
-    command->option_defaults()->group(kPdfOptionGroup);
+    command->option_defaults()->group("PDF");
     report::StudyReportOptions& study = arguments->pdf;
     command->add_flag("--images", study.hasImages,
                       "For a study's PDF: include examples of test images; anyone who gets the report can see them");
@@ -206,7 +236,7 @@ void addExportCommand(CLI::App& app, int& exitCode)
     command->add_option("--company", study.company, "For a study's PDF: the company or department");
     addPricesOption(*command, study.prices);
     std::string formats = "Formats:\n";
-    formats += labeledText("  .pdf", "A report. Prices given here replace those stored with a study", 16, 80);
+    formats += labeledText("  .pdf", "A report of a run, comparison or study", 16, 80);
     for (const ExportFormat& format : exportFormats()) {
         formats += labeledText(std::string("  ") + format.extension, format.description, 16, 80);
     }

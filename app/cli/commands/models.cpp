@@ -122,14 +122,16 @@ int installModel(const PretrainedBackbone& backbone, const std::string& file)
 }
 
 /// Lists, downloads or installs pretrained backbones. Returns the exit code.
-int modelsCommand(const ModelsArguments& arguments)
+Result<int> modelsCommand(const CLI::App& command, const ModelsArguments& arguments)
 {
+    if (arguments.action != "download") {
+        GOSSIP_TRY(refuseOptions(command, {"--yes"}, "applies only to models download"));
+    }
     if (arguments.action == "list") {
+        GOSSIP_TRY(refuseOptions(command, {"BACKBONE"}, "applies only to models download and models install"));
         return listBackbones(arguments.json);
     }
-    if (arguments.json) {
-        return printDiagnostic("--json applies only to the list of backbones", kExitBadInput);
-    }
+    GOSSIP_TRY(refuseOptions(command, {"--json"}, "applies only to the list of backbones"));
     const PretrainedBackbone* backbone = findPretrainedBackbone(arguments.backbone);
     if (backbone == nullptr) {
         return printDiagnostic(
@@ -169,7 +171,7 @@ void addModelsCommand(CLI::App& app, int& exitCode)
                    "and SSL_CERT_FILE.\n\n"
                    "Examples:\n  gossiplab-cli models\n  gossiplab-cli models download dinov2-small\n"
                    "  gossiplab-cli models install dinov2-small /media/usb/model.safetensors");
-    models->callback([arguments, &exitCode] { exitCode = modelsCommand(*arguments); });
+    models->callback([models, arguments, &exitCode] { exitCode = exitCodeOf(modelsCommand(*models, *arguments)); });
 }
 
 }  // namespace gossip::cli

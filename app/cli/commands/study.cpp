@@ -104,12 +104,18 @@ int printStudy(const Study& study, const std::string& folder, const StudyArgumen
 }
 
 /// Runs a study here or on the nodes, with its progress on stderr.
-Result<Study> runWithProgress(StudyOptions options, const StudyArguments& arguments)
+Result<Study> runWithProgress(const CLI::App& command, StudyOptions options, const StudyArguments& arguments)
 {
     installSignalHandlers();
     StatusLine status(arguments.quiet);
-    options.load = [&arguments](const Scenario& scenario) {
-        return loadData(scenario, arguments.quiet, DataWarnings::print);
+    options.load = [&](const Scenario& scenario) -> Result<DatasetPtr> {
+        Result<DatasetPtr> data = loadData(scenario, arguments.quiet, DataWarnings::print);
+        // On several PCs, another site may have the good class.
+        if (data && arguments.cluster.memberFile.empty() &&
+            !findGoodClass((*data)->classNames, scenario.dataset.import.goodClass)) {
+            GOSSIP_TRY(refuseInspectionOptions(command));
+        }
+        return data;
     };
     options.onProgress = [&status](double share) { status.show("Training: " + formatPercent(share, 0)); };
     options.shouldContinue = [] { return !stopRequested(); };
@@ -125,18 +131,26 @@ Result<Study> runWithProgress(StudyOptions options, const StudyArguments& argume
     return study;
 }
 
-Result<int> studyCommand(StudyArguments arguments)
+Result<int> studyCommand(const CLI::App& command, StudyArguments arguments)
 {
+    if (arguments.cluster.memberFile.empty()) {
+        GOSSIP_TRY(refuseOptions(command, {"--peers", "--no-beacon", "--interface"}, "applies only with --join"));
+    }
     StudyOptions options{.folder = arguments.folder,
                          .falseAlarmRate = arguments.falseAlarmRate.value_or(kDefaultFalseAlarmRate),
                          .prices = arguments.prices};
     FolderReservation reservation;
     if (isStudyFolder(arguments.path)) {
-        if (!arguments.settings.empty() || arguments.seed || arguments.falseAlarmRate || !arguments.folder.empty()) {
-            return error("--set, --seed, --false-alarms and --out cannot change an existing study; start a new one "
-                         "from the data");
+        GOSSIP_TRY(refuseOptions(command, {"--set", "--seed", "--false-alarms", "--out"},
+                                 "cannot change an existing study; start a new one from the data"));
+        if (!arguments.resume) {
+            GOSSIP_TRY(
+                refuseOptions(command, {"--threads", "--join"}, "applies to an existing study only with --resume"));
         }
         options.folder = arguments.path;
+        if (const Result<Study> before = readStudy(options.folder); before && !before->data.goodClass) {
+            GOSSIP_TRY(refuseInspectionOptions(command));
+        }
         const Result<Study> stored =
             arguments.prices.isBlank() ? readStudy(options.folder) : setStudyPrices(options.folder, arguments.prices);
         GOSSIP_TRY(stored);
@@ -152,6 +166,7 @@ Result<int> studyCommand(StudyArguments arguments)
             "%1 already holds a study. Choose another folder, or continue with: gossiplab-cli study %1 --resume",
             {shellQuoted(options.folder)});
     } else {
+        GOSSIP_TRY(refuseOptions(command, {"--resume"}, "needs the folder of a study as PATH"));
         Result<Scenario> scenario = namesUserData(arguments.path) ? proposeAfterQuestions(arguments)
                                                                   : readScenario(arguments.path, arguments.settings);
         GOSSIP_TRY(scenario);
@@ -160,7 +175,7 @@ Result<int> studyCommand(StudyArguments arguments)
         scenario->name += "-study";
         options.folder = options.folder.empty() ? reservation.reserve(defaultRunFolder(*scenario)) : options.folder;
     }
-    const Result<Study> study = runWithProgress(options, arguments);
+    const Result<Study> study = runWithProgress(command, options, arguments);
     if (study) {
         return printStudy(*study, options.folder, arguments);
     }
@@ -216,7 +231,7 @@ void addStudyCommand(CLI::App& app, int& exitCode)
         ->type_name("NAME.member");
     addDiscoveryOptions(*study, arguments->cluster);
     study->footer(kStudyHelp);
-    study->callback([arguments, &exitCode] { exitCode = exitCodeOf(studyCommand(*arguments)); });
+    study->callback([study, arguments, &exitCode] { exitCode = exitCodeOf(studyCommand(*study, *arguments)); });
 }
 
 }  // namespace gossip::cli

@@ -92,7 +92,7 @@ void TestCliCompare::aComparisonPrintsItsTableAndWritesItsFolder()
 
 void TestCliCompare::aDryRunListsTheRunsAndWritesNothing()
 {
-    const Ended ended = compare({at("nine.json"), "--out", at("out"), "--dry-run", "--quiet"});
+    const Ended ended = compare({at("nine.json"), "--dry-run", "--quiet"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
     QVERIFY2(ended.err.isEmpty(), qPrintable(ended.err));
     QVERIFY2(ended.out.contains(QStringLiteral("2-gosgd-1  protocol.probability 0.5\n")), qPrintable(ended.out));

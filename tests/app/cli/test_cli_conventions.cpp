@@ -60,6 +60,7 @@ private Q_SLOTS:
     void aDryRunOfAComparisonCountsItsRuns();
     void shortOptionsWorkAndTablesFit();
     void likelyMistakesAreExplained();
+    void optionsWithoutEffectAreRefused();
     void settingsWithoutEffectAreNotRecorded();
     void userDataAreNotRecordedAsABuiltInDataset();
     void thePythonExampleOfTheManualRuns();
@@ -194,6 +195,54 @@ void TestCliConventions::likelyMistakesAreExplained()
     QVERIFY(command("compare small.json --protocols all --workers 2").err.contains("Unexpected arguments: --workers"));
     QVERIFY(command("run small.json -j 2").err.contains("Unexpected arguments: -j 2"));
     QVERIFY(command("run - < /dev/null").err.contains("Standard input is empty"));
+}
+
+void TestCliConventions::optionsWithoutEffectAreRefused()
+{
+    writeFile("p.json", R"({"missed_defect_cost": 5000})");
+    QCOMPARE(command("run small.json -o r").code, 0);
+    QCOMPARE(command("compare small.json --protocols gosgd --seeds 1 -o c").code, 0);
+    QCOMPARE(command("study small.json -o s").code, 0);  // The stripes have no good class.
+    // In each line, the last option is the one without effect.
+    for (const QString line : {"export r x.pdf --model=7",
+                               "export r x.png --model=7",
+                               "export r x.csv --model=7",
+                               "export r x.pdf --images",
+                               "export r x.pdf --title=T",
+                               "export c x.pdf --author=A",
+                               "export r x.pdf --company=C",
+                               "export r x.pdf --prices=p.json",
+                               "export r x.onnx --site=A",
+                               "export r x.onnx --heat-map",
+                               "export r x.onnx --false-alarms=5%",
+                               "export r x.onnx --language=ja",
+                               "export c x.xlsx --language=ja",
+                               "export s x.csv --language=ja",
+                               "export s x.pdf --model=alone",
+                               "export s x.pdf --site=A",
+                               "export s x.xlsx --title=T",
+                               "export s x.pdf --prices=p.json",
+                               "export s x.onnx --false-alarms=5%",
+                               "study s --prices=p.json",
+                               "study s --threads=1",
+                               "study s --join=a.member",
+                               "study s --seed=2",
+                               "study small.json --resume",
+                               "study small.json --no-beacon",
+                               "study small.json --peers=a",
+                               "study small.json --false-alarms=1%",
+                               "run small.json --dry-run --out=x",
+                               "run small.json --dry-run --threads=1",
+                               "compare c --dry-run --jobs=2",
+                               "compare c --jobs=2",
+                               "compare c --threads=1",
+                               "models list --yes",
+                               "cluster init x.net --roles=observer"}) {
+        const Ended ended = command(line);
+        const QString option = line.section(' ', -1).section('=', 0, 0);
+        QVERIFY2(ended.code == 2 && ended.err.contains(": " + option + " "), qPrintable(line + ": " + ended.err));
+    }
+    QCOMPARE(QDir().entryList({"x*"}), QStringList());
 }
 
 void TestCliConventions::settingsWithoutEffectAreNotRecorded()

@@ -203,7 +203,7 @@ void TestCliExport::invalidRequestsGiveOneError_data()
     const QString run = QStringLiteral("export"), folder = QStringLiteral("%1/gossip");
     QTest::newRow("no format") << QStringList{run, folder, QStringLiteral("%1/a.doc")} << QStringLiteral(".xlsx");
     QTest::newRow("option of a PDF") << QStringList{run, folder, "%1/a.xlsx", "--author", "A. Sato"}
-                                     << QStringLiteral("--author applies only to a .pdf file");
+                                     << QStringLiteral("--author applies only to the PDF of a study");
     QTest::newRow("no run") << QStringList{run, QStringLiteral("%1"), QStringLiteral("%1/a.xlsx")}
                             << QStringLiteral("no tables");
     QTest::newRow("no place") << QStringList{run, folder, QStringLiteral("/proc/nowhere/a.xlsx")}
