@@ -6,13 +6,11 @@
 #include "cli/data_notes.h"
 #include "cli/status_line.h"
 #include "datasets/catalog/catalog.h"
-#include "engine/core/spec/data_path.h"
 #include "engine/core/system/process.h"
 #include "engine/core/text/format.h"
 #include "engine/experiment/proposal/inspect.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/run/scenario/fields.h"
 
-#include <algorithm>
 #include <cerrno>
 #include <filesystem>
 #include <fstream>
@@ -125,19 +123,42 @@ Result<std::string> readScenarioText(const std::string& nameOrPath)
                  {nameOrPath});
 }
 
-Result<Scenario> readScenario(const std::string& nameOrPath, const std::vector<std::string>& settings)
+Result<ScenarioDocument> readScenario(const std::string& nameOrPath, const Settings& settings,
+                                      const UnusedFinder& findUnused)
 {
     const Result<std::string> text = readScenarioText(nameOrPath);
     GOSSIP_TRY(text);
-    Result<Scenario> scenario = parseScenario(*text, settings);
-    if (scenario) {
-        // A path on the command line is relative to the working directory; a path in a file is relative to that file.
-        for (const auto& [key, path] : pathsOf(*scenario)) {
-            const auto setsKey = [start = key + "="](const std::string& each) { return each.starts_with(start); };
-            *path = absolutePath(*path, std::ranges::any_of(settings, setsKey) ? "." : scenarioFolder(nameOrPath));
-        }
+    Result<ScenarioDocument> document = ScenarioDocument::parse(*text, settings, scenarioFolder(nameOrPath));
+    GOSSIP_TRY(document);
+    GOSSIP_TRY(refuseUnusedChoices(findUnused(document->scenario()), *text, settings));
+    return document;
+}
+
+std::vector<UnusedSetting> unusedOnSeveralPcs(Scenario scenario)
+{
+    scenario.clock = Clock::distributed;
+    std::vector<UnusedSetting> unused = unusedSettings(scenario);
+    for (const std::string& key :
+         changedKeysWithin(scenario, {"network.latency_ms", "network.jitter_ms", "network.bandwidth_mbps",
+                                      "network.loss", "network.server_ms"})) {
+        unused.push_back({key, {"A run on several PCs uses the real network.", {}}, true});
     }
-    return scenario;
+    return unused;
+}
+
+void printSettingNotes(const ScenarioDocument& document)
+{
+    const Scenario& scenario = document.scenario();
+    std::string tuned;
+    for (const std::string& key : document.tunedKeys()) {
+        tuned += (tuned.empty() ? "" : ", ") + key + "=" + fieldValue(scenario, key);
+    }
+    if (!tuned.empty()) {
+        printDiagnostic("Note: for " + scenario.protocol.id + ", protocol_overrides sets " + tuned + ".", kExitDone);
+    }
+    for (const UnusedSetting& unused : unusedSettings(scenario)) {
+        printDiagnostic("Note: " + unused.text().str(), kExitDone);
+    }
 }
 
 Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, DataWarnings warnings)

@@ -2,9 +2,10 @@
 #pragma once
 
 #include "engine/core/result.h"
-#include "engine/core/spec/scenario.h"
 #include "engine/learning/data/dataset.h"
+#include "engine/run/scenario/scenario_document.h"
 
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -18,8 +19,18 @@ Result<std::string> readScenarioText(const std::string& nameOrPath);
 /// Returns the folder that paths inside the scenario are relative to.
 std::string scenarioFolder(const std::string& nameOrPath);
 
-/// Reads a scenario and applies the command-line overrides \p settings ("a.b=value").
-Result<Scenario> readScenario(const std::string& nameOrPath, const std::vector<std::string>& settings);
+/// Tells which values of a scenario a command cannot use.
+using UnusedFinder = std::function<std::vector<UnusedSetting>(const Scenario&)>;
+
+/// Reads a scenario and applies the \p settings of the command line. A choice that would have no effect is refused.
+Result<ScenarioDocument> readScenario(const std::string& nameOrPath, const Settings& settings,
+                                      const UnusedFinder& findUnused = unusedSettings);
+
+/// Returns unusedSettings() of \p scenario as it runs on several PCs.
+std::vector<UnusedSetting> unusedOnSeveralPcs(Scenario scenario);
+
+/// Prints a note on the values that are tuned for the protocol, and on each unused one.
+void printSettingNotes(const ScenarioDocument& document);
 
 /// Selects whether loadData() prints the open questions and serious warnings about a user dataset to stderr, which
 /// `quiet` does not prevent.

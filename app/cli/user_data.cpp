@@ -60,7 +60,7 @@ Result<std::vector<std::string>> withSettingsOfInitialModel(const std::vector<st
         const std::string layersKey = earlier->model.layers.empty() ? "model.id" : "model.layers";
         all.push_back(layersKey + "=" + fieldValue(*earlier, layersKey));
         for (const std::string key :
-             {"model.backbone", "dataset.import.size", "dataset.import.colour", "dataset.import.fit"}) {
+             {"model.backbone", "dataset.import.size", "dataset.import.color", "dataset.import.fit"}) {
             if (const std::string value = fieldValue(*earlier, key); value != fieldValue(Scenario(), key)) {
                 all.push_back(key + "=" + value);
             }
@@ -116,9 +116,17 @@ std::string decisionText(const datasets::ModelDecision& decision)
     return decision.reason.str() + (decision.offersBackbone ? remedy : "");
 }
 
-Result<UserData> inspectUserData(const std::string& path, const std::vector<std::string>& settings, bool quiet)
+Result<UserData> inspectUserData(const std::string& path, const Settings& settings, bool quiet,
+                                 const UnusedFinder& findUnused)
 {
-    const Result<std::vector<std::string>> allSettings = withSettingsOfInitialModel(settings);
+    Settings ofImport;
+    Settings ofProposal;
+    for (const std::string& setting : settings) {
+        const bool isOfImport = setting.starts_with("dataset") && !setting.starts_with("dataset.partition") &&
+                                !setting.starts_with("dataset.label_noise");
+        (isOfImport || isModelSetting(setting) ? ofImport : ofProposal).push_back(setting);
+    }
+    const Result<Settings> allSettings = withSettingsOfInitialModel(ofImport);
     GOSSIP_TRY(allSettings);
     Result<Scenario> scenario = parseScenario(kEmptyScenario, *allSettings);
     GOSSIP_TRY(scenario);
@@ -126,7 +134,7 @@ Result<UserData> inspectUserData(const std::string& path, const std::vector<std:
     makePathsAbsolute(*scenario, ".");
     Result<datasets::ImportResult> import = inspectWithProgress(*scenario, validationPolicyFor(settings), quiet);
     GOSSIP_TRY(import);
-    std::vector<std::string> ofModel;
+    Settings ofModel;
     std::ranges::copy_if(*allSettings, std::back_inserter(ofModel), isModelSetting);
     const datasets::ModelDecision decision =
         ofModel.empty() ? datasets::decideModel(import->report, kDefaultBackbone) : datasets::ModelDecision();
@@ -143,12 +151,13 @@ Result<UserData> inspectUserData(const std::string& path, const std::vector<std:
         GOSSIP_TRY(import);
     }
     Scenario& proposal = import->report.proposal;
-    if (!ofModel.empty()) {
-        const Result<Scenario> changed = parseScenario(toJson(proposal), ofModel);
-        GOSSIP_TRY(changed);
-        proposal = *changed;
-    }
-    return UserData{std::move(*import), decision};
+    ofProposal.insert(ofProposal.end(), ofModel.begin(), ofModel.end());
+    const std::string proposed = datasets::proposedDocument(proposal).json();
+    const Result<ScenarioDocument> document = ScenarioDocument::parse(proposed, ofProposal, ".");
+    GOSSIP_TRY(document);
+    proposal = document->scenario();
+    GOSSIP_TRY(refuseUnusedChoices(findUnused(proposal), proposed, settings));
+    return UserData{std::move(*import), *document, decision};
 }
 
 }  // namespace gossip::cli

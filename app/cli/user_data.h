@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "cli/scenario_file.h"
 #include "datasets/import/import.h"
 #include "engine/core/result.h"
 #include "engine/experiment/proposal/model_decision.h"
@@ -13,10 +14,11 @@ namespace gossip::cli {
 /// The user's data with the proposal, and why it has that model.
 struct UserData {
     datasets::ImportResult import;
+    ScenarioDocument document = {};         ///< The proposal, which the report also has.
     datasets::ModelDecision decision = {};  ///< Empty if the user has set the model.
 };
 
-/// Returns true for an override that chooses the model, so that the backbone is not proposed. Augmentation
+/// Returns true for a setting that chooses the model, so that the backbone is not proposed. Augmentation
 /// counts, because it rules out a backbone.
 bool isModelSetting(const std::string& setting);
 
@@ -25,7 +27,10 @@ std::string decisionText(const datasets::ModelDecision& decision);
 
 /// Imports the user's data at \p path and proposes a scenario for them. Shows progress unless \p quiet is set. Ctrl-C
 /// aborts with an error, if the signal handlers are installed.
-/// \param settings  Scenario overrides of the form "a.b=value" that apply to the import or choose the model.
-Result<UserData> inspectUserData(const std::string& path, const std::vector<std::string>& settings, bool quiet);
+/// \param settings  Those that are about the import or the model decide how the data are read. All apply to the
+/// proposal,
+///                  and one that would have no effect is refused.
+Result<UserData> inspectUserData(const std::string& path, const Settings& settings, bool quiet,
+                                 const UnusedFinder& findUnused = unusedSettings);
 
 }  // namespace gossip::cli

@@ -1,25 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/experiment/demo.h"
 
-#include "engine/run/scenario/parser.h"
-
 #include <array>
 #include <numeric>
 
 namespace gossip {
 
-Result<Scenario> demoScenario(const Scenario& threeFactories, DemoRun run)
+Result<ScenarioDocument> demoScenario(const ScenarioDocument& threeFactories, DemoRun run)
 {
     // The first scenes learn slowly enough to be watched. In the races, each side has its best learning rate.
     // On the bad network, seed 5 gives a typical lead. Seed 1 would give gossip the largest of twenty.
     const std::string gentle = "training.learning_rate=0.015";
-    const std::vector<std::string> own[] = {
+    const Settings own[] = {
         {"protocol.id=isolated", gentle, "stop.seconds=0", "stop.steps=" + std::to_string(kDemoSteps)},
         {"protocol.id=update-gossip", gentle, "protocol.density=0.33", "stop.seconds=3600"},
         {"protocol.id=update-gossip", "protocol_overrides.update-gossip.learning_rate=0.04", "stop.seconds=30",
          "network.latency_ms=150", "network.loss=0.1", "seed=5"},
         {"protocol.id=update-gossip", "stop.seconds=15"}};
-    return parseScenario(toJson(threeFactories), own[std::size_t(run)]);
+    return threeFactories.with(own[std::size_t(run)]);
 }
 
 Result<DemoErrors> demoErrors(Run& run)

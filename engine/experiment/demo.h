@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/run/run.h"
+#include "engine/run/scenario/scenario_document.h"
 
 #include <cstdint>
 
@@ -18,7 +19,7 @@ inline constexpr std::uint64_t kDemoSteps = 900;
 enum class DemoRun { alone, together, badRace, goodRace };
 
 /// Returns \p threeFactories as the demo runs it. A race is meant for raceScenarios() with kDemoRival.
-Result<Scenario> demoScenario(const Scenario& threeFactories, DemoRun run);
+Result<ScenarioDocument> demoScenario(const ScenarioDocument& threeFactories, DemoRun run);
 
 /// The shares of the defective test images that are taken for good, and of the good ones that are rejected.
 struct DemoErrors {

@@ -7,7 +7,6 @@
 #include "engine/experiment/planning.h"
 #include "engine/experiment/study/study_folder.h"
 #include "engine/experiment/trial_directory.h"
-#include "engine/run/scenario/effective_settings.h"
 
 #include <filesystem>
 #include <system_error>
@@ -62,7 +61,7 @@ Result<void> experiment::writePlan(const ExperimentPlan& plan, const std::string
 {
     GOSSIP_TRY(writeFileIn(folder, kPlanFile, experimentJson(plan, folder)));
     // The window and the command line take the scenario from this file.
-    return writeFileIn(folder, "scenario.json", toPortableJson(comparisonScenario(plan), folder));
+    return writeFileIn(folder, "scenario.json", plan.scenario.fileText(folder));
 }
 
 Result<ExperimentOutcome> readExperimentFolder(const std::string& folder)

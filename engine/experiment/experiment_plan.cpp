@@ -7,10 +7,6 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/comparison/varied_keys.h"
 #include "engine/experiment/planning.h"
-#include "engine/run/scenario/fields.h"
-#include "engine/run/scenario/parser.h"
-#include "engine/run/scenario/protocol_overrides.h"
-#include "engine/run/scenario/scenario_document.h"
 
 #include <algorithm>
 #include <utility>
@@ -20,13 +16,6 @@ namespace gossip {
 namespace {
 
 using scenario::Json;
-
-/// Returns the position at which a key is applied. Ids come first, because other keys depend on them. Per-protocol
-/// overrides come last, because they take precedence over keys for all protocols.
-int keyPriority(const std::string& key)
-{
-    return key.ends_with(".id") ? 0 : key.starts_with("protocol_overrides.") ? 2 : 1;
-}
 
 /// Returns the step limit under which a protocol that enlarges the batch, as centralized training may, sees as many
 /// samples as the others.
@@ -40,32 +29,24 @@ std::uint64_t stepsWithEqualSamples(const Scenario& scenario)
 
 }  // namespace
 
-Result<Scenario> experiment::armScenario(Json document, const Json& settings)
+Settings experiment::settingsOf(const Json& values)
 {
-    // Another number of workers takes their names, sites and speeds with it, unless the arm sets those too.
-    constexpr const char* kCount = "workers.count";
-    const auto hasWorkerLists = [](const Json& object, const std::string& prefix) {
-        return object.contains(prefix + "names") || object.contains(prefix + "groups") ||
-               object.contains(prefix + "speed");
-    };
-    const bool resizes = settings.contains(kCount) && !hasWorkerLists(settings, "workers.") &&
-                         hasWorkerLists(document.value("workers", Json()), "");
-    for (const int priority : {0, 1, 2}) {
-        for (const auto& [key, value] : settings.items()) {
-            if (keyPriority(key) == priority && !(resizes && key == kCount)) {
-                GOSSIP_TRY(scenario::overrideValue(document, key, value));
-            }
-        }
+    Settings settings;
+    for (const auto& [key, value] : values.items()) {
+        settings.push_back(key + "=" + value.dump());
     }
-    const Result<Scenario> read = scenario::resolve(std::move(document));
-    GOSSIP_TRY(read);
-    Result<Scenario> checked = scenario::withOwnOverrides(*read);
-    if (!checked) {
-        return error(GOSSIP_TEXT("For %1: %2"), {read->protocol.id, checked.error().message});
+    return settings;
+}
+
+Result<Scenario> experiment::armScenario(const ScenarioDocument& document, const Json& values)
+{
+    const Result<ScenarioDocument> own = document.with(settingsOf(values));
+    if (!own) {
+        return error(GOSSIP_TEXT("For %1: %2"), {values["protocol.id"].get<std::string>(), own.error().message});
     }
-    GOSSIP_TRY(resizes ? setFieldValue(*checked, kCount, settings[kCount].dump()) : Result<void>());
-    checked->stop.steps = stepsWithEqualSamples(*checked);
-    return checked;
+    Scenario scenario = own->scenario();
+    scenario.stop.steps = stepsWithEqualSamples(scenario);
+    return scenario;
 }
 
 Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run)
@@ -82,16 +63,11 @@ Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run)
     if (run.exchangeRate) {
         settings[exchangeRateKey(run.protocol)] = Json::parse(experiment::canonicalJson(*run.exchangeRate));
     }
-    Result<Scenario> own = experiment::armScenario(Json::parse(plan.scenario), settings);
+    Result<Scenario> own = experiment::armScenario(plan.scenario, settings);
     if (own && plan.arms[run.arm].trafficBudget > 0.0) {
         experiment::preferLeastTraffic(*own);
     }
     return own;
-}
-
-Scenario comparisonScenario(const ExperimentPlan& plan)
-{
-    return *parseScenario(plan.scenario);  // Planning has validated it.
 }
 
 std::string experiment::unquoted(const std::string& json)

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/core/result.h"
-#include "engine/core/spec/scenario.h"
 #include "engine/learning/data/dataset.h"
+#include "engine/run/scenario/scenario_document.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -52,13 +52,12 @@ struct Trial {
 
 /// All runs of an experiment and what they have in common.
 struct ExperimentPlan {
-
     /// If not empty, every arm tries these learning rates with the first seed, in this order. Its other seeds then use
     /// the best one; see chosenTrials().
     std::vector<double> learningRates;
     /// If true, every arm instead searches for its best learning rate and exchange rate, starting from its own.
     bool searches = false;
-    std::string scenario;                ///< The base scenario as JSON.
+    ScenarioDocument scenario;           ///< What the arms share.
     std::vector<std::string> protocols;  ///< The distinct protocols of the arms.
     std::vector<std::string> keys;       ///< The other keys that any arm sets.
     std::vector<Arm> arms;
@@ -67,6 +66,8 @@ struct ExperimentPlan {
     std::size_t totalRuns = 0;  ///< Number of runs, including the fewest that future rounds can have.
     Scenario firstScenario;  ///< The scenario of the first run; supplies the name, clock, target accuracy and metric.
     std::string specification;  ///< JSON with the scenario embedded, every arm listed, and absolute paths.
+    /// Whole sentences on the settings that some arms cannot use, and on the tuning that the user's values replace.
+    std::vector<LocalizedText> notes;
 
     [[nodiscard]] bool tunes() const { return searches || !learningRates.empty(); }
 };
@@ -79,7 +80,7 @@ struct VariedKey {
 
 /// What to compare. The arms are all combinations of the protocols, the varied values and the traffic budgets.
 struct ComparisonRequest {
-    Scenario scenario;
+    ScenarioDocument scenario;
     std::vector<std::string> protocols = {};  ///< If empty, the scenario's protocol is used.
     std::vector<VariedKey> vary = {};
     std::vector<double> trafficBudgets = {};  ///< Bytes per run, which each protocol's exchange rate is set to meet.
@@ -89,10 +90,13 @@ struct ComparisonRequest {
     /// Replaces a limit in epochs or steps by the time that it takes if no worker waits, provided that the step time is
     /// given and no arm has its own limit.
     bool hasEqualTime = true;
+    /// The document from which `scenario` was edited, if any. The plan notes where the edits replace its tuning.
+    std::optional<ScenarioDocument> original = {};
 };
 
 /// Plans a comparison for Experiment::start(), and validates every arm. An error names the key, its value and what is
-/// allowed. Arms that differ in how results are measured are refused, and arms that would be the same run only once.
+/// allowed. Arms that differ in how results are measured are refused, and so is a value that no arm can use. Arms that
+/// would be the same run only once.
 /// \param load  Needed for traffic budgets and to turn epochs into time. Planning then blocks on it.
 Result<ExperimentPlan> planComparison(const ComparisonRequest& request, const DataLoader& load = {});
 
@@ -118,14 +122,10 @@ bool isComparisonFile(std::string_view json);
 /// Returns the first round of \p plan, with those of \p seeds appended that it lacks. Fails if they become too many.
 Result<ExperimentPlan> withMoreSeeds(const ExperimentPlan& plan, const std::vector<std::uint64_t>& seeds);
 
-/// Returns the scenario that the arms share, with its `protocol_overrides`.
-Scenario comparisonScenario(const ExperimentPlan& plan);
-
 /// Returns the contents of experiment.json for \p folder. The plan can be reconstructed from it without any other file.
 std::string experimentJson(const ExperimentPlan& plan, const std::string& folder);
 
-/// Returns the full scenario of one run: the base scenario with the arm's protocol, that protocol's
-/// `protocol_overrides`, the arm's values and the seed. A value for all protocols replaces the overrides of its key.
+/// Returns the full scenario of one run: the plan's document with the arm's protocol and values, and the seed.
 Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run);
 
 /// Formats the values of an arm, such as "protocol.probability 0.02, network.loss 0.1". Empty if it has none.

@@ -15,10 +15,12 @@ namespace gossip::experiment {
 inline constexpr double kDefaultValidationShare = 0.1;
 inline constexpr const char* kLearningRateKey = "training.learning_rate";
 
-/// Returns the scenario of an arm, with the seed of \p document.
-/// \param document  The base scenario.
-/// \param settings  An object with the arm's values by key, which may include `protocol.id`.
-Result<Scenario> armScenario(scenario::Json document, const scenario::Json& settings);
+/// Returns the settings that an object such as {"network.loss": 0.1} stands for.
+Settings settingsOf(const scenario::Json& values);
+
+/// Returns the scenario of an arm.
+/// \param values  An object with the arm's values by key, including `protocol.id`.
+Result<Scenario> armScenario(const ScenarioDocument& document, const scenario::Json& values);
 
 /// Adds the runs of the first round to a plan that has its arms and seeds, and sets its first scenario.
 Result<void> addFirstRound(ExperimentPlan& plan);

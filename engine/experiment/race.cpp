@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/experiment/race.h"
 
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/experiment_plan.h"
-#include "engine/run/scenario/fields.h"
+#include "engine/run/scenario/key_labels.h"
 
 #include <algorithm>
 #include <cmath>
@@ -10,16 +11,36 @@
 
 namespace gossip {
 
-Result<std::array<Scenario, 2>> raceScenarios(Scenario scenario, const std::string& rival, const DatasetPtr& data)
+Result<std::array<Scenario, 2>> raceScenarios(const ScenarioDocument& scenario, const std::string& rival,
+                                              const DatasetPtr& data)
 {
-    GOSSIP_TRY(setFieldValue(scenario, "clock", R"("simulated")"));
+    const Result<ScenarioDocument> simulated = scenario.with({"clock=simulated"});
+    GOSSIP_TRY(simulated);
+    const Scenario& own = simulated->scenario();
     const Result<ExperimentPlan> plan =
-        planComparison({.scenario = scenario, .protocols = {scenario.protocol.id, rival}, .seeds = {scenario.seed}},
+        planComparison({.scenario = *simulated, .protocols = {own.protocol.id, rival}, .seeds = {own.seed}},
                        [&data](const Scenario&) { return data; });
     GOSSIP_TRY(plan);
     const Result<Scenario> second = trialScenario(*plan, plan->runs.back());
     GOSSIP_TRY(second);
     return std::array{plan->firstScenario, *second};
+}
+
+std::vector<LocalizedText> raceNotes(const std::array<Scenario, 2>& racers)
+{
+    std::vector<LocalizedText> notes;
+    for (std::size_t i = 0; i < racers.size(); ++i) {
+        std::vector<std::string> keys;
+        for (const UnusedSetting& unused : unusedSettings(racers[i])) {
+            if (hasEffect(racers[1 - i], unused.path)) {
+                keys.push_back(unused.path);
+            }
+        }
+        if (const std::string& id = racers[i].protocol.id; !keys.empty()) {
+            notes.push_back({kUnusedSettingsNote, {translatable(findProtocol(id)->label), settingLabels(id, keys)}});
+        }
+    }
+    return notes;
 }
 
 void Race::advance(const std::array<const RunStatus*, 2>& statuses)

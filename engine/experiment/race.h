@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/run/run.h"
+#include "engine/run/scenario/scenario_document.h"
 
 #include <array>
 #include <functional>
@@ -13,7 +14,11 @@ namespace gossip {
 /// Returns the scenarios of a race between the protocol of \p scenario and \p rival. They are the arms of a comparison:
 /// each has its tuned settings, and both have the same simulated time, so neither can take the processor from the
 /// other.
-Result<std::array<Scenario, 2>> raceScenarios(Scenario scenario, const std::string& rival, const DatasetPtr& data);
+Result<std::array<Scenario, 2>> raceScenarios(const ScenarioDocument& scenario, const std::string& rival,
+                                              const DatasetPtr& data);
+
+/// Returns a sentence for each of \p racers that cannot use some of the settings.
+std::vector<LocalizedText> raceNotes(const std::array<Scenario, 2>& racers);
 
 /// Keeps two simulated runs abreast, and gives them each command at the same instant of their clocks.
 /// Threading: not thread-safe. No member blocks.

@@ -36,7 +36,7 @@ constexpr double kProgressIntervalS = 0.1;  // In real time.
 std::string scenarioIdentity(Scenario scenario)
 {
     scenario.dataset.path = scenario.dataset.path.empty() ? "" : "data";
-    return toEffectiveJson(withoutProtocolOverrides(withoutFolders(std::move(scenario))));
+    return toEffectiveJson(withoutFolders(std::move(scenario)));
 }
 
 }  // namespace

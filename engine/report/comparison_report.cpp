@@ -272,6 +272,7 @@ Blocks comparisonOverview(const ComparisonResult& result)
     Blocks blocks{Paragraph{Paragraph::Kind::headline, {result.verdict}},
                   FigureRow{{hasRuns ? armFigures(result).front() : Figure(HeatMap())}}, armTable(result)};
     addParagraph(blocks, Paragraph::Kind::warning, armWarnings(result));
+    addParagraph(blocks, Paragraph::Kind::note, result.plan.notes);
     return blocks;
 }
 

@@ -159,7 +159,7 @@ std::vector<Table::Row> armSettingRows(const ComparisonResult& result)
         scenarios.push_back(*trialScenario(result.plan, arm.firstRun));  // Planning has validated it.
     }
     const std::vector<EffectiveSettings> settings =
-        effectiveSettings(comparisonScenario(result.plan), std::move(scenarios));
+        effectiveSettings(result.plan.scenario.scenario(), std::move(scenarios));
     std::vector<Table::Row> rows;
     for (std::size_t i = 0; i < settings.size(); ++i) {
         const ArmResult& arm = result.arms[i];
@@ -189,6 +189,7 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
                       .scenario = scenario};
     document.chartContext = dataAndModelLabels(scenario, plan.keys);
     std::vector<LocalizedText> warnings = armWarnings(result);
+    warnings.insert(warnings.end(), plan.notes.begin(), plan.notes.end());
     const Result<RunReportData> run = readRun(trialFolder(folder, featured.firstRun));
     if (run) {
         warnings.insert(warnings.end(), run->files.readWarnings.begin(), run->files.readWarnings.end());

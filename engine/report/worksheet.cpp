@@ -31,7 +31,7 @@ Document sheetOf(const Lesson& lesson, const std::string& language,
     Document sheet;
     sheet.title = lesson.title;
     addParagraph(sheet.blocks, Kind::question, {verbatim(lesson.summary.at(language))});
-    sheet.scenario = lesson.steps.front().scenario;
+    sheet.scenario = lesson.steps.front().scenario();
     addTextSection(sheet, GOSSIP_TEXT("Key concepts"), {lesson.concepts.at(language)});
     addTextSection(sheet, GOSSIP_TEXT("Experimental setup"), {lesson.setup.at(language)});
     addTextSection(sheet, GOSSIP_TEXT("Formula"), {lesson.formula.at(language), lesson.notation.at(language)});
@@ -40,7 +40,7 @@ Document sheetOf(const Lesson& lesson, const std::string& language,
         Section section{
             {GOSSIP_TEXT("Question %1"), {std::to_string(++number)}},
             {Paragraph{Kind::plain,
-                       {verbatim(step.scenario.description.at(language)), verbatim(step.question.at(language))}}}};
+                       {verbatim(step.scenario().description.at(language)), verbatim(step.question.at(language))}}}};
         complete(step, section.blocks);
         addSection(sheet.blocks, section);
     }
@@ -68,7 +68,7 @@ Table measuredTable(const LessonStep& step, const std::vector<LessonMetrics>& se
     for (std::size_t i = 0; i < seeds.size(); ++i) {
         const double measured = seeds[i].at(step.observed);
         table.columns.push_back({{i == 0 ? GOSSIP_TEXT("Seed %1 (used in the lesson)") : GOSSIP_TEXT("Seed %1"),
-                                  {std::to_string(step.scenario.seed + i)}}});
+                                  {std::to_string(step.scenario().seed + i)}}});
         table.rows.front().cells.push_back(verbatim(
             formatLessonValue(step.observed, measured) +
             (step.limits.empty() ? "" : "\n" + step.answers[correctAnswerIndex(step, measured)].at(language))));

@@ -174,7 +174,7 @@ Result<void> Checkpoint::checkCompatible(const RunSetup& setup) const
         saved->model.init = wanted.model.init;
     }
     // The run's scenario.json lacks the settings without effect, whereas the checkpoint has them all.
-    if (toEffectiveJson(withoutProtocolOverrides(*saved)) != toEffectiveJson(withoutProtocolOverrides(wanted))) {
+    if (toEffectiveJson(*saved) != toEffectiveJson(wanted)) {
         return error(
             GOSSIP_TEXT("The run in %1 used a different %2; only the stop limits and the data location may change"),
             {m_folder, differingKey(*saved, wanted)});

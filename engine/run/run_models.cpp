@@ -225,7 +225,7 @@ io::TrainedModel RunModels::describe(ModelChoice choice) const
         model.pixelStatistics = dataset.backbone ? m_shared->pixelStatistics : data::Standardization();
         model.missingSites =
             choice.worker == ModelChoice::kOutput ? m_shared->missingSites : std::vector<std::string>();
-        model.provenance = provenanceJson(withoutProtocolOverrides(m_shared->scenario), {});
+        model.provenance = provenanceJson(m_shared->scenario, {});
         return model;
     }
 
@@ -234,7 +234,7 @@ io::TrainedModel RunModels::describe(ModelChoice choice) const
     }
     model.trainedImages = io::trainedImages(m_setup.initial, dataset);
     // Models get shared, so store only the last component of each path rather than the author's folders.
-    model.provenance = provenanceJson(withoutProtocolOverrides(withoutFolders(m_setup.scenario)), {});
+    model.provenance = provenanceJson(withoutFolders(m_setup.scenario), {});
     return model;
 }
 

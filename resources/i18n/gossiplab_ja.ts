@@ -3138,10 +3138,6 @@
         <translation>%1：%2は回線の形式ではありません。0から始まるPC番号で[送信元,送信先]と指定してください</translation>
     </message>
     <message>
-        <source>%1: unknown scenario key</source>
-        <translation>%1：シナリオにこのキーはありません</translation>
-    </message>
-    <message>
         <source>%1: %2 is too close to 0 to be represented; use 0 instead</source>
         <translation>%1：%2は0に近すぎて扱えません。0を指定してください</translation>
     </message>
@@ -3708,10 +3704,6 @@
     <message>
         <source>Fraction of messages that are lost in transit.</source>
         <translation>送信したメッセージのうち、相手に届かないものの割合です。</translation>
-    </message>
-    <message>
-        <source>Quantizes messages to reduce traffic: none sends 32 bits per value, bf16 sends 16 and int8 about 8. Training with All-reduce SGD is never compressed.</source>
-        <translation>値を量子化して通信量を減らします。1つの値あたり、「なし」は32ビット、bf16は16ビット、int8は約8ビットです。All-reduce SGDによる学習では圧縮しません。</translation>
     </message>
     <message>
         <source>Server processing time</source>
@@ -6396,6 +6388,106 @@
     <message>
         <source>%1 · %2 · %3 · seed %4</source>
         <translation>%1 · %2 · %3 · シード%4</translation>
+    </message>
+    <message>
+        <source>%1 does not run with its tuned values of: %2.</source>
+        <translation>%1は、次の設定で調整済みの値を使っていません：%2。</translation>
+    </message>
+    <message>
+        <source>Some variants of %1 do not use: %2.</source>
+        <translation>%1の一部の条件は次の設定を使いません：%2。</translation>
+    </message>
+    <message>
+        <source>None of the compared protocols uses it.</source>
+        <translation>比較するどのプロトコルもこの設定を使いません。</translation>
+    </message>
+    <message>
+        <source>protocol.id: a study compares gossip with training alone and centrally, so it needs a gossip protocol that exchanges models, such as gosgd-rr.</source>
+        <translation>protocol.id: 導入評価は、ゴシップ学習を単独での学習や集約した学習と比べます。gosgd-rrなど、モデルを交換するゴシップ方式のプロトコルを指定してください。</translation>
+    </message>
+    <message>
+        <source>faults: a study trains without faults. Remove them, or use a run or a comparison.</source>
+        <translation>faults: 導入評価は障害なしで学習します。障害を削除するか、実行または比較を使ってください。</translation>
+    </message>
+    <message>
+        <source>A study arranges this itself; it is meant for single runs.</source>
+        <translation>この設定は単独の実行用です。導入評価では自動で決まります。</translation>
+    </message>
+    <message>
+        <source>This protocol has no gossip probability.</source>
+        <translation>このプロトコルにはゴシップ確率がありません。</translation>
+    </message>
+    <message>
+        <source>Nothing is trained in this workload.</source>
+        <translation>この実行内容では学習を行いません。</translation>
+    </message>
+    <message>
+        <source>This protocol sends no messages.</source>
+        <translation>このプロトコルは通信を行いません。</translation>
+    </message>
+    <message>
+        <source>Centralized training has one worker with all the data.</source>
+        <translation>1か所に集約して学習する場合は、1台のワーカーがすべてのデータを使います。</translation>
+    </message>
+    <message>
+        <source>This protocol has no server.</source>
+        <translation>このプロトコルにはサーバーがありません。</translation>
+    </message>
+    <message>
+        <source>This protocol has no such parameter.</source>
+        <translation>このプロトコルにはこのパラメータがありません。</translation>
+    </message>
+    <message>
+        <source>%1 has no effect. %2</source>
+        <translation>%1は効果がありません。%2</translation>
+    </message>
+    <message>
+        <source>%1 does not use: %2.</source>
+        <translation>%1は次の設定を使いません：%2。</translation>
+    </message>
+    <message>
+        <source>It applies only if %1 is %2.</source>
+        <translation>%1が%2の場合にのみ有効です。</translation>
+    </message>
+    <message>
+        <source>It applies only if %1 is one of these: %2.</source>
+        <translation>%1が次のいずれかの場合にのみ有効です：%2。</translation>
+    </message>
+    <message>
+        <source>It applies only to your own data (dataset.path).</source>
+        <translation>お手持ちのデータ（dataset.path）を使う場合にのみ有効です。</translation>
+    </message>
+    <message>
+        <source>Your own data (dataset.path) take the place of a built-in dataset.</source>
+        <translation>お手持ちのデータ（dataset.path）が内蔵データセットの代わりに使われます。</translation>
+    </message>
+    <message>
+        <source>%1 has no effect. %2 has no such parameter; it is for protocols such as %3.</source>
+        <translation>%1は効果がありません。%2にはこのパラメータがありません。%3などのプロトコル用です。</translation>
+    </message>
+    <message>
+        <source>This protocol decides by itself where it sends. GoSGD and D-PSGD, for example, follow a topology.</source>
+        <translation>このプロトコルは送信先を自分で決めます。トポロジーに従うのは、GoSGDやD-PSGDなどです。</translation>
+    </message>
+    <message>
+        <source>Quantizes messages to reduce traffic: none sends 32 bits per value, bf16 sends 16 and int8 about 8.</source>
+        <translation>値を量子化して通信量を減らします。1つの値あたり、「なし」は32ビット、bf16は16ビット、int8は約8ビットです。</translation>
+    </message>
+    <message>
+        <source>This protocol sends exact values or has an encoding of its own.</source>
+        <translation>このプロトコルは、値をそのまま送るか、専用の符号化を使います。</translation>
+    </message>
+    <message>
+        <source>A built-in dataset is split only if it gets a validation set.</source>
+        <translation>内蔵データセットは、検証データを作る場合にのみ分割されます。</translation>
+    </message>
+    <message>
+        <source>This learning rate schedule does not depend on its length.</source>
+        <translation>この学習率スケジュールは長さに依存しません。</translation>
+    </message>
+    <message>
+        <source>This protocol has a momentum of its own.</source>
+        <translation>このプロトコルには専用のモーメンタムがあります。</translation>
     </message>
 </context>
 <context>

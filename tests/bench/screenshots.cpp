@@ -142,7 +142,7 @@ void writeImages(const QDir& sites, const QStringList& siteNames, const QDir& ne
 {
     constexpr std::size_t kMaxImages = 360;
     constexpr std::size_t kNewImages = 20;
-    gossip::DatasetSpec spec = labExamples().front().scenario.dataset;
+    gossip::DatasetSpec spec = labExamples().front().document.scenario().dataset;
     spec.surface = {.sites = 1, .noise = 0.03};
     const gossip::DatasetPtr dataset = *gossip::datasets::load(spec);
     std::size_t spare = kMaxImages;

@@ -185,15 +185,11 @@ QString loadScenario(LabSession& lab, const QString& name, int workers)
 {
     QString error;
     const QString path = QFileInfo(name).isFile() ? name : bundledPath(QStringLiteral("scenarios/%1.json").arg(name));
-    std::optional<gossip::Scenario> scenario = readScenario(path, &error);
+    const std::optional<gossip::ScenarioDocument> scenario = readScenario(path, &error);
     if (!scenario) {
         return error;
     }
-    scenario->clock = gossip::Clock::live;
-    scenario->stop.epochs = 0.0;
-    scenario->stop.steps = 0;
-    scenario->stop.seconds = 3600.0;
-    lab.load(*scenario);
+    lab.load(*scenario->with({"clock=live", R"(stop={"seconds": 3600})"}));
     return lab.setField("workers.count", std::to_string(workers));
 }
 

@@ -35,7 +35,8 @@ inline std::string protocolsComparedIn(const QTemporaryDir& dir, const std::vect
                                        const std::vector<std::uint64_t>& seeds, const Scenario& scenario = crashing())
 {
     const std::string folder = dir.filePath(QStringLiteral("protocols")).toStdString();
-    const Result<ExperimentPlan> plan = planComparison({.scenario = scenario, .protocols = protocols, .seeds = seeds});
+    const Result<ExperimentPlan> plan =
+        planComparison({.scenario = ScenarioDocument(scenario), .protocols = protocols, .seeds = seeds});
     const auto load = [](const Scenario&) -> Result<DatasetPtr> { return stripes(); };
     const Result<std::unique_ptr<Experiment>> started =
         plan ? Experiment::start(*plan, load, {.folder = folder, .threads = 2}) : plan.error();

@@ -4,6 +4,7 @@
 #include "datasets/catalog/catalog.h"
 #include "engine/run/run.h"
 #include "engine/run/scenario/parser.h"
+#include "engine/run/scenario/scenario_document.h"
 
 #include <QByteArray>
 #include <QFile>
@@ -17,13 +18,27 @@
 
 namespace gossip::test {
 
-inline Scenario scenarioFrom(const std::string& json, const std::vector<std::string>& settings = {})
+inline ScenarioDocument documentFrom(const std::string& json, const Settings& settings = {})
 {
-    Result<Scenario> parsed = parseScenario(json, settings);
+    Result<ScenarioDocument> parsed = ScenarioDocument::parse(json, settings);
     if (!parsed) {
         qFatal("%s", parsed.error().str().c_str());
     }
     return *parsed;
+}
+
+inline Scenario scenarioFrom(const std::string& json, const Settings& settings = {})
+{
+    return documentFrom(json, settings).scenario();
+}
+
+/// Sets one key of a document that spells out \p scenario. On error, \p scenario is unchanged.
+inline Result<void> setKey(Scenario& scenario, const std::string& path, const std::string& json)
+{
+    const Result<ScenarioDocument> changed = ScenarioDocument(scenario).with({path + "=" + json});
+    GOSSIP_TRY(changed);
+    scenario = changed->scenario();
+    return {};
 }
 
 inline DatasetPtr stripes()

@@ -16,6 +16,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QSpinBox>
+#include <QStandardItemModel>
 
 #include <algorithm>
 
@@ -160,6 +161,18 @@ QWidget* CompareControls::makeSetting(VariedSetting& setting, const QString& nam
     connect(values, &QLineEdit::textChanged, this, [&setting](const QString& text) { setting.values = text; });
     return makeFormGroup(QBoxLayout::TopToBottom, {makeFormField(name, keys, QBoxLayout::TopToBottom),
                                                    makeFormGroup(QBoxLayout::LeftToRight, {values, unit})});
+}
+
+void CompareControls::disableUnusedSettings(const Scenario& scenario)
+{
+    for (const QWidget* group : m_settings) {
+        const auto* keys = static_cast<QStandardItemModel*>(group->findChild<QComboBox*>()->model());
+        for (int row = 0; row < keys->rowCount(); ++row) {
+            const std::optional<LocalizedText> reason = whyNoEffect(scenario, variableSettings()[std::size_t(row)].key);
+            keys->item(row)->setEnabled(!reason);
+            keys->item(row)->setToolTip(reason ? engineText(*reason) : QString());
+        }
+    }
 }
 
 bool CompareControls::hasProtocol(const std::string& id) const

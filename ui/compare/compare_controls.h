@@ -18,6 +18,9 @@ public:
     /// \param origin  A label that names the scenario. It is placed above the form.
     CompareControls(CompareForm& form, QWidget* origin, QWidget* parent = nullptr);
 
+    /// Offers only those settings for varying that have an effect on \p scenario.
+    void disableUnusedSettings(const Scenario& scenario);
+
 private:
     QWidget* makeProtocols();
     QWidget* makeTraffic();

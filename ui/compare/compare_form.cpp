@@ -101,12 +101,13 @@ const std::vector<VariedSetting>& variableSettings()
     return settings;
 }
 
-Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const Scenario& scenario)
+Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const ScenarioDocument& scenario)
 {
-    ComparisonRequest request{.scenario = scenario};
-    GOSSIP_TRY(setFieldValue(request.scenario, "clock", R"("simulated")"));  // This also sets a missing step time.
+    const Result<ScenarioDocument> simulated = scenario.with({"clock=simulated"});
+    GOSSIP_TRY(simulated);
+    ComparisonRequest request{.scenario = *simulated};
     for (int i = 0; i < form.seeds; ++i) {
-        request.seeds.push_back(scenario.seed + std::uint64_t(i));
+        request.seeds.push_back(scenario.scenario().seed + std::uint64_t(i));
     }
     GOSSIP_TRY(form.settingCount() == 0 ? addVariedProtocols(form, request) : addVariedSettings(form, request));
     return request;

@@ -38,6 +38,6 @@ struct CompareForm {
 
 /// Returns the comparison that \p form describes, of \p scenario on the simulated clock. An error says which entry to
 /// correct.
-Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const Scenario& scenario);
+Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const ScenarioDocument& scenario);
 
 }  // namespace gossip::ui

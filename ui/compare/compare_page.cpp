@@ -2,7 +2,6 @@
 #include "ui/compare/compare_page.h"
 
 #include "engine/report/comparison_report.h"
-#include "engine/run/scenario/parser.h"
 #include "ui/common/block_view.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
@@ -80,8 +79,7 @@ QLayout* ComparePage::makeBar()
     m_progress->setTextVisible(false);
     m_progress->setAccessibleName(tr("Progress of the comparison"));
     m_activity->setTextFormat(Qt::PlainText);
-    // Unlike LabSession::nextScenario(), the settings still hold the tuning of every protocol. Each arm gets its own.
-    connect(m_start, &QPushButton::clicked, this, [this] { m_session.start(m_lab.settings()); });
+    connect(m_start, &QPushButton::clicked, this, [this] { m_session.start(m_lab.document(), m_lab.experiment()); });
     connect(m_stop, &QPushButton::clicked, &m_session, &CompareSession::stop);
     connect(m_export, &QPushButton::clicked, this, &ComparePage::exportResult);
     auto* bar = new QHBoxLayout;
@@ -133,6 +131,7 @@ void ComparePage::showOrigin()
 {
     const Scenario& settings = m_lab.settings();
     m_origin->setText(tr("From the Lab: %1, %2").arg(scenarioTitle(settings), protocolText(settings.protocol.id)));
+    m_controls->disableUnusedSettings(settings);
     m_origin->setToolTip(tr("Comparisons use the Lab's settings and scheduled faults, and run in simulated time."));
 }
 
@@ -140,16 +139,15 @@ void ComparePage::showOrigin()
 void ComparePage::showResult(const ComparisonResult& result)
 {
     const Scenario& scenario = result.plan.firstScenario;
-    const Scenario& experiment = m_lab.experiment();
+    const Scenario& experiment = m_lab.experiment().scenario();
     QStringList conditions = {titleWithDataNote(scenario)};
     if (result.plan.protocols.size() == 1) {
         conditions << protocolText(scenario.protocol.id);
     }
-    if (const Result<Scenario> common = parseScenario(result.plan.scenario);
-        common && common->name == experiment.name) {
+    if (const Scenario& common = result.plan.scenario.scenario(); common.name == experiment.name) {
         std::vector<std::string> namedElsewhere = result.plan.keys;
         namedElsewhere.insert(namedElsewhere.end(), {"clock", "stop.seconds", "stop.steps", "stop.epochs"});
-        conditions << RunTexts::settingDifferences(*common, experiment, namedElsewhere);
+        conditions << RunTexts::settingDifferences(common, experiment, namedElsewhere);
     }
     conditions << (scenario.clock == Clock::simulated ? tr("Simulated time") : tr("Real time"))
                << tr("Seeds: %1").arg(result.plan.seeds.size());

@@ -65,13 +65,14 @@ CompareSession::CompareSession(DatasetLoader& loader, QObject* parent)
     connect(&m_export, &BackgroundJob::busyChanged, this, &CompareSession::changed);
 }
 
-void CompareSession::start(const Scenario& scenario)
+void CompareSession::start(const ScenarioDocument& scenario, const ScenarioDocument& original)
 {
-    const Result<ComparisonRequest> request = comparisonRequest(m_form, scenario);
+    Result<ComparisonRequest> request = comparisonRequest(m_form, scenario);
     if (!request) {
         Q_EMIT failed(engineText(request.error()));
         return;
     }
+    request->original = original;
     m_experiment.planAndStart([wanted = *request, &loader = m_loader](const std::function<bool(double)>& progress) {
         return planComparison(wanted, [&](const Scenario& arm) {
             return arm.workload == Workload::training ? loader.load(arm, progress) : Result<DatasetPtr>(nullptr);

@@ -25,7 +25,8 @@ public:
     [[nodiscard]] CompareForm& form() { return m_form; }
 
     /// Compares the variants of \p scenario that form() describes, in a new folder under runsFolder().
-    void start(const Scenario& scenario);
+    /// \param original  The document as it was opened; see ComparisonRequest::original.
+    void start(const ScenarioDocument& scenario, const ScenarioDocument& original);
     /// Shows the comparison in \p folder. Fails while another one runs.
     void open(const QString& folder);
     void stop() { m_experiment.stop(); }  ///< The runs that have ended are kept and shown.

@@ -104,7 +104,7 @@ void DataSession::repeatFromScratch()
 {
     m_startsFromScratchWhenReady = true;
     if (m_study.study()->data.isTable) {
-        (void)m_import.setOverride("model.id", R"("mlp")");  // Every table allows it.
+        (void)m_import.choose("model.id", R"("mlp")");  // Every table allows it.
     } else {
         m_import.setBackbone({});
     }

@@ -4,7 +4,6 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/key_labels.h"
-#include "engine/run/scenario/parser.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/theme/role.h"
@@ -97,14 +96,15 @@ void LabControls::addChoices()
         box->setMaxVisibleItems(30);
     }
     for (const LabExample& example : m_examples) {
-        m_example->addItem(scenarioTitle(example.scenario), QString::fromStdString(example.scenario.name));
+        m_example->addItem(scenarioTitle(example.document.scenario()),
+                           QString::fromStdString(example.document.scenario().name));
         m_example->setItemData(m_example->count() - 1, example.advice, Qt::ToolTipRole);
     }
     connect(m_example, &QComboBox::activated, this, [this](int index) {
-        const Scenario& example = m_examples[std::size_t(index)].scenario;
+        const ScenarioDocument& example = m_examples[std::size_t(index)].document;
         // Choosing the current example again restores its settings, and keeps the runs.
-        toJson(example) == toJson(m_lab.experiment()) ? m_lab.restore({example, example, m_lab.snapshot().runs})
-                                                      : m_lab.load(example);
+        example.json() == m_lab.experiment().json() ? m_lab.restore({example, example, m_lab.snapshot().runs})
+                                                    : m_lab.load(example);
     });
     addRow(LabControl::example, tr("Example"), m_example, Qt::Vertical);
 
@@ -173,7 +173,6 @@ ValueSlider* LabControls::addSlider(const QString& name, const std::string& key,
                                     std::function<QString(double)> format)
 {
     auto* slider = new ValueSlider(name, std::move(values), std::move(format));
-    slider->setToolTip(QStringLiteral("<p>%1</p>").arg(engineText(describeKey(key).help)));
     connect(slider, &ValueSlider::valuePicked, this,
             [this, key](double value) { set(key, QString::number(value).toStdString()); });
     m_column->addWidget(slider);
@@ -250,7 +249,7 @@ QString LabControls::advice() const
 
 void LabControls::refresh()
 {
-    const Scenario next = m_lab.nextScenario();
+    const Scenario& next = m_lab.settings();
     m_example->setPlaceholderText(scenarioTitle(next));
     m_example->setCurrentIndex(m_example->findData(QString::fromStdString(next.name)));
     m_protocol->setCurrentIndex(m_protocol->findData(QString::fromStdString(next.protocol.id)));
@@ -272,7 +271,11 @@ void LabControls::refresh()
     bool hasLiveSlider = false;
     for (const auto& [key, slider] : m_sliders) {
         if (!slider->isHidden()) {
+            const QString reason = m_lab.whyNoEffect(key);
             slider->showValue(QString::fromStdString(fieldValue(next, key)).toDouble());
+            slider->setEnabled(reason.isEmpty());
+            slider->setToolTip(
+                QStringLiteral("<p>%1</p>").arg(reason.isEmpty() ? engineText(describeKey(key).help) : reason));
             hasLiveSlider |= key != "protocol.tau";
         }
     }
@@ -287,6 +290,10 @@ void LabControls::refresh()
     for (const LabControl control :
          {LabControl::example, LabControl::protocol, LabControl::rival, LabControl::workers, LabControl::clock}) {
         m_rows.at(control)->setToolTip(isFixed ? tr("Stop the run to change this.") : QString());
+    }
+    if (const QString reason = m_lab.whyNoEffect("workers.count"); !reason.isEmpty()) {
+        m_workers->setEnabled(false);
+        m_rows.at(LabControl::workers)->setToolTip(reason);
     }
     refreshFaultButtons();
 }

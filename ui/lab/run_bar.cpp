@@ -5,6 +5,7 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/time_left.h"
 #include "ui/common/display_text.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
@@ -108,7 +109,12 @@ QString RunBar::sentence(const QString& advice) const
     }
     if (const std::vector<LabRunPtr> race = m_lab.shownRuns(); race.size() > 1) {
         const QString both = (RunTexts::standing(*race[0]) + u' ' + RunTexts::standing(*race[1])).trimmed();
-        return both.isEmpty() ? tr("Both protocols run in simulated time, with the same data and faults.") : both;
+        QString text =
+            both.isEmpty() ? tr("Both protocols run in simulated time, with the same data and faults.") : both;
+        for (const LocalizedText& note : race[0]->raceNotes) {
+            text += u' ' + engineText(note);
+        }
+        return text;
     }
     const QString state = m_lab.selected() ? RunTexts::state(*m_lab.selected()) : QString();
     return state.isEmpty() ? advice : state;

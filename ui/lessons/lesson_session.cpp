@@ -16,7 +16,7 @@ LessonSession::LessonSession(LabSession& lab, QObject* parent) : QObject(parent)
         }
     });
     connect(&lab, &LabSession::settingsChanged, this, [this] {
-        if (isActive() && m_lab.experiment().name != step().scenario.name) {
+        if (isActive() && m_lab.experiment().scenario().name != step().scenario().name) {
             forgetLesson();
         }
     });
@@ -30,7 +30,7 @@ void LessonSession::begin(const Lesson& lesson)
     m_lesson = lesson;
     m_stepIndex = 0;
     m_progress.assign(lesson.steps.size(), StepProgress());
-    m_lab.load(step().scenario);   // Runs from before the lesson must not appear on its charts.
+    m_lab.load(step().document);   // Runs from before the lesson must not appear on its charts.
     m_lab.control().setPace(1.0);  // At full speed, a simulated run would be over before it could be watched.
     goToStep(0);
     Q_EMIT begun();

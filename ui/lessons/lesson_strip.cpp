@@ -158,7 +158,7 @@ void LessonStrip::refreshTexts()
                            .arg(textInCurrentLanguage(lesson.title), QString::number(m_session.stepIndex() + 1),
                                 QString::number(lesson.steps.size())));
     m_description->setFont(uiFont(14, true));
-    m_description->setText(scenarioDescription(m_session.step().scenario));
+    m_description->setText(scenarioDescription(m_session.step().scenario()));
     m_text->setFont(uiFont(14));
     m_text->setMinimumHeight(2 * m_text->fontMetrics().lineSpacing());  // The charts keep their size between steps.
     m_text->setText(

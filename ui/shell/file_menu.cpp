@@ -79,13 +79,14 @@ void FileMenu::fillRecent(QMenu* menu)
 
 void FileMenu::saveSettings()
 {
-    const Scenario scenario = m_lab.nextScenario();
-    const QString suggestion = QDir(lastScenarioFolder()).filePath(QString::fromStdString(scenario.name + ".json"));
+    const ScenarioDocument document = m_lab.document();
+    const QString suggestion =
+        QDir(lastScenarioFolder()).filePath(QString::fromStdString(document.scenario().name + ".json"));
     const QString path = askWhereToSave(parentWidget(), tr("Save scenario"), suggestion, tr("Scenarios (*.json)"));
     if (path.isEmpty()) {
         return;
     }
-    if (QString problem; !writeScenario(scenario, path, &problem)) {
+    if (QString problem; !writeScenario(document, path, &problem)) {
         return Q_EMIT failed(problem);
     }
     addRecentFile(RecentKind::scenarios, path);

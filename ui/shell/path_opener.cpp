@@ -124,7 +124,7 @@ PathOpener::Outcome PathOpener::openRunFolder(const QString& folder)
 PathOpener::Outcome PathOpener::openScenario(const QString& path)
 {
     QString problem;
-    const std::optional<Scenario> scenario = readScenario(path, &problem);
+    const std::optional<ScenarioDocument> scenario = readScenario(path, &problem);
     if (!scenario) {
         return {std::nullopt, problem};
     }

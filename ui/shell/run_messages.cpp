@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/run_messages.h"
 
-#include "engine/run/scenario/parser.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
 #include "ui/shell/window_sessions.h"
@@ -71,14 +70,11 @@ void RunMessages::tryRemedy(const Remedy& remedy)
         }
         setRunsFolder(folder);
     }
-    const Result<Scenario> changed = parseScenario(toJson(lab.nextScenario()), remedy.settings);
+    const Result<ScenarioDocument> changed = lab.document().with(remedy.settings);
     if (!changed) {  // The settings were edited after the failure.
         return m_bar.showError(engineText(changed.error()));
     }
-    lab.setSettings(*changed);
-    if (toJson(lab.nextScenario()) != toJson(*changed)) {  // The experiment's tuning would undo the remedy.
-        m_sessions.loadIntoLab(*changed);
-    }
+    lab.setDocument(*changed);
     lab.start();
 }
 
@@ -93,7 +89,7 @@ void RunMessages::offerToResume()
     m_bar.showNotice(tr("The run in %1 was interrupted. It can resume from its last checkpoint.")
                          .arg(QDir::toNativeSeparators(folder)));
     m_bar.addButton(tr("Resume the run"), [this, folder, scenario = control.scenario()] {
-        m_sessions.loadIntoLab(scenario);
+        m_sessions.loadIntoLab(ScenarioDocument(scenario));
         m_sessions.lab.control().resumeFromCheckpoint(folder, scenario);
     });
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/window_content.h"
 
+#include "engine/experiment/proposal/inspect.h"
 #include "ui/common/message_bar.h"
 #include "ui/compare/compare_page.h"
 #include "ui/data/data_page.h"
@@ -150,7 +151,7 @@ void WindowContent::fillExports(QMenu* menu)
 void WindowContent::showInLab(const Scenario& scenario)
 {
     m_messageBar->hide();
-    m_sessions.loadIntoLab(scenario);
+    m_sessions.loadIntoLab(datasets::proposedDocument(scenario));
     setPage(MainWindow::Page::lab);
 }
 

@@ -17,10 +17,10 @@ WindowSessions::WindowSessions()
                      [this] { addRecentFile(RecentKind::runs, lab.control().folder()); });
 }
 
-void WindowSessions::loadIntoLab(const Scenario& scenario)
+void WindowSessions::loadIntoLab(const ScenarioDocument& document)
 {
     lessons.end();
-    lab.load(scenario);
+    lab.load(document);
 }
 
 bool WindowSessions::isStudyingOrComparing() const

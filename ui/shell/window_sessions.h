@@ -15,7 +15,7 @@ struct WindowSessions {
     WindowSessions();
 
     /// Ends the lesson, if there is one, and begins another experiment in the Lab.
-    void loadIntoLab(const Scenario& scenario);
+    void loadIntoLab(const ScenarioDocument& document);
     [[nodiscard]] bool isStudyingOrComparing() const;
     [[nodiscard]] bool isActive() const;  ///< True while anything trains or writes its results.
     void stopAll();                       ///< Does not wait. The other PCs of a distributed run continue.

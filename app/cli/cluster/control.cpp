@@ -55,19 +55,20 @@ DatasetPtr loadLocalTable(const Scenario& scenario)
 
 Result<int> controlStartCommand(const ControlArguments& arguments)
 {
-    const Result<Scenario> scenario = readScenario(arguments.subject, arguments.settings);
-    GOSSIP_TRY(scenario);
+    const Result<ScenarioDocument> document = readScenario(arguments.subject, arguments.settings, unusedOnSeveralPcs);
+    GOSSIP_TRY(document);
+    const Scenario& scenario = document->scenario();
     return withConnectedAgent(arguments.agent, [&](NodeAgent& agent) -> Result<std::string> {
         if (const ClusterStatus status = agent.status(); status.roles.controller) {
             printDiagnostic("Asking " + formatNameList(status.connectedNodes()) + " to read their data", kExitDone);
         }
-        GOSSIP_TRY(agent.start(*scenario, notStopped, {arguments.withoutAbsent, loadLocalTable(*scenario)}));
-        for (const LocalizedText& note : startNotes(*scenario, agent.status())) {
+        GOSSIP_TRY(agent.start(scenario, notStopped, {arguments.withoutAbsent, loadLocalTable(scenario)}));
+        for (const LocalizedText& note : startNotes(scenario, agent.status())) {
             printDiagnostic(note.str(), kExitDone);
         }
-        return pcTable(agent.status()) + scenario->name +
+        return pcTable(agent.status()) + scenario.name +
                " has started. To record it: gossiplab-cli cluster observe --join " + arguments.agent.memberFile +
-               (scenario->dataset.path.empty() ? "" : " --data " + scenario->dataset.path) + "\n";
+               (scenario.dataset.path.empty() ? "" : " --data " + scenario.dataset.path) + "\n";
     });
 }
 

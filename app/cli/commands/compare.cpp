@@ -139,6 +139,7 @@ std::string comparisonText(const ComparisonResult& result, const std::string& fo
     report::Blocks blocks{report::armTable(result)};
     report::addParagraph(blocks, report::Paragraph::Kind::headline, {result.verdict});
     report::addParagraph(blocks, report::Paragraph::Kind::warning, report::armWarnings(result));
+    report::addParagraph(blocks, report::Paragraph::Kind::note, result.plan.notes);
     // The names of variants stay whole, because they can differ anywhere.
     text += blocksText(blocks, std::numeric_limits<int>::max());
     if (!result.isComplete) {
@@ -184,7 +185,7 @@ constexpr const char* kCompareHelp =
     "data, initial parameters and faults, in simulated time unless you give --set clock=live. A file can also list "
     "variants, or draw \"random\": N settings from ranges:"
     R"(
-  {"scenario": "paper-setting", "seeds": [1, 2, 3], "arms": [
+  {"scenario": "paper-setting", "seeds": [1, 2, 3], "variants": [
     {"name": "often", "set": {"protocol.probability": 0.1}},
     {"name": "server", "set": {"protocol.id": "easgd", "protocol.tau": 10}}]}
   {"scenario": "slow-network", "random": 20, "vary":

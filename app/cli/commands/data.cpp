@@ -14,7 +14,6 @@
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/experiment/proposal/import_export.h"
-#include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/model_label.h"
 
 #include <CLI/CLI.hpp>
@@ -178,16 +177,16 @@ std::string importReportJson(const UserData& user)
     return json.dump(2, ' ', false, ReportJson::error_handler_t::replace) + "\n";
 }
 
-Result<void> writeImportFiles(const ImportReport& report, const DataArguments& arguments)
+Result<void> writeImportFiles(const UserData& user, const DataArguments& arguments)
 {
     if (!arguments.csv.empty()) {
-        GOSSIP_TRY(platform::writeFileAtomically(arguments.csv, splitAssignmentCsv(report)));
+        GOSSIP_TRY(platform::writeFileAtomically(arguments.csv, splitAssignmentCsv(user.import.report)));
     }
     if (arguments.scenario.empty()) {
         return {};
     }
     const std::string folder = std::filesystem::absolute(arguments.scenario).parent_path().string();
-    return platform::writeFileAtomically(arguments.scenario, toPortableJson(report.proposal, folder));
+    return platform::writeFileAtomically(arguments.scenario, user.document.fileText(folder));
 }
 
 /// Inspects a user dataset and prints its contents and the proposed training setup. Returns the exit code.
@@ -204,7 +203,7 @@ int dataCommand(const DataArguments& arguments)
     if (!user) {
         return printDiagnostic(user.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
     }
-    if (const Result<void> written = writeImportFiles(user->import.report, arguments); !written) {
+    if (const Result<void> written = writeImportFiles(*user, arguments); !written) {
         return printDiagnostic(written.error().str(), kExitFailed);
     }
     return printOutput(arguments.json ? importReportJson(*user) : importReportText(*user, arguments));

@@ -142,12 +142,12 @@ Json scenariosJson()
 {
     Json list = Json::array();
     for (const auto& [name, file] : builtInScenarioFiles()) {
-        if (Result<Scenario> scenario = readScenario(file, {})) {
-            list.push_back(
-                {{"id", name}, {"help", titleText(*scenario)}, {"description", scenario->description["en"]}});
-            if (scenario->workload == Workload::training) {
-                list.back()["dataset"] = scenario->dataset.path.empty() ? scenario->dataset.id : scenario->dataset.path;
-                list.back()["model"] = scenario->model.layers.empty() ? scenario->model.id : "custom layers";
+        if (const Result<ScenarioDocument> document = readScenario(file, {})) {
+            Scenario scenario = document->scenario();
+            list.push_back({{"id", name}, {"help", titleText(scenario)}, {"description", scenario.description["en"]}});
+            if (scenario.workload == Workload::training) {
+                list.back()["dataset"] = scenario.dataset.path.empty() ? scenario.dataset.id : scenario.dataset.path;
+                list.back()["model"] = scenario.model.layers.empty() ? scenario.model.id : "custom layers";
             }
         }
     }

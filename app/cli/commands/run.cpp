@@ -19,9 +19,6 @@
 #include "engine/run/folder/summary_writer.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/records.h"
-#include "engine/run/scenario/effective_settings.h"
-#include "engine/run/scenario/fields.h"
-#include "engine/run/scenario/parser.h"
 
 #include <CLI/CLI.hpp>
 
@@ -40,7 +37,7 @@
 namespace gossip::cli {
 namespace {
 
-/// An option that sets one key as the window does, so that the keys that depend on it follow.
+/// An option that is short for --set with one key.
 struct KeyOption {
     const char* names;
     const char* key;
@@ -58,7 +55,7 @@ constexpr std::array kKeyOptions{
 /// Arguments of the `run` command.
 struct RunArguments {
     std::string scenario;
-    std::vector<std::string> settings;  ///< Scenario overrides of the form "a.b=value".
+    Settings settings;
     std::array<std::optional<std::string>, kKeyOptions.size()> keyValues;  ///< In the order of kKeyOptions.
     std::optional<std::int64_t> seed;
     std::string folder;   ///< If empty, runs/<name>-<UTC> is used.
@@ -87,29 +84,18 @@ Result<RunArguments> resolveResumeArguments(RunArguments arguments)
     return arguments;
 }
 
-Result<Scenario> scenarioToRun(const RunArguments& arguments)
+Settings allSettings(const RunArguments& arguments)
 {
-    std::vector<std::string> settings = arguments.settings;
+    Settings settings = arguments.settings;
     if (arguments.seed) {
         settings.push_back("seed=" + std::to_string(*arguments.seed));
     }
-    const Result<Scenario> read = readScenario(arguments.scenario, settings);
-    GOSSIP_TRY(read);
-    Result<Scenario> scenario = scenarioForSingleRun(*read, settings);
-    GOSSIP_TRY(scenario);
     for (std::size_t i = 0; i < kKeyOptions.size(); ++i) {
-        const std::optional<std::string>& text = arguments.keyValues[i];
-        if (!text) {
-            continue;
+        if (const std::optional<std::string>& text = arguments.keyValues[i]) {
+            settings.push_back(std::string(kKeyOptions[i].key) + "=" + *text);
         }
-        const std::string_view key = kKeyOptions[i].key;
-        if (key == "protocol.probability" && !scenario->protocol.parameters.contains("probability")) {
-            return error("-p does not apply, because the protocol %1 has no gossip probability",
-                         {scenario->protocol.id});
-        }
-        GOSSIP_TRY(setFieldValue(*scenario, key, key == "clock" ? '"' + *text + '"' : *text));
     }
-    return scenario;
+    return settings;
 }
 
 /// Prints suggested remedies for a failure, one per line.
@@ -204,27 +190,33 @@ Result<int> runCommand(const CLI::App& command, const RunArguments& given)
     const Result<RunArguments> complete = resolveResumeArguments(given);
     GOSSIP_TRY(complete);
     const RunArguments& arguments = *complete;
-    const Result<Scenario> scenario = scenarioToRun(arguments);
-    GOSSIP_TRY(scenario);
+    const bool isRank = !arguments.ignoresLauncher && launchedRanks() > 0;
+    const UnusedFinder findUnused = isRank ? UnusedFinder(unusedOnSeveralPcs) : unusedSettings;
+    const Result<ScenarioDocument> document = readScenario(arguments.scenario, allSettings(arguments), findUnused);
+    GOSSIP_TRY(document);
+    const Scenario& scenario = document->scenario();
+    if (!arguments.quiet && !isRank) {
+        printSettingNotes(*document);
+    }
     if (arguments.dryRun) {
         GOSSIP_TRY(
             refuseOptions(command, {"--out", "--threads", "--log-level", "--no-mpi"}, "has no effect with --dry-run"));
-        return printOutput(toEffectiveJson(withoutProtocolOverrides(*scenario)));
+        return printOutput(document->fileText());
     }
-    if (!arguments.ignoresLauncher && launchedRanks() > 0) {
-        return runAsRank(arguments, *scenario);
+    if (isRank) {
+        return runAsRank(arguments, scenario);
     }
     // Not earlier: while the scenario is being read from a pipe, Ctrl-C should end the process at once.
     installSignalHandlers();
-    const Result<DatasetPtr> data = loadData(*scenario, arguments.quiet, DataWarnings::print);
+    const Result<DatasetPtr> data = loadData(scenario, arguments.quiet, DataWarnings::print);
     GOSSIP_TRY(data);
     FolderReservation reservation;
     const std::string folder =
-        arguments.folder.empty() ? reservation.reserve(defaultRunFolder(*scenario)) : arguments.folder;
+        arguments.folder.empty() ? reservation.reserve(defaultRunFolder(scenario)) : arguments.folder;
     // A batch job that is queued again repeats its command, whether or not it got as far as a checkpoint.
     const bool resumes = arguments.resume && (given.folder.empty() || !clearForNewRun(folder));
     const Result<std::unique_ptr<Run>> run =
-        Run::start(*scenario, *data,
+        Run::start(scenario, *data,
                    {.folder = folder, .threads = arguments.threads, .resume = resumes, .logLevel = arguments.logLevel});
     if (!run && run.error().kind == FailureKind::alreadyFinished) {
         return printFinishedRun(arguments, run.error(), *data, folder);
@@ -232,14 +224,14 @@ Result<int> runCommand(const CLI::App& command, const RunArguments& given)
     if (!run) {
         printDiagnostic(run.error().str(), kExitBadInput);
         if (run.error().kind == FailureKind::memory) {  // For other failures the error message is sufficient.
-            printRemedies(FailureKind::memory, *scenario, folder);
+            printRemedies(FailureKind::memory, scenario, folder);
         }
         return kExitBadInput;
     }
     if (*data) {
         printPartitionWarnings((*run)->scenario(), **data);
     }
-    RunProgressPrinter progress(*scenario, arguments.quiet);
+    RunProgressPrinter progress(scenario, arguments.quiet);
     RunUpdate update;
     if (resumes) {
         (*run)->drain(update);
@@ -285,7 +277,7 @@ void addRunCommand(CLI::App& app, int& exitCode)
     addNumberOption(*run, "--seed", arguments->seed, kSeedRange, "Same as --set seed=N");
     addOutOption(*run, arguments->folder, "Output folder, new or empty (default: runs/<name>-<time>)");
     run->add_flag("--dry-run", arguments->dryRun,
-                  "Validate the scenario and print it with all defaults, without running it");
+                  "Validate the scenario and print it with its defaults, as a file for run and compare");
     run->add_flag("--resume", arguments->resume,
                   "Resume a run from its latest checkpoint. Give its folder as SCENARIO or with --out; with --out, the "
                   "run starts if there is nothing to resume. Only the stop "

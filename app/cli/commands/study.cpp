@@ -14,10 +14,10 @@
 #include "engine/core/text/string_utils.h"
 #include "engine/experiment/experiment.h"
 #include "engine/experiment/study/study_driver.h"
+#include "engine/experiment/study/study_training.h"
 #include "engine/remote/node/node_agent.h"
 #include "engine/run/folder/summary_writer.h"
 #include "engine/run/scenario/command_line.h"
-#include "engine/run/scenario/parser.h"
 
 #include <CLI/CLI.hpp>
 
@@ -38,7 +38,7 @@ namespace {
 struct StudyArguments {
     std::string path;  ///< The user's data, a scenario or a study folder.
     std::string folder;
-    std::vector<std::string> settings;  ///< Scenario overrides of the form "a.b=value".
+    Settings settings;
     std::optional<std::uint64_t> seed;
     std::optional<double> falseAlarmRate;
     ProductionAssumptions prices;
@@ -58,14 +58,9 @@ bool namesUserData(const std::string& path)
 
 /// Returns the scenario that is proposed for the user's data. On a terminal, it asks the open questions first, and
 /// adds the answers to the settings.
-Result<Scenario> proposeAfterQuestions(StudyArguments& arguments)
+Result<ScenarioDocument> proposeAfterQuestions(StudyArguments& arguments, const UnusedFinder& findUnused)
 {
-    std::vector<std::string> importSettings;
-    std::ranges::copy_if(arguments.settings, std::back_inserter(importSettings), [](const std::string& setting) {
-        return (setting.starts_with("dataset.") && !setting.starts_with("dataset.partition")) ||
-               (isModelSetting(setting) && !setting.starts_with("model.init"));
-    });
-    Result<UserData> data = inspectUserData(arguments.path, importSettings, arguments.quiet);
+    Result<UserData> data = inspectUserData(arguments.path, arguments.settings, arguments.quiet, findUnused);
     GOSSIP_TRY(data);
     const datasets::ImportReport& report = data->import.report;
     if (!report.questions.empty()) {
@@ -78,13 +73,13 @@ Result<Scenario> proposeAfterQuestions(StudyArguments& arguments)
                 askOnTerminal(question.text.str() + " " + question.detail.str(), labels)) {
             std::ranges::copy(question.choices[*answer].settings, std::back_inserter(arguments.settings));
             *data = {};  // Two copies may not fit into memory.
-            return proposeAfterQuestions(arguments);
+            return proposeAfterQuestions(arguments, findUnused);
         }
     }
     if (const std::string text = decisionText(data->decision); !text.empty() && !arguments.quiet) {
         printDiagnostic(text, kExitDone);
     }
-    return parseScenario(toJson(report.proposal), arguments.settings);
+    return data->document;
 }
 
 int printStudy(const Study& study, const std::string& folder, const StudyArguments& arguments)
@@ -167,13 +162,18 @@ Result<int> studyCommand(const CLI::App& command, StudyArguments arguments)
             {shellQuoted(options.folder)});
     } else {
         GOSSIP_TRY(refuseOptions(command, {"--resume"}, "needs the folder of a study as PATH"));
-        Result<Scenario> scenario = namesUserData(arguments.path) ? proposeAfterQuestions(arguments)
-                                                                  : readScenario(arguments.path, arguments.settings);
-        GOSSIP_TRY(scenario);
-        scenario->seed = arguments.seed.value_or(scenario->seed);
-        options.scenario = *scenario;
-        scenario->name += "-study";
-        options.folder = options.folder.empty() ? reservation.reserve(defaultRunFolder(*scenario)) : options.folder;
+        const UnusedFinder findUnused = [&arguments](const Scenario& scenario) {
+            return unusedInStudy(scenario, !arguments.cluster.memberFile.empty());
+        };
+        const Result<ScenarioDocument> document = namesUserData(arguments.path)
+                                                      ? proposeAfterQuestions(arguments, findUnused)
+                                                      : readScenario(arguments.path, arguments.settings, findUnused);
+        GOSSIP_TRY(document);
+        Scenario scenario = document->scenario();
+        scenario.seed = arguments.seed.value_or(scenario.seed);
+        options.scenario = scenario;
+        scenario.name += "-study";
+        options.folder = options.folder.empty() ? reservation.reserve(defaultRunFolder(scenario)) : options.folder;
     }
     const Result<Study> study = runWithProgress(command, options, arguments);
     if (study) {

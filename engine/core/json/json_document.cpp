@@ -253,6 +253,76 @@ std::string pathTo(const std::string& list, std::size_t index)
     return path.append("[").append(std::to_string(index)).append("]");
 }
 
+std::vector<std::string> splitPath(std::string_view path)
+{
+    std::vector<std::string> parts;
+    for (std::size_t start = 0; start <= path.size();) {
+        const std::size_t end = std::min(path.find('.', start), path.size());
+        parts.emplace_back(path.substr(start, end - start));
+        start = end + 1;
+    }
+    return parts;
+}
+
+bool isWithin(std::string_view path, std::string_view section)
+{
+    return path.starts_with(section) &&
+           (path.size() == section.size() || path[section.size()] == '.' || path[section.size()] == '[');
+}
+
+const Json* findValue(const Json& document, std::string_view path)
+{
+    const Json* at = &document;
+    for (const std::string& name : splitPath(path)) {
+        if (!at->is_object()) {
+            return nullptr;
+        }
+        const auto found = at->find(name);
+        if (found == at->end()) {
+            return nullptr;
+        }
+        at = &*found;
+    }
+    return at;
+}
+
+void setValueAtPath(Json& document, std::string_view path, Json value)
+{
+    Json* at = &document;
+    for (const std::string& name : splitPath(path)) {
+        at = &(*at)[name];
+    }
+    *at = std::move(value);
+}
+
+void eraseValue(Json& document, std::string_view path)
+{
+    const std::size_t dot = path.find('.');
+    const std::string name(path.substr(0, dot));
+    if (!document.contains(name)) {
+        return;
+    }
+    if (dot == std::string_view::npos) {
+        document.erase(name);
+    } else {
+        eraseValue(document[name], path.substr(dot + 1));
+    }
+}
+
+void normalizeWholeNumbers(Json& json)
+{
+    if (json.is_structured()) {
+        for (Json& each : json) {
+            normalizeWholeNumbers(each);
+        }
+    } else if (json.is_number_float()) {
+        const double number = json.get<double>();
+        if (number == std::floor(number) && std::abs(number) <= kMaxSafeInteger) {
+            json = static_cast<std::int64_t>(number);
+        }
+    }
+}
+
 Error unknownKey(const std::string& path, const std::string& key, const std::vector<std::string>& allowed)
 {
     const std::string shownPath = truncateForDisplay(path, 200);

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-/// Strict JSON parsing, and the error messages for rejected keys and values.
+/// Strict JSON parsing, access by key path, and the error messages for rejected keys and values.
 namespace gossip::scenario {
 
 /// Preserves the order of keys, so that groups and faults are listed as they were written.
@@ -25,7 +25,7 @@ inline constexpr double kMaxSafeInteger = 9007199254740991.0;
 /// Parses one JSON value. Rejects text longer than kMaxDocumentBytes, nesting deeper than kMaxDepth, duplicate keys,
 /// NaN and Infinity.
 Result<Json> parseStrictJson(std::string_view text);
-/// Like parseStrictJson(), but returns nullopt if \p text is not JSON at all. The value of an override is then treated
+/// Like parseStrictJson(), but returns nullopt if \p text is not JSON at all. The value of a setting is then treated
 /// as plain text.
 Result<std::optional<Json>> parseIfJson(std::string_view text);
 
@@ -36,6 +36,19 @@ std::string join(const std::vector<std::string>& parts);  ///< Joins with commas
 /// Returns "section.key", or just "key" if \p section is empty.
 std::string pathTo(const std::string& section, const std::string& key);
 std::string pathTo(const std::string& list, std::size_t index);  ///< Returns "list[3]", for example.
+
+std::vector<std::string> splitPath(std::string_view path);
+/// Returns true if \p path is \p section or lies inside it, as "faults[0]" and "faults.x" lie inside "faults".
+bool isWithin(std::string_view path, std::string_view section);
+/// Returns the value at a dotted path such as "a.b", or nullptr.
+const Json* findValue(const Json& document, std::string_view path);
+/// Stores \p value at a dotted path and creates missing sections. Sections that already exist must be objects.
+void setValueAtPath(Json& document, std::string_view path, Json value);
+/// Removes the value at a dotted path, if there is one.
+void eraseValue(Json& document, std::string_view path);
+/// Recursively converts floating-point values that are whole numbers to integers, so that they are written without
+/// ".0".
+void normalizeWholeNumbers(Json& json);
 
 /// Returns the error for an unknown key. It suggests the most similar allowed key, if one is close enough.
 Error unknownKey(const std::string& path, const std::string& key, const std::vector<std::string>& allowed);

@@ -51,7 +51,7 @@ struct EnumNames<Metric> {
 template <>
 struct EnumNames<ImportColor> {
     static constexpr std::array<std::pair<ImportColor, const char*>, 3> kAll{
-        {{ImportColor::automatic, "auto"}, {ImportColor::gray, "grey"}, {ImportColor::rgb, "rgb"}}};
+        {{ImportColor::automatic, "auto"}, {ImportColor::gray, "gray"}, {ImportColor::rgb, "rgb"}}};
 };
 
 template <>

@@ -21,6 +21,7 @@ struct ParameterInfo {
     /// If not empty, the parameter applies only when the nearest preceding parameter with `choices` is set to one of
     /// these strings.
     std::vector<std::string> onlyFor = {};
+    std::string replacedBy = {};  ///< If not empty, the parameter applies only while the one with this key is 0.
 };
 
 }  // namespace gossip

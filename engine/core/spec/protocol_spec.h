@@ -17,11 +17,6 @@ struct ProtocolSpec {
     std::map<std::string, double> parameters;
 };
 
-/// Settings that a comparison changes for individual protocols, as protocol → key → value. The keys are the training
-/// keys `learning_rate`, `momentum`, `nesterov` (0 or 1) and `weight_decay`, as well as `timeout_s` and the protocol's
-/// own parameters. A value that the user gives for all protocols removes the entries of its key.
-using ProtocolOverrides = std::map<std::string, std::map<std::string, double>>;
-
 /// Returns the exchange probability at the start of a run, or nullopt if the protocol has none.
 std::optional<double> initialExchangeProbability(const ProtocolSpec& spec);
 

@@ -72,7 +72,7 @@ struct NodesSpec {
     bool operator==(const NodesSpec&) const = default;
 };
 
-/// The complete definition of a run. The fields mirror the keys of the JSON document.
+/// The complete definition of a run, as it follows from a ScenarioDocument. The fields mirror the keys.
 struct Scenario {
     std::string name = "untitled";
     std::uint64_t seed = 1;
@@ -86,7 +86,6 @@ struct Scenario {
     TrainingSpec training;
     WorkersSpec workers;
     ProtocolSpec protocol;
-    ProtocolOverrides protocolOverrides;  ///< Used only by comparisons.
     TopologySpec topology;
     std::vector<TopologyChange> topologyChanges;  ///< In chronological order.
     NetworkSpec network;

@@ -38,6 +38,7 @@ ProtocolEntry isolatedEntry()
         {.id = "isolated",
          .label = GOSSIP_TEXT("Local only"),
          .help = GOSSIP_TEXT("Baseline without communication: each worker trains only on its own data."),
+         .followsTopology = false,
          .exchanges = false,
          .family = ProtocolFamily::isolated});
 }
@@ -49,6 +50,7 @@ ProtocolEntry pooledEntry()
          .label = GOSSIP_TEXT("Centralized"),
          .help =
              GOSSIP_TEXT("Baseline in which a single worker trains on all the data. The number of workers is ignored."),
+         .followsTopology = false,
          .exchanges = false,
          .family = ProtocolFamily::pooled,
          .singleNodeReason = GOSSIP_TEXT("Centralized training (pooled) runs on one PC only: it needs all the data in "

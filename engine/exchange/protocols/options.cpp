@@ -20,7 +20,8 @@ double OptionKeys::valueOf(const OptionKey& key, double defaultValue, bool isInt
                         .label = key.label,
                         .help = key.help,
                         .choices = {key.choices.begin(), key.choices.end()},
-                        .onlyFor = {key.onlyFor.begin(), key.onlyFor.end()}});
+                        .onlyFor = {key.onlyFor.begin(), key.onlyFor.end()},
+                        .replacedBy = key.replacedBy});
     return defaultValue;
 }
 

@@ -20,6 +20,7 @@ struct OptionKey {
     const char* help;
     std::vector<const char*> choices = {};  ///< For an enumeration, the names of its enumerators in their order.
     std::vector<const char*> onlyFor = {};
+    const char* replacedBy = "";
 };
 
 /// Binds the members of a protocol's options to scenario keys. A struct lists them once, in a function that serves both

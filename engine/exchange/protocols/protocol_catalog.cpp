@@ -142,6 +142,10 @@ const ProtocolEntry& entryOf(const ProtocolSpec& spec)
 
 void applyProtocolOverrides(Scenario& scenario)
 {
+    if (!findProtocol(scenario.protocol.id)->followsTopology) {
+        scenario.topology = {};  // A worker that rejoins would otherwise ask only its neighbors for a model.
+        scenario.topologyChanges.clear();
+    }
     if (const ProtocolEntry& entry = entryOf(scenario.protocol); entry.applyOverrides) {
         entry.applyOverrides(scenario);
     }

@@ -37,10 +37,11 @@ struct ProtocolInfo {
     std::string help = {};    ///< Help text, marked with GOSSIP_TEXT.
     std::string source = {};  ///< The paper that defines the protocol.
     std::vector<ParameterInfo> parameters = {};
-    bool exchanges = true;   ///< False if no worker ever sends (isolated and pooled).
-    bool reliable = false;   ///< Lost messages are retransmitted unless the scenario says otherwise.
-    bool barrier = false;    ///< Workers wait for each other indefinitely unless the scenario sets a timeout.
-    bool hasServer = false;  ///< A server holds the output model.
+    bool followsTopology = true;  ///< False if the protocol decides by itself to which workers it sends.
+    bool exchanges = true;        ///< False if no worker ever sends (isolated and pooled).
+    bool reliable = false;        ///< Lost messages are retransmitted unless the scenario says otherwise.
+    bool barrier = false;         ///< Workers wait for each other indefinitely unless the scenario sets a timeout.
+    bool hasServer = false;       ///< A server holds the output model.
     ProtocolFamily family = ProtocolFamily::gossip;
     MixingModel mixing = MixingModel::unpredicted;
     bool needsFixedLinks = false;  ///< Neighbors count rounds together, so the topology must not change with time.

@@ -98,7 +98,7 @@ std::vector<ProtocolEntry> builtInEntries();
 /// - the id is taken, or is not 1 to 40 lowercase letters, digits and hyphens that begin with a letter (ids appear in
 ///   key paths and folder names);
 /// - the label or `make` is missing, or `makeServer` does not agree with `info.hasServer`;
-/// - a parameter's key is repeated, is one of the scenario's own (`id`, `timeout_s` and the keys of ProtocolOverrides)
+/// - a parameter's key is repeated, is one of the scenario's own (`id`, `timeout_s` and those of `protocol_overrides`)
 ///   or is not formed like an id with underscores for hyphens, or its default is out of range;
 /// - the catalog is closed.
 ///

@@ -8,7 +8,8 @@
 #include "engine/experiment/dataset_cache.h"
 #include "engine/experiment/planning.h"
 #include "engine/run/scenario/effective_settings.h"
-#include "engine/run/scenario/keys/keys.h"
+#include "engine/run/scenario/key_labels.h"
+#include "engine/run/scenario/keys/rows.h"
 #include "engine/run/scenario/parser.h"
 #include "engine/run/scenario/removed_features.h"
 #include "engine/run/scenario/scenario_document.h"
@@ -16,6 +17,8 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <iterator>
+#include <map>
 #include <numeric>
 #include <set>
 #include <utility>
@@ -24,27 +27,10 @@ namespace gossip {
 
 namespace {
 
+using scenario::changePaths;
 using scenario::Json;
 
 constexpr std::size_t kMaxListedValues = 100;
-
-/// Applies \p change, which is absolutePath() or portablePath(), to the paths of a scenario or an arm's settings.
-void changePaths(Json& object, std::string (*change)(const std::string&, const std::string&), const std::string& folder)
-{
-    for (const char* key : kPathKeys) {
-        const bool isSetting = object.contains(key);
-        const Json* path = isSetting ? &object[key] : scenario::findValue(object, key);
-        if (path == nullptr || !path->is_string() || !holdsPath(key, path->get<std::string>())) {
-            continue;
-        }
-        const std::string changed = change(path->get<std::string>(), folder);
-        if (isSetting) {
-            object[key] = changed;
-        } else {
-            scenario::setValueAtPath(object, key, changed);
-        }
-    }
-}
 
 /// Reads a list without duplicates, which may be absent.
 template <class T, class Read>
@@ -106,11 +92,32 @@ Result<void> requireSameMeasurement(const Json& first, const Json& other)
     return {};
 }
 
+/// Returns true if \p key, which may be meant for one protocol, can change a run of \p scenario.
+bool canUse(const Scenario& scenario, const std::string& key)
+{
+    for (const scenario::Key* own : scenario::overridableKeys(scenario.protocol.id)) {
+        if (key == scenario::overridePath(scenario.protocol.id, *own)) {
+            return hasEffect(scenario, own->info.path);
+        }
+    }
+    return !key.starts_with(std::string(scenario::kOverridesKey) + ".") && hasEffect(scenario, key);
+}
+
+/// Returns true if \p key is a parameter or the timeout of \p protocol.
+bool isOwnKey(const std::string& protocol, const std::string& key)
+{
+    const scenario::Key* found = scenario::findKey(key, protocol);
+    return found != nullptr && found->belongsToProtocol();
+}
+
 /// Turns a comparison file into a plan, one part after another.
 class ComparisonReader {
 public:
-    ComparisonReader(Json file, std::string folder, const ScenarioResolver& resolver, const DataLoader& load)
+    /// \param original  See ComparisonRequest::original.
+    ComparisonReader(Json file, std::string folder, const ScenarioResolver& resolver, const DataLoader& load,
+                     std::optional<ScenarioDocument> original = {})
         : m_file(std::move(file)),
+          m_original(std::move(original)),
           m_folder(std::move(folder)),
           m_resolver(resolver),
           m_hasLoader(bool(load)),
@@ -125,21 +132,37 @@ public:
         GOSSIP_TRY(readListedArms());
         GOSSIP_TRY(varyArms());
         GOSSIP_TRY(findProtocols());
+        GOSSIP_TRY(setOwnKeys());
+        GOSSIP_TRY(checkEffects());
+        GOSSIP_TRY(findReplacedTuning());
         GOSSIP_TRY(equalizeTime());
         GOSSIP_TRY(matchTraffic());
         GOSSIP_TRY(addArms());
+        GOSSIP_TRY(
+            addNotes("replaced_tuning", m_replaced, GOSSIP_TEXT("%1 does not run with its tuned values of: %2.")));
+        GOSSIP_TRY(addNotes("unused", m_unused, kUnusedSettingsNote));
+        GOSSIP_TRY(addNotes("partly_unused", m_partlyUnused, GOSSIP_TEXT("Some variants of %1 do not use: %2.")));
         GOSSIP_TRY(writeSpecification());
         GOSSIP_TRY(experiment::addFirstRound(m_plan));
         return std::move(m_plan);
     }
 
 private:
+    using KeysByProtocol = std::map<std::string, std::set<std::string>>;
+
     Result<void> readHeader()
     {
+        if (m_file.contains("arms") && !m_file.contains("variants")) {  // This was their name until version 2.0.
+            m_file["variants"] = Json(m_file["arms"]);
+            m_file.erase("arms");
+            if (m_file.contains("experiment") && m_file.contains("scenario")) {
+                scenario::shareParametersAsVersion2(m_file["scenario"]);
+            }
+        }
         GOSSIP_TRY(scenario::requireObject(m_file, "",
                                            {"schema_version", "experiment", "description", "scenario", "set",
-                                            "protocols", "vary", "random", "arms", "match_traffic", "seeds", "tune",
-                                            "learning_rates", "equal"}));
+                                            "protocols", "vary", "random", "variants", "match_traffic", "seeds", "tune",
+                                            "learning_rates", "equal", "replaced_tuning", "unused", "partly_unused"}));
         if (m_file.value("schema_version", Json(1)) != 1) {
             return scenario::notAllowed("schema_version", m_file["schema_version"], {"1"});
         }
@@ -150,36 +173,42 @@ private:
         return {};
     }
 
+    /// A stored plan names its kind of experiment. Its arms and limits are settled.
+    [[nodiscard]] bool isStoredPlan() const { return m_file.contains("experiment"); }
+    [[nodiscard]] const Scenario& common() const { return m_plan.scenario.scenario(); }
+
+    Result<void> change(const Settings& settings)
+    {
+        return scenario::store(m_plan.scenario.with(settings), m_plan.scenario);
+    }
+
     Result<void> readScenario()
     {
-        m_scenario = m_file.value("scenario", Json());
+        Json given = m_file.value("scenario", Json());
+        const bool isNamed = given.is_string();
         std::string folder = m_folder;
-        if (m_scenario.is_string() && m_resolver) {
-            const Result<ScenarioText> text = m_resolver(m_scenario.get<std::string>());
-            Result<Json> document = text ? scenario::parseStrictJson(text->json) : text.error();
-            GOSSIP_TRY(document);
-            m_scenario = std::move(*document);
+        if (isNamed && m_resolver) {
+            const Result<ScenarioText> text = m_resolver(given.get<std::string>());
+            GOSSIP_TRY(scenario::store(text ? scenario::parseStrictJson(text->json) : text.error(), given));
             folder = text->folder;
         }
-        GOSSIP_TRY(scenario::requireObject(m_scenario, "scenario"));
-        changePaths(m_scenario, absolutePath, folder);
-        // The clock of a scenario that is only named was chosen for single runs.
-        if (m_file["scenario"].is_string() || !m_scenario.contains("clock")) {
-            m_scenario["clock"] = "simulated";
-        }
+        GOSSIP_TRY(scenario::requireObject(given, "scenario"));
+        m_given = given.dump();
 
-        const Json settings = m_file.value("set", Json::array());
-        GOSSIP_TRY(scenario::requireList(settings, "set", kMaxListedValues));
-        std::vector<std::string> texts;
-        for (const Json& each : settings) {
-            texts.push_back(each.is_string() ? each.get<std::string>() : each.dump());
+        const Json list = m_file.value("set", Json::array());
+        GOSSIP_TRY(scenario::requireList(list, "set", kMaxListedValues));
+        for (const Json& each : list) {
+            m_settings.push_back(each.is_string() ? each.get<std::string>() : each.dump());
         }
-        GOSSIP_TRY(scenario::applySettings(m_scenario, texts));
-        changePaths(m_scenario, absolutePath, ".");
-        Result<Scenario> common = scenario::resolve(m_scenario);
-        GOSSIP_TRY(common);
-        m_common = std::move(*common);
-        return {};
+        // The clock of a scenario that is only named was chosen for single runs.
+        Settings general = isNamed || !given.contains("clock") ? Settings{"clock=simulated"} : Settings();
+        if (const Result<ScenarioDocument> unchanged = ScenarioDocument::parse(m_given, general);
+            unchanged && !m_original && (!isStoredPlan() || !m_settings.empty())) {
+            m_original = *unchanged;
+        }
+        std::ranges::copy_if(m_settings, std::back_inserter(general),
+                             [](const std::string& setting) { return !isOwnKey("", keyOfSetting(setting)); });
+        return scenario::store(ScenarioDocument::parse(m_given, general, folder), m_plan.scenario);
     }
 
     Result<void> readSeedsAndRates()
@@ -190,7 +219,7 @@ private:
         GOSSIP_TRY(seeds);
         m_plan.seeds = *seeds;
         for (std::size_t i = 0; seeds->empty() && i < kDefaultSeedCount; ++i) {
-            m_plan.seeds.push_back((m_common.seed + i) % (std::uint64_t(scenario::kMaxSafeInteger) + 1));
+            m_plan.seeds.push_back((common().seed + i) % (std::uint64_t(scenario::kMaxSafeInteger) + 1));
         }
 
         const auto rates = readDistinctList<double>(m_file, "learning_rates", [](const Json& rate, const auto& path) {
@@ -202,20 +231,18 @@ private:
         GOSSIP_TRY(tunes);
         m_plan.searches = *tunes && rates->empty();
         m_plan.learningRates = *rates;
-        if (m_plan.tunes() && m_common.dataset.split.validationShare <= 0.0) {
-            m_common.dataset.split.validationShare = experiment::kDefaultValidationShare;
-            return scenario::overrideValue(m_scenario, "dataset.split.validation_share",
-                                           experiment::kDefaultValidationShare);
+        if (m_plan.tunes() && common().dataset.split.validationShare <= 0.0) {
+            return change({"dataset.split.validation_share=" + Json(experiment::kDefaultValidationShare).dump()});
         }
         return {};
     }
 
     Result<void> readListedArms()
     {
-        const Json given = m_file.value("arms", Json::array());
-        GOSSIP_TRY(scenario::requireList(given, "arms", kMaxArms));
+        const Json given = m_file.value("variants", Json::array());
+        GOSSIP_TRY(scenario::requireList(given, "variants", kMaxArms));
         for (std::size_t i = 0; i < std::max<std::size_t>(1, given.size()); ++i) {
-            const std::string path = scenario::pathTo("arms", i);
+            const std::string path = scenario::pathTo("variants", i);
             const Json arm = given.empty() ? Json::object() : given[i];
             GOSSIP_TRY(scenario::requireObject(arm, path, {"name", "set", "traffic_budget"}));
             const Json name = arm.value("name", Json(""));
@@ -289,12 +316,12 @@ private:
         return {};
     }
 
-    /// Gives every arm its protocol, and removes the values that are meant for the other protocols.
+    /// Gives every arm its protocol, as the first of its values.
     Result<void> findProtocols()
     {
         for (Draft& draft : m_drafts) {
             const Result<std::string> id =
-                readProtocolId(draft.settings.value("protocol.id", Json(m_common.protocol.id)), "protocol.id");
+                readProtocolId(draft.settings.value("protocol.id", Json(common().protocol.id)), "protocol.id");
             GOSSIP_TRY(id);
             draft.protocol = *id;
             if (std::ranges::count(m_plan.protocols, *id) == 0) {
@@ -304,17 +331,19 @@ private:
         for (Draft& draft : m_drafts) {
             Json own{{"protocol.id", draft.protocol}};
             for (const auto& item : draft.settings.items()) {
-                const std::string& key = item.key();
+                const std::string key = keyOfSetting(item.key());
                 if (key == "seed" || (key == experiment::kLearningRateKey && m_plan.tunes())) {
                     return alreadySet(key);
                 }
-                const auto isFor = [&key](const std::string& id) {
-                    return key.starts_with("protocol_overrides." + id + ".") ||
-                           std::ranges::any_of(findProtocol(id)->parameters,
-                                               [&key](const auto& each) { return key == "protocol." + each.key; });
-                };
-                if (isFor(draft.protocol) || std::ranges::none_of(m_plan.protocols, isFor)) {
+                if (item.key().find('=') != std::string::npos) {
+                    return scenario::unknownKey(item.key(), item.key(), {key});
+                }
+                // A parameter that no protocol has stays, so that it is refused.
+                const auto hasIt = [&key](const std::string& id) { return isOwnKey(id, key); };
+                if (hasIt(draft.protocol) || std::ranges::none_of(m_plan.protocols, hasIt)) {
                     own[key] = item.value();
+                } else {
+                    m_unused[draft.protocol].insert(key);
                 }
             }
             changePaths(own, absolutePath, m_folder);
@@ -323,36 +352,147 @@ private:
         return {};
     }
 
+    /// Gives the parameters and the timeout in `set` to each compared protocol that has them.
+    Result<void> setOwnKeys()
+    {
+        for (const std::string& setting : m_settings) {
+            const std::string key = keyOfSetting(setting);
+            if (!isOwnKey("", key)) {
+                continue;
+            }
+            Settings each;
+            for (const std::string& id : m_plan.protocols) {
+                if (isOwnKey(id, key)) {
+                    each.push_back(scenario::overridePath(id, *scenario::findKey(key, id)) +
+                                   setting.substr(key.size()));
+                } else {
+                    m_unused[id].insert(key);
+                }
+            }
+            if (each.empty()) {
+                return m_plan.scenario.with({"protocol.id=" + m_plan.protocols.front(), setting}).error();
+            }
+            GOSSIP_TRY(change(each));
+        }
+        return {};
+    }
+
+    /// Notes the values that some of \p arms cannot use, and returns those that none can.
+    std::vector<UnusedSetting> findUnused(const std::vector<Scenario>& arms)
+    {
+        std::vector<UnusedSetting> found;
+        std::vector<std::set<std::string>> paths(arms.size());
+        for (std::size_t i = 0; i < arms.size(); ++i) {
+            for (const UnusedSetting& unused : unusedSettings(arms[i])) {
+                paths[i].insert(unused.path);
+                if (std::ranges::count(found, unused.path, &UnusedSetting::path) == 0) {
+                    found.push_back(unused);
+                }
+            }
+        }
+        std::erase_if(found, [&](const UnusedSetting& unused) {
+            std::set<std::string> users;
+            for (std::size_t i = 0; i < arms.size(); ++i) {
+                if (!paths[i].contains(unused.path) && hasEffect(arms[i], unused.path)) {
+                    users.insert(arms[i].protocol.id);
+                }
+            }
+            for (std::size_t i = 0; i < arms.size(); ++i) {
+                if (const std::string& id = arms[i].protocol.id; paths[i].contains(unused.path)) {
+                    (users.contains(id) ? m_partlyUnused : m_unused)[id].insert(unused.path);
+                }
+            }
+            return !users.empty();
+        });
+        return found;
+    }
+
+    /// Refuses the values that no arm can use. An arm loses those that it cannot use and need not keep, so that it does
+    /// not run once for each of them.
+    Result<void> checkEffects()
+    {
+        std::vector<Scenario> arms;
+        Settings chosen = m_settings;
+        std::set<std::string> varied;
+        for (const Draft& draft : m_drafts) {
+            GOSSIP_TRY(scenario::store(experiment::armScenario(m_plan.scenario, draft.settings), arms.emplace_back()));
+            for (const auto& item : draft.settings.items()) {
+                varied.insert(item.key());
+            }
+        }
+        varied.erase("protocol.id");
+        for (const std::string& setting : m_settings) {
+            const std::string key = keyOfSetting(setting);
+            if (varied.contains(key) &&
+                std::ranges::all_of(m_drafts, [&key](const Draft& draft) { return draft.settings.contains(key); })) {
+                return alreadySet(key);
+            }
+        }
+        const std::vector<UnusedSetting> unusedByAll = findUnused(arms);
+        if (isStoredPlan() && m_settings.empty() && !m_file.contains("vary")) {
+            return {};
+        }
+        chosen.insert(chosen.end(), varied.begin(), varied.end());
+        GOSSIP_TRY(refuseUnusedChoices(unusedByAll, m_given, chosen));
+        for (const std::string& key : varied) {
+            if (key.starts_with(std::string(scenario::kOverridesKey) + ".") &&
+                std::ranges::none_of(arms, [&key](const Scenario& arm) { return canUse(arm, key); })) {
+                return Error{UnusedSetting{key, {GOSSIP_TEXT("None of the compared protocols uses it."), {}}}.text()};
+            }
+            for (std::size_t i = 0; i < arms.size(); ++i) {
+                const scenario::Key* row = scenario::findKey(key, arms[i]);
+                const bool isKept = row != nullptr && row->isKeptIn(arms[i]);
+                if (!canUse(arms[i], key) && !isKept) {
+                    m_drafts[i].settings.erase(key);
+                }
+            }
+        }
+        return {};
+    }
+
+    /// Finds the tuned values that the user's values replace.
+    Result<void> findReplacedTuning()
+    {
+        for (const Draft& draft : m_original ? m_drafts : std::vector<Draft>()) {
+            const Result<ScenarioDocument> tuned = m_original->with({"protocol.id=" + draft.protocol});
+            const Result<Scenario> own = experiment::armScenario(m_plan.scenario, draft.settings);
+            GOSSIP_TRY(own);
+            for (const std::string& key : tuned ? tuned->tunedKeys() : std::vector<std::string>()) {
+                if (fieldValue(*own, key) != fieldValue(tuned->scenario(), key)) {
+                    m_replaced[draft.protocol].insert(key);
+                }
+            }
+        }
+        return {};
+    }
+
     /// See ComparisonRequest::hasEqualTime.
     Result<void> equalizeTime()
     {
-        // Only a stored plan names its kind of experiment, and its limits are settled.
-        const Json equal = m_file.value("equal", Json(m_file.contains("experiment") ? "epochs" : "time"));
+        const Json equal = m_file.value("equal", Json(isStoredPlan() ? "epochs" : "time"));
         GOSSIP_TRY(scenario::readChoice(equal, "equal", {"time", "epochs"}));
-        const WorkersSpec& workers = m_common.workers;
-        StopSpec& stop = m_common.stop;
+        const WorkersSpec& workers = common().workers;
+        const StopSpec& stop = common().stop;
         const auto hasOwnLimit = [](const Draft& draft) {
             return std::ranges::any_of(std::array{"stop", "stop.epochs", "stop.steps"},
                                        [&](const char* key) { return draft.settings.contains(key); });
         };
-        if (equal != "time" || m_common.workload != Workload::training || workers.stepMs <= 0.0 ||
+        if (equal != "time" || common().workload != Workload::training || workers.stepMs <= 0.0 ||
             workers.measureStep || std::ranges::any_of(m_drafts, hasOwnLimit)) {
             return {};
         }
         const Result<DatasetPtr> data =
-            m_hasLoader && stop.epochs > 0.0 ? m_data.get(m_common) : Result<DatasetPtr>(DatasetPtr());
+            m_hasLoader && stop.epochs > 0.0 ? m_data.get(common()) : Result<DatasetPtr>(DatasetPtr());
         GOSSIP_TRY(data);
         const double speed =
             workers.speed.empty() ? workers.count : std::accumulate(workers.speed.begin(), workers.speed.end(), 0.0);
-        const double seconds = 1e-3 * workers.stepMs * std::ceil(experiment::stepLimit(m_common, *data) / speed);
+        const double seconds = 1e-3 * workers.stepMs * std::ceil(experiment::stepLimit(common(), *data) / speed);
         if (!std::isfinite(seconds)) {
             return {};
         }
         const double most = stop.seconds > 0.0 ? stop.seconds : scenario::findKey("stop.seconds")->info.maximum;
-        stop = {.seconds = std::min(most, experiment::roundedToDigits(seconds, 4)),
-                .targetAccuracy = stop.targetAccuracy};
-        m_scenario["stop"] = scenario::documentOf(m_common)["stop"];
-        return {};
+        const double limit = std::min(most, experiment::roundedToDigits(seconds, 4));
+        return change({"stop.epochs=0", "stop.steps=0", "stop.seconds=" + Json(limit).dump()});
     }
 
     /// Replaces each arm that has an exchange rate by one arm per budget.
@@ -374,7 +514,7 @@ private:
                 draft.settings.contains("protocol_overrides." + draft.protocol + key.substr(key.find('.')))) {
                 return alreadySet(key);
             }
-            const Result<Scenario> own = experiment::armScenario(m_scenario, draft.settings);
+            const Result<Scenario> own = experiment::armScenario(m_plan.scenario, draft.settings);
             GOSSIP_TRY(own);
             const Result<DatasetPtr> data = m_hasLoader ? m_data.get(*own) : Result<DatasetPtr>(DatasetPtr());
             GOSSIP_TRY(data);
@@ -400,9 +540,9 @@ private:
         std::set<std::string> seen;
         Json first;
         for (const Draft& draft : std::exchange(m_drafts, {})) {
-            const Result<Scenario> own = experiment::armScenario(m_scenario, draft.settings);
+            const Result<Scenario> own = experiment::armScenario(m_plan.scenario, draft.settings);
             GOSSIP_TRY(own);
-            if (own->workers.measureStep != m_common.workers.measureStep ||
+            if (own->workers.measureStep != common().workers.measureStep ||
                 (own->workers.measureStep && draft.settings.size() > 1)) {
                 return error(GOSSIP_TEXT("workers.step_ms: \"measure\" works only if nothing but the protocol is "
                                          "varied; give a number"));
@@ -433,27 +573,49 @@ private:
         return {};
     }
 
+    /// Adds the sentence \p note for each protocol that has \p keys. A stored plan lists them under \p name, because
+    /// its scenario and arms no longer show all of them.
+    Result<void> addNotes(const char* name, KeysByProtocol& keys, const char* note)
+    {
+        const auto paths = scenario::listOf(scenario::textOf(1, 200), kMaxListedValues);
+        const auto stored = scenario::mapOf<std::map<std::string, std::vector<std::string>>>(paths, 100)
+                                .read(m_file.value(name, Json::object()), name);
+        GOSSIP_TRY(stored);
+        m_file[name] = Json::object();
+        for (const std::string& id : m_plan.protocols) {
+            std::set<std::string>& own = keys[id];
+            if (stored->contains(id)) {
+                own.insert(stored->at(id).begin(), stored->at(id).end());
+            }
+            if (!own.empty()) {
+                m_file[name][id] = own;
+                m_plan.notes.push_back(
+                    {note, {translatable(findProtocol(id)->label), settingLabels(id, {own.begin(), own.end()})}});
+            }
+        }
+        return {};
+    }
+
     Result<void> writeSpecification()
     {
-        // Plans are compared as text, and should be equal if they differ only in settings that have no effect. A varied
-        // key may give such a setting an effect, however.
-        if (m_plan.keys.empty()) {
-            m_scenario = Json::parse(toEffectiveJson(m_common));
-        }
+        // Plans are compared as text, and should be equal if they differ only in settings that have no effect. Another
+        // protocol or a varied key may give such a setting an effect, however.
+        const bool isComplete = m_plan.keys.empty() && findProtocol(common().protocol.id)->followsTopology;
+        const Json document = Json::parse(isComplete ? m_plan.scenario.fileText() : m_plan.scenario.json());
         Json all{{"schema_version", 1},    {"experiment", m_file.value("experiment", Json("comparison"))},
-                 {"scenario", m_scenario}, {"arms", Json::array()},
+                 {"scenario", document},   {"variants", Json::array()},
                  {"seeds", m_plan.seeds},  {"learning_rates", m_plan.learningRates},
                  {"tune", m_plan.searches}};
         for (const Draft& draft : m_drafts) {
-            all["arms"].push_back(
+            all["variants"].push_back(
                 Json{{"name", draft.name}, {"set", draft.settings}, {"traffic_budget", draft.trafficBudget}});
         }
         scenario::normalizeWholeNumbers(all);
-        if (m_file.contains("description")) {
-            all["description"] = m_file["description"];
+        for (const char* key : {"replaced_tuning", "unused", "partly_unused", "description"}) {
+            if (m_file.contains(key) && m_file[key] != Json::object()) {
+                all[key] = m_file[key];
+            }
         }
-
-        m_plan.scenario = all["scenario"].dump();
         m_plan.specification = all.dump();
         GOSSIP_TRY(scenario::parseStrictJson(m_plan.specification));  // What is too large could not be read again.
         return {};
@@ -468,12 +630,16 @@ private:
     };
 
     Json m_file;
+    std::optional<ScenarioDocument> m_original;
     std::string m_folder;
     const ScenarioResolver& m_resolver;
     bool m_hasLoader;
     experiment::DatasetCache m_data;
-    Json m_scenario;    // The base scenario as the user wrote it, so that defaults can follow the varied keys.
-    Scenario m_common;  // The same, resolved.
+    std::string m_given;  // The scenario as the user wrote it.
+    Settings m_settings;  // The list `set`.
+    KeysByProtocol m_unused;
+    KeysByProtocol m_partlyUnused;
+    KeysByProtocol m_replaced;
     std::vector<Draft> m_drafts;
     ExperimentPlan m_plan;
 };
@@ -496,8 +662,9 @@ bool isComparisonFile(std::string_view json)
 
 Result<ExperimentPlan> planComparison(const ComparisonRequest& request, const DataLoader& load)
 {
-    Json file{{"experiment", "comparison"},
-              {"scenario", Json::parse(toJson(request.scenario))},
+    Json document = Json::parse(request.scenario.json());
+    document["clock"] = clockName(request.scenario.scenario().clock);
+    Json file{{"scenario", std::move(document)},
               {"protocols", request.protocols},
               {"match_traffic", request.trafficBudgets},
               {"seeds", request.seeds},
@@ -510,7 +677,7 @@ Result<ExperimentPlan> planComparison(const ComparisonRequest& request, const Da
             file["vary"][varied.key].push_back(*value);
         }
     }
-    return ComparisonReader(std::move(file), ".", {}, load).read();
+    return ComparisonReader(std::move(file), ".", {}, load, request.original).read();
 }
 
 Result<ExperimentPlan> withMoreSeeds(const ExperimentPlan& plan, const std::vector<std::uint64_t>& seeds)
@@ -528,7 +695,7 @@ std::string experimentJson(const ExperimentPlan& plan, const std::string& folder
 {
     Json document = Json::parse(plan.specification);
     changePaths(document["scenario"], portablePath, folder);
-    for (Json& arm : document["arms"]) {
+    for (Json& arm : document["variants"]) {
         changePaths(arm["set"], portablePath, folder);
     }
     const std::string text = document.dump(2) + "\n";

@@ -481,10 +481,14 @@ std::string comparisonJson(const ComparisonResult& result)
                   {"is_complete", result.isComplete},
                   {"verdict", result.verdict.str()},
                   {"best", result.hasWinner ? Json(result.arms[*result.leader].name.str()) : Json()},
+                  {"notes", Json::array()},
                   {"seeds", result.plan.seeds},
                   {"arms", Json::array()}};
     for (const ArmResult& arm : result.arms) {
         document["arms"].push_back(armRowJson(result.plan, arm));
+    }
+    for (const LocalizedText& note : result.plan.notes) {
+        document["notes"].push_back(note.str());
     }
     return document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }

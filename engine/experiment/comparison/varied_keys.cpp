@@ -6,7 +6,6 @@
 #include "engine/core/text/format.h"
 #include "engine/core/text/utf8.h"
 #include "engine/run/scenario/key_labels.h"
-#include "engine/run/scenario/scenario_document.h"
 
 #include <algorithm>
 #include <charconv>

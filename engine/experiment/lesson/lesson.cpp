@@ -2,7 +2,6 @@
 #include "engine/experiment/lesson/lesson.h"
 
 #include "engine/core/json/simple_values.h"
-#include "engine/core/spec/data_path.h"
 #include "engine/core/system/files.h"
 #include "engine/experiment/lesson/lesson_markdown.h"
 #include "engine/experiment/lesson/lesson_metric_names.h"
@@ -99,19 +98,21 @@ Result<NameList> readControls(const Json& json, const std::string& path)
 }
 
 /// Returns the lesson's scenario with the step's \p changes applied.
-Result<Scenario> scenarioWithChanges(const std::string& experiment, const Json& changes, const std::string& path)
+Result<ScenarioDocument> scenarioWithChanges(const ScenarioDocument& experiment, const Json& changes,
+                                             const std::string& path)
 {
     GOSSIP_TRY(scenario::requireObject(changes, path));
-    std::vector<std::string> settings;
+    Settings settings;
     for (const auto& [key, value] : changes.items()) {
         settings.push_back(key + "=" + value.dump());
     }
-    Result<Scenario> read = parseScenario(experiment, settings);
-    return read ? read : errorInFile(path, read.error());
+    Result<ScenarioDocument> read = experiment.with(settings);
+    const Result<void> isUsed =
+        read ? refuseUnusedChoices(unusedSettings(read->scenario()), experiment.json(), settings) : read.error();
+    return isUsed ? read : errorInFile(path, isUsed.error());
 }
 
-Result<void> readStepKey(const std::string& key, const Json& value, const std::string& path,
-                         const std::string& experiment, LessonStep& step)
+Result<void> readStepKey(const std::string& key, const Json& value, const std::string& path, LessonStep& step)
 {
     const auto assign = [](const auto& read, auto& target) -> Result<void> {
         GOSSIP_TRY(read);
@@ -125,7 +126,7 @@ Result<void> readStepKey(const std::string& key, const Json& value, const std::s
         return assign(scenario::readText(value, path, 1, 40), step.rival);
     }
     if (key == "do") {
-        return assign(scenarioWithChanges(experiment, value, path), step.scenario);
+        return assign(scenarioWithChanges(step.document, value, path), step.document);
     }
     if (key == "controls") {
         return assign(readControls(value, path), step.controls);
@@ -148,26 +149,25 @@ Result<void> checkStep(const LessonStep& step, const std::string& path)
     if (step.id.empty()) {
         return error(GOSSIP_TEXT("%1: this key is required"), {pathTo(path, "id")});
     }
-    if (step.scenario.clock != Clock::simulated || step.scenario.stop.seconds <= 0.0) {
+    if (step.scenario().clock != Clock::simulated || step.scenario().stop.seconds <= 0.0) {
         return error(GOSSIP_TEXT("%1: the scenario must be reproducible and end by itself; set \"clock\": "
                                  "\"simulated\" and stop.seconds"),
                      {path});
     }
-    const NameList& metricNames = step.scenario.workload == Workload::training ? kTrainingMetrics : kDatalessMetrics;
+    const NameList& metricNames = step.scenario().workload == Workload::training ? kTrainingMetrics : kDatalessMetrics;
     if (!step.observed.empty() && !isOneOf(metricNames, step.observed)) {
         return scenario::notAllowed(pathTo(path, "observe"), Json(step.observed), metricNames);
     }
     return {};
 }
 
-Result<LessonStep> readStep(const Json& json, const std::string& path, const std::string& experiment,
-                            const Scenario& common)
+Result<LessonStep> readStep(const Json& json, const std::string& path, const ScenarioDocument& common)
 {
     GOSSIP_TRY(scenario::requireObject(json, path));
     LessonStep step;
-    step.scenario = common;
+    step.document = common;
     for (const auto& [key, value] : json.items()) {
-        GOSSIP_TRY(readStepKey(key, value, pathTo(path, key), experiment, step));
+        GOSSIP_TRY(readStepKey(key, value, pathTo(path, key), step));
     }
     GOSSIP_TRY(checkStep(step, path));
     return step;
@@ -232,7 +232,7 @@ Result<Lesson> readLessonStructure(const fs::path& folder)
     if (!text || !experiment) {
         return text ? experiment.error() : text.error();
     }
-    const Result<Scenario> common = parseScenario(*experiment);
+    const Result<ScenarioDocument> common = ScenarioDocument::parse(*experiment);
     if (!common) {
         return errorInFile(kExperimentFile, common.error());
     }
@@ -252,12 +252,12 @@ Result<Lesson> readLessonStructure(const fs::path& folder)
     NameList ids;
     std::map<std::string, NameList> idsByData;  // The two runs of a race share one dataset.
     const auto dataOf = [](const LessonStep& step) {
-        Json document = Json::parse(toJson(step.scenario));
+        Json document = Json::parse(toJson(step.scenario()));
         return document["workload"].dump() + document["dataset"].dump();
     };
     const auto steps = readLessonList<LessonStep>(
         *text, *json, "steps", kMaxLessonSteps, [&](const Json& entry, const std::string& path) {
-            Result<LessonStep> step = readStep(entry, path, *experiment, *common);
+            Result<LessonStep> step = readStep(entry, path, *common);
             if (step && isOneOf(ids, step->id)) {
                 step = scenario::listedTwice(pathTo(path, "id"), Json(step->id));
             } else if (step && !step->rival.empty() && !isOneOf(idsByData[dataOf(*step)], step->rival)) {
@@ -285,7 +285,7 @@ Result<Lesson> readLessonStructure(const fs::path& folder)
 std::optional<std::string> findUnknownPlaceholder(const std::vector<LessonStep>& steps, std::size_t index,
                                                   const std::string& explanation)
 {
-    NameList known = steps[index].scenario.workload == Workload::training ? kTrainingMetrics : kDatalessMetrics;
+    NameList known = steps[index].scenario().workload == Workload::training ? kTrainingMetrics : kDatalessMetrics;
     for (std::size_t i = 0; i < index; ++i) {
         known.push_back(steps[i].id);
     }
@@ -346,8 +346,17 @@ Result<void> addLessonTexts(Lesson& lesson, const std::string& language, const l
                 GOSSIP_TEXT("%1, line %2: unknown placeholder {%3}; use a metric name or the id of an earlier step"),
                 {file, line, *placeholder});
         }
-        step.scenario.title[language] = content.title;
-        step.scenario.description[language] = stepContent.description;
+        const auto withText = [&](const std::string& key, LessonText texts, const std::string& text) {
+            texts[language] = text;
+            return key + "=" + Json(texts).dump(-1, ' ', false, Json::error_handler_t::replace);
+        };
+        Result<ScenarioDocument> described =
+            step.document.with({withText("title", step.scenario().title, content.title),
+                                withText("description", step.scenario().description, stepContent.description)});
+        if (!described) {
+            return errorInFile(file, described.error());
+        }
+        step.document = std::move(*described);
         step.name[language] = stepContent.name;
         step.question[language] = stepContent.question;
         step.modelAnswer[language] = stepContent.modelAnswer;
@@ -384,13 +393,13 @@ Result<Lesson> readLesson(const std::string& folder)
         GOSSIP_TRY(addLessonTexts(lesson, language, *content, file));
     }
     for (LessonStep& step : lesson.steps) {
-        step.scenario.name = lesson.id;
-        makePathsAbsolute(step.scenario, path.string());
-        Result<Scenario> checked = checkScenario(step.scenario);
+        Result<ScenarioDocument> checked = ScenarioDocument::parse(
+            step.document.json(), {"name=" + Json(lesson.id).dump(-1, ' ', false, Json::error_handler_t::replace)},
+            path.string());
         if (!checked) {
             return errorInFile(kExperimentFile, checked.error());
         }
-        step.scenario = std::move(*checked);
+        step.document = std::move(*checked);
     }
     return lesson;
 }

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "engine/core/result.h"
-#include "engine/core/spec/scenario.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/run/metrics/records.h"
+#include "engine/run/scenario/scenario_document.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -36,9 +36,9 @@ struct TypicalResult {
 /// One experiment of a lesson, with its question.
 struct LessonStep {
     std::string id;
-    LessonText name;    ///< Labels the curve of its run.
-    std::string rival;  ///< The id of an earlier step that runs again in a race with this one. May be empty.
-    Scenario scenario;  ///< Has the lesson's title, and the step's introductory text as its description.
+    LessonText name;            ///< Labels the curve of its run.
+    std::string rival;          ///< The id of an earlier step that runs again in a race with this one. May be empty.
+    ScenarioDocument document;  ///< Has the lesson's title, and the step's introductory text as its description.
     /// What the student may change: "exchange_rate", "loss", "faults" or "links".
     std::vector<std::string> controls;
     std::string observed;  ///< The metric to measure (see lessonMetrics()). May be empty.
@@ -52,6 +52,7 @@ struct LessonStep {
     LessonText modelAnswer;                ///< For an open question. The texts may be empty.
     std::optional<TypicalResult> typical;  ///< As measured by the lesson's author.
 
+    [[nodiscard]] const Scenario& scenario() const { return document.scenario(); }
     /// Returns true if the experiment is the same for every student and its outcome is guessed.
     [[nodiscard]] bool hasAnswer() const { return !observed.empty() && !explanation.empty(); }
 };

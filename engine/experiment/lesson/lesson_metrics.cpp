@@ -61,7 +61,7 @@ void addIfMeasured(LessonMetrics& values, const char* name, MaybeNumber value)
 Result<LessonMetrics> runLessonStep(const LessonStep& step, int seedOffset, DatasetPtr data,
                                     const std::stop_token& stop)
 {
-    Scenario scenario = step.scenario;
+    Scenario scenario = step.scenario();
     scenario.seed += std::uint64_t(seedOffset);
     Result<std::unique_ptr<Run>> run = Run::start(scenario, std::move(data), {});
     GOSSIP_TRY(run);
@@ -174,7 +174,7 @@ Result<LessonAnswers> computeLessonAnswers(const Lesson& lesson, const AnswerOpt
             continue;
         }
         const Result<DatasetPtr> data =
-            step.scenario.workload == Workload::training ? options.load(step.scenario) : DatasetPtr();
+            step.scenario().workload == Workload::training ? options.load(step.scenario()) : DatasetPtr();
         for (int seedOffset = 0; seedOffset < options.seeds; ++seedOffset) {
             const Result<LessonMetrics> values =
                 data ? runLessonStep(step, seedOffset, *data, options.stop) : data.error();
@@ -191,7 +191,7 @@ Result<LessonAnswers> computeLessonAnswers(const Lesson& lesson, const AnswerOpt
 Result<std::map<std::string, TypicalResult>> computeTypicalResults(Lesson lesson, AnswerOptions options)
 {
     for (LessonStep& step : lesson.steps) {
-        step.scenario.seed = 1;
+        step.document = *step.document.with({"seed=1"});
     }
     options.seeds = kTypicalSeeds;
     const Result<LessonAnswers> answers = computeLessonAnswers(lesson, options);

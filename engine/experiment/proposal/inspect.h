@@ -5,6 +5,7 @@
 #include "datasets/import/import.h"
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
+#include "engine/run/scenario/scenario_document.h"
 
 #include <memory>
 
@@ -41,5 +42,9 @@ Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress
 /// and its report is empty unless the data is a user dataset.
 /// Threading: blocks, so do not call it on the GUI thread.
 Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgress& progress = {});
+
+/// Returns \p proposal as a document that the user can edit. Every protocol with a gossip probability gets the proposed
+/// one, which is fitted to the length of the training.
+ScenarioDocument proposedDocument(const Scenario& proposal);
 
 }  // namespace gossip::datasets

@@ -6,7 +6,9 @@
 #include "engine/core/system/atomic_file.h"
 #include "engine/core/system/file_handle.h"
 #include "engine/core/system/folder_lock.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/study/study_training.h"
+#include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/run_engine.h"
 
 #include <algorithm>
@@ -25,6 +27,13 @@ Result<Study> newStudy(const StudyOptions& options)
     if (!options.scenario->model.init.empty()) {
         return error(GOSSIP_TEXT("A study cannot use model.init, whose model may have seen the test samples. To train "
                                  "again, repeat the study on all data."));
+    }
+    if (const ProtocolSpec& protocol = options.scenario->protocol; !isGossip(protocol.id) || !communicates(protocol)) {
+        return error(GOSSIP_TEXT("protocol.id: a study compares gossip with training alone and centrally, so it needs "
+                                 "a gossip protocol that exchanges models, such as gosgd-rr."));
+    }
+    if (!options.scenario->faults.empty()) {
+        return error(GOSSIP_TEXT("faults: a study trains without faults. Remove them, or use a run or a comparison."));
     }
     if (const StopSpec stop = studyScenario(*options.scenario).stop; stop.epochs <= 0.0 && stop.steps == 0) {
         return error(GOSSIP_TEXT("A study needs a training budget; set stop.steps or stop.epochs."));

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/experiment/study/study_training.h"
 
-#include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/run.h"
 
 #include <algorithm>
@@ -46,7 +44,6 @@ Scenario studyScenario(Scenario scenario)
     constexpr double kStepMs = 10.0;
     scenario.clock = Clock::simulated;
     scenario.nodes = {};
-    scenario.faults.clear();
     if (scenario.workers.stepMs <= 0.0 || scenario.workers.measureStep) {
         scenario.workers.stepMs = kStepMs;
         scenario.workers.measureStep = false;
@@ -60,14 +57,29 @@ Scenario studyScenario(Scenario scenario)
     for (int site = int(scenario.workers.names.size()); site < scenario.workers.count; ++site) {
         scenario.workers.names.push_back(std::to_string(site + 1));
     }
-    if (!isGossip(scenario.protocol.id) || !communicates(scenario.protocol)) {
-        scenario.protocol = {};
-        scenario.protocol.id = "gosgd-rr";
-    }
-    scenario.protocolOverrides.clear();
     scenario.dataset.split.validationShare = 0.0;
     scenario.evaluation.goal = 0.0;
     return scenario;
+}
+
+std::vector<UnusedSetting> unusedInStudy(Scenario scenario, bool isOnSeveralPcs)
+{
+    std::vector<std::string> arranged{
+        "clock", "dataset.split.validation_share", "stop.target_accuracy", "recording", "evaluation", "checkpoint"};
+    if (scenario.clock == Clock::simulated) {
+        arranged.erase(arranged.begin());
+    }
+    if (isOnSeveralPcs) {
+        arranged.insert(arranged.end(), {"topology", "topology_changes", "network.latency_ms", "network.jitter_ms",
+                                         "network.bandwidth_mbps", "network.loss", "dataset.partition"});
+    }
+    const std::vector<std::string> ignored = changedKeysWithin(scenario, arranged);
+    scenario.clock = isOnSeveralPcs ? Clock::distributed : Clock::simulated;
+    std::vector<UnusedSetting> unused = unusedSettings(scenario);
+    for (const std::string& key : ignored) {
+        unused.push_back({key, {GOSSIP_TEXT("A study arranges this itself; it is meant for single runs."), {}}, true});
+    }
+    return unused;
 }
 
 namespace study {

@@ -3,14 +3,19 @@
 
 #include "engine/experiment/study/folds.h"
 #include "engine/experiment/study/study_folder.h"
+#include "engine/run/scenario/effective_settings.h"
 
 #include <functional>
 
 namespace gossip {
 
-/// Returns \p scenario as a study trains it: on the simulated clock, with one worker per site, by gossip, without
-/// validation or faults, and to the end of its budget.
+/// Returns \p scenario as a study trains it: on the simulated clock, with one worker per site, without validation, and
+/// to the end of its budget.
 Scenario studyScenario(Scenario scenario);
+
+/// Like unusedSettings(), with the values that a study ignores because it arranges its trainings itself.
+/// \param isOnSeveralPcs  True if the sites are real PCs.
+std::vector<UnusedSetting> unusedInStudy(Scenario scenario, bool isOnSeveralPcs);
 
 namespace study {
 

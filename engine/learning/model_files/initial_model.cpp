@@ -137,7 +137,7 @@ Result<void> checkSameLayers(const std::vector<LayerSpec>& stored, const std::ve
 Result<void> checkSameImages(const nlohmann::json& then, const nlohmann::json& now, const std::string& path)
 {
     if (then.at("colour") != now.at("colour")) {
-        return needsSetting(path, "dataset.import.colour", then.at("colour").get<std::string>());
+        return needsSetting(path, "dataset.import.color", then.at("colour") == "rgb" ? "rgb" : "gray");
     }
     if (then.at("height") != now.at("height") || then.at("width") != now.at("width")) {
         const std::array size{then.at("height").get<int>(), then.at("width").get<int>()};

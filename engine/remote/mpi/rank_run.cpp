@@ -86,7 +86,7 @@ Result<void> checkRanksMatch(RankLink& link, const RankPlan& plan)
 std::string attemptIdentity(Scenario scenario)
 {
     scenario.nodes.hosts.clear();
-    return toEffectiveJson(withoutProtocolOverrides(withoutFolders(std::move(scenario))));
+    return toEffectiveJson(withoutFolders(std::move(scenario)));
 }
 
 /// Empties the folder if it holds an unfinished attempt at \p scenario. Run::start() refuses any other contents.

@@ -136,7 +136,7 @@ struct RunFolder::Impl {
     Result<void> createFiles(const Scenario& resolved)
     {
         configure(resolved);
-        const std::string scenario = toPortableJson(withoutProtocolOverrides(resolved), folder);
+        const std::string scenario = toPortableJson(resolved, folder);
         Result<void> result = platform::writeFileAtomically(file("scenario.json"), scenario);
         for (const CsvFile& csvFile : files()) {
             if (result) {
@@ -259,7 +259,7 @@ Result<void> RunFolder::resume(Marks marks, const Scenario& resolved)
     }
     removeTemporaryFiles(path());
     removeTemporaryFiles(m_impl->file("checkpoint"));
-    const std::string scenario = toPortableJson(withoutProtocolOverrides(resolved), path());
+    const std::string scenario = toPortableJson(resolved, path());
     m_impl->log.emplace(path(), m_impl->logLevel, scenario);
     return writeFile("scenario.json", scenario);
 }

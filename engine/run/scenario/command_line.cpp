@@ -2,35 +2,21 @@
 #include "engine/run/scenario/command_line.h"
 
 #include "engine/core/json/json_document.h"
-#include "engine/core/spec/data_path.h"
 #include "engine/core/system/files.h"
 #include "engine/core/system/process.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/fields.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/run/scenario/scenario_document.h"
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 #include <string_view>
 #include <vector>
 
 namespace gossip {
 
 namespace {
-
-/// Loads a scenario file and applies \p settings in the same way as gossiplab-cli does. Returns nullopt on any error.
-std::optional<Scenario> loadWithSettings(const std::string& path, const std::vector<std::string>& settings)
-{
-    std::error_code noPath;
-    const std::string folder = std::filesystem::absolute(path, noPath).parent_path().string();
-    Result<Scenario> scenario =
-        parseScenario(platform::readFile(path, scenario::kMaxDocumentBytes).value_or(""), settings);
-    if (!scenario) {
-        return std::nullopt;
-    }
-    makePathsAbsolute(*scenario, folder);
-    return *scenario;
-}
 
 /// Returns "key=value" for every scalar key and parameter in which \p to differs from \p from.
 std::vector<std::string> differingSettings(const Scenario& from, const Scenario& to)
@@ -50,23 +36,21 @@ std::vector<std::string> differingSettings(const Scenario& from, const Scenario&
 std::optional<std::string> commandFromFile(const Scenario& scenario, const std::string& path,
                                            const std::string& command)
 {
-    const std::optional<Scenario> base = loadWithSettings(path, {});
-    if (!base) {
+    const std::string json = platform::readFile(path, scenario::kMaxDocumentBytes).value_or("");
+    const std::string folder = std::filesystem::path(path).parent_path().string();
+    const Result<ScenarioDocument> base = ScenarioDocument::parse(json, {}, folder);
+    // The protocol applies first, and brings its tuning.
+    Settings settings;
+    if (base && base->scenario().protocol.id != scenario.protocol.id) {
+        settings.push_back("protocol.id=" + scenario.protocol.id);
+    }
+    const Result<ScenarioDocument> tuned = base ? base->with(settings) : base;
+    if (!tuned) {
         return std::nullopt;
     }
-    std::vector<std::string> settings = differingSettings(*base, scenario);
-    std::optional<Scenario> repeated = loadWithSettings(path, settings);
-    if (repeated && command == "run") {
-        // `run` applies the overrides of a protocol that is chosen with --set, so their keys must be given too.
-        const Result<Scenario> single = scenarioForSingleRun(*repeated, settings);
-        for (const std::string& setting : differingSettings(single ? *single : *repeated, scenario)) {
-            if (std::ranges::count(settings, setting) == 0) {
-                settings.push_back(setting);
-            }
-        }
-        repeated->protocolOverrides = scenario.protocolOverrides;  // They have no other effect on a single run.
-    }
-    if (!repeated || toEffectiveJson(*repeated) != toEffectiveJson(scenario)) {
+    std::ranges::copy(differingSettings(tuned->scenario(), scenario), std::back_inserter(settings));
+    const Result<ScenarioDocument> repeated = ScenarioDocument::parse(json, settings, folder);
+    if (!repeated || toEffectiveJson(repeated->scenario()) != toEffectiveJson(scenario)) {
         return std::nullopt;  // A list or an object differs as well.
     }
     return "gossiplab-cli " + command + " " + shellQuoted(scenario.name) + (settings.empty() ? "" : " ") +

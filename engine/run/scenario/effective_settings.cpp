@@ -1,56 +1,140 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/scenario/effective_settings.h"
 
+#include "engine/core/json/value_format.h"
 #include "engine/core/spec/data_path.h"
+#include "engine/core/spec/fault_kinds.h"
+#include "engine/exchange/network/active_faults.h"
 #include "engine/exchange/protocols/protocol.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/keys/keys.h"
-#include "engine/run/scenario/scenario_document.h"
+#include "engine/run/scenario/parser.h"
 
 #include <algorithm>
 
 namespace gossip {
 
+namespace {
+
+using scenario::Key;
+
+/// Returns the keys of \p scenario, with the parameters of its protocol and topology, that are not at their defaults.
+std::vector<const Key*> changedKeys(const Scenario& scenario)
+{
+    Scenario defaults;
+    defaults.protocol.id = scenario.protocol.id;
+    std::vector<const Key*> changed;
+    for (const scenario::Keys* table : {&scenario::keys(), &scenario::parameterKeys()}) {
+        for (const Key& key : *table) {
+            const std::string& path = key.info.path;
+            const bool isSection = path == "protocol" || path == "topology";
+            // Some keys are written only once a key next to them is set.
+            defaults.clock = path.starts_with("nodes.") ? Clock::distributed : Clock::live;
+            const scenario::Json value = key.write(scenario);
+            if (!isSection && &key == scenario::findKey(path, scenario) && value != scenario::omitted() &&
+                value != key.write(defaults)) {
+                changed.push_back(&key);
+            }
+        }
+    }
+    return changed;
+}
+
+/// Returns the reason why \p fault cannot change a run of \p scenario, or null if it can.
+const char* whyFaultIsUnused(const Fault& fault, const Scenario& scenario)
+{
+    const ProtocolInfo& protocol = *findProtocol(scenario.protocol.id);
+    const FaultTarget target = faultKindInfo(fault.kind).target;
+    if (target == FaultTarget::protocol && !initialExchangeProbability(scenario.protocol)) {
+        return GOSSIP_TEXT("This protocol has no gossip probability.");
+    }
+    if (fault.kind == FaultKind::corrupt && fault.mode == CorruptMode::labelFlip) {
+        if (scenario.workload != Workload::training) {
+            return GOSSIP_TEXT("Nothing is trained in this workload.");
+        }
+    } else if (!protocol.exchanges && (target != FaultTarget::workers || fault.kind == FaultKind::corrupt)) {
+        return GOSSIP_TEXT("This protocol sends no messages.");
+    }
+    Scenario running = scenario;
+    applyProtocolOverrides(running);
+    if (!ActiveFaults(running, protocol.hasServer).restrictedToExistingReplicas(fault)) {
+        return isPooled(scenario.protocol) ? GOSSIP_TEXT("Centralized training has one worker with all the data.")
+                                           : GOSSIP_TEXT("This protocol has no server.");
+    }
+    return nullptr;
+}
+
+}  // namespace
+
 bool hasEffect(const Scenario& scenario, std::string_view path)
 {
-    const scenario::Key* key = scenario::findKey(path, scenario);
-    return key == nullptr || key->hasEffect(scenario);
+    return !whyNoEffect(scenario, path);
+}
+
+std::optional<LocalizedText> whyNoEffect(const Scenario& scenario, std::string_view path)
+{
+    const Key* key = scenario::findKey(path, scenario);
+    if (key == nullptr && path.starts_with("protocol.")) {
+        return LocalizedText{GOSSIP_TEXT("This protocol has no such parameter."), {}};
+    }
+    const scenario::Requirement* unmet = key != nullptr ? key->unmetIn(scenario) : nullptr;
+    return unmet != nullptr ? std::optional(unmet->reason) : std::nullopt;
+}
+
+LocalizedText UnusedSetting::text() const
+{
+    return {GOSSIP_TEXT("%1 has no effect. %2"), {path, reason}};
+}
+
+std::vector<UnusedSetting> unusedSettings(const Scenario& scenario)
+{
+    std::vector<UnusedSetting> unused;
+    for (const Key* key : changedKeys(scenario)) {
+        if (const scenario::Requirement* unmet = key->unmetIn(scenario)) {
+            unused.push_back({key->info.path, unmet->reason, key->isKeptIn(scenario)});
+        }
+    }
+    for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+        if (const char* reason = whyFaultIsUnused(scenario.faults[i], scenario)) {
+            unused.push_back({scenario::pathTo("faults", i), {reason, {}}, true});
+        }
+    }
+    return unused;
+}
+
+std::vector<std::string> changedKeysWithin(const Scenario& scenario, const std::vector<std::string>& paths)
+{
+    std::vector<std::string> found;
+    for (const Key* key : changedKeys(scenario)) {
+        if (std::ranges::any_of(paths, [key](const auto& each) { return scenario::isWithin(key->info.path, each); })) {
+            found.push_back(key->info.path);
+        }
+    }
+    return found;
 }
 
 std::string toEffectiveJson(const Scenario& scenario)
 {
     const Scenario defaults;
-    scenario::Json document = scenario::documentOf(scenario, [&](const scenario::Key& key) {
-        // Whether an import key matters depends on the files, so it is kept only if it was set.
-        return key.hasEffect(scenario) &&
-               (!key.info.path.starts_with("dataset.import.") || key.write(scenario) != key.write(defaults));
+    scenario::Json document = scenario::documentOf(scenario, [&](const Key& key) {
+        // Whether an import key matters depends on the files, so it is written only if it was set.
+        const bool isSet = key.write(scenario) != key.write(defaults);
+        const bool isUsed = key.unmetIn(scenario) == nullptr;
+        return isUsed ? isSet || !key.info.path.starts_with("dataset.import.") : isSet && key.isKeptIn(scenario);
     });
     for (const ParameterInfo& info : findProtocol(scenario.protocol.id)->parameters) {
-        // In a comparison, the overrides may select the variant that inherits this value.
-        const auto set = scenario.protocol.parameters.find(info.key);
-        const bool mayBeInherited = !scenario.protocolOverrides.empty() && set != scenario.protocol.parameters.end() &&
-                                    set->second != info.defaultValue;
-        if (!mayBeInherited && !hasEffect(scenario, "protocol." + info.key)) {
+        if (!hasEffect(scenario, "protocol." + info.key)) {
             document["protocol"].erase(info.key);
         }
     }
     return document.dump(2, ' ', false, scenario::Json::error_handler_t::replace) + "\n";
 }
 
-Scenario withoutProtocolOverrides(Scenario scenario)
-{
-    scenario.protocolOverrides.clear();
-    return scenario;
-}
-
 std::vector<EffectiveSettings> effectiveSettings(const Scenario& common, std::vector<Scenario> arms)
 {
     for (Scenario& arm : arms) {
         applyProtocolOverrides(arm);
-        if (arm.protocol.parameters.contains("compressor")) {  // Such a protocol sends its own encoding unchanged.
-            arm.network.compression = Compression::none;
-        }
     }
     std::vector<std::string> differing;
     for (const FieldInfo& field : scenarioFields()) {

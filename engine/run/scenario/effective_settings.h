@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,16 +13,35 @@
 namespace gossip {
 
 /// Returns false if the scenario's other keys make the key \p path irrelevant, as `dataset.path` does to `dataset.id`
-/// and AdamW does to `training.momentum`. The value of such a key cannot change a run.
+/// and AdamW does to `training.momentum`. The value of such a key cannot change a run. Neither can a
+/// parameter of another protocol.
 bool hasEffect(const Scenario& scenario, std::string_view path);
+/// Returns the sentence that says why hasEffect() is false, or nullopt if it is true.
+std::optional<LocalizedText> whyNoEffect(const Scenario& scenario, std::string_view path);
 
-/// Like toJson(), but without the keys that have no effect and the import settings that are left at their defaults.
-/// parseScenario() reads it back as a scenario that gives the same run. Files for users hold this form; editors and
-/// the protocol between PCs use toJson(), which loses nothing.
+/// A value that differs from its default, but cannot change the run.
+struct UnusedSetting {
+    std::string path;      ///< A key, or an element of a list such as "faults[0]".
+    LocalizedText reason;  ///< A whole sentence.
+    /// True if a scenario may keep the value for its other uses, as it keeps the latency for the protocols that send.
+    bool isKept = false;
+
+    /// Returns the sentences that name the key and give the reason.
+    [[nodiscard]] LocalizedText text() const;
+};
+/// Returns the unused values of \p scenario, in document order.
+std::vector<UnusedSetting> unusedSettings(const Scenario& scenario);
+
+/// Returns the values of \p scenario that differ from their defaults in the sections or keys \p paths.
+std::vector<std::string> changedKeysWithin(const Scenario& scenario, const std::vector<std::string>& paths);
+
+/// The sentence with which the result of a comparison or race names a protocol and the settings that it cannot use.
+inline constexpr const char* kUnusedSettingsNote = GOSSIP_TEXT("%1 does not use: %2.");
+
+/// Like toJson(), but without the keys that have no effect and are not kept, and without the import settings that are
+/// left at their defaults. parseScenario() reads it back as a scenario that gives the same run. Run folders hold this
+/// form; the protocol between PCs uses toJson(), which loses nothing.
 std::string toEffectiveJson(const Scenario& scenario);
-
-/// Returns \p scenario without its `protocol_overrides`, which only comparisons use.
-Scenario withoutProtocolOverrides(Scenario scenario);
 
 struct EffectiveSetting {
     std::string key;    ///< For example "training.learning_rate".

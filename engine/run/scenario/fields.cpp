@@ -2,10 +2,7 @@
 #include "engine/run/scenario/fields.h"
 
 #include "engine/core/json/value_format.h"
-#include "engine/core/text/utf8.h"
 #include "engine/run/scenario/keys/keys.h"
-#include "engine/run/scenario/protocol_overrides.h"
-#include "engine/run/scenario/scenario_document.h"
 
 namespace gossip {
 
@@ -55,34 +52,6 @@ std::string fieldValue(const Scenario& scenario, std::string_view path)
     Json value = key != nullptr ? key->write(scenario) : Json("");
     scenario::normalizeWholeNumbers(value);
     return value == scenario::omitted() ? "\"\"" : value.dump(-1, ' ', false, Json::error_handler_t::replace);
-}
-
-Result<void> setFieldValue(Scenario& scenario, std::string_view path, std::string_view jsonValue)
-{
-    const Result<Json> value = scenario::parseStrictJson(jsonValue);
-    if (!value) {
-        return error(GOSSIP_TEXT("%1: %2"), {truncateForDisplay(path, 200), value.error().message});
-    }
-    const Key* key = scenario::findKey(path, scenario);
-    if (key == nullptr) {
-        return error(GOSSIP_TEXT("%1: unknown scenario key"), {truncateForDisplay(path, 200)});
-    }
-    Scenario changed = scenario;
-    GOSSIP_TRY(key->read(*value, key->info.path, changed));
-    if (key->adaptOthers != nullptr) {
-        key->adaptOthers(changed, scenario);
-    }
-    const bool isSwitch = changed.protocol.id != scenario.protocol.id;
-    Json document = scenario::documentOf(isSwitch ? scenario : changed);
-    if (isSwitch) {
-        scenario::switchProtocol(document, *value);
-    } else if (key->write(changed) != key->write(scenario)) {
-        scenario::dropOverrides(document, path);
-    }
-    Result<Scenario> resolved = scenario::resolve(std::move(document));
-    GOSSIP_TRY(resolved);
-    scenario = std::move(*resolved);
-    return {};
 }
 
 }  // namespace gossip

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
 
 #include <string>
 #include <string_view>
 #include <vector>
 
-/// Access to the simple keys of a scenario by their path, for forms, help pages and `--set`.
+/// Access to the simple keys of a scenario by their path, for forms and help pages.
 namespace gossip {
 
 /// The description of one scenario key, for forms and help pages.
@@ -45,9 +44,5 @@ std::vector<FieldInfo> editableFields(const Scenario& scenario);
 
 /// Returns the value of a key as JSON text, such as `0.1`, `"iid"` or `true`.
 std::string fieldValue(const Scenario& scenario, std::string_view path);
-
-/// Sets a key from JSON text, adjusts the keys that depend on it and validates the result. On error, \p scenario is
-/// unchanged. A new value replaces what `protocol_overrides` says about the key.
-Result<void> setFieldValue(Scenario& scenario, std::string_view path, std::string_view jsonValue);
 
 }  // namespace gossip

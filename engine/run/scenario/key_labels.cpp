@@ -5,7 +5,6 @@
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/scenario/keys/keys.h"
-#include "engine/run/scenario/protocol_overrides.h"
 
 namespace gossip {
 
@@ -27,8 +26,12 @@ std::string overriddenProtocolId(const std::string& path)
 const scenario::Key* describingKey(const std::string& path)
 {
     const std::string protocol = overriddenProtocolId(path);
-    return protocol.empty() ? scenario::findKey(path, protocol)
-                            : scenario::findOverridableKey(protocol, path.substr(path.rfind('.') + 1));
+    for (const scenario::Key* key : scenario::overridableKeys(protocol)) {
+        if (path == scenario::overridePath(protocol, *key)) {
+            return key;
+        }
+    }
+    return scenario::findKey(path, "");
 }
 
 std::optional<std::string> findValueLabel(const std::string& path, const std::string& value)
@@ -61,6 +64,15 @@ LocalizedText settingLabel(const std::string& protocol, const std::string& path)
 {
     const scenario::Key* key = scenario::findKey(path, protocol);
     return key != nullptr && !key->owner.empty() ? LocalizedText{key->info.label, {}} : keyLabel(path);
+}
+
+LocalizedText settingLabels(const std::string& protocol, const std::vector<std::string>& paths)
+{
+    LocalizedText all = settingLabel(protocol, paths.front());
+    for (std::size_t i = 1; i < paths.size(); ++i) {
+        all = {GOSSIP_TEXT("%1, %2"), {all, settingLabel(protocol, paths[i])}};
+    }
+    return all;
 }
 
 std::string choiceLabel(std::string_view path, const std::string& choice)

@@ -22,6 +22,9 @@ LocalizedText keyLabel(const std::string& path);
 /// Like keyLabel(), but a parameter such as "protocol.alpha" gets the label that it has in \p protocol.
 LocalizedText settingLabel(const std::string& protocol, const std::string& path);
 
+/// Returns the settingLabel() of each of \p paths, separated by commas. There must be at least one.
+LocalizedText settingLabels(const std::string& protocol, const std::vector<std::string>& paths);
+
 /// Returns the label of a choice value, such as the one for "iid" of "dataset.partition.kind", or \p choice itself if
 /// it has no label.
 std::string choiceLabel(std::string_view path, const std::string& choice);

@@ -2,7 +2,9 @@
 #include "engine/run/scenario/removed_features.h"
 
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/run/scenario/scenario_document.h"
+#include "engine/run/scenario/effective_settings.h"
+#include "engine/run/scenario/keys/keys.h"
+#include "engine/run/scenario/parser.h"
 
 #include <algorithm>
 #include <array>
@@ -49,10 +51,25 @@ Result<void> dropRemovedParameters(Json& section, const std::string& path, const
     return {};
 }
 
+constexpr const char* kOldColorKey = "dataset.import.colour";
+constexpr const char* kColorKey = "dataset.import.color";
+
+void useAmericanSpelling(Json& document)
+{
+    if (const Json* old = findValue(document, kOldColorKey); old != nullptr && !findValue(document, kColorKey)) {
+        setValueAtPath(document, kColorKey, Json(*old));
+        eraseValue(document, kOldColorKey);
+    }
+    if (const Json* color = findValue(document, kColorKey); color != nullptr && *color == "grey") {
+        setValueAtPath(document, kColorKey, "gray");
+    }
+}
+
 }  // namespace
 
 Result<void> dropRemovedFeatures(Json& document)
 {
+    useAmericanSpelling(document);
     for (const char* path : kRemovedLists) {
         if (const Json* value = findValue(document, path); value != nullptr && *value != Json::array()) {
             return error(GOSSIP_TEXT("%1: this key was removed after version 1.0; use link or slow faults instead"),
@@ -77,6 +94,43 @@ Result<void> dropRemovedFeatures(Json& document)
     const Json id = section->value("id", Json(ProtocolSpec().id));
     GOSSIP_TRY(refuseRemovedProtocol(id));
     return dropRemovedParameters(*section, "protocol", id);
+}
+
+void dropSpelledOutDefaults(Json& document)
+{
+    const ProtocolInfo* protocol = selectedProtocol(document);
+    const Json* delivery = findValue(document, "network.delivery");
+    if (protocol != nullptr && delivery != nullptr && findValue(document, "protocol.timeout_s") != nullptr &&
+        *delivery == (protocol->reliable ? "reliable" : "best-effort")) {
+        eraseValue(document, "network.delivery");
+    }
+}
+
+void shareParametersAsVersion2(Json& document)
+{
+    const ProtocolInfo* selected = selectedProtocol(document);
+    const Result<Scenario> scenario = parseScenario(document.dump());
+    if (selected == nullptr || !scenario) {
+        return;
+    }
+    for (const std::string& path : changedKeysWithin(*scenario, {"protocol"})) {
+        const Key* own = findKey(path, selected->id);
+        const Json* given = findValue(document, path);
+        const Json value = given != nullptr ? *given : Json();
+        for (const ProtocolInfo& protocol : protocols()) {
+            const Key* key = findKey(path, protocol.id);
+            if (&protocol != selected && key != nullptr && key->belongsToProtocol() &&
+                key->info.label == own->info.label && readScalar(value, path, key->info) &&
+                findValue(document, overridePath(protocol.id, *key)) == nullptr) {
+                setValueAtPath(document, overridePath(protocol.id, *key), value);
+            }
+        }
+    }
+}
+
+std::string currentSpelling(const std::string& path)
+{
+    return path == kOldColorKey ? kColorKey : path;
 }
 
 Result<void> refuseRemovedProtocol(const Json& id)

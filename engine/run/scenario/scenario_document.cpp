@@ -1,66 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/scenario/scenario_document.h"
 
-#include "engine/core/json/simple_values.h"
 #include "engine/core/json/value_format.h"
+#include "engine/core/spec/data_path.h"
 #include "engine/core/text/utf8.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/scenario/keys/keys.h"
-#include "engine/run/scenario/protocol_overrides.h"
+#include "engine/run/scenario/parser.h"
+#include "engine/run/scenario/removed_features.h"
 
 #include <algorithm>
-#include <cmath>
-#include <map>
+#include <utility>
 
-namespace gossip::scenario {
+namespace gossip {
+
+namespace scenario {
 
 namespace {
 
-/// Returns the names allowed directly inside \p section, in table order.
-std::vector<std::string> keyNamesInSection(const std::string& section)
-{
-    const std::string prefix = section.empty() ? "" : section + ".";
-    std::vector<std::string> names;
-    for (const Key& key : keys()) {
-        if (!key.info.path.starts_with(prefix)) {
-            continue;
-        }
-        const std::string rest = key.info.path.substr(prefix.size());
-        const std::string name = rest.substr(0, rest.find('.'));
-        if (std::find(names.begin(), names.end(), name) == names.end()) {
-            names.push_back(name);
-        }
-    }
-    return names;
-}
-
-Result<void> checkSection(const Json& section, const std::string& path)
-{
-    const std::vector<std::string> known = keyNamesInSection(path);
-    for (const auto& [name, value] : section.items()) {
-        const std::string where = pathTo(path, name);
-        // Compare names, not paths: a name that contains a dot could be mistaken for a key of another section.
-        if (std::find(known.begin(), known.end(), name) == known.end()) {
-            return unknownKey(where, name, known);
-        }
-        if (findKey(where) != nullptr) {
-            continue;
-        }
-        GOSSIP_TRY(requireObject(value, where));
-        GOSSIP_TRY(checkSection(value, where));
-    }
-    return {};
-}
-
-/// Removes the parameters of the document's topology, unless that is the topology \p id.
-void dropOtherTopology(Json& document, const Json& id)
-{
-    const Json old = document.value("topology", Json::object()).value("id", Json(TopologySpec().id));
-    for (const Key& key : parameterKeys()) {
-        if (old != id && old == key.owner && key.info.path.starts_with("topology.")) {
-            eraseValue(document, key.info.path);
-        }
-    }
-}
+/// One of the Settings, with its value parsed.
+struct Change {
+    std::string path;
+    Json value;
+};
 
 /// Splits a list such as [TWF, HDF] whose quotation marks were omitted or removed by the shell. Returns an empty vector
 /// if \p text is not such a list.
@@ -80,9 +42,9 @@ std::vector<std::string> splitUnquotedList(std::string_view text)
     return entries;
 }
 
-/// Parses the value of an override, which is JSON or unquoted text. For a key that expects names, values like 0 and
+/// Parses the value of a setting, which is JSON or unquoted text. For a key that expects names, values like 0 and
 /// true are taken as names.
-Result<Json> parseOverrideValue(const std::string& text, const Key* key)
+Result<Json> parseSettingValue(const std::string& text, const Key* key)
 {
     const Result<std::optional<Json>> whole = parseIfJson(text);
     GOSSIP_TRY(whole);
@@ -98,178 +60,297 @@ Result<Json> parseOverrideValue(const std::string& text, const Key* key)
     return *whole && (*whole)->is_structured() ? **whole : Json(text);
 }
 
-bool isValidKeyPath(const std::string& path)
+Result<Change> parseSetting(const std::string& setting)
 {
+    const std::size_t equals = setting.find('=');
+    const std::string path = keyOfSetting(setting);
     const std::vector<std::string> parts = splitPath(path);
-    return parts.size() <= std::size_t(kMaxDepth) &&
-           std::none_of(parts.begin(), parts.end(), [](const std::string& part) { return part.empty(); });
-}
-
-Error invalidKeyPathError(const std::string& path)
-{
-    return error(GOSSIP_TEXT("%1: not a valid key path; use key=value, such as training.batch=64"),
-                 {truncateForDisplay(path, 200)});
-}
-
-Result<void> applySetting(Json& document, const std::string& assignment)
-{
-    const std::size_t equals = assignment.find('=');
-    const std::string path = assignment.substr(0, equals);
-    if (equals == std::string::npos || !isValidKeyPath(path)) {
-        return invalidKeyPathError(assignment);
+    if (equals == std::string::npos || parts.size() > std::size_t(kMaxDepth) || std::ranges::count(parts, "") > 0) {
+        return error(GOSSIP_TEXT("%1: not a valid key path; use key=value, such as training.batch=64"),
+                     {truncateForDisplay(setting, 200)});
     }
-    const Result<Json> value = parseOverrideValue(assignment.substr(equals + 1), findKey(path));
+    const Result<Json> value = parseSettingValue(setting.substr(equals + 1), findKey(path));
     if (!value) {
         return error(GOSSIP_TEXT("%1: invalid value: %2"), {truncateForDisplay(path, 200), value.error().message});
     }
-    return overrideValue(document, path, *value);
+    return Change{path, *value};
 }
 
-}  // namespace
-
-std::vector<std::string> splitPath(std::string_view path)
+/// Returns the changes in the order in which they apply: a protocol or topology is chosen before its parameters are
+/// set, and a value for one protocol comes after the general value that would replace it.
+Result<std::vector<Change>> parseSettings(const Settings& settings)
 {
-    std::vector<std::string> parts;
-    for (std::size_t start = 0; start <= path.size();) {
-        const std::size_t end = std::min(path.find('.', start), path.size());
-        parts.emplace_back(path.substr(start, end - start));
-        start = end + 1;
+    std::vector<Change> changes;
+    for (const std::string& setting : settings) {
+        Result<Change> change = parseSetting(setting);
+        GOSSIP_TRY(change);
+        std::erase_if(changes, [&](const Change& earlier) { return isWithin(earlier.path, change->path); });
+        changes.push_back(std::move(*change));
     }
-    return parts;
+    std::ranges::stable_sort(changes, {}, [](const Change& change) {
+        const bool selects = change.path == "protocol" || change.path == "topology" || change.path == "protocol.id" ||
+                             change.path == "topology.id";
+        return selects ? 0 : isWithin(change.path, kOverridesKey) ? 2 : 1;
+    });
+    return changes;
 }
 
-const Json* findValue(const Json& document, std::string_view path)
+/// Like setValueAtPath(), for a document that may be malformed.
+Result<void> setValue(Json& document, const std::string& path, const Json& value)
 {
-    const Json* at = &document;
-    for (const std::string& name : splitPath(path)) {
-        if (!at->is_object()) {
-            return nullptr;
-        }
-        const auto found = at->find(name);
-        if (found == at->end()) {
-            return nullptr;
-        }
-        at = &*found;
-    }
-    return at;
-}
-
-void setValueAtPath(Json& document, std::string_view path, Json value)
-{
-    Json* at = &document;
-    for (const std::string& name : splitPath(path)) {
-        at = &(*at)[name];
-    }
-    *at = std::move(value);
-}
-
-void eraseValue(Json& document, std::string_view path)
-{
-    const std::size_t dot = path.find('.');
-    const std::string name(path.substr(0, dot));
-    if (!document.contains(name)) {
-        return;
-    }
-    if (dot == std::string_view::npos) {
-        document.erase(name);
-    } else {
-        eraseValue(document[name], path.substr(dot + 1));
-    }
-}
-
-Result<void> checkKeys(const Json& document)
-{
-    return checkSection(document, "");
-}
-
-Result<void> overrideValue(Json& document, const std::string& path, const Json& value)
-{
-    if (!isValidKeyPath(path)) {
-        return invalidKeyPathError(path);
-    }
-    const std::vector<std::string> parts = splitPath(path);
-    std::string section;
-    for (std::size_t i = 0; i + 1 < parts.size(); ++i) {
-        section = pathTo(section, parts[i]);
-        const Json* inside = findValue(document, section);
-        if (inside != nullptr && !inside->is_object()) {
+    for (std::size_t dot = path.find('.'); dot != std::string::npos; dot = path.find('.', dot + 1)) {
+        const std::string section = path.substr(0, dot);
+        if (const Json* inside = findValue(document, section); inside != nullptr && !inside->is_object()) {
             return error(GOSSIP_TEXT("%1: %2 is not a section, so it has no keys"),
                          {truncateForDisplay(path, 200), truncateForDisplay(section, 200)});
         }
     }
-    if (path == "protocol.id") {
-        switchProtocol(document, value);
-    } else if (path == "topology.id") {
-        dropOtherTopology(document, value);
-    } else if (path == "model.id" || path == "model.layers") {
-        eraseValue(document, path == "model.id" ? "model.layers" : "model.id");
-    }
-    dropOverrides(document, path);
     setValueAtPath(document, path, value);
     return {};
 }
 
-Result<void> applySettings(Json& document, const std::vector<std::string>& settings)
+/// Empties the section `protocol` for another protocol. The selected one keeps its values in `protocol_overrides`.
+Result<void> putProtocolAside(Json& document)
 {
-    std::map<std::string, std::string> forAllProtocols;  // By path.
-    std::vector<std::string> forOneProtocol;
-    for (const std::string& setting : settings) {
-        const std::string path = setting.substr(0, setting.find('='));
-        if (path.starts_with("protocol_overrides")) {
-            forOneProtocol.push_back(setting);
-            continue;
-        }
-        GOSSIP_TRY(applySetting(document, setting));
-        std::erase_if(forAllProtocols, [&](const auto& earlier) { return earlier.first.starts_with(path + "."); });
-        if (path == "network.delivery" || (path.starts_with("protocol.") && path != "protocol.id")) {
-            forAllProtocols[path] = setting;
-        }
+    const ProtocolInfo* protocol = selectedProtocol(document);
+    if (protocol == nullptr) {
+        document.erase("protocol");  // The meaning of its parameters is unknown.
+        return {};
     }
-    // A value that came before `protocol.id` is meant for the new protocol too, if that has the key.
-    const ProtocolInfo* protocol = protocolOf(document);
-    for (const auto& [path, setting] : forAllProtocols) {
-        if (protocol != nullptr && findKey(path, protocol->id) != nullptr) {
-            GOSSIP_TRY(applySetting(document, setting));
-            shareChosenDefault(document, path);
+    for (const Key* key : overridableKeys(protocol->id)) {
+        const Json* value = findValue(document, key->info.path);
+        if (value != nullptr && key->belongsToProtocol()) {
+            if (const std::string kept = overridePath(protocol->id, *key); findValue(document, kept) == nullptr) {
+                GOSSIP_TRY(setValue(document, kept, Json(*value)));
+            }
+            eraseValue(document, key->info.path);
         }
-    }
-    // These come last, because a value for all protocols would remove them.
-    for (const std::string& setting : forOneProtocol) {
-        GOSSIP_TRY(applySetting(document, setting));
     }
     return {};
 }
 
-void normalizeWholeNumbers(Json& json)
+/// Removes the entries of `protocol_overrides` that would hide a value at \p path.
+void dropTuning(Json& document, const std::string& path)
 {
-    if (json.is_structured()) {
-        for (Json& each : json) {
-            normalizeWholeNumbers(each);
-        }
-    } else if (json.is_number_float()) {
-        const double number = json.get<double>();
-        if (number == std::floor(number) && std::abs(number) <= kMaxSafeInteger) {
-            json = static_cast<std::int64_t>(number);
+    const ProtocolInfo* selected = selectedProtocol(document);
+    for (const ProtocolInfo& protocol : protocols()) {
+        for (const Key* key : overridableKeys(protocol.id)) {
+            if (key->info.path == path && (&protocol == selected || !key->belongsToProtocol())) {
+                eraseValue(document, overridePath(protocol.id, *key));
+            }
         }
     }
 }
 
-Json documentOf(const Scenario& scenario, const std::function<bool(const Key&)>& isWanted)
+/// Writes a value where it takes effect, and removes what it replaces.
+Result<void> applyChange(Json& document, const Change& change)
 {
-    Json document = Json::object();
+    const auto& [path, value] = change;
+    const Json* old = findValue(document, path);
+    if (path == "protocol.id" && value != (old != nullptr ? *old : Json(ProtocolSpec().id))) {
+        GOSSIP_TRY(putProtocolAside(document));
+    } else if (path == "topology.id" && old != nullptr && value != *old) {
+        document.erase("topology");
+    } else if (path == "model.id" || path == "model.layers") {
+        eraseValue(document, path == "model.id" ? "model.layers" : "model.id");
+    }
+    GOSSIP_TRY(setValue(document, path, value));
+    for (const Keys* table : {&keys(), &parameterKeys()}) {
+        for (const Key& key : *table) {
+            if (key.isPerProtocol && isWithin(key.info.path, path) && findValue(document, key.info.path) != nullptr) {
+                dropTuning(document, key.info.path);
+            }
+        }
+    }
+    return {};
+}
+
+/// Applies \p changes to \p document, and returns the scenario that it then describes.
+Result<Scenario> applyChanges(Json& document, const std::vector<Change>& changes)
+{
+    for (const Change& change : changes) {
+        GOSSIP_TRY(applyChange(document, change));
+    }
+    GOSSIP_TRY(dropRemovedFeatures(document));
+    return resolve(document);
+}
+
+/// Returns \p changes, preceded by the changes of the keys that follow them (see Key::followedBy()).
+std::vector<Change> withFollowingChanges(const Scenario& before, const std::vector<Change>& changes)
+{
+    Scenario after = before;
     for (const Key& key : keys()) {
-        Json value = key.write(scenario);
-        if (value == omitted() || (isWanted && !isWanted(key))) {
+        const auto change = std::ranges::find(changes, key.info.path, &Change::path);
+        if (change != changes.end() && key.adaptOthers != nullptr) {
+            const Scenario previous = after;
+            if (key.read(change->value, key.info.path, after)) {
+                key.adaptOthers(after, previous);
+            }
+        }
+    }
+    std::vector<Change> all;
+    for (const Key& key : keys()) {
+        if (Json value = key.write(after); value != omitted() && value != key.write(before)) {
+            all.push_back({key.info.path, std::move(value)});
+        }
+    }
+    all.insert(all.end(), changes.begin(), changes.end());
+    return all;
+}
+
+std::string dump(const Json& document, int indent = -1)
+{
+    return document.dump(indent, ' ', false, Json::error_handler_t::replace);
+}
+
+}  // namespace
+
+void changePaths(Json& object, std::string (*change)(const std::string&, const std::string&), const std::string& folder)
+{
+    for (const char* key : kPathKeys) {
+        const bool isSetting = object.contains(key);
+        const Json* path = isSetting ? &object[key] : findValue(object, key);
+        if (path == nullptr || !path->is_string() || !holdsPath(key, path->get<std::string>())) {
             continue;
         }
-        if (document.contains(key.info.path)) {  // Parameters are merged with the section's other keys.
-            document[key.info.path].update(value);
+        const std::string changed = change(path->get<std::string>(), folder);
+        if (isSetting) {
+            object[key] = changed;
         } else {
-            setValueAtPath(document, key.info.path, std::move(value));
+            setValueAtPath(object, key, changed);
         }
     }
-    normalizeWholeNumbers(document);
-    return document;
 }
 
-}  // namespace gossip::scenario
+}  // namespace scenario
+
+ScenarioDocument::ScenarioDocument() : ScenarioDocument(*parse("{}")) {}
+
+ScenarioDocument::ScenarioDocument(const Scenario& scenario)
+    : ScenarioDocument(scenario::dump(scenario::documentOf(scenario)), scenario)
+{}
+
+ScenarioDocument::ScenarioDocument(std::string json, Scenario scenario)
+    : m_json(std::move(json)),
+      m_scenario(std::move(scenario))
+{}
+
+Result<ScenarioDocument> ScenarioDocument::parse(std::string_view json, const Settings& settings,
+                                                 const std::string& folder)
+{
+    using namespace scenario;
+    Result<Json> original = parseStrictJson(json);
+    GOSSIP_TRY(original);
+    if (!original->is_object()) {
+        return error(GOSSIP_TEXT("The scenario is %1; it must be a JSON object such as {\"schema_version\": 1}"),
+                     {formatForError(*original)});
+    }
+    const Result<std::vector<Change>> changes = parseSettings(settings);
+    GOSSIP_TRY(changes);
+    static_cast<void>(dropRemovedFeatures(*original));  // The settings may replace what this refuses.
+    dropSpelledOutDefaults(*original);
+    if (!folder.empty()) {
+        changePaths(*original, absolutePath, folder);
+    }
+
+    Json document = *original;
+    Result<Scenario> resolved = applyChanges(document, *changes);
+    if (!resolved) {
+        if (const Result<Scenario> before = resolve(*original)) {
+            document = *original;
+            resolved = applyChanges(document, withFollowingChanges(*before, *changes));
+        }
+    }
+    GOSSIP_TRY(resolved);
+    if (!folder.empty()) {
+        changePaths(document, absolutePath, ".");
+        makePathsAbsolute(*resolved, ".");
+    }
+    return ScenarioDocument(dump(document), std::move(*resolved));
+}
+
+Result<ScenarioDocument> ScenarioDocument::with(const Settings& settings) const
+{
+    return parse(m_json, settings);
+}
+
+std::string ScenarioDocument::fileText(const std::string& folder) const
+{
+    using namespace scenario;
+    Json given = Json::parse(m_json);
+    for (const UnusedSetting& unused : unusedSettings(m_scenario)) {
+        if (!unused.isKept) {
+            dropTuning(given, unused.path);
+        }
+    }
+    // The selected protocol's own values are all shown in its section, but the general keys keep their general values.
+    for (const Key* key : overridableKeys(m_scenario.protocol.id)) {
+        const std::string tuned = overridePath(m_scenario.protocol.id, *key);
+        if (const Json* value = findValue(given, tuned); value != nullptr && key->belongsToProtocol()) {
+            setValueAtPath(given, key->info.path, Json(*value));
+            eraseValue(given, tuned);
+        }
+    }
+    Json file = Json::parse(toEffectiveJson(m_scenario));
+    for (const Key& key : keys()) {
+        const std::string& path = key.info.path;
+        const Json* value = findValue(given, path);
+        if (path == "protocol" || path == "topology" || path == kOverridesKey) {
+            continue;
+        }
+        if (value != nullptr && key.isKeptIn(m_scenario)) {
+            setValueAtPath(file, path, *value);
+        } else if (key.hasVariableDefault) {
+            eraseValue(file, path);
+        } else if (key.isPerProtocol && findValue(file, path) != nullptr) {
+            setValueAtPath(file, path, key.write(Scenario()));
+        }
+    }
+    for (const auto& [protocol, values] : given[kOverridesKey].items()) {
+        if (!values.empty()) {
+            file[kOverridesKey][protocol] = values;
+        }
+    }
+    if (!folder.empty()) {
+        changePaths(file, portablePath, folder);
+    }
+    normalizeWholeNumbers(file);
+    return dump(file, 2) + "\n";
+}
+
+std::vector<std::string> ScenarioDocument::tunedKeys() const
+{
+    using namespace scenario;
+    const Json document = Json::parse(m_json);
+    std::vector<std::string> paths;
+    for (const Key* key : overridableKeys(m_scenario.protocol.id)) {
+        if (findValue(document, overridePath(m_scenario.protocol.id, *key)) != nullptr) {
+            paths.push_back(key->info.path);
+        }
+    }
+    return paths;
+}
+
+Result<void> refuseUnusedChoices(const std::vector<UnusedSetting>& unused, std::string_view json,
+                                 const Settings& settings)
+{
+    Settings protocol = settings;
+    std::erase_if(protocol, [](const std::string& setting) { return keyOfSetting(setting) != "protocol.id"; });
+    const Result<ScenarioDocument> file = ScenarioDocument::parse(json, protocol);
+    const std::vector<UnusedSetting> inFile = file ? unusedSettings(file->scenario()) : unused;
+    for (const UnusedSetting& each : unused) {
+        const bool isSet = std::ranges::any_of(
+            settings, [&](const std::string& setting) { return scenario::isWithin(each.path, keyOfSetting(setting)); });
+        if (isSet || (!each.isKept && std::ranges::count(inFile, each.path, &UnusedSetting::path) > 0)) {
+            return Error{each.text()};
+        }
+    }
+    return {};
+}
+
+std::string keyOfSetting(const std::string& setting)
+{
+    return scenario::currentSpelling(setting.substr(0, setting.find('=')));
+}
+
+}  // namespace gossip

@@ -1,43 +1,82 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/json/json_document.h"
+#include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
+#include "engine/run/scenario/effective_settings.h"
 
-#include <functional>
+#include <nlohmann/json_fwd.hpp>
+
 #include <string>
 #include <string_view>
 #include <vector>
 
-/// Converts between a Scenario and its JSON document, and edits the document by key path.
-namespace gossip::scenario {
+namespace gossip {
 
-struct Key;
+/// Changes to a document, each of the form "a.b=value" as `--set` takes it. A value that is not JSON is a text.
+using Settings = std::vector<std::string>;
 
-std::vector<std::string> splitPath(std::string_view path);
-/// Returns the value at a dotted path such as "a.b", or nullptr.
-const Json* findValue(const Json& document, std::string_view path);
-/// Stores \p value at a dotted path and creates missing sections. Sections that already exist must be objects.
-void setValueAtPath(Json& document, std::string_view path, Json value);
-/// Removes the value at a dotted path, if there is one.
-void eraseValue(Json& document, std::string_view path);
+/// A scenario as the user wrote it, which is the only form that is ever edited. It is always valid.
+///
+/// One rule decides every value: a key has its default, unless the document sets it, unless `protocol_overrides` sets
+/// it for the selected protocol. The parameters and the timeout in the section `protocol` belong to the protocol that
+/// is named there.
+///
+/// Threading: an immutable value.
+class ScenarioDocument {
+public:
+    ScenarioDocument();  ///< Sets no key.
+    /// Spells out a scenario that has no document, such as that of a finished run. It must be valid.
+    explicit ScenarioDocument(const Scenario& scenario);
 
-/// Returns an error if \p document contains a key that is not in the key table.
-Result<void> checkKeys(const Json& document);
+    /// Reads a document and applies \p settings as with() does; only the result has to be valid. An error states the
+    /// key, its value and what is allowed.
+    /// \param json  UTF-8 text of at most 1 MiB, which need not be trusted.
+    /// \param folder  If given, the paths in \p json are relative to it and those in \p settings to the working
+    ///                directory, and all are made absolute.
+    static Result<ScenarioDocument> parse(std::string_view json, const Settings& settings = {},
+                                          const std::string& folder = {});
 
-/// Sets the value at \p path and removes what conflicts with it: the parameters of another protocol (see
-/// switchProtocol()) or topology, the other one of `model.id` and `model.layers`, and what `protocol_overrides` says
-/// about the key.
-Result<void> overrideValue(Json& document, const std::string& path, const Json& value);
-/// Like overrideValue(), for settings of the form "a.b=value".
-Result<void> applySettings(Json& document, const std::vector<std::string>& settings);
+    /// Returns the document with \p settings applied. Files, `--set`, `--vary`, lessons and the window all change
+    /// values here.
+    /// - `protocol.id` applies first. The earlier protocol keeps its parameters, in `protocol_overrides`.
+    /// - Any other value is written where it takes effect, so a general one replaces the tuning of all protocols.
+    /// - If the result would be invalid, the values that depend on a changed key follow it, as the names and sites of
+    ///   the workers follow their number.
+    [[nodiscard]] Result<ScenarioDocument> with(const Settings& settings) const;
 
-/// Returns the document that holds every key of the table, or every wanted one, with its value in \p scenario.
-Json documentOf(const Scenario& scenario, const std::function<bool(const Key&)>& isWanted = {});
-/// Returns the scenario that \p document describes, validated and with all defaults filled in.
-Result<Scenario> resolve(Json document);
-/// Recursively converts floating-point values that are whole numbers to integers, so that they are written without
-/// ".0".
-void normalizeWholeNumbers(Json& json);
+    [[nodiscard]] const Scenario& scenario() const { return m_scenario; }
+    [[nodiscard]] const std::string& json() const { return m_json; }  ///< One line, from which parse() restores it.
+    /// Returns the text of a file that gives the same runs and comparisons. It spells out the defaults that do not
+    /// depend on other keys, and leaves out the values that nothing uses.
+    /// \param folder  If given, paths are written as portablePath() makes them for a file in this folder.
+    [[nodiscard]] std::string fileText(const std::string& folder = {}) const;
+    /// Returns the keys that `protocol_overrides` sets for the selected protocol, such as "training.learning_rate".
+    [[nodiscard]] std::vector<std::string> tunedKeys() const;
 
-}  // namespace gossip::scenario
+private:
+    ScenarioDocument(std::string json, Scenario scenario);
+
+    std::string m_json;
+    Scenario m_scenario;
+};
+
+/// Refuses the first of the \p unused values that the user has chosen in vain: one that \p settings give, or one that
+/// the file \p json has and could never use. A value of the file is not refused if it is kept for other protocols, or
+/// if it is \p settings that take its effect away.
+Result<void> refuseUnusedChoices(const std::vector<UnusedSetting>& unused, std::string_view json,
+                                 const Settings& settings);
+
+/// Returns the key of \p setting, in today's spelling.
+std::string keyOfSetting(const std::string& setting);
+
+namespace scenario {
+
+/// Applies \p change, which is absolutePath() or portablePath(), to the paths in a document or in an object whose
+/// names are keys, such as {"dataset.path": …}.
+void changePaths(nlohmann::ordered_json& object, std::string (*change)(const std::string&, const std::string&),
+                 const std::string& folder);
+
+}  // namespace scenario
+
+}  // namespace gossip

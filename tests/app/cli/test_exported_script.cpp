@@ -148,10 +148,10 @@ void TestExportedScript::initTestCase()
 void TestExportedScript::imagesGetTheAnswersOfPredict_data()
 {
     QTest::addColumn<QStringList>("settings");
-    QTest::newRow("gray, pad") << QStringList{"dataset.import.colour=grey", "dataset.import.fit=pad"};
-    QTest::newRow("color, pad") << QStringList{"dataset.import.colour=rgb", "dataset.import.fit=pad"};
-    QTest::newRow("gray, stretch") << QStringList{"dataset.import.colour=grey", "dataset.import.fit=stretch"};
-    QTest::newRow("color, cut, crop") << QStringList{"dataset.import.colour=rgb", "dataset.import.fit=cut",
+    QTest::newRow("gray, pad") << QStringList{"dataset.import.color=gray", "dataset.import.fit=pad"};
+    QTest::newRow("color, pad") << QStringList{"dataset.import.color=rgb", "dataset.import.fit=pad"};
+    QTest::newRow("gray, stretch") << QStringList{"dataset.import.color=gray", "dataset.import.fit=stretch"};
+    QTest::newRow("color, cut, crop") << QStringList{"dataset.import.color=rgb", "dataset.import.fit=cut",
                                                      "training.augment.crop=16"};
 }
 
@@ -244,7 +244,7 @@ void TestExportedScript::aBlankFrameIsNeverAPlainOk()
 {
     QCOMPARE(python({GOSSIP_SOURCE_DIR "/tests/support/make_images.py", "surfaces", "60", "4", "0.5"}).code, 0);
     const Ended trained = train("blank", {"dataset.path=surfaces", "dataset.import.size=[16,16]",
-                                          "dataset.import.colour=rgb", "dataset.import.fit=pad"});
+                                          "dataset.import.color=rgb", "dataset.import.fit=pad"});
     QVERIFY2(trained.code == 0, qPrintable(trained.err));
     // Both frames are as bright as the training images, and the second one has their tint.
     write("gray.pgm", "P5\n24 16\n255\n" + QByteArray(24 * 16, '\x7D'));

@@ -80,7 +80,6 @@ void TestProposal::theOpenScenarioDoesNotChangeTheRecipe()
     open.clock = Clock::live;
     open.workers.stepMs = 30.0;
     open.protocol.id = "easgd";
-    open.protocolOverrides["gosgd-rr"]["learning_rate"] = 1.0;
     open.stop.targetAccuracy = 0.5;
     const Scenario scenario = proposed(1000, open);
     QVERIFY(checkScenario(scenario));

@@ -322,7 +322,7 @@ void TestUserImport::aRareColorDefectKeepsItsColor()
     files.append(File{"b/rust.ppm", "P6 16 16 255\n" + QByteArray("\x80\x10\x20").repeated(256)});
     write(files);
     QCOMPARE(inspected().data->shape.channels, 3);
-    QCOMPARE(inspected({"dataset.import.colour=grey"}).data->shape.channels, 1);
+    QCOMPARE(inspected({"dataset.import.color=gray"}).data->shape.channels, 1);
 }
 
 void TestUserImport::aTinyDatasetHasNoValidationSet()

@@ -67,7 +67,7 @@ void TestComparisonPlan::everyProtocolGetsItsOwnDelivery()
 void TestComparisonPlan::easgdCanBeComparedWithAllProtocols()
 {
     ComparisonRequest request;
-    request.scenario = scenarioFrom(
+    request.scenario = documentFrom(
         contentOf(GOSSIP_SOURCE_DIR "/resources/scenarios/healthy-cluster.json").toStdString(), {"protocol.id=easgd"});
     for (const ProtocolInfo& protocol : protocols()) {
         request.protocols.push_back(protocol.id);
@@ -163,7 +163,7 @@ void TestComparisonPlan::badFilesAreRefused()
 void TestComparisonPlan::aRemovedProtocolIsNamedAsRemoved()
 {
     const Result<ExperimentPlan> plan =
-        planComparison({.scenario = scenarioFrom(kSmallScenario), .protocols = {"gosgd", "noloco"}});
+        planComparison({.scenario = documentFrom(kSmallScenario), .protocols = {"gosgd", "noloco"}});
     QVERIFY(plan.error().str().find("noloco was removed") != std::string::npos);
 }
 

@@ -52,12 +52,12 @@ struct ResultWithRuns : ComparisonResult {
 /// A running comparison.
 class RunningComparison {
 public:
-    Result<void> start(const Scenario& scenario, const DatasetPtr& data, const ComparisonOptions& options)
+    Result<void> start(const ScenarioDocument& scenario, const DatasetPtr& data, const ComparisonOptions& options)
     {
         Result<ExperimentPlan> plan =
             planComparison({.scenario = scenario,
                             .protocols = options.protocols,
-                            .seeds = options.seeds.empty() ? std::vector{scenario.seed} : options.seeds,
+                            .seeds = options.seeds.empty() ? std::vector{scenario.scenario().seed} : options.seeds,
                             .tunes = options.tunes,
                             .hasEqualTime = false});
         GOSSIP_TRY(plan);
@@ -87,7 +87,7 @@ private:
     ResultWithRuns m_result;
 };
 
-std::unique_ptr<RunningComparison> started(const Scenario& scenario, const ComparisonOptions& options,
+std::unique_ptr<RunningComparison> started(const ScenarioDocument& scenario, const ComparisonOptions& options,
                                            const DatasetPtr& data = stripes())
 {
     auto comparison = std::make_unique<RunningComparison>();
@@ -97,7 +97,7 @@ std::unique_ptr<RunningComparison> started(const Scenario& scenario, const Compa
     return comparison;
 }
 
-Result<Scenario> armScenario(const Scenario& scenario, const std::string& protocol, std::uint64_t seed)
+Result<Scenario> armScenario(const ScenarioDocument& scenario, const std::string& protocol, std::uint64_t seed)
 {
     const Result<ExperimentPlan> plan =
         planComparison({.scenario = scenario, .protocols = {protocol}, .seeds = {seed}});
@@ -142,7 +142,8 @@ ComparisonResult compared(const ComparisonRequest& request)
     return comparisonResult((*running)->wait(), folder);
 }
 
-std::string refusal(const Scenario& scenario, const ComparisonOptions& options, const DatasetPtr& data = stripes())
+std::string refusal(const ScenarioDocument& scenario, const ComparisonOptions& options,
+                    const DatasetPtr& data = stripes())
 {
     const Result<void> comparison = RunningComparison().start(scenario, data, options);
     return comparison ? "" : comparison.error().str();
@@ -175,7 +176,7 @@ private Q_SLOTS:
 void TestComparisonRuns::filesDoNotDependOnThreadsOrScheduling()
 {
     const QTemporaryDir dir;
-    const Scenario scenario = scenarioFrom(kSmall);
+    const ScenarioDocument scenario = documentFrom(kSmall);
     const std::vector<std::string> runs = {"gosgd-3", "easgd-3", "allreduce-3", "isolated-3",
                                            "gosgd-1", "easgd-1", "allreduce-1", "isolated-1"};
     std::vector<CsvFiles> seen;
@@ -209,7 +210,7 @@ void TestComparisonRuns::allStartAlikeAndFailAlike()
 {
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("comparison")).toStdString();
-    started(scenarioFrom(kSmall), {.protocols = kComparedProtocols, .seeds = {}, .folder = folder, .threads = 2})
+    started(documentFrom(kSmall), {.protocols = kComparedProtocols, .seeds = {}, .folder = folder, .threads = 2})
         ->wait();
     QList<QByteArrayList> first;
     for (const std::string& protocol : kComparedProtocols) {
@@ -227,7 +228,7 @@ void TestComparisonRuns::allStartAlikeAndFailAlike()
     }
     // Until the first exchange, infrequent gossip trains exactly like isolated workers.
     const auto comparison =
-        started(scenarioFrom(kSmall, {"protocol.probability=0", "faults=[]"}),
+        started(documentFrom(kSmall, {"protocol.probability=0", "faults=[]"}),
                 {.protocols = {"gosgd", "isolated", "gossip-average"}, .seeds = {}, .folder = {}, .threads = 2});
     const ResultWithRuns& result = comparison->wait();
     for (const TrialResult& row : result.runs) {
@@ -242,14 +243,13 @@ void TestComparisonRuns::aComparisonRunEqualsAStandaloneRun()
 {
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("comparison")).toStdString();
-    const Scenario scenario = scenarioFrom(kSmall, {"protocol_overrides.easgd.tau=3"});
+    const ScenarioDocument scenario = documentFrom(kSmall, {"protocol_overrides.easgd.tau=3"});
     const auto comparison = started(scenario, {.protocols = {"easgd"}, .seeds = {5}, .folder = folder, .threads = 1});
     const TrialResult row = comparison->wait().runs[0];
     const Result<Scenario> own = armScenario(scenario, "easgd", 5);
     QVERIFY(own);
     QVERIFY(own->protocol.parameters.at("tau") == 3.0);
     QVERIFY(own->seed == 5);
-    QVERIFY(own->protocolOverrides.empty());
     QVERIFY(filesOf(*own, 2) == csvFiles(folder + "/runs/easgd-5"));
     const auto summary = nlohmann::json::parse(contentOf(folder + "/runs/easgd-5/summary.json").toStdString());
     QVERIFY(row.timeToTargetS.has_value());
@@ -264,8 +264,8 @@ void TestComparisonRuns::aComparisonRunEqualsAStandaloneRun()
 
 void TestComparisonRuns::overridesReachTheirProtocolOnly()
 {
-    const Scenario scenario =
-        scenarioFrom(kSmall, {"protocol_overrides.easgd.learning_rate=0.01", "protocol_overrides.gosgd.probability=0.7",
+    const ScenarioDocument scenario =
+        documentFrom(kSmall, {"protocol_overrides.easgd.learning_rate=0.01", "protocol_overrides.gosgd.probability=0.7",
                               "protocol_overrides.easgd.momentum=0.5", "protocol_overrides.easgd.nesterov=true"});
     const Scenario easgd = *armScenario(scenario, "easgd", 1);
     QVERIFY(easgd.training.learningRate == 0.01);
@@ -275,12 +275,11 @@ void TestComparisonRuns::overridesReachTheirProtocolOnly()
     const Scenario gosgd = *armScenario(scenario, "gosgd", 1);
     QVERIFY(gosgd.training.learningRate == 0.1);
     QVERIFY(gosgd.protocol.parameters.at("probability") == 0.7);
-    // Parameters of the same name are kept, as when protocol.id is changed.
-    QVERIFY(armScenario(scenario, "gossip-average", 1)->protocol.parameters.at("probability") == 0.2);
+    QVERIFY(armScenario(scenario, "gossip-average", 1)->protocol.parameters.at("probability") == 0.02);
     for (const ProtocolInfo& protocol : protocols()) {
         QVERIFY2(armScenario(scenario, protocol.id, 1), protocol.id.c_str());
     }
-    const Scenario clash = scenarioFrom(kSmall, {"protocol_overrides.easgd.nesterov=true"});
+    const ScenarioDocument clash = documentFrom(kSmall, {"protocol_overrides.easgd.nesterov=true"});
     QCOMPARE(armScenario(clash, "easgd", 1).error().str(),
              std::string("For easgd: training.nesterov: Nesterov momentum requires training.momentum to be above 0"));
 }
@@ -312,7 +311,7 @@ void TestComparisonRuns::aStoppedComparisonLeavesWhatItHas()
 {
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("comparison")).toStdString();
-    const auto comparison = started(scenarioFrom(kSmall, {"stop.seconds=100000"}),
+    const auto comparison = started(documentFrom(kSmall, {"stop.seconds=100000"}),
                                     {.protocols = kComparedProtocols, .seeds = {1, 2}, .folder = folder, .threads = 2});
     // The second run may get well ahead before the first one has begun.
     const auto isFirstWithCurve = [](const TrialResult& row) { return row.run == 0 && row.curve.size() >= 3; };
@@ -335,8 +334,8 @@ void TestComparisonRuns::aTunedComparisonIsTheSameAfterStops()
     auto data = std::make_shared<Dataset>(*stripes());
     data->validation = data->test;
     const QTemporaryDir dir;
-    const Scenario scenario =
-        scenarioFrom(kSmall, {"training.learning_rate=0.02", "stop.seconds=1", "evaluation.goal=0"});
+    const ScenarioDocument scenario =
+        documentFrom(kSmall, {"training.learning_rate=0.02", "stop.seconds=1", "evaluation.goal=0"});
     ComparisonOptions options{.protocols = {"gosgd", "pooled"},
                               .seeds = {1, 2},
                               .folder = dir.filePath("whole").toStdString(),
@@ -371,7 +370,8 @@ void TestComparisonRuns::aTunedComparisonIsTheSameAfterStops()
 void TestComparisonRuns::aMeasuredStepTimeHoldsForAllRunsAndAfterAResume()
 {
     const QTemporaryDir dir;
-    const Scenario scenario = scenarioFrom(kSmall, {"workers.step_ms=measure", "faults=[]", "stop={\"steps\": 20}"});
+    const ScenarioDocument scenario =
+        documentFrom(kSmall, {"workers.step_ms=measure", "faults=[]", "stop={\"steps\": 20}"});
     const ComparisonOptions options{.protocols = {"gosgd", "isolated"},
                                     .seeds = {},
                                     .folder = dir.filePath("comparison").toStdString(),
@@ -386,13 +386,13 @@ void TestComparisonRuns::aMeasuredStepTimeHoldsForAllRunsAndAfterAResume()
 
 void TestComparisonRuns::aDestroyedComparisonEnds()
 {
-    started(scenarioFrom(kSmall, {"stop.seconds=100000"}),
+    started(documentFrom(kSmall, {"stop.seconds=100000"}),
             {.protocols = kComparedProtocols, .seeds = {1, 2}, .folder = {}, .threads = 2});
 }
 
 void TestComparisonRuns::divergenceIsAResult()
 {
-    const Scenario scenario = scenarioFrom(
+    const ScenarioDocument scenario = documentFrom(
         kSmall, {"protocol_overrides.allreduce.learning_rate=100", "protocol_overrides.allreduce.momentum=0.99"});
     const auto comparison =
         started(scenario, {.protocols = {"allreduce", "gosgd"}, .seeds = {}, .folder = {}, .threads = 2});
@@ -408,8 +408,8 @@ void TestComparisonRuns::divergenceIsAResult()
 
 void TestComparisonRuns::withoutATargetAllSeeEquallyManySamples()
 {
-    const Scenario scenario = scenarioFrom(kSmall, {"evaluation.goal=0", "stop.seconds=0", "stop.steps=120",
-                                                    "protocol_overrides.pooled.batch_multiple=4"});
+    const ScenarioDocument scenario = documentFrom(kSmall, {"evaluation.goal=0", "stop.seconds=0", "stop.steps=120",
+                                                            "protocol_overrides.pooled.batch_multiple=4"});
     const auto comparison =
         started(scenario, {.protocols = {"gosgd", "isolated", "pooled"}, .seeds = {}, .folder = {}});
     const ResultWithRuns& result = comparison->wait();
@@ -425,7 +425,7 @@ void TestComparisonRuns::withoutATargetAllSeeEquallyManySamples()
 
 void TestComparisonRuns::theLiveClockIsComparedToo()
 {
-    Scenario scenario = scenarioFrom(
+    const ScenarioDocument scenario = documentFrom(
         kSmall, {"clock=live", "workers.step_jitter=0", "workers.step_ms=0", "faults=[]", "stop={\"steps\": 300}"});
     const auto comparison =
         started(scenario, {.protocols = {"gosgd", "allreduce"}, .seeds = {}, .folder = {}, .threads = 2});
@@ -442,7 +442,7 @@ void TestComparisonRuns::theLiveClockIsComparedToo()
 void TestComparisonRuns::badInputIsRefusedWithASentence()
 {
     const QTemporaryDir dir;
-    const Scenario scenario = scenarioFrom(kSmall);
+    const ScenarioDocument scenario = documentFrom(kSmall);
     const std::string unknown = refusal(scenario, {.protocols = {"gosgd", "gosdg"}, .seeds = {}, .folder = {}});
     QVERIFY2(unknown.starts_with("protocols[1]: \"gosdg\" is not valid; it must be one of gosgd, "), unknown.c_str());
     QCOMPARE(refusal(scenario, {.protocols = {"gosgd", "easgd", "gosgd"}, .seeds = {}, .folder = {}}),
@@ -457,7 +457,7 @@ void TestComparisonRuns::badInputIsRefusedWithASentence()
                 .starts_with("threads: 5000"));
     QVERIFY(refusal(scenario, {.protocols = {"gosgd"}, .seeds = {}, .folder = {}}, nullptr).find("needs a dataset") !=
             std::string::npos);
-    QVERIFY(refusal(scenarioFrom(kSmall, {"training.augment.crop=1000"}),
+    QVERIFY(refusal(documentFrom(kSmall, {"training.augment.crop=1000"}),
                     {.protocols = {"gosgd"}, .seeds = {}, .folder = {}})
                 .find("crop") != std::string::npos);
     QFile file(dir.filePath(QStringLiteral("there")));
@@ -474,7 +474,7 @@ void TestComparisonRuns::aSmallTestSetGivesNoWinner()
     const std::string folder = dir.path().toStdString();
     const auto resultWith = [&folder](std::size_t samples, bool hasLearned) {
         ExperimentOutcome outcome;
-        outcome.plan = *planComparison({.scenario = scenarioFrom(kSmall), .protocols = {"pooled", "local-sgd"}});
+        outcome.plan = *planComparison({.scenario = documentFrom(kSmall), .protocols = {"pooled", "local-sgd"}});
         outcome.isComplete = true;
         for (const Trial& run : outcome.plan.runs) {
             ModelPredictions model;
@@ -509,8 +509,9 @@ void TestComparisonRuns::aSmallTestSetGivesNoWinner()
 
 void TestComparisonRuns::theTrafficMeetsItsBudget()
 {
-    const Scenario scenario = scenarioFrom(kSmall, {"faults=[]", "stop={\"steps\": 4000}", "evaluation.every_s=5"});
-    const double budget = 600.0 * *modelBytes(scenario, stripes(), 0, 0);
+    const ScenarioDocument scenario =
+        documentFrom(kSmall, {"faults=[]", "stop={\"steps\": 4000}", "evaluation.every_s=5"});
+    const double budget = 600.0 * *modelBytes(scenario.scenario(), stripes(), 0, 0);
     const ComparisonResult result = compared({.scenario = scenario,
                                               .protocols = {"gosgd", "gosgd-rr", "local-sgd", "easgd", "isolated"},
                                               .trafficBudgets = {budget},
@@ -527,13 +528,14 @@ void TestComparisonRuns::theTrafficMeetsItsBudget()
     QVERIFY(std::abs(sparse.arms[0].bytesSent->mean / (budget / 2) - 1.0) < 0.15);
 
     const ComparisonResult beyond =
-        compared({.scenario = scenarioFrom(kSmall), .trafficBudgets = {1e12}, .seeds = {1}});
+        compared({.scenario = documentFrom(kSmall), .trafficBudgets = {1e12}, .seeds = {1}});
     QVERIFY(beyond.arms[0].warnings.back().str().find("missed its traffic budget") != std::string::npos);
 }
 
 void TestComparisonRuns::workloadsWithoutDataAreComparedByConsensus()
 {
-    const Scenario walk = scenarioFrom(R"({"workload": "random-walk", "clock": "simulated", "stop": {"steps": 4000},
+    const ScenarioDocument walk =
+        documentFrom(R"({"workload": "random-walk", "clock": "simulated", "stop": {"steps": 4000},
         "workers": {"count": 4, "step_ms": 10}, "recording": {"every_s": 0.1}})");
     const ComparisonResult result = compared({.scenario = walk, .vary = {{"protocol.probability", {"0.02", "1"}}}});
     QVERIFY(result.arms[0].consensusDistance->interval);

@@ -26,10 +26,10 @@ private Q_SLOTS:
     {
         QFile file(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/scenarios/%1.json").arg(kDemoScenario));
         QVERIFY(file.open(QIODevice::ReadOnly));
-        const auto scenario = parseScenario(file.readAll().toStdString(), {"clock=simulated"});
+        const auto scenario = ScenarioDocument::parse(file.readAll().toStdString(), {"clock=simulated"});
         QVERIFY(scenario);
         m_scenario = *scenario;
-        const auto data = datasets::load(m_scenario.dataset);
+        const auto data = datasets::load(m_scenario.scenario().dataset);
         QVERIFY(data);
         m_data = *data;
     }
@@ -87,21 +87,20 @@ private Q_SLOTS:
     }
 
 private:
-    [[nodiscard]] Scenario scenarioOf(DemoRun run, int seed) const
+    [[nodiscard]] ScenarioDocument scenarioOf(DemoRun run, int seed) const
     {
-        Scenario scenario = *demoScenario(m_scenario, run);
-        scenario.seed = std::uint64_t(seed);
-        return scenario;
+        return *demoScenario(m_scenario, run)->with({"seed=" + std::to_string(seed)});
     }
 
-    [[nodiscard]] std::unique_ptr<Run> start(Scenario scenario) const
+    [[nodiscard]] std::unique_ptr<Run> start(const ScenarioDocument& document) const
     {
+        Scenario scenario = document.scenario();
         scenario.workers.stepJitter = 0.1;  // This keeps the workers out of step, as they are in real time.
         scenario.evaluation.everyS = 100.0;
         return std::move(*Run::start(scenario, m_data, {.folder = {}, .threads = 1, .horizonS = 0.0}));
     }
 
-    Scenario m_scenario;
+    ScenarioDocument m_scenario;
     DatasetPtr m_data;
 };
 

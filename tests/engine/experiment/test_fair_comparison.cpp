@@ -43,7 +43,7 @@ QString verdictOn(const std::vector<double>& gossip, const std::vector<double>& 
     const QTemporaryDir dir;
     const std::string folder = dir.path().toStdString();
     ExperimentOutcome outcome;
-    outcome.plan = *planComparison({.scenario = scenarioFrom(kDigitRun, {"evaluation.goal=0.9", "stop.steps=4000"}),
+    outcome.plan = *planComparison({.scenario = documentFrom(kDigitRun, {"evaluation.goal=0.9", "stop.steps=4000"}),
                                     .protocols = {"gosgd", "local-sgd"},
                                     .seeds = {0, 1, 2}});
     outcome.isComplete = true;
@@ -98,7 +98,7 @@ void TestFairComparison::theVerdictLeadsWithTime()
 void TestFairComparison::allVariantsGetTheSameTime()
 {
     ComparisonRequest request{.scenario =
-                                  scenarioFrom(kDigitRun, {"network.latency_ms=30", "stop.steps=0", "stop.epochs=5"}),
+                                  documentFrom(kDigitRun, {"network.latency_ms=30", "stop.steps=0", "stop.epochs=5"}),
                               .protocols = {"isolated", "allreduce"},
                               .seeds = {1}};
     const ComparisonResult byTime = compared(request);
@@ -114,7 +114,7 @@ void TestFairComparison::matchedTrafficAccountsForWaiting()
 {
     for (const char* cause : {"network.latency_ms=50", "workers.speed=[1,1,1,0.3]", "network.bandwidth_mbps=0.4",
                               R"(faults=[{"at_s":0,"kind":"slow","workers":[1],"factor":3}])"}) {
-        const ComparisonResult result = compared({.scenario = scenarioFrom(kDigitRun, {cause}),
+        const ComparisonResult result = compared({.scenario = documentFrom(kDigitRun, {cause}),
                                                   .protocols = {"gosgd-rr", "local-sgd", "easgd"},
                                                   .trafficBudgets = {250e3},
                                                   .seeds = {1}});
@@ -129,7 +129,7 @@ void TestFairComparison::aSmallChangeOfTheBudgetKeepsTheWinner()
 {
     for (const double budget : {100e3, 103e3}) {
         const ComparisonResult result = compared(
-            {.scenario = scenarioFrom(kDigitRun), .protocols = {"gosgd-rr", "local-sgd"}, .trafficBudgets = {budget}});
+            {.scenario = documentFrom(kDigitRun), .protocols = {"gosgd-rr", "local-sgd"}, .trafficBudgets = {budget}});
         QVERIFY(result.hasWinner && result.leader == 1U && std::abs(result.arms[1].score->mean - 0.82) < 0.025);
     }
 }
@@ -137,7 +137,7 @@ void TestFairComparison::aSmallChangeOfTheBudgetKeepsTheWinner()
 void TestFairComparison::tuningGoesOnUntilTheBestIsSurrounded()
 {
     const ComparisonResult result =
-        compared({.scenario = scenarioFrom(kDigitRun, {"training.learning_rate=0.001", "stop.steps=400"}),
+        compared({.scenario = documentFrom(kDigitRun, {"training.learning_rate=0.001", "stop.steps=400"}),
                   .protocols = {"gosgd-rr"},
                   .seeds = {1, 2},
                   .tunes = true});
@@ -154,7 +154,7 @@ void TestFairComparison::seedsCanBeAdded()
     for (const bool tunes : {false, true}) {
         const QTemporaryDir extended;
         const QTemporaryDir atOnce;
-        ComparisonRequest request{.scenario = scenarioFrom(kDigitRun, {"stop.steps=200"}),
+        ComparisonRequest request{.scenario = documentFrom(kDigitRun, {"stop.steps=200"}),
                                   .protocols = {"gosgd", "allreduce"},
                                   .seeds = {1, 2},
                                   .tunes = tunes};

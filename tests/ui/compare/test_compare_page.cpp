@@ -40,7 +40,7 @@ Scenario tinyScenario()
 struct Rig {
     Rig()
     {
-        lab.load(tinyScenario());
+        lab.load(gossip::ScenarioDocument(tinyScenario()));
         session.form().seeds = 1;
         rebuild();
     }
@@ -107,7 +107,7 @@ void TestComparePage::theDefaultExampleCanBeComparedInEveryWay()
     for (const auto& [vary, arms] : {std::pair(Vary::protocol, 5), {Vary::oneSetting, 3}, {Vary::twoSettings, 9}}) {
         CompareForm form;
         form.vary = vary;
-        const Result<ExperimentPlan> plan = planComparison(*comparisonRequest(form, labExamples().front().scenario));
+        const Result<ExperimentPlan> plan = planComparison(*comparisonRequest(form, labExamples().front().document));
         QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
         QCOMPARE(int(plan->arms.size()), arms);
         QCOMPARE(plan->seeds.size(), kDefaultSeedCount);
@@ -187,7 +187,7 @@ void TestComparePage::theFormAndTheResultSurviveARebuild()
 
     Scenario other = tinyScenario();
     other.title["en"] = "Another";
-    rig.lab.load(other);
+    rig.lab.load(gossip::ScenarioDocument(other));
     QVERIFY(user::visibleText(*rig.page).contains("From the Lab: Another"));
     rig.rebuild();
     QCOMPARE(user::control<QComboBox>(*rig.page, "Setting").currentText(), "Latency");
@@ -244,7 +244,7 @@ void TestComparePage::theWorkersOfEveryExampleCanBeVaried()
     form.vary = CompareForm::Vary::oneSetting;
     form.settings[0] = {"workers.count", "2, 4, 8"};
     for (const LabExample& example : labExamples()) {
-        const Result<ExperimentPlan> plan = planComparison(*comparisonRequest(form, example.scenario));
+        const Result<ExperimentPlan> plan = planComparison(*comparisonRequest(form, example.document));
         QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
         QCOMPARE(plan->firstScenario.workers.count, 2);
     }

@@ -171,7 +171,7 @@ void TestStudyScreen::dropImages(const QString& subfolder)
                                                         {"training.augment.flip_vertical", "false"},
                                                         {"training.augment.shift", "0"}};
     for (const auto& [key, json] : shorter) {
-        QVERIFY(import->setOverride(key, json));
+        QVERIFY(import->choose(key, json));
     }
     QCOMPARE(import->scenario().stop.steps, std::uint64_t(600));
 }
@@ -492,7 +492,7 @@ void TestStudyScreen::aStudyRunsOnSeveralPcs()
 {
     const QString start = "Run the study on these PCs";
     dropImages("/A");
-    QVERIFY(yourData().importSession().setOverride("stop.steps", "150"));
+    QVERIFY(yourData().importSession().choose("stop.steps", "150"));
     click("Several PCs…");
     QVERIFY(!user::control<QPushButton>(window(), start).isEnabled());  // No PC is connected.
     auto* dialog = window().findChild<ClusterDialog*>();
@@ -558,7 +558,7 @@ void TestStudyScreen::theOtherVerdictsAreShown()
     user_files::write(folder.path(), {{"parts.csv", table}});
     dropFiles(window(), {folder.filePath("parts.csv")});
     QTRY_VERIFY_WITH_TIMEOUT(yourData().importSession().isReady(), kPatienceMs);
-    QVERIFY(yourData().importSession().setOverride("stop.steps", "300"));
+    QVERIFY(yourData().importSession().choose("stop.steps", "300"));
     yourData().startStudy();  // Unlike the button, the command line starts a study despite an open question.
     QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
     processPendingEvents();

@@ -42,7 +42,7 @@ private Q_SLOTS:
             return workers.empty() ? std::nullopt : std::optional(workers[worker].state);
         };
         rig.open();
-        rig.lab().load(endlessScenario());
+        rig.lab().load(gossip::ScenarioDocument(endlessScenario()));
         openDialog();
         QVERIFY(!button("invitePc")->isEnabled());
         QVERIFY(!button("startOnPcs")->isEnabled());
@@ -170,7 +170,7 @@ private Q_SLOTS:
         scenario.dataset.path = table.fileName().toStdString();
         WindowRig rig;
         rig.open();
-        rig.lab().load(scenario);
+        rig.lab().load(gossip::ScenarioDocument(scenario));
         chooseMenuItem(*rig.window, {"File", "Several PCs…"});
         auto* dialog = rig.window->findChild<ClusterDialog*>();
         dialog->createCluster(folder.filePath(QStringLiteral("plant.net")));

@@ -35,9 +35,9 @@ private Q_SLOTS:
         setRunsFolder(folder.filePath("runs"));
         const ThemeStore themes;
         DatasetLoader loader;
-        Scenario scenario = labExamples().front().scenario;
+        Scenario scenario = labExamples().front().document.scenario();
         scenario.clock = Clock::simulated;
-        DemoPage page(loader, scenario);
+        DemoPage page(loader, ScenarioDocument(scenario));
         DemoSession& demo = page.session();
         LabSession& lab = demo.lab(DemoRun::together);
         lab.control().setPace(10.0);

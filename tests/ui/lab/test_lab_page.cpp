@@ -75,7 +75,7 @@ private Q_SLOTS:
         QSettings().clear();
         setRunsFolder(m_folder.filePath("runs"));
         m_lab = std::make_unique<LabSession>(m_loader);
-        m_lab->load(*parseScenario(kEndless));
+        m_lab->load(*ScenarioDocument::parse(kEndless));
         m_page = std::make_unique<LabPage>(*m_lab);
         m_page->resize(1366, 700);
         m_page->show();
@@ -200,7 +200,7 @@ private Q_SLOTS:
         startAndWaitForAScore();
         stop();
         const LabSession::Snapshot before = m_lab->snapshot();
-        m_lab->load(labExamples().back().scenario);
+        m_lab->load(labExamples().back().document);
         QCOMPARE(runs().rowCount(), 0);
         m_lab->restore(before);
         QCOMPARE(runs().rowCount(), 1);
@@ -234,7 +234,7 @@ private Q_SLOTS:
         const QSignalSpy failed(m_page.get(), &LabPage::failed);
         for (const LabExample& example : labExamples()) {
             for (const int count : {1, 2, 5, 6, 7, 24, 25, 1000}) {
-                m_lab->load(example.scenario);
+                m_lab->load(example.document);
                 user::control<QSpinBox>(*m_page, "Workers").setValue(count);
                 QVERIFY2(failed.isEmpty(), qPrintable(failed.value(0).value(0).toString()));
                 for (int worker = 0; worker < count; ++worker) {
@@ -273,21 +273,21 @@ private Q_SLOTS:
     void returningToANumberOfWorkersReturnsToItsExperiment()
     {
         for (const LabExample& example : labExamples()) {
-            m_lab->load(example.scenario);
-            for (const int count : {1, 100, example.scenario.workers.count}) {
+            m_lab->load(example.document);
+            for (const int count : {1, 100, example.document.scenario().workers.count}) {
                 user::control<QSpinBox>(*m_page, "Workers").setValue(count);
             }
-            QCOMPARE(toJson(m_lab->settings()), toJson(example.scenario));
+            QCOMPARE(toJson(m_lab->settings()), toJson(example.document.scenario()));
         }
     }
 
     void returningToAProtocolReturnsToItsExperiment()
     {
         for (const LabExample& example : labExamples()) {
-            m_lab->load(example.scenario);
+            m_lab->load(example.document);
             user::choose(*m_page, "Protocol", "Local only");
-            QCOMPARE(m_lab->setField("protocol.id", '"' + example.scenario.protocol.id + '"'), QString());
-            QCOMPARE(toJson(m_lab->settings()), toJson(example.scenario));
+            QCOMPARE(m_lab->setField("protocol.id", '"' + example.document.scenario().protocol.id + '"'), QString());
+            QCOMPARE(toJson(m_lab->settings()), toJson(example.document.scenario()));
         }
     }
 
@@ -296,23 +296,46 @@ private Q_SLOTS:
         m_lab->restoreSettings();
         QCOMPARE(m_lab->setField("protocol.probability", "0.37"), QString());
         user::choose(*m_page, "Protocol", "Local only");
-        user::choose(*m_page, "Protocol", "Gossip: GoSGD");
-        QCOMPARE(m_lab->nextScenario().protocol.parameters.at("probability"), 0.37);
+        QCOMPARE(m_lab->setField("protocol.id", "\"gosgd-rr\""), QString());
+        QCOMPARE(m_lab->settings().protocol.parameters.at("probability"), 0.37);
+    }
+
+    void editsGiveTheSameScenarioAsAFile()
+    {
+        LabSession lab(m_lab->datasetLoader());
+        for (int seed = 0; seed < 5 * test::seeds(20); ++seed) {
+            const test::RandomSettings drawn(seed);
+            lab.load(test::documentFrom(drawn.file));
+            QCOMPARE(lab.setField("protocol.id", '"' + drawn.protocol + '"'), QString());
+            for (const std::string& setting : drawn.values) {
+                const std::string key = keyOfSetting(setting);
+                QCOMPARE(lab.setField(key, setting.substr(key.size() + 1)), QString());
+            }
+            QCOMPARE(toJson(lab.settings()), toJson(test::scenarioFrom(drawn.editedFile())));
+        }
+    }
+
+    void aSliderIsDisabledUnlessOneRacerUsesIt()
+    {
+        user::choose(*m_page, "Protocol", "Local only");
+        QVERIFY(!user::control<QSlider>(*m_page, "Latency").isEnabled());
+        user::choose(*m_page, "Race against", "Gossip: GoSGD");
+        QVERIFY(user::control<QSlider>(*m_page, "Latency").isEnabled());
     }
 
     void easgdCanBeFollowedByElasticGossip()
     {
-        m_lab->load(*parseScenario(R"({"workload": "averaging", "protocol": {"id": "easgd"}})"));
+        m_lab->load(*ScenarioDocument::parse(R"({"workload": "averaging", "protocol": {"id": "easgd"}})"));
         QCOMPARE(m_lab->setField("protocol.id", "\"elastic-gossip\""), QString());
-        QCOMPARE(m_lab->nextScenario().protocol.parameters.at("rho"), 0.5);
+        QCOMPARE(m_lab->settings().protocol.parameters.at("rho"), 0.5);
     }
 
     void aVisitToDownpourLeavesLocalSgdAsItWas()
     {
-        m_lab->load(*parseScenario(R"({"workload": "averaging"})"));
+        m_lab->load(*ScenarioDocument::parse(R"({"workload": "averaging"})"));
         QCOMPARE(m_lab->setField("protocol.id", "\"downpour\""), QString());
         user::choose(*m_page, "Protocol", "Synchronous: Local SGD");
-        QCOMPARE(toJson(m_lab->nextScenario()),
+        QCOMPARE(toJson(m_lab->settings()),
                  toJson(*parseScenario(R"({"workload": "averaging", "protocol": {"id": "local-sgd"}})")));
     }
 
@@ -320,10 +343,10 @@ private Q_SLOTS:
     {
         m_lab->restoreSettings();
         user::choose(*m_page, "Protocol", "Synchronous: Local SGD");
-        const double untuned = m_lab->settings().protocol.parameters.at("tau");
-        QVERIFY(m_lab->nextScenario().protocol.parameters.at("tau") != untuned);
+        const double untuned = parseScenario("{}", {"protocol.id=local-sgd"})->protocol.parameters.at("tau");
+        QVERIFY(m_lab->settings().protocol.parameters.at("tau") != untuned);
         QCOMPARE(m_lab->setField("protocol.tau", std::to_string(int(untuned))), QString());
-        QCOMPARE(m_lab->nextScenario().protocol.parameters.at("tau"), untuned);
+        QCOMPARE(m_lab->settings().protocol.parameters.at("tau"), untuned);
     }
 
     void randomActionsNeitherCrashNorHang()
@@ -335,7 +358,7 @@ private Q_SLOTS:
         const QStringList protocols = {"Gossip: GoSGD", "Server: EASGD", "Synchronous: All-reduce SGD", "Local only",
                                        "Centralized"};
         const std::vector<std::function<void()>> actions = {
-            [&] { m_lab->load(*parseScenario(kEndless)); },
+            [&] { m_lab->load(*ScenarioDocument::parse(kEndless)); },
             [&] { user::choose(*m_page, "Protocol", pick(protocols)); },
             [&] { user::choose(*m_page, "Race against", pick(protocols)); },
             [&] {
@@ -355,7 +378,7 @@ private Q_SLOTS:
             }
             QSignalSpy(m_lab.get(), &LabSession::updated).wait(10);  // Sometimes an update comes between two actions.
         }
-        m_lab->load(*parseScenario(kEndless));
+        m_lab->load(*ScenarioDocument::parse(kEndless));
         QTRY_VERIFY_WITH_TIMEOUT(!m_lab->control().isActive(), kPatienceMs);
         startAndWaitForAScore();
     }
@@ -392,7 +415,7 @@ private Q_SLOTS:
 
     void theTimelineHasTheRealStepsAndWaits()
     {
-        m_lab->load(*parseScenario(
+        m_lab->load(*ScenarioDocument::parse(
             kEndless, {"clock=simulated", "protocol.id=allreduce", "network.latency_ms=15", "stop.seconds=1"}));
         user::click(*m_page, "Start");
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->summary, kPatienceMs);
@@ -432,13 +455,13 @@ private Q_SLOTS:
 
     void theMapShowsStragglersValuesAndGraphsBeforeARun()
     {
-        m_lab->load(*parseScenario(kEndless, {"workers.speed=[1,0.25,1]"}));
+        m_lab->load(*ScenarioDocument::parse(kEndless, {"workers.speed=[1,0.25,1]"}));
         QCOMPARE(map().describe(1).front(), "B: slow (1/4)");
         const char* sixteen =
             R"({"workload": "averaging", "workload_options": {"start": "ramp"}, "workers": {"count": 16}})";
-        m_lab->load(*parseScenario(sixteen, {"topology.id=star"}));
+        m_lab->load(*ScenarioDocument::parse(sixteen, {"topology.id=star"}));
         QCOMPARE(map().replicaRect(0).center(), QRectF(map().rect()).center());
-        m_lab->load(*parseScenario(sixteen, {"topology.id=torus"}));
+        m_lab->load(*ScenarioDocument::parse(sixteen, {"topology.id=torus"}));
         const QImage image = map().grab().toImage();
         QCOMPARE(map().replicaRect(0).left(), map().replicaRect(4).left());
         const QRectF first = map().replicaRect(0);
@@ -468,3 +491,5 @@ QTEST_MAIN(TestLabPage)
 }  // namespace test_lab_page
 
 #include "test_lab_page.moc"
+#include "tests/support/random_settings.h"
+#include "tests/support/seeds.h"

@@ -26,7 +26,7 @@ private Q_SLOTS:
     {
         setRunsFolder(m_runs.path());
         m_lab = std::make_unique<LabSession>(m_loader);
-        m_lab->load(*parseScenario(R"({"workload": "averaging", "workers": {"count": 4, "step_ms": 10},
+        m_lab->load(*ScenarioDocument::parse(R"({"workload": "averaging", "workers": {"count": 4, "step_ms": 10},
             "protocol": {"id": "gosgd"}, "stop": {"seconds": 600}})"));
         m_sheet = std::make_unique<SettingsSheet>(*m_lab, nullptr);
         m_sheet->show();
@@ -54,18 +54,24 @@ private Q_SLOTS:
         QVERIFY(shows(u"there are 2 names for 4 workers"_s));
         type(u"Message loss"_s, u"120"_s);
         QVERIFY(shows(u"you entered 120"_s));
-        QCOMPARE(toJson(settings()), toJson(m_lab->experiment()));
+        QCOMPARE(toJson(settings()), toJson(m_lab->experiment().scenario()));
         type(u"Worker names"_s, u"a, b, c, d"_s);
         QCOMPARE(settings().workerName(3), std::string("d"));
         QVERIFY(!shows(u"there are 2 names"_s));
     }
 
-    void onlyKeysWithAnEffectAreShown()
+    void keysWithoutEffectAreHiddenOrDisabled()
     {
         QVERIFY(!hasLine(u"Batch size"_s));
         QVERIFY(hasLine(u"Gossip probability"_s));
         QVERIFY(m_lab->setField("protocol.id", "\"isolated\"").isEmpty());
         QVERIFY(!hasLine(u"Gossip probability"_s));
+        for (const FieldEditor* row : m_sheet->findChildren<FieldEditor*>()) {
+            QVERIFY(row->isHidden() || row->editor()->isEnabled() == hasEffect(settings(), row->field().path));
+        }
+        QVERIFY(shows(u"This protocol sends no messages."_s));
+        QVERIFY(!m_lab->setField("topology.id", "\"ring\"").isEmpty());
+        QVERIFY(m_lab->setField("protocol.id", "\"gosgd\"").isEmpty());
         QVERIFY(!hasLine(u"Links"_s));
         user::choose(*m_sheet, u"Topology"_s, u"custom edge list"_s);
         QCOMPARE(line(u"Links"_s).text(), u"[0,1], [1,2], [2,3], [3,0]"_s);
@@ -87,7 +93,7 @@ private Q_SLOTS:
 
     void sitesAndTheirClassesCanBeEditedInTurn()
     {
-        m_lab->load(*parseScenario(R"({"dataset": {"path": "parts"}, "workers": {"count": 4}})"));
+        m_lab->load(*ScenarioDocument::parse(R"({"dataset": {"path": "parts"}, "workers": {"count": 4}})"));
         user::choose(*m_sheet, u"Data distribution"_s, u"classes by site"_s);
         QCOMPARE(line(u"Workers per site"_s).text(), u"A: 0-1; B: 2-3"_s);
         type(u"Classes per site"_s, u"A: 0-2; B: 0, 3"_s);
@@ -158,3 +164,4 @@ QTEST_MAIN(TestSettingsSheet)
 }  // namespace test_settings_sheet
 
 #include "test_settings_sheet.moc"
+#include "ui/common/forms/field_editor.h"

@@ -75,7 +75,7 @@ void writeLesson(const char* id, const QByteArray& scenario, const QByteArray& s
 struct LessonRig {
     LessonRig()
     {
-        lab.load(*parseScenario(R"({"name": "before", "workload": "averaging", "clock": "simulated",
+        lab.load(*ScenarioDocument::parse(R"({"name": "before", "workload": "averaging", "clock": "simulated",
                                     "workers": {"step_ms": 100}, "stop": {"seconds": 1}})"));
         page = std::make_unique<LabPage>(lab);
         strip = new LessonStrip(session, *page);
@@ -415,12 +415,12 @@ void TestLessons::leavingRestoresTheLab()
 {
     LessonRig rig;
     QCOMPARE(rig.lab.setField("workers.count", "5"), QString());
-    const std::string experiment = toJson(rig.lab.experiment());
+    const std::string experiment = rig.lab.experiment().json();
     rig.begin("graphs");
     rig.begin("training");
     rig.click("Leave lesson");
     QVERIFY(rig.strip->isHidden());
-    QCOMPARE(toJson(rig.lab.experiment()), experiment);
+    QCOMPARE(rig.lab.experiment().json(), experiment);
     QCOMPARE(rig.lab.settings().workers.count, 5);
     QVERIFY(user::findIn<QSlider>(*rig.page, "Latency"));
     QVERIFY(rig.isEnabled("Start"));
@@ -430,7 +430,7 @@ void TestLessons::anotherExperimentEndsTheLesson()
 {
     LessonRig rig;
     rig.begin("graphs");
-    rig.lab.load(*parseScenario(R"({"name": "other", "workload": "averaging"})"));
+    rig.lab.load(*ScenarioDocument::parse(R"({"name": "other", "workload": "averaging"})"));
     QVERIFY(!rig.session.isActive());
     QCOMPARE(rig.lab.settings().name, std::string("other"));
     QVERIFY(rig.isEnabled("Start"));
@@ -448,7 +448,7 @@ void TestLessons::everyStepFitsTheStrip()
                 QCoreApplication::processEvents();
                 QVERIFY2(rig.strip->height() <= 150, folder.c_str());
                 // The Lab must run the experiment that the answers were measured with.
-                QCOMPARE(toJson(rig.lab.nextScenario()), toJson(rig.session.step().scenario));
+                QCOMPARE(toJson(rig.lab.settings()), toJson(rig.session.step().scenario()));
             }
         }
     }

@@ -175,7 +175,7 @@ private Q_SLOTS:
     {
         Scenario scenario = endlessScenario();
         scenario.dataset.path = "/no/such/images";
-        m_rig.lab().load(scenario);
+        m_rig.lab().load(gossip::ScenarioDocument(scenario));
         user::click(window(), "Start");
         QTRY_VERIFY_WITH_TIMEOUT(message().contains("/no/such/images"), kPatienceMs);
     }
@@ -236,7 +236,7 @@ private:
     }
     void startRun()
     {
-        m_rig.lab().load(endlessScenario());
+        m_rig.lab().load(gossip::ScenarioDocument(endlessScenario()));
         user::click(window(), "Start");
         QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().runInProgress() && control().latest().status.steps > 8, kPatienceMs);
     }

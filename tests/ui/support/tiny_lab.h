@@ -34,7 +34,7 @@ public:
 
     LabRunPtr finishedRun(const Scenario& scenario)
     {
-        m_lab.load(scenario);
+        m_lab.load(gossip::ScenarioDocument(scenario));
         m_lab.start();
         return waitFor([](const LabRun& run) { return run.summary.has_value(); });
     }
@@ -42,7 +42,7 @@ public:
     /// Returns a run whose first evaluation is in its folder, and that outlasts any test.
     LabRunPtr runInProgress()
     {
-        m_lab.load(training(10'000'000));
+        m_lab.load(gossip::ScenarioDocument(training(10'000'000)));
         m_lab.control().setPace(1.0);
         m_lab.start();
         return waitFor([](const LabRun& run) {

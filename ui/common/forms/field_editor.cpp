@@ -74,14 +74,18 @@ FieldEditor::FieldEditor(FieldInfo field, FieldLayout fieldLayout, QWidget* pare
       m_field(std::move(field)),
       m_fieldLayout(fieldLayout),
       m_entry(new QWidget(this)),
-      m_error(new QLabel(this))
+      m_error(new QLabel(this)),
+      m_reason(new QLabel(this))
 {
     setObjectName(QString::fromStdString(m_field.path));
     setRole(m_error, "error");
     m_error->setTextFormat(Qt::PlainText);
     m_error->setWordWrap(true);
+    m_reason->setFont(uiFont(12));
+    m_reason->setWordWrap(true);
     makeEditor();
     makeLayout();
+    m_reason->hide();
     setErrorText({});
     fitWidths();
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &FieldEditor::fitWidths);
@@ -151,6 +155,7 @@ void FieldEditor::makeLayout()
         help->setWordWrap(true);
         texts->addWidget(help);
     }
+    texts->addWidget(m_reason);
     texts->addWidget(m_error);
 
     auto* row = new QHBoxLayout(this);
@@ -219,6 +224,13 @@ void FieldEditor::showError(const QString& message)
 {
     setErrorText(message);
     showChoices();
+}
+
+void FieldEditor::setUnavailable(const QString& reason)
+{
+    m_entry->setEnabled(reason.isEmpty());
+    m_reason->setText(reason);
+    m_reason->setVisible(!reason.isEmpty());
 }
 
 void FieldEditor::setErrorText(const QString& message)

@@ -33,6 +33,8 @@ public:
     [[nodiscard]] QWidget* editor() const;   ///< The input widget.
     void setValue(const std::string& json);  ///< Displays the value and clears any error.
     void showError(const QString& message);
+    /// Disables the input and shows \p reason below it. An empty reason enables it again.
+    void setUnavailable(const QString& reason);
     void commit();  ///< Submits the text that is being typed.
     /// Describes the valid input, such as "a whole number 1–4,096" or "0–100 %".
     [[nodiscard]] static QString rangeText(const FieldInfo& field);
@@ -58,6 +60,7 @@ private:
     QString m_enteredText;  ///< The last text that was processed, so that leaving the field does not submit it again.
     QWidget* m_entry;       ///< Holds the input widget and its unit or browse button.
     QLabel* m_error;
+    QLabel* m_reason;
     QLineEdit* m_lineEdit = nullptr;
     QComboBox* m_choice = nullptr;
     QCheckBox* m_check = nullptr;

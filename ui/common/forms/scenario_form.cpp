@@ -28,7 +28,7 @@ int knownClassCount(const DatasetSpec& dataset)
 }
 
 /// Divides the classes evenly among the sites. If there are no sites, the workers are first divided into two.
-void divideClassesAmongSites(Scenario& scenario)
+Settings divideClassesAmongSites(Scenario scenario)
 {
     Groups& sites = scenario.workers.groups;
     if (const int workers = scenario.workers.count; sites.empty()) {
@@ -49,17 +49,25 @@ void divideClassesAmongSites(Scenario& scenario)
         }
         classes.emplace_back(sites[std::size_t(site)].first, held);
     }
+    Settings settings;
+    for (const std::string key : {"workers.groups", "dataset.partition.classes"}) {
+        settings.push_back(key + "=" + fieldValue(scenario, key));
+    }
+    return settings;
 }
 
-void adaptToBackbone(Scenario& scenario, const std::string& backbone)
+Settings adaptToBackbone(Scenario scenario, const std::string& backbone)
 {
+    Settings settings;
     scenario.model.backbone = backbone;
     if (!backbone.empty()) {
         scenario.training.augment = {};
+        settings.emplace_back("training.augment={}");
     }
     if (!checkHeadCompatibility(scenario)) {
-        scenario.model = {kPatchHead, {}, backbone};
+        settings.insert(settings.end(), {std::string("model.id=") + kPatchHead, "model.init="});
     }
+    return settings;
 }
 
 }  // namespace
@@ -84,20 +92,22 @@ std::vector<FieldInfo> formFields(const Scenario& scenario)
     return fields;
 }
 
-Result<Scenario> withField(Scenario scenario, const std::string& path, const std::string& json)
+Result<ScenarioDocument> withField(const ScenarioDocument& document, const std::string& path, const std::string& json)
 {
+    Scenario scenario = document.scenario();
     const std::string choice = parseJsonValue(json).toString().toStdString();
     const bool hasSiteClasses = !scenario.dataset.partition.classes.empty();
+    Settings settings;
     if (path == kBackbonePath) {
-        adaptToBackbone(scenario, choice);
+        settings = adaptToBackbone(scenario, choice);
     } else if (path == "dataset.partition.kind" && choice == "groups" && !hasSiteClasses) {
-        divideClassesAmongSites(scenario);
+        settings = divideClassesAmongSites(scenario);
     } else if (path == kDatasetIdPath && choice != scenario.dataset.id && hasSiteClasses) {
         scenario.dataset.id = choice;
-        divideClassesAmongSites(scenario);
+        settings = divideClassesAmongSites(scenario);
     }
-    GOSSIP_TRY(setFieldValue(scenario, path, json));
-    return scenario;
+    settings.push_back(path + "=" + json);
+    return document.with(settings);
 }
 
 }  // namespace gossip::ui

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/core/result.h"
-#include "engine/core/spec/scenario.h"
 #include "engine/run/scenario/fields.h"
+#include "engine/run/scenario/scenario_document.h"
 
 #include <string>
 #include <vector>
@@ -16,8 +16,8 @@ inline constexpr auto kBackbonePath = "model.backbone";  ///< Its choices also i
 /// Returns editableFields(), with the built-in datasets and backbones as choices.
 std::vector<FieldInfo> formFields(const Scenario& scenario);
 
-/// Like setFieldValue(), but first changes the settings that would rule out the user's choice: a backbone needs a head
+/// Sets one key from JSON text, and with it the settings that would rule out the user's choice: a backbone needs a head
 /// and no augmentation, and classes by site need sites and the classes of the dataset.
-Result<Scenario> withField(Scenario scenario, const std::string& path, const std::string& json);
+Result<ScenarioDocument> withField(const ScenarioDocument& document, const std::string& path, const std::string& json);
 
 }  // namespace gossip::ui

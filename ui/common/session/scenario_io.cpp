@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/session/scenario_io.h"
 
-#include "engine/core/spec/data_path.h"
-#include "engine/run/scenario/effective_settings.h"
-#include "engine/run/scenario/parser.h"
 #include "ui/common/engine_text.h"
 
 #include <QCoreApplication>
@@ -24,7 +21,7 @@ struct ScenarioIoTr {
 
 }  // namespace
 
-std::optional<gossip::Scenario> readScenario(const QString& path, QString* error)
+std::optional<ScenarioDocument> readScenario(const QString& path, QString* error)
 {
     const QFileInfo info(path);
     QFile file(info.isDir() ? path + QLatin1String("/scenario.json") : path);
@@ -47,19 +44,21 @@ std::optional<gossip::Scenario> readScenario(const QString& path, QString* error
     }
     const QByteArray json = file.read(kMaxScenarioFileBytes + 1);
     const std::string folder = QFileInfo(file).absolutePath().toStdString();
-    auto parsed = gossip::parseScenario({json.constData(), std::size_t(json.size())});
-    if (!parsed) {
-        *error = ScenarioIoTr::tr("%1 is not a valid scenario. %2").arg(shown, engineText(parsed.error()));
+    const std::string_view text(json.constData(), std::size_t(json.size()));
+    const Result<ScenarioDocument> parsed = ScenarioDocument::parse(text, {}, folder);
+    const Result<void> valid =
+        parsed ? refuseUnusedChoices(unusedSettings(parsed->scenario()), text, {}) : parsed.error();
+    if (!valid) {
+        *error = ScenarioIoTr::tr("%1 is not a valid scenario. %2").arg(shown, engineText(valid.error()));
         return std::nullopt;
     }
-    gossip::makePathsAbsolute(*parsed, folder);
     return *parsed;
 }
 
-bool writeScenario(const gossip::Scenario& scenario, const QString& path, QString* error)
+bool writeScenario(const ScenarioDocument& scenario, const QString& path, QString* error)
 {
     QSaveFile file(path);
-    const std::string json = gossip::toPortableJson(scenario, QFileInfo(path).absolutePath().toStdString());
+    const std::string json = scenario.fileText(QFileInfo(path).absolutePath().toStdString());
     const qint64 size = qint64(json.size());
     if (file.open(QIODevice::WriteOnly) && file.write(json.data(), size) == size && file.commit()) {
         return true;

@@ -67,15 +67,14 @@ bool ImportSession::offersBackbone() const
 
 Scenario ImportSession::scenario() const
 {
-    Scenario result = m_found->report.proposal;
-    for (const auto& [key, json] : m_settings.overrides) {
-        // An override that the latest import no longer allows is skipped.
-        Result<Scenario> edited = withField(result, key, json);
-        if (edited) {
+    ScenarioDocument result(m_found->report.proposal);
+    for (const auto& [key, json] : m_settings.choices) {
+        // A choice that the latest import no longer allows is skipped.
+        if (Result<ScenarioDocument> edited = withField(result, key, json)) {
             result = std::move(*edited);
         }
     }
-    return result;
+    return result.scenario();
 }
 
 void ImportSession::setImport(const ImportSpec& import)
@@ -107,16 +106,16 @@ void ImportSession::setBackbone(const std::string& backbone)
 {
     Settings next = m_settings;
     next.requested = datasets::requestModel(requested(), m_found->report, backbone);
-    next.overrides.erase("model.id");
+    next.choices.erase("model.id");
     next.isModelChosen = true;
     change(std::move(next));
 }
 
-Result<void> ImportSession::setOverride(const std::string& key, const std::string& json)
+Result<void> ImportSession::choose(const std::string& key, const std::string& json)
 {
-    GOSSIP_TRY(withField(scenario(), key, json));
+    GOSSIP_TRY(withField(ScenarioDocument(scenario()), key, json));
     m_history.push_back(m_settings);
-    m_settings.overrides[key] = json;
+    m_settings.choices[key] = json;
     Q_EMIT changed();
     return {};
 }

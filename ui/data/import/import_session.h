@@ -52,7 +52,7 @@ public:
     [[nodiscard]] bool canStart() const;
     /// Returns true if the data are images and the backbone is not installed.
     [[nodiscard]] bool offersBackbone() const;
-    /// Returns the proposal with the user's overrides. There must be a found().
+    /// Returns the proposal with the user's choices. There must be a found().
     [[nodiscard]] Scenario scenario() const;
     [[nodiscard]] ExampleImages& examples() { return m_examples; }
 
@@ -64,7 +64,7 @@ public:
     /// Switches the whole recipe to \p backbone, or to training from scratch if it is empty. There must be a found().
     void setBackbone(const std::string& backbone);
     /// Replaces a proposed value outside `dataset`. There must be a found(). On error, nothing changes.
-    Result<void> setOverride(const std::string& key, const std::string& json);
+    Result<void> choose(const std::string& key, const std::string& json);
 
 Q_SIGNALS:
     void changed();
@@ -74,7 +74,7 @@ Q_SIGNALS:
 private:
     struct Settings {
         Scenario requested;
-        std::map<std::string, std::string> overrides;  ///< Maps a scenario key to its value as JSON.
+        std::map<std::string, std::string> choices;  ///< Maps a scenario key to its value as JSON.
         bool isModelChosen = false;
     };
     void reset(Settings settings);

@@ -182,7 +182,7 @@ void TrainingDialog::edit(const std::string& key, const std::string& json)
         m_session.setBackbone(parseJsonValue(json).toString().toStdString());
         return;
     }
-    const Result<void> applied = m_session.setOverride(key, json);
+    const Result<void> applied = m_session.choose(key, json);
     if (applied) {
         m_editors.at(key)->setValue(json);
     } else {

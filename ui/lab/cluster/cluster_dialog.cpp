@@ -108,7 +108,7 @@ void ClusterDialog::makeButtons()
     });
     m_revoke = makeButton("revokePc", [this] { revoke(); });
     m_start = makeButton("startOnPcs", [this] { m_study ? startStudy() : prepareStart(); });
-    m_watch = makeButton("watchPcs", [this] { attachToRun(m_lab.nextScenario(), {}); });
+    m_watch = makeButton("watchPcs", [this] { attachToRun(m_lab.settings(), {}); });
     m_leave = makeButton("leavePcs", [this] { m_lab.control().leave(); });
     m_saveResult = makeButton("saveClusterResult", [this] { promptSaveResult(); });
     m_close = makeButton("closeCluster", [this] { hide(); });
@@ -260,7 +260,7 @@ void ClusterDialog::refresh()
                 : tr("No cluster yet"));
     QStringList hints{nextStepText(status)};
     if (!m_study && !status.isRunning && !status.connectedNodes().empty()) {
-        for (const gossip::LocalizedText& note : gossip::startNotes(m_lab.nextScenario(), status)) {
+        for (const gossip::LocalizedText& note : gossip::startNotes(m_lab.settings(), status)) {
             hints << engineText(note);
         }
     }
@@ -401,7 +401,7 @@ void ClusterDialog::saveResult(const QString& parentFolder)
 
 void ClusterDialog::prepareStart()
 {
-    const gossip::Scenario scenario = m_lab.nextScenario();
+    const gossip::Scenario scenario = m_lab.settings();
     if (scenario.workload != gossip::Workload::training || scenario.dataset.path.empty()) {
         return confirmStart(nullptr);
     }
@@ -426,7 +426,7 @@ void ClusterDialog::prepareStart()
 
 void ClusterDialog::confirmStart(const gossip::DatasetPtr& localData)
 {
-    gossip::Scenario scenario = m_lab.nextScenario();
+    gossip::Scenario scenario = m_lab.settings();
     QStringList absent;
     for (const std::string& name : gossip::absentPcs(scenario, m_agent->status())) {
         absent << QString::fromStdString(name);

@@ -40,9 +40,9 @@ constexpr int kDemoLabelWidth = 100;
 
 }  // namespace
 
-DemoPage::DemoPage(DatasetLoader& loader, QWidget* parent) : DemoPage(loader, labExamples().front().scenario, parent) {}
+DemoPage::DemoPage(DatasetLoader& loader, QWidget* parent) : DemoPage(loader, labExamples().front().document, parent) {}
 
-DemoPage::DemoPage(DatasetLoader& loader, const Scenario& scenario, QWidget* parent)
+DemoPage::DemoPage(DatasetLoader& loader, const ScenarioDocument& scenario, QWidget* parent)
     : QFrame(parent),
       m_demo(loader, scenario),
       m_headline(new QLabel),

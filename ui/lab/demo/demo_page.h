@@ -30,7 +30,7 @@ public:
     /// \param loader  Must outlive the page.
     explicit DemoPage(DatasetLoader& loader, QWidget* parent = nullptr);
     /// Overload for another scenario than the three factories, which must have three workers.
-    DemoPage(DatasetLoader& loader, const Scenario& scenario, QWidget* parent = nullptr);
+    DemoPage(DatasetLoader& loader, const ScenarioDocument& scenario, QWidget* parent = nullptr);
     ~DemoPage() override;
 
     [[nodiscard]] DemoSession& session() { return m_demo; }

@@ -7,7 +7,7 @@
 
 namespace gossip::ui {
 
-DemoSession::DemoSession(DatasetLoader& loader, Scenario threeFactories, QObject* parent)
+DemoSession::DemoSession(DatasetLoader& loader, ScenarioDocument threeFactories, QObject* parent)
     : QObject(parent),
       m_scenario(std::move(threeFactories))
 {
@@ -47,11 +47,13 @@ void DemoSession::startRace(DemoRun race)
 
 void DemoSession::start(DemoRun run)
 {
-    Result<Scenario> scenario = demoScenario(m_scenario, run);
+    Result<ScenarioDocument> scenario = demoScenario(m_scenario, run);
+    if (scenario) {
+        scenario = scenario->with({"seed=" + std::to_string(scenario->scenario().seed + m_parts.at(run).starts++)});
+    }
     if (!scenario) {
         return Q_EMIT failed(engineText(scenario.error()));
     }
-    scenario->seed += m_parts.at(run).starts++;
     lab(run).load(*scenario);
     lab(run).setRivalProtocol(run >= DemoRun::badRace ? kDemoRival : "");
     lab(run).start();

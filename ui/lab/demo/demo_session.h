@@ -19,12 +19,12 @@ class DemoSession : public QObject {
 public:
     enum class Scene { problem, alone, together, breakIt, race, result };
 
-    DemoSession(DatasetLoader& loader, Scenario threeFactories, QObject* parent = nullptr);
+    DemoSession(DatasetLoader& loader, ScenarioDocument threeFactories, QObject* parent = nullptr);
 
     [[nodiscard]] Scene scene() const { return m_scene; }
     void goTo(Scene wanted);
     [[nodiscard]] LabSession& lab(DemoRun run) { return m_parts.at(run).lab; }
-    [[nodiscard]] double target() const { return m_scenario.effectiveTargetAccuracy(); }
+    [[nodiscard]] double target() const { return m_scenario.scenario().effectiveTargetAccuracy(); }
     /// Returns the errors alone or together after kDemoSteps, once they are known.
     [[nodiscard]] std::optional<DemoErrors> errors(DemoRun run) const { return m_parts.at(run).errors; }
 
@@ -50,7 +50,7 @@ private:
     void start(DemoRun run);
     void watch(DemoRun run);
 
-    Scenario m_scenario;
+    ScenarioDocument m_scenario;
     std::map<DemoRun, Part> m_parts;
     Scene m_scene = Scene::problem;
     DemoRun m_race = DemoRun::badRace;

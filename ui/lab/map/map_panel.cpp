@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/map/map_panel.h"
 
-#include "engine/run/scenario/parser.h"
+#include "engine/run/scenario/fields.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
@@ -153,8 +153,9 @@ void MapPanel::pickLinkEnd(int worker)
     for (const auto& [a, b] : links) {
         edited.topology.edges.insert(edited.topology.edges.end(), {{a, b}, {b, a}});
     }
-    if (const Result<Scenario> checked = checkScenario(edited)) {
-        m_lab.setSettings(*checked);
+    if (const Result<ScenarioDocument> checked =
+            m_lab.document().with({"topology=" + fieldValue(edited, "topology")})) {
+        m_lab.setDocument(*checked);
     } else if (isRemoved) {
         Q_EMIT failed(
             tr("This link stays: without it the graph is disconnected, its spectral gap is 0, and the workers "

@@ -74,10 +74,11 @@ void WorkerMap::findLinks(double timeS)
         }
         return;
     }
-    const Result<Topology> topology = Topology::make(
-        m_topologyChanges == 0 ? scenario.topology : scenario.topologyChanges[m_topologyChanges - 1].topology, workers,
-        scenario.seed);
     const ProtocolInfo& protocol = *findProtocol(scenario.protocol.id);
+    const TopologySpec& current =
+        m_topologyChanges == 0 ? scenario.topology : scenario.topologyChanges[m_topologyChanges - 1].topology;
+    const Result<Topology> topology =
+        Topology::make(protocol.followsTopology ? current : TopologySpec(), workers, scenario.seed);
     const bool onlyMixes = scenario.workload == Workload::averaging && protocol.mixing == MixingModel::neighbors;
     if (onlyMixes && topology && topology->period() == 1 && workers <= kMaxWorkersForGap) {
         m_gap = spectralGap(*topology).gap;

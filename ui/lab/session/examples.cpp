@@ -2,7 +2,6 @@
 #include "ui/lab/session/examples.h"
 
 #include "engine/experiment/demo.h"
-#include "engine/run/scenario/parser.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/session/scenario_io.h"
 
@@ -29,12 +28,12 @@ std::vector<LabExample> labExamples()
     for (const auto& [name, advice] : all) {
         QString ignored;
         const QString path = bundledPath(QStringLiteral("scenarios/%1.json").arg(QLatin1String(name)));
-        if (const std::optional<Scenario> scenario = readScenario(path, &ignored)) {
+        if (const std::optional<ScenarioDocument> scenario = readScenario(path, &ignored)) {
             examples.push_back({*scenario, QCoreApplication::translate("Examples", advice)});
         }
     }
     if (examples.empty()) {
-        examples.push_back({*parseScenario("{}"), {}});
+        examples.emplace_back();
     }
     return examples;
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/spec/scenario.h"
+#include "engine/run/scenario/scenario_document.h"
 
 #include <QString>
 
@@ -11,7 +11,7 @@ namespace gossip::ui {
 
 /// A bundled scenario that the Lab offers.
 struct LabExample {
-    Scenario scenario;
+    ScenarioDocument document;
     QString advice;  ///< One translated sentence on what to watch.
 };
 

@@ -59,6 +59,7 @@ public:
     bool isReplay = false;
     report::ColorRole color = report::ColorRole::primary;
     std::weak_ptr<const LabRun> opponent;  ///< The other run of a race.
+    std::vector<LocalizedText> raceNotes;  ///< See gossip::raceNotes().
 
     void add(const RunUpdate& update);
 

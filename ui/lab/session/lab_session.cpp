@@ -4,10 +4,8 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/fields.h"
-#include "engine/run/scenario/parser.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/scenario_form.h"
-#include "ui/common/forms/value_text.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_faults.h"
@@ -25,44 +23,44 @@ constexpr auto kExperimentKey = "lab/experiment";
 constexpr auto kWorkerCountKey = "workers.count";
 constexpr auto kLabSettingsKey = "lab/settings";
 
-Result<Scenario> storedScenario(const char* key)
+Result<ScenarioDocument> storedDocument(const char* key)
 {
-    return parseScenario(QSettings().value(QLatin1String(key)).toString().toStdString());
+    return ScenarioDocument::parse(QSettings().value(QLatin1String(key)).toString().toStdString());
 }
 
-/// Returns \p scenario with everything that depends on the number of workers taken from \p source.
-Scenario withWorkersOf(Scenario scenario, const Scenario& source)
+std::string settingOf(const Scenario& scenario, const std::string& key)
 {
-    scenario.workers.count = source.workers.count;
-    scenario.workers.names = source.workers.names;
-    scenario.workers.groups = source.workers.groups;
-    scenario.workers.speed = source.workers.speed;
-    scenario.dataset.partition = source.dataset.partition;
-    scenario.startValues = source.startValues;
-    scenario.topology = source.topology;
-    scenario.faults = source.faults;
-    return scenario;
+    return key + "=" + fieldValue(scenario, key);
 }
 
 /// Fewer workers can lose a site or a fault for good. Unless the user has edited those, another number of workers
 /// therefore starts from the experiment's again.
-Scenario beforeResizing(const Scenario& settings, const Scenario& experiment)
+ScenarioDocument beforeResizing(const ScenarioDocument& document, const ScenarioDocument& experiment)
 {
-    Scenario resized = experiment;
-    const bool isOnlyResized = setFieldValue(resized, kWorkerCountKey, std::to_string(settings.workers.count)) &&
-                               toJson(withWorkersOf(settings, resized)) == toJson(settings);
-    return isOnlyResized ? withWorkersOf(settings, experiment) : settings;
+    const Scenario& current = document.scenario();
+    const Result<ScenarioDocument> resized = experiment.with({settingOf(current, kWorkerCountKey)});
+    Settings restoring;
+    for (const char* key : {kWorkerCountKey, "workers.names", "workers.groups", "workers.speed", "faults",
+                            "dataset.partition.classes", "dataset.label_noise", "workload_options.start"}) {
+        if (!resized || fieldValue(resized->scenario(), key) != fieldValue(current, key)) {
+            return document;
+        }
+        if (fieldValue(experiment.scenario(), key) != fieldValue(current, key)) {
+            restoring.push_back(settingOf(experiment.scenario(), key));
+        }
+    }
+    const Result<ScenarioDocument> restored = document.with(restoring);
+    return restored ? *restored : document;
 }
 
 /// Returns the keys that the user has changed, without those that merely follow from the protocol or the worker count.
-std::vector<std::string> keysChangedByUser(const Scenario& settings, Scenario experiment)
+std::vector<std::string> keysChangedByUser(const Scenario& settings, const ScenarioDocument& experiment)
 {
-    const bool isResized = settings.workers.count != experiment.workers.count;
-    for (const char* key : {"protocol.id", "clock", kWorkerCountKey}) {
-        static_cast<void>(setFieldValue(experiment, key, fieldValue(settings, key)));
-    }
-    std::vector<std::string> keys = differingKeys(settings, experiment);
-    if (isResized) {
+    const Result<ScenarioDocument> alike = experiment.with(
+        {settingOf(settings, "protocol.id"), settingOf(settings, "clock"), settingOf(settings, kWorkerCountKey)});
+    std::vector<std::string> keys = differingKeys(settings, (alike ? *alike : experiment).scenario());
+    if (alike && settings.workers.count != experiment.scenario().workers.count &&
+        hasEffect(settings, kWorkerCountKey)) {
         keys.insert(keys.begin(), kWorkerCountKey);
     }
     return keys;
@@ -93,7 +91,7 @@ LabSession::LabSession(DatasetLoader& loader, QObject* parent) : QObject(parent)
     connect(&m_control, &RunSession::phaseChanged, this, continueIfIdle, Qt::QueuedConnection);
 }
 
-void LabSession::load(const Scenario& scenario)
+void LabSession::load(const ScenarioDocument& experiment)
 {
     m_nextAction = {};
     m_control.leave();
@@ -107,16 +105,15 @@ void LabSession::load(const Scenario& scenario)
     m_isReplaying = false;
     m_runs.clear();
     m_lessonStep = 0;
-    m_experiment = scenario;
-    m_chosenParameters.clear();
-    setSettings(scenario);
+    m_experiment = experiment;
+    setDocument(experiment);
 }
 
 void LabSession::loadLessonStep(int step, const std::vector<LessonStep>& steps)
 {
     m_steps = steps;
-    const Scenario& scenario = steps[std::size_t(step - 1)].scenario;
-    restore({scenario, scenario, snapshot().runs});
+    const ScenarioDocument& document = steps[std::size_t(step - 1)].document;
+    restore({document, document, snapshot().runs});
     m_lessonStep = step;
     Q_EMIT runsChanged();
 }
@@ -129,7 +126,7 @@ void LabSession::openFolder(const QString& folder)
 
 LabSession::Snapshot LabSession::snapshot() const
 {
-    Snapshot taken{m_experiment, m_settings, m_runs};
+    Snapshot taken{m_experiment, m_document, m_runs};
     std::erase_if(taken.runs, [](const LabRunPtr& run) { return !run->summary; });
     return taken;
 }
@@ -138,39 +135,30 @@ void LabSession::restore(const Snapshot& snapshot)
 {
     load(snapshot.experiment);
     m_runs = snapshot.runs;
-    setSettings(snapshot.settings);
+    setDocument(snapshot.document);
 }
 
 void LabSession::restoreSettings()
 {
-    const Result<Scenario> experiment = storedScenario(kExperimentKey);
-    const Result<Scenario> settings = storedScenario(kLabSettingsKey);
-    if (experiment && settings) {
-        restore({*experiment, *settings, {}});
+    const Result<ScenarioDocument> experiment = storedDocument(kExperimentKey);
+    const Result<ScenarioDocument> edited = storedDocument(kLabSettingsKey);
+    if (experiment && edited) {
+        restore({*experiment, *edited, {}});
     } else {
-        load(labExamples().front().scenario);
+        load(labExamples().front().document);
     }
 }
 
 void LabSession::saveSettings() const
 {
     QSettings stored;
-    stored.setValue(QLatin1String(kExperimentKey), QString::fromStdString(toJson(m_experiment)));
-    stored.setValue(QLatin1String(kLabSettingsKey), QString::fromStdString(toJson(m_settings)));
+    stored.setValue(QLatin1String(kExperimentKey), QString::fromStdString(m_experiment.json()));
+    stored.setValue(QLatin1String(kLabSettingsKey), QString::fromStdString(m_document.json()));
 }
 
-Scenario LabSession::nextScenario() const
+void LabSession::setDocument(const ScenarioDocument& document)
 {
-    if (m_settings.protocol.id == m_experiment.protocol.id) {
-        return m_settings;
-    }
-    const Result<Scenario> tuned = scenarioForSingleRun(m_settings, {"protocol.id=" + m_settings.protocol.id});
-    return tuned ? *tuned : m_settings;
-}
-
-void LabSession::setSettings(const Scenario& scenario)
-{
-    m_settings = scenario;
+    m_document = document;
     if (!m_active) {
         m_selected.reset();
     }
@@ -179,26 +167,35 @@ void LabSession::setSettings(const Scenario& scenario)
     Q_EMIT runsChanged();
 }
 
+QString LabSession::whyNoEffect(const std::string& path) const
+{
+    const std::optional<LocalizedText> reason = gossip::whyNoEffect(settings(), path);
+    if (reason && !rivalProtocol().empty() && !path.starts_with("protocol.")) {
+        const Result<ScenarioDocument> rival = m_document.with({"protocol.id=" + m_rivalProtocol});
+        if (rival && hasEffect(rival->scenario(), path)) {
+            return {};
+        }
+    }
+    return reason ? engineText(*reason) : QString();
+}
+
 QString LabSession::setField(const std::string& path, const std::string& json)
 {
-    Scenario changed = path == kWorkerCountKey ? beforeResizing(m_settings, m_experiment) : m_settings;
-    // The user sees the value that is tuned for the chosen protocol, so the change starts from that value.
-    if (const std::string shown = fieldValue(nextScenario(), path); shown != fieldValue(m_settings, path)) {
-        static_cast<void>(setFieldValue(changed, path, shown));
+    if (const QString reason = whyNoEffect(path); !reason.isEmpty()) {
+        return reason;
     }
-    const Result<Scenario> edited =
-        path == "protocol.id" ? withProtocol(changed, parseJsonValue(json).toString().toStdString(), m_chosenParameters)
-                              : withField(changed, path, json);
+    const Result<ScenarioDocument> edited =
+        withField(path == kWorkerCountKey ? beforeResizing(m_document, m_experiment) : m_document, path, json);
     if (!edited) {
         return engineText(edited.error());
     }
-    const std::optional<Fault> command = settingCommand(*edited, path);
+    const std::optional<Fault> command = settingCommand(edited->scenario(), path);
     if (!command) {
-        setSettings(*edited);
+        setDocument(*edited);
         return {};
     }
     // The map does not depend on these settings, so the selected run stays on it.
-    m_settings = *edited;
+    m_document = *edited;
     m_control.post(*command);
     Q_EMIT settingsChanged();
     return {};
@@ -209,15 +206,15 @@ void LabSession::start()
     const bool isUnderWay = m_control.phase() == RunSession::Phase::loading || (m_active && m_control.isInProgress());
     if (!isUnderWay) {
         whenIdle([this] {
-            m_changedKeys = keysChangedByUser(m_settings, m_experiment);
+            m_changedKeys = keysChangedByUser(settings(), m_experiment);
             m_isReplaying = false;
             if (rivalStep() > 0) {
-                const std::array both = {m_settings, m_steps[std::size_t(rivalStep() - 1)].scenario};
-                return m_control.startRace(m_settings, [both](const DatasetPtr&) { return both; });
+                const std::array both = {settings(), m_steps[std::size_t(rivalStep() - 1)].scenario()};
+                return m_control.startRace(settings(), [both](const DatasetPtr&) { return both; });
             }
             rivalProtocol().empty()
-                ? m_control.start(nextScenario())
-                : m_control.startRace(m_settings, std::bind_front(raceScenarios, m_settings, m_rivalProtocol));
+                ? m_control.start(settings())
+                : m_control.startRace(settings(), std::bind_front(raceScenarios, m_document, m_rivalProtocol));
         });
     }
 }
@@ -305,16 +302,16 @@ void LabSession::onStarted()
     if (isFromFolder) {
         m_runs.clear();
         m_lessonStep = 0;
-        m_experiment = m_settings = m_control.scenario();
+        m_experiment = m_document = ScenarioDocument(m_control.scenario());
         m_changedKeys.clear();
         m_isReplaying = false;
-        m_chosenParameters.clear();
         Q_EMIT settingsChanged();
     }
     m_active = addRun(m_lessonStep, m_control.scenario(), m_control.folder(), m_control.engineRun());
     if (const RunSession::Rival& rival = m_control.rival(); rival.run) {
         m_activeRival = addRun(rivalStep(), rival.run->scenario(), rival.folder, rival.run);
         m_activeRival->color = report::ColorRole::allReduce;
+        m_active->raceNotes = m_activeRival->raceNotes = raceNotes({m_active->scenario, m_activeRival->scenario});
         m_activeRival->opponent = m_active;
         m_active->opponent = m_activeRival;
         if (isGossip(m_activeRival->scenario.protocol.id) && !isGossip(m_active->scenario.protocol.id)) {
@@ -383,12 +380,12 @@ DatasetPtr LabSession::shownDataset() const
 /// The user's own data can take minutes to load, so only built-in data is loaded before it is needed.
 void LabSession::loadPreview()
 {
-    const bool isWanted = m_settings.workload == Workload::training && m_settings.dataset.path.empty();
-    if (isWanted && (m_preview || m_previewJob.isBusy()) && loadsSameData(m_previewSpec, m_settings.dataset)) {
+    const bool isWanted = settings().workload == Workload::training && settings().dataset.path.empty();
+    if (isWanted && (m_preview || m_previewJob.isBusy()) && loadsSameData(m_previewSpec, settings().dataset)) {
         return;
     }
     m_preview.reset();
-    m_previewSpec = m_settings.dataset;
+    m_previewSpec = settings().dataset;
     m_previewJob.startCancelable([this, isWanted, spec = m_previewSpec](const std::stop_token& stop) {
         DatasetPtr preview;
         if (isWanted) {

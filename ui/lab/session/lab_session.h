@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/run/scenario/parser.h"
+#include "engine/run/scenario/scenario_document.h"
 #include "ui/common/background_job.h"
 #include "ui/lab/session/lab_run.h"
 #include "ui/lab/session/run_session.h"
@@ -26,7 +26,7 @@ public:
     explicit LabSession(DatasetLoader& loader, QObject* parent = nullptr);
 
     /// Begins another experiment. The active run is stopped and saved, and the earlier runs are forgotten.
-    void load(const Scenario& scenario);
+    void load(const ScenarioDocument& experiment);
     /// Like load(), but the runs that have ended stay. Until the next load(), each new run gets the number \p step,
     /// which counts from 1, and replaces the earlier run of that step.
     void loadLessonStep(int step, const std::vector<LessonStep>& steps);
@@ -35,8 +35,8 @@ public:
     void openFolder(const QString& folder);
     /// An experiment that is set aside, for example during a lesson.
     struct Snapshot {
-        Scenario experiment;
-        Scenario settings;
+        ScenarioDocument experiment;
+        ScenarioDocument document;
         std::vector<LabRunPtr> runs;  ///< Only those that have ended.
     };
     [[nodiscard]] Snapshot snapshot() const;
@@ -45,23 +45,24 @@ public:
     void restoreSettings();
     void saveSettings() const;
 
-    [[nodiscard]] const Scenario& experiment() const { return m_experiment; }  ///< As it was loaded.
-    [[nodiscard]] const Scenario& settings() const { return m_settings; }      ///< With the user's changes.
-    /// Returns what start() would run: the settings, with the experiment's tuning for a protocol that the user chose.
-    [[nodiscard]] Scenario nextScenario() const;
-    /// Replaces the settings of the next run, which must be valid. The active run is not affected.
-    void setSettings(const Scenario& scenario);
+    [[nodiscard]] const ScenarioDocument& experiment() const { return m_experiment; }  ///< As it was loaded.
+    [[nodiscard]] const ScenarioDocument& document() const { return m_document; }      ///< With the user's changes.
+    [[nodiscard]] const Scenario& settings() const { return m_document.scenario(); }   ///< What start() would run.
+    /// Replaces the settings of the next run. The active run is not affected.
+    void setDocument(const ScenarioDocument& document);
+    /// Returns why neither the next run nor its rival can use the key \p path, translated. It is empty if one can.
+    [[nodiscard]] QString whyNoEffect(const std::string& path) const;
     /// Changes one key; see withField(). The gossip probability and the network's loss, latency and bandwidth also
     /// act on the run in progress.
     /// \return A translated error, or an empty string on success.
     QString setField(const std::string& path, const std::string& json);
 
-    /// Starts a run of nextScenario(), as soon as a run that is stopping has ended.
+    /// Starts a run of settings(), as soon as a run that is stopping has ended.
     void start();
     /// Returns the protocol that start() races against, or an empty string.
     [[nodiscard]] std::string rivalProtocol() const
     {
-        return m_rivalProtocol == m_settings.protocol.id ? "" : m_rivalProtocol;
+        return m_rivalProtocol == settings().protocol.id ? "" : m_rivalProtocol;
     }
     void setRivalProtocol(const std::string& id);
     /// Starts, pauses or resumes, and ends single stepping.
@@ -87,7 +88,7 @@ public:
     /// Returns the selected run if it accepts commands, and otherwise null.
     [[nodiscard]] LabRunPtr runInProgress() const;
     /// These return the scenario and the data of the selected run, or else of the settings. The data may be null.
-    [[nodiscard]] const Scenario& shownScenario() const { return m_selected ? m_selected->scenario : m_settings; }
+    [[nodiscard]] const Scenario& shownScenario() const { return m_selected ? m_selected->scenario : settings(); }
     [[nodiscard]] DatasetPtr shownDataset() const;
 
 Q_SIGNALS:
@@ -109,9 +110,8 @@ private:
 
     DatasetLoader& m_loader;
     RunSession m_control;
-    Scenario m_experiment;
-    ChosenParameters m_chosenParameters;
-    Scenario m_settings;
+    ScenarioDocument m_experiment;
+    ScenarioDocument m_document;
     std::vector<LabRunPtr> m_runs;
     int m_lessonStep = 0;  ///< 0 outside a lesson.
     std::vector<LessonStep> m_steps;

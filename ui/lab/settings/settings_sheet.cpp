@@ -105,20 +105,20 @@ QWidget* SettingsSheet::makeSections()
     auto* column = new QVBoxLayout(content);
     column->setContentsMargins(0, 0, 12, 0);
     column->setSpacing(0);
-    const auto add = [&](const QString& title, std::vector<std::string> prefixes) {
+    const auto add = [&](const QString& title, std::vector<std::string> prefixes, bool listsUnusedKeys = false) {
         auto* heading = new QLabel(title, content);
         heading->setFont(uiFont(15, true));
         heading->setContentsMargins(0, 16, 0, 4);
         auto* rows = new QVBoxLayout;
         column->addLayout(rows);
         rows->addWidget(heading);
-        m_sections.push_back({heading, rows, std::move(prefixes), {}});
+        m_sections.push_back({heading, rows, std::move(prefixes), listsUnusedKeys, {}});
     };
     add(tr("General"), {});
-    add(tr("Workers"), {"workers."});
-    add(tr("Protocol"), {"protocol."});
-    add(tr("Topology"), {"topology."});
-    add(tr("Network"), {"network."});
+    add(tr("Workers"), {"workers."}, true);
+    add(tr("Protocol"), {"protocol."}, true);
+    add(tr("Topology"), {"topology."}, true);
+    add(tr("Network"), {"network."}, true);
     add(tr("Scheduled faults"), {kScheduledFaultsPath});
     m_sections.back().rows->addWidget(m_faults);
     add(tr("Data distribution"), {"dataset.partition.", "workers.groups"});
@@ -151,15 +151,16 @@ const SettingsSheet::Section& SettingsSheet::sectionOf(const std::string& path) 
 /// A field whose value has not changed is left alone, so that rejected text stays until the user corrects it.
 void SettingsSheet::showSettings()
 {
-    const Scenario scenario = m_lab.nextScenario();
+    const Scenario& scenario = m_lab.settings();
     const std::vector<FieldInfo> all = formFields(scenario);
     for (Section& section : m_sections) {
         std::vector<FieldInfo> fields = all;
         std::erase_if(fields, [&](const FieldInfo& field) {
-            return &sectionOf(field.path) != &section || !hasEffect(scenario, field.path);
+            return &sectionOf(field.path) != &section || (!section.listsUnusedKeys && !hasEffect(scenario, field.path));
         });
         updateEditors(section, fields);
         for (FieldEditor* editor : section.editors) {
+            editor->setUnavailable(m_lab.whyNoEffect(editor->field().path));
             if (const std::string json = fieldValue(scenario, editor->field().path); json != editor->value()) {
                 editor->setValue(json);
             }
@@ -199,7 +200,7 @@ FieldEditor* SettingsSheet::makeEditor(const FieldInfo& field)
     auto* editor = new FieldEditor(field, FieldLayout::wide, m_faults->parentWidget());
     connect(editor, &FieldEditor::edited, this, [this, editor](const std::string& path, const std::string& json) {
         if (const QString message = m_lab.setField(path, json); message.isEmpty()) {
-            editor->setValue(fieldValue(m_lab.nextScenario(), path));
+            editor->setValue(fieldValue(m_lab.settings(), path));
         } else {
             editor->showError(message);
         }
@@ -251,10 +252,11 @@ void SettingsSheet::filter()
 void SettingsSheet::reset()
 {
     const Scenario before = m_lab.settings();
-    m_lab.setSettings(m_lab.experiment());
-    for (const FieldInfo& field : editableFields(m_lab.experiment())) {
+    const Scenario& opened = m_lab.experiment().scenario();
+    m_lab.setDocument(m_lab.experiment());
+    for (const FieldInfo& field : editableFields(opened)) {
         // The sliders must keep showing the values of the run in progress.
-        const std::string json = fieldValue(m_lab.experiment(), field.path);
+        const std::string json = fieldValue(opened, field.path);
         if (settingCommand(before, field.path) && json != fieldValue(before, field.path)) {
             m_lab.setField(field.path, json);
         }

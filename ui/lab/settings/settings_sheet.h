@@ -18,7 +18,7 @@ class FaultTable;
 class FieldEditor;
 class LabSession;
 
-/// "All settings": one searchable sheet with every key that has an effect on the Lab's next run. It is generated from
+/// "All settings": one searchable sheet with the keys of the Lab's next run. It is generated from
 /// the engine's key table. A valid edit goes to the session at once; an invalid one shows its error and changes
 /// nothing.
 class SettingsSheet : public QDialog {
@@ -32,6 +32,7 @@ private:
         QLabel* heading;
         QVBoxLayout* rows;                  ///< Starts with the heading.
         std::vector<std::string> prefixes;  ///< A key belongs to the section with its longest prefix.
+        bool listsUnusedKeys;               ///< If true, a key without effect is disabled instead of left out.
         std::vector<FieldEditor*> editors;
     };
 

@@ -377,7 +377,7 @@ ProtocolEntry chocoEntry()
     const auto traffic = [](const Choco::Options& options, const TrafficInputs& run) {
         return trafficOf(run.allNeighbors, double(options.messageBytes(run.parameterCount)));
     };
-    return makeEntry<Choco>(
+    ProtocolEntry entry = makeEntry<Choco>(
         {.id = "choco",
          .label = GOSSIP_TEXT("CHOCO-SGD"),
          .help = GOSSIP_TEXT(
@@ -390,6 +390,9 @@ ProtocolEntry chocoEntry()
          .singleNodeReason = GOSSIP_TEXT("CHOCO-SGD (choco) runs on one PC only: between real PCs, its sparse updates "
                                          "would be sent as full models. Try d-psgd with network.compression.")},
         traffic);
+    // The differences have their own compressor.
+    entry.applyOverrides = [](Scenario& scenario) { scenario.network.compression = Compression::none; };
+    return entry;
 }
 
 }  // namespace gossip

@@ -327,6 +327,7 @@ ProtocolEntry updateGossipEntry()
                          "waits, which pays off on slow links and with stragglers. It ignores the topology, and suits "
                          "tens of workers, not thousands."),
          .source = "after Zhu et al. 2021, Demers et al. 1987",
+         .followsTopology = false,
          .sendsFragments = true},
         traffic);
     entry.applyOverrides = [](Scenario& scenario) {

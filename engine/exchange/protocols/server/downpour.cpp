@@ -111,6 +111,7 @@ ProtocolEntry downpourEntry()
                              "parameters. It is fast with frequent communication and unstable otherwise; the "
                              "server is a bottleneck and a single point of failure."),
          .source = "Dean et al. 2012",
+         .followsTopology = false,
          .reliable = true,
          .hasServer = true,
          .family = ProtocolFamily::server},

@@ -28,7 +28,8 @@ public:
                              .label = GOSSIP_TEXT("Moving rate α"),
                              .help = GOSSIP_TEXT(
                                  "How far the worker and the server move toward each other at each exchange. 0 uses "
-                                 "0.9 divided by the number of workers.")});
+                                 "0.9 divided by the number of workers."),
+                             .replacedBy = "rho"});
             keys.add(rho, {.key = "rho",
                            .maximum = 1000.0,
                            .label = GOSSIP_TEXT("Elastic penalty ρ"),
@@ -126,6 +127,7 @@ ProtocolEntry easgdEntry()
                              "toward each other. It is stable with infrequent communication, but the server is a "
                              "bottleneck and a single point of failure."),
          .source = "Zhang, Choromanska, LeCun 2015, arXiv 1412.6651",
+         .followsTopology = false,
          .reliable = true,
          .hasServer = true,
          .family = ProtocolFamily::server},
@@ -144,6 +146,7 @@ ProtocolEntry eamsgdEntry()
              "EASGD with Nesterov momentum on the workers. Of the server-based protocols it copes best with "
              "infrequent communication, but it needs a smaller learning rate and the server remains a bottleneck."),
          .source = "Zhang, Choromanska, LeCun 2015, arXiv 1412.6651",
+         .followsTopology = false,
          .reliable = true,
          .hasServer = true,
          .family = ProtocolFamily::server},

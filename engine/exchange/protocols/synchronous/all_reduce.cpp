@@ -109,6 +109,7 @@ ProtocolEntry allReduceEntry()
                              "which is equivalent to one worker with a larger batch. Every step waits for the "
                              "slowest worker, and one crash stalls all workers."),
          .source = "Patarasuk, Yuan 2009",
+         .followsTopology = false,
          .reliable = true,
          .barrier = true,
          .family = ProtocolFamily::allReduce,

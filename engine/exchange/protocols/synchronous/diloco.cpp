@@ -101,6 +101,7 @@ ProtocolEntry dilocoEntry()
              "Local SGD with an outer momentum step on the averaged update, designed for infrequent communication. "
              "Every round waits for the slowest worker, and one crash stalls all workers."),
          .source = "Douillard et al. 2023, arXiv 2311.08105",
+         .followsTopology = false,
          .reliable = true,
          .barrier = true,
          .family = ProtocolFamily::localSgd,

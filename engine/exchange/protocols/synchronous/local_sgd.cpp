@@ -38,6 +38,7 @@ ProtocolEntry localSgdEntry()
                              "federated averaging (FedAvg). Traffic is low, but every round waits for the slowest "
                              "worker, and one crash stalls all workers."),
          .source = "Stich 2018, arXiv 1805.09767",
+         .followsTopology = false,
          .reliable = true,
          .barrier = true,
          .family = ProtocolFamily::localSgd,

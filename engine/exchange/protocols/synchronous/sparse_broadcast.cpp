@@ -310,6 +310,7 @@ ProtocolEntry sparseBroadcastEntry()
                              "close to all-reduce at a fraction of the traffic, but every step waits for the "
                              "slowest worker."),
          .source = "after Sattler et al. 2019, arXiv 1903.02891",
+         .followsTopology = false,
          .reliable = true,
          .family = ProtocolFamily::allReduce,
          .sendsFragments = true},

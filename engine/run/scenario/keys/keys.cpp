@@ -7,6 +7,16 @@
 
 namespace gossip::scenario {
 
+Requirement keyIs(const std::string& path, const std::vector<std::string>& values)
+{
+    const auto holds = [path, wanted = Json(values)](const Scenario& s) {
+        return std::count(wanted.begin(), wanted.end(), findKey(path, s)->write(s)) > 0;
+    };
+    const char* reason = values.size() == 1 ? GOSSIP_TEXT("It applies only if %1 is %2.")
+                                            : GOSSIP_TEXT("It applies only if %1 is one of these: %2.");
+    return {holds, {reason, {path, join(values)}}};
+}
+
 Key& Key::texts(const char* label, const char* help, const char* unit)
 {
     info.label = label;
@@ -56,9 +66,9 @@ Key& Key::reported(Reported when)
     return *this;
 }
 
-Key& Key::onlyIf(Condition condition)
+Key& Key::onlyIf(Requirement requirement)
 {
-    conditions.push_back(std::move(condition));
+    requirements.push_back(std::move(requirement));
     return *this;
 }
 
@@ -76,7 +86,13 @@ Key& Key::perProtocol()
     return *this;
 }
 
-Key& Key::afterEdit(Adapter adapter)
+Key& Key::variableDefault()
+{
+    hasVariableDefault = true;
+    return *this;
+}
+
+Key& Key::followedBy(Adapter adapter)
 {
     adaptOthers = adapter;
     return *this;
@@ -87,15 +103,23 @@ std::string Key::name() const
     return info.path.substr(info.path.rfind('.') + 1);
 }
 
-bool Key::hasEffect(const Scenario& scenario) const
+const Requirement* Key::unmetIn(const Scenario& scenario) const
 {
-    return std::ranges::all_of(conditions, [&](const Condition& holds) { return holds(scenario); });
+    const auto found =
+        std::ranges::find_if(requirements, [&](const Requirement& each) { return !each.holds(scenario); });
+    return found == requirements.end() ? nullptr : &*found;
 }
 
-Rows Rows::onlyIf(Condition condition) const
+bool Key::isKeptIn(const Scenario& scenario) const
+{
+    return std::ranges::all_of(requirements,
+                               [&](const Requirement& each) { return each.isKept || each.holds(scenario); });
+}
+
+Rows Rows::onlyIf(Requirement requirement) const
 {
     Rows narrower = *this;
-    narrower.m_conditions.push_back(std::move(condition));
+    narrower.m_requirements.push_back(std::move(requirement));
     return narrower;
 }
 
@@ -105,7 +129,7 @@ Key& Rows::custom(const std::string& path, Key::Reader read, Key::Writer write) 
     key.info.path = path;
     key.read = std::move(read);
     key.write = std::move(write);
-    key.conditions = m_conditions;
+    key.requirements = m_requirements;
     return key;
 }
 
@@ -130,14 +154,20 @@ Key& Rows::text(const char* path, Member<std::string> member, std::size_t minimu
     return value(path, member, textOf(minimum, maximum)).takes(Type::text, double(minimum), double(maximum));
 }
 
-bool trainsModel(const Scenario& scenario)
+Requirement trainsModel()
 {
-    return scenario.workload == Workload::training;
+    return keyIs("workload", {"training"});
 }
 
-bool hasUserData(const Scenario& scenario)
+Requirement hasUserData()
 {
-    return !scenario.dataset.path.empty();
+    return {[](const Scenario& s) { return !s.dataset.path.empty(); },
+            {GOSSIP_TEXT("It applies only to your own data (dataset.path)."), {}}};
+}
+
+Requirement protocolUsesIt(Condition holds, const char* reason)
+{
+    return {std::move(holds), {reason, {}}, true};
 }
 
 const Keys& keys()
@@ -146,9 +176,9 @@ const Keys& keys()
         Keys all;
         const Rows rows(all);
         addGeneralKeys(rows);
-        addDatasetKeys(rows.onlyIf(trainsModel));
-        addModelKeys(rows.onlyIf(trainsModel));
-        addTrainingKeys(rows.onlyIf(trainsModel));
+        addDatasetKeys(rows.onlyIf(trainsModel()));
+        addModelKeys(rows.onlyIf(trainsModel()));
+        addTrainingKeys(rows.onlyIf(trainsModel()));
         addWorkersKeys(rows);
         addExchangeKeys(rows);
         addRunKeys(rows);
@@ -176,6 +206,30 @@ const Key* findKey(std::string_view path, const std::string& owner)
 const Key* findKey(std::string_view path, const Scenario& scenario)
 {
     return findKey(path, path.starts_with("topology.") ? scenario.topology.id : scenario.protocol.id);
+}
+
+std::vector<const Key*> overridableKeys(const std::string& protocol)
+{
+    std::vector<const Key*> found;
+    for (const Keys* table : {&keys(), &parameterKeys()}) {
+        for (const Key& key : *table) {
+            if (key.isPerProtocol && (key.owner.empty() || key.owner == protocol)) {
+                found.push_back(&key);
+            }
+        }
+    }
+    return found;
+}
+
+std::string overridePath(const std::string& protocol, const Key& key)
+{
+    return pathTo(pathTo(kOverridesKey, protocol), key.name());
+}
+
+const ProtocolInfo* selectedProtocol(const Json& document)
+{
+    const Json* id = findValue(document, "protocol.id");
+    return findProtocol(id == nullptr ? ProtocolSpec().id : id->is_string() ? id->get<std::string>() : "");
 }
 
 Result<double> readScalar(const Json& json, const std::string& path, const FieldInfo& field)

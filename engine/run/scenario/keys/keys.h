@@ -3,6 +3,7 @@
 
 #include "engine/core/json/json_document.h"
 #include "engine/core/spec/scenario.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/scenario/fields.h"
 
 #include <functional>
@@ -18,7 +19,20 @@
 /// Threading: the table is immutable once it is built.
 namespace gossip::scenario {
 
+inline constexpr const char* kOverridesKey = "protocol_overrides";
+
 using Condition = std::function<bool(const Scenario&)>;
+
+/// Something without which a key cannot change a run.
+struct Requirement {
+    Condition holds;
+    LocalizedText reason;  ///< A sentence that tells the user why the key has no effect.
+    bool isKept = false;   ///< See UnusedSetting::isKept.
+};
+
+/// Requires that the key \p path has one of \p values, which are spelled as in a file.
+Requirement keyIs(const std::string& path, const std::vector<std::string>& values);
+
 using ValueLabels = std::map<std::string, const char*>;  ///< Translatable labels by the spelling of a value in JSON.
 
 /// One row of the table. Rows (rows.h) creates it, and the functions that return `Key&` add to it.
@@ -36,25 +50,31 @@ struct Key {
     Key& enteredAs(FieldInfo::Entry entry);
     Key& percent();
     Key& reported(FieldInfo::Reported when);
-    /// Adds a condition without which the key cannot change a run. The condition of a training key must not depend on
-    /// the protocol, because the protocols of a comparison share one scenario.
-    Key& onlyIf(Condition condition);
+    Key& onlyIf(Requirement requirement);
     Key& omittedIf(Condition condition);  ///< Leaves the key out of documents.
     Key& perProtocol();                   ///< Allows the key in `protocol_overrides`.
-    /// Sets the function that adapts other keys when a form has changed this one.
-    Key& afterEdit(Adapter adapter);
+    /// Says that the default follows from other keys, so that a file must not spell it out.
+    Key& variableDefault();
+    /// Sets the function that adapts other keys if a new value of this one does not fit them.
+    Key& followedBy(Adapter adapter);
 
     [[nodiscard]] std::string name() const;  ///< Returns the last part of the path.
-    [[nodiscard]] bool hasEffect(const Scenario& scenario) const;
+    /// Returns true for the parameters and the timeout, of which each protocol has its own.
+    [[nodiscard]] bool belongsToProtocol() const { return isPerProtocol && info.path.starts_with("protocol."); }
+    /// Returns the first requirement that \p scenario does not meet, or null if the key has an effect.
+    [[nodiscard]] const Requirement* unmetIn(const Scenario& scenario) const;
+    /// Returns true if the key meets all requirements but those that let a scenario keep its value.
+    [[nodiscard]] bool isKeptIn(const Scenario& scenario) const;
 
     FieldInfo info;
     Reader read;   ///< Validates and stores a value. The keys that it depends on must come earlier in the table.
     Writer write;  ///< Returns omitted() to leave the key out of the document.
     std::function<std::optional<std::string>(const std::string& value)> labelOf;  ///< May be empty.
     double (*maximumIn)(const Scenario&) = nullptr;  ///< Set if other keys can lower the maximum.
-    std::vector<Condition> conditions;
+    std::vector<Requirement> requirements;
     Adapter adaptOthers = nullptr;
     bool isPerProtocol = false;
+    bool hasVariableDefault = false;
     std::string owner;  ///< For a parameter: the id of its protocol or topology.
 };
 
@@ -71,6 +91,13 @@ const Key* findKey(std::string_view path);
 const Key* findKey(std::string_view path, const std::string& owner);
 /// Also finds the parameters of the scenario's protocol and topology.
 const Key* findKey(std::string_view path, const Scenario& scenario);
+
+/// Returns the keys that `protocol_overrides` can set for \p protocol.
+std::vector<const Key*> overridableKeys(const std::string& protocol);
+/// Returns the path of \p key among the overrides of \p protocol, such as "protocol_overrides.easgd.tau".
+std::string overridePath(const std::string& protocol, const Key& key);
+/// Returns the protocol that \p document selects, or null if the catalog does not have it.
+const ProtocolInfo* selectedProtocol(const Json& document);
 
 /// Reads a value of \p field, which must not be a text. A choice yields its index, and a boolean 0 or 1.
 Result<double> readScalar(const Json& json, const std::string& path, const FieldInfo& field);

@@ -137,11 +137,6 @@ std::string backboneChoiceLabel(const std::string& backbone)
     return backbone.empty() ? GOSSIP_TEXT("none (from scratch)") : backboneLabel(backbone);
 }
 
-Condition hasPartition(PartitionKind kind)
-{
-    return [kind](const Scenario& s) { return s.dataset.partition.kind == kind; };
-}
-
 void addPartitionKeys(const Rows& rows)
 {
     rows.choice("dataset.partition.kind", GOSSIP_MEMBER(dataset.partition.kind))
@@ -162,25 +157,25 @@ void addPartitionKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Skew (Dirichlet α)"),
                GOSSIP_TEXT("Concentration of the Dirichlet distribution. Smaller values are more skewed: 10 is nearly "
                            "IID and 0.1 is strongly non-IID."))
-        .onlyIf(hasPartition(PartitionKind::dirichlet));
+        .onlyIf(keyIs("dataset.partition.kind", {"dirichlet"}));
     rows.number("dataset.partition.shards_per_worker", GOSSIP_MEMBER(dataset.partition.shardsPerWorker), 1, 1000)
         .texts(
             GOSSIP_TEXT("Shards per worker"),
             GOSSIP_TEXT("The samples are sorted by class and cut into shards, and each worker gets this many shards."))
-        .onlyIf(hasPartition(PartitionKind::shards));
+        .onlyIf(keyIs("dataset.partition.kind", {"shards"}));
     rows.number("dataset.partition.labels_per_worker", GOSSIP_MEMBER(dataset.partition.labelsPerWorker), 1, 1000)
         .texts(GOSSIP_TEXT("Classes per worker"), GOSSIP_TEXT("Number of classes in each worker's training data."))
-        .onlyIf(hasPartition(PartitionKind::labels));
+        .onlyIf(keyIs("dataset.partition.kind", {"labels"}));
     rows.number("dataset.partition.exponent", GOSSIP_MEMBER(dataset.partition.exponent), 0, 10)
         .texts(GOSSIP_TEXT("Quantity skew"), GOSSIP_TEXT("Power-law exponent: the share of worker k is proportional to "
                                                          "1 / (k + 1) raised to this power. 0 gives equal shares."))
-        .onlyIf(hasPartition(PartitionKind::quantity));
+        .onlyIf(keyIs("dataset.partition.kind", {"quantity"}));
     rows.value("dataset.partition.classes", GOSSIP_MEMBER(dataset.partition.classes),
                groupsFormat(indicesFormat(kMaxLabel)))
         .texts(GOSSIP_TEXT("Classes per site"),
                GOSSIP_TEXT("The classes at each site, numbered from 0. Example: A: 0-4; B: 5-9."))
         .enteredAs(Entry::groups)
-        .onlyIf(hasPartition(PartitionKind::groups));
+        .onlyIf(keyIs("dataset.partition.kind", {"groups"}));
 }
 
 void addSurfaceKeys(const Rows& rows)
@@ -230,11 +225,11 @@ void addGeneralKeys(const Rows& rows)
         .labels({{"training", GOSSIP_TEXT("model training")},
                  {"averaging", GOSSIP_TEXT("averaging (no data)")},
                  {"random-walk", GOSSIP_TEXT("random walk (no data)")}})
-        .afterEdit(adaptStopToWorkload);
+        .followedBy(adaptStopToWorkload);
     rows.number("workload_options.dimension", GOSSIP_MEMBER(dimension), 1, 1e6)
         .texts(GOSSIP_TEXT("Vector dimension"),
                GOSSIP_TEXT("Length of each worker's vector in the averaging and random-walk workloads."))
-        .onlyIf([](const Scenario& s) { return !trainsModel(s); });
+        .onlyIf(keyIs("workload", {"averaging", "random-walk"}));
     rows.custom("workload_options.start", readStartValues, writeStartValues)
         .takes(allEnumNames<StartPattern>())
         .texts(GOSSIP_TEXT("Initial values"),
@@ -245,14 +240,17 @@ void addGeneralKeys(const Rows& rows)
                  {"spike", GOSSIP_TEXT("spike")},
                  {"camps", GOSSIP_TEXT("two clusters")},
                  {"ramp", GOSSIP_TEXT("ramp")}})
-        .onlyIf([](const Scenario& s) { return s.workload == Workload::averaging; });
+        .onlyIf(keyIs("workload", {"averaging"}));
 }
 
 void addDatasetKeys(const Rows& rows)
 {
+    const Requirement isBuiltIn{
+        [](const Scenario& s) { return s.dataset.path.empty(); },
+        {GOSSIP_TEXT("Your own data (dataset.path) take the place of a built-in dataset."), {}}};
     rows.text("dataset.id", GOSSIP_MEMBER(dataset.id), 1, 100)
         .texts(GOSSIP_TEXT("Dataset"), GOSSIP_TEXT("The dataset that the workers train on."))
-        .onlyIf([](const Scenario& s) { return !hasUserData(s); })
+        .onlyIf(isBuiltIn)
         .reported(Reported::always);
     rows.text("dataset.path", GOSSIP_MEMBER(dataset.path), 0, 4096)
         .texts(GOSSIP_TEXT("Your data"),
@@ -274,7 +272,7 @@ void addDatasetKeys(const Rows& rows)
                            "per worker, use indices starting from 0: {\"3\": 0.4}."))
         .percent();
     addImportKeys(rows);
-    addSurfaceKeys(rows.onlyIf([](const Scenario& s) { return !hasUserData(s) && s.dataset.id == "surface"; }));
+    addSurfaceKeys(rows.onlyIf(isBuiltIn).onlyIf(keyIs("dataset.id", {"surface"})));
 }
 
 void addModelKeys(const Rows& rows)
@@ -291,7 +289,6 @@ void addModelKeys(const Rows& rows)
                  {"compact-cnn", GOSSIP_TEXT("compact CNN (for your images)")},
                  {"resnet20", GOSSIP_TEXT("ResNet-20 (slow)")}})
         .omittedIf([](const Scenario& s) { return !s.model.layers.empty(); })
-        .afterEdit([](Scenario& s, const Scenario&) { s.model.layers.clear(); })
         .reported(Reported::always);
     rows.custom("model.layers", readModelLayers, [](const Scenario& s) { return layersFormat().write(s.model.layers); })
         .texts(GOSSIP_TEXT("Model layers"));

@@ -3,7 +3,6 @@
 #include "engine/exchange/topology/topology_catalog.h"
 #include "engine/run/scenario/keys/compound_values.h"
 #include "engine/run/scenario/keys/rows.h"
-#include "engine/run/scenario/protocol_overrides.h"
 
 #include <algorithm>
 
@@ -37,7 +36,39 @@ Result<ParameterValues> readParameters(const Json& json, const std::string& sect
 
 Result<void> readProtocolSection(const Json& json, const std::string& path, Scenario& s)
 {
-    return store(readParameters(json, path, *findProtocol(s.protocol.id), {"id", "timeout_s"}), s.protocol.parameters);
+    GOSSIP_TRY(requireObject(json, path));
+    const ProtocolInfo& protocol = *findProtocol(s.protocol.id);
+    for (const auto& item : json.items()) {
+        const std::string where = pathTo(path, item.key());
+        if (const Key* other = findKey(where, ""); other != nullptr && findKey(where, protocol.id) == nullptr) {
+            return error(GOSSIP_TEXT("%1 has no effect. %2 has no such parameter; it is for protocols such as "
+                                     "%3."),
+                         {where, translatable(protocol.label), other->owner});
+        }
+    }
+    return store(readParameters(json, path, protocol, {"id", "timeout_s"}), s.protocol.parameters);
+}
+
+/// Only validates the values, because resolve() has already applied those of the selected protocol.
+Result<void> checkOverrides(const Json& json, const std::string& path, Scenario&)
+{
+    GOSSIP_TRY(requireObject(json, path, idsOf(protocols())));
+    for (const auto& [id, section] : json.items()) {
+        std::vector<std::string> allowed;
+        for (const Key* key : overridableKeys(id)) {
+            if (const std::string& name = allowed.emplace_back(key->name()); section.contains(name)) {
+                GOSSIP_TRY(readScalar(section[name], overridePath(id, *key), key->info));
+            }
+        }
+        GOSSIP_TRY(requireObject(section, pathTo(path, id), allowed));
+    }
+    return {};
+}
+
+Requirement exchangesModels()
+{
+    return protocolUsesIt([](const Scenario& s) { return findProtocol(s.protocol.id)->exchanges; },
+                          GOSSIP_TEXT("This protocol sends no messages."));
 }
 
 Json writeProtocolSection(const Scenario& s)
@@ -185,12 +216,13 @@ void addParameterKeys(const Rows& rows, const std::string& section, const Info& 
                                        {"ring", GOSSIP_TEXT("ring")},
                                        {"sharded", GOSSIP_TEXT("sharded exchange")},
                                        {"direct", GOSSIP_TEXT("direct exchange")}};
-    Key::Writer variant;
+    std::string choicePath;
     for (const ParameterInfo& parameter : owner.parameters) {
         Key& key = rows.custom(pathTo(section, parameter.key), {}, {})
                        .takes(parameter.integer ? Type::integer : Type::number, parameter.minimum, parameter.maximum)
                        .texts(parameter.label.c_str(), parameter.help.c_str(), parameter.unit.c_str());
         key.owner = owner.id;
+        key.isPerProtocol = section == "protocol";
         key.info.isPercent = key.info.path == "protocol.probability";
         if (!parameter.choices.empty()) {
             key.takes(parameter.choices).labels(variantLabels);
@@ -203,13 +235,48 @@ void addParameterKeys(const Rows& rows, const std::string& section, const Info& 
             return writeScalar(values.contains(parameter.key) ? values.at(parameter.key) : parameter.defaultValue,
                                field);
         };
-        if (variant && !parameter.onlyFor.empty()) {
-            key.onlyIf([variant, wanted = Json(parameter.onlyFor)](const Scenario& s) {
-                return std::count(wanted.begin(), wanted.end(), variant(s)) > 0;
-            });
+        if (!parameter.onlyFor.empty()) {
+            key.onlyIf(keyIs(choicePath, parameter.onlyFor));
         }
-        variant = parameter.choices.empty() ? variant : key.write;
+        if (!parameter.replacedBy.empty()) {
+            const auto isOff = [spec, other = parameter.replacedBy](const Scenario& s) {
+                return !(s.*spec).parameters.contains(other) || (s.*spec).parameters.at(other) == 0.0;
+            };
+            key.onlyIf(
+                {isOff, {GOSSIP_TEXT("It applies only if %1 is %2."), {pathTo(section, parameter.replacedBy), "0"}}});
+        }
+        choicePath = parameter.choices.empty() ? choicePath : key.info.path;
     }
+}
+
+Requirement followsTopology()
+{
+    return {[](const Scenario& s) { return findProtocol(s.protocol.id)->followsTopology; },
+            {GOSSIP_TEXT("This protocol decides by itself where it sends. GoSGD and D-PSGD, for example, follow a "
+                         "topology."),
+             {}}};
+}
+
+void addTopologyKeys(const Rows& rows)
+{
+    rows.choice("topology.id", GOSSIP_MEMBER(topology.id), idsOf(topologies()))
+        .texts(GOSSIP_TEXT("Topology"), GOSSIP_TEXT("The communication graph: which workers can send to which."))
+        .labels({{"complete", GOSSIP_TEXT("fully connected")},
+                 {"ring", GOSSIP_TEXT("ring")},
+                 {"torus", GOSSIP_TEXT("torus")},
+                 {"exponential", GOSSIP_TEXT("exponential graph")},
+                 {"one-peer-exponential", GOSSIP_TEXT("one-peer exponential graph")},
+                 {"star", GOSSIP_TEXT("star")},
+                 {"erdos-renyi", GOSSIP_TEXT("random (Erdős–Rényi)")},
+                 {"small-world", GOSSIP_TEXT("small world")},
+                 {"edges", GOSSIP_TEXT("custom edge list")}})
+        .followedBy(adaptToTopology)
+        .reported(Reported::always);
+    rows.value("topology", GOSSIP_MEMBER(topology), {readTopology, writeTopology});
+    const auto changes = listOf<TopologyChange>({readTopologyChange, writeTopologyChange}, kMaxTopologyChanges);
+    rows.value("topology_changes", GOSSIP_MEMBER(topologyChanges),
+               changes.checkedBy(requireChangesInOrder).omittedIfEmpty())
+        .texts(GOSSIP_TEXT("Topology changes"));
 }
 
 void addNetworkKeys(const Rows& rows)
@@ -238,11 +305,14 @@ void addNetworkKeys(const Rows& rows)
             GOSSIP_TEXT("Delivery"),
             GOSSIP_TEXT(
                 "What happens to a lost message: best-effort drops it, and reliable retransmits it until it arrives."))
-        .labels({{"best-effort", GOSSIP_TEXT("best-effort")}, {"reliable", GOSSIP_TEXT("reliable (retransmit)")}});
+        .labels({{"best-effort", GOSSIP_TEXT("best-effort")}, {"reliable", GOSSIP_TEXT("reliable (retransmit)")}})
+        .variableDefault();
     rows.choice("network.compression", GOSSIP_MEMBER(network.compression))
         .texts(GOSSIP_TEXT("Compression"),
                GOSSIP_TEXT("Quantizes messages to reduce traffic: none sends 32 bits per value, bf16 sends 16 and int8 "
-                           "about 8. Training with All-reduce SGD is never compressed."))
+                           "about 8."))
+        .onlyIf(protocolLeaves(GOSSIP_MEMBER(network.compression), Compression::none, Compression::int8,
+                               GOSSIP_TEXT("This protocol sends exact values or has an encoding of its own.")))
         .labels({{"none", GOSSIP_TEXT("none")},
                  {"bf16", GOSSIP_TEXT("16-bit (bf16)")},
                  {"int8", GOSSIP_TEXT("8-bit (int8)")}});
@@ -250,7 +320,9 @@ void addNetworkKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Server processing time"),
                GOSSIP_TEXT("Time that the server of a server-based protocol spends on each message. It handles one "
                            "message at a time."),
-               "ms");
+               "ms")
+        .onlyIf(protocolUsesIt([](const Scenario& s) { return findProtocol(s.protocol.id)->hasServer; },
+                               GOSSIP_TEXT("This protocol has no server.")));
 }
 
 }  // namespace
@@ -271,40 +343,24 @@ void addExchangeKeys(const Rows& rows)
                GOSSIP_TEXT("How long a worker waits for others before it continues training. 0 waits indefinitely. "
                            "The default of 1 s grows with the delay of the network."),
                "s")
+        .onlyIf(exchangesModels())
+        .variableDefault()
         .perProtocol();
     rows.custom("protocol", readProtocolSection, writeProtocolSection);
-    rows.value("protocol_overrides", GOSSIP_MEMBER(protocolOverrides), {readOverrides, writeOverrides})
-        .onlyIf([](const Scenario& s) { return !s.protocolOverrides.empty(); });
-    rows.choice("topology.id", GOSSIP_MEMBER(topology.id), idsOf(topologies()))
-        .texts(GOSSIP_TEXT("Topology"), GOSSIP_TEXT("The communication graph: which workers can send to which."))
-        .labels({{"complete", GOSSIP_TEXT("fully connected")},
-                 {"ring", GOSSIP_TEXT("ring")},
-                 {"torus", GOSSIP_TEXT("torus")},
-                 {"exponential", GOSSIP_TEXT("exponential graph")},
-                 {"one-peer-exponential", GOSSIP_TEXT("one-peer exponential graph")},
-                 {"star", GOSSIP_TEXT("star")},
-                 {"erdos-renyi", GOSSIP_TEXT("random (Erdős–Rényi)")},
-                 {"small-world", GOSSIP_TEXT("small world")},
-                 {"edges", GOSSIP_TEXT("custom edge list")}})
-        .afterEdit(adaptToTopology)
-        .reported(Reported::always);
-    rows.value("topology", GOSSIP_MEMBER(topology), {readTopology, writeTopology});
-    const auto changes = listOf<TopologyChange>({readTopologyChange, writeTopologyChange}, kMaxTopologyChanges);
-    rows.value("topology_changes", GOSSIP_MEMBER(topologyChanges),
-               changes.checkedBy(requireChangesInOrder).omittedIfEmpty())
-        .texts(GOSSIP_TEXT("Topology changes"));
-    addNetworkKeys(rows);
+    rows.custom(kOverridesKey, checkOverrides, [](const Scenario&) { return omitted(); });
+    addTopologyKeys(rows.onlyIf(followsTopology()));
+    addNetworkKeys(rows.onlyIf(exchangesModels()));
 }
 
 const Keys& parameterKeys()
 {
     static const Keys table = [] {
         Keys all;
-        const Rows rows(all);
         for (const ProtocolInfo& protocol : protocols()) {
-            addParameterKeys(rows, "protocol", protocol, &Scenario::protocol);
+            addParameterKeys(Rows(all), "protocol", protocol, &Scenario::protocol);
         }
         for (const TopologyInfo& topology : topologies()) {
+            const Rows rows = Rows(all).onlyIf(followsTopology());
             addParameterKeys(rows, "topology", topology, &Scenario::topology);
             if (topology.hasEdgeList) {
                 rows.value("topology.edges", GOSSIP_MEMBER(topology.edges), edgesFormat())

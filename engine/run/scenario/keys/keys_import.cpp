@@ -125,12 +125,12 @@ ValueLabels answerLabels()
 void addImageKeys(const Rows& rows)
 {
     rows.custom("dataset.import.size", readImportSize, writeImportSize);
-    rows.choice("dataset.import.colour", GOSSIP_MEMBER(dataset.import.color))
+    rows.choice("dataset.import.color", GOSSIP_MEMBER(dataset.import.color))
         .texts(GOSSIP_TEXT("Color mode"),
                GOSSIP_TEXT(
                    "Whether your images are loaded in grayscale or color. auto uses color if any image has color."))
         .labels(
-            {{"auto", GOSSIP_TEXT("auto-detect")}, {"grey", GOSSIP_TEXT("grayscale")}, {"rgb", GOSSIP_TEXT("color")}});
+            {{"auto", GOSSIP_TEXT("auto-detect")}, {"gray", GOSSIP_TEXT("grayscale")}, {"rgb", GOSSIP_TEXT("color")}});
     rows.choice("dataset.import.fit", GOSSIP_MEMBER(dataset.import.fit))
         .texts(GOSSIP_TEXT("Resize mode"), GOSSIP_TEXT("How images with a different aspect ratio are resized: padded "
                                                        "(pad), stretched (stretch) or cropped (cut)."))
@@ -180,7 +180,7 @@ void addRoleKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Good class"),
                GOSSIP_TEXT("The class of good parts, or (none). It is used to count missed defects and false alarms. "
                            "If it is empty, a name such as OK is proposed."))
-        .onlyIf(trainsModel);
+        .onlyIf(trainsModel());
     rows.choice("dataset.import.skip_masks", GOSSIP_MEMBER(dataset.import.skipMasks))
         .texts(GOSSIP_TEXT("Skip masks"), GOSSIP_TEXT("Whether the files that are named like masks are left out."))
         .labels(answerLabels());
@@ -242,7 +242,7 @@ void addSplitKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Test fraction"),
                GOSSIP_TEXT("Fraction of each class that is held out for testing, unless the data defines the split."))
         .percent()
-        .onlyIf(hasUserData);
+        .onlyIf(hasUserData());
     rows.number("dataset.split.validation_share", GOSSIP_MEMBER(dataset.split.validationShare), 0, 0.5)
         .texts(GOSSIP_TEXT("Validation fraction"),
                GOSSIP_TEXT("Fraction of the training data that is held out for validation. It is used to check the "
@@ -253,28 +253,29 @@ void addSplitKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Split seed"),
                GOSSIP_TEXT(
                    "Random seed of the train/test split. The run's seed does not affect which samples are held out."))
-        .onlyIf([](const Scenario& s) { return hasUserData(s) || s.dataset.split.validationShare > 0.0; });
+        .onlyIf({[](const Scenario& s) { return !s.dataset.path.empty() || s.dataset.split.validationShare > 0.0; },
+                 {GOSSIP_TEXT("A built-in dataset is split only if it gets a validation set."), {}}});
     rows.choice("dataset.split.keep_similar_together", GOSSIP_MEMBER(dataset.split.keepSimilarTogether))
         .texts(GOSSIP_TEXT("Keep similar samples together"),
                GOSSIP_TEXT("Whether near duplicates stay in one split, so that they do not inflate the test result."))
         .labels(answerLabels())
-        .onlyIf(hasUserData);
+        .onlyIf(hasUserData());
     rows.choice("dataset.split.time_order", GOSSIP_MEMBER(dataset.split.isInTimeOrder))
         .texts(
             GOSSIP_TEXT("Rows in time order"),
             GOSSIP_TEXT("Whether the rows of a table are in time order. If so, the last rows of each site are tested."))
         .labels(answerLabels())
-        .onlyIf(hasUserData);
+        .onlyIf(hasUserData());
 }
 
 }  // namespace
 
 void addImportKeys(const Rows& rows)
 {
-    addImageKeys(rows.onlyIf(hasUserData));
-    addRoleKeys(rows.onlyIf(hasUserData));
-    addFeatureKeys(rows.onlyIf(hasUserData));
-    addTextFormatKeys(rows.onlyIf(hasUserData));
+    addImageKeys(rows.onlyIf(hasUserData()));
+    addRoleKeys(rows.onlyIf(hasUserData()));
+    addFeatureKeys(rows.onlyIf(hasUserData()));
+    addTextFormatKeys(rows.onlyIf(hasUserData()));
     addSplitKeys(rows);
     rows.names("dataset.classes", GOSSIP_MEMBER(dataset.classes),
                namesFormat(kMaxListedClasses, kMaxImportNameLength).omittedIfEmpty());

@@ -18,7 +18,7 @@ constexpr double kMaxStepMs = 60000;
 
 double maxWorkerCount(const Scenario& s)
 {
-    return trainsModel(s) ? kMaxTrainingWorkers : kMaxWorkers;
+    return s.workload == Workload::training ? kMaxTrainingWorkers : kMaxWorkers;
 }
 
 Result<void> readWorkerCount(const Json& json, const std::string& path, Scenario& s)
@@ -81,17 +81,13 @@ Result<void> readFaultSchedule(const Json& json, const std::string& path, Scenar
     return store(faultsFormat(s.workers).read(json, path), s.faults);
 }
 
-/// Switches the step time to the default of the new clock, unless it was set to a custom value.
+/// Replaces a step time that the new clock does not allow by that clock's default.
 void adaptStepTimeToClock(Scenario& s, const Scenario& before)
 {
-    if (s.clock == before.clock) {
-        return;
+    if (s.clock != before.clock && (s.workers.measureStep || s.workers.stepMs == 0.0)) {
+        s.workers.measureStep = false;
+        s.workers.stepMs = defaultStepMs(s.clock);
     }
-    WorkersSpec& workers = s.workers;
-    if (workers.measureStep || workers.stepMs == defaultStepMs(before.clock)) {
-        workers.stepMs = defaultStepMs(s.clock);
-    }
-    workers.measureStep = false;
 }
 
 /// Gives each site the classes that it had, or else those that its first worker had. Without this, the sites and their
@@ -124,7 +120,7 @@ void addStopKeys(const Rows& rows)
                GOSSIP_TEXT("Stops the run after this many passes over the training set, counted across all workers. 0 "
                            "means no limit."),
                GOSSIP_TEXT("epochs"))
-        .onlyIf(trainsModel)
+        .onlyIf(trainsModel())
         .reported(Reported::always);
     rows.number("stop.seconds", GOSSIP_MEMBER(stop.seconds), 0, 1e7)
         .texts(GOSSIP_TEXT("Duration"),
@@ -137,7 +133,7 @@ void addStopKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Stop at accuracy"),
                GOSSIP_TEXT("Stops the run when two consecutive evaluations reach this accuracy. 0 turns this off."))
         .percent()
-        .onlyIf(trainsModel);
+        .onlyIf(trainsModel());
 }
 
 void addEvaluationKeys(const Rows& rows)
@@ -153,19 +149,19 @@ void addEvaluationKeys(const Rows& rows)
     rows.number("evaluation.samples", GOSSIP_MEMBER(evaluation.samples), 0, 1e8)
         .texts(GOSSIP_TEXT("Test samples"), GOSSIP_TEXT("Number of test samples on which the models are evaluated "
                                                         "during the run. 0 uses all, as the final evaluation does."))
-        .onlyIf(trainsModel);
+        .onlyIf(trainsModel());
     rows.number("evaluation.goal", GOSSIP_MEMBER(evaluation.goal), 0, 1)
         .texts(GOSSIP_TEXT("Target accuracy"),
                GOSSIP_TEXT("The accuracy that time to target is measured against. It counts as reached once two "
                            "consecutive evaluations meet it, and does not stop the run."))
         .percent()
-        .onlyIf(trainsModel);
+        .onlyIf(trainsModel());
     rows.choice("evaluation.metric", GOSSIP_MEMBER(evaluation.metric))
         .texts(GOSSIP_TEXT("Evaluation metric"),
                GOSSIP_TEXT("Accuracy is the fraction of test samples classified correctly. Balanced accuracy is the "
                            "mean recall over the classes, so rare classes count as much as frequent ones."))
         .labels({{"accuracy", GOSSIP_TEXT("accuracy")}, {"balanced_accuracy", GOSSIP_TEXT("balanced accuracy")}})
-        .onlyIf(trainsModel);
+        .onlyIf(trainsModel());
     rows.number("checkpoint.every_s", GOSSIP_MEMBER(checkpointEveryS), 0, 86400)
         .texts(GOSSIP_TEXT("Checkpoint interval"),
                GOSSIP_TEXT("Wall-clock time between checkpoints, from which an interrupted run can be resumed. 0 saves "
@@ -193,16 +189,21 @@ void addNodesKeys(const Rows& rows)
 
 void addWorkersKeys(const Rows& rows)
 {
+    const Requirement hasSeveralWorkers =
+        protocolUsesIt([](const Scenario& s) { return !isPooled(s.protocol); },
+                       GOSSIP_TEXT("Centralized training has one worker with all the data."));
     rows.custom("workers.count", readWorkerCount, [](const Scenario& s) { return Json(s.workers.count); })
         .takes(Type::integer, 1, kMaxWorkers)
         .texts(GOSSIP_TEXT("Workers"),
                GOSSIP_TEXT("Number of workers. Each trains its own copy of the model on its own share of the data."))
-        .afterEdit([](Scenario& s, const Scenario& before) { adaptToWorkerCount(s, before.workers.count); })
+        .followedBy([](Scenario& s, const Scenario& before) { adaptToWorkerCount(s, before.workers.count); })
+        .onlyIf(hasSeveralWorkers)
         .reported(Reported::always)
         .maximumIn = maxWorkerCount;
     rows.custom("workers.speed", readSpeeds,
                 [](const Scenario& s) { return s.workers.speed.empty() ? Json(1.0) : Json(s.workers.speed); })
-        .texts(GOSSIP_TEXT("Worker speeds"));
+        .texts(GOSSIP_TEXT("Worker speeds"))
+        .onlyIf(hasSeveralWorkers);
     rows.custom("workers.step_ms", readStepTime,
                 [](const Scenario& s) { return s.workers.measureStep ? Json("measure") : Json(s.workers.stepMs); })
         .takes(Type::number, 0, kMaxStepMs)
@@ -210,11 +211,12 @@ void addWorkersKeys(const Rows& rows)
                GOSSIP_TEXT("The duration of one training step, without waiting. In real time, it is a minimum, and 0 "
                            "runs at full speed."),
                "ms")
+        .variableDefault()
         .reported(Reported::always);
     rows.number("workers.step_jitter", GOSSIP_MEMBER(workers.stepJitter), 0, 2)
         .texts(GOSSIP_TEXT("Step time jitter"), GOSSIP_TEXT("In simulated time, the random variation of the step time "
                                                             "(standard deviation of its logarithm). 0 turns this off."))
-        .onlyIf([](const Scenario& s) { return s.clock == Clock::simulated; });
+        .onlyIf(keyIs("clock", {"simulated"}));
     rows.names("workers.names", GOSSIP_MEMBER(workers.names), namesFormat(kMaxWorkers, kMaxNameLength))
         .texts(GOSSIP_TEXT("Worker names"),
                GOSSIP_TEXT("One name per worker, separated by commas. Empty: workers are numbered."));
@@ -223,7 +225,7 @@ void addWorkersKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Workers per site"),
                GOSSIP_TEXT("The workers at each site, numbered from 0. Example: A: 0-3; B: 4-7."))
         .enteredAs(Entry::groups)
-        .afterEdit(adaptClassesToSites);
+        .followedBy(adaptClassesToSites);
 }
 
 void addRunKeys(const Rows& rows)
@@ -238,11 +240,13 @@ void addRunKeys(const Rows& rows)
         .labels({{"live", GOSSIP_TEXT("real time (this PC)")},
                  {"simulated", GOSSIP_TEXT("simulated time")},
                  {"distributed", GOSSIP_TEXT("real time (multiple PCs)")}})
-        .afterEdit(adaptStepTimeToClock)
+        .followedBy(adaptStepTimeToClock)
         .reported(Reported::never);
     addStopKeys(rows);
     addEvaluationKeys(rows);
-    addNodesKeys(rows);
+    Requirement isDistributed = keyIs("clock", {"distributed"});
+    isDistributed.isKept = true;  // Starting a scenario on several PCs changes its clock.
+    addNodesKeys(rows.onlyIf(isDistributed));
 }
 
 }  // namespace gossip::scenario

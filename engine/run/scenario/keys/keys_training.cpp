@@ -51,17 +51,7 @@ Result<void> requireEpochsInOrder(const std::vector<double>& epochs, const std::
 bool usesLearningRate(const Scenario& s)
 {
     const auto rho = s.protocol.parameters.find("rho");
-    return trainsModel(s) || (rho != s.protocol.parameters.end() && rho->second > 0.0);
-}
-
-bool usesSgd(const Scenario& s)
-{
-    return s.training.optimizer == Optimizer::sgd;
-}
-
-Condition hasSchedule(Schedule kind)
-{
-    return [kind](const Scenario& s) { return s.training.schedule.kind == kind; };
+    return s.workload == Workload::training || (rho != s.protocol.parameters.end() && rho->second > 0.0);
 }
 
 void addAugmentationKeys(const Rows& rows)
@@ -116,18 +106,18 @@ void addScheduleKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Decay at epochs"),
                GOSSIP_TEXT("Epochs in ascending order, separated by commas. Example: 11, 13."))
         .enteredAs(Entry::list)
-        .onlyIf(hasSchedule(Schedule::step));
+        .onlyIf(keyIs("training.schedule.kind", {"step"}));
     rows.number("training.schedule.factor", GOSSIP_MEMBER(training.schedule.factor), 0, 10)
         .texts(
             GOSSIP_TEXT("Decay factor"),
             GOSSIP_TEXT("With step decay, the learning rate is multiplied by this factor at each of the given epochs."))
-        .onlyIf(hasSchedule(Schedule::step));
+        .onlyIf(keyIs("training.schedule.kind", {"step"}));
     rows.number("training.schedule.decay_share", GOSSIP_MEMBER(training.schedule.decayShare), 0, 1)
         .texts(GOSSIP_TEXT("Decay fraction"),
                GOSSIP_TEXT(
                    "With WSD, the final fraction of the run, during which the learning rate decays linearly to 0."))
         .percent()
-        .onlyIf(hasSchedule(Schedule::wsd));
+        .onlyIf(keyIs("training.schedule.kind", {"wsd"}));
     rows.number("training.schedule.warmup_epochs", GOSSIP_MEMBER(training.schedule.warmupEpochs), 0, 1e6)
         .texts(GOSSIP_TEXT("Warm-up"),
                GOSSIP_TEXT("Number of initial epochs during which the learning rate rises linearly. 0 turns this off."),
@@ -143,13 +133,17 @@ void addScheduleKeys(const Rows& rows)
                            "fractions refer to it. 0 uses the run's epoch or step limit, whichever comes first, or "
                            "else its time limit."),
                GOSSIP_TEXT("epochs"))
-        .onlyIf([](const Scenario& s) { return s.training.schedule.needsLength(); });
+        .onlyIf({[](const Scenario& s) { return s.training.schedule.needsLength(); },
+                 {GOSSIP_TEXT("This learning rate schedule does not depend on its length."), {}}});
 }
 
 }  // namespace
 
 void addTrainingKeys(const Rows& rows)
 {
+    const Requirement usesSgd = keyIs("training.optimizer", {"sgd"});
+    const Requirement leavesMomentum = protocolLeaves(GOSSIP_MEMBER(training.momentum), 0.0, 0.5,
+                                                      GOSSIP_TEXT("This protocol has a momentum of its own."));
     rows.number("training.batch", GOSSIP_MEMBER(training.batch), 1, 4096)
         .texts(GOSSIP_TEXT("Batch size"), GOSSIP_TEXT("Number of samples in each worker's mini-batch."))
         .reported(Reported::always);
@@ -158,7 +152,7 @@ void addTrainingKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Learning rate"),
                GOSSIP_TEXT(
                    "Step size of the optimizer. Training diverges if it is too high and is slow if it is too low."))
-        .onlyIf(usesLearningRate)
+        .onlyIf(protocolUsesIt(usesLearningRate, GOSSIP_TEXT("Nothing is trained in this workload.")))
         .perProtocol()
         .reported(Reported::always);
     rows.choice("training.optimizer", GOSSIP_MEMBER(training.optimizer))
@@ -170,12 +164,14 @@ void addTrainingKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Momentum"),
                GOSSIP_TEXT("Fraction of the previous update that carries over to the next step. 0 turns this off."))
         .onlyIf(usesSgd)
+        .onlyIf(leavesMomentum)
         .perProtocol()
         .reported(Reported::always);
     rows.flag("training.nesterov", GOSSIP_MEMBER(training.nesterov))
         .texts(GOSSIP_TEXT("Nesterov momentum"),
                GOSSIP_TEXT("Uses Nesterov's look-ahead variant of momentum. Requires a momentum above 0."))
         .onlyIf(usesSgd)
+        .onlyIf(leavesMomentum)
         .perProtocol();
     rows.number("training.weight_decay", GOSSIP_MEMBER(training.weightDecay), 0, 1)
         .texts(GOSSIP_TEXT("Weight decay"),

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/core/json/value_format.h"
+#include "engine/exchange/protocols/protocol.h"
 #include "engine/run/scenario/keys/keys.h"
 
 #include <string>
@@ -38,7 +39,7 @@ public:
     explicit Rows(Keys& table) : m_table(table) {}
 
     /// Returns an appender that applies Key::onlyIf() to each of its rows.
-    [[nodiscard]] Rows onlyIf(Condition condition) const;
+    [[nodiscard]] Rows onlyIf(Requirement requirement) const;
     [[nodiscard]] Rows unconditional() const { return Rows(m_table); }
 
     /// Adds a key that does not map to a single member, or whose format depends on earlier keys.
@@ -89,11 +90,29 @@ public:
 
 private:
     Keys& m_table;
-    std::vector<Condition> m_conditions;
+    std::vector<Requirement> m_requirements;
 };
 
-bool trainsModel(const Scenario& scenario);
-bool hasUserData(const Scenario& scenario);
+Requirement trainsModel();
+Requirement hasUserData();
+/// Returns a requirement that depends on the protocol, for a key that the protocols of a comparison share.
+Requirement protocolUsesIt(Condition holds, const char* reason);
+
+/// Requires that the protocol does not set \p member itself, which shows in whether \p a and \p b stay different.
+template <class T>
+Requirement protocolLeaves(Member<T> member, T a, T b, const char* reason)
+{
+    const auto holds = [=](const Scenario& scenario) {
+        const auto resultOf = [&](T value) {
+            Scenario running = scenario;
+            *member(running) = value;
+            applyProtocolOverrides(running);
+            return *member(running);
+        };
+        return resultOf(a) != resultOf(b);
+    };
+    return protocolUsesIt(holds, reason);
+}
 
 // Each of these functions appends the keys of one part of the document.
 void addGeneralKeys(const Rows& rows);  ///< From schema_version to workload_options.

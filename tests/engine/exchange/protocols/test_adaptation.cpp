@@ -160,10 +160,10 @@ void TestAdaptation::namedChoicesAreParsedAndWritten()
     QVERIFY(toJson(*scenario).find("\"adapt\": \"network\"") != std::string::npos);
     QCOMPARE(fieldValue(*scenario, "protocol.adapt"), std::string("\"network\""));
     Scenario changed = *scenario;
-    QVERIFY(setFieldValue(changed, "protocol.adapt", "\"tokens\""));
+    QVERIFY(setKey(changed, "protocol.adapt", "\"tokens\""));
     QCOMPARE(changed.protocol.parameters.at("adapt"), kTokens);
-    QVERIFY(!setFieldValue(changed, "protocol.adapt", "2"));
-    QVERIFY(!setFieldValue(changed, "protocol.adapt", "\"often\""));
+    QVERIFY(!setKey(changed, "protocol.adapt", "2"));
+    QVERIFY(!setKey(changed, "protocol.adapt", "\"often\""));
     changed.protocol.parameters["adapt"] = 7.0;  // Bypasses the parser.
     QVERIFY(!checkScenario(changed));
     changed.protocol.parameters["adapt"] = std::nan("");
@@ -171,10 +171,7 @@ void TestAdaptation::namedChoicesAreParsedAndWritten()
     const Result<Scenario> compared =
         parseScenario(R"({"protocol_overrides": {"gosgd": {"adapt": "tokens"}, "choco": {"compressor": "int8"}}})");
     QVERIFY(compared);
-    QVERIFY(compared->protocolOverrides.at("gosgd").at("adapt") == kTokens);
-    const Result<Scenario> again = parseScenario(toJson(*compared));
-    QVERIFY(again);
-    QVERIFY(again->protocolOverrides == compared->protocolOverrides);
+    QCOMPARE(compared->protocol.parameters.at("adapt"), kTokens);
     QVERIFY(!parseScenario(R"({"schema_version": 1, "network": {"compression": "zip"}})"));
     const Result<Scenario> packed = parseScenario(R"({"schema_version": 1, "network": {"compression": "int8"}})");
     QVERIFY(packed);
@@ -187,3 +184,4 @@ QTEST_GUILESS_MAIN(TestAdaptation)
 }  // namespace test_adaptation
 
 #include "test_adaptation.moc"
+#include "tests/support/run_files.h"

@@ -28,7 +28,7 @@ std::string whatIsWrong(const Result<Lesson>& lesson)
         return sentence.empty() || sentence.size() > 3000 ? "the sentence is empty or too long: " + sentence : "";
     }
     for (const LessonStep& step : lesson->steps) {
-        if (!parseScenario(toJson(step.scenario))) {
+        if (!parseScenario(toJson(step.scenario()))) {
             return "an accepted step does not read back: " + step.id;
         }
         if (step.answers.size() != (step.limits.empty() ? 0 : step.limits.size() + 1) || step.answers.size() > 4) {

@@ -110,11 +110,11 @@ void TestLesson::aStepIsTheExperimentWithItsChanges()
     const Result<Lesson> lesson = read();
     QVERIFY2(lesson, lesson ? "" : lesson.error().str().c_str());
     const LessonStep& twice = lesson->steps[1];
-    QCOMPARE(twice.scenario.protocol.parameters.at("probability"), 0.03);
-    QCOMPARE(twice.scenario.workers.count, lesson->steps[0].scenario.workers.count);
-    QCOMPARE(twice.scenario.name, lesson->id);
-    QCOMPARE(twice.scenario.title, lesson->title);
-    QVERIFY(parseScenario(toJson(twice.scenario)));
+    QCOMPARE(twice.scenario().protocol.parameters.at("probability"), 0.03);
+    QCOMPARE(twice.scenario().workers.count, lesson->steps[0].scenario().workers.count);
+    QCOMPARE(twice.scenario().name, lesson->id);
+    QCOMPARE(twice.scenario().title, lesson->title);
+    QVERIFY(parseScenario(toJson(twice.scenario())));
 }
 
 void TestLesson::errorsAreReportedWithTheirLocation_data()

@@ -54,7 +54,7 @@ void TestLessonAnswers::initTestCase()
             for (std::size_t i = 0; i < measured.size(); ++i) {
                 measured[i] = answers->at(step.id)[i].at(step.observed);
             }
-            for (const auto& [metric, predicted] : lessonFormulas(step.scenario)(step.scenario.stop.seconds)) {
+            for (const auto& [metric, predicted] : lessonFormulas(step.scenario())(step.scenario().stop.seconds)) {
                 const LessonMetrics& own = answers->at(step.id).front();
                 QVERIFY2(!own.contains(metric) || std::abs(own.at(metric) - predicted) < 0.04,
                          (step.id + " " + metric).c_str());
@@ -92,7 +92,7 @@ void TestLessonAnswers::resultsAreAsTypicalAsTheLessonsState()
             if (found == m_answers.end()) {
                 continue;
             }
-            QVERIFY2(step.typical && step.scenario.seed + 2 <= std::uint64_t(kTypicalSeeds), found->first.c_str());
+            QVERIFY2(step.typical && step.scenario().seed + 2 <= std::uint64_t(kTypicalSeeds), found->first.c_str());
             const auto [minimum, median, maximum] = *step.typical;
             const double tolerance = step.observed == "time_to_target" ? 1.0 : 0.04;  // Processors round differently.
             for (const double measured : found->second) {

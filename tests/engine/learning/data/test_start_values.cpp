@@ -85,9 +85,9 @@ void TestStartValues::randomStartValuesComeFromTheInitStream()
 void TestStartValues::numbersFollowTheNumberOfWorkers()
 {
     Scenario scenario = starting("[1, 2, 3, 4, 5]");
-    QVERIFY(setFieldValue(scenario, "workers.count", "3"));
+    QVERIFY(setKey(scenario, "workers.count", "3"));
     QCOMPARE(startValues(scenario), (Values{1, 2, 3}));
-    QVERIFY(setFieldValue(scenario, "workers.count", "4"));
+    QVERIFY(setKey(scenario, "workers.count", "4"));
     QCOMPARE(startValues(scenario), (Values{1, 2, 3, 0}));
 }
 
@@ -95,8 +95,8 @@ void TestStartValues::aPatternTakesThePlaceOfNumbersByHand()
 {
     Scenario scenario = starting("[1, 2, 3, 4, 5]");
     QCOMPARE(fieldValue(scenario, "workload_options.start"), std::string("[1,2,3,4,5]"));
-    QVERIFY(!setFieldValue(scenario, "workload_options.start", "[1, 2]"));
-    QVERIFY(setFieldValue(scenario, "workload_options.start", R"("spike")"));
+    QVERIFY(!setKey(scenario, "workload_options.start", "[1, 2]"));
+    QVERIFY(setKey(scenario, "workload_options.start", R"("spike")"));
     QCOMPARE(startValues(scenario), (Values{100, 0, 0, 0, 0}));
 }
 

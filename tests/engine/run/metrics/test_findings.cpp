@@ -138,8 +138,8 @@ void TestFindings::aFieldsRangeIsTheOneThatTheScenarioTakes()
         return std::ranges::find(fields, std::string("workers.count"), &FieldInfo::path)->maximum;
     };
     const double most = maxWorkers();
-    QVERIFY(setFieldValue(scenario, "workers.count", std::to_string(int(most))));
-    QVERIFY(!setFieldValue(scenario, "workers.count", std::to_string(int(most) + 1)));
+    QVERIFY(setKey(scenario, "workers.count", std::to_string(int(most))));
+    QVERIFY(!setKey(scenario, "workers.count", std::to_string(int(most) + 1)));
     scenario.workload = Workload::averaging;
     QVERIFY(maxWorkers() > most);
 }

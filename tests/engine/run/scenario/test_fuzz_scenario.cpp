@@ -100,7 +100,7 @@ void TestFuzzScenario::anyOverrideAndAnyFieldIsRefusedOrReadBack()
         const Result<Scenario> overridden = parseScenario(valid, {assignment});
         std::string wrong = violatedInvariant(overridden);
         Result<Scenario> edited = parseScenario(valid);
-        if (const Result<void> set = setFieldValue(*edited, path, value); wrong.empty() && set) {
+        if (const Result<void> set = test::setKey(*edited, path, value); wrong.empty() && set) {
             ++accepted;
             wrong = violatedInvariant(edited);
         }
@@ -118,3 +118,4 @@ QTEST_GUILESS_MAIN(TestFuzzScenario)
 }  // namespace test_fuzz_scenario
 
 #include "test_fuzz_scenario.moc"
+#include "tests/support/run_files.h"

@@ -54,7 +54,7 @@ void TestOldScenarios::aRemovedKeyIsRefusedOnlyIfItIsUsed()
 void TestOldScenarios::aRemovedProtocolIsRefusedOnlyIfItIsUsed()
 {
     for (const std::string id : {"decoupled", "divshare", "epidemic", "gasloc", "noloco", "relay"}) {
-        QVERIFY(scenarioFrom("{}", {"protocol_overrides." + id + ".tau=3"}).protocolOverrides.empty());
+        QVERIFY(documentFrom("{}", {"protocol_overrides." + id + ".tau=3"}).json().find(id) == std::string::npos);
         const std::string json = R"({"protocol": {"tau": 3, "id": ")" + id + R"("}})";
         QVERIFY(parseScenario(json).error().str().starts_with("protocol.id: " + id + " was removed"));
         QVERIFY(parseScenario(json, {"protocol.id=gosgd"}));

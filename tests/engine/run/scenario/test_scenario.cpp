@@ -58,9 +58,9 @@ private Q_SLOTS:
     void shippedScenariosReadBackAsTheyWereWritten();
     void twoSitesIsTheFirstScenario();
     void randomScenariosReadBackAsTheyWereWritten();
-    void overridesLieOverTheDocument();
-    void overridesThatCannotBeAreRefused_data();
-    void overridesThatCannotBeAreRefused();
+    void settingsReplaceTheValuesOfTheDocument();
+    void invalidSettingsAreRefused_data();
+    void invalidSettingsAreRefused();
     void singleWorkersAndClassesHaveValuesOfTheirOwn();
     void settingsCanBeOverriddenPerProtocol();
     void anotherProtocolDropsTheOldOnesParameters();
@@ -97,7 +97,6 @@ void TestScenario::anEmptyScenarioHasEveryDefaultOfTheFormat()
         "protocol": {"id": "gosgd", "timeout_s": 1, "adapt": "none", "budget_mb_per_h": 1000,
                      "p_max": 0.5, "p_min": 0.001, "probability": 0.02,
                      "target": 0.05, "tokens": 3},
-        "protocol_overrides": {},
         "topology": {"id": "complete"},
         "network": {"latency_ms": 0, "jitter_ms": 0, "bandwidth_mbps": 0, "loss": 0, "delivery": "best-effort",
                     "compression": "none", "server_ms": 0},
@@ -330,7 +329,7 @@ void TestScenario::randomScenariosReadBackAsTheyWereWritten()
     QVERIFY(different.size() > 450);
 }
 
-void TestScenario::overridesLieOverTheDocument()
+void TestScenario::settingsReplaceTheValuesOfTheDocument()
 {
     const Result<Scenario> s = parseScenario(shipped(QStringLiteral("two-plants.json")),
                                              {"training.batch=64", "protocol.probability=0.02", "workers.step_ms=0",
@@ -376,16 +375,16 @@ void TestScenario::singleWorkersAndClassesHaveValuesOfTheirOwn()
     QCOMPARE(toJson(parsed(toJson(s))), toJson(s));
     // Sets one key at a time, as the form does. Removing a worker also removes its label noise.
     Scenario changed = s;
-    QVERIFY(setFieldValue(changed, "training.class_weights", "\"balanced\""));
+    QVERIFY(setKey(changed, "training.class_weights", "\"balanced\""));
     QVERIFY(changed.training.classWeights == ClassWeights::balanced);
     QVERIFY(changed.training.classWeightsByName.empty());
-    QVERIFY(setFieldValue(changed, "workers.count", "3"));
+    QVERIFY(setKey(changed, "workers.count", "3"));
     QVERIFY(changed.dataset.labelNoiseByWorker.empty());
-    QVERIFY(setFieldValue(changed, "dataset.label_noise", "0.5"));
+    QVERIFY(setKey(changed, "dataset.label_noise", "0.5"));
     QCOMPARE(fieldValue(changed, "dataset.label_noise"), std::string("0.5"));
 }
 
-void TestScenario::overridesThatCannotBeAreRefused_data()
+void TestScenario::invalidSettingsAreRefused_data()
 {
     QTest::addColumn<QString>("assignment");
     QTest::addColumn<QString>("expected");
@@ -406,7 +405,7 @@ void TestScenario::overridesThatCannotBeAreRefused_data()
     row("network={\"loss\": 0, \"loss\": 1}", "network: invalid value: loss: this key appears twice");
 }
 
-void TestScenario::overridesThatCannotBeAreRefused()
+void TestScenario::invalidSettingsAreRefused()
 {
     QFETCH(QString, assignment);
     QFETCH(QString, expected);
@@ -420,12 +419,13 @@ void TestScenario::anotherProtocolDropsTheOldOnesParameters()
     QCOMPARE(errorTextOf(isolated), QString());
     QVERIFY(isolated->protocol.parameters.empty());
     QCOMPARE(errorTextOf(parseScenario(sites, {"protocol.id=isolated", "protocol.probability=0.1"})),
-             QStringLiteral("protocol.probability: unknown key; valid keys are id, timeout_s"));
+             QStringLiteral("protocol.probability has no effect. Local only has no such parameter; it is for protocols "
+                            "such as gosgd."));
     Scenario form = parsed(sites);
-    QVERIFY(setFieldValue(form, "protocol.id", "\"pooled\""));
+    QVERIFY(setKey(form, "protocol.id", "\"pooled\""));
     QCOMPARE(form.protocol.parameters.size(), std::size_t(1));
     QCOMPARE(form.protocol.parameters.at("batch_multiple"), 1.0);
-    QVERIFY(setFieldValue(form, "protocol.batch_multiple", "8"));
+    QVERIFY(setKey(form, "protocol.batch_multiple", "8"));
     QCOMPARE(fieldValue(form, "protocol.batch_multiple"), std::string("8"));
 }
 
@@ -436,21 +436,11 @@ void TestScenario::settingsCanBeOverriddenPerProtocol()
                       {"protocol_overrides.easgd.learning_rate=0.05", "protocol_overrides.easgd.nesterov=true",
                        "protocol_overrides.easgd.tau=7", "protocol_overrides.allreduce.timeout_s=3"});
     QCOMPARE(errorTextOf(s), QString());
-    const ProtocolOverrides expected = {{"eamsgd", {{"momentum", 0.5}}},
-                                        {"easgd", {{"learning_rate", 0.05}, {"nesterov", 1.0}, {"tau", 7.0}}},
-                                        {"allreduce", {{"timeout_s", 3.0}}}};
-    QVERIFY(s->protocolOverrides == expected);
-    QVERIFY(parsed(toJson(*s)).protocolOverrides == expected);
-    QVERIFY(s->training.learningRate == 0.1);  // Overrides do not apply to a plain run.
+    QVERIFY(s->training.learningRate == 0.1);  // None of them is for the selected protocol.
     const QString unknown = errorTextOf(parseScenario(R"({"protocol_overrides": {"easgb": {}}})"));
     QVERIFY2(unknown.startsWith(
                  QStringLiteral("protocol_overrides.easgb: unknown key; did you mean easgd? Valid keys are gosgd, ")),
              qPrintable(unknown));
-    Scenario inMemory;
-    inMemory.protocolOverrides["easgd"]["tau"] = std::numeric_limits<double>::quiet_NaN();
-    QVERIFY(!checkScenario(inMemory));
-    inMemory.protocolOverrides = {{"nobody", {}}};
-    QVERIFY(!checkScenario(inMemory));
     // A name must not mean two things.
     for (const ProtocolInfo& protocol : protocols()) {
         for (const ParameterInfo& parameter : protocol.parameters) {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
-#include "engine/core/spec/data_path.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/scenario/command_line.h"
@@ -42,8 +41,7 @@ void collectPaths(const Json& json, const std::string& path, std::set<std::strin
 class TestScenarioFields : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void anExplicitValueBeatsProtocolOverrides();
-    void aSingleRunUsesTheOverridesOfTheProtocolThatItChooses();
+    void theCommandOfARunStatesWhatDiffersFromItsTuning();
     void theFieldTableCoversEverySimpleKey();
     void fieldsDescribeThemselves();
     void keysAndValuesHaveReadableLabels();
@@ -62,7 +60,6 @@ void TestScenarioFields::theFieldTableCoversEverySimpleKey()
     for (const ParameterInfo& parameter : findProtocol("gosgd")->parameters) {
         written.erase("protocol." + parameter.key);
     }
-    written.erase("protocol_overrides");
     // This is omitted while it is empty.
     written.insert("model.backbone");
     written.erase("workers.speed");  // may be a list
@@ -137,7 +134,7 @@ void TestScenarioFields::fieldsReadAndSetEveryValueAtTheirBounds()
                                                "dataset": {"partition": {"classes": {"A": [1]}}}})");
         for (const std::string& value : values) {
             Scenario scenario = base;
-            const Result<void> set = setFieldValue(scenario, field.path, value);
+            const Result<void> set = setKey(scenario, field.path, value);
             QVERIFY2(set, (field.path + "=" + value + ": " + (set ? "" : set.error().str())).c_str());
             QCOMPARE(fieldValue(scenario, field.path), value);
             QVERIFY(parseScenario(toJson(scenario)));
@@ -150,7 +147,10 @@ void TestScenarioFields::aFieldBeyondItsBoundsIsRefusedAndNothingChanges()
     Scenario scenario = scenarioFrom("{}");
     const std::string before = toJson(scenario);
     for (const FieldInfo& field : scenarioFields()) {
-        std::vector<std::string> bad = {"null", "[]", "{}", "1 2", "NaN"};
+        std::vector<std::string> bad = {"[]", "{}"};
+        if (field.type != FieldInfo::Type::text) {  // A text needs no quotation marks.
+            bad.insert(bad.end(), {"null", "1 2", "NaN"});
+        }
         if (field.type == FieldInfo::Type::integer || field.type == FieldInfo::Type::number) {
             bad.insert(bad.end(), {"\"1\"", "-1e-9", Json(field.maximum * 2 + 1).dump()});
         }
@@ -161,29 +161,28 @@ void TestScenarioFields::aFieldBeyondItsBoundsIsRefusedAndNothingChanges()
             bad.insert(bad.end(), {"\"nonsense\"", "1"});
         }
         for (const std::string& value : bad) {
-            const Result<void> set = setFieldValue(scenario, field.path, value);
+            const Result<void> set = setKey(scenario, field.path, value);
             QVERIFY2(!set, (field.path + "=" + value).c_str());
             QVERIFY2(set.error().str().starts_with(field.path + ": "), set.error().str().c_str());
         }
     }
-    QCOMPARE(QString::fromStdString(setFieldValue(scenario, "training.nothing", "1").error().str()),
-             QStringLiteral("training.nothing: unknown scenario key"));
+    QVERIFY(setKey(scenario, "training.nothing", "1").error().str().starts_with("training.nothing: unknown key"));
     QCOMPARE(toJson(scenario), before);
 }
 
 void TestScenarioFields::namesGroupsAndSpeedsFollowTheNumberOfWorkers()
 {
     Scenario s = scenarioFrom(contentOf(GOSSIP_SOURCE_DIR "/resources/scenarios/two-plants.json").toStdString());
-    QVERIFY(setFieldValue(s, "workers.speed", "[1, 1, 1, 1, 1, 1, 1, 0.5]"));
-    QVERIFY(setFieldValue(s, "workers.count", "10"));
+    QVERIFY(setKey(s, "workers.speed", "[1, 1, 1, 1, 1, 1, 1, 0.5]"));
+    QVERIFY(setKey(s, "workers.count", "10"));
     QVERIFY((s.workers.groups == Groups{{"A", {0, 1, 2, 3, 8}}, {"B", {4, 5, 6, 7, 9}}}));
     QCOMPARE(s.workerName(8), std::string("A-5"));
     QCOMPARE(s.workerName(9), std::string("B-5"));
     QCOMPARE(s.workers.speed.size(), std::size_t(10));
-    QVERIFY(setFieldValue(s, "workers.count", "5"));
+    QVERIFY(setKey(s, "workers.count", "5"));
     QVERIFY((s.workers.groups == Groups{{"A", {0, 1, 2}}, {"B", {3, 4}}}));
     QCOMPARE(s.workers.names, (std::vector<std::string>{"A-1", "A-2", "A-3", "B-1", "B-2"}));
-    QVERIFY(setFieldValue(s, "workers.count", "1"));
+    QVERIFY(setKey(s, "workers.count", "1"));
     QVERIFY((s.workers.groups == Groups{{"A", {0}}}));
     QVERIFY((s.dataset.partition.classes == Groups{{"A", {0, 1, 2, 3, 4}}}));
 }
@@ -191,22 +190,22 @@ void TestScenarioFields::namesGroupsAndSpeedsFollowTheNumberOfWorkers()
 void TestScenarioFields::faultsSurviveFewerWorkers()
 {
     Scenario s = scenarioFrom("{}");
-    QVERIFY(setFieldValue(s, "faults", R"([{"at_s": 1, "kind": "crash", "workers": [2, 7]},
+    QVERIFY(setKey(s, "faults", R"([{"at_s": 1, "kind": "crash", "workers": [2, 7]},
                                            {"at_s": 2, "kind": "partition", "groups": [[0, 1, 2, 3]]}])"));
-    QVERIFY(setFieldValue(s, "workers.count", "4"));  // The workers 0, 2, 4 and 7 remain.
+    QVERIFY(setKey(s, "workers.count", "4"));  // The workers 0, 2, 4 and 7 remain.
     QCOMPARE(s.faults.at(0).workers, (std::vector{1, 3}));
     QCOMPARE(s.faults.at(1).groups.at(0), (std::vector{0, 1}));
 }
 
 void TestScenarioFields::aNewWorkloadGetsItsOwnStop()
 {
-    Scenario s = scenarioFrom("{}");
-    QVERIFY(setFieldValue(s, "workload", "\"averaging\""));
-    QVERIFY(s.stop.epochs == 0.0);
-    QVERIFY(s.stop.steps == 100000);
-    QVERIFY(setFieldValue(s, "workload", "\"training\""));
-    QVERIFY(s.stop.epochs == 10.0);
-    QVERIFY(s.stop.steps == 0);
+    const ScenarioDocument averaging = documentFrom("{}", {"workload=averaging"});
+    QVERIFY(averaging.scenario().stop.epochs == 0.0);
+    QVERIFY(averaging.scenario().stop.steps == 100000);
+    const StopSpec training = averaging.with({"workload=training"})->scenario().stop;
+    QVERIFY(training.epochs == 10.0);
+    QVERIFY(training.steps == 0);
+    QVERIFY(scenarioFrom(R"({"stop": {"epochs": 3}})", {"workload=averaging"}).stop.steps == 100000);
 }
 
 void TestScenarioFields::aNewClockGetsItsOwnStepTime()
@@ -214,47 +213,28 @@ void TestScenarioFields::aNewClockGetsItsOwnStepTime()
     QCOMPARE(scenarioFrom(R"({"clock": "simulated"})").workers.stepMs, 10.0);
     QVERIFY(scenarioFrom(R"({"clock": "simulated", "workers": {"step_ms": "measure"}})").workers.measureStep);
     Scenario s = scenarioFrom("{}");
-    QVERIFY(setFieldValue(s, "clock", "\"simulated\""));
+    QVERIFY(setKey(s, "clock", "\"simulated\""));
     QCOMPARE(s.workers.stepMs, 10.0);
-    QVERIFY(setFieldValue(s, "workers.step_ms", "\"measure\""));
+    QVERIFY(setKey(s, "workers.step_ms", "\"measure\""));
     QCOMPARE(fieldValue(s, "workers.step_ms"), std::string("\"measure\""));
-    QVERIFY(setFieldValue(s, "clock", "\"live\""));
+    QVERIFY(setKey(s, "clock", "\"live\""));
     QVERIFY(s.workers.stepMs == 0.0);
     QVERIFY(!s.workers.measureStep);
-    QVERIFY(setFieldValue(s, "workers.step_ms", "30"));
-    QVERIFY(setFieldValue(s, "clock", "\"simulated\""));
+    QVERIFY(setKey(s, "workers.step_ms", "30"));
+    QVERIFY(setKey(s, "clock", "\"simulated\""));
     QCOMPARE(s.workers.stepMs, 30.0);
 }
 
-void TestScenarioFields::anExplicitValueBeatsProtocolOverrides()
+void TestScenarioFields::theCommandOfARunStatesWhatDiffersFromItsTuning()
 {
-    const char* json = R"({"protocol_overrides": {"pooled": {"learning_rate": 0.02, "momentum": 0.5}}})";
-    const ProtocolOverrides left{{"pooled", {{"momentum", 0.5}}}};
-    QVERIFY(scenarioFrom(json, {"training.learning_rate=0.001"}).protocolOverrides == left);
-    Scenario edited = scenarioFrom(json);
-    QVERIFY(setFieldValue(edited, "training.learning_rate", "0.001"));
-    QVERIFY(edited.protocolOverrides == left);
-    const Scenario both =
-        scenarioFrom(json, {"protocol_overrides.pooled.learning_rate=0.3", "training.learning_rate=0.001"});
-    QCOMPARE(both.protocolOverrides.at("pooled").at("learning_rate"), 0.3);
-}
-
-void TestScenarioFields::aSingleRunUsesTheOverridesOfTheProtocolThatItChooses()
-{
-    const std::string path = GOSSIP_SOURCE_DIR "/resources/scenarios/healthy-cluster.json";
-    const std::string json = contentOf(path).toStdString();
-    const auto rateOf = [&](const std::vector<std::string>& settings) {
-        return scenarioForSingleRun(scenarioFrom(json, settings), settings)->training.learningRate;
+    const std::string json = contentOf(GOSSIP_SOURCE_DIR "/resources/scenarios/healthy-cluster.json").toStdString();
+    const auto commandOf = [&](const Settings& settings) {
+        return bundledScenarioCommand(scenarioFrom(json, settings), "run").value_or("");
     };
-    QCOMPARE(rateOf({"protocol.id=downpour"}), 0.005);
-    QCOMPARE(rateOf({"training.learning_rate=0.3", "protocol.id=downpour"}), 0.3);
-    // The window keeps its learning rate when the protocol changes, so its command must state that rate.
-    Scenario edited = scenarioFrom(json, {"protocol.id=downpour"});
-    makePathsAbsolute(edited, GOSSIP_SOURCE_DIR "/resources/scenarios");
-    const std::string command = bundledScenarioCommand(edited, "run").value_or("");
-    QVERIFY2(command.find("--set training.learning_rate=" + fieldValue(edited, "training.learning_rate")) !=
-                 std::string::npos,
-             command.c_str());
+    const std::string start = "gossiplab-cli run healthy-cluster --set protocol.id=downpour";
+    QCOMPARE(commandOf({"protocol.id=downpour"}), start);
+    QCOMPARE(commandOf({"protocol.id=downpour", "training.learning_rate=0.05"}),
+             start + " --set training.learning_rate=0.05");
 }
 
 QTEST_GUILESS_MAIN(TestScenarioFields)

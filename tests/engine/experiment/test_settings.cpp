@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/run/scenario/keys/keys.h"
+#include "tests/support/comparisons.h"
+#include "tests/support/random_settings.h"
+#include "tests/support/run_files.h"
+#include "tests/support/seeds.h"
+
+#include <QTest>
+
+namespace test_settings {
+
+using namespace gossip;
+using namespace gossip::test;
+using scenario::Json;
+
+/// Tests that a setting means the same wherever it is given.
+class TestSettings : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aFileASettingAndAComparisonAgree();
+    void aWrittenFileRepeatsTheRunAndTheComparison();
+    void theRuleDecidesEachValue();
+    void noParameterPassesBetweenAnyTwoProtocols();
+    void aProtocolGetsItsParametersBack();
+    void theOrderOfSettingsDoesNotMatter();
+    void aComparisonSaysWhichTuningItReplaces();
+    void aComparisonSaysWhichVariantsIgnoreASetting();
+    void aPlanOfVersion2StillDescribesItsRuns();
+    void aSpelledOutDeliveryDoesNotReachTheRivals();
+    void theOldSpellingsStillLoad();
+    void malformedSectionsAreRefused();
+};
+
+/// Returns the comparison of \p protocols on the scenario \p json, with its limits unchanged.
+Result<ExperimentPlan> comparisonOf(const std::string& json, const Json& protocols, const Settings& settings = {})
+{
+    const Json file{{"scenario", Json::parse(json)},
+                    {"set", settings},
+                    {"protocols", protocols},
+                    {"seeds", {scenarioFrom(json).seed}},
+                    {"equal", "epochs"}};
+    return readComparison(file.dump(), ".");
+}
+
+std::string notesOf(const ExperimentPlan& plan)
+{
+    std::string text;
+    for (const LocalizedText& note : plan.notes) {
+        text += note.str() + "\n";
+    }
+    return text;
+}
+
+void TestSettings::aFileASettingAndAComparisonAgree()
+{
+    for (int seed = 0; seed < 20 * seeds(20); ++seed) {
+        const RandomSettings drawn(seed);
+        const std::string expected = toJson(scenarioFrom(drawn.editedFile()));
+        QCOMPARE(toJson(scenarioFrom(drawn.file, drawn.all())), expected);
+        const Result<ExperimentPlan> plan = comparisonOf(drawn.file, {drawn.protocol}, drawn.values);
+        QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
+        QCOMPARE(toJson(plan->firstScenario), expected);
+    }
+}
+
+void TestSettings::aWrittenFileRepeatsTheRunAndTheComparison()
+{
+    for (int seed = 0; seed < 5 * seeds(20); ++seed) {
+        const RandomSettings drawn(seed);
+        const ScenarioDocument document = documentFrom(drawn.file, drawn.all());
+        const ScenarioDocument written = documentFrom(document.fileText());
+        QVERIFY(refuseUnusedChoices(unusedSettings(written.scenario()), written.json(), {}));
+        QCOMPARE(toEffectiveJson(written.scenario()), toEffectiveJson(document.scenario()));
+        QCOMPARE(written.fileText(), document.fileText());
+        for (const ProtocolInfo& rival : protocols()) {
+            const Result<ExperimentPlan> before = comparisonOf(document.json(), {rival.id});
+            const Result<ExperimentPlan> after = comparisonOf(written.json(), {rival.id});
+            QCOMPARE(bool(after), bool(before));
+            if (before) {
+                QCOMPARE(toEffectiveJson(after->firstScenario), toEffectiveJson(before->firstScenario));
+            }
+        }
+    }
+}
+
+void TestSettings::theRuleDecidesEachValue()
+{
+    const char* json = R"({"training": {"learning_rate": 0.2, "momentum": 0.3}, "protocol": {"id": "downpour"},
+        "protocol_overrides": {"downpour": {"learning_rate": 0.005, "tau": 7}, "easgd": {"learning_rate": 0.4}}})";
+    const ScenarioDocument file = documentFrom(json);
+    QCOMPARE(file.scenario().training.batch, 32);
+    QCOMPARE(file.scenario().training.momentum, 0.3);
+    QCOMPARE(file.scenario().training.learningRate, 0.005);
+    QCOMPARE(file.scenario().protocol.parameters.at("tau"), 7.0);
+    QCOMPARE(file.with({"protocol.id=gosgd"})->scenario().training.learningRate, 0.2);
+
+    const ScenarioDocument set = *file.with({"training.learning_rate=0.1", "protocol.tau=1"});  // Both are defaults.
+    QCOMPARE(set.scenario().training.learningRate, 0.1);
+    QCOMPARE(set.scenario().protocol.parameters.at("tau"), 1.0);
+    QCOMPARE(set.with({"protocol.id=easgd"})->scenario().training.learningRate, 0.1);
+    QCOMPARE(file.with({R"(training={"learning_rate": 0.3})"})->scenario().training.learningRate, 0.3);
+}
+
+void TestSettings::noParameterPassesBetweenAnyTwoProtocols()
+{
+    for (const ProtocolInfo& from : protocols()) {
+        Settings settings{"protocol.id=" + from.id, "protocol.timeout_s=7"};
+        for (const ParameterInfo& parameter : from.parameters) {
+            if (parameter.choices.empty()) {
+                settings.push_back("protocol." + parameter.key + "=" + Json(parameter.maximum).dump());
+            }
+        }
+        const ScenarioDocument edited = documentFrom(R"({"training": {"batch": 1}})", settings);
+        for (const ProtocolInfo& to : protocols()) {
+            const Scenario plain = scenarioFrom(R"({"training": {"batch": 1}})", {"protocol.id=" + to.id});
+            QCOMPARE(toJson(edited.with({"protocol.id=" + to.id})->scenario()) == toJson(plain), &to != &from);
+        }
+    }
+}
+
+void TestSettings::aProtocolGetsItsParametersBack()
+{
+    const ScenarioDocument easgd = documentFrom(R"({"protocol": {"id": "easgd", "tau": 7, "timeout_s": 3}})");
+    const ScenarioDocument other = *easgd.with({"protocol.id=local-sgd", "protocol.tau=2"});
+    QCOMPARE(toJson(other.with({"protocol.id=easgd"})->scenario()), toJson(easgd.scenario()));
+}
+
+void TestSettings::theOrderOfSettingsDoesNotMatter()
+{
+    Settings settings{"protocol.id=local-sgd", "protocol.tau=3",  "protocol_overrides.local-sgd.momentum=0.2",
+                      "training.momentum=0.5", "workers.count=2", "workers.names=[a,b]"};
+    do {
+        const Scenario s = scenarioFrom(R"({"workers": {"count": 3, "speed": [1, 2, 3]}})", settings);
+        QCOMPARE(s.protocol.parameters.at("tau"), 3.0);
+        QCOMPARE(s.training.momentum, 0.2);
+        QCOMPARE(s.workers.speed, (std::vector{1.0, 2.0}));
+        QCOMPARE(s.workerName(1), std::string("b"));
+    } while (std::ranges::next_permutation(settings).found);
+}
+
+void TestSettings::aComparisonSaysWhichTuningItReplaces()
+{
+    const ScenarioDocument tuned = documentFrom(kSmallScenario, {"protocol_overrides.easgd.learning_rate=0.01"});
+    const std::string expected = "EASGD does not run with its tuned values of: Learning rate.\n";
+    QCOMPARE(notesOf(*comparisonOf(tuned.json(), {"gosgd", "easgd"})), std::string());
+    const ExperimentPlan set = *comparisonOf(tuned.json(), {"gosgd", "easgd"}, {"training.learning_rate=0.2"});
+    QCOMPARE(notesOf(set), expected);
+    QCOMPARE(notesOf(planOf(experimentJson(set, "."))), expected);
+
+    const ScenarioDocument simulated = *tuned.with({"clock=simulated"});
+    QCOMPARE(
+        notesOf(*planComparison(
+            {.scenario = simulated, .protocols = {"easgd"}, .vary = {{"training.learning_rate", {"0.1", "0.2"}}}})),
+        expected);
+    QCOMPARE(
+        notesOf(*planComparison(
+            {.scenario = *simulated.with({"training.learning_rate=0.2"}), .protocols = {"easgd"}, .original = tuned})),
+        expected);
+}
+
+void TestSettings::aComparisonSaysWhichVariantsIgnoreASetting()
+{
+    const ExperimentPlan plan =
+        planOf(smallComparison(R"("protocols": ["gosgd", "allreduce"], "vary": {"topology.id": ["ring", "star"]})"));
+    QCOMPARE(plan.arms.size(), std::size_t(3));
+    QCOMPARE(notesOf(plan), std::string("All-reduce SGD does not use: Topology.\n"));
+    QCOMPARE(notesOf(planOf(experimentJson(plan, "."))), notesOf(plan));
+    QCOMPARE(notesOf(planOf(smallComparison(R"("protocols": ["gosgd", "easgd"], "set": ["protocol.tau=3"])"))),
+             std::string("GoSGD does not use: Local steps τ.\n"));
+    QCOMPARE(notesOf(planOf(smallComparison(
+                 R"("set": ["training.momentum=0.5"], "vary": {"training.optimizer": ["sgd", "adamw"]})"))),
+             std::string("Some variants of GoSGD do not use: Momentum.\n"));
+}
+
+void TestSettings::aPlanOfVersion2StillDescribesItsRuns()
+{
+    const ExperimentPlan plan = planOf(smallComparison(R"("experiment": "comparison", "arms": [
+        {"set": {"protocol.id": "gosgd-rr"}}, {"set": {"protocol.id": "allreduce", "topology.id": "ring"}},
+        {"set": {"protocol.id": "allreduce", "topology.id": "complete"}}])"));
+    QCOMPARE(plan.firstScenario.protocol.parameters.at("probability"), 0.2);
+    QCOMPARE(plan.arms.size(), std::size_t(3));
+    QCOMPARE(planOf(experimentJson(plan, ".")).specification, plan.specification);
+}
+
+void TestSettings::aSpelledOutDeliveryDoesNotReachTheRivals()
+{
+    const auto deliveryOfRival = [](const std::string& json) {
+        return scenarioFrom(json, {"protocol.id=allreduce"}).network.delivery;
+    };
+    QVERIFY(deliveryOfRival(toJson(Scenario())) == Delivery::protocolDefault);
+    QVERIFY(deliveryOfRival(ScenarioDocument().fileText()) == Delivery::protocolDefault);
+    QVERIFY(deliveryOfRival(R"({"network": {"delivery": "best-effort"}})") == Delivery::bestEffort);
+}
+
+void TestSettings::theOldSpellingsStillLoad()
+{
+    const char* old = R"({"dataset": {"path": "images", "import": {"colour": "grey"}}})";
+    QVERIFY(scenarioFrom(old).dataset.import.color == ImportColor::gray);
+    QVERIFY(scenarioFrom(old, {"dataset.import.color=rgb"}).dataset.import.color == ImportColor::rgb);
+    QVERIFY(scenarioFrom("{}", {"dataset.import.colour=grey"}).dataset.import.color == ImportColor::gray);
+    QVERIFY(documentFrom(old).fileText().find(R"("color": "gray")") != std::string::npos);
+}
+
+void TestSettings::malformedSectionsAreRefused()
+{
+    for (const char* json :
+         {R"({"protocol": 1})", R"({"network": []})", R"({"protocol_overrides": 1})",
+          R"({"protocol_overrides": {"easgd": []}})", R"({"topology": 1})", R"({"protocol": {"probability": "x"}})"}) {
+        QVERIFY2(!parseScenario(json, {"protocol.id=downpour", "protocol.tau=1", "topology.id=ring"}), json);
+    }
+}
+
+QTEST_GUILESS_MAIN(TestSettings)
+
+}  // namespace test_settings
+
+#include "test_settings.moc"
