@@ -50,6 +50,9 @@ double roundedToDigits(double value, int digits);
 /// \param data  Null for workloads without data.
 Result<double> rateForTraffic(Scenario scenario, const DatasetPtr& data, double budget);
 
+/// Returns the name of a variant in all results, such as "GoSGD, Message loss 10 %".
+LocalizedText variantName(const ExperimentPlan& plan, const Arm& variant);
+
 /// Returns a JSON value as it is shown in tables: strings lose their quotation marks.
 std::string unquoted(const std::string& json);
 

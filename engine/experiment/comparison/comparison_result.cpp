@@ -12,6 +12,8 @@
 #include <algorithm>
 #include <cmath>
 #include <functional>
+#include <map>
+#include <set>
 #include <utility>
 
 namespace gossip {
@@ -190,8 +192,7 @@ ArmResult measureArm(const ExperimentOutcome& outcome, const ChosenTrials& chose
     result.firstRun = plan.runs[chosen.runs.front()];
     result.arm = plan.arms[result.firstRun.arm];
     result.series = seriesName(plan, result.arm);
-    result.name = result.arm.trafficBudget > 0.0 ? joinedName(result.series, formatBytes(result.arm.trafficBudget))
-                                                 : result.series;
+    result.name = experiment::variantName(plan, result.arm);
     ArmRows rows;
     for (const TrialResult& row : outcome.rows) {
         if (std::ranges::count(chosen.runs, row.run) > 0) {
@@ -220,25 +221,55 @@ ArmResult measureArm(const ExperimentOutcome& outcome, const ChosenTrials& chose
     return result;
 }
 
-/// Returns the arms that compete, the best first. With traffic budgets, only those with the largest budget do.
+/// Returns the network settings of \p variant by key, as far as they are not the scenario's.
+std::map<std::string, std::string> networkOf(const ExperimentPlan& plan, const Arm& variant)
+{
+    std::map<std::string, std::string> settings;
+    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+        if (plan.keys[i].starts_with("network.") && !variant.values[i].empty()) {
+            settings[plan.keys[i]] = variant.values[i];
+        }
+    }
+    return settings;
+}
+
+LocalizedText networkName(const ExperimentPlan& plan, const Arm& variant)
+{
+    LocalizedText name;
+    for (const auto& [key, value] : networkOf(plan, variant)) {
+        name = joinedName(name, LocalizedText{"%1 %2", {settingLabel(variant.protocol, key), valueLabel(key, value)}});
+    }
+    return name.text.empty() ? LocalizedText{GOSSIP_TEXT("on the scenario's network"), {}} : name;
+}
+
+/// Returns true if there are several protocols and several networks, and each protocol runs on each network.
+bool crossesProtocolsWithNetworks(const ExperimentPlan& plan)
+{
+    std::map<std::map<std::string, std::string>, std::set<std::string>> protocolsByNetwork;
+    for (const Arm& variant : plan.arms) {
+        protocolsByNetwork[networkOf(plan, variant)].insert(variant.protocol);
+    }
+    return plan.protocols.size() > 1 && protocolsByNetwork.size() > 1 &&
+           std::ranges::all_of(protocolsByNetwork,
+                               [&](const auto& each) { return each.second.size() == plan.protocols.size(); });
+}
+
+/// Returns the arms that compete, the best first: those with a result and the largest traffic budget. If the protocols
+/// meet on several networks, only those on the last one do, because the best network would win otherwise.
 std::vector<std::size_t> rankedArms(const ComparisonResult& result)
 {
-    const double budget = std::ranges::max(result.plan.arms, {}, &Arm::trafficBudget).trafficBudget;
-    // Protocols on different networks are no rivals, so only those on the last one compete.
-    const auto isOnLastNetwork = [&plan = result.plan](const Arm& arm) {
-        for (std::size_t key = 0; plan.arms.size() > plan.protocols.size() && key < plan.keys.size(); ++key) {
-            if (plan.keys[key].starts_with("network.") && arm.values[key] != plan.arms.back().values[key]) {
-                return plan.protocols.size() == 1;
-            }
-        }
-        return true;
-    };
     std::vector<std::size_t> order;
+    double budget = 0.0;
     for (std::size_t i = 0; i < result.arms.size(); ++i) {
-        if (result.measureOf(result.arms[i]) && result.arms[i].arm.trafficBudget == budget &&
-            isOnLastNetwork(result.arms[i].arm)) {
+        if (result.measureOf(result.arms[i])) {
             order.push_back(i);
+            budget = std::max(budget, result.arms[i].arm.trafficBudget);
         }
+    }
+    std::erase_if(order, [&](std::size_t i) { return result.arms[i].arm.trafficBudget != budget; });
+    if (!order.empty() && crossesProtocolsWithNetworks(result.plan)) {
+        const auto last = networkOf(result.plan, result.arms[order.back()].arm);
+        std::erase_if(order, [&](std::size_t i) { return networkOf(result.plan, result.arms[i].arm) != last; });
     }
     std::ranges::stable_sort(order, {}, [&result](std::size_t i) {
         const ArmResult& arm = result.arms[i];
@@ -300,16 +331,21 @@ LocalizedText timeLead(const ComparisonResult& result, const std::vector<ArmEvid
                : lead;
 }
 
+/// Names the measure, and whatever has kept other variants from competing.
 LocalizedText verdictSubject(const ComparisonResult& result)
 {
     const Scenario& scenario = result.plan.firstScenario;
-    const LocalizedText measure =
+    LocalizedText measure =
         result.ranksByTime
             ? LocalizedText{GOSSIP_TEXT("Time to %1"), {formatCompactPercent(scenario.effectiveTargetAccuracy())}}
             : LocalizedText{result.isTraining() ? metricTitle(scenario.evaluation.metric)
                                                 : GOSSIP_TEXT("Consensus distance"),
                             {}};
-    const double budget = result.arms[*result.leader].arm.trafficBudget;
+    const Arm& leader = result.arms[*result.leader].arm;
+    if (crossesProtocolsWithNetworks(result.plan)) {
+        measure = {GOSSIP_TEXT("%1 (%2)"), {measure, networkName(result.plan, leader)}};
+    }
+    const double budget = leader.trafficBudget;
     return budget > 0.0 ? LocalizedText{GOSSIP_TEXT("%1 at %2 of traffic"), {measure, formatBytes(budget)}} : measure;
 }
 
@@ -415,6 +451,12 @@ scenario::Json armRowJson(const ExperimentPlan& plan, const ArmResult& result)
 }
 
 }  // namespace
+
+LocalizedText experiment::variantName(const ExperimentPlan& plan, const Arm& variant)
+{
+    const LocalizedText series = seriesName(plan, variant);
+    return variant.trafficBudget > 0.0 ? joinedName(series, formatBytes(variant.trafficBudget)) : series;
+}
 
 bool ComparisonResult::matchesTraffic() const
 {

@@ -2,6 +2,7 @@
 #include "datasets/catalog/catalog.h"
 #include "engine/experiment/comparison/comparison_result.h"
 #include "engine/run/folder/predictions.h"
+#include "tests/support/comparisons.h"
 #include "tests/support/digit_runs.h"
 
 #include <QtTest>
@@ -37,15 +38,14 @@ ComparisonResult compared(const ComparisonRequest& request)
     return comparisonResult(*run(request, dir), dir.path().toStdString());
 }
 
-/// Returns the verdict on perfect models with these times to the target, by seed. 0 means not within the 10 s.
-QString verdictOn(const std::vector<double>& gossip, const std::vector<double>& rival)
+/// Returns the verdict on perfect models with these times to the target, by variant and seed. 0 means not within the
+/// 10 s, and a negative time that the run has no result.
+QString verdictOfPlan(const ExperimentPlan& plan, const std::vector<std::vector<double>>& times)
 {
     const QTemporaryDir dir;
     const std::string folder = dir.path().toStdString();
     ExperimentOutcome outcome;
-    outcome.plan = *planComparison({.scenario = documentFrom(kDigitRun, {"evaluation.goal=0.9", "stop.steps=4000"}),
-                                    .protocols = {"gosgd", "local-sgd"},
-                                    .seeds = {0, 1, 2}});
+    outcome.plan = plan;
     outcome.isComplete = true;
     for (const Trial& trial : outcome.plan.runs) {
         ModelPredictions model;
@@ -57,14 +57,23 @@ QString verdictOn(const std::vector<double>& gossip, const std::vector<double>& 
         row.protocol = trial.protocol;
         row.seed = trial.seed;
         row.messages = 1;
-        row.score = 1.0;
         for (int tenth = 0; tenth <= 100; ++tenth) {
             row.curve.push_back({.timeS = tenth / 10.0});
         }
-        const double timeS = (trial.arm == 0 ? gossip : rival)[trial.seed];
+        const double timeS = times[trial.arm][trial.seed];
+        row.score = timeS >= 0.0 ? std::optional(1.0) : std::nullopt;
         row.timeToTargetS = timeS > 0.0 ? std::optional(timeS) : std::nullopt;
     }
     return QString::fromStdString(comparisonResult(outcome, folder).verdict.str());
+}
+
+QString verdictOn(const std::vector<double>& gossip, const std::vector<double>& rival)
+{
+    return verdictOfPlan(
+        *planComparison({.scenario = documentFrom(kDigitRun, {"evaluation.goal=0.9", "stop.steps=4000"}),
+                         .protocols = {"gosgd", "local-sgd"},
+                         .seeds = {0, 1, 2}}),
+        {gossip, rival});
 }
 
 }  // namespace
@@ -74,6 +83,8 @@ class TestFairComparison : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void theVerdictLeadsWithTime();
+    void theFastestVariantLeadsInWhateverOrderTheyAreListed();
+    void aVerdictOnOneOfSeveralNetworksNamesIt();
     void allVariantsGetTheSameTime();
     void matchedTrafficAccountsForWaiting();
     void aSmallChangeOfTheBudgetKeepsTheWinner();
@@ -93,6 +104,40 @@ void TestFairComparison::theVerdictLeadsWithTime()
     QVERIFY(verdictOn({1, 1, 1}, {1.1, 1.1, 1.1}).contains("no clear winner"));  // The lead is one evaluation.
     QVERIFY(verdictOn({1, 2, 3}, {3, 2, 1}).endsWith("are equal."));
     QCOMPARE(verdictOn({0, 0, 0}, {0, 0, 0}), "Accuracy: GoSGD (100.0 %) and Local SGD (100.0 %) are equal.");
+}
+
+void TestFairComparison::theFastestVariantLeadsInWhateverOrderTheyAreListed()
+{
+    const std::array<std::string, 3> variants = {
+        R"({"name": "0", "set": {"protocol.id": "gosgd"}})", R"({"name": "1", "set": {"protocol.id": "d-psgd"}})",
+        R"({"name": "2", "set": {"protocol.id": "gosgd", "network.loss": 0.3}})"};
+    std::array<std::size_t, 3> order = {0, 1, 2};
+    do {
+        const ExperimentPlan plan = planOf(smallComparison(R"("seeds": [0], "arms": [)" + variants[order[0]] + "," +
+                                                           variants[order[1]] + "," + variants[order[2]] + "]"));
+        for (std::size_t fastest = 0; fastest < order.size(); ++fastest) {
+            std::vector<std::vector<double>> times(order.size(), {4.0});
+            times[fastest] = {2.0};
+            const QString verdict = verdictOfPlan(plan, times);
+            QVERIFY2(verdict.contains(QStringLiteral(": %1 is 2.00 times").arg(order[fastest])), qPrintable(verdict));
+        }
+    } while (std::ranges::next_permutation(order).found);
+}
+
+void TestFairComparison::aVerdictOnOneOfSeveralNetworksNamesIt()
+{
+    const ExperimentPlan plan = planOf(
+        smallComparison(R"("seeds": [0], "protocols": ["gosgd", "d-psgd"], "vary": {"network.loss": [0, 0.3]})"));
+    const auto verdictIf = [&plan](double lossyS) {
+        std::vector<std::vector<double>> times;
+        for (const auto& variant : plan.arms) {
+            times.push_back({(variant.values[0] == "0.3" ? lossyS : 1.0) * (variant.protocol == "gosgd" ? 1.0 : 2.0)});
+        }
+        return verdictOfPlan(plan, times);
+    };
+    QVERIFY2(verdictIf(3.0).startsWith("Time to 50 % (Message loss 30 %): GoSGD, Message loss 30 % is 2.00 times"),
+             qPrintable(verdictIf(3.0)));
+    QVERIFY2(verdictIf(-1.0).startsWith("Time to 50 % (Message loss 0 %): GoSGD"), qPrintable(verdictIf(-1.0)));
 }
 
 void TestFairComparison::allVariantsGetTheSameTime()
