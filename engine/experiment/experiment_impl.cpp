@@ -206,7 +206,7 @@ Result<void> Experiment::Impl::prepare()
 
 void Experiment::Impl::requestStop()
 {
-    m_isStopRequested = true;
+    m_stop.request_stop();
 }
 
 void Experiment::Impl::controlLoop()
@@ -311,7 +311,7 @@ void Experiment::Impl::executeRun(std::size_t run)
     }
     TargetAccuracyMonitor target(started->scenario());
     const auto onProgress = [&](Run& running, const RunUpdate& update) {
-        bool mustStop = m_isStopRequested;
+        bool mustStop = false;
         {
             const Lock lock(m_mutex);
             TrialResult& row = m_active[run];
@@ -321,13 +321,13 @@ void Experiment::Impl::executeRun(std::size_t run)
             row.messages = update.status.messagesSent;
             row.bytesSent = double(update.status.bytesSent);
             row.progress = shareDone(running.scenario().stop, update.status);
-            mustStop = mustStop || m_failure.has_value();
+            mustStop = m_failure.has_value();
         }
         if (mustStop) {
             running.requestStop();
         }
     };
-    recordResult(run, experiment::runToEnd(std::move(started), onProgress));
+    recordResult(run, experiment::runToEnd(std::move(started), onProgress, m_stop.get_token()));
 }
 
 /// Reads the row from the run's folder, exactly as a resumed experiment would.
@@ -353,7 +353,7 @@ void Experiment::Impl::recordResult(std::size_t run, const Summary& summary)
 void Experiment::Impl::recordProblem(std::size_t run, const Error& reason)
 {
     const Lock lock(m_mutex);
-    if (!m_isStopRequested) {  // A stop request also aborts loading, which is not a problem of the run.
+    if (!m_stop.stop_requested()) {  // A stop request also aborts loading, which is not a problem of the run.
         m_problems.push_back({m_plan->runs[run].name, reason.message});
     }
 }

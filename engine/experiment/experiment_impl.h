@@ -10,9 +10,9 @@
 #include "engine/run/run.h"
 
 #include <algorithm>
-#include <atomic>
 #include <chrono>
 #include <map>
+#include <stop_token>
 #include <thread>
 #include <utility>
 
@@ -59,7 +59,7 @@ struct Experiment::Impl {
     [[nodiscard]] bool mayStartRuns() const
     {
         const Lock lock(m_mutex);
-        return !m_isStopRequested && !m_failure && !m_waiting.empty();
+        return !m_stop.stop_requested() && !m_failure && !m_waiting.empty();
     }
     std::unique_ptr<Run> startRun(std::size_t run);
     void executeRun(std::size_t run);
@@ -92,7 +92,7 @@ struct Experiment::Impl {
     int m_threads = 1;           // Training threads per run.
     bool m_hasNewSeeds = false;  // True if the plan in the folder is to be replaced.
     experiment::DatasetCache m_datasetCache;
-    std::atomic<bool> m_isStopRequested{false};
+    std::stop_source m_stop;
 
     Mutex m_folderMutex;  // Serializes claims, reading rows and writing tables. It is taken before m_mutex.
     experiment::RowReader m_rowReader GOSSIP_GUARDED_BY(m_folderMutex);

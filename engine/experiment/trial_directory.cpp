@@ -126,22 +126,23 @@ Result<std::vector<TrialResult>> readFinishedRows(const ExperimentPlan& plan, st
     return rows;
 }
 
-Summary runToEnd(std::unique_ptr<Run> run, const std::function<void(Run&, const RunUpdate&)>& onProgress)
+Summary runToEnd(std::unique_ptr<Run> run, const std::function<void(Run&, const RunUpdate&)>& onProgress,
+                 const std::stop_token& stop)
 {
+    const std::unique_ptr<Run> owned = std::move(run);
+    const std::stop_callback onStop(stop, [&owned] { owned->requestStop(); });
     double untilS = 0.0;
     double slice = kFirstTrialSliceS;
     for (bool isRunning = true; isRunning;) {
         RunUpdate update;
-        run->drain(update);
-        onProgress(*run, update);
+        owned->drain(update);
+        onProgress(*owned, update);
         untilS = std::max(untilS, update.status.timeS) + slice;  // A resumed run does not start at time 0.
         const Steady::time_point began = Steady::now();
-        isRunning = run->runUntil(untilS);
+        isRunning = owned->runUntil(untilS);
         slice *= std::clamp(kProgressIntervalS / std::max(secondsSince(began), 1e-6), 0.5, 2.0);
     }
-    Summary summary = run->wait();
-    run.reset();
-    return summary;
+    return owned->wait();
 }
 
 }  // namespace gossip::experiment

@@ -10,6 +10,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <stop_token>
 #include <string>
 #include <vector>
 
@@ -51,7 +52,9 @@ Result<std::vector<TrialResult>> readFinishedRows(const ExperimentPlan& plan, st
                                                   const std::string& folder);
 
 /// Advances a run that was started with a horizon of 0 until it has ended and released its folder.
-/// \param onProgress  Called at the start and then about ten times a second.
-Summary runToEnd(std::unique_ptr<Run> run, const std::function<void(Run&, const RunUpdate&)>& onProgress);
+/// \param onProgress  Called at the start and then about ten times a second, until the final evaluation begins.
+/// \param stop  Stops the run at once, also during that evaluation.
+Summary runToEnd(std::unique_ptr<Run> run, const std::function<void(Run&, const RunUpdate&)>& onProgress,
+                 const std::stop_token& stop = {});
 
 }  // namespace gossip::experiment

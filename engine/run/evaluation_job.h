@@ -32,6 +32,8 @@ public:
     std::size_t add(FlatArray parameters, const EvaluateOptions& options);
     /// Processes one chunk. Returns false if no chunk is left.
     bool runChunk(nn::ExecutionSlot& slot);
+    /// Discards the chunks that have not begun. The job then has no result.
+    void cancel() { m_next = m_chunks.size(); }
     [[nodiscard]] bool isDone() const { return m_chunksDone.load() == m_chunks.size(); }
     [[nodiscard]] double shareDone() const { return double(m_chunksDone.load()) / double(m_chunks.size()); }
     /// Returns true if, \p passedS after its start, the job must speed up to finish well before the next evaluation is

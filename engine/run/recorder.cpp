@@ -164,15 +164,15 @@ void Recorder::scheduleEvaluation(const MetricsRow& latest)
     m_nextEvaluationS = nextMultiple(latest.timeS, evaluationIntervalS(m_scenario, latest, m_lastCostS));
 }
 
-std::pair<Record, FinalModels> Recorder::finish(std::optional<FlatArray> outputModel,
-                                                const std::optional<RemoteSnapshot>& remote)
+std::pair<Record, FinalModels> Recorder::finish(const std::optional<FlatArray>& outputModel,
+                                                const std::optional<RemoteSnapshot>& remote,
+                                                const std::atomic<bool>& isStopped)
 {
     constexpr double kAfterAllS = 1e-9;  // One tick later, as for commands: each instant has at most one record.
     const double nowS = m_scheduler.now();
     const bool isTaken = nowS <= m_lastRecordS && !m_net && !isDistributed();
     if (!isTaken) {
-        takeRecord(nowS > m_lastRecordS ? nowS : m_lastRecordS + kAfterAllS, Scope::whole, remote,
-                   std::move(outputModel));
+        takeFinalRecord(nowS > m_lastRecordS ? nowS : m_lastRecordS + kAfterAllS, outputModel, remote, isStopped);
     }
     publish(true);
     if (isTaken) {  // The record may come from the files of a run killed at its end, which lack waiting times.
@@ -182,6 +182,29 @@ std::pair<Record, FinalModels> Recorder::finish(std::optional<FlatArray> outputM
         }
     }
     return {*m_lastRecord, std::move(m_finalModels)};
+}
+
+void Recorder::takeFinalRecord(double nowS, const std::optional<FlatArray>& outputModel,
+                               const std::optional<RemoteSnapshot>& remote, const std::atomic<bool>& isStopped)
+{
+    // The PCs of a distributed run report their tests to each other, so these must be complete.
+    const auto samples = std::size_t(m_scenario.evaluation.samples);
+    const bool mayBeBrief =
+        m_net && !isDistributed() &&
+        (std::size_t(m_group.workers()) > kMaxScoredWorkers ||
+         (samples > 0 && samples < std::max(m_data->testOrder.size(), m_data->validationOrder.size())));
+    takeRecord(nowS, mayBeBrief && isStopped ? Scope::brief : Scope::whole, remote, outputModel);
+    const std::shared_ptr<EvaluationJob> job = m_pending.back().job;
+    while (mayBeBrief && m_pending.back().scope == Scope::whole && job && !job->isDone()) {
+        m_scheduler.runPendingWork();
+        if (isStopped) {
+            job->cancel();
+            Record first = std::move(m_pending.back().record);  // Only it has the means since the previous record.
+            m_pending.pop_back();
+            takeRecord(nowS, Scope::brief, remote, outputModel);
+            m_pending.back().record = std::move(first);
+        }
+    }
 }
 
 void Recorder::resume(const std::vector<Record>& past)
@@ -285,9 +308,9 @@ void Recorder::takeRecord(double nowS, Scope scope, const std::optional<RemoteSn
 
 Recorder::PlannedModel Recorder::planModel(int worker, FlatArray parameters, PendingRecord& pending) const
 {
-    const bool isFinal = pending.scope == Scope::whole;
+    const bool isFinal = pending.isFinal();
     // The evaluation begins with one sample of each class, so this many mistakes include those on the examples.
-    EvaluateOptions options{.samples = isFinal ? 0 : m_scenario.evaluation.samples,
+    EvaluateOptions options{.samples = pending.scope == Scope::whole ? 0 : m_scenario.evaluation.samples,
                             .mistakes = worker >= 0 ? m_net->classes() : 0,
                             .probabilities = isFinal};
     PlannedModel planned{worker, pending.job->add(parameters, options)};
@@ -380,7 +403,7 @@ void Recorder::complete(PendingRecord& pending)
     const auto scored = [&](const PlannedModel& model) {
         return ScoredModel{model.worker, job.result(model.test),
                            model.validation ? job.result(*model.validation) : Evaluation(),
-                           pending.scope == Scope::whole ? job.parameters(model.test) : FlatArray()};
+                           pending.isFinal() ? job.parameters(model.test) : FlatArray()};
     };
     Record& record = pending.record;
     FinalModels models;
@@ -410,8 +433,9 @@ void Recorder::complete(PendingRecord& pending)
     if (pending.isComplete) {  // One PC cannot decide from its own workers that the run has reached the target.
         m_target.add(record);
     }
-    if (pending.scope == Scope::whole) {
+    if (pending.isFinal()) {
         m_finalModels = std::move(models);
+        m_finalModels.isBrief = pending.scope == Scope::brief;
     }
 }
 

@@ -12,6 +12,7 @@
 #include "engine/run/update_queue.h"
 
 #include <algorithm>
+#include <atomic>
 #include <deque>
 #include <memory>
 #include <utility>
@@ -50,10 +51,12 @@ public:
     /// Continues after \p past, the records up to the checkpoint, of which there must be at least one.
     void resume(const std::vector<Record>& past);
     /// Takes the final record, with an evaluation on all samples, and blocks until it is done. The worker group must
-    /// have ended.
+    /// have ended. That can take many seconds, so once \p isStopped is true, the evaluation covers only as much as one
+    /// during the run; see FinalModels::isBrief.
     /// \return The record, and the models that it scores, with their probabilities.
-    std::pair<Record, FinalModels> finish(std::optional<FlatArray> outputModel,
-                                          const std::optional<RemoteSnapshot>& remote);
+    std::pair<Record, FinalModels> finish(const std::optional<FlatArray>& outputModel,
+                                          const std::optional<RemoteSnapshot>& remote,
+                                          const std::atomic<bool>& isStopped);
     /// Returns the latest published record, or an empty one, for a run that cannot take a final record.
     [[nodiscard]] Record takeLastRecord() { return std::move(m_lastRecord).value_or(Record()); }
     /// Returns the first write error, or success if everything so far was written.
@@ -75,7 +78,8 @@ public:
     [[nodiscard]] double evaluationCpuSeconds() const { return m_evaluationCpuSeconds; }
 
 private:
-    enum class Scope { none, subset, whole };  ///< Which samples and workers an evaluation covers.
+    /// Which samples and workers an evaluation covers. The last two end a run, and `brief` covers those of `subset`.
+    enum class Scope { none, subset, brief, whole };
     /// The indices in an EvaluationJob of one model on the test set and on the validation set.
     struct PlannedModel {
         int worker = -1;
@@ -91,12 +95,16 @@ private:
         std::vector<PlannedModel> workers;
         std::optional<PlannedModel> output;
         std::optional<std::size_t> bestCandidate;  ///< The output model on the validation samples.
+
+        [[nodiscard]] bool isFinal() const { return scope == Scope::brief || scope == Scope::whole; }
     };
     [[nodiscard]] GroupSnapshot snapshotAt(double nowS);
     [[nodiscard]] double conservedMean(const GroupSnapshot& taken) const;
     [[nodiscard]] bool isDistributed() const { return m_scenario.clock == Clock::distributed; }
     void takeRecord(double nowS, Scope scope, const std::optional<RemoteSnapshot>& remote = {},
                     std::optional<FlatArray> finalOutput = {});
+    void takeFinalRecord(double nowS, const std::optional<FlatArray>& outputModel,
+                         const std::optional<RemoteSnapshot>& remote, const std::atomic<bool>& isStopped);
     void scheduleEvaluation(const MetricsRow& latest);
     [[nodiscard]] PlannedModel planModel(int worker, FlatArray parameters, PendingRecord& pending) const;
     void planOutputModel(const GroupSnapshot& snapshot, PendingRecord& pending) const;

@@ -82,6 +82,7 @@ void Run::resume()
 
 void Run::requestStop()
 {
+    m_engine->markAsStopped();
     submit(FlowCommand::stop);
     leave();  // This also applies to a member that is not allowed to issue commands.
 }

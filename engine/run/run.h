@@ -77,7 +77,7 @@ struct EvaluateOptions {
 ///
 /// Threading: all members may be called from any one controlling thread; drain(), post() and the
 /// flow controls never wait for training. Ownership: the destructor stops the run and joins its
-/// threads; it may block for up to one minibatch per thread.
+/// threads, so it blocks until the run is evaluated and written.
 class Run {
 public:
     /// Validates the scenario against the data and starts the workers. Fails if they do not fit together, or if the
@@ -93,9 +93,9 @@ public:
 
     void pause();
     void resume();
-    /// Ends the run after the steps in flight; evaluates and writes everything. Does not block.
+    /// Ends the run after the steps in flight, evaluates it briefly, and writes everything. Does not block.
     void requestStop();
-    /// Like requestStop(), but only for this process. A distributed run continues on the other nodes.
+    /// Like requestStop(), but the other nodes of a distributed run continue, and so does a final evaluation.
     void leave();
     /// Simulated clock only: limits the speed to this many virtual seconds per real second. 0, the default, means as
     /// fast as possible. With a pace, time also passes while the run is stalled.

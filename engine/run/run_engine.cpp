@@ -96,7 +96,8 @@ Result<void> RunEngine::restoreHistory(const Checkpoint& checkpoint)
     const std::string& folder = m_folder->path();
     if (m_folder->hasSummary()) {  // Without a summary, the run was killed before it wrote its results.
         const Result<RunFiles> whole = readRunFolder(folder);
-        if (whole && !whole->records.empty() && meetsStopLimits(whole->records.back().metrics)) {
+        const bool wasStopped = whole && whole->summary && whole->summary->outcome == RunState::stopped;
+        if (whole && !wasStopped && !whole->records.empty() && meetsStopLimits(whole->records.back().metrics)) {
             return error(GOSSIP_TEXT("The run in %1 is finished; to continue it, raise a stop limit"), {folder},
                          FailureKind::alreadyFinished);
         }
@@ -233,9 +234,12 @@ RunEnding RunEngine::conclude(const std::optional<RemoteSnapshot>& remote)
 {
     RunEnding ending;
     History& history = ending.history;
-    std::tie(history.final, ending.models) = m_recorder.finish(m_models.finalOutputModel(), remote);
+    std::tie(history.final, ending.models) = m_recorder.finish(m_models.finalOutputModel(), remote, m_stopRequested);
     check(m_recorder.writeStatus());
     history.end = m_scheduler->endReason();
+    if (ending.models.isBrief && history.end != EndReason::diverged) {
+        history.end = EndReason::requested;  // Without its whole evaluation, a run at its limit is not finished.
+    }
     history.stopCause = m_stopRequested ? StopCause::user : StopCause::target;
     history.failure = m_failure;
     history.target = m_recorder.target().target();
@@ -328,7 +332,7 @@ Result<void> RunEngine::writeResults(const RunEnding& ending)
     for (const auto& [name, contents] : ending.otherFiles) {
         GOSSIP_TRY(m_folder->writeFile(name, contents));
     }
-    if (m_options.writesPredictions && m_summary.score && m_summary.evaluation) {
+    if (m_options.writesPredictions && !ending.models.isBrief && m_summary.score && m_summary.evaluation) {
         GOSSIP_TRY(m_folder->writeFile(
             "predictions.csv",
             predictionsCsv(predictionsOf(ending.models, *m_setup.data->dataset, m_setup.goodClass()))));
@@ -372,7 +376,10 @@ void RunEngine::applyFlow(FlowCommand flow)
 void RunEngine::leave()
 {
     const Lock lock(m_mutex);
-    m_stopRequested = true;
+    // A run that has reached its end here is left to finish. On several PCs, the session may have asked for the end.
+    if (m_scheduler->endReason() == EndReason::none || m_setup.scenario.clock == Clock::distributed) {
+        markAsStopped();
+    }
     m_scheduler->requestStop();
     m_changed.notifyAll();
 }

@@ -68,6 +68,8 @@ public:
 
     /// \param atS  See PostedCommand::atS.
     void apply(const RunCommand& command, std::optional<double> atS = {});
+    /// Makes the run count as stopped, and its final evaluation brief, even if it is already ending by itself.
+    void markAsStopped() { m_stopRequested = true; }
     bool runUntil(double untilS);
     void setHorizon(double untilS);
     const Summary& wait();

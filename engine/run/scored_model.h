@@ -12,7 +12,7 @@
 
 namespace gossip {
 
-/// A model at the end of a run, evaluated on the whole test and validation sets.
+/// A model at the end of a run, evaluated on the whole test and validation sets unless FinalModels::isBrief.
 struct ScoredModel {
     int worker = -1;  ///< The worker that holds the model, or -1 for the output model.
     Evaluation test;
@@ -24,6 +24,8 @@ struct ScoredModel {
 struct FinalModels {
     std::vector<ScoredModel> local;     ///< Before the final averaging, ordered by worker.
     std::optional<ScoredModel> output;  ///< Unset if the workers train alone or no model is left.
+    /// True if the run was stopped, and only the samples and workers of an evaluation during the run were scored.
+    bool isBrief = false;
 
     /// Returns the model that is exported and described in detail, or null if there is none.
     [[nodiscard]] const ScoredModel* exported() const;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/summarize.h"
 
+#include "engine/core/text/format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/failure.h"
 #include "engine/run/metrics/derived_metrics.h"
@@ -56,7 +57,7 @@ void addWarnings(const RunSetup& setup, const FinalModels& models, Summary& summ
     }
 }
 
-void setOutcome(const RunSetup& setup, const History& history, Summary& summary)
+void setOutcome(const RunSetup& setup, const History& history, const FinalModels& models, Summary& summary)
 {
     const auto assign = [&summary](RunState outcome, const char* by, LocalizedText reason) {
         summary.outcome = outcome;
@@ -93,6 +94,12 @@ void setOutcome(const RunSetup& setup, const History& history, Summary& summary)
         if (history.stopCause == StopCause::left) {
             assign(RunState::stopped, "user",
                    {GOSSIP_TEXT("This PC has left the run, which was not stopped on the other PCs."), {}});
+        } else if (models.isBrief) {
+            assign(
+                RunState::stopped, "user",
+                {GOSSIP_TEXT("The run was stopped by the user. Its results are estimates from %1 of the test samples "
+                             "and %2 of the workers."),
+                 {formatCount(models.exported()->test.sampleIndices.size()), formatCount(models.local.size())}});
         } else if (history.stopCause == StopCause::user) {
             assign(RunState::stopped, "user", {GOSSIP_TEXT("The run was stopped by the user."), {}});
         } else {
@@ -176,7 +183,7 @@ Summary summarize(const RunSetup& setup, const History& history, const FinalMode
         summary.evaluatedWorker = models.output ? std::nullopt : std::optional(models.exported()->worker);
         summary.classes = classScoresOf(models, setup.classNames());
     }
-    setOutcome(setup, history, summary);
+    setOutcome(setup, history, models, summary);
     if (summary.outcome != RunState::failed) {
         summary.score = scoreOf(summary.final.metrics, setup.scenario.evaluation.metric);
         summary.validationScore = summary.final.metrics.validationScore;
