@@ -32,11 +32,11 @@ jobs=$(nproc)
 heading() { printf '\n== %s (after %d s)\n' "$*" "$SECONDS"; }
 
 # Exported models are checked with onnxruntime and OpenCV, which share no code with ours, and decoded images with
-# Pillow and tifffile. Without them those tests skip, except in CI.
+# Pillow and tifffile. The manual's example needs pandas and Matplotlib. Without them those tests skip, except in CI.
 install_onnxruntime() {
     heading "onnxruntime"
     if ! { /usr/bin/python3 -m venv build/venv && build/venv/bin/pip install --quiet -r tests/support/requirements.txt; }; then
-        echo "onnxruntime, OpenCV, Pillow and tifffile could not be installed from PyPI." >&2
+        echo "The packages in tests/support/requirements.txt could not be installed from PyPI." >&2
         [[ -z ${CI:-} ]]
     fi
 }

@@ -88,8 +88,9 @@ Result<void> experiment::writeResultFiles(const ExperimentOutcome& outcome, cons
     return writeFileIn(folder, "runs.csv", trialsCsv(outcome.plan, outcome.rows));
 }
 
-Result<void> experiment::writeComparisonFile(const ExperimentOutcome& outcome, const std::string& folder)
+Result<void> experiment::writeFinalFiles(const ExperimentOutcome& outcome, const std::string& folder)
 {
+    GOSSIP_TRY(writeCurves(outcome.plan, outcome.rows, folder));
     return writeFileIn(folder, "comparison.csv", comparisonCsv(comparisonResult(outcome, folder)));
 }
 

@@ -15,8 +15,7 @@ Result<void> writePlan(const ExperimentPlan& plan, const std::string& folder);
 /// Rewrites the files that are derived from the runs.
 Result<void> writeResultFiles(const ExperimentOutcome& outcome, const std::string& folder);
 
-/// Writes comparison.csv if the experiment is a comparison. It reads all predictions, which is too slow to repeat after
-/// every run.
-Result<void> writeComparisonFile(const ExperimentOutcome& outcome, const std::string& folder);
+/// Writes comparison.csv and curves.csv. That reads the tables of all runs, which is too slow to repeat after each one.
+Result<void> writeFinalFiles(const ExperimentOutcome& outcome, const std::string& folder);
 
 }  // namespace gossip::experiment

@@ -385,7 +385,7 @@ Result<void> Experiment::Impl::writeResults(Moment moment)
     GOSSIP_TRY(moment == Moment::afterRun ? loadRowsOfOthers() : catchUp());
     const ExperimentOutcome now = outcome();
     GOSSIP_TRY(experiment::writeResultFiles(now, m_options.folder));
-    return moment == Moment::atEnd ? experiment::writeComparisonFile(now, m_options.folder) : Result<void>();
+    return moment == Moment::atEnd ? experiment::writeFinalFiles(now, m_options.folder) : Result<void>();
 }
 
 void Experiment::Impl::failOn(const Result<void>& result)

@@ -4,8 +4,11 @@
 #include "engine/core/json/json_document.h"
 #include "engine/core/spec/enum_names.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/experiment/experiment.h"
+#include "engine/experiment/long_table.h"
 #include "engine/experiment/planning.h"
 #include "engine/run/folder/csv_builder.h"
+#include "engine/run/folder/run_tables.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/learning_check.h"
 #include "engine/run/metrics/primary_metric.h"
@@ -31,6 +34,7 @@ void takeEvaluation(TrialResult& row, const MetricsRow& metrics, Metric metric)
     row.lowestLocalScore = lowestLocalScore(metrics, metric);
     row.consensusDistance = metrics.consensusDistance;
     row.trainLoss = metrics.trainLoss;
+    row.testLoss = metrics.testLoss;
 }
 
 CurvePoint curvePointOf(const Record& record, Metric metric)
@@ -59,6 +63,46 @@ std::pair<std::string, std::optional<double>> busiestOf(const std::vector<Value>
     return {isServer ? "server" : std::to_string(replica), double(*most)};
 }
 
+/// Returns the names of the columns that identify a run, with which runs.csv and curves.csv both begin.
+io::CsvBuilder trialLabelNames(const ExperimentPlan& plan)
+{
+    io::CsvBuilder csv;
+    csv.field("run").field("variant").field("protocol").field("seed");
+    for (const std::string& key : plan.keys) {
+        csv.field(key);
+    }
+    if (plan.tunes()) {
+        csv.field("chosen").field(experiment::kLearningRateKey);
+    }
+    if (plan.searches) {
+        csv.field("exchange_rate");
+    }
+    return csv;
+}
+
+/// Returns the values of trialLabelNames() for each of \p rows.
+std::vector<io::CsvBuilder> trialLabels(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
+{
+    const std::vector<ChosenTrials> chosen = plan.tunes() ? chosenTrials(plan, rows) : std::vector<ChosenTrials>();
+    std::vector<io::CsvBuilder> labels;
+    for (const TrialResult& row : rows) {
+        const Trial& run = plan.runs[row.run];
+        io::CsvBuilder& csv = labels.emplace_back();
+        csv.field(run.name).field(experiment::variantName(plan, plan.arms[run.arm]).str());
+        csv.field(run.protocol).field(run.seed);
+        for (const std::string& value : plan.arms[run.arm].values) {
+            csv.field(experiment::unquoted(value));
+        }
+        if (plan.tunes()) {
+            csv.field(std::ranges::count(chosen[run.arm].runs, row.run)).field(run.learningRate);
+        }
+        if (plan.searches) {
+            csv.field(run.exchangeRate);
+        }
+    }
+    return labels;
+}
+
 }  // namespace
 
 std::vector<CurvePoint> curveOf(const std::vector<Record>& records, Metric metric)
@@ -73,43 +117,36 @@ std::vector<CurvePoint> curveOf(const std::vector<Record>& records, Metric metri
 
 std::string trialsCsv(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
-    io::CsvBuilder csv;
-    csv.field("run").field("protocol").field("seed");
-    for (const std::string& key : plan.keys) {
-        csv.field(key);
-    }
-    if (plan.tunes()) {
-        csv.field(experiment::kLearningRateKey);
-    }
-    if (plan.searches) {
-        csv.field("exchange_rate");
-    }
-    csv.field("outcome").field("stopped_by").field("busiest_node").field("bottleneck_node");
+    io::CsvBuilder header = trialLabelNames(plan);
+    header.field("outcome").field("stopped_by").field("busiest_node").field("bottleneck_node");
     for (const experiment::MetricColumn& column : experiment::kMetricColumns) {
-        csv.field(column.name);
+        header.field(column.name);
     }
-    csv.endLine();
-    for (const TrialResult& row : rows) {
-        const Trial& run = plan.runs[row.run];
-        csv.field(run.name).field(run.protocol).field(run.seed);
-        for (const std::string& value : plan.arms[run.arm].values) {
-            csv.field(experiment::unquoted(value));
-        }
-        if (run.learningRate) {
-            csv.field(*run.learningRate);
-        }
-        if (plan.searches) {
-            csv.field(run.exchangeRate);
-        }
+    std::string text = header.text() + '\n';
+    std::vector<io::CsvBuilder> lines = trialLabels(plan, rows);
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        const TrialResult& row = rows[i];
+        io::CsvBuilder& csv = lines[i];
         csv.field(nameOf(row.outcome)).field(row.stoppedBy).field(row.busiestReplica).field(row.bottleneckReplica);
         for (const experiment::MetricColumn& column : experiment::kMetricColumns) {
             const std::optional<double> value = column.of(row);
             const bool isCount = value && *value == std::trunc(*value) && std::abs(*value) <= scenario::kMaxSafeInteger;
             isCount ? csv.field(std::int64_t(*value)) : csv.field(value);  // Writes 1000000 instead of 1e+06.
         }
-        csv.endLine();
+        text += csv.text() + '\n';
     }
-    return csv.text();
+    return text;
+}
+
+Result<void> writeCurves(const ExperimentPlan& plan, const std::vector<TrialResult>& rows, const std::string& folder)
+{
+    const std::vector<io::CsvBuilder> labels = trialLabels(plan, rows);
+    std::vector<LabeledRun> runs;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        runs.push_back({trialFolder(folder, plan.runs[rows[i].run]), labels[i].text()});
+    }
+    return writeLongTable(folder + "/curves.csv", trialLabelNames(plan).text() + ',' + io::metricsTable().header(),
+                          io::metricsTable().fileName, runs);
 }
 
 namespace experiment {

@@ -47,7 +47,9 @@ inline constexpr std::array kMetricColumns = {
     MetricColumn{"waited_s", columnValue<&TrialResult::waitedS>},
     MetricColumn{"waited_share", columnValue<&TrialResult::waitedShare>},
     MetricColumn{"bottleneck_share", columnValue<&TrialResult::bottleneckShare>},
-    MetricColumn{"busiest_node_bytes", columnValue<&TrialResult::busiestReplicaBytes>}};
+    MetricColumn{"busiest_node_bytes", columnValue<&TrialResult::busiestReplicaBytes>},
+    MetricColumn{"train_loss", columnValue<&TrialResult::trainLoss>},
+    MetricColumn{"test_loss", columnValue<&TrialResult::testLoss>}};
 
 /// Returns a row that has no measurements yet.
 TrialResult emptyRow(const ExperimentPlan& plan, std::size_t run, TrialResult::State state);

@@ -58,6 +58,7 @@ struct TrialResult {
     std::optional<double> lowestLocalScore;
     std::optional<double> consensusDistance;
     std::optional<double> trainLoss;
+    std::optional<double> testLoss;
     std::vector<CurvePoint> curve;  ///< One point per evaluation. Of an ended run, only a comparison reads it back.
 
     // The following fields are set when the run ends.
@@ -81,6 +82,9 @@ struct TrialResult {
 /// Returns the contents of runs.csv.
 /// \param rows  In the order of the plan.
 std::string trialsCsv(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
+
+/// Writes curves.csv of the experiment in \p folder: the metrics.csv of every run in \p rows.
+Result<void> writeCurves(const ExperimentPlan& plan, const std::vector<TrialResult>& rows, const std::string& folder);
 
 /// The runs that are one arm's results. The runs that lost the tuning are not among them.
 struct ChosenTrials {

@@ -38,7 +38,7 @@ Result<ExportNotes> writeUntranslated(const std::string& folder, const std::stri
 }
 
 /// Copies the main table of the folder: the metrics of a run, or the runs of an experiment. The events of a run,
-/// without which its curves cannot be understood, go into a second file.
+/// without which its curves cannot be understood, and the curves of a comparison go into a second file.
 Result<ExportNotes> writeMainTable(const std::string& folder, const std::string& path)
 {
     constexpr std::size_t kMaxTableBytes = std::size_t{1} << 30U;
@@ -47,10 +47,12 @@ Result<ExportNotes> writeMainTable(const std::string& folder, const std::string&
         if (std::optional<std::string> table = platform::readFile(source, kMaxTableBytes)) {
             table->erase(table->rfind('\n') + 1);  // A run that was killed may have left half a line.
             GOSSIP_TRY(platform::writeFileAtomically(path, *table));
-            if (const auto events = platform::readFile(folder + "/events.csv", kMaxTableBytes)) {
-                GOSSIP_TRY(
-                    platform::writeFileAtomically(std::filesystem::path(path).replace_extension(".events.csv").string(),
-                                                  events->substr(0, events->rfind('\n') + 1)));
+            for (const std::string second : {"events.csv", "curves.csv"}) {
+                if (const auto rows = platform::readFile(folder + '/' + second, kMaxTableBytes)) {
+                    GOSSIP_TRY(
+                        platform::writeFileAtomically(std::filesystem::path(path).replace_extension(second).string(),
+                                                      rows->substr(0, rows->rfind('\n') + 1)));
+                }
             }
             return ExportNotes();
         }
@@ -62,8 +64,8 @@ const std::vector<ExporterEntry>& exporterTable()
 {
     static const std::vector<ExporterEntry> all{
         {{".xlsx", "Excel and LibreOffice: one sheet per table of the folder, with charts"}, io::writeWorkbook},
-        {{".csv", "The metrics of a run (its events go to NAME.events.csv), the runs of a comparison, or the scores of "
-                  "a study"},
+        {{".csv", "The metrics of a run (and NAME.events.csv), the runs of a comparison (and NAME.curves.csv), or the "
+                  "scores of a study"},
          writeUntranslated<writeMainTable>},
         {{".onnx", "The trained model, for any ONNX runtime; FILE.json describes it and FILE.py runs it"}, nullptr},
         {{".safetensors", "The trained model's tensors, for PyTorch and others"}, nullptr},

@@ -105,10 +105,11 @@ Result<Scenario> armScenario(const ScenarioDocument& scenario, const std::string
     return plan->firstScenario;
 }
 
-/// runs.csv, comparison.csv and every run's own CSV files, by path below the comparison folder.
+/// The comparison's tables and every run's own CSV files, by path below the comparison folder.
 CsvFiles filesOfComparison(const std::string& folder, const std::vector<std::string>& runs)
 {
     CsvFiles files{{"runs.csv", contentOf(folder + "/runs.csv")},
+                   {"curves.csv", contentOf(folder + "/curves.csv")},
                    {"comparison.csv", contentOf(folder + "/comparison.csv")}};
     for (const std::string& run : runs) {
         for (const auto& [name, content] : csvFiles(folder + "/runs/" + run)) {
@@ -200,7 +201,7 @@ void TestComparisonRuns::filesDoNotDependOnThreadsOrScheduling()
     for (const QByteArrayList& row : rows) {
         QCOMPARE(row.size(), rows[0].size());
     }
-    QCOMPARE(rows[2].mid(0, 4), (QByteArrayList{"easgd-3", "easgd", "3", "finished"}));
+    QCOMPARE(rows[2].mid(0, 5), (QByteArrayList{"easgd-3", "EASGD", "easgd", "3", "finished"}));
     QCOMPARE(rows[2][rows[0].indexOf("busiest_node")], QByteArray("server"));
     QCOMPARE(rows[4][rows[0].indexOf("bytes_sent")], QByteArray("0"));
     QCOMPARE(rowsOf(seen[0].at("comparison.csv")).size(), 5);

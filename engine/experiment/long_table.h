@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+
+#include <string>
+#include <vector>
+
+namespace gossip {
+
+/// The folder of a run, and the CSV fields that tell its rows from those of other runs.
+struct LabeledRun {
+    std::string folder;
+    std::string labels;
+};
+
+/// Writes the rows of the CSV file \p table of all \p runs to \p path, each after the labels of its run. This long
+/// format is the one that data frames expect. The runs may be in progress.
+/// \param header  The names of the labels, followed by the columns of \p table.
+Result<void> writeLongTable(const std::string& path, const std::string& header, const std::string& table,
+                            const std::vector<LabeledRun>& runs);
+
+}  // namespace gossip
