@@ -250,14 +250,19 @@ int drawLabel(int site, const SurfaceSpec& spec, SurfaceRandom& random)
     }
 }
 
-LabeledSamples makeSurfaceImages(int count, const SurfaceSpec& spec, std::uint32_t seed)
+Result<LabeledSamples> makeSurfaceImages(int count, const SurfaceSpec& spec, std::uint32_t seed,
+                                         const LoadProgress& progress)
 {
+    constexpr int kImagesPerReport = 100;
     constexpr std::array<void (*)(Plate&, SurfaceRandom&), kDefectTypeCount> kDraw{addScratch, addDent, addStain,
                                                                                    addPits};
     LabeledSamples images;
     images.pixels.reserve(std::size_t(count) * kSurfaceShape.size());
     SurfaceRandom random(seed);
     for (int i = 0; i < count; ++i) {
+        if (i % kImagesPerReport == 0 && progress && !progress(double(i) / count)) {
+            return loadCancelled();
+        }
         const int site = i % spec.sites;
         const int label = drawLabel(site, spec, random);
         Plate plate{};
@@ -284,15 +289,21 @@ std::vector<std::string> surfaceClassNames()
             GOSSIP_TEXT("pits")};
 }
 
-Dataset makeSurface(const SurfaceSpec& spec)
+Result<Dataset> makeSurface(const SurfaceSpec& spec, const LoadProgress& progress)
 {
     const int training = surfaceTrainCount(spec);
+    const double trainShare = double(training) / spec.count;
+    Result<LabeledSamples> train = makeSurfaceImages(training, spec, 1, progressSubrange(progress, 0.0, trainShare));
+    GOSSIP_TRY(train);
+    Result<LabeledSamples> test =
+        makeSurfaceImages(spec.count - training, spec, 2, progressSubrange(progress, trainShare, 1.0));
+    GOSSIP_TRY(test);
     Dataset surface;
     surface.id = "surface";
     surface.shape = kSurfaceShape;
     surface.classNames = surfaceClassNames();
-    surface.train = makeSurfaceImages(training, spec, 1);
-    surface.test = makeSurfaceImages(spec.count - training, spec, 2);
+    surface.train = std::move(*train);
+    surface.test = std::move(*test);
     for (int site = 0; site < spec.sites; ++site) {
         surface.groupNames.emplace_back(1, char('A' + site));
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/common/load_progress.h"
 #include "engine/core/spec/dataset_spec.h"
 #include "engine/learning/data/dataset.h"
 
@@ -25,6 +26,7 @@ inline int surfaceTrainCount(const SurfaceSpec& spec)
 /// either good or with a scratch, a dent, a stain or pits.
 /// The sites differ in lighting, and each mostly sees its own defect types, so the data is non-IID. Only sums, products
 /// and square roots are used, which makes the images identical on every platform.
-Dataset makeSurface(const SurfaceSpec& spec);
+/// Fails only if \p progress cancels.
+Result<Dataset> makeSurface(const SurfaceSpec& spec, const LoadProgress& progress);
 
 }  // namespace gossip::datasets

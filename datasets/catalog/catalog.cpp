@@ -259,7 +259,7 @@ constexpr std::array kBuiltInDatasets{
                    [](const DatasetSpec&, const LoadProgress&) -> Result<Dataset> { return makeDigits(); }},
     BuiltInDataset{
         "surface", describeSurface,
-        [](const DatasetSpec& spec, const LoadProgress&) -> Result<Dataset> { return makeSurface(spec.surface); },
+        [](const DatasetSpec& spec, const LoadProgress& progress) { return makeSurface(spec.surface, progress); },
         true},
     BuiltInDataset{"stripes", describeStripes,
                    [](const DatasetSpec&, const LoadProgress&) -> Result<Dataset> { return makeStripes(); }, true}};

@@ -39,6 +39,15 @@ private Q_SLOTS:
         QCOMPARE(load()->train.count(), 20U);
     }
 
+    void generatingImagesCanBeCanceledAtOnce()
+    {
+        DatasetSpec surface;
+        surface.id = "surface";
+        double canceledAt = 1.0;
+        QVERIFY(!m_loader.load(surface, [&](double share) { return (canceledAt = share) == 0.0; }));
+        QVERIFY(canceledAt < 0.1);
+    }
+
     void aRunDoesNotResumeWithOtherValidationLabels()
     {
         RunOptions options{.folder = m_dir.filePath("run").toStdString()};
