@@ -6489,6 +6489,18 @@
         <source>This protocol has a momentum of its own.</source>
         <translation>このプロトコルには専用のモーメンタムがあります。</translation>
     </message>
+    <message>
+        <source>on the scenario&apos;s network</source>
+        <translation>シナリオの通信条件</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>The run was stopped by the user. Its results are estimates from %1 of the test samples and %2 of the workers.</source>
+        <translation>実行を手動で終了しました。結果は、テストデータ%1件とワーカー%2台から求めた推定値です。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -8301,6 +8313,10 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <source>Saved to %1</source>
         <translation>%1に保存しました</translation>
     </message>
+    <message>
+        <source>In the queue: %1</source>
+        <translation>順番待ち：%1</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::ListedValuesDialog</name>
@@ -8951,10 +8967,6 @@ They are preprocessed like the training data and stay on this PC.</source>
 </context>
 <context>
     <name>gossip::ui::RunExporter</name>
-    <message>
-        <source>Another export is in progress. Try again in a moment.</source>
-        <translation>別のエクスポートを実行中です。完了してからやり直してください。</translation>
-    </message>
     <message>
         <source>This run has no trained model. Start a run that trains one.</source>
         <translation>この実行には学習済みモデルがありません。モデルを学習する実行を開始してください。</translation>

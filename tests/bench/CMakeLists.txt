@@ -20,9 +20,9 @@ endif()
 # No test runs the remaining programs, so they are built only on request.
 add_custom_target(benchmarks)
 
-# The first two need a display. The last one takes the screenshots of the manual.
+# The first three need a display. The last one takes the screenshots of the manual.
 if(GOSSIP_GUI)
-    foreach(name window_latency start_up screenshots)
+    foreach(name window_latency stop_latency start_up screenshots)
         add_executable(${name} EXCLUDE_FROM_ALL ${name}.cpp)
         add_dependencies(benchmarks ${name})
         target_link_libraries(${name} PRIVATE gossip_ui_shell Qt6::Test)

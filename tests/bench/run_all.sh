@@ -62,6 +62,7 @@ if [[ -z ${DISPLAY:-}${WAYLAND_DISPLAY:-} ]]; then
 fi
 if [[ -x $bin/start_up ]]; then
     section 'Start of the window' "${launcher[@]}" "$bin/start_up"
+    section 'Stop' "${launcher[@]}" "$bin/stop_latency"
     for workers in 64 256; do
         section "The map while all cores train, $workers workers" "${launcher[@]}" "$bin/window_latency" iid-reference "$workers"
     done

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/background_job.h"
 
+#include "engine/core/mutex.h"
 #include "engine/core/ordered_task.h"
 #include "engine/core/system/process.h"
 #include "ui/common/engine_text.h"
 
 #include <QCoreApplication>
 
+#include <atomic>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 namespace gossip::ui {
 namespace {
@@ -18,68 +21,134 @@ namespace {
 struct CallbackEvent : QEvent {
     using Callback = OrderedTask<std::function<void()>>;
 
-    explicit CallbackEvent(Callback task) : QEvent(User), callback(std::move(task)) {}
+    CallbackEvent(Callback task, bool isLast) : QEvent(User), callback(std::move(task)), isCompletion(isLast) {}
 
     Callback callback;
+    bool isCompletion;
 };
+
+std::atomic<int> pendingTasks{0};           // Those of start() that have not returned.
+std::vector<std::jthread> orphanedThreads;  // Those of destroyed jobs. Only the GUI thread uses the list.
 
 }  // namespace
 
-bool BackgroundJob::start(const Work& work)
+/// The way from a task to its job, which may be gone.
+struct BackgroundJob::Mailbox {
+    void deliver(std::function<void()> callback, bool isCompletion)
+    {
+        auto event = std::make_unique<CallbackEvent>(OrderedTask(callback ? std::move(callback) : [] {}), isCompletion);
+        if (const Lock lock(mutex); job != nullptr) {
+            QCoreApplication::postEvent(job, event.release());
+        }
+    }
+
+    Mutex mutex;
+    BackgroundJob* job GOSSIP_GUARDED_BY(mutex) = nullptr;
+};
+
+BackgroundJob::BackgroundJob(QObject* parent) : QObject(parent), m_mailbox(std::make_shared<Mailbox>())
 {
-    if (isBusy()) {
-        return false;
-    }
-    if (!startCancelable([work](const std::stop_token&) { return work(); }).isEmpty()) {
-        setBusy(true);
-        postCompletion(work());  // No thread could be created: run synchronously, which blocks the GUI.
-    }
-    return true;
+    const Lock lock(m_mailbox->mutex);
+    m_mailbox->job = this;
 }
 
-QString BackgroundJob::startCancelable(CancelableWork work)
+BackgroundJob::~BackgroundJob()
 {
-    m_thread = {};  // Stops and joins a running task.
-    QCoreApplication::removePostedEvents(this, QEvent::User);
-    try {
-        m_thread =
-            std::jthread([this, task = std::move(work)](const std::stop_token& stop) { postCompletion(task(stop)); });
-    } catch (const std::system_error&) {
-        setBusy(false);
+    if (m_stop.stop_possible()) {
+        requestStop();
+        m_thread = {};
+    } else if (m_thread.joinable()) {
+        if (orphanedThreads.empty()) {
+            qAddPostRoutine(waitForPendingWork);  // The tasks may draw with Qt, so they must end before it does.
+        }
+        if (!hasPendingWork()) {
+            orphanedThreads.clear();
+        }
+        orphanedThreads.push_back(std::move(m_thread));
+    }
+    const Lock lock(m_mailbox->mutex);
+    m_mailbox->job = nullptr;
+}
+
+void BackgroundJob::start(const Work& work)
+{
+    std::function<void()> task = [mailbox = m_mailbox, own = work]() mutable {
+        Completion completion = std::exchange(own, {})();
+        mailbox->deliver(std::move(completion), true);
+        --pendingTasks;
+    };
+    ++pendingTasks;
+    if (!launch(task)) {
+        task();  // This blocks the GUI, which is better than losing a file.
+    }
+    if (++m_unfinished == 1) {
+        Q_EMIT busyChanged(true);
+    }
+}
+
+QString BackgroundJob::startCancelable(const CancelableWork& work)
+{
+    requestStop();
+    m_stop = {};
+    m_replaced = m_unfinished;
+    if (!launch([mailbox = m_mailbox, own = work, stop = m_stop.get_token()]() mutable {
+            Completion completion = std::exchange(own, {})(stop);
+            mailbox->deliver(std::move(completion), true);
+        })) {
         return engineText(gossip::threadLimitError());
     }
-    setBusy(true);
+    if (++m_unfinished == 1) {
+        Q_EMIT busyChanged(true);
+    }
     return {};
 }
 
-void BackgroundJob::post(std::function<void()> callback)
+/// Returns false, after the earlier tasks have ended, if no thread can be created.
+bool BackgroundJob::launch(const std::function<void()>& task)
+try {
+    m_thread = std::jthread([task, earlier = std::move(m_thread)]() mutable {
+        earlier = {};
+        task();
+    });
+    return true;
+} catch (const std::system_error&) {
+    return false;
+}
+
+void BackgroundJob::post(std::function<void()> callback) const
 {
-    QCoreApplication::postEvent(this, new CallbackEvent(OrderedTask(std::move(callback))));
+    m_mailbox->deliver(std::move(callback), false);
+}
+
+std::function<void(std::function<void()>)> BackgroundJob::poster() const
+{
+    return [mailbox = m_mailbox](std::function<void()> callback) { mailbox->deliver(std::move(callback), false); };
+}
+
+bool BackgroundJob::hasPendingWork()
+{
+    return pendingTasks > 0;
+}
+
+void BackgroundJob::waitForPendingWork()
+{
+    orphanedThreads.clear();
 }
 
 void BackgroundJob::customEvent(QEvent* event)
 {
-    static_cast<CallbackEvent*>(event)->callback();
-}
-
-void BackgroundJob::setBusy(bool busy)
-{
-    if (std::exchange(m_isBusy, busy) != busy) {
-        Q_EMIT busyChanged(busy);
+    const auto& delivery = *static_cast<CallbackEvent*>(event);
+    const bool isWanted = m_replaced == 0;
+    if (delivery.isCompletion) {
+        m_replaced -= isWanted ? 0 : 1;
+        if (--m_unfinished == 0) {
+            m_thread = {};  // The task has returned and released its captures, so this does not block.
+            Q_EMIT busyChanged(false);
+        }
     }
-}
-
-void BackgroundJob::postCompletion(Completion completion)
-{
-    post([this, complete = std::move(completion)] {
-        if (m_thread.joinable()) {
-            m_thread.join();
-        }
-        setBusy(false);
-        if (complete) {
-            complete();
-        }
-    });
+    if (isWanted) {
+        delivery.callback();
+    }
 }
 
 }  // namespace gossip::ui

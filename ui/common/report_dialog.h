@@ -60,7 +60,7 @@ private:
     QPushButton* m_saveButton;  ///< Saves the report without asking for a path.
     QPushButton* m_openButton;
     QTimer m_progressDelay;  ///< Delays the progress bar, so that it does not flash for quick reports.
-    BackgroundJob m_job;     // Declared last, so that its task ends before the other members are destroyed.
+    BackgroundJob m_job;
 };
 
 }  // namespace gossip::ui

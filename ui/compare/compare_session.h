@@ -38,9 +38,9 @@ public:
     [[nodiscard]] const QString& folder() const { return m_resultFolder; }  ///< The folder of result().
 
     /// Saves result() in the format that the extension of \p path names: the report as .pdf, the chart as .png or .svg,
-    /// or the numbers as .csv or .xlsx. Does nothing unless canExport().
+    /// or the numbers as .csv or .xlsx. It is queued behind earlier exports. Does nothing unless canExport().
     void exportTo(const QString& path);
-    [[nodiscard]] bool canExport() const { return m_result && !isActive() && !isExporting(); }
+    [[nodiscard]] bool canExport() const { return m_result && !isActive(); }
     [[nodiscard]] bool isExporting() const { return m_export.isBusy(); }
 
 Q_SIGNALS:

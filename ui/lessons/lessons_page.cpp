@@ -19,6 +19,8 @@
 #include <QFileDialog>
 #include <QPushButton>
 
+#include <utility>
+
 namespace gossip::ui {
 
 namespace {
@@ -124,13 +126,10 @@ QLayout* LessonsPage::makeLessonRow(int number, const Lesson& lesson)
         button->setAccessibleName(tr("%1: %2").arg(text, title));
         connect(button, &QPushButton::clicked, this, std::move(action));
         row->addWidget(button);
-        return button;
     };
     for (const Sheet sheet : {Sheet::worksheet, Sheet::answerKey}) {
-        const QPushButton* save = addButton(sheet == Sheet::worksheet ? tr("Worksheet") : tr("Answer key"), "link",
-                                            [this, lesson, sheet] { saveSheet(lesson, sheet); });
-        connect(&m_job, &BackgroundJob::busyChanged, save,
-                &QWidget::setDisabled);  // A second PDF would cancel the first.
+        addButton(sheet == Sheet::worksheet ? tr("Worksheet") : tr("Answer key"), "link",
+                  [this, lesson, sheet] { saveSheet(lesson, sheet); });
     }
     addButton(tr("Start lesson"), "", [this, lesson] { m_session.begin(lesson); });
     return row;
@@ -145,7 +144,7 @@ QLayout* LessonsPage::makeStatusRow()
     auto* cancel = new QPushButton(tr("Cancel"));
     cancel->hide();
     connect(openButton, &QPushButton::clicked, this, &LessonsPage::openFolder);
-    connect(cancel, &QPushButton::clicked, &m_job, &BackgroundJob::requestStop);
+    connect(cancel, &QPushButton::clicked, this, [this] { std::exchange(m_cancel, {}).request_stop(); });
     connect(&m_job, &BackgroundJob::busyChanged, cancel, &QWidget::setVisible);
     auto* row = new QHBoxLayout;
     row->setContentsMargins(12, 6, 12, 6);
@@ -180,29 +179,40 @@ void LessonsPage::saveSheet(const Lesson& lesson, Sheet sheet)
     if (path.isEmpty()) {
         return;
     }
-    const auto showProgress = [this](double share) {
-        showStatus(tr("Preparing the PDF… %1").arg(percentText(share, 0)));
-    };
-    showProgress(0.0);
-    const QString failure =
-        m_job.startCancelable([this, lesson, isKey, language, path, showProgress](const std::stop_token& stop) {
-            AnswerOptions options;
-            options.stop = stop;
-            options.progress = [this, showProgress](double share) { m_job.post(std::bind_front(showProgress, share)); };
-            const Result<void> written =
-                isKey ? writeAnswerKey(lesson, path.toStdString(), language, options)
-                      : writeReport(report::worksheetOf(lesson, language), path.toStdString(), language);
-            return [this, path, written, isCanceled = stop.stop_requested()] {
-                if (written) {
-                    showStatus(tr("Saved to %1").arg(path));
-                } else {
-                    showStatus(isCanceled ? QString() : engineText(written.error()), true);
-                }
-            };
-        });
-    if (!failure.isEmpty()) {
-        showStatus(failure, true);
+    if (!m_job.isBusy()) {
+        m_sheetLines.clear();
+        m_hasSheetFailed = false;
     }
+    const qsizetype line = m_sheetLines.size();
+    m_sheetLines.emplace_back();
+    showSheetStatus(line, tr("In the queue: %1").arg(path));
+    AnswerOptions options;
+    options.stop = m_cancel.get_token();
+    options.progress = [this, line, post = m_job.poster()](double share) {
+        post([this, line, share] { showSheetStatus(line, tr("Preparing the PDF… %1").arg(percentText(share, 0))); });
+    };
+    m_job.start([this, lesson, isKey, language, path, line, options] {
+        options.progress(0.0);
+        const Result<void> written =
+            options.stop.stop_requested() ? Error()
+            : isKey                       ? writeAnswerKey(lesson, path.toStdString(), language, options)
+                    : writeReport(report::worksheetOf(lesson, language), path.toStdString(), language);
+        return [this, path, line, written, isCanceled = options.stop.stop_requested()] {
+            if (written) {
+                showSheetStatus(line, tr("Saved to %1").arg(path));
+            } else {
+                showSheetStatus(line, isCanceled ? QString() : engineText(written.error()), !isCanceled);
+            }
+        };
+    });
+}
+
+/// Each sheet has its own line, so that the next one does not hide how it has ended.
+void LessonsPage::showSheetStatus(qsizetype sheet, const QString& text, bool isError)
+{
+    m_sheetLines[sheet] = text;
+    m_hasSheetFailed = m_hasSheetFailed || isError;
+    showStatus(m_sheetLines.join(u'\n').trimmed(), m_hasSheetFailed);
 }
 
 void LessonsPage::showStatus(const QString& text, bool isError)

@@ -4,7 +4,10 @@
 #include "engine/experiment/lesson/lesson.h"
 #include "ui/common/background_job.h"
 
+#include <QStringList>
 #include <QWidget>
+
+#include <stop_token>
 
 class QLabel;
 class QLayout;
@@ -28,10 +31,14 @@ private:
     QLayout* makeStatusRow();
     void openFolder();
     void saveSheet(const Lesson& lesson, Sheet sheet);
+    void showSheetStatus(qsizetype sheet, const QString& text, bool isError = false);
     void showStatus(const QString& text, bool isError = false);
 
     LessonSession& m_session;
     QLabel* m_status;
+    QStringList m_sheetLines;  ///< The status of each sheet that was requested since the queue was last empty.
+    bool m_hasSheetFailed = false;
+    std::stop_source m_cancel;  ///< Cancels all sheets in the queue.
     BackgroundJob m_job;
 };
 

@@ -64,6 +64,8 @@ MainWindow::~MainWindow()
     delete findChild<ClusterDialog*>();
     delete m_demo;
     delete m_content;
+    m_sessions.reset();
+    BackgroundJob::waitForPendingWork();
 }
 
 /// Pages set their texts once, so another language needs new pages.
@@ -236,7 +238,8 @@ bool MainWindow::confirmQuit()
     return box.clickedButton() == quit;
 }
 
-/// The first request waits for the final evaluation and the files. A second one does not.
+/// After the first request, the window stays until the runs and files are saved. After a second one, only the process
+/// does.
 void MainWindow::closeEvent(QCloseEvent* event)
 {
     QSettings().setValue(QLatin1String(kGeometryKey), saveGeometry());

@@ -30,7 +30,7 @@ bool WindowSessions::isStudyingOrComparing() const
 
 bool WindowSessions::isActive() const
 {
-    return lab.control().isActive() || isStudyingOrComparing();
+    return lab.control().isActive() || isStudyingOrComparing() || BackgroundJob::hasPendingWork();
 }
 
 void WindowSessions::stopAll()

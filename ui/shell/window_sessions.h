@@ -17,7 +17,7 @@ struct WindowSessions {
     /// Ends the lesson, if there is one, and begins another experiment in the Lab.
     void loadIntoLab(const ScenarioDocument& document);
     [[nodiscard]] bool isStudyingOrComparing() const;
-    [[nodiscard]] bool isActive() const;  ///< True while anything trains or writes its results.
+    [[nodiscard]] bool isActive() const;  ///< True while anything trains or writes a file.
     void stopAll();                       ///< Does not wait. The other PCs of a distributed run continue.
 
     DatasetLoader loader;

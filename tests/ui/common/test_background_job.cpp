@@ -4,6 +4,7 @@
 #include <QSignalSpy>
 #include <QTest>
 
+#include <latch>
 #include <memory>
 #include <numeric>
 #include <stop_token>
@@ -29,9 +30,10 @@ class TestBackgroundJob : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void callbacksArriveInOrderOnTheGuiThread();
-    void startRefusesWhileBusy();
+    void tasksAreQueuedAndOutliveTheirJob();
     void aStoppedTaskStillCompletes();
     void startCancelableDiscardsTheRunningTask();
+    void startCancelableDoesNotWaitForTheRunningTask();
     void aCompletionMayStartTheNextTask();
     void destructionStopsAndDiscards();
 };
@@ -45,13 +47,13 @@ void TestBackgroundJob::callbacksArriveInOrderOnTheGuiThread()
     const auto receive = [&](int number) { received.push_back(std::this_thread::get_id() == gui ? number : -1); };
     BackgroundJob job;
     const QSignalSpy busy(&job, &BackgroundJob::busyChanged);
-    QVERIFY(job.start([&] {
+    job.start([&] {
         worker = std::this_thread::get_id();
         for (int i = 0; i < kPosts; ++i) {
             job.post([&, i] { receive(i); });
         }
         return [&] { receive(kPosts); };
-    }));
+    });
     QVERIFY(job.isBusy());
     QTRY_VERIFY(!job.isBusy());
     std::vector<int> expected(kPosts + 1);
@@ -61,14 +63,26 @@ void TestBackgroundJob::callbacksArriveInOrderOnTheGuiThread()
     QCOMPARE(busy.size(), 2);
 }
 
-void TestBackgroundJob::startRefusesWhileBusy()
+void TestBackgroundJob::tasksAreQueuedAndOutliveTheirJob()
 {
-    const auto nothing = [] { return BackgroundJob::Completion(); };
-    BackgroundJob job;
-    QVERIFY(job.start(nothing));
-    QVERIFY(!job.start(nothing));
-    QTRY_VERIFY(!job.isBusy());
-    QVERIFY(job.start(nothing));
+    std::latch released(1);
+    std::vector<int> written;
+    auto job = std::make_unique<BackgroundJob>();
+    for (const int file : {1, 2, 3}) {
+        job->start([&, file, post = job->poster()] {
+            released.wait();
+            written.push_back(file);
+            post([] { QFAIL("The job is gone."); });
+            return [] { QFAIL("The job is gone."); };
+        });
+    }
+    job.reset();
+    QVERIFY(BackgroundJob::hasPendingWork());
+    released.count_down();
+    BackgroundJob::waitForPendingWork();
+    QCOMPARE(written, (std::vector{1, 2, 3}));
+    QVERIFY(!BackgroundJob::hasPendingWork());
+    QCoreApplication::processEvents();
 }
 
 void TestBackgroundJob::aStoppedTaskStillCompletes()
@@ -96,6 +110,20 @@ void TestBackgroundJob::startCancelableDiscardsTheRunningTask()
     job.startCancelable([&](const std::stop_token&) { return [&] { calls << QStringLiteral("new"); }; });
     QTRY_VERIFY(!job.isBusy());
     QCOMPARE(calls, QStringList{QStringLiteral("new")});
+}
+
+void TestBackgroundJob::startCancelableDoesNotWaitForTheRunningTask()
+{
+    std::latch released(1);
+    bool completed = false;
+    BackgroundJob job;
+    job.startCancelable([&](const std::stop_token&) {
+        released.wait();
+        return nullptr;
+    });
+    job.startCancelable([&](const std::stop_token&) { return [&] { completed = true; }; });
+    released.count_down();
+    QTRY_VERIFY(completed);
 }
 
 void TestBackgroundJob::aCompletionMayStartTheNextTask()

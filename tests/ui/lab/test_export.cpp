@@ -25,6 +25,23 @@ struct Outcome {
     QString message;
 };
 
+/// Exports \p run, and types \p path into the file dialog. Returns the name that the dialog proposed.
+QString request(RunExporter& exporter, Kind kind, const LabRunPtr& run, const QString& path)
+{
+    QString proposedName;
+    QTimer typist;
+    QObject::connect(&typist, &QTimer::timeout, [&] {
+        if (auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget())) {
+            proposedName = QFileInfo(dialog->selectedFiles().value(0)).fileName();
+            dialog->findChild<QLineEdit*>()->setText(path);
+            static_cast<QDialog*>(dialog)->accept();
+        }
+    });
+    typist.start(10);
+    exporter.exportAs(kind, run);
+    return proposedName;
+}
+
 /// Exports \p run, types \p path into the file dialog and waits for the outcome.
 Outcome exportTo(Kind kind, const LabRunPtr& run, const QString& path)
 {
@@ -36,16 +53,7 @@ Outcome exportTo(Kind kind, const LabRunPtr& run, const QString& path)
         outcome.warnings = warnings;
     });
     QObject::connect(&exporter, &RunExporter::failed, [&](const QString& message) { outcome.message = message; });
-    QTimer typist;
-    QObject::connect(&typist, &QTimer::timeout, [&] {
-        if (auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget())) {
-            outcome.proposedName = QFileInfo(dialog->selectedFiles().value(0)).fileName();
-            dialog->findChild<QLineEdit*>()->setText(path);
-            static_cast<QDialog*>(dialog)->accept();
-        }
-    });
-    typist.start(10);
-    exporter.exportAs(kind, run);
+    outcome.proposedName = request(exporter, kind, run, path);
     if (!QTest::qWaitFor([&] { return !outcome.path.isEmpty() || !outcome.message.isEmpty(); }, user::kPatienceMs)) {
         outcome.message = QStringLiteral("The export did not end.");
     }
@@ -84,6 +92,38 @@ private Q_SLOTS:
         }
         QVERIFY(contentOf(lab.path("a.events.csv")).contains("time_s"));
         QCOMPARE(contentOf(lab.path("a.events.csv")), contentOf(run->folder + "/events.csv"));
+    }
+
+    void theCsvOfARaceHasBothRuns()
+    {
+        TinyLab lab;
+        const LabRunPtr run = lab.finishedRun(TinyLab::training(200), "allreduce");
+        QCOMPARE(exportTo(Kind::csv, run, lab.path("race.csv")).message, QString());
+        for (const auto& [exported, table] :
+             {std::pair("race.csv", "/metrics.csv"), {"race.events.csv", "/events.csv"}}) {
+            QByteArray expected = "run,variant,protocol," + contentOf(run->folder + table).split('\n').front() + '\n';
+            for (const auto& [each, labels] :
+                 {std::pair(run, "1,GoSGD,gosgd,"), {run->opponent.lock(), "2,All-reduce SGD,allreduce,"}}) {
+                for (const QByteArray& line : contentOf(each->folder + table).trimmed().split('\n').mid(1)) {
+                    expected += labels + line + '\n';
+                }
+            }
+            QCOMPARE(contentOf(lab.path(exported)), expected);
+        }
+    }
+
+    void exportsAreQueuedAndOutliveTheirPage()
+    {
+        TinyLab lab;
+        const LabRunPtr run = lab.finishedRun(TinyLab::training(200));
+        {
+            QWidget window;
+            RunExporter exporter(&window);
+            request(exporter, Kind::report, run, lab.path("first.pdf"));
+            request(exporter, Kind::report, run, lab.path("second.pdf"));
+        }
+        BackgroundJob::waitForPendingWork();
+        QVERIFY(QFile::exists(lab.path("first.pdf")) && QFile::exists(lab.path("second.pdf")));
     }
 
     void aRunInProgressCanBeExported()

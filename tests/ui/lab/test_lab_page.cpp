@@ -84,6 +84,7 @@ private Q_SLOTS:
     {
         m_page.reset();
         m_lab.reset();
+        BackgroundJob::waitForPendingWork();
     }
 
     void theFirstStartShowsTheFactoriesAndOneClickTrainsThem()
@@ -215,6 +216,32 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->hasStarted(), kPatienceMs);
         QCOMPARE(m_lab->runs().size(), std::size_t{1});
         QCOMPARE(m_lab->selected()->scenario.workload, Workload::averaging);
+    }
+
+    void theNextRunStartsWhileTheStoppedOnesAreSaved()
+    {
+        user::choose(*m_page, "Race against", "Synchronous: All-reduce SGD");
+        startAndWaitForAScore();
+        const std::vector<LabRunPtr> race = m_lab->shownRuns();
+        m_lab->control().stop();
+        m_lab->start();
+        QCOMPARE(m_lab->control().phase(), RunSession::Phase::loading);
+        for (const LabRunPtr& run : race) {
+            QTRY_VERIFY_WITH_TIMEOUT(run->summary.has_value(), kPatienceMs);
+            QCOMPARE(readRunFolder(run->folder.toStdString())->summary->outcome, RunState::stopped);
+            QCOMPARE(run->latest().scored->metrics.testAccuracy, run->summary->score);
+        }
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->runs().size() == 4 && m_lab->runInProgress(), kPatienceMs);
+    }
+
+    void aRunThatOutlivesItsLabIsSaved()
+    {
+        startAndWaitForAScore();
+        const std::string folder = m_lab->selected()->folder.toStdString();
+        m_page.reset();
+        m_lab.reset();
+        BackgroundJob::waitForPendingWork();
+        QCOMPARE(readRunFolder(folder)->summary->outcome, RunState::stopped);
     }
 
     void draggingAcrossAChartShowsThatMoment()

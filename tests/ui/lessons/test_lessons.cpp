@@ -318,7 +318,7 @@ void TestLessons::theWorksheetAndTheAnswerKeyAreSaved()
 {
     LessonRig rig;
     const LessonsPage list(rig.session);
-    for (const QString& sheet : QStringList{"Worksheet", "Answer key"}) {
+    for (const QString& sheet : QStringList{"Answer key", "Worksheet"}) {
         const QString path = m_folder.filePath(sheet + ".pdf");
         QTimer typist;
         connect(&typist, &QTimer::timeout, [&path] {
@@ -329,9 +329,10 @@ void TestLessons::theWorksheetAndTheAnswerKeyAreSaved()
         });
         typist.start(10);
         user::click(list, sheet + ": Graphs");
-        QVERIFY(!user::control<QPushButton>(list, "Worksheet: Graphs").isEnabled());  // It would cancel this PDF.
-        QTRY_VERIFY_WITH_TIMEOUT(user::visibleText(list).contains("Saved to " + path), user::kPatienceMs);
+        QVERIFY(user::visibleText(list).contains("In the queue: " + path));
+        QVERIFY(user::control<QPushButton>(list, "Worksheet: Graphs").isEnabled());
     }
+    QTRY_COMPARE_WITH_TIMEOUT(user::visibleText(list).count("Saved to "), 2, user::kPatienceMs);
     if (QStandardPaths::findExecutable("pdftotext").isEmpty()) {
         QSKIP("pdftotext is not installed (poppler-utils): the sheets are not read back");
     }

@@ -8,6 +8,7 @@
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/lab_session.h"
 
+#include <QScopeGuard>
 #include <QSettings>
 #include <QTemporaryDir>
 
@@ -32,9 +33,10 @@ public:
                               std::to_string(steps) + "}}");
     }
 
-    LabRunPtr finishedRun(const Scenario& scenario)
+    LabRunPtr finishedRun(const Scenario& scenario, const std::string& rival = {})
     {
         m_lab.load(gossip::ScenarioDocument(scenario));
+        m_lab.setRivalProtocol(rival);
         m_lab.start();
         return waitFor([](const LabRun& run) { return run.summary.has_value(); });
     }
@@ -69,6 +71,7 @@ private:
     }
 
     QTemporaryDir m_folder;
+    QScopeGuard<void (*)()> m_saving{&BackgroundJob::waitForPendingWork};  // The folder must outlive the runs.
     ThemeStore m_themes;
     DatasetLoader m_loader;
     LabSession m_lab{m_loader};

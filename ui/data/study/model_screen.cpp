@@ -54,7 +54,6 @@ ModelScreen::ModelScreen(const StudySession& session, ModelChoice& choice, QWidg
     connect(&session, &StudySession::replaced, m_trial, &PredictionPanel::clear);
     connect(&choice, &ModelChoice::changed, this, &ModelScreen::refresh);
     connect(&choice, &ModelChoice::failed, this, &ModelScreen::failed);
-    connect(&m_exporting, &BackgroundJob::busyChanged, this, &ModelScreen::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ModelScreen::refresh);
     refresh();
 }
@@ -81,7 +80,7 @@ void ModelScreen::refresh()
     m_explanation->setVisible(!model || m_session.study()->data.goodClass);
     m_heatMap->setVisible(model && m_session.study()->hasHeatMaps());
     m_cluster->setEnabled(!m_session.isActive());
-    m_export->setEnabled(model && !m_exporting.isBusy());
+    m_export->setEnabled(model.has_value());
     refreshPicker();
     refreshTrial();
 }

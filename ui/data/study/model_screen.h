@@ -51,7 +51,7 @@ private:
     QPushButton* m_cluster;
     QCheckBox* m_heatMap;
     QPushButton* m_export;
-    BackgroundJob m_exporting;  // Declared last, so that its task ends before the other members are destroyed.
+    BackgroundJob m_exporting;
 };
 
 }  // namespace gossip::ui

@@ -71,7 +71,7 @@ void DemoSession::watch(DemoRun run)
     } else if (part.errors) {  // From now on, the factories train only while they are watched.
         m_scene == Scene::together || m_scene == Scene::breakIt ? part.lab.control().resume()
                                                                 : part.lab.control().pause();
-    } else if (own->latest().status.steps >= kDemoSteps) {
+    } else if (own->latest().status.steps >= kDemoSteps && !part.testing.isBusy()) {
         part.testing.start([this, &part, engine = own->engine]() -> BackgroundJob::Completion {
             return [this, &part, tested = demoErrors(*engine)] {
                 if (!tested) {

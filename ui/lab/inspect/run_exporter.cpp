@@ -1,15 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/inspect/run_exporter.h"
 
+#include "engine/core/text/string_utils.h"
+#include "engine/experiment/long_table.h"
 #include "engine/report/export/run_export.h"
+#include "engine/run/folder/run_tables.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"
 #include "ui/common/save_dialog.h"
 #include "ui/lab/inspect/run_model.h"
+#include "ui/lab/session/run_texts.h"
 #include "ui/report/report_file.h"
 
 #include <QDir>
 #include <QWidget>
+
+#include <filesystem>
 
 namespace gossip::ui {
 
@@ -27,11 +33,36 @@ QString exportPathWithoutExtension(const LabRun& run)
     return QDir::home().filePath(QStringLiteral("%1-run-%2").arg(name).arg(run.number));
 }
 
+/// Like the CSV export of one run, with the rows of both runs of a race.
+ExportTask makeRaceCsvTask(const LabRun& first, const LabRun& second, const std::string& path)
+{
+    std::vector<LabeledRun> runs;
+    for (const LabRun* run : {&first, &second}) {
+        io::CsvBuilder labels;
+        labels.field(run->number).field(RunTexts::shortName(*run).toStdString()).field(run->scenario.protocol.id);
+        runs.push_back({run->folder.toStdString(), labels.text()});
+    }
+    return [runs, path]() -> ExportResult {
+        for (const LabeledRun& run : runs) {
+            GOSSIP_TRY(checkKeepsSources(path, run.folder));
+        }
+        const auto write = [&runs](const std::string& to, const auto& table) {
+            return writeLongTable(to, "run,variant,protocol," + table.header(), table.fileName, runs);
+        };
+        GOSSIP_TRY(write(path, io::metricsTable()));
+        GOSSIP_TRY(write(std::filesystem::path(path).replace_extension("events.csv").string(), io::eventsTable()));
+        return std::vector<LocalizedText>();
+    };
+}
+
 ExportTask makeExportTask(RunExporter::Kind kind, const LabRun& run, const std::string& path)
 {
     const std::string folder = run.folder.toStdString();
     if (kind == RunExporter::Kind::model) {
         return [model = RunModel(run), path] { return model.save(path); };
+    }
+    if (const LabRunPtr rival = run.opponent.lock(); rival && toLowerAscii(path).ends_with(".csv")) {
+        return run.number < rival->number ? makeRaceCsvTask(run, *rival, path) : makeRaceCsvTask(*rival, run, path);
     }
     if (kind == RunExporter::Kind::csv) {
         return [folder, path] { return exportFolder(folder, path); };
@@ -51,10 +82,6 @@ RunExporter::RunExporter(QWidget* window) : QObject(window), m_window(window) {}
 // The pointer is taken by value because the Lab may forget the run while the file dialog is open.
 void RunExporter::exportAs(Kind kind, std::shared_ptr<const LabRun> run)
 {
-    if (m_job.isBusy()) {
-        Q_EMIT failed(tr("Another export is in progress. Try again in a moment."));
-        return;
-    }
     if (kind == Kind::model && !RunModel(*run).exists()) {
         Q_EMIT failed(tr("This run has no trained model. Start a run that trains one."));
         return;

@@ -16,7 +16,7 @@ class LabRun;
 
 /// Saves the model, the metrics or the report of a run, which may be in progress, to a file that the user chooses.
 ///
-/// Threading: GUI thread only. The file is written in the background, and the destructor waits for it.
+/// Threading: GUI thread only. The files are written in the background, in turn, even if the exporter is destroyed.
 class RunExporter : public QObject {
     Q_OBJECT
 public:

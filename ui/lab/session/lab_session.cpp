@@ -203,6 +203,13 @@ QString LabSession::setField(const std::string& path, const std::string& json)
 
 void LabSession::start()
 {
+    if (m_control.releaseEndingRuns()) {
+        m_mixes.clear();
+        awaitEnd(m_control.engineRun(), std::exchange(m_active, {}));
+        if (m_control.rival().run) {
+            awaitEnd(m_control.rival().run, std::exchange(m_activeRival, {}));
+        }
+    }
     const bool isUnderWay = m_control.phase() == RunSession::Phase::loading || (m_active && m_control.isInProgress());
     if (!isUnderWay) {
         whenIdle([this] {
@@ -292,6 +299,7 @@ void LabSession::whenIdle(std::function<void()> action)
     if (m_control.isActive()) {
         m_nextAction = std::move(action);
     } else {
+        m_nextAction = {};
         action();
     }
 }
@@ -358,6 +366,25 @@ void LabSession::onEnded()
         Q_EMIT runsChanged();
         Q_EMIT runEnded(run);
     }
+}
+
+/// \param shown  Gets the last update and the summary, unless the Lab has forgotten it by then.
+void LabSession::awaitEnd(const std::shared_ptr<Run>& engine, const std::weak_ptr<LabRun>& shown)
+{
+    m_endings.start([this, engine, shown] {
+        return [this, shown, summary = engine->wait()] {
+            if (const std::shared_ptr<LabRun> run = shown.lock()) {
+                RunUpdate last;
+                run->engine->drain(last);
+                run->add(last);
+                run->summary = summary;
+                Q_EMIT runsChanged();
+            }
+            if (summary.outcome == RunState::failed) {
+                Q_EMIT m_control.failed(engineText(summary.reason));
+            }
+        };
+    });
 }
 
 void LabSession::select(const LabRunPtr& run)

@@ -57,7 +57,7 @@ public:
     /// \return A translated error, or an empty string on success.
     QString setField(const std::string& path, const std::string& json);
 
-    /// Starts a run of settings(), as soon as a run that is stopping has ended.
+    /// Starts a run of settings(). A run that is stopping is evaluated and saved meanwhile.
     void start();
     /// Returns the protocol that start() races against, or an empty string.
     [[nodiscard]] std::string rivalProtocol() const
@@ -97,7 +97,7 @@ Q_SIGNALS:
     void runsChanged();
     /// The newest run has received \p update. Emitted at most 30 times a second.
     void updated(const gossip::RunUpdate& update);
-    void runEnded(const gossip::ui::LabRunPtr& run);  ///< Not emitted for a run of an earlier experiment.
+    void runEnded(const gossip::ui::LabRunPtr& run);  ///< Only for the newest run of this experiment.
 
 private:
     void onStarted();
@@ -105,6 +105,7 @@ private:
                                    std::shared_ptr<Run> engine);
     [[nodiscard]] int rivalStep() const;  ///< Counts from 1, and is 0 if there is none.
     void onEnded();
+    void awaitEnd(const std::shared_ptr<Run>& engine, const std::weak_ptr<LabRun>& shown);
     void whenIdle(std::function<void()> action);
     void loadPreview();
 
@@ -126,6 +127,7 @@ private:
     DatasetSpec m_previewSpec;
     DatasetPtr m_preview;  ///< The data of m_previewSpec, loaded so that the map has images before the first run.
     BackgroundJob m_previewJob;
+    BackgroundJob m_endings;  ///< Waits for the runs that were still ending when the next one started.
 };
 
 }  // namespace gossip::ui

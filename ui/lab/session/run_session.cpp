@@ -10,8 +10,10 @@
 #include "ui/common/session/dataset_loader.h"
 #include "ui/lab/session/run_replay.h"
 
+#include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
+#include <QThread>
 
 #include <algorithm>
 #include <cmath>
@@ -24,6 +26,24 @@ namespace gossip::ui {
 namespace {
 
 constexpr int kRunPollMs = 33;  // 30 updates a second.
+
+/// The destructor of a run waits for its last evaluation and its files, so the GUI thread must never call it.
+Result<std::shared_ptr<Run>> startLocalRun(const Scenario& scenario, const DatasetPtr& data, const RunOptions& options)
+{
+    Result<std::unique_ptr<Run>> begun = Run::start(scenario, data, options);
+    GOSSIP_TRY(begun);
+    return std::shared_ptr<Run>(begun->release(), [](Run* run) {
+        const BackgroundJob::Work destroy = [run] {
+            delete run;
+            return nullptr;
+        };
+        if (QThread::currentThread() == QCoreApplication::instance()->thread()) {
+            BackgroundJob().start(destroy);
+        } else {
+            destroy();
+        }
+    });
+}
 
 }  // namespace
 
@@ -102,11 +122,11 @@ void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, 
     load([=, this](const std::stop_token& stop) { return prepare(stop, options, plan, rivalFolder); });
 }
 
-void RunSession::load(BackgroundJob::CancelableWork work)
+void RunSession::load(const BackgroundJob::CancelableWork& work)
 {
     setFailure({});
     setPhase(Phase::loading);
-    if (const QString threadError = m_preparation.startCancelable(std::move(work)); !threadError.isEmpty()) {
+    if (const QString threadError = m_preparation.startCancelable(work); !threadError.isEmpty()) {
         restorePreviousRun();
         setPhase(Phase::idle);
         Q_EMIT failed(threadError);
@@ -146,11 +166,11 @@ BackgroundJob::Completion RunSession::prepare(const std::stop_token& stop, const
     return [this, result = std::move(prepared)]() mutable { onPrepared(std::move(result)); };
 }
 
-gossip::Result<std::unique_ptr<gossip::Run>>
+gossip::Result<std::shared_ptr<gossip::Run>>
 RunSession::launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& options, const std::stop_token& stop)
 {
     if (!m_agent) {
-        return gossip::Run::start(m_scenario, dataset, options);
+        return startLocalRun(m_scenario, dataset, options);
     }
     if (m_startOptions) {
         const auto isWanted = [&stop] { return !stop.stop_requested(); };
@@ -164,7 +184,9 @@ RunSession::launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& option
             dataset = *loaded;
         }
     }
-    return m_agent->observe(dataset, m_scenario.dataset.path, options);
+    Result<std::unique_ptr<Run>> observed = m_agent->observe(dataset, m_scenario.dataset.path, options);
+    GOSSIP_TRY(observed);
+    return std::shared_ptr<Run>(std::move(*observed));
 }
 
 Result<void> RunSession::launchRace(const RacePlanner& plan, RunOptions options, PreparedRun& prepared)
@@ -177,7 +199,7 @@ Result<void> RunSession::launchRace(const RacePlanner& plan, RunOptions options,
     options.horizonS = 0.0;
     for (const Scenario& each : *scenarios) {
         options.tracedWorkers = timelineWorkers(each);
-        Result<std::unique_ptr<Run>> begun = Run::start(each, prepared.dataset, options);
+        Result<std::shared_ptr<Run>> begun = startLocalRun(each, prepared.dataset, options);
         GOSSIP_TRY(begun);
         (prepared.run ? prepared.rival.run : prepared.run) = std::move(*begun);
         options.folder = QDir::toNativeSeparators(prepared.rival.folder).toStdString();
@@ -394,7 +416,7 @@ void RunSession::resume()
 void RunSession::stop()
 {
     if (isInProgress()) {
-        submit([](Run& run, const RunStatus&) { run.requestStop(); });
+        end(&Run::requestStop);
     } else {
         leave();
     }
@@ -407,8 +429,29 @@ void RunSession::leave()
         m_preparation.requestStop();
         setPhase(Phase::stopping);
     } else if (isInProgress()) {
-        submit([](Run& run, const RunStatus&) { run.leave(); });
+        end(&Run::leave);
     }
+}
+
+/// Unlike a command, this does not wait for the runs of a race to come abreast, which can take seconds.
+void RunSession::end(void (Run::*request)())
+{
+    std::invoke(request, *m_run);
+    if (m_race) {
+        std::invoke(request, *m_rival.run);
+    }
+    setPhase(Phase::stopping);
+}
+
+bool RunSession::releaseEndingRuns()
+{
+    if (m_phase != Phase::stopping || !m_timer.isActive() || m_agent) {
+        return false;
+    }
+    m_timer.stop();
+    m_race.reset();
+    setPhase(Phase::idle);
+    return true;
 }
 
 void RunSession::post(const gossip::Fault& command)

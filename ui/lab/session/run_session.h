@@ -47,7 +47,7 @@ std::vector<int> timelineWorkers(const Scenario& scenario);
 /// need not distinguish them: started(), then updated() from the beginning of the run, then ended().
 ///
 /// Threading: lives on the GUI thread. Datasets and folders are read on a background thread.
-/// Ownership: the destructor cancels loading, stops the run and joins both.
+/// Ownership: the destructor cancels loading. A run on this PC ends in the background when its last owner lets go.
 class RunSession : public QObject {
     Q_OBJECT
 public:
@@ -110,6 +110,10 @@ public:
                            std::optional<gossip::StartOptions> startOptions);
     /// Loads and displays the run in \p folder. Emits failed() if it cannot be read.
     void open(const QString& folder);
+    /// Becomes idle at once if runs on this PC are only being evaluated and saved, which they go on doing. No further
+    /// signal is about them, but engineRun() and rival() stay until the next start.
+    /// \return False if the session is in any other state, which is then unchanged.
+    bool releaseEndingRuns();
     /// Clears failure(), whose remedy does not apply to another scenario.
     void clearFailure() { setFailure({}); }
 
@@ -137,11 +141,12 @@ private:
     void setPhase(Phase next);
     void begin(const gossip::Scenario& scenario, const QString& folder, bool resume, const RacePlanner& plan = {});
     void submit(const Race::Action& action);
+    void end(void (Run::*request)());
     /// Enters the loading phase and runs \p work on the preparation thread.
-    void load(BackgroundJob::CancelableWork work);
+    void load(const BackgroundJob::CancelableWork& work);
     [[nodiscard]] bool checkCanCommand();
     /// Replaces \p dataset if the nodes of a new distributed run agree on another preprocessing.
-    gossip::Result<std::unique_ptr<gossip::Run>> launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& options,
+    gossip::Result<std::shared_ptr<gossip::Run>> launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& options,
                                                         const std::stop_token& stop);
     void restorePreviousRun();
     BackgroundJob::Completion prepare(const std::stop_token& stop, const gossip::RunOptions& options,
