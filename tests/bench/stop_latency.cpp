@@ -58,8 +58,8 @@ int main(int argc, char** argv)
                 "example          rival              real    CPU     real    CPU\n");
     for (const LabExample& example : labExamples()) {
         for (const char* rival : {"", "allreduce"}) {
-            std::printf("%-16s %-14s", example.scenario.name.c_str(), rival);
-            lab.load(example.scenario);
+            std::printf("%-16s %-14s", example.document.scenario().name.c_str(), rival);
+            lab.load(example.document);
             lab.setRivalProtocol(rival);
             startRun(lab);
             measure(window, {RunBar::tr("Stop")}, [&] { return !lab.control().isActive(); });

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/data/partition.h"
 #include "engine/run/scenario/parser.h"
+#include "tests/support/random_settings.h"
+#include "tests/support/seeds.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/display_text.h"
 #include "ui/common/runs_folder.h"
@@ -518,5 +520,3 @@ QTEST_MAIN(TestLabPage)
 }  // namespace test_lab_page
 
 #include "test_lab_page.moc"
-#include "tests/support/random_settings.h"
-#include "tests/support/seeds.h"

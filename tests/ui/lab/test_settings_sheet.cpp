@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/scenario/parser.h"
 #include "tests/ui/support/user.h"
+#include "ui/common/forms/field_editor.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/theme.h"
@@ -164,4 +165,3 @@ QTEST_MAIN(TestSettingsSheet)
 }  // namespace test_settings_sheet
 
 #include "test_settings_sheet.moc"
-#include "ui/common/forms/field_editor.h"

@@ -4,6 +4,7 @@
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/parser.h"
 #include "tests/support/protocol_rig.h"
+#include "tests/support/run_files.h"
 
 #include <QTest>
 
@@ -184,4 +185,3 @@ QTEST_GUILESS_MAIN(TestAdaptation)
 }  // namespace test_adaptation
 
 #include "test_adaptation.moc"
-#include "tests/support/run_files.h"

@@ -5,6 +5,7 @@
 #include "engine/run/scenario/parser.h"
 #include "tests/support/mutated_json.h"
 #include "tests/support/random_scenario.h"
+#include "tests/support/run_files.h"
 
 #include <QTest>
 
@@ -118,4 +119,3 @@ QTEST_GUILESS_MAIN(TestFuzzScenario)
 }  // namespace test_fuzz_scenario
 
 #include "test_fuzz_scenario.moc"
-#include "tests/support/run_files.h"
