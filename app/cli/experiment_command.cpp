@@ -94,7 +94,7 @@ int printPlannedRuns(const ExperimentPlan& plan, const std::vector<TrialResult>&
     std::string text;
     for (const std::size_t run : runs) {
         const Trial& trial = plan.runs[run];
-        const std::string setting = armSettingsText(plan, plan.arms[trial.arm]);
+        const std::string setting = variantSettingsText(plan, plan.variants[trial.variant]);
         text += trial.name + (setting.empty() ? "" : "  " + setting) + "\n";
         document["runs"].push_back(Json{{"run", trial.name}, {"setting", setting}});
     }
@@ -119,7 +119,7 @@ void addExperimentOptions(CLI::App& command, ExperimentArguments& arguments)
     command.add_flag("--resume", options.resume,
                      "Keep the finished runs in the folder and resume the others from their checkpoints");
     addNumberOption(
-        command, "-j,--jobs", options.workers, kParallelRunsRange,
+        command, "-j,--jobs", options.parallelRuns, kParallelRunsRange,
         "Number of parallel runs (default: one per thread on the simulated clock if memory allows, otherwise one)");
     addThreadsOption(command, options.threads, "Total number of training threads");
     command.add_flag("--json", arguments.json, "Print the results as JSON");

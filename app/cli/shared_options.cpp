@@ -28,8 +28,7 @@ void addScenarioArgument(CLI::App& command, std::string& scenario, const std::st
 
 void addSetOption(CLI::App& command, std::vector<std::string>& settings, const std::string& example)
 {
-    command
-        .add_option("--set", settings, "Override a scenario key (see list keys), e.g. " + example + "; may be repeated")
+    command.add_option("--set", settings, "Set a scenario key (see list keys), e.g. " + example + "; may be repeated")
         ->type_name("KEY=VALUE")
         ->allow_extra_args(false);
 }

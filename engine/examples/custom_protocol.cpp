@@ -95,8 +95,8 @@ Result<void> compareWithGoSgd()
 
     const ComparisonResult result = comparisonResult((*experiment)->wait(), folder);
     std::printf("mean of 5 seeds      final score  lowest worker  consensus distance\n");
-    for (const ArmResult& each : result.arms) {
-        std::printf("%-16s  %14.3f  %13.3f  %18.3f\n", each.arm.protocol.c_str(), each.score.value().mean,
+    for (const VariantResult& each : result.variants) {
+        std::printf("%-16s  %14.3f  %13.3f  %18.3f\n", each.variant.protocol.c_str(), each.score.value().mean,
                     each.lowestScore.value().mean, each.consensusDistance.value().mean);
     }
     std::printf("%s\n", result.verdict.str().c_str());

@@ -16,11 +16,11 @@ constexpr int kMaxParallelRuns = 256;
 
 Result<void> checkExperimentOptions(const ExperimentPlan& plan, const ExperimentOptions& options)
 {
-    if (options.workers < 0 || options.workers > kMaxParallelRuns) {
-        return scenario::outOfRange("workers", options.workers, 0, kMaxParallelRuns);
+    if (options.parallelRuns < 0 || options.parallelRuns > kMaxParallelRuns) {
+        return scenario::outOfRange("jobs", options.parallelRuns, 0, kMaxParallelRuns);
     }
-    if (plan.firstScenario.clock == Clock::live && options.workers > 1) {
-        return error(GOSSIP_TEXT("workers: parallel runs on the live clock would distort each other's timing; run one "
+    if (plan.firstScenario.clock == Clock::live && options.parallelRuns > 1) {
+        return error(GOSSIP_TEXT("jobs: parallel runs on the live clock would distort each other's timing; run one "
                                  "at a time, or set clock to simulated"));
     }
     return {};

@@ -23,7 +23,7 @@ struct ExperimentOptions {
     bool resume = false;      ///< Accepts a complete experiment without loading its data to check that it is the same.
     /// Number of runs that execute in parallel. 0 means one per thread on the simulated clock, as far as memory allows,
     /// and otherwise one.
-    int workers = 0;
+    int parallelRuns = 0;
     int threads = 0;  ///< Total number of training threads for all runs, or 0 for one per core.
 };
 

@@ -28,7 +28,7 @@ constexpr double kMinEstimateDelayS = 2.0;  // The first moments are a poor basi
 constexpr std::chrono::milliseconds kClaimRetryInterval{250};
 
 /// Returns how many runs like \p setup can execute in parallel, given all of its threads.
-int automaticWorkers(const RunSetup& setup, std::size_t runs)
+int automaticParallelRuns(const RunSetup& setup, std::size_t runs)
 {
     constexpr double kMemoryMargin = 4.0;  // Checkpoints and the protocol's own arrays take memory too.
     const double available = platform::systemMemory().available;
@@ -170,15 +170,17 @@ Result<void> Experiment::Impl::checkFirstRun()
     const Result<DatasetPtr> data = scenario ? m_datasetCache.get(*scenario) : scenario.error();
     GOSSIP_TRY(data);
     const int threads = m_options.threads > 0 ? m_options.threads : platform::coreCount();
-    const Result<RunSetup> setup = prepareRun(*scenario, *data, std::max(1, threads / std::max(1, m_options.workers)));
+    const Result<RunSetup> setup =
+        prepareRun(*scenario, *data, std::max(1, threads / std::max(1, m_options.parallelRuns)));
     GOSSIP_TRY(setup);
     Result<ExperimentPlan> measured = experiment::withMeasuredSettings(*plan(), setup->scenario);
     GOSSIP_TRY(measured);
     const Lock lock(m_mutex);
     m_plan = std::make_shared<const ExperimentPlan>(std::move(*measured));
-    m_workers = m_options.workers > 0 ? m_options.workers : automaticWorkers(*setup, m_plan->totalRuns - m_rows.size());
-    m_threads = std::max(1, threads / m_workers);
-    return checkThreadsAvailable(m_workers * (m_threads + kAuxiliaryThreadsPerRun));
+    m_parallelRuns = m_options.parallelRuns > 0 ? m_options.parallelRuns
+                                                : automaticParallelRuns(*setup, m_plan->totalRuns - m_rows.size());
+    m_threads = std::max(1, threads / m_parallelRuns);
+    return checkThreadsAvailable(m_parallelRuns * (m_threads + kAuxiliaryThreadsPerRun));
 }
 
 Result<void> Experiment::Impl::prepare()
@@ -215,7 +217,7 @@ void Experiment::Impl::controlLoop()
     while (mayStartRuns()) {
         const std::vector<std::size_t> before = waitingRuns();
         std::vector<std::jthread> workerThreads;
-        for (int i = 0; i < m_workers; ++i) {
+        for (int i = 0; i < m_parallelRuns; ++i) {
             workerThreads.emplace_back([this] { workerLoop(); });
         }
         workerThreads.clear();

@@ -19,7 +19,7 @@
 namespace gossip {
 
 /// Executes the remaining runs of an experiment. One control thread steps through the rounds. For each round it starts
-/// m_workers threads, each of which claims and executes one run after another.
+/// m_parallelRuns threads, each of which claims and executes one run after another.
 struct Experiment::Impl {
     Impl(ExperimentPlan wanted, DataLoader load, ExperimentOptions given)
         : m_options(std::move(given)),
@@ -88,7 +88,7 @@ struct Experiment::Impl {
     [[nodiscard]] ExperimentProgress progress() const;
 
     const ExperimentOptions m_options;
-    int m_workers = 1;           // Runs in parallel. This and m_threads are set before the control thread starts.
+    int m_parallelRuns = 1;      // This and m_threads are set before the control thread starts.
     int m_threads = 1;           // Training threads per run.
     bool m_hasNewSeeds = false;  // True if the plan in the folder is to be replaced.
     experiment::DatasetCache m_datasetCache;

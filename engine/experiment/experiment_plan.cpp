@@ -22,7 +22,7 @@ using scenario::Json;
 std::uint64_t stepsWithEqualSamples(const Scenario& scenario)
 {
     Scenario running = scenario;
-    applyProtocolOverrides(running);
+    adaptToProtocol(running);
     const auto multiple = std::uint64_t(std::max(1, running.training.batch / scenario.training.batch));
     return (scenario.stop.steps + multiple - 1) / multiple;
 }
@@ -38,7 +38,7 @@ Settings experiment::settingsOf(const Json& values)
     return settings;
 }
 
-Result<Scenario> experiment::armScenario(const ScenarioDocument& document, const Json& values)
+Result<Scenario> experiment::variantScenario(const ScenarioDocument& document, const Json& values)
 {
     const Result<ScenarioDocument> own = document.with(settingsOf(values));
     if (!own) {
@@ -53,7 +53,7 @@ Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run)
 {
     Json settings{{"protocol.id", run.protocol}, {"seed", run.seed}};
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
-        if (const std::string& value = plan.arms[run.arm].values[i]; !value.empty()) {
+        if (const std::string& value = plan.variants[run.variant].values[i]; !value.empty()) {
             settings[plan.keys[i]] = Json::parse(value);
         }
     }
@@ -63,8 +63,8 @@ Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run)
     if (run.exchangeRate) {
         settings[exchangeRateKey(run.protocol)] = Json::parse(experiment::canonicalJson(*run.exchangeRate));
     }
-    Result<Scenario> own = experiment::armScenario(plan.scenario, settings);
-    if (own && plan.arms[run.arm].trafficBudget > 0.0) {
+    Result<Scenario> own = experiment::variantScenario(plan.scenario, settings);
+    if (own && plan.variants[run.variant].trafficBudget > 0.0) {
         experiment::preferLeastTraffic(*own);
     }
     return own;
@@ -76,13 +76,13 @@ std::string experiment::unquoted(const std::string& json)
     return value.is_string() ? value.get<std::string>() : json;
 }
 
-std::string armSettingsText(const ExperimentPlan& plan, const Arm& arm)
+std::string variantSettingsText(const ExperimentPlan& plan, const Variant& variant)
 {
     std::string text;
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
-        if (!arm.values[i].empty()) {
+        if (!variant.values[i].empty()) {
             text += (text.empty() ? "" : ", ") + plan.keys[i] + " " +
-                    truncateForDisplay(experiment::unquoted(arm.values[i]), 40);
+                    truncateForDisplay(experiment::unquoted(variant.values[i]), 40);
         }
     }
     return text;

@@ -15,10 +15,11 @@
 #include <string_view>
 #include <vector>
 
-/// The plan of an experiment: arms, which are variants of one scenario, times seeds. Nothing is run or written here.
+/// The plan of an experiment: variants, which are variants of one scenario, times seeds. Nothing is run or written
+/// here.
 namespace gossip {
 
-inline constexpr std::size_t kMaxArms = 1000;
+inline constexpr std::size_t kMaxVariants = 1000;
 inline constexpr std::size_t kMaxSeeds = 100;
 inline constexpr std::size_t kDefaultSeedCount = 5;
 /// Traffic meets its budget if it differs from it by at most this fraction.
@@ -29,7 +30,7 @@ inline constexpr double kTrafficTolerance = 0.15;
 using DataLoader = std::function<Result<DatasetPtr>(const Scenario&)>;
 
 /// One variant of the scenario.
-struct Arm {
+struct Variant {
     std::string name;      ///< Empty unless the user named it.
     std::string protocol;  ///< Protocol id.
     /// One JSON text per ExperimentPlan::keys entry. An empty text keeps the scenario's value.
@@ -39,12 +40,12 @@ struct Arm {
 
 /// Identifies one run of an experiment. trialScenario() returns its full scenario.
 struct Trial {
-    /// The name of its folder under runs/, such as "gosgd-2" for seed 2. The number of the arm comes first if arms
-    /// share a protocol ("07-gosgd-2"), and tuned values come last ("gosgd-2-lr0.03-x0.1").
+    /// The name of its folder under runs/, such as "gosgd-2" for seed 2. The number of the variant comes first if
+    /// variants share a protocol ("07-gosgd-2"), and tuned values come last ("gosgd-2-lr0.03-x0.1").
     std::string name;
     std::string protocol;
     std::uint64_t seed = 0;
-    std::size_t arm = 0;                 ///< Index into ExperimentPlan::arms.
+    std::size_t variant = 0;             ///< Index into ExperimentPlan::variants.
     std::optional<double> learningRate;  ///< Set if the plan tunes it.
     int round = 0;  ///< Counted from 0. With tuning, each round depends on the results of the earlier ones.
     std::optional<double> exchangeRate = {};  ///< The value of exchangeRateKey(), if the plan tunes it.
@@ -52,21 +53,21 @@ struct Trial {
 
 /// All runs of an experiment and what they have in common.
 struct ExperimentPlan {
-    /// If not empty, every arm tries these learning rates with the first seed, in this order. Its other seeds then use
-    /// the best one; see chosenTrials().
+    /// If not empty, every variant tries these learning rates with the first seed, in this order. Its other seeds then
+    /// use the best one; see chosenTrials().
     std::vector<double> learningRates;
-    /// If true, every arm instead searches for its best learning rate and exchange rate, starting from its own.
+    /// If true, every variant instead searches for its best learning rate and exchange rate, starting from its own.
     bool searches = false;
-    ScenarioDocument scenario;           ///< What the arms share.
-    std::vector<std::string> protocols;  ///< The distinct protocols of the arms.
-    std::vector<std::string> keys;       ///< The other keys that any arm sets.
-    std::vector<Arm> arms;
+    ScenarioDocument scenario;           ///< What the variants share.
+    std::vector<std::string> protocols;  ///< The distinct protocols of the variants.
+    std::vector<std::string> keys;       ///< The other keys that any variant sets.
+    std::vector<Variant> variants;
     std::vector<std::uint64_t> seeds;
-    std::vector<Trial> runs;    ///< By seed or learning rate, and then by arm. Only the rounds known so far.
+    std::vector<Trial> runs;    ///< By seed or learning rate, and then by variant. Only the rounds known so far.
     std::size_t totalRuns = 0;  ///< Number of runs, including the fewest that future rounds can have.
     Scenario firstScenario;  ///< The scenario of the first run; supplies the name, clock, target accuracy and metric.
-    std::string specification;  ///< JSON with the scenario embedded, every arm listed, and absolute paths.
-    /// Whole sentences on the settings that some arms cannot use, and on the tuning that the user's values replace.
+    std::string specification;  ///< JSON with the scenario embedded, every variant listed, and absolute paths.
+    /// Whole sentences on the settings that some variants cannot use, and on the tuning that the user's values replace.
     std::vector<LocalizedText> notes;
 
     [[nodiscard]] bool tunes() const { return searches || !learningRates.empty(); }
@@ -78,7 +79,7 @@ struct VariedKey {
     std::vector<std::string> values;  ///< JSON texts.
 };
 
-/// What to compare. The arms are all combinations of the protocols, the varied values and the traffic budgets.
+/// What to compare. The variants are all combinations of the protocols, the varied values and the traffic budgets.
 struct ComparisonRequest {
     ScenarioDocument scenario;
     std::vector<std::string> protocols = {};  ///< If empty, the scenario's protocol is used.
@@ -88,16 +89,16 @@ struct ComparisonRequest {
     /// See ExperimentPlan::searches. A scenario without a validation set gets one.
     bool tunes = false;
     /// Replaces a limit in epochs or steps by the time that it takes if no worker waits, provided that the step time is
-    /// given and no arm has its own limit.
+    /// given and no variant has its own limit.
     bool hasEqualTime = true;
     /// The document from which `scenario` was edited, if any. The plan notes where the edits replace its tuning.
     std::optional<ScenarioDocument> original = {};
 };
 
-/// Plans a comparison for Experiment::start(), and validates every arm. An error names the key, its value and what is
-/// allowed. Arms that differ in how results are measured are refused, and so is a value that no arm can use. Arms that
-/// would be the same run only once.
-/// \param load  Needed for traffic budgets and to turn epochs into time. Planning then blocks on it.
+/// Plans a comparison for Experiment::start(), and validates every variant. An error names the key, its value and what
+/// is allowed. Variants that differ in how results are measured are refused, and so is a value that no variant can use.
+/// Variants that would be the same run only once. \param load  Needed for traffic budgets and to turn epochs into time.
+/// Planning then blocks on it.
 Result<ExperimentPlan> planComparison(const ComparisonRequest& request, const DataLoader& load = {});
 
 /// The text of a scenario and the folder that its paths are relative to.
@@ -108,7 +109,7 @@ struct ScenarioText {
 /// Looks up a scenario that a comparison file refers to by name or file.
 using ScenarioResolver = std::function<Result<ScenarioText>(const std::string& name)>;
 
-/// Like planComparison(), for a comparison file, which can also list arms or draw them at random.
+/// Like planComparison(), for a comparison file, which can also list variants or draw them at random.
 /// resources/docs/files.md describes its keys.
 /// \param json  UTF-8 text of at most 1 MiB, which need not be trusted.
 /// \param folder  The folder that paths in the file are relative to.
@@ -125,11 +126,11 @@ Result<ExperimentPlan> withMoreSeeds(const ExperimentPlan& plan, const std::vect
 /// Returns the contents of experiment.json for \p folder. The plan can be reconstructed from it without any other file.
 std::string experimentJson(const ExperimentPlan& plan, const std::string& folder);
 
-/// Returns the full scenario of one run: the plan's document with the arm's protocol and values, and the seed.
+/// Returns the full scenario of one run: the plan's document with the variant's protocol and values, and the seed.
 Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run);
 
-/// Formats the values of an arm, such as "protocol.probability 0.02, network.loss 0.1". Empty if it has none.
-std::string armSettingsText(const ExperimentPlan& plan, const Arm& arm);
+/// Formats the values of a variant, such as "protocol.probability 0.02, network.loss 0.1". Empty if it has none.
+std::string variantSettingsText(const ExperimentPlan& plan, const Variant& variant);
 
 /// Returns the key that sets how often \p protocol exchanges, such as "protocol.tau", or an empty string if it has
 /// none.

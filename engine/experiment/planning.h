@@ -18,11 +18,11 @@ inline constexpr const char* kLearningRateKey = "training.learning_rate";
 /// Returns the settings that an object such as {"network.loss": 0.1} stands for.
 Settings settingsOf(const scenario::Json& values);
 
-/// Returns the scenario of an arm.
-/// \param values  An object with the arm's values by key, including `protocol.id`.
-Result<Scenario> armScenario(const ScenarioDocument& document, const scenario::Json& values);
+/// Returns the scenario of a variant.
+/// \param values  An object with the variant's values by key, including `protocol.id`.
+Result<Scenario> variantScenario(const ScenarioDocument& document, const scenario::Json& values);
 
-/// Adds the runs of the first round to a plan that has its arms and seeds, and sets its first scenario.
+/// Adds the runs of the first round to a plan that has its variants and seeds, and sets its first scenario.
 Result<void> addFirstRound(ExperimentPlan& plan);
 
 /// Once all tuning runs so far have ended, appends the next ones or, if there are none, the other seeds at the chosen
@@ -51,7 +51,7 @@ double roundedToDigits(double value, int digits);
 Result<double> rateForTraffic(Scenario scenario, const DatasetPtr& data, double budget);
 
 /// Returns the name of a variant in all results, such as "GoSGD, Message loss 10 %".
-LocalizedText variantName(const ExperimentPlan& plan, const Arm& variant);
+LocalizedText variantName(const ExperimentPlan& plan, const Variant& variant);
 
 /// Returns a JSON value as it is shown in tables: strings lose their quotation marks.
 std::string unquoted(const std::string& json);

@@ -11,9 +11,9 @@
 
 namespace gossip {
 
-/// Returns the scenarios of a race between the protocol of \p scenario and \p rival. They are the arms of a comparison:
-/// each has its tuned settings, and both have the same simulated time, so neither can take the processor from the
-/// other.
+/// Returns the scenarios of a race between the protocol of \p scenario and \p rival. They are the variants of a
+/// comparison: each has its tuned settings, and both have the same simulated time, so neither can take the processor
+/// from the other.
 Result<std::array<Scenario, 2>> raceScenarios(const ScenarioDocument& scenario, const std::string& rival,
                                               const DatasetPtr& data);
 

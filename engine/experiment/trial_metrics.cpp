@@ -88,13 +88,13 @@ std::vector<io::CsvBuilder> trialLabels(const ExperimentPlan& plan, const std::v
     for (const TrialResult& row : rows) {
         const Trial& run = plan.runs[row.run];
         io::CsvBuilder& csv = labels.emplace_back();
-        csv.field(run.name).field(experiment::variantName(plan, plan.arms[run.arm]).str());
+        csv.field(run.name).field(experiment::variantName(plan, plan.variants[run.variant]).str());
         csv.field(run.protocol).field(run.seed);
-        for (const std::string& value : plan.arms[run.arm].values) {
+        for (const std::string& value : plan.variants[run.variant].values) {
             csv.field(experiment::unquoted(value));
         }
         if (plan.tunes()) {
-            csv.field(std::ranges::count(chosen[run.arm].runs, row.run)).field(run.learningRate);
+            csv.field(std::ranges::count(chosen[run.variant].runs, row.run)).field(run.learningRate);
         }
         if (plan.searches) {
             csv.field(run.exchangeRate);

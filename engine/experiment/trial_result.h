@@ -86,7 +86,7 @@ std::string trialsCsv(const ExperimentPlan& plan, const std::vector<TrialResult>
 /// Writes curves.csv of the experiment in \p folder: the metrics.csv of every run in \p rows.
 Result<void> writeCurves(const ExperimentPlan& plan, const std::vector<TrialResult>& rows, const std::string& folder);
 
-/// The runs that are one arm's results. The runs that lost the tuning are not among them.
+/// The runs that are one variant's results. The runs that lost the tuning are not among them.
 struct ChosenTrials {
     bool isTuned = false;  ///< True if all tuning runs that are planned so far have ended.
     /// Indices into ExperimentPlan::runs, in the order of the seeds. They need not have ended. Until `isTuned`, a plan
@@ -94,7 +94,7 @@ struct ChosenTrials {
     std::vector<std::size_t> runs;
 };
 
-/// Returns one entry per arm, in the order of the plan. Of the tuning runs, the first to reach the target on the
+/// Returns one entry per variant, in the order of the plan. Of the tuning runs, the first to reach the target on the
 /// validation set is chosen, and then the one with the best validation score. Diverged runs come last, and ties go to
 /// the earliest in the plan.
 std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);

@@ -21,14 +21,16 @@ void addTrial(ExperimentPlan& plan, Trial run)
     run.name = run.protocol + "-" + std::to_string(run.seed) +
                (run.learningRate ? "-lr" + experiment::canonicalJson(*run.learningRate) : "") +
                (run.exchangeRate ? "-x" + experiment::canonicalJson(*run.exchangeRate) : "");
-    if (plan.arms.size() > plan.protocols.size()) {
-        const std::string number = std::to_string(run.arm + 1);
-        run.name = std::string(std::to_string(plan.arms.size()).size() - number.size(), '0') + number + "-" + run.name;
+    if (plan.variants.size() > plan.protocols.size()) {
+        const std::string number = std::to_string(run.variant + 1);
+        run.name =
+            std::string(std::to_string(plan.variants.size()).size() - number.size(), '0') + number + "-" + run.name;
     }
     plan.runs.push_back(std::move(run));
 }
 
-/// Gives \p run the values from which its arm's search starts. An exchange rate that the arm sets is not searched.
+/// Gives \p run the values from which its variant's search starts. An exchange rate that the variant sets is not
+/// searched.
 Result<void> setSearchStart(const ExperimentPlan& plan, Trial& run)
 {
     const Result<Scenario> own = trialScenario(plan, run);
@@ -37,13 +39,13 @@ Result<void> setSearchStart(const ExperimentPlan& plan, Trial& run)
     const ParameterInfo* rate = experiment::exchangeRateParameter(run.protocol);
     for (std::size_t i = 0; rate != nullptr && i < plan.keys.size(); ++i) {
         const bool isRate = plan.keys[i].starts_with("protocol") && plan.keys[i].ends_with("." + rate->key);
-        rate = isRate && !plan.arms[run.arm].values[i].empty() ? nullptr : rate;
+        rate = isRate && !plan.variants[run.variant].values[i].empty() ? nullptr : rate;
     }
     run.exchangeRate = rate != nullptr ? std::optional(own->protocol.parameters.at(rate->key)) : std::nullopt;
     return {};
 }
 
-/// Appends the settings next to \p center that its arm has not tried, so that the best one ends up surrounded.
+/// Appends the settings next to \p center that its variant has not tried, so that the best one ends up surrounded.
 /// \param isFarOff  True if nothing has learned yet, in which case close neighbors would not show the way.
 void addNeighbors(ExperimentPlan& plan, Trial center, int round, bool isFarOff)
 {
@@ -52,10 +54,10 @@ void addNeighbors(ExperimentPlan& plan, Trial center, int round, bool isFarOff)
     };
     const auto addIfNew = [&](double learningRate, std::optional<double> exchangeRate) {
         if (std::ranges::none_of(plan.runs, [&](const Trial& run) {
-                return run.arm == center.arm && isClose(run.learningRate, learningRate) &&
+                return run.variant == center.variant && isClose(run.learningRate, learningRate) &&
                        isClose(run.exchangeRate, exchangeRate);
             })) {
-            addTrial(plan, {{}, center.protocol, center.seed, center.arm, learningRate, round, exchangeRate});
+            addTrial(plan, {{}, center.protocol, center.seed, center.variant, learningRate, round, exchangeRate});
         }
     };
     const FieldInfo range = describeKey(experiment::kLearningRateKey);
@@ -90,27 +92,27 @@ void addOtherSeeds(ExperimentPlan& plan, const std::vector<TrialResult>& rows, i
 void countRuns(ExperimentPlan& plan)
 {
     const bool hasAllSeeds = plan.runs.back().seed == plan.seeds.back();
-    plan.totalRuns = plan.runs.size() + (hasAllSeeds ? 0 : plan.arms.size() * (plan.seeds.size() - 1));
+    plan.totalRuns = plan.runs.size() + (hasAllSeeds ? 0 : plan.variants.size() * (plan.seeds.size() - 1));
 }
 
 }  // namespace
 
 Result<void> experiment::addFirstRound(ExperimentPlan& plan)
 {
-    const std::size_t runsPerArm = plan.searches ? 1 : plan.tunes() ? plan.learningRates.size() : plan.seeds.size();
-    for (std::size_t i = 0; i < runsPerArm; ++i) {
-        for (std::size_t arm = 0; arm < plan.arms.size(); ++arm) {
+    const std::size_t runsPerVariant = plan.searches ? 1 : plan.tunes() ? plan.learningRates.size() : plan.seeds.size();
+    for (std::size_t i = 0; i < runsPerVariant; ++i) {
+        for (std::size_t variant = 0; variant < plan.variants.size(); ++variant) {
             Trial run{{},
-                      plan.arms[arm].protocol,
+                      plan.variants[variant].protocol,
                       plan.seeds[plan.tunes() ? 0 : i],
-                      arm,
+                      variant,
                       plan.learningRates.empty() ? std::nullopt : std::optional(plan.learningRates[i])};
             GOSSIP_TRY(plan.searches ? setSearchStart(plan, run) : Result<void>());
             addTrial(plan, std::move(run));
         }
     }
-    for (std::size_t arm = 0; plan.searches && arm < plan.arms.size(); ++arm) {
-        addNeighbors(plan, plan.runs[arm], 0, false);
+    for (std::size_t variant = 0; plan.searches && variant < plan.variants.size(); ++variant) {
+        addNeighbors(plan, plan.runs[variant], 0, false);
     }
     countRuns(plan);
     Result<Scenario> first = trialScenario(plan, plan.runs.front());
@@ -131,9 +133,9 @@ std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::ve
     // The runs of the first seed come first in the plan.
     const auto tried = std::ranges::count(plan.runs, plan.seeds.front(), &Trial::seed);
     const bool isTuned = plan.tunes() && std::count(merits.begin(), merits.begin() + tried, std::nullopt) == 0;
-    std::vector<ChosenTrials> all(plan.arms.size(), {isTuned, {}});
+    std::vector<ChosenTrials> all(plan.variants.size(), {isTuned, {}});
     for (std::size_t run = 0; run < plan.runs.size(); ++run) {
-        std::vector<std::size_t>& chosen = all[plan.runs[run].arm].runs;
+        std::vector<std::size_t>& chosen = all[plan.runs[run].variant].runs;
         if (chosen.empty() || run >= std::size_t(tried)) {
             chosen.push_back(run);
         } else if (merits[run] > merits[chosen.front()]) {
@@ -151,8 +153,8 @@ Result<bool> experiment::addTunedRound(ExperimentPlan& plan, const std::vector<T
     }
     const std::size_t before = plan.runs.size();
     const int round = plan.runs.back().round + 1;
-    for (std::size_t arm = 0; plan.searches && round < kMaxSearchRounds && arm < chosen.size(); ++arm) {
-        const TrialResult& best = *std::ranges::find(rows, chosen[arm].runs.front(), &TrialResult::run);
+    for (std::size_t variant = 0; plan.searches && round < kMaxSearchRounds && variant < chosen.size(); ++variant) {
+        const TrialResult& best = *std::ranges::find(rows, chosen[variant].runs.front(), &TrialResult::run);
         addNeighbors(plan, plan.runs[best.run], round, best.outcome == RunState::failed || best.hasNotLearned);
     }
     if (plan.runs.size() == before && plan.seeds.size() > 1) {

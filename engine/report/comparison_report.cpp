@@ -15,38 +15,38 @@ namespace gossip::report {
 
 namespace {
 
-constexpr std::size_t kMaxArmCurves = 12;
+constexpr std::size_t kMaxVariantCurves = 12;
 constexpr std::size_t kMaxHeatMapSide = 16;
 
-using ArmCell = std::function<std::optional<LocalizedText>(const ArmResult&)>;
+using VariantCell = std::function<std::optional<LocalizedText>(const VariantResult&)>;
 
-ArmCell meanCell(std::optional<Estimate> ArmResult::*metric, std::string (*format)(double))
+VariantCell meanCell(std::optional<Estimate> VariantResult::*metric, std::string (*format)(double))
 {
-    return [metric, format](const ArmResult& arm) {
-        return arm.*metric ? std::optional(verbatim(format((arm.*metric)->mean))) : std::nullopt;
+    return [metric, format](const VariantResult& variant) {
+        return variant.*metric ? std::optional(verbatim(format((variant.*metric)->mean))) : std::nullopt;
     };
 }
 
 /// Returns nullopt unless the comparison has chosen exchange rates.
-std::optional<LocalizedText> exchangeRateText(const ComparisonResult& result, const ArmResult& arm)
+std::optional<LocalizedText> exchangeRateText(const ComparisonResult& result, const VariantResult& variant)
 {
-    const std::string key = exchangeRateKey(arm.arm.protocol);
+    const std::string key = exchangeRateKey(variant.variant.protocol);
     const std::string name = key.substr(key.find('.') + 1) + " ";
-    if (arm.firstRun.exchangeRate) {
-        return verbatim(name + formatSignificant(*arm.firstRun.exchangeRate, 7));
+    if (variant.firstRun.exchangeRate) {
+        return verbatim(name + formatSignificant(*variant.firstRun.exchangeRate, 7));
     }
     const auto index = std::size_t(std::ranges::find(result.plan.keys, key) - result.plan.keys.begin());
-    if (arm.arm.trafficBudget > 0.0 && index < arm.arm.values.size()) {
-        return verbatim(name + arm.arm.values[index]);
+    if (variant.variant.trafficBudget > 0.0 && index < variant.variant.values.size()) {
+        return verbatim(name + variant.variant.values[index]);
     }
     return result.matchesTraffic() ? std::optional(LocalizedText{GOSSIP_TEXT("not matched"), {}}) : std::nullopt;
 }
 
-ArmCell targetCell(std::optional<Estimate> ArmResult::*metric, std::string (*format)(double))
+VariantCell targetCell(std::optional<Estimate> VariantResult::*metric, std::string (*format)(double))
 {
-    return [metric, format](const ArmResult& arm) {
-        return arm.runs > 0 ? targetText(arm, verbatim(format((arm.*metric).value_or(Estimate()).mean)))
-                            : verbatim("–");
+    return [metric, format](const VariantResult& variant) {
+        return variant.runs > 0 ? targetText(variant, verbatim(format((variant.*metric).value_or(Estimate()).mean)))
+                                : verbatim("–");
     };
 }
 
@@ -67,14 +67,14 @@ LineFigure measureAgainstTraffic(const ComparisonResult& result, CurveMetric met
 {
     CurveSet series = emptyCurveSet(result.plan.firstScenario);
     std::vector<std::vector<Point>> points;
-    for (const ArmResult& arm : result.arms) {
-        if (series.groups.empty() || series.groups.back().name.str() != arm.series.str()) {
-            series.groups.push_back({arm.series, arm.arm.protocol, {}});
+    for (const VariantResult& variant : result.variants) {
+        if (series.groups.empty() || series.groups.back().name.str() != variant.series.str()) {
+            series.groups.push_back({variant.series, variant.variant.protocol, {}});
             points.emplace_back();
         }
-        if (const std::optional<Estimate>& measure = result.measureOf(arm);
-            measure && arm.bytesSent && arm.bytesSent->mean > 0.0) {
-            points.back().push_back({arm.bytesSent->mean, measure->mean, measure->interval});
+        if (const std::optional<Estimate>& measure = result.measureOf(variant);
+            measure && variant.bytesSent && variant.bytesSent->mean > 0.0) {
+            points.back().push_back({variant.bytesSent->mean, measure->mean, measure->interval});
         }
     }
     LineFigure figure = curveFigure(series, metric, CurveAxis::traffic);  // Supplies the axes and the line styles.
@@ -88,16 +88,16 @@ LineFigure measureAgainstTraffic(const ComparisonResult& result, CurveMetric met
 }
 
 /// A race is decided early, and a long plateau would squeeze it into a corner. The curves therefore end at four times
-/// the slowest arm's time to the target, provided that all arms reach it and end above it.
+/// the slowest variant's time to the target, provided that all variants reach it and end above it.
 CurveSet untilDecided(CurveSet curves, const ComparisonResult& result)
 {
     double endS = 0.0;
-    for (const ArmResult& arm : result.arms) {
-        if (!result.plan.firstScenario.faults.empty() || !arm.timeToTargetS || arm.reached < arm.runs ||
-            result.measureOf(arm).value_or(Estimate()).mean < curves.targetAccuracy) {
+    for (const VariantResult& variant : result.variants) {
+        if (!result.plan.firstScenario.faults.empty() || !variant.timeToTargetS || variant.reached < variant.runs ||
+            result.measureOf(variant).value_or(Estimate()).mean < curves.targetAccuracy) {
             return curves;
         }
-        endS = std::max(endS, 4.0 * arm.timeToTargetS->mean);
+        endS = std::max(endS, 4.0 * variant.timeToTargetS->mean);
     }
     for (CurveGroup& group : curves.groups) {
         for (std::vector<CurvePoint>& curve : group.seeds) {
@@ -107,11 +107,11 @@ CurveSet untilDecided(CurveSet curves, const ComparisonResult& result)
     return curves;
 }
 
-/// A setting in which the arms differ.
+/// A setting in which the variants differ.
 struct GridSide {
     LocalizedText title;
     std::vector<LocalizedText> names;  ///< Of the distinct values.
-    std::vector<std::size_t> placeOfArm;
+    std::vector<std::size_t> placeOfVariant;
 };
 
 std::vector<GridSide> gridSidesOf(const ExperimentPlan& plan)
@@ -121,10 +121,10 @@ std::vector<GridSide> gridSidesOf(const ExperimentPlan& plan)
         const bool isProtocol = key == plan.keys.size();
         GridSide side{keyLabel(isProtocol ? "protocol.id" : plan.keys[key]), {}, {}};
         std::vector<std::string> values;
-        for (const Arm& arm : plan.arms) {
-            const std::string& value = isProtocol ? arm.protocol : arm.values[key];
-            side.placeOfArm.push_back(std::size_t(std::ranges::find(values, value) - values.begin()));
-            if (side.placeOfArm.back() == values.size()) {
+        for (const Variant& variant : plan.variants) {
+            const std::string& value = isProtocol ? variant.protocol : variant.values[key];
+            side.placeOfVariant.push_back(std::size_t(std::ranges::find(values, value) - values.begin()));
+            if (side.placeOfVariant.back() == values.size()) {
                 values.push_back(value);
                 side.names.push_back(isProtocol      ? nameMessage(protocolLabel(value))
                                      : value.empty() ? verbatim("–")
@@ -154,18 +154,18 @@ HeatMap gridHeatMap(const ComparisonResult& result, const GridSide& across, cons
                 .rowNames = down.names,
                 .columnNames = across.names,
                 .cells = {down.names.size(), std::vector<HeatMap::Cell>(across.names.size())}};
-    const auto rankedBy = [&](const ArmResult& arm) {
-        return result.ranksByTime ? arm.timeToTargetS : result.measureOf(arm);
+    const auto rankedBy = [&](const VariantResult& variant) {
+        return result.ranksByTime ? variant.timeToTargetS : result.measureOf(variant);
     };
     std::vector<double> means;
-    for (const ArmResult& arm : result.arms) {
-        if (rankedBy(arm)) {
-            means.push_back(rankedBy(arm)->mean);
+    for (const VariantResult& variant : result.variants) {
+        if (rankedBy(variant)) {
+            means.push_back(rankedBy(variant)->mean);
         }
     }
-    for (std::size_t i = 0; i < result.arms.size(); ++i) {
-        HeatMap::Cell& cell = map.cells[down.placeOfArm[i]][across.placeOfArm[i]];
-        if (const std::optional<Estimate> measure = rankedBy(result.arms[i])) {
+    for (std::size_t i = 0; i < result.variants.size(); ++i) {
+        HeatMap::Cell& cell = map.cells[down.placeOfVariant[i]][across.placeOfVariant[i]];
+        if (const std::optional<Estimate> measure = rankedBy(result.variants[i])) {
             const auto [low, high] = std::ranges::minmax(means);
             cell = {.text =
                         verbatim(result.isTraining() ? formatPercent(measure->mean) : formatDistance(measure->mean)),
@@ -174,7 +174,7 @@ HeatMap gridHeatMap(const ComparisonResult& result, const GridSide& across, cons
                     .isBest = result.hasWinner && result.leader == i};
         }
         if (result.ranksByTime) {
-            cell.text = *targetCell(&ArmResult::timeToTargetS, formatSeconds)(result.arms[i]);
+            cell.text = *targetCell(&VariantResult::timeToTargetS, formatSeconds)(result.variants[i]);
         }
     }
     return map;
@@ -182,36 +182,38 @@ HeatMap gridHeatMap(const ComparisonResult& result, const GridSide& across, cons
 
 }  // namespace
 
-Table armTable(const ComparisonResult& result)
+Table variantTable(const ComparisonResult& result)
 {
     Table table{.title = {}, .columns = {{{GOSSIP_TEXT("Variant"), {}}}}, .rows = {}};
-    for (const ArmResult& arm : result.arms) {
-        table.rows.push_back({{arm.name}});
+    for (const VariantResult& variant : result.variants) {
+        table.rows.push_back({{variant.name}});
     }
-    const auto addColumn = [&](LocalizedText title, const ArmCell& cellOf) {
-        if (std::ranges::any_of(result.arms, [&](const ArmResult& arm) { return cellOf(arm).has_value(); })) {
+    const auto addColumn = [&](LocalizedText title, const VariantCell& cellOf) {
+        if (std::ranges::any_of(result.variants,
+                                [&](const VariantResult& variant) { return cellOf(variant).has_value(); })) {
             table.columns.push_back({std::move(title), true});
-            for (std::size_t i = 0; i < result.arms.size(); ++i) {
-                table.rows[i].cells.push_back(cellOf(result.arms[i]).value_or(verbatim("–")));
+            for (std::size_t i = 0; i < result.variants.size(); ++i) {
+                table.rows[i].cells.push_back(cellOf(result.variants[i]).value_or(verbatim("–")));
             }
         }
     };
     if (emptyCurveSet(result.plan.firstScenario).targetAccuracy > 0.0) {
-        addColumn(timeTitle(result), targetCell(&ArmResult::timeToTargetS, formatSeconds));
-        addColumn({GOSSIP_TEXT("Traffic to target"), {}}, targetCell(&ArmResult::bytesToTarget, formatBytes));
+        addColumn(timeTitle(result), targetCell(&VariantResult::timeToTargetS, formatSeconds));
+        addColumn({GOSSIP_TEXT("Traffic to target"), {}}, targetCell(&VariantResult::bytesToTarget, formatBytes));
     }
-    addColumn({result.isTraining() ? "%1 [%]" : "%1", {measureTitle(result)}}, [&](const ArmResult& arm) {
-        const std::optional<Estimate>& measure = result.measureOf(arm);
+    addColumn({result.isTraining() ? "%1 [%]" : "%1", {measureTitle(result)}}, [&](const VariantResult& variant) {
+        const std::optional<Estimate>& measure = result.measureOf(variant);
         const auto format = result.isTraining() ? formatPercentagePoints : formatDistance;
         return measure ? std::optional(verbatim(formatEstimate(*measure, format))) : std::nullopt;
     });
     addColumn({GOSSIP_TEXT("Share waited"), {}},
-              meanCell(&ArmResult::waitedShare, [](double share) { return formatPercent(share, 0); }));
-    addColumn({GOSSIP_TEXT("Averaged model"), {}}, meanCell(&ArmResult::averagedScore, formatPercentagePoints));
-    addColumn({GOSSIP_TEXT("Data sent"), {}}, meanCell(&ArmResult::bytesSent, formatBytes));
-    addColumn({GOSSIP_TEXT("Exchange rate"), {}}, [&](const ArmResult& arm) { return exchangeRateText(result, arm); });
-    addColumn({GOSSIP_TEXT("Learning rate"), {}}, [](const ArmResult& arm) {
-        const std::optional<double>& rate = arm.firstRun.learningRate;
+              meanCell(&VariantResult::waitedShare, [](double share) { return formatPercent(share, 0); }));
+    addColumn({GOSSIP_TEXT("Averaged model"), {}}, meanCell(&VariantResult::averagedScore, formatPercentagePoints));
+    addColumn({GOSSIP_TEXT("Data sent"), {}}, meanCell(&VariantResult::bytesSent, formatBytes));
+    addColumn({GOSSIP_TEXT("Exchange rate"), {}},
+              [&](const VariantResult& variant) { return exchangeRateText(result, variant); });
+    addColumn({GOSSIP_TEXT("Learning rate"), {}}, [](const VariantResult& variant) {
+        const std::optional<double>& rate = variant.firstRun.learningRate;
         return rate ? std::optional(verbatim(formatSignificant(*rate, 3))) : std::nullopt;
     });
     table.note = {result.isTraining()
@@ -233,21 +235,22 @@ Table armTable(const ComparisonResult& result)
     return table;
 }
 
-std::vector<Figure> armFigures(const ComparisonResult& result)
+std::vector<Figure> variantFigures(const ComparisonResult& result)
 {
     const CurveMetric measure = result.isTraining() ? CurveMetric::accuracy : CurveMetric::consensusDistance;
     std::vector<Figure> figures;
     const std::vector<GridSide> sides = gridSidesOf(result.plan);
     if (result.matchesTraffic()) {
         figures.emplace_back(measureAgainstTraffic(result, measure));
-    } else if (sides.size() == 2 && sides[0].names.size() * sides[1].names.size() == result.arms.size() &&
+    } else if (sides.size() == 2 && sides[0].names.size() * sides[1].names.size() == result.variants.size() &&
                std::max(sides[0].names.size(), sides[1].names.size()) <= kMaxHeatMapSide) {
         figures.emplace_back(gridHeatMap(result, sides[0], sides[1]));
     }
 
     CurveSet curves = emptyCurveSet(result.plan.firstScenario);
-    for (std::size_t i = 0; i < std::min(result.arms.size(), kMaxArmCurves); ++i) {
-        curves.groups.push_back({result.arms[i].name, result.arms[i].arm.protocol, result.arms[i].curves});
+    for (std::size_t i = 0; i < std::min(result.variants.size(), kMaxVariantCurves); ++i) {
+        curves.groups.push_back(
+            {result.variants[i].name, result.variants[i].variant.protocol, result.variants[i].curves});
     }
     if (result.isTraining()) {
         figures.emplace_back(curveFigure(untilDecided(curves, result), CurveMetric::accuracy));
@@ -257,21 +260,22 @@ std::vector<Figure> armFigures(const ComparisonResult& result)
     return figures;
 }
 
-std::vector<LocalizedText> armWarnings(const ComparisonResult& result)
+std::vector<LocalizedText> variantWarnings(const ComparisonResult& result)
 {
     std::vector<LocalizedText> warnings;
-    for (const ArmResult& arm : result.arms) {
-        warnings.insert(warnings.end(), arm.warnings.begin(), arm.warnings.end());
+    for (const VariantResult& variant : result.variants) {
+        warnings.insert(warnings.end(), variant.warnings.begin(), variant.warnings.end());
     }
     return warnings;
 }
 
 Blocks comparisonOverview(const ComparisonResult& result)
 {
-    const bool hasRuns = std::ranges::any_of(result.arms, [](const ArmResult& arm) { return arm.runs > 0; });
+    const bool hasRuns =
+        std::ranges::any_of(result.variants, [](const VariantResult& variant) { return variant.runs > 0; });
     Blocks blocks{Paragraph{Paragraph::Kind::headline, {result.verdict}},
-                  FigureRow{{hasRuns ? armFigures(result).front() : Figure(HeatMap())}}, armTable(result)};
-    addParagraph(blocks, Paragraph::Kind::warning, armWarnings(result));
+                  FigureRow{{hasRuns ? variantFigures(result).front() : Figure(HeatMap())}}, variantTable(result)};
+    addParagraph(blocks, Paragraph::Kind::warning, variantWarnings(result));
     addParagraph(blocks, Paragraph::Kind::note, result.plan.notes);
     return blocks;
 }

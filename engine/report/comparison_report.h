@@ -9,15 +9,15 @@
 /// The result of a comparison, for the terminal, the report and the window.
 namespace gossip::report {
 
-/// Returns one row per arm, in the order of the plan. Columns for which no arm has a value are left out.
-Table armTable(const ComparisonResult& result);
+/// Returns one row per variant, in the order of the plan. Columns for which no variant has a value are left out.
+Table variantTable(const ComparisonResult& result);
 
 /// Returns the charts, the most telling first: the measure against the traffic if that was matched, a heat map if the
-/// arms form a grid of two settings, and the curves over time of at most twelve arms.
-std::vector<Figure> armFigures(const ComparisonResult& result);
+/// variants form a grid of two settings, and the curves over time of at most twelve variants.
+std::vector<Figure> variantFigures(const ComparisonResult& result);
 
-/// Returns the warnings of all arms, in their order.
-std::vector<LocalizedText> armWarnings(const ComparisonResult& result);
+/// Returns the warnings of all variants, in their order.
+std::vector<LocalizedText> variantWarnings(const ComparisonResult& result);
 
 /// Returns the verdict, the most telling chart, the table and the warnings. The chart is blank until a run has ended.
 Blocks comparisonOverview(const ComparisonResult& result);

@@ -145,28 +145,29 @@ Result<ComparisonResult> readComparisonResult(const std::string& folder)
     return comparisonResult(*outcome, folder);
 }
 
-/// Returns the arm whose first run supplies the faults and the environment of a comparison's report.
-const ArmResult& featuredArm(const ComparisonResult& result)
+/// Returns the variant whose first run supplies the faults and the environment of a comparison's report.
+const VariantResult& featuredVariant(const ComparisonResult& result)
 {
-    return result.arms[result.leader.value_or(0)];
+    return result.variants[result.leader.value_or(0)];
 }
 
-/// Returns the settings in which the arms differ from the scenario, and the parameters of their protocols.
-std::vector<Table::Row> armSettingRows(const ComparisonResult& result)
+/// Returns the settings in which the variants differ from the scenario, and the parameters of their protocols.
+std::vector<Table::Row> variantSettingRows(const ComparisonResult& result)
 {
     std::vector<Scenario> scenarios;
-    for (const ArmResult& arm : result.arms) {
-        scenarios.push_back(*trialScenario(result.plan, arm.firstRun));  // Planning has validated it.
+    for (const VariantResult& variant : result.variants) {
+        scenarios.push_back(*trialScenario(result.plan, variant.firstRun));  // Planning has validated it.
     }
     const std::vector<EffectiveSettings> settings =
         effectiveSettings(result.plan.scenario.scenario(), std::move(scenarios));
     std::vector<Table::Row> rows;
     for (std::size_t i = 0; i < settings.size(); ++i) {
-        const ArmResult& arm = result.arms[i];
+        const VariantResult& variant = result.variants[i];
         for (const EffectiveSetting& setting : settings[i]) {
-            rows.push_back({{{GOSSIP_TEXT("%1: %2"), {arm.name, settingLabel(arm.arm.protocol, setting.key)}},
-                             valueLabel(setting.key, setting.value),
-                             verbatim(setting.key)}});
+            rows.push_back(
+                {{{GOSSIP_TEXT("%1: %2"), {variant.name, settingLabel(variant.variant.protocol, setting.key)}},
+                  valueLabel(setting.key, setting.value),
+                  verbatim(setting.key)}});
         }
     }
     return rows;
@@ -175,12 +176,12 @@ std::vector<Table::Row> armSettingRows(const ComparisonResult& result)
 Document buildComparisonReport(const ComparisonResult& result, const std::string& folder)
 {
     const ExperimentPlan& plan = result.plan;
-    const ArmResult& featured = featuredArm(result);
+    const VariantResult& featured = featuredVariant(result);
     const Scenario scenario = *trialScenario(plan, featured.firstRun);
-    const bool hasRivals = result.arms.size() > 1;
+    const bool hasRivals = result.variants.size() > 1;
     const LocalizedText kind{hasRivals ? GOSSIP_TEXT("Comparison of %1 variants")
                                        : GOSSIP_TEXT("Report on one variant"),
-                             {std::to_string(result.arms.size())}};
+                             {std::to_string(result.variants.size())}};
     Document document{.title = titleOf(scenario),
                       .kind = markedIfSynthetic(kind, scenario),
                       .conditions = {GOSSIP_TEXT("%1 · seeds: %2"),
@@ -188,7 +189,7 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
                       .date = modificationDateOf(folder, "runs.csv"),
                       .scenario = scenario};
     document.chartContext = dataAndModelLabels(scenario, plan.keys);
-    std::vector<LocalizedText> warnings = armWarnings(result);
+    std::vector<LocalizedText> warnings = variantWarnings(result);
     warnings.insert(warnings.end(), plan.notes.begin(), plan.notes.end());
     const Result<RunReportData> run = readRun(trialFolder(folder, featured.firstRun));
     if (run) {
@@ -212,8 +213,8 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     addParagraph(blocks, Paragraph::Kind::headline, {result.verdict});
     blocks.emplace_back(Description{scenario.description});
 
-    Section results{{GOSSIP_TEXT("Results"), {}}, {armTable(result)}};
-    for (Figure& figure : armFigures(result)) {
+    Section results{{GOSSIP_TEXT("Results"), {}}, {variantTable(result)}};
+    for (Figure& figure : variantFigures(result)) {
         if (auto* curves = std::get_if<LineFigure>(&figure); curves != nullptr && run && !curves->x.isBytes) {
             curves->faultSpans = run->faultSpans;
         }
@@ -225,11 +226,11 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
                                         .machine = run ? run->files.machine : "",
                                         .commandLine = "gossiplab-cli compare experiment.json",
                                         .isSingleProtocol = false,
-                                        .armRows = armSettingRows(result)}));
+                                        .variantRows = variantSettingRows(result)}));
     addSection(blocks, limitationsSection({.scenario = scenario,
                                            .run = run ? &*run : nullptr,
                                            .seeds = std::max(1, featured.runs),
-                                           .settings = result.arms.size(),
+                                           .settings = result.variants.size(),
                                            .isSynthetic = isSynthetic(scenario)}));
     return document;
 }

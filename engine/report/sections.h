@@ -44,8 +44,8 @@ struct ReproductionInfo {
     std::string commandLine;  ///< Shell command that repeats the experiment.
     bool isSingleProtocol = true;
     double wallSeconds = 0.0;
-    /// The effective settings of the arms of a comparison, shown in place of the scenario's values.
-    std::vector<Table::Row> armRows = {};
+    /// The effective settings of the variants of a comparison, shown in place of the scenario's values.
+    std::vector<Table::Row> variantRows = {};
 };
 Section settingsSection(const ReproductionInfo& making);
 

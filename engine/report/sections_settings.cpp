@@ -29,11 +29,11 @@ LocalizedText settingValueOf(const ReproductionInfo& reproduction, const std::st
                                 : valueLabel(path, fieldValue(withoutFolders(reproduction.scenario), path));
 }
 
-/// Returns true if the key has a row in ReproductionInfo::armRows.
+/// Returns true if the key has a row in ReproductionInfo::variantRows.
 bool wasVaried(const ReproductionInfo& reproduction, const std::string& path)
 {
     const auto isOfKey = [&path](const Table::Row& row) { return row.cells.back().str() == path; };
-    return std::ranges::any_of(reproduction.armRows, isOfKey);
+    return std::ranges::any_of(reproduction.variantRows, isOfKey);
 }
 
 /// Formats the worker speeds as "1, 1, 0.25", or as a range if there are many.
@@ -101,7 +101,7 @@ Table settingsTable(const ReproductionInfo& reproduction)
     if (reproduction.isSingleProtocol) {
         addProtocolParameterRows(reproduction, table.rows);
     }
-    table.rows.insert(table.rows.end(), reproduction.armRows.begin(), reproduction.armRows.end());
+    table.rows.insert(table.rows.end(), reproduction.variantRows.begin(), reproduction.variantRows.end());
     return table;
 }
 
@@ -148,7 +148,7 @@ Section settingsSection(const ReproductionInfo& reproduction)
     }
     section.blocks.emplace_back(Paragraph{
         Paragraph::Kind::plain,
-        {{reproduction.armRows.empty()
+        {{reproduction.variantRows.empty()
               ? GOSSIP_TEXT("The command below repeats the run, without any faults or changes that were added by hand. "
                             "The scenario is embedded in this file.")
               : GOSSIP_TEXT(

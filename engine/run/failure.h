@@ -27,7 +27,7 @@ struct Remedy {
     Action action = Action::change;
     LocalizedText title;   ///< Button label that names the action.
     LocalizedText reason;  ///< Explains what the action changes, with numbers.
-    /// For `change`: overrides of the form "a.b=value", as accepted by parseScenario().
+    /// For `change`: the settings for ScenarioDocument::with().
     std::vector<std::string> settings = {};
 };
 

@@ -308,7 +308,7 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
     GOSSIP_TRY(checkThreadsAvailable(setup.threads + kAuxiliaryThreads));
     setup.scenario = std::move(*checked);
     setup.effective = setup.scenario;
-    applyProtocolOverrides(setup.effective);
+    adaptToProtocol(setup.effective);
     const Scenario& running = setup.effective;
     setup.effective.faults = applicableFaults(setup.scenario.faults, running);
     if (setup.scenario.workload == Workload::training) {

@@ -20,7 +20,7 @@ namespace gossip {
 /// A validated scenario with everything prepared that is needed to run it.
 struct RunSetup {
     Scenario scenario;  ///< The resolved scenario, as it is recorded.
-    /// What actually runs, after protocol overrides (for example, "pooled" has one worker and a larger batch).
+    /// What actually runs, after adaptToProtocol() (for example, "pooled" has one worker and a larger batch).
     Scenario effective;
     int threads = 1;
     std::shared_ptr<const nn::Net> net;        ///< Null for workloads without data.

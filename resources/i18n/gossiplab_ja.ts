@@ -2170,8 +2170,8 @@
         <translation>%1：%2は指定できません。[0.01, 0.1]のような値のリストか、{&quot;from&quot;: 0.01, &quot;to&quot;: 1, &quot;count&quot;: 5, &quot;scale&quot;: &quot;log&quot;}のような範囲を指定してください</translation>
     </message>
     <message>
-        <source>workers: parallel runs on the live clock would distort each other&apos;s timing; run one at a time, or set clock to simulated</source>
-        <translation>workers：実時間で並列実行すると、時間を正しく測定できません。1件ずつ実行するか、clockをsimulatedにしてください</translation>
+        <source>jobs: parallel runs on the live clock would distort each other&apos;s timing; run one at a time, or set clock to simulated</source>
+        <translation>jobs：実時間で並列実行すると、時間を正しく測定できません。1件ずつ実行するか、clockをsimulatedにしてください</translation>
     </message>
     <message>
         <source>simulated time</source>

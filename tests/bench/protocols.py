@@ -41,24 +41,24 @@ CONDITIONS = {
 
 def compare(cli, source, folder):
     command = [cli, "compare", source, "--out", folder, "--resume", "--json", "--quiet"]
-    return json.loads(subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout)["arms"]
+    return json.loads(subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout)["variants"]
 
 
 def print_table(rows, cell, rank):
-    """Prints one line per condition, with the arm of the lowest rank in bold."""
+    """Prints one line per condition, with the variant of the lowest rank in bold."""
     first = next(iter(rows.values()))
-    print("\n| | " + " | ".join(NAMES[arm["protocol"]] for arm in first) + " |\n|---|" + "--:|" * len(first))
-    for condition, arms in rows.items():
-        best = min(map(rank, arms))
-        print(f"| {condition} | " + " | ".join(f"**{cell(a)}**" if rank(a) == best else cell(a) for a in arms) + " |")
+    print("\n| | " + " | ".join(NAMES[variant["protocol"]] for variant in first) + " |\n|---|" + "--:|" * len(first))
+    for condition, variants in rows.items():
+        best = min(map(rank, variants))
+        print(f"| {condition} | " + " | ".join(f"**{cell(a)}**" if rank(a) == best else cell(a) for a in variants) + " |")
 
 
-def seconds(arm):
-    return round(arm["time_to_target_s"] or float("inf"), 2)
+def seconds(variant):
+    return round(variant["time_to_target_s"] or float("inf"), 2)
 
 
-def to_target(arm, text):
-    return "–" if arm["reached"] == 0 else ("≥ " if arm["reached"] < arm["runs"] else "") + text()
+def to_target(variant, text):
+    return "–" if variant["reached"] == 0 else ("≥ " if variant["reached"] < variant["runs"] else "") + text()
 
 
 def draw(rows, path):
@@ -73,20 +73,20 @@ def draw(rows, path):
             for y, skew in enumerate(skews):
                 best, *others = sorted(rows[f"{skew}, {latency}{suffix}"], key=seconds)
                 is_gossip = "gos" in best["protocol"]
-                rival = next(arm for arm in others if ("gos" in arm["protocol"]) != is_gossip)
+                rival = next(variant for variant in others if ("gos" in variant["protocol"]) != is_gossip)
                 color = "#e4e4e4" if seconds(rival) < 1.2 * seconds(best) else "#bcd9f5" if is_gossip else "#f8d3a8"
                 panel.add_patch(plt.Rectangle((x - 0.49, y - 0.48), 0.98, 0.96, color=color))
-                for arm, offset, style in (best, 0.17, {"weight": "bold", "size": 11}), (rival, -0.23, {"size": 9}):
-                    text = NAMES[arm["protocol"]] + "\n" + to_target(arm, lambda: f"{seconds(arm):.2f} s")
+                for variant, offset, style in (best, 0.17, {"weight": "bold", "size": 11}), (rival, -0.23, {"size": 9}):
+                    text = NAMES[variant["protocol"]] + "\n" + to_target(variant, lambda: f"{seconds(variant):.2f} s")
                     panel.text(x, y + offset, text, ha="center", va="center", **style)
     figure.savefig(path, dpi=90)
 
 
 def time_to_target(cli, out):
     rows = {}
-    for arm in compare(cli, "which-protocol", out / "which"):
-        straggler = "" if arm["workers.speed"] == 1 else ", straggler"
-        rows.setdefault(f"{arm['arm'].split(',')[0]}, {arm['network.latency_ms']} ms{straggler}", []).append(arm)
+    for variant in compare(cli, "which-protocol", out / "which"):
+        straggler = "" if variant["workers.speed"] == 1 else ", straggler"
+        rows.setdefault(f"{variant['variant'].split(',')[0]}, {variant['network.latency_ms']} ms{straggler}", []).append(variant)
     print_table(rows, lambda a: to_target(a, lambda: f"{seconds(a):.2f} ± {a['time_to_target_s_high'] - seconds(a):.2f}"), seconds)
     print_table(rows, lambda a: to_target(a, lambda: f"{a['bytes_to_target'] / 1e6:.0f}") + f" ({100 * a['waited_share']:.0f} %)",
                 lambda a: a["bytes_to_target"] or float("inf"))
@@ -98,9 +98,9 @@ def accuracy_at_equal_time(cli, out):
     for number, (condition, (settings, density, local)) in enumerate(CONDITIONS.items()):
         protocols = {"update-gossip": {"density": 0.035}, "gosgd-rr": {"probability": 0.32}, "allreduce": {},
                      "local-sgd": local, "sparse-broadcast": {"density": density}}
-        arms = [{"set": {f"protocol.{key}": value for key, value in {"id": name, **own}.items()}} for name, own in protocols.items()]
+        variants = [{"set": {f"protocol.{key}": value for key, value in {"id": name, **own}.items()}} for name, own in protocols.items()]
         file = out / f"equal-time-{number}.json"
-        file.write_text(json.dumps({"scenario": "uneven-data", "set": EQUAL_TIME + settings, "arms": arms, "tune": True}))
+        file.write_text(json.dumps({"scenario": "uneven-data", "set": EQUAL_TIME + settings, "variants": variants, "tune": True}))
         rows[condition] = compare(cli, file, file.with_suffix(""))
     print_table(rows, lambda a: f"{100 * a['score']:.1f} ({a['bytes_sent'] / 1e6:.0f})", lambda a: -a["score"])
 

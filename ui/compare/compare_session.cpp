@@ -74,8 +74,9 @@ void CompareSession::start(const ScenarioDocument& scenario, const ScenarioDocum
     }
     request->original = original;
     m_experiment.planAndStart([wanted = *request, &loader = m_loader](const std::function<bool(double)>& progress) {
-        return planComparison(wanted, [&](const Scenario& arm) {
-            return arm.workload == Workload::training ? loader.load(arm, progress) : Result<DatasetPtr>(nullptr);
+        return planComparison(wanted, [&](const Scenario& variant) {
+            return variant.workload == Workload::training ? loader.load(variant, progress)
+                                                          : Result<DatasetPtr>(nullptr);
         });
     });
 }

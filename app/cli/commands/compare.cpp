@@ -136,9 +136,9 @@ std::string comparisonText(const ComparisonResult& result, const std::string& fo
         paragraphText(titleText(first) + (first.clock == Clock::simulated ? ", simulated time" : ", live clock") +
                       ", seeds: " + std::to_string(result.plan.seeds.size()));
     // The verdict follows the table, which could otherwise push it off the screen.
-    report::Blocks blocks{report::armTable(result)};
+    report::Blocks blocks{report::variantTable(result)};
     report::addParagraph(blocks, report::Paragraph::Kind::headline, {result.verdict});
-    report::addParagraph(blocks, report::Paragraph::Kind::warning, report::armWarnings(result));
+    report::addParagraph(blocks, report::Paragraph::Kind::warning, report::variantWarnings(result));
     report::addParagraph(blocks, report::Paragraph::Kind::note, result.plan.notes);
     // The names of variants stay whole, because they can differ anywhere.
     text += blocksText(blocks, std::numeric_limits<int>::max());

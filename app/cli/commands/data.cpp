@@ -36,10 +36,10 @@ using datasets::SourceKind;
 
 /// Arguments of the `data` command.
 struct DataArguments {
-    std::string path;                   ///< Path of the user dataset.
-    std::vector<std::string> settings;  ///< Scenario overrides of the form "a.b=value".
-    std::string csv;                    ///< Optional output file that lists how each sample was assigned.
-    std::string scenario;               ///< Optional output file for the proposed scenario.
+    std::string path;  ///< Path of the user dataset.
+    Settings settings;
+    std::string csv;       ///< Optional output file that lists how each sample was assigned.
+    std::string scenario;  ///< Optional output file for the proposed scenario.
     bool json = false;
     bool quiet = false;
 };

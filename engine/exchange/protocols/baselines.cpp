@@ -55,7 +55,7 @@ ProtocolEntry pooledEntry()
          .family = ProtocolFamily::pooled,
          .singleNodeReason = GOSSIP_TEXT("Centralized training (pooled) runs on one PC only: it needs all the data in "
                                          "one place, and data never leaves its PC.")});
-    entry.applyOverrides = [](Scenario& scenario) {
+    entry.adaptScenario = [](Scenario& scenario) {
         scenario.workers.count = 1;
         scenario.workers.speed.clear();
         const int multiple = OptionKeys::read<Centralized::Options>(scenario.protocol).batchMultiple;

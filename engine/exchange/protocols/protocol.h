@@ -127,8 +127,8 @@ public:
     virtual void serialize(Archive& archive) = 0;
 };
 
-/// Overrides the settings of a resolved scenario that the protocol's parameters determine, such as momentum.
-void applyProtocolOverrides(Scenario& scenario);
+/// Changes the settings of a resolved scenario that the protocol's parameters determine, such as momentum.
+void adaptToProtocol(Scenario& scenario);
 /// Returns the Protocol::Headers of a registered protocol.
 std::span<const HeaderType* const> headerTypesOf(const ProtocolSpec& spec);
 /// Creates one worker's instance of a registered protocol.

@@ -140,14 +140,14 @@ const ProtocolEntry& entryOf(const ProtocolSpec& spec)
 
 }  // namespace
 
-void applyProtocolOverrides(Scenario& scenario)
+void adaptToProtocol(Scenario& scenario)
 {
     if (!findProtocol(scenario.protocol.id)->followsTopology) {
         scenario.topology = {};  // A worker that rejoins would otherwise ask only its neighbors for a model.
         scenario.topologyChanges.clear();
     }
-    if (const ProtocolEntry& entry = entryOf(scenario.protocol); entry.applyOverrides) {
-        entry.applyOverrides(scenario);
+    if (const ProtocolEntry& entry = entryOf(scenario.protocol); entry.adaptScenario) {
+        entry.adaptScenario(scenario);
     }
 }
 
@@ -169,7 +169,7 @@ ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParam
         return {};
     }
     Scenario effective = scenario;
-    applyProtocolOverrides(effective);
+    adaptToProtocol(effective);
     const double allNeighbors = double(topology->linkCount()) / workers;
     ExpectedTraffic sent = entry.traffic(effective.protocol,
                                          {runConstantsOf(effective, modelParameters), allNeighbors / topology->period(),

@@ -53,8 +53,8 @@ struct ProtocolEntry {
     std::span<const HeaderType* const> headerTypes = {};  ///< Those of the workers and of the server.
     /// Creates the server's instance. Set if and only if `info.hasServer` is.
     std::function<std::unique_ptr<Protocol>(const ProtocolSpec&, int workers)> makeServer = {};
-    /// Overrides other scenario settings that the protocol's parameters determine. May be empty.
-    std::function<void(Scenario&)> applyOverrides = {};
+    /// Changes other scenario settings that the protocol's parameters determine. May be empty.
+    std::function<void(Scenario&)> adaptScenario = {};
 };
 
 /// Creates an instance of \p Class, whose constructor takes its options (unless it has none), and may take the number

@@ -25,7 +25,7 @@ struct RunConstants {
     bool isDistributed = false;      ///< True if a real network, of which nothing is known, carries messages too.
 };
 
-/// \param scenario  Has had applyProtocolOverrides() applied.
+/// \param scenario  Has had adaptToProtocol() applied.
 RunConstants runConstantsOf(const Scenario& scenario, std::size_t parameterCount);
 
 /// A worker's optimizer, for a protocol that combines the workers' gradients before they are applied. Use it only

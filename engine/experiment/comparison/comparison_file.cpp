@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads and writes comparison files. A plan is stored as such a file, in which every arm is listed.
+// Reads and writes comparison files. A plan is stored as such a file, in which every variant is listed.
 #include "engine/core/json/simple_values.h"
 #include "engine/core/spec/data_path.h"
 #include "engine/core/text/utf8.h"
@@ -7,11 +7,11 @@
 #include "engine/experiment/comparison/varied_keys.h"
 #include "engine/experiment/dataset_cache.h"
 #include "engine/experiment/planning.h"
+#include "engine/run/scenario/earlier_versions.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/key_labels.h"
 #include "engine/run/scenario/keys/rows.h"
 #include "engine/run/scenario/parser.h"
-#include "engine/run/scenario/removed_features.h"
 #include "engine/run/scenario/scenario_document.h"
 
 #include <algorithm>
@@ -129,15 +129,15 @@ public:
         GOSSIP_TRY(readHeader());
         GOSSIP_TRY(readScenario());
         GOSSIP_TRY(readSeedsAndRates());
-        GOSSIP_TRY(readListedArms());
-        GOSSIP_TRY(varyArms());
+        GOSSIP_TRY(readListedVariants());
+        GOSSIP_TRY(varyVariants());
         GOSSIP_TRY(findProtocols());
         GOSSIP_TRY(setOwnKeys());
         GOSSIP_TRY(checkEffects());
         GOSSIP_TRY(findReplacedTuning());
         GOSSIP_TRY(equalizeTime());
         GOSSIP_TRY(matchTraffic());
-        GOSSIP_TRY(addArms());
+        GOSSIP_TRY(addVariants());
         GOSSIP_TRY(
             addNotes("replaced_tuning", m_replaced, GOSSIP_TEXT("%1 does not run with its tuned values of: %2.")));
         GOSSIP_TRY(addNotes("unused", m_unused, kUnusedSettingsNote));
@@ -173,7 +173,7 @@ private:
         return {};
     }
 
-    /// A stored plan names its kind of experiment. Its arms and limits are settled.
+    /// A stored plan names its kind of experiment. Its variants and limits are settled.
     [[nodiscard]] bool isStoredPlan() const { return m_file.contains("experiment"); }
     [[nodiscard]] const Scenario& common() const { return m_plan.scenario.scenario(); }
 
@@ -237,17 +237,17 @@ private:
         return {};
     }
 
-    Result<void> readListedArms()
+    Result<void> readListedVariants()
     {
         const Json given = m_file.value("variants", Json::array());
-        GOSSIP_TRY(scenario::requireList(given, "variants", kMaxArms));
+        GOSSIP_TRY(scenario::requireList(given, "variants", kMaxVariants));
         for (std::size_t i = 0; i < std::max<std::size_t>(1, given.size()); ++i) {
             const std::string path = scenario::pathTo("variants", i);
-            const Json arm = given.empty() ? Json::object() : given[i];
-            GOSSIP_TRY(scenario::requireObject(arm, path, {"name", "set", "traffic_budget"}));
-            const Json name = arm.value("name", Json(""));
-            const Json settings = arm.value("set", Json::object());
-            const Json budget = arm.value("traffic_budget", Json(0));
+            const Json variant = given.empty() ? Json::object() : given[i];
+            GOSSIP_TRY(scenario::requireObject(variant, path, {"name", "set", "traffic_budget"}));
+            const Json name = variant.value("name", Json(""));
+            const Json settings = variant.value("set", Json::object());
+            const Json budget = variant.value("traffic_budget", Json(0));
             GOSSIP_TRY(scenario::readText(name, path + ".name", 0, 100));
             GOSSIP_TRY(scenario::requireObject(settings, path + ".set"));
             GOSSIP_TRY(scenario::readNumber(budget, path + ".traffic_budget", 0.0, scenario::kMaxSafeInteger));
@@ -256,8 +256,8 @@ private:
         return {};
     }
 
-    /// Combines every arm with every protocol, and with the grid or a random sample of the varied values.
-    Result<void> varyArms()
+    /// Combines every variant with every protocol, and with the grid or a random sample of the varied values.
+    Result<void> varyVariants()
     {
         const auto ids = readDistinctList<std::string>(m_file, "protocols", readProtocolId);
         GOSSIP_TRY(ids);
@@ -266,29 +266,30 @@ private:
             for (const std::string& id : *ids) {
                 axis.values.push_back(Json(id).dump());
             }
-            GOSSIP_TRY(combineArms({axis}, experiment::gridSettings({axis})));
+            GOSSIP_TRY(combineVariants({axis}, experiment::gridSettings({axis})));
         }
 
         const auto axes = experiment::readAxes(m_file.value("vary", Json::object()), "vary");
         GOSSIP_TRY(axes);
         if (m_file.contains("random")) {
-            const Result<std::int64_t> count = scenario::readInteger(m_file["random"], "random", 1, double(kMaxArms));
+            const Result<std::int64_t> count =
+                scenario::readInteger(m_file["random"], "random", 1, double(kMaxVariants));
             GOSSIP_TRY(count);
-            return combineArms(*axes, experiment::sampleSettings(*axes, std::size_t(*count)));
+            return combineVariants(*axes, experiment::sampleSettings(*axes, std::size_t(*count)));
         }
         const std::optional<double> size = experiment::gridSize(*axes);
         if (!size) {
             return error(GOSSIP_TEXT("%1: a grid needs the number of values; add a count"), {"vary"});
         }
         GOSSIP_TRY(requireRoomFor(*size));
-        return combineArms(*axes, experiment::gridSettings(*axes));
+        return combineVariants(*axes, experiment::gridSettings(*axes));
     }
 
-    [[nodiscard]] Result<void> requireRoomFor(double variants) const
+    [[nodiscard]] Result<void> requireRoomFor(double factor) const
     {
-        if (const double arms = variants * double(m_drafts.size()); arms > double(kMaxArms)) {
+        if (const double variants = factor * double(m_drafts.size()); variants > double(kMaxVariants)) {
             return error(GOSSIP_TEXT("This would compare %1 variants, but the limit is %2"),
-                         {scenario::formatForError(arms), std::to_string(kMaxArms)});
+                         {scenario::formatForError(variants), std::to_string(kMaxVariants)});
         }
         return {};
     }
@@ -298,8 +299,8 @@ private:
         return error(GOSSIP_TEXT("%1 is set in two ways; remove one of them"), {truncateForDisplay(key, 200)});
     }
 
-    Result<void> combineArms(const std::vector<experiment::Axis>& axes,
-                             const std::vector<experiment::Setting>& settings)
+    Result<void> combineVariants(const std::vector<experiment::Axis>& axes,
+                                 const std::vector<experiment::Setting>& settings)
     {
         GOSSIP_TRY(requireRoomFor(double(settings.size())));
         for (const Draft& draft : std::exchange(m_drafts, {})) {
@@ -316,7 +317,7 @@ private:
         return {};
     }
 
-    /// Gives every arm its protocol, as the first of its values.
+    /// Gives every variant its protocol, as the first of its values.
     Result<void> findProtocols()
     {
         for (Draft& draft : m_drafts) {
@@ -377,13 +378,13 @@ private:
         return {};
     }
 
-    /// Notes the values that some of \p arms cannot use, and returns those that none can.
-    std::vector<UnusedSetting> findUnused(const std::vector<Scenario>& arms)
+    /// Notes the values that some of \p variants cannot use, and returns those that none can.
+    std::vector<UnusedSetting> findUnused(const std::vector<Scenario>& variants)
     {
         std::vector<UnusedSetting> found;
-        std::vector<std::set<std::string>> paths(arms.size());
-        for (std::size_t i = 0; i < arms.size(); ++i) {
-            for (const UnusedSetting& unused : unusedSettings(arms[i])) {
+        std::vector<std::set<std::string>> paths(variants.size());
+        for (std::size_t i = 0; i < variants.size(); ++i) {
+            for (const UnusedSetting& unused : unusedSettings(variants[i])) {
                 paths[i].insert(unused.path);
                 if (std::ranges::count(found, unused.path, &UnusedSetting::path) == 0) {
                     found.push_back(unused);
@@ -392,13 +393,13 @@ private:
         }
         std::erase_if(found, [&](const UnusedSetting& unused) {
             std::set<std::string> users;
-            for (std::size_t i = 0; i < arms.size(); ++i) {
-                if (!paths[i].contains(unused.path) && hasEffect(arms[i], unused.path)) {
-                    users.insert(arms[i].protocol.id);
+            for (std::size_t i = 0; i < variants.size(); ++i) {
+                if (!paths[i].contains(unused.path) && hasEffect(variants[i], unused.path)) {
+                    users.insert(variants[i].protocol.id);
                 }
             }
-            for (std::size_t i = 0; i < arms.size(); ++i) {
-                if (const std::string& id = arms[i].protocol.id; paths[i].contains(unused.path)) {
+            for (std::size_t i = 0; i < variants.size(); ++i) {
+                if (const std::string& id = variants[i].protocol.id; paths[i].contains(unused.path)) {
                     (users.contains(id) ? m_partlyUnused : m_unused)[id].insert(unused.path);
                 }
             }
@@ -407,15 +408,16 @@ private:
         return found;
     }
 
-    /// Refuses the values that no arm can use. An arm loses those that it cannot use and need not keep, so that it does
-    /// not run once for each of them.
+    /// Refuses the values that no variant can use. A variant loses those that it cannot use and need not keep, so that
+    /// it does not run once for each of them.
     Result<void> checkEffects()
     {
-        std::vector<Scenario> arms;
+        std::vector<Scenario> variants;
         Settings chosen = m_settings;
         std::set<std::string> varied;
         for (const Draft& draft : m_drafts) {
-            GOSSIP_TRY(scenario::store(experiment::armScenario(m_plan.scenario, draft.settings), arms.emplace_back()));
+            GOSSIP_TRY(
+                scenario::store(experiment::variantScenario(m_plan.scenario, draft.settings), variants.emplace_back()));
             for (const auto& item : draft.settings.items()) {
                 varied.insert(item.key());
             }
@@ -428,7 +430,7 @@ private:
                 return alreadySet(key);
             }
         }
-        const std::vector<UnusedSetting> unusedByAll = findUnused(arms);
+        const std::vector<UnusedSetting> unusedByAll = findUnused(variants);
         if (isStoredPlan() && m_settings.empty() && !m_file.contains("vary")) {
             return {};
         }
@@ -436,13 +438,13 @@ private:
         GOSSIP_TRY(refuseUnusedChoices(unusedByAll, m_given, chosen));
         for (const std::string& key : varied) {
             if (key.starts_with(std::string(scenario::kOverridesKey) + ".") &&
-                std::ranges::none_of(arms, [&key](const Scenario& arm) { return canUse(arm, key); })) {
+                std::ranges::none_of(variants, [&key](const Scenario& variant) { return canUse(variant, key); })) {
                 return Error{UnusedSetting{key, {GOSSIP_TEXT("None of the compared protocols uses it."), {}}}.text()};
             }
-            for (std::size_t i = 0; i < arms.size(); ++i) {
-                const scenario::Key* row = scenario::findKey(key, arms[i]);
-                const bool isKept = row != nullptr && row->isKeptIn(arms[i]);
-                if (!canUse(arms[i], key) && !isKept) {
+            for (std::size_t i = 0; i < variants.size(); ++i) {
+                const scenario::Key* row = scenario::findKey(key, variants[i]);
+                const bool isKept = row != nullptr && row->isKeptIn(variants[i]);
+                if (!canUse(variants[i], key) && !isKept) {
                     m_drafts[i].settings.erase(key);
                 }
             }
@@ -455,7 +457,7 @@ private:
     {
         for (const Draft& draft : m_original ? m_drafts : std::vector<Draft>()) {
             const Result<ScenarioDocument> tuned = m_original->with({"protocol.id=" + draft.protocol});
-            const Result<Scenario> own = experiment::armScenario(m_plan.scenario, draft.settings);
+            const Result<Scenario> own = experiment::variantScenario(m_plan.scenario, draft.settings);
             GOSSIP_TRY(own);
             for (const std::string& key : tuned ? tuned->tunedKeys() : std::vector<std::string>()) {
                 if (fieldValue(*own, key) != fieldValue(tuned->scenario(), key)) {
@@ -495,7 +497,7 @@ private:
         return change({"stop.epochs=0", "stop.steps=0", "stop.seconds=" + Json(limit).dump()});
     }
 
-    /// Replaces each arm that has an exchange rate by one arm per budget.
+    /// Replaces each variant that has an exchange rate by one variant per budget.
     Result<void> matchTraffic()
     {
         if (m_file.contains("match_traffic") && !m_file["match_traffic"].is_array()) {
@@ -514,7 +516,7 @@ private:
                 draft.settings.contains("protocol_overrides." + draft.protocol + key.substr(key.find('.')))) {
                 return alreadySet(key);
             }
-            const Result<Scenario> own = experiment::armScenario(m_plan.scenario, draft.settings);
+            const Result<Scenario> own = experiment::variantScenario(m_plan.scenario, draft.settings);
             GOSSIP_TRY(own);
             const Result<DatasetPtr> data = m_hasLoader ? m_data.get(*own) : Result<DatasetPtr>(DatasetPtr());
             GOSSIP_TRY(data);
@@ -534,13 +536,13 @@ private:
         return {};
     }
 
-    /// Validates the arms and adds those to the plan that differ from all earlier ones.
-    Result<void> addArms()
+    /// Validates the variants and adds those to the plan that differ from all earlier ones.
+    Result<void> addVariants()
     {
         std::set<std::string> seen;
         Json first;
         for (const Draft& draft : std::exchange(m_drafts, {})) {
-            const Result<Scenario> own = experiment::armScenario(m_plan.scenario, draft.settings);
+            const Result<Scenario> own = experiment::variantScenario(m_plan.scenario, draft.settings);
             GOSSIP_TRY(own);
             if (own->workers.measureStep != common().workers.measureStep ||
                 (own->workers.measureStep && draft.settings.size() > 1)) {
@@ -564,9 +566,9 @@ private:
             }
         }
         for (const Draft& draft : m_drafts) {
-            m_plan.arms.push_back({draft.name, draft.protocol, {}, draft.trafficBudget});
+            m_plan.variants.push_back({draft.name, draft.protocol, {}, draft.trafficBudget});
             for (const std::string& key : m_plan.keys) {
-                m_plan.arms.back().values.push_back(
+                m_plan.variants.back().values.push_back(
                     draft.settings.contains(key) ? experiment::canonicalJson(draft.settings[key]) : "");
             }
         }
@@ -574,7 +576,7 @@ private:
     }
 
     /// Adds the sentence \p note for each protocol that has \p keys. A stored plan lists them under \p name, because
-    /// its scenario and arms no longer show all of them.
+    /// its scenario and variants no longer show all of them.
     Result<void> addNotes(const char* name, KeysByProtocol& keys, const char* note)
     {
         const auto paths = scenario::listOf(scenario::textOf(1, 200), kMaxListedValues);
@@ -621,7 +623,7 @@ private:
         return {};
     }
 
-    /// An arm while it is being put together.
+    /// A variant while it is being put together.
     struct Draft {
         std::string name;
         Json settings;
@@ -695,8 +697,8 @@ std::string experimentJson(const ExperimentPlan& plan, const std::string& folder
 {
     Json document = Json::parse(plan.specification);
     changePaths(document["scenario"], portablePath, folder);
-    for (Json& arm : document["variants"]) {
-        changePaths(arm["set"], portablePath, folder);
+    for (Json& variant : document["variants"]) {
+        changePaths(variant["set"], portablePath, folder);
     }
     const std::string text = document.dump(2) + "\n";
     // Very long lists fit only without indentation.

@@ -20,10 +20,10 @@ namespace gossip {
 
 namespace {
 
-using ArmRows = std::vector<const TrialResult*>;
+using VariantRows = std::vector<const TrialResult*>;
 
-/// The values behind the measure of one arm, from which its differences from other arms follow.
-struct ArmEvidence {
+/// The values behind the measure of one variant, from which its differences from other variants follow.
+struct VariantEvidence {
     experiment::MeasurementsBySeed scores;
     std::vector<std::uint16_t> testLabels;
     std::string testSet;  ///< The fingerprint of the test samples.
@@ -38,33 +38,37 @@ LocalizedText joinedName(const LocalizedText& first, TextArgument second)
                               : LocalizedText{GOSSIP_TEXT("%1, %2"), {first, std::move(second)}};
 }
 
-/// Names an arm by what distinguishes it from the others, apart from its traffic budget.
-LocalizedText seriesName(const ExperimentPlan& plan, const Arm& arm)
+/// Names a variant by what distinguishes it from the others, apart from its traffic budget.
+LocalizedText seriesName(const ExperimentPlan& plan, const Variant& variant)
 {
-    const TextArgument protocol = translatable(findProtocol(arm.protocol)->label);
+    const TextArgument protocol = translatable(findProtocol(variant.protocol)->label);
     LocalizedText name;
-    if (!arm.name.empty()) {
-        name = joinedName(name, arm.name);
+    if (!variant.name.empty()) {
+        name = joinedName(name, variant.name);
     }
-    if (std::ranges::any_of(plan.arms, [&](const Arm& other) {
-            return (arm.name.empty() || other.name == arm.name) && other.protocol != arm.protocol;
+    if (std::ranges::any_of(plan.variants, [&](const Variant& other) {
+            return (variant.name.empty() || other.name == variant.name) && other.protocol != variant.protocol;
         })) {
         name = joinedName(name, protocol);
     }
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
         const std::string& key = plan.keys[i];
-        const bool differs = std::ranges::any_of(
-            plan.arms, [&](const Arm& other) { return other.name == arm.name && other.values[i] != arm.values[i]; });
-        if (differs && !arm.values[i].empty() && !(arm.trafficBudget > 0.0 && key == exchangeRateKey(arm.protocol))) {
+        const bool differs = std::ranges::any_of(plan.variants, [&](const Variant& other) {
+            return other.name == variant.name && other.values[i] != variant.values[i];
+        });
+        if (differs && !variant.values[i].empty() &&
+            !(variant.trafficBudget > 0.0 && key == exchangeRateKey(variant.protocol))) {
             name = joinedName(
-                name, LocalizedText{"%1 %2", {settingLabel(arm.protocol, key), valueLabel(key, arm.values[i])}});
+                name,
+                LocalizedText{"%1 %2", {settingLabel(variant.protocol, key), valueLabel(key, variant.values[i])}});
         }
     }
     return name.text.empty() ? joinedName(name, protocol) : name;
 }
 
 /// Returns nothing unless every run has a value, because the mean of the others would be too optimistic.
-SeedValues valuesBySeed(const ArmRows& rows, const std::function<std::optional<double>(const TrialResult&)>& valueOf)
+SeedValues valuesBySeed(const VariantRows& rows,
+                        const std::function<std::optional<double>(const TrialResult&)>& valueOf)
 {
     SeedValues values;
     for (const TrialResult* row : rows) {
@@ -104,8 +108,8 @@ std::optional<double> lateConsensusDistance(const TrialResult& row)
 }
 
 /// Reads how the score of each run depends on the single test samples.
-Result<void> readScores(const ExperimentPlan& plan, const ArmRows& rows, const std::string& folder,
-                        ArmEvidence& evidence)
+Result<void> readScores(const ExperimentPlan& plan, const VariantRows& rows, const std::string& folder,
+                        VariantEvidence& evidence)
 {
     for (const TrialResult* row : rows) {
         const std::string runFolder = trialFolder(folder, plan.runs[row->run]);
@@ -129,7 +133,7 @@ Result<void> readScores(const ExperimentPlan& plan, const ArmRows& rows, const s
     return {};
 }
 
-void addArmWarnings(const ArmRows& rows, ArmResult& result)
+void addVariantWarnings(const VariantRows& rows, VariantResult& result)
 {
     const auto warnIf = [&](const char* text, const std::function<bool(const TrialResult&)>& holds) {
         const auto count = std::ranges::count_if(rows, [&](const TrialResult* row) { return holds(*row); });
@@ -149,7 +153,7 @@ void addArmWarnings(const ArmRows& rows, ArmResult& result)
     for (std::size_t i = 0; warned != rows.end() && i < (*warned)->warnings.size(); ++i) {
         result.warnings.push_back({GOSSIP_TEXT("%1: %2"), {result.name, (*warned)->warnings[i]}});
     }
-    const double budget = result.arm.trafficBudget;
+    const double budget = result.variant.trafficBudget;
     if (budget > 0.0 && result.bytesSent && std::abs(result.bytesSent->mean - budget) > kTrafficTolerance * budget) {
         result.warnings.push_back(
             {GOSSIP_TEXT("%1 missed its traffic budget: at the closest exchange rate it sent %2."),
@@ -157,7 +161,8 @@ void addArmWarnings(const ArmRows& rows, ArmResult& result)
     }
 }
 
-void measureTarget(const ExperimentPlan& plan, const ArmRows& rows, ArmResult& result, ArmEvidence& evidence)
+void measureTarget(const ExperimentPlan& plan, const VariantRows& rows, VariantResult& result,
+                   VariantEvidence& evidence)
 {
     evidence.timesS = valuesBySeed(rows, [&](const TrialResult& row) {
         // A run that has stalled or diverged would not have reached the target in the rest of its time either.
@@ -184,16 +189,16 @@ void measureTarget(const ExperimentPlan& plan, const ArmRows& rows, ArmResult& r
     }
 }
 
-ArmResult measureArm(const ExperimentOutcome& outcome, const ChosenTrials& chosen, const std::string& folder,
-                     ArmEvidence& evidence)
+VariantResult measureVariant(const ExperimentOutcome& outcome, const ChosenTrials& chosen, const std::string& folder,
+                             VariantEvidence& evidence)
 {
     const ExperimentPlan& plan = outcome.plan;
-    ArmResult result;
+    VariantResult result;
     result.firstRun = plan.runs[chosen.runs.front()];
-    result.arm = plan.arms[result.firstRun.arm];
-    result.series = seriesName(plan, result.arm);
-    result.name = experiment::variantName(plan, result.arm);
-    ArmRows rows;
+    result.variant = plan.variants[result.firstRun.variant];
+    result.series = seriesName(plan, result.variant);
+    result.name = experiment::variantName(plan, result.variant);
+    VariantRows rows;
     for (const TrialResult& row : outcome.rows) {
         if (std::ranges::count(chosen.runs, row.run) > 0) {
             rows.push_back(&row);
@@ -210,7 +215,7 @@ ArmResult measureArm(const ExperimentOutcome& outcome, const ChosenTrials& chose
     result.timeS = meanOverSeeds(valuesBySeed(rows, &TrialResult::timeS));
     result.waitedShare = meanOverSeeds(valuesBySeed(rows, &TrialResult::waitedShare), 1.0);
     measureTarget(plan, rows, result, evidence);
-    addArmWarnings(rows, result);
+    addVariantWarnings(rows, result);
     if (!valuesBySeed(rows, &TrialResult::score).empty()) {
         if (const Result<void> read = readScores(plan, rows, folder, evidence); read) {
             result.score = experiment::estimateOverSeeds(evidence.scores, evidence.testLabels);
@@ -222,7 +227,7 @@ ArmResult measureArm(const ExperimentOutcome& outcome, const ChosenTrials& chose
 }
 
 /// Returns the network settings of \p variant by key, as far as they are not the scenario's.
-std::map<std::string, std::string> networkOf(const ExperimentPlan& plan, const Arm& variant)
+std::map<std::string, std::string> networkOf(const ExperimentPlan& plan, const Variant& variant)
 {
     std::map<std::string, std::string> settings;
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
@@ -233,7 +238,7 @@ std::map<std::string, std::string> networkOf(const ExperimentPlan& plan, const A
     return settings;
 }
 
-LocalizedText networkName(const ExperimentPlan& plan, const Arm& variant)
+LocalizedText networkName(const ExperimentPlan& plan, const Variant& variant)
 {
     LocalizedText name;
     for (const auto& [key, value] : networkOf(plan, variant)) {
@@ -246,7 +251,7 @@ LocalizedText networkName(const ExperimentPlan& plan, const Arm& variant)
 bool crossesProtocolsWithNetworks(const ExperimentPlan& plan)
 {
     std::map<std::map<std::string, std::string>, std::set<std::string>> protocolsByNetwork;
-    for (const Arm& variant : plan.arms) {
+    for (const Variant& variant : plan.variants) {
         protocolsByNetwork[networkOf(plan, variant)].insert(variant.protocol);
     }
     return plan.protocols.size() > 1 && protocolsByNetwork.size() > 1 &&
@@ -254,34 +259,34 @@ bool crossesProtocolsWithNetworks(const ExperimentPlan& plan)
                                [&](const auto& each) { return each.second.size() == plan.protocols.size(); });
 }
 
-/// Returns the arms that compete, the best first: those with a result and the largest traffic budget. If the protocols
-/// meet on several networks, only those on the last one do, because the best network would win otherwise.
-std::vector<std::size_t> rankedArms(const ComparisonResult& result)
+/// Returns the variants that compete, the best first: those with a result and the largest traffic budget. If the
+/// protocols meet on several networks, only those on the last one do, because the best network would win otherwise.
+std::vector<std::size_t> rankedVariants(const ComparisonResult& result)
 {
     std::vector<std::size_t> order;
     double budget = 0.0;
-    for (std::size_t i = 0; i < result.arms.size(); ++i) {
-        if (result.measureOf(result.arms[i])) {
+    for (std::size_t i = 0; i < result.variants.size(); ++i) {
+        if (result.measureOf(result.variants[i])) {
             order.push_back(i);
-            budget = std::max(budget, result.arms[i].arm.trafficBudget);
+            budget = std::max(budget, result.variants[i].variant.trafficBudget);
         }
     }
-    std::erase_if(order, [&](std::size_t i) { return result.arms[i].arm.trafficBudget != budget; });
+    std::erase_if(order, [&](std::size_t i) { return result.variants[i].variant.trafficBudget != budget; });
     if (!order.empty() && crossesProtocolsWithNetworks(result.plan)) {
-        const auto last = networkOf(result.plan, result.arms[order.back()].arm);
-        std::erase_if(order, [&](std::size_t i) { return networkOf(result.plan, result.arms[i].arm) != last; });
+        const auto last = networkOf(result.plan, result.variants[order.back()].variant);
+        std::erase_if(order, [&](std::size_t i) { return networkOf(result.plan, result.variants[i].variant) != last; });
     }
     std::ranges::stable_sort(order, {}, [&result](std::size_t i) {
-        const ArmResult& arm = result.arms[i];
-        return std::pair(arm.timeToTargetS ? arm.timeToTargetS->mean : HUGE_VAL,
-                         (result.isTraining() ? -1.0 : 1.0) * result.measureOf(arm)->mean);
+        const VariantResult& variant = result.variants[i];
+        return std::pair(variant.timeToTargetS ? variant.timeToTargetS->mean : HUGE_VAL,
+                         (result.isTraining() ? -1.0 : 1.0) * result.measureOf(variant)->mean);
     });
     return order;
 }
 
 /// Returns the logarithm of the ratio of two positive mean times, with its interval by the delta method over the paired
 /// seeds.
-Difference logTimeRatio(const ArmEvidence& slower, const ArmEvidence& faster)
+Difference logTimeRatio(const VariantEvidence& slower, const VariantEvidence& faster)
 {
     const auto linearizedLogs = [](SeedValues times) {
         const double mean = std::max(estimateMean(times).mean, 1e-9);
@@ -295,14 +300,14 @@ Difference logTimeRatio(const ArmEvidence& slower, const ArmEvidence& faster)
                             kMargin * std::log1p(faster.resolutionS / estimateMean(faster.timesS).mean));
 }
 
-/// Returns the first arm of \p order that the leader has not been shown to beat, or nullopt if it beats all.
+/// Returns the first variant of \p order that the leader has not been shown to beat, or nullopt if it beats all.
 std::optional<std::size_t> unbeatenRival(const std::vector<std::size_t>& order,
-                                         const std::vector<ArmEvidence>& evidence, bool byTime)
+                                         const std::vector<VariantEvidence>& evidence, bool byTime)
 {
-    const ArmEvidence& first = evidence[order.front()];
+    const VariantEvidence& first = evidence[order.front()];
     std::vector<Difference> leads;
     for (std::size_t place = 1; place < order.size(); ++place) {
-        const ArmEvidence& rival = evidence[order[place]];
+        const VariantEvidence& rival = evidence[order[place]];
         leads.push_back(byTime ? logTimeRatio(rival, first)
                         : first.scores.empty()
                             ? pairedDifference(rival.distances, first.distances)
@@ -314,17 +319,17 @@ std::optional<std::size_t> unbeatenRival(const std::vector<std::size_t>& order,
     return tie == leads.end() ? std::nullopt : std::optional(order[std::size_t(tie - leads.begin()) + 1]);
 }
 
-/// Says by how much the arm \p first is faster than the arm \p rival.
-LocalizedText timeLead(const ComparisonResult& result, const std::vector<ArmEvidence>& evidence, std::size_t first,
+/// Says by how much the variant \p first is faster than the variant \p rival.
+LocalizedText timeLead(const ComparisonResult& result, const std::vector<VariantEvidence>& evidence, std::size_t first,
                        std::size_t rival)
 {
-    const ArmResult& other = result.arms[rival];
+    const VariantResult& other = result.variants[rival];
     const Difference ratio = logTimeRatio(evidence[rival], evidence[first]);
     const auto factor = [](double logarithm) { return formatFixed(std::exp(logarithm), 2); };
     const LocalizedText lead{other.reached < other.runs ? GOSSIP_TEXT("%1 is at least %3 times as fast as %2.")
                                                         : GOSSIP_TEXT("%1 is %3 times as fast as %2."),
-                             {result.arms[first].name, other.name, formatEstimate(ratio, factor)}};
-    const std::optional<Estimate>& bytes = result.arms[first].bytesToTarget;
+                             {result.variants[first].name, other.name, formatEstimate(ratio, factor)}};
+    const std::optional<Estimate>& bytes = result.variants[first].bytesToTarget;
     return bytes && other.bytesToTarget
                ? LocalizedText{GOSSIP_TEXT("%1 It sends %2 to get there, against %3."),
                                {lead, formatBytes(bytes->mean), formatBytes(other.bytesToTarget->mean)}}
@@ -341,7 +346,7 @@ LocalizedText verdictSubject(const ComparisonResult& result)
             : LocalizedText{result.isTraining() ? metricTitle(scenario.evaluation.metric)
                                                 : GOSSIP_TEXT("Consensus distance"),
                             {}};
-    const Arm& leader = result.arms[*result.leader].arm;
+    const Variant& leader = result.variants[*result.leader].variant;
     if (crossesProtocolsWithNetworks(result.plan)) {
         measure = {GOSSIP_TEXT("%1 (%2)"), {measure, networkName(result.plan, leader)}};
     }
@@ -349,29 +354,30 @@ LocalizedText verdictSubject(const ComparisonResult& result)
     return budget > 0.0 ? LocalizedText{GOSSIP_TEXT("%1 at %2 of traffic"), {measure, formatBytes(budget)}} : measure;
 }
 
-/// Returns the value by which \p arm is ranked, as the table shows it.
-LocalizedText rankedValue(const ComparisonResult& result, const ArmResult& arm)
+/// Returns the value by which \p variant is ranked, as the table shows it.
+LocalizedText rankedValue(const ComparisonResult& result, const VariantResult& variant)
 {
     if (result.ranksByTime) {
-        return targetText(arm, {GOSSIP_TEXT("%1 s"), {formatSeconds(arm.timeToTargetS.value_or(Estimate()).mean)}});
+        return targetText(variant,
+                          {GOSSIP_TEXT("%1 s"), {formatSeconds(variant.timeToTargetS.value_or(Estimate()).mean)}});
     }
-    const double mean = result.measureOf(arm)->mean;
+    const double mean = result.measureOf(variant)->mean;
     return {"%1", {result.isTraining() ? formatPercent(mean) : formatDistance(mean)}};
 }
 
 /// Says how the leader compares with its closest rival and how certain that is, and sets `hasWinner`.
-LocalizedText judgeLeader(const std::vector<std::size_t>& order, const std::vector<ArmEvidence>& evidence,
+LocalizedText judgeLeader(const std::vector<std::size_t>& order, const std::vector<VariantEvidence>& evidence,
                           ComparisonResult& result)
 {
-    const ArmResult& leader = result.arms[order.front()];
+    const VariantResult& leader = result.variants[order.front()];
     const LocalizedText value = rankedValue(result, leader);
     if (order.size() == 1) {
         return {GOSSIP_TEXT("%2 for %1; no other variant has a comparable result."), {leader.name, value}};
     }
     const std::optional<std::size_t> unbeaten = unbeatenRival(order, evidence, result.ranksByTime);
     const std::size_t rival = unbeaten.value_or(order[1]);
-    const LocalizedText rivalValue = rankedValue(result, result.arms[rival]);
-    const std::vector<TextArgument> both{leader.name, value, result.arms[rival].name, rivalValue};
+    const LocalizedText rivalValue = rankedValue(result, result.variants[rival]);
+    const std::vector<TextArgument> both{leader.name, value, result.variants[rival].name, rivalValue};
     // A lower bound of the leader's time bounds no ratio, and neither does a rival that was stopped earlier.
     if (result.ranksByTime && (leader.reached < leader.runs ||
                                estimateMean(evidence[rival].timesS).mean < 0.999 * leader.timeToTargetS->mean)) {
@@ -396,13 +402,13 @@ LocalizedText judgeLeader(const std::vector<std::size_t>& order, const std::vect
             {lead}};
 }
 
-LocalizedText judgeArms(const std::vector<std::size_t>& order, const std::vector<ArmEvidence>& evidence,
-                        ComparisonResult& result)
+LocalizedText judgeVariants(const std::vector<std::size_t>& order, const std::vector<VariantEvidence>& evidence,
+                            ComparisonResult& result)
 {
     if (order.empty()) {
         return {GOSSIP_TEXT("There is no verdict: no variant has a result."), {}};
     }
-    const ArmEvidence& first = evidence[order.front()];
+    const VariantEvidence& first = evidence[order.front()];
     if (std::ranges::any_of(order, [&](std::size_t i) {
             return evidence[i].testSet != first.testSet || evidence[i].testLabels != first.testLabels;
         })) {
@@ -412,12 +418,12 @@ LocalizedText judgeArms(const std::vector<std::size_t>& order, const std::vector
 }
 
 /// Returns one row of comparison.csv as an object, in which a missing value is null.
-scenario::Json armRowJson(const ExperimentPlan& plan, const ArmResult& result)
+scenario::Json variantRowJson(const ExperimentPlan& plan, const VariantResult& result)
 {
     using scenario::Json;
-    Json row{{"arm", result.name.str()}, {"protocol", result.arm.protocol}};
-    for (std::size_t i = 0; i < result.arm.values.size(); ++i) {
-        row[plan.keys[i]] = result.arm.values[i].empty() ? Json() : Json::parse(result.arm.values[i]);
+    Json row{{"variant", result.name.str()}, {"protocol", result.variant.protocol}};
+    for (std::size_t i = 0; i < result.variant.values.size(); ++i) {
+        row[plan.keys[i]] = result.variant.values[i].empty() ? Json() : Json::parse(result.variant.values[i]);
     }
     if (result.firstRun.learningRate) {
         row[experiment::kLearningRateKey] = *result.firstRun.learningRate;
@@ -425,18 +431,19 @@ scenario::Json armRowJson(const ExperimentPlan& plan, const ArmResult& result)
     if (plan.searches) {
         row["exchange_rate"] = result.firstRun.exchangeRate ? Json(*result.firstRun.exchangeRate) : Json();
     }
-    row["traffic_budget"] = result.arm.trafficBudget > 0.0 ? Json(std::uint64_t(result.arm.trafficBudget)) : Json();
+    row["traffic_budget"] =
+        result.variant.trafficBudget > 0.0 ? Json(std::uint64_t(result.variant.trafficBudget)) : Json();
     row["runs"] = result.runs;
     row["reached"] = result.reached;
-    for (const auto& [name, metric] : {std::pair("score", &ArmResult::score),
-                                       {"lowest_score", &ArmResult::lowestScore},
-                                       {"averaged_score", &ArmResult::averagedScore},
-                                       {"consensus_distance", &ArmResult::consensusDistance},
-                                       {"bytes_sent", &ArmResult::bytesSent},
-                                       {"time_s", &ArmResult::timeS},
-                                       {"waited_share", &ArmResult::waitedShare},
-                                       {"bytes_to_target", &ArmResult::bytesToTarget},
-                                       {"time_to_target_s", &ArmResult::timeToTargetS}}) {
+    for (const auto& [name, metric] : {std::pair("score", &VariantResult::score),
+                                       {"lowest_score", &VariantResult::lowestScore},
+                                       {"averaged_score", &VariantResult::averagedScore},
+                                       {"consensus_distance", &VariantResult::consensusDistance},
+                                       {"bytes_sent", &VariantResult::bytesSent},
+                                       {"time_s", &VariantResult::timeS},
+                                       {"waited_share", &VariantResult::waitedShare},
+                                       {"bytes_to_target", &VariantResult::bytesToTarget},
+                                       {"time_to_target_s", &VariantResult::timeToTargetS}}) {
         const std::optional<Estimate>& value = result.*metric;
         row[name] = value ? Json(value->mean) : Json();
         row[std::string(name) + "_low"] = value && value->interval ? Json(value->interval->low) : Json();
@@ -452,7 +459,7 @@ scenario::Json armRowJson(const ExperimentPlan& plan, const ArmResult& result)
 
 }  // namespace
 
-LocalizedText experiment::variantName(const ExperimentPlan& plan, const Arm& variant)
+LocalizedText experiment::variantName(const ExperimentPlan& plan, const Variant& variant)
 {
     const LocalizedText series = seriesName(plan, variant);
     return variant.trafficBudget > 0.0 ? joinedName(series, formatBytes(variant.trafficBudget)) : series;
@@ -460,7 +467,7 @@ LocalizedText experiment::variantName(const ExperimentPlan& plan, const Arm& var
 
 bool ComparisonResult::matchesTraffic() const
 {
-    return std::ranges::any_of(plan.arms, [](const Arm& arm) { return arm.trafficBudget > 0.0; });
+    return std::ranges::any_of(plan.variants, [](const Variant& variant) { return variant.trafficBudget > 0.0; });
 }
 
 ComparisonResult comparisonResult(const ExperimentOutcome& outcome, const std::string& folder)
@@ -468,29 +475,29 @@ ComparisonResult comparisonResult(const ExperimentOutcome& outcome, const std::s
     ComparisonResult result;
     result.plan = outcome.plan;
     result.isComplete = outcome.isComplete;
-    std::vector<ArmEvidence> evidence;
+    std::vector<VariantEvidence> evidence;
     for (const ChosenTrials& chosen : chosenTrials(outcome.plan, outcome.rows)) {
-        result.arms.push_back(measureArm(outcome, chosen, folder, evidence.emplace_back()));
+        result.variants.push_back(measureVariant(outcome, chosen, folder, evidence.emplace_back()));
     }
-    const std::vector<std::size_t> order = rankedArms(result);
+    const std::vector<std::size_t> order = rankedVariants(result);
     if (!order.empty()) {
         result.leader = order.front();
         // A target that the untrained model meets says nothing about speed.
-        result.ranksByTime = result.arms[order.front()].timeToTargetS.value_or(Estimate()).mean > 0.0;
+        result.ranksByTime = result.variants[order.front()].timeToTargetS.value_or(Estimate()).mean > 0.0;
     }
     result.verdict = result.isComplete
-                         ? judgeArms(order, evidence, result)
+                         ? judgeVariants(order, evidence, result)
                          : LocalizedText{GOSSIP_TEXT("Nothing is decided yet: %1 of %2 runs have finished."),
                                          {std::to_string(outcome.rows.size()), std::to_string(outcome.plan.totalRuns)}};
     return result;
 }
 
-LocalizedText targetText(const ArmResult& arm, const LocalizedText& amount)
+LocalizedText targetText(const VariantResult& variant, const LocalizedText& amount)
 {
-    if (arm.reached == 0) {
+    if (variant.reached == 0) {
         return {GOSSIP_TEXT("not reached"), {}};
     }
-    return arm.reached < arm.runs ? LocalizedText{GOSSIP_TEXT("at least %1"), {amount}} : amount;
+    return variant.reached < variant.runs ? LocalizedText{GOSSIP_TEXT("at least %1"), {amount}} : amount;
 }
 
 std::string formatEstimate(const Estimate& estimate, std::string (*format)(double))
@@ -502,13 +509,14 @@ std::string formatEstimate(const Estimate& estimate, std::string (*format)(doubl
 std::string comparisonCsv(const ComparisonResult& result)
 {
     io::CsvBuilder csv;
-    const scenario::Json header = armRowJson(result.plan, result.arms.empty() ? ArmResult() : result.arms.front());
+    const scenario::Json header =
+        variantRowJson(result.plan, result.variants.empty() ? VariantResult() : result.variants.front());
     for (const auto& column : header.items()) {
         csv.field(column.key());
     }
     csv.endLine();
-    for (const ArmResult& arm : result.arms) {
-        for (const scenario::Json& value : armRowJson(result.plan, arm)) {
+    for (const VariantResult& variant : result.variants) {
+        for (const scenario::Json& value : variantRowJson(result.plan, variant)) {
             csv.field(value.is_null() ? std::string() : value.is_string() ? value.get<std::string>() : value.dump());
         }
         csv.endLine();
@@ -522,12 +530,12 @@ std::string comparisonJson(const ComparisonResult& result)
     Json document{{"schema_version", 1},
                   {"is_complete", result.isComplete},
                   {"verdict", result.verdict.str()},
-                  {"best", result.hasWinner ? Json(result.arms[*result.leader].name.str()) : Json()},
+                  {"best", result.hasWinner ? Json(result.variants[*result.leader].name.str()) : Json()},
                   {"notes", Json::array()},
                   {"seeds", result.plan.seeds},
-                  {"arms", Json::array()}};
-    for (const ArmResult& arm : result.arms) {
-        document["arms"].push_back(armRowJson(result.plan, arm));
+                  {"variants", Json::array()}};
+    for (const VariantResult& variant : result.variants) {
+        document["variants"].push_back(variantRowJson(result.plan, variant));
     }
     for (const LocalizedText& note : result.plan.notes) {
         document["notes"].push_back(note.str());

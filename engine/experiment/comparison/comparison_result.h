@@ -14,10 +14,10 @@
 /// all show this one value; resources/docs/comparisons.md defines its numbers.
 namespace gossip {
 
-/// One arm, as means over its finished runs. A metric is nullopt unless all of them have it. Scores are fractions in
-/// the scenario's `evaluation.metric`.
-struct ArmResult {
-    Arm arm;
+/// One variant, as means over its finished runs. A metric is nullopt unless all of them have it. Scores are fractions
+/// in the scenario's `evaluation.metric`.
+struct VariantResult {
+    Variant variant;
     LocalizedText name;    ///< Such as "GoSGD, Message loss 10 %". It includes the traffic budget.
     LocalizedText series;  ///< The name without the traffic budget.
     Trial firstRun;        ///< With tuning, it has the chosen rates.
@@ -36,39 +36,41 @@ struct ArmResult {
     std::optional<Estimate> bytesToTarget;
     std::optional<Estimate> timeToTargetS;
     std::vector<std::vector<CurvePoint>> curves;  ///< One per run.
-    std::vector<LocalizedText> warnings;          ///< Whole sentences that name the arm.
+    std::vector<LocalizedText> warnings;          ///< Whole sentences that name the variant.
 };
 
 /// A comparison as far as it has run.
 struct ComparisonResult {
     ExperimentPlan plan;
-    std::vector<ArmResult> arms;  ///< In the order of the plan.
+    std::vector<VariantResult> variants;  ///< In the order of the plan.
     bool isComplete = false;
-    bool ranksByTime = false;  ///< True if a competing arm reached the target. Otherwise measureOf() ranks the arms.
+    bool ranksByTime =
+        false;  ///< True if a competing variant reached the target. Otherwise measureOf() ranks the variants.
     LocalizedText verdict;
-    std::optional<std::size_t> leader;  ///< The arm with the best mean among those that compete.
+    std::optional<std::size_t> leader;  ///< The variant with the best mean among those that compete.
     bool hasWinner = false;  ///< True if the leader has no warning and is significantly better than all its rivals.
 
     [[nodiscard]] bool isTraining() const { return plan.firstScenario.workload == Workload::training; }
     [[nodiscard]] bool matchesTraffic() const;
     /// Returns the score or, for workloads without data, the consensus distance.
-    [[nodiscard]] const std::optional<Estimate>& measureOf(const ArmResult& arm) const
+    [[nodiscard]] const std::optional<Estimate>& measureOf(const VariantResult& variant) const
     {
-        return isTraining() ? arm.score : arm.consensusDistance;
+        return isTraining() ? variant.score : variant.consensusDistance;
     }
 };
 
-/// Computes the result of the experiment in \p folder. Blocks while it reads the predictions of the runs. An arm whose
-/// predictions are unreadable gets a warning and no score.
+/// Computes the result of the experiment in \p folder. Blocks while it reads the predictions of the runs. A variant
+/// whose predictions are unreadable gets a warning and no score.
 ComparisonResult comparisonResult(const ExperimentOutcome& outcome, const std::string& folder);
 
-/// Qualifies the time or traffic \p amount that \p arm needed for the target, if some or all of its runs missed that.
-LocalizedText targetText(const ArmResult& arm, const LocalizedText& amount);
+/// Qualifies the time or traffic \p amount that \p variant needed for the target, if some or all of its runs missed
+/// that.
+LocalizedText targetText(const VariantResult& variant, const LocalizedText& amount);
 
 /// Formats a mean with its interval, if it has one: "83.5 (81.9–85.0)".
 std::string formatEstimate(const Estimate& estimate, std::string (*format)(double));
 
-/// Returns the contents of comparison.csv, which has one row per arm.
+/// Returns the contents of comparison.csv, which has one row per variant.
 std::string comparisonCsv(const ComparisonResult& result);
 
 /// Returns the verdict and the rows of comparisonCsv() as JSON.

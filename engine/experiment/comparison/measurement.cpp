@@ -107,7 +107,7 @@ Difference differenceOverSeeds(const MeasurementsBySeed& first, const Measuremen
     const std::vector<double> weights = difference.weights;
     addScaled(difference, meanMeasurement(second), -1.0);
     difference.weights = weights;
-    // One more sample on which the arms disagree keeps a tiny test set from seeming certain (Agresti and Min,
+    // One more sample on which the variants disagree keeps a tiny test set from seeming certain (Agresti and Min,
     // Statistics in Medicine 24, 2005).
     const double heaviest = std::ranges::max(weights);
     return pairedDifference(valuesOf(first), valuesOf(second),

@@ -11,7 +11,7 @@
 #include <vector>
 
 /// Measures rates on the common test set of a comparison, together with their dependence on each test sample.
-/// That tells how much of a result, or of a difference between two arms, could be due to the choice of the test
+/// That tells how much of a result, or of a difference between two variants, could be due to the choice of the test
 /// samples. In all functions, \p classes has the class of each sample.
 namespace gossip::experiment {
 

@@ -25,7 +25,7 @@ double stepsInTime(Scenario pilot, std::size_t parameters)
         void onMessage(const MessageTrace&) override {}
     } listener;
     const double limitS = pilot.stop.seconds;
-    applyProtocolOverrides(pilot);
+    adaptToProtocol(pilot);
     const double bytes = expectedTraffic(pilot, parameters).bytes;
     pilot.workload = Workload::randomWalk;
     pilot.dimension = 16;

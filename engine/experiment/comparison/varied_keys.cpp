@@ -156,7 +156,7 @@ std::vector<Setting> sampleSettings(const std::vector<Axis>& axes, std::size_t c
         return gridSettings(axes);
     }
     constexpr std::size_t kTries = 20;  // Attempts per setting; narrow integer ranges yield duplicates.
-    // The seed is fixed, so that a file always gives the same arms.
+    // The seed is fixed, so that a file always gives the same variants.
     RandomStream random(0, RandomPurpose::search, 0);
     std::set<Setting> seen;
     std::vector<Setting> settings;

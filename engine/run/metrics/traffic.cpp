@@ -26,7 +26,7 @@ double linkSeconds(const NetworkSpec& network, double bytes)
 double compressedShare(Scenario scenario)
 {
     constexpr std::size_t kValues = 1024;
-    applyProtocolOverrides(scenario);  // Some protocols ignore network.compression.
+    adaptToProtocol(scenario);  // Some protocols ignore network.compression.
     return double(wireBytes(kValues, scenario.network.compression)) / double(wireBytes(kValues, Compression::none));
 }
 

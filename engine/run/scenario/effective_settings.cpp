@@ -57,7 +57,7 @@ const char* whyFaultIsUnused(const Fault& fault, const Scenario& scenario)
         return GOSSIP_TEXT("This protocol sends no messages.");
     }
     Scenario running = scenario;
-    applyProtocolOverrides(running);
+    adaptToProtocol(running);
     if (!ActiveFaults(running, protocol.hasServer).restrictedToExistingReplicas(fault)) {
         return isPooled(scenario.protocol) ? GOSSIP_TEXT("Centralized training has one worker with all the data.")
                                            : GOSSIP_TEXT("This protocol has no server.");
@@ -131,10 +131,10 @@ std::string toEffectiveJson(const Scenario& scenario)
     return document.dump(2, ' ', false, scenario::Json::error_handler_t::replace) + "\n";
 }
 
-std::vector<EffectiveSettings> effectiveSettings(const Scenario& common, std::vector<Scenario> arms)
+std::vector<EffectiveSettings> effectiveSettings(const Scenario& common, std::vector<Scenario> variants)
 {
-    for (Scenario& arm : arms) {
-        applyProtocolOverrides(arm);
+    for (Scenario& variant : variants) {
+        adaptToProtocol(variant);
     }
     std::vector<std::string> differing;
     for (const FieldInfo& field : scenarioFields()) {
@@ -143,21 +143,23 @@ std::vector<EffectiveSettings> effectiveSettings(const Scenario& common, std::ve
             continue;
         }
         const std::string shared = fieldValue(common, field.path);
-        if (std::ranges::any_of(arms, [&](const Scenario& arm) { return fieldValue(arm, field.path) != shared; })) {
+        if (std::ranges::any_of(variants,
+                                [&](const Scenario& variant) { return fieldValue(variant, field.path) != shared; })) {
             differing.push_back(field.path);
         }
     }
     std::vector<EffectiveSettings> all;
-    for (const Scenario& arm : arms) {
+    for (const Scenario& variant : variants) {
         std::vector<std::string> keys = differing;
-        const std::vector<std::string> parameters = activeParameterKeys(arm.protocol);
+        const std::vector<std::string> parameters = activeParameterKeys(variant.protocol);
         keys.insert(keys.end(), parameters.begin(), parameters.end());
-        if (effectiveTimeout(arm.protocol) != effectiveTimeout({arm.protocol.id, {}, arm.protocol.parameters})) {
+        if (effectiveTimeout(variant.protocol) !=
+            effectiveTimeout({variant.protocol.id, {}, variant.protocol.parameters})) {
             keys.emplace_back("protocol.timeout_s");
         }
         EffectiveSettings& settings = all.emplace_back();
         for (const std::string& key : keys) {
-            settings.push_back({key, fieldValue(arm, key)});
+            settings.push_back({key, fieldValue(variant, key)});
         }
     }
     return all;

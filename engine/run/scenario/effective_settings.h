@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-/// The settings that take effect in a run, or in the arms of a comparison.
+/// The settings that take effect in a run, or in the variants of a comparison.
 namespace gossip {
 
 /// Returns false if the scenario's other keys make the key \p path irrelevant, as `dataset.path` does to `dataset.id`
@@ -49,10 +49,10 @@ struct EffectiveSetting {
 };
 using EffectiveSettings = std::vector<EffectiveSetting>;
 
-/// Returns for each arm its value of every key in which any arm differs from \p common, followed by its protocol's
-/// parameters. What a protocol changes itself, such as a larger batch or no compression, is included.
-/// \param arms  Resolved scenarios.
-std::vector<EffectiveSettings> effectiveSettings(const Scenario& common, std::vector<Scenario> arms);
+/// Returns for each variant its value of every key in which any variant differs from \p common, followed by its
+/// protocol's parameters. What a protocol changes itself, such as a larger batch or no compression, is included. \param
+/// variants  Resolved scenarios.
+std::vector<EffectiveSettings> effectiveSettings(const Scenario& common, std::vector<Scenario> variants);
 
 /// Returns the keys of the protocol's parameters, such as "protocol.tau", without the variants that are left at their
 /// default and the parameters that only other variants have.

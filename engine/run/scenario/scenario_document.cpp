@@ -5,9 +5,9 @@
 #include "engine/core/spec/data_path.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/run/scenario/earlier_versions.h"
 #include "engine/run/scenario/keys/keys.h"
 #include "engine/run/scenario/parser.h"
-#include "engine/run/scenario/removed_features.h"
 
 #include <algorithm>
 #include <utility>

@@ -153,8 +153,8 @@ void TestCliCompare::jsonOutputContainsOnlyJson()
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
     QVERIFY2(ended.err.isEmpty(), qPrintable(ended.err));
     const QJsonObject all = QJsonDocument::fromJson(ended.out.toUtf8()).object();
-    QCOMPARE(all["arms"].toArray().size(), 3);
-    const QJsonObject last = all["arms"].toArray().last().toObject();
+    QCOMPARE(all["variants"].toArray().size(), 3);
+    const QJsonObject last = all["variants"].toArray().last().toObject();
     QCOMPARE(last["protocol.probability"].toDouble(), 1.0);
     QVERIFY(last["score"].toDouble() > 0.2);
     QVERIFY(last["score_low"].toDouble() < last["score"].toDouble());

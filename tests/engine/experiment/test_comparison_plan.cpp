@@ -17,12 +17,12 @@ using namespace gossip::test;
 class TestComparisonPlan : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void armsAreAllCombinationsThatDiffer();
-    void listedArmsKeepTheirNames();
+    void variantsAreAllCombinationsThatDiffer();
+    void listedVariantsKeepTheirNames();
     void everyProtocolGetsItsOwnDelivery();
     void easgdCanBeComparedWithAllProtocols();
-    void aSetValueHoldsForAllArmsEvenIfItIsADefault();
-    void randomArmsStayInTheirRange();
+    void aSetValueHoldsForAllVariantsEvenIfItIsADefault();
+    void randomVariantsStayInTheirRange();
     void aValueForAllProtocolsReplacesTheirOverrides();
     void pathsAreRelativeToTheFile();
     void everyReadyComparisonPlans();
@@ -31,11 +31,11 @@ private Q_SLOTS:
     void aRemovedProtocolIsNamedAsRemoved();
 };
 
-void TestComparisonPlan::armsAreAllCombinationsThatDiffer()
+void TestComparisonPlan::variantsAreAllCombinationsThatDiffer()
 {
     const ExperimentPlan plan =
         planOf(R"({"scenario": "small", "protocols": ["gosgd", "easgd"], "vary": {"protocol.probability": [0.1, 1]}})");
-    QCOMPARE(plan.arms.size(), std::size_t(3));  // EASGD has no probability, and runs once.
+    QCOMPARE(plan.variants.size(), std::size_t(3));  // EASGD has no probability, and runs once.
     QCOMPARE(plan.seeds, (std::vector<std::uint64_t>{1, 2, 3, 4, 5}));
     QCOMPARE(plan.totalRuns, std::size_t(15));
     QCOMPARE(plan.runs[4].name, std::string("2-gosgd-2"));
@@ -44,11 +44,11 @@ void TestComparisonPlan::armsAreAllCombinationsThatDiffer()
     QCOMPARE(planOf(experimentJson(plan, "/nowhere")).specification, plan.specification);
 }
 
-void TestComparisonPlan::listedArmsKeepTheirNames()
+void TestComparisonPlan::listedVariantsKeepTheirNames()
 {
     const ExperimentPlan plan = planOf(smallComparison(
-        R"("arms": [{"name": "plain"}, {"name": "server", "set": {"protocol.tau": 7, "protocol.id": "easgd"}}])"));
-    QCOMPARE(plan.arms.at(1).name, std::string("server"));
+        R"("variants": [{"name": "plain"}, {"name": "server", "set": {"protocol.tau": 7, "protocol.id": "easgd"}}])"));
+    QCOMPARE(plan.variants.at(1).name, std::string("server"));
     QCOMPARE(plan.runs.at(1).name, std::string("easgd-1"));
     QCOMPARE(trialScenario(plan, plan.runs[1])->protocol.parameters.at("tau"), 7.0);
 }
@@ -74,22 +74,22 @@ void TestComparisonPlan::easgdCanBeComparedWithAllProtocols()
     }
     const Result<ExperimentPlan> plan = planComparison(request);
     QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
-    QCOMPARE(plan->arms.size(), protocols().size());
+    QCOMPARE(plan->variants.size(), protocols().size());
 }
 
-void TestComparisonPlan::aSetValueHoldsForAllArmsEvenIfItIsADefault()
+void TestComparisonPlan::aSetValueHoldsForAllVariantsEvenIfItIsADefault()
 {
     const ExperimentPlan plan =
         planOf(smallComparison(R"("set": ["protocol.id=downpour", "protocol.tau=1"], "protocols": ["local-sgd"])"));
     QCOMPARE(plan.firstScenario.protocol.parameters.at("tau"), 1.0);
 }
 
-void TestComparisonPlan::randomArmsStayInTheirRange()
+void TestComparisonPlan::randomVariantsStayInTheirRange()
 {
     const std::string file =
         smallComparison(R"("random": 6, "vary": {"protocol.probability": {"from": 0.01, "to": 0.5, "scale": "log"}})");
     const ExperimentPlan plan = planOf(file);
-    QCOMPARE(plan.arms.size(), std::size_t(6));
+    QCOMPARE(plan.variants.size(), std::size_t(6));
     for (const Trial& run : plan.runs) {
         const double probability = trialScenario(plan, run)->protocol.parameters.at("probability");
         QVERIFY(probability >= 0.01 && probability <= 0.5);
@@ -126,7 +126,7 @@ void TestComparisonPlan::everyReadyComparisonPlans()
         const Result<ExperimentPlan> plan =
             readComparison(contentOf(file.filePath().toStdString()).toStdString(), file.path().toStdString(), bundled);
         QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
-        QVERIFY(plan->arms.size() > 1);
+        QVERIFY(plan->variants.size() > 1);
         QVERIFY(contentOf(file.filePath().toStdString()).contains("\"description\""));
     }
 }

@@ -97,7 +97,7 @@ std::unique_ptr<RunningComparison> started(const ScenarioDocument& scenario, con
     return comparison;
 }
 
-Result<Scenario> armScenario(const ScenarioDocument& scenario, const std::string& protocol, std::uint64_t seed)
+Result<Scenario> variantScenario(const ScenarioDocument& scenario, const std::string& protocol, std::uint64_t seed)
 {
     const Result<ExperimentPlan> plan =
         planComparison({.scenario = scenario, .protocols = {protocol}, .seeds = {seed}});
@@ -247,7 +247,7 @@ void TestComparisonRuns::aComparisonRunEqualsAStandaloneRun()
     const ScenarioDocument scenario = documentFrom(kSmall, {"protocol_overrides.easgd.tau=3"});
     const auto comparison = started(scenario, {.protocols = {"easgd"}, .seeds = {5}, .folder = folder, .threads = 1});
     const TrialResult row = comparison->wait().runs[0];
-    const Result<Scenario> own = armScenario(scenario, "easgd", 5);
+    const Result<Scenario> own = variantScenario(scenario, "easgd", 5);
     QVERIFY(own);
     QVERIFY(own->protocol.parameters.at("tau") == 3.0);
     QVERIFY(own->seed == 5);
@@ -268,20 +268,20 @@ void TestComparisonRuns::overridesReachTheirProtocolOnly()
     const ScenarioDocument scenario =
         documentFrom(kSmall, {"protocol_overrides.easgd.learning_rate=0.01", "protocol_overrides.gosgd.probability=0.7",
                               "protocol_overrides.easgd.momentum=0.5", "protocol_overrides.easgd.nesterov=true"});
-    const Scenario easgd = *armScenario(scenario, "easgd", 1);
+    const Scenario easgd = *variantScenario(scenario, "easgd", 1);
     QVERIFY(easgd.training.learningRate == 0.01);
     QVERIFY(easgd.training.momentum == 0.5);
     QVERIFY(easgd.training.nesterov);
     QVERIFY(easgd.protocol.parameters.count("probability") == 0);
-    const Scenario gosgd = *armScenario(scenario, "gosgd", 1);
+    const Scenario gosgd = *variantScenario(scenario, "gosgd", 1);
     QVERIFY(gosgd.training.learningRate == 0.1);
     QVERIFY(gosgd.protocol.parameters.at("probability") == 0.7);
-    QVERIFY(armScenario(scenario, "gossip-average", 1)->protocol.parameters.at("probability") == 0.02);
+    QVERIFY(variantScenario(scenario, "gossip-average", 1)->protocol.parameters.at("probability") == 0.02);
     for (const ProtocolInfo& protocol : protocols()) {
-        QVERIFY2(armScenario(scenario, protocol.id, 1), protocol.id.c_str());
+        QVERIFY2(variantScenario(scenario, protocol.id, 1), protocol.id.c_str());
     }
     const ScenarioDocument clash = documentFrom(kSmall, {"protocol_overrides.easgd.nesterov=true"});
-    QCOMPARE(armScenario(clash, "easgd", 1).error().str(),
+    QCOMPARE(variantScenario(clash, "easgd", 1).error().str(),
              std::string("For easgd: training.nesterov: Nesterov momentum requires training.momentum to be above 0"));
 }
 
@@ -324,7 +324,7 @@ void TestComparisonRuns::aStoppedComparisonLeavesWhatItHas()
     QVERIFY(!result.isComplete);
     QCOMPARE(comparison->active()[0].outcome, RunState::stopped);
     QVERIFY(comparison->active()[0].curve.size() >= 3);
-    QCOMPARE(result.arms[0].runs, 0);
+    QCOMPARE(result.variants[0].runs, 0);
     QCOMPARE(result.verdict.str(), std::string("Nothing is decided yet: 0 of 8 runs have finished."));
     QCOMPARE(rowsOf(contentOf(folder + "/runs.csv")).size(), 1);
     QVERIFY(QFile::exists(QString::fromStdString(folder + "/runs/gosgd-1/summary.json")));
@@ -343,12 +343,12 @@ void TestComparisonRuns::aTunedComparisonIsTheSameAfterStops()
                               .tunes = true};
     const ResultWithRuns whole = started(scenario, options, data)->wait();
     QVERIFY(whole.isComplete);
-    QCOMPARE(whole.arms.at(0).runs, 2);
+    QCOMPARE(whole.variants.at(0).runs, 2);
     const Result<ExperimentOutcome> read = readExperimentFolder(options.folder);
     QCOMPARE(read->rows.size(), whole.runs.size());
     for (const TrialResult& row : read->rows) {
         QVERIFY(row.validationScore);
-        const std::string& chosen = whole.arms[row.protocol == "gosgd" ? 0 : 1].firstRun.name;
+        const std::string& chosen = whole.variants[row.protocol == "gosgd" ? 0 : 1].firstRun.name;
         QVERIFY(row.seed != 1 ||
                 row.validationScore <= std::ranges::find(whole.runs, chosen, &TrialResult::name)->validationScore);
     }
@@ -402,9 +402,9 @@ void TestComparisonRuns::divergenceIsAResult()
     QCOMPARE(result.runs[0].outcome, RunState::failed);
     QVERIFY(result.runs[0].reason.str().find("diverged") != std::string::npos);
     QCOMPARE(result.runs[1].outcome, RunState::finished);
-    QVERIFY(result.arms[0].warnings.at(0).str().ends_with("gets no verdict: it diverged in 1 of 1 runs."));
-    QVERIFY(!result.arms[0].score);
-    QVERIFY(result.arms[1].score);
+    QVERIFY(result.variants[0].warnings.at(0).str().ends_with("gets no verdict: it diverged in 1 of 1 runs."));
+    QVERIFY(!result.variants[0].score);
+    QVERIFY(result.variants[1].score);
 }
 
 void TestComparisonRuns::withoutATargetAllSeeEquallyManySamples()
@@ -420,7 +420,8 @@ void TestComparisonRuns::withoutATargetAllSeeEquallyManySamples()
         QCOMPARE(run.epochs, 120.0 * 8.0 / double(stripes()->train.count()));
         QVERIFY(!run.timeToTargetS);
     }
-    QVERIFY(std::ranges::all_of(result.arms, [](const ArmResult& arm) { return arm.score.has_value(); }));
+    QVERIFY(
+        std::ranges::all_of(result.variants, [](const VariantResult& variant) { return variant.score.has_value(); }));
     QVERIFY(result.verdict.str().starts_with("Accuracy: "));
 }
 
@@ -470,7 +471,7 @@ void TestComparisonRuns::badInputIsRefusedWithASentence()
 
 void TestComparisonRuns::aSmallTestSetGivesNoWinner()
 {
-    // The arms differ in the same two of 40 samples with every seed, which the seeds alone would call significant.
+    // The variants differ in the same two of 40 samples with every seed, which the seeds alone would call significant.
     const QTemporaryDir dir;
     const std::string folder = dir.path().toStdString();
     const auto resultWith = [&folder](std::size_t samples, bool hasLearned) {
@@ -480,7 +481,7 @@ void TestComparisonRuns::aSmallTestSetGivesNoWinner()
         for (const Trial& run : outcome.plan.runs) {
             ModelPredictions model;
             for (std::size_t i = 0; i < samples; ++i) {
-                const bool isWrong = i % 40 < (run.arm == 0 ? 4U : 6U);
+                const bool isWrong = i % 40 < (run.variant == 0 ? 4U : 6U);
                 model.test.labels.push_back(std::uint16_t(i % 2));
                 model.test.predicted.push_back(std::uint16_t((i + (isWrong ? 1 : 0)) % 2));
             }
@@ -491,17 +492,17 @@ void TestComparisonRuns::aSmallTestSetGivesNoWinner()
             row.protocol = run.protocol;
             row.seed = run.seed;
             row.messages = 1;
-            row.score = run.arm == 0 ? 0.9 : 0.85;
+            row.score = run.variant == 0 ? 0.9 : 0.85;
             row.averagedScore = run.seed % 2 == 0 ? 1.0 : 0.8;
-            row.hasNotLearned = run.arm == 0 && !hasLearned;
+            row.hasNotLearned = run.variant == 0 && !hasLearned;
         }
         return comparisonResult(outcome, folder);
     };
     const ComparisonResult small = resultWith(40, true);
     QVERIFY2(small.verdict.str().find("no clear winner: with 5 seeds") != std::string::npos,
              small.verdict.str().c_str());
-    QVERIFY(small.arms[0].score->interval->low < 0.85);
-    QCOMPARE(small.arms[0].averagedScore->interval->high, 1.0);
+    QVERIFY(small.variants[0].score->interval->low < 0.85);
+    QCOMPARE(small.variants[0].averagedScore->interval->high, 1.0);
     const ComparisonResult large = resultWith(4000, true);
     QVERIFY(large.hasWinner && large.leader == 0U);
     const ComparisonResult failed = resultWith(4000, false);
@@ -518,19 +519,21 @@ void TestComparisonRuns::theTrafficMeetsItsBudget()
                                               .trafficBudgets = {budget},
                                               .seeds = {1}});
     for (std::size_t i = 0; i < 4; ++i) {
-        QVERIFY2(std::abs(result.arms[i].bytesSent->mean / budget - 1.0) < 0.15, result.arms[i].name.str().c_str());
+        QVERIFY2(std::abs(result.variants[i].bytesSent->mean / budget - 1.0) < 0.15,
+                 result.variants[i].name.str().c_str());
     }
-    QCOMPARE(result.arms[4].arm.trafficBudget, 0.0);
+    QCOMPARE(result.variants[4].variant.trafficBudget, 0.0);
     QVERIFY(result.verdict.str().find(" of traffic: ") != std::string::npos);
-    QVERIFY(result.arms[0].averagedScore && result.arms[0].lowestScore->mean <= result.arms[0].score->mean + 1e-9);
+    QVERIFY(result.variants[0].averagedScore &&
+            result.variants[0].lowestScore->mean <= result.variants[0].score->mean + 1e-9);
 
     const ComparisonResult sparse = compared(
         {.scenario = scenario, .protocols = {"sparse-broadcast"}, .trafficBudgets = {budget / 2}, .seeds = {1}});
-    QVERIFY(std::abs(sparse.arms[0].bytesSent->mean / (budget / 2) - 1.0) < 0.15);
+    QVERIFY(std::abs(sparse.variants[0].bytesSent->mean / (budget / 2) - 1.0) < 0.15);
 
     const ComparisonResult beyond =
         compared({.scenario = documentFrom(kSmall), .trafficBudgets = {1e12}, .seeds = {1}});
-    QVERIFY(beyond.arms[0].warnings.back().str().find("missed its traffic budget") != std::string::npos);
+    QVERIFY(beyond.variants[0].warnings.back().str().find("missed its traffic budget") != std::string::npos);
 }
 
 void TestComparisonRuns::workloadsWithoutDataAreComparedByConsensus()
@@ -539,7 +542,7 @@ void TestComparisonRuns::workloadsWithoutDataAreComparedByConsensus()
         documentFrom(R"({"workload": "random-walk", "clock": "simulated", "stop": {"steps": 4000},
         "workers": {"count": 4, "step_ms": 10}, "recording": {"every_s": 0.1}})");
     const ComparisonResult result = compared({.scenario = walk, .vary = {{"protocol.probability", {"0.02", "1"}}}});
-    QVERIFY(result.arms[0].consensusDistance->interval);
+    QVERIFY(result.variants[0].consensusDistance->interval);
     QVERIFY2(result.hasWinner && result.leader == 1U, result.verdict.str().c_str());
 }
 

@@ -96,7 +96,7 @@ void TestExperimentRuns::initTestCase()
 
 void TestExperimentRuns::parallelRunsGiveTheSameTable()
 {
-    run(m_plan, {.workers = 3, .threads = 3}, "three");
+    run(m_plan, {.parallelRuns = 3, .threads = 3}, "three");
     QCOMPARE(table("three"), m_expected);
 }
 
@@ -132,7 +132,7 @@ void TestExperimentRuns::aStoppedExperimentResumes()
     for (int i = 0; table("stopped") != m_expected; ++i) {
         QVERIFY2(i < 100, "it does not come to its end");
         const Result<std::unique_ptr<Experiment>> started =
-            Experiment::start(m_plan, load, {.folder = at("stopped"), .resume = true, .workers = 2, .threads = 2});
+            Experiment::start(m_plan, load, {.folder = at("stopped"), .resume = true, .parallelRuns = 2, .threads = 2});
         QVERIFY2(started, started ? "" : started.error().str().c_str());
         const std::size_t before = (*started)->rows().size();
         QTRY_VERIFY_WITH_TIMEOUT((*started)->hasEnded() || (*started)->rows().size() > before, 120000);
@@ -210,7 +210,7 @@ void TestExperimentRuns::otherRunsAndSpecificationsAreRefused()
     std::filesystem::copy(at("whole/runs"), at("mixed/runs"), std::filesystem::copy_options::recursive);
     const std::string errorText = refusal(alike, {.folder = at("mixed"), .resume = true});
     QVERIFY2(errorText.find("1-gosgd-1 holds a run of another experiment") != std::string::npos, errorText.c_str());
-    QVERIFY(refusal(m_plan, {.folder = at("x"), .workers = 257}).find("workers: 257 is out of range") !=
+    QVERIFY(refusal(m_plan, {.folder = at("x"), .parallelRuns = 257}).find("jobs: 257 is out of range") !=
             std::string::npos);
     QVERIFY(!QDir(QString::fromStdString(at("x"))).exists());
 }

@@ -60,7 +60,7 @@ QString verdictOfPlan(const ExperimentPlan& plan, const std::vector<std::vector<
         for (int tenth = 0; tenth <= 100; ++tenth) {
             row.curve.push_back({.timeS = tenth / 10.0});
         }
-        const double timeS = times[trial.arm][trial.seed];
+        const double timeS = times[trial.variant][trial.seed];
         row.score = timeS >= 0.0 ? std::optional(1.0) : std::nullopt;
         row.timeToTargetS = timeS > 0.0 ? std::optional(timeS) : std::nullopt;
     }
@@ -113,7 +113,7 @@ void TestFairComparison::theFastestVariantLeadsInWhateverOrderTheyAreListed()
         R"({"name": "2", "set": {"protocol.id": "gosgd", "network.loss": 0.3}})"};
     std::array<std::size_t, 3> order = {0, 1, 2};
     do {
-        const ExperimentPlan plan = planOf(smallComparison(R"("seeds": [0], "arms": [)" + variants[order[0]] + "," +
+        const ExperimentPlan plan = planOf(smallComparison(R"("seeds": [0], "variants": [)" + variants[order[0]] + "," +
                                                            variants[order[1]] + "," + variants[order[2]] + "]"));
         for (std::size_t fastest = 0; fastest < order.size(); ++fastest) {
             std::vector<std::vector<double>> times(order.size(), {4.0});
@@ -130,7 +130,7 @@ void TestFairComparison::aVerdictOnOneOfSeveralNetworksNamesIt()
         smallComparison(R"("seeds": [0], "protocols": ["gosgd", "d-psgd"], "vary": {"network.loss": [0, 0.3]})"));
     const auto verdictIf = [&plan](double lossyS) {
         std::vector<std::vector<double>> times;
-        for (const auto& variant : plan.arms) {
+        for (const auto& variant : plan.variants) {
             times.push_back({(variant.values[0] == "0.3" ? lossyS : 1.0) * (variant.protocol == "gosgd" ? 1.0 : 2.0)});
         }
         return verdictOfPlan(plan, times);
@@ -147,12 +147,12 @@ void TestFairComparison::allVariantsGetTheSameTime()
                               .protocols = {"isolated", "allreduce"},
                               .seeds = {1}};
     const ComparisonResult byTime = compared(request);
-    QCOMPARE(byTime.arms[1].timeS->mean, byTime.arms[0].timeS->mean);
-    QVERIFY(std::abs(byTime.arms[1].waitedShare->mean - 0.75) < 0.02);
+    QCOMPARE(byTime.variants[1].timeS->mean, byTime.variants[0].timeS->mean);
+    QVERIFY(std::abs(byTime.variants[1].waitedShare->mean - 0.75) < 0.02);
     request.hasEqualTime = false;
     const ComparisonResult byEpochs = compared(request);
-    QCOMPARE(byEpochs.arms[0].timeS->mean, byTime.arms[0].timeS->mean);
-    QVERIFY(byEpochs.arms[1].timeS->mean > 3.5 * byTime.arms[1].timeS->mean);
+    QCOMPARE(byEpochs.variants[0].timeS->mean, byTime.variants[0].timeS->mean);
+    QVERIFY(byEpochs.variants[1].timeS->mean > 3.5 * byTime.variants[1].timeS->mean);
 }
 
 void TestFairComparison::matchedTrafficAccountsForWaiting()
@@ -163,9 +163,9 @@ void TestFairComparison::matchedTrafficAccountsForWaiting()
                                                   .protocols = {"gosgd-rr", "local-sgd", "easgd"},
                                                   .trafficBudgets = {250e3},
                                                   .seeds = {1}});
-        for (const ArmResult& arm : result.arms) {
-            QVERIFY2(std::abs(arm.bytesSent->mean / 250e3 - 1.0) < kTrafficTolerance,
-                     (arm.name.str() + ", " + cause).c_str());
+        for (const VariantResult& variant : result.variants) {
+            QVERIFY2(std::abs(variant.bytesSent->mean / 250e3 - 1.0) < kTrafficTolerance,
+                     (variant.name.str() + ", " + cause).c_str());
         }
     }
 }
@@ -175,7 +175,7 @@ void TestFairComparison::aSmallChangeOfTheBudgetKeepsTheWinner()
     for (const double budget : {100e3, 103e3}) {
         const ComparisonResult result = compared(
             {.scenario = documentFrom(kDigitRun), .protocols = {"gosgd-rr", "local-sgd"}, .trafficBudgets = {budget}});
-        QVERIFY(result.hasWinner && result.leader == 1U && std::abs(result.arms[1].score->mean - 0.82) < 0.025);
+        QVERIFY(result.hasWinner && result.leader == 1U && std::abs(result.variants[1].score->mean - 0.82) < 0.025);
     }
 }
 
@@ -186,7 +186,7 @@ void TestFairComparison::tuningGoesOnUntilTheBestIsSurrounded()
                   .protocols = {"gosgd-rr"},
                   .seeds = {1, 2},
                   .tunes = true});
-    const Trial& best = result.arms[0].firstRun;
+    const Trial& best = result.variants[0].firstRun;
     QVERIFY(result.isComplete && best.learningRate > 0.01 && best.exchangeRate > 0.1);
     QVERIFY(std::ranges::max(result.plan.runs, {}, &Trial::learningRate).learningRate > best.learningRate);
     const Scenario second = *trialScenario(result.plan, result.plan.runs.back());

@@ -14,7 +14,7 @@ namespace {
 
 const std::vector<std::string> kValid = {
     R"("protocols": ["gosgd", "easgd"], "seeds": [1, 2], "vary": {"training.batch": [8, 16], "network.loss": {"from": 0, "to": 0.5, "count": 3}}, "set": ["training.momentum=0.5"], "tune": true)",
-    R"("arms": [{"name": "a", "set": {"protocol.probability": 0.01}}, {"set": {"protocol.id": "easgd", "protocol.tau": 9}}])",
+    R"("variants": [{"name": "a", "set": {"protocol.probability": 0.01}}, {"set": {"protocol.id": "easgd", "protocol.tau": 9}}])",
     R"("random": 9, "vary": {"protocol.probability": {"from": 0.01, "to": 1, "scale": "log"}, "dataset.path": ["a", "b"]})",
     R"("random": 9, "seeds": [3, 4], "vary": {"training.learning_rate": {"from": 0.01, "to": 1, "scale": "log"}})"};
 
@@ -25,7 +25,7 @@ std::string whatIsWrong(const Result<ExperimentPlan>& plan)
         const std::string sentence = plan.error().str();
         return sentence.empty() || sentence.size() > 3000 ? "the sentence is empty or too long: " + sentence : "";
     }
-    if (plan->runs.empty() || plan->runs.size() > kMaxArms * kMaxSeeds) {
+    if (plan->runs.empty() || plan->runs.size() > kMaxVariants * kMaxSeeds) {
         return "it has " + std::to_string(plan->runs.size()) + " runs";
     }
     const Result<ExperimentPlan> again = readComparison(experimentJson(*plan, "/nowhere"), "/nowhere", {});

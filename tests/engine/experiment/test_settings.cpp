@@ -163,7 +163,7 @@ void TestSettings::aComparisonSaysWhichVariantsIgnoreASetting()
 {
     const ExperimentPlan plan =
         planOf(smallComparison(R"("protocols": ["gosgd", "allreduce"], "vary": {"topology.id": ["ring", "star"]})"));
-    QCOMPARE(plan.arms.size(), std::size_t(3));
+    QCOMPARE(plan.variants.size(), std::size_t(3));
     QCOMPARE(notesOf(plan), std::string("All-reduce SGD does not use: Topology.\n"));
     QCOMPARE(notesOf(planOf(experimentJson(plan, "."))), notesOf(plan));
     QCOMPARE(notesOf(planOf(smallComparison(R"("protocols": ["gosgd", "easgd"], "set": ["protocol.tau=3"])"))),
@@ -179,7 +179,7 @@ void TestSettings::aPlanOfVersion2StillDescribesItsRuns()
         {"set": {"protocol.id": "gosgd-rr"}}, {"set": {"protocol.id": "allreduce", "topology.id": "ring"}},
         {"set": {"protocol.id": "allreduce", "topology.id": "complete"}}])"));
     QCOMPARE(plan.firstScenario.protocol.parameters.at("probability"), 0.2);
-    QCOMPARE(plan.arms.size(), std::size_t(3));
+    QCOMPARE(plan.variants.size(), std::size_t(3));
     QCOMPARE(planOf(experimentJson(plan, ".")).specification, plan.specification);
 }
 

@@ -281,7 +281,7 @@ void TestReport::damagedComparisonsAreReadAsFarAsTheyGo()
     }
     const Result<ExperimentOutcome> there = readExperimentFolder(folder);
     QVERIFY(there);
-    QCOMPARE(comparisonResult(*there, folder).arms.at(0).runs, 2);
+    QCOMPARE(comparisonResult(*there, folder).variants.at(0).runs, 2);
     QVERIFY(!answerOf(read(folder)).empty());
 }
 
@@ -343,7 +343,7 @@ void TestReport::theNumberOfVariedKeysDecidesTheChart_data()
                                         R"("protocols": ["gosgd", "isolated"], "vary": {"training.batch": [8, 16],
         "training.momentum": [0, 0.5], "workers.count": [2, 4]})")
                                  << false;
-    QTest::newRow("a list") << QStringLiteral(R"("arms": [{"set": {"training.batch": 8, "training.momentum": 0}},
+    QTest::newRow("a list") << QStringLiteral(R"("variants": [{"set": {"training.batch": 8, "training.momentum": 0}},
         {"set": {"training.batch": 16, "training.momentum": 0.5}}])")
                             << false;
 }

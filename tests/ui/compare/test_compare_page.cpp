@@ -104,12 +104,12 @@ private:
 void TestComparePage::theDefaultExampleCanBeComparedInEveryWay()
 {
     using Vary = CompareForm::Vary;
-    for (const auto& [vary, arms] : {std::pair(Vary::protocol, 5), {Vary::oneSetting, 3}, {Vary::twoSettings, 9}}) {
+    for (const auto& [vary, variants] : {std::pair(Vary::protocol, 5), {Vary::oneSetting, 3}, {Vary::twoSettings, 9}}) {
         CompareForm form;
         form.vary = vary;
         const Result<ExperimentPlan> plan = planComparison(*comparisonRequest(form, labExamples().front().document));
         QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
-        QCOMPARE(int(plan->arms.size()), arms);
+        QCOMPARE(int(plan->variants.size()), variants);
         QCOMPARE(plan->seeds.size(), kDefaultSeedCount);
         QVERIFY(plan->firstScenario.clock == Clock::simulated);
     }
@@ -124,7 +124,7 @@ void TestComparePage::protocolsGiveTheVerdictAndTableOfTheEngine()
 
     const std::string folder = rig.session.folder().toStdString();
     const ComparisonResult result = comparisonResult(*readExperimentFolder(folder), folder);
-    const report::Table table = report::armTable(result);
+    const report::Table table = report::variantTable(result);
     QVERIFY(user::visibleText(*rig.page).contains(engineText(result.verdict)));
     QVERIFY(!user::visibleText(*rig.page).contains("press Start"));
     QCOMPARE(rig.table().rowCount(), 4);
@@ -154,7 +154,7 @@ void TestComparePage::equalTrafficIsPlottedAgainstTraffic()
     user::click(*rig.page, "Equal traffic");
     rig.type("Traffic per run", "0.05");
     QVERIFY(rig.compare());
-    QCOMPARE(rig.session.result()->plan.arms.front().trafficBudget, 50000.0);
+    QCOMPARE(rig.session.result()->plan.variants.front().trafficBudget, 50000.0);
     QVERIFY(std::get<report::LineFigure>(rig.figure()).x.isBytes);
 }
 

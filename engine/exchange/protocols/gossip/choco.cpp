@@ -391,7 +391,7 @@ ProtocolEntry chocoEntry()
                                          "would be sent as full models. Try d-psgd with network.compression.")},
         traffic);
     // The differences have their own compressor.
-    entry.applyOverrides = [](Scenario& scenario) { scenario.network.compression = Compression::none; };
+    entry.adaptScenario = [](Scenario& scenario) { scenario.network.compression = Compression::none; };
     return entry;
 }
 

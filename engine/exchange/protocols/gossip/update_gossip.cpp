@@ -234,7 +234,7 @@ private:
     {
         constexpr int kWindow = 50;
         peer.wantsModels = update.wantsModels;
-        if (update.steps<peer.newest&& float(peer.newest - update.steps)> patience()) {
+        if (double(peer.newest) - double(update.steps) > double(patience())) {
             peer.newest = peer.covered = 0;  // The peer's process has restarted, and counts its steps anew.
         }
         peer.newest = std::max(peer.newest, update.steps);
@@ -330,7 +330,7 @@ ProtocolEntry updateGossipEntry()
          .followsTopology = false,
          .sendsFragments = true},
         traffic);
-    entry.applyOverrides = [](Scenario& scenario) {
+    entry.adaptScenario = [](Scenario& scenario) {
         // These workers start apart, and updates alone would never bring them together.
         if (double& period = scenario.protocol.parameters["push_period"];
             period == 0.0 && scenario.workload == Workload::averaging) {

@@ -133,7 +133,7 @@ ProtocolEntry easgdEntry()
          .family = ProtocolFamily::server},
         kElasticTraffic);
     entry.makeServer = makeInstance<EasgdServer>;
-    entry.applyOverrides = deriveAlpha;
+    entry.adaptScenario = deriveAlpha;
     return entry;
 }
 
@@ -152,7 +152,7 @@ ProtocolEntry eamsgdEntry()
          .family = ProtocolFamily::server},
         kElasticTraffic);
     entry.makeServer = makeInstance<EasgdServer>;
-    entry.applyOverrides = [](Scenario& scenario) {
+    entry.adaptScenario = [](Scenario& scenario) {
         deriveAlpha(scenario);
         scenario.training.momentum = OptionKeys::read<Eamsgd::Options>(scenario.protocol).delta;
         scenario.training.nesterov = scenario.training.momentum > 0.0;

@@ -115,7 +115,7 @@ ProtocolEntry allReduceEntry()
          .family = ProtocolFamily::allReduce,
          .sendsFragments = true},
         traffic);
-    entry.applyOverrides = [](Scenario& scenario) {
+    entry.adaptScenario = [](Scenario& scenario) {
         // All-reduce is the exact reference. Sparse broadcast is its compressed counterpart.
         if (scenario.workload == Workload::training) {
             scenario.network.compression = Compression::none;

@@ -316,7 +316,7 @@ ProtocolEntry sparseBroadcastEntry()
          .sendsFragments = true},
         traffic);
     // The updates have their own code, and a worker that catches up needs the exact model.
-    entry.applyOverrides = [](Scenario& scenario) { scenario.network.compression = Compression::none; };
+    entry.adaptScenario = [](Scenario& scenario) { scenario.network.compression = Compression::none; };
     return entry;
 }
 

@@ -106,7 +106,7 @@ Requirement protocolLeaves(Member<T> member, T a, T b, const char* reason)
         const auto resultOf = [&](T value) {
             Scenario running = scenario;
             *member(running) = value;
-            applyProtocolOverrides(running);
+            adaptToProtocol(running);
             return *member(running);
         };
         return resultOf(a) != resultOf(b);

@@ -3,6 +3,7 @@
 
 #include "engine/core/json/json_document.h"
 
+/// Lets the scenario files of earlier versions load.
 namespace gossip::scenario {
 
 /// Erases from \p document the keys and protocols of earlier versions that no longer exist, where they have no effect.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/run/scenario/removed_features.h"
+#include "engine/run/scenario/earlier_versions.h"
 
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/scenario/effective_settings.h"
