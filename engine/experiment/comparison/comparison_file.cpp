@@ -4,12 +4,12 @@
 #include "engine/core/spec/data_path.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/experiment/comparison/setting_notes.h"
 #include "engine/experiment/comparison/varied_keys.h"
 #include "engine/experiment/dataset_cache.h"
 #include "engine/experiment/planning.h"
 #include "engine/run/scenario/earlier_versions.h"
 #include "engine/run/scenario/effective_settings.h"
-#include "engine/run/scenario/key_labels.h"
 #include "engine/run/scenario/keys/rows.h"
 #include "engine/run/scenario/parser.h"
 #include "engine/run/scenario/scenario_document.h"
@@ -18,7 +18,6 @@
 #include <array>
 #include <cmath>
 #include <iterator>
-#include <map>
 #include <numeric>
 #include <set>
 #include <utility>
@@ -134,22 +133,15 @@ public:
         GOSSIP_TRY(findProtocols());
         GOSSIP_TRY(setOwnKeys());
         GOSSIP_TRY(checkEffects());
-        GOSSIP_TRY(findReplacedTuning());
         GOSSIP_TRY(equalizeTime());
         GOSSIP_TRY(matchTraffic());
         GOSSIP_TRY(addVariants());
-        GOSSIP_TRY(
-            addNotes("replaced_tuning", m_replaced, GOSSIP_TEXT("%1 does not run with its tuned values of: %2.")));
-        GOSSIP_TRY(addNotes("unused", m_unused, kUnusedSettingsNote));
-        GOSSIP_TRY(addNotes("partly_unused", m_partlyUnused, GOSSIP_TEXT("Some variants of %1 do not use: %2.")));
         GOSSIP_TRY(writeSpecification());
         GOSSIP_TRY(experiment::addFirstRound(m_plan));
         return std::move(m_plan);
     }
 
 private:
-    using KeysByProtocol = std::map<std::string, std::set<std::string>>;
-
     Result<void> readHeader()
     {
         if (m_file.contains("arms") && !m_file.contains("variants")) {  // This was their name until version 2.0.
@@ -162,7 +154,7 @@ private:
         GOSSIP_TRY(scenario::requireObject(m_file, "",
                                            {"schema_version", "experiment", "description", "scenario", "set",
                                             "protocols", "vary", "random", "variants", "match_traffic", "seeds", "tune",
-                                            "learning_rates", "equal", "replaced_tuning", "unused", "partly_unused"}));
+                                            "learning_rates", "equal", "notes"}));
         if (m_file.value("schema_version", Json(1)) != 1) {
             return scenario::notAllowed("schema_version", m_file["schema_version"], {"1"});
         }
@@ -344,7 +336,7 @@ private:
                 if (hasIt(draft.protocol) || std::ranges::none_of(m_plan.protocols, hasIt)) {
                     own[key] = item.value();
                 } else {
-                    m_unused[draft.protocol].insert(key);
+                    m_notes.addUnused(draft.protocol, key);
                 }
             }
             changePaths(own, absolutePath, m_folder);
@@ -367,7 +359,7 @@ private:
                     each.push_back(scenario::overridePath(id, *scenario::findKey(key, id)) +
                                    setting.substr(key.size()));
                 } else {
-                    m_unused[id].insert(key);
+                    m_notes.addUnused(id, key);
                 }
             }
             if (each.empty()) {
@@ -376,36 +368,6 @@ private:
             GOSSIP_TRY(change(each));
         }
         return {};
-    }
-
-    /// Notes the values that some of \p variants cannot use, and returns those that none can.
-    std::vector<UnusedSetting> findUnused(const std::vector<Scenario>& variants)
-    {
-        std::vector<UnusedSetting> found;
-        std::vector<std::set<std::string>> paths(variants.size());
-        for (std::size_t i = 0; i < variants.size(); ++i) {
-            for (const UnusedSetting& unused : unusedSettings(variants[i])) {
-                paths[i].insert(unused.path);
-                if (std::ranges::count(found, unused.path, &UnusedSetting::path) == 0) {
-                    found.push_back(unused);
-                }
-            }
-        }
-        std::erase_if(found, [&](const UnusedSetting& unused) {
-            std::set<std::string> users;
-            for (std::size_t i = 0; i < variants.size(); ++i) {
-                if (!paths[i].contains(unused.path) && hasEffect(variants[i], unused.path)) {
-                    users.insert(variants[i].protocol.id);
-                }
-            }
-            for (std::size_t i = 0; i < variants.size(); ++i) {
-                if (const std::string& id = variants[i].protocol.id; paths[i].contains(unused.path)) {
-                    (users.contains(id) ? m_partlyUnused : m_unused)[id].insert(unused.path);
-                }
-            }
-            return !users.empty();
-        });
-        return found;
     }
 
     /// Refuses the values that no variant can use. A variant loses those that it cannot use and need not keep, so that
@@ -430,7 +392,10 @@ private:
                 return alreadySet(key);
             }
         }
-        const std::vector<UnusedSetting> unusedByAll = findUnused(variants);
+        const std::vector<UnusedSetting> unusedByAll = m_notes.findUnused(variants);
+        if (m_original) {
+            m_notes.findReplacedTuning(*m_original, variants);
+        }
         if (isStoredPlan() && m_settings.empty() && !m_file.contains("vary")) {
             return {};
         }
@@ -446,22 +411,6 @@ private:
                 const bool isKept = row != nullptr && row->isKeptIn(variants[i]);
                 if (!canUse(variants[i], key) && !isKept) {
                     m_drafts[i].settings.erase(key);
-                }
-            }
-        }
-        return {};
-    }
-
-    /// Finds the tuned values that the user's values replace.
-    Result<void> findReplacedTuning()
-    {
-        for (const Draft& draft : m_original ? m_drafts : std::vector<Draft>()) {
-            const Result<ScenarioDocument> tuned = m_original->with({"protocol.id=" + draft.protocol});
-            const Result<Scenario> own = experiment::variantScenario(m_plan.scenario, draft.settings);
-            GOSSIP_TRY(own);
-            for (const std::string& key : tuned ? tuned->tunedKeys() : std::vector<std::string>()) {
-                if (fieldValue(*own, key) != fieldValue(tuned->scenario(), key)) {
-                    m_replaced[draft.protocol].insert(key);
                 }
             }
         }
@@ -575,29 +524,6 @@ private:
         return {};
     }
 
-    /// Adds the sentence \p note for each protocol that has \p keys. A stored plan lists them under \p name, because
-    /// its scenario and variants no longer show all of them.
-    Result<void> addNotes(const char* name, KeysByProtocol& keys, const char* note)
-    {
-        const auto paths = scenario::listOf(scenario::textOf(1, 200), kMaxListedValues);
-        const auto stored = scenario::mapOf<std::map<std::string, std::vector<std::string>>>(paths, 100)
-                                .read(m_file.value(name, Json::object()), name);
-        GOSSIP_TRY(stored);
-        m_file[name] = Json::object();
-        for (const std::string& id : m_plan.protocols) {
-            std::set<std::string>& own = keys[id];
-            if (stored->contains(id)) {
-                own.insert(stored->at(id).begin(), stored->at(id).end());
-            }
-            if (!own.empty()) {
-                m_file[name][id] = own;
-                m_plan.notes.push_back(
-                    {note, {translatable(findProtocol(id)->label), settingLabels(id, {own.begin(), own.end()})}});
-            }
-        }
-        return {};
-    }
-
     Result<void> writeSpecification()
     {
         // Plans are compared as text, and should be equal if they differ only in settings that have no effect. Another
@@ -613,10 +539,13 @@ private:
                 Json{{"name", draft.name}, {"set", draft.settings}, {"traffic_budget", draft.trafficBudget}});
         }
         scenario::normalizeWholeNumbers(all);
-        for (const char* key : {"replaced_tuning", "unused", "partly_unused", "description"}) {
-            if (m_file.contains(key) && m_file[key] != Json::object()) {
-                all[key] = m_file[key];
-            }
+        GOSSIP_TRY(m_notes.read(m_file.value("notes", Json::object()), "notes"));
+        m_plan.notes = m_notes.sentences(m_plan.protocols);
+        if (!m_plan.notes.empty()) {
+            all["notes"] = m_notes.json();
+        }
+        if (m_file.contains("description")) {
+            all["description"] = m_file["description"];
         }
         m_plan.specification = all.dump();
         GOSSIP_TRY(scenario::parseStrictJson(m_plan.specification));  // What is too large could not be read again.
@@ -639,9 +568,7 @@ private:
     experiment::DatasetCache m_data;
     std::string m_given;  // The scenario as the user wrote it.
     Settings m_settings;  // The list `set`.
-    KeysByProtocol m_unused;
-    KeysByProtocol m_partlyUnused;
-    KeysByProtocol m_replaced;
+    experiment::SettingNotes m_notes;
     std::vector<Draft> m_drafts;
     ExperimentPlan m_plan;
 };

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/experiment/comparison/setting_notes.h"
+
+#include "engine/core/json/value_format.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/run/scenario/key_labels.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace gossip::experiment {
+
+namespace {
+
+constexpr const char* kReplacedTuning = "replaced_tuning";
+constexpr const char* kUnusedByProtocol = "unused";
+constexpr const char* kUnusedByVariant = "partly_unused";
+
+}  // namespace
+
+void SettingNotes::addUnused(const std::string& protocol, const std::string& key)
+{
+    m_keys[kUnusedByProtocol][protocol].insert(key);
+}
+
+std::vector<UnusedSetting> SettingNotes::findUnused(const std::vector<Scenario>& variants)
+{
+    std::vector<UnusedSetting> found;
+    std::vector<std::set<std::string>> paths(variants.size());
+    for (std::size_t i = 0; i < variants.size(); ++i) {
+        for (const UnusedSetting& unused : unusedSettings(variants[i])) {
+            paths[i].insert(unused.path);
+            if (std::ranges::count(found, unused.path, &UnusedSetting::path) == 0) {
+                found.push_back(unused);
+            }
+        }
+    }
+    std::vector<UnusedSetting> unusedByAll;
+    for (const UnusedSetting& unused : found) {
+        std::set<std::string> users;
+        for (std::size_t i = 0; i < variants.size(); ++i) {
+            if (!paths[i].contains(unused.path) && hasEffect(variants[i], unused.path)) {
+                users.insert(variants[i].protocol.id);
+            }
+        }
+        for (std::size_t i = 0; i < variants.size(); ++i) {
+            if (const std::string& id = variants[i].protocol.id; paths[i].contains(unused.path)) {
+                m_keys[users.contains(id) ? kUnusedByVariant : kUnusedByProtocol][id].insert(unused.path);
+            }
+        }
+        if (users.empty()) {
+            unusedByAll.push_back(unused);
+        }
+    }
+    return unusedByAll;
+}
+
+void SettingNotes::findReplacedTuning(const ScenarioDocument& original, const std::vector<Scenario>& variants)
+{
+    for (const Scenario& variant : variants) {
+        const Result<ScenarioDocument> tuned = original.with({"protocol.id=" + variant.protocol.id});
+        for (const std::string& key : tuned ? tuned->tunedKeys() : std::vector<std::string>()) {
+            if (fieldValue(variant, key) != fieldValue(tuned->scenario(), key)) {
+                m_keys[kReplacedTuning][variant.protocol.id].insert(key);
+            }
+        }
+    }
+}
+
+Result<void> SettingNotes::read(const scenario::Json& json, const std::string& path)
+{
+    using namespace scenario;
+    constexpr std::size_t kMaxNameLength = 200;
+    GOSSIP_TRY(requireObject(json, path, {kReplacedTuning, kUnusedByProtocol, kUnusedByVariant}));
+    const auto format = mapOf<std::map<std::string, std::vector<std::string>>>(
+        listOf(textOf(1, kMaxNameLength), kMaxKeys), kMaxNameLength);
+    for (const auto& [kind, value] : json.items()) {
+        const auto byProtocol = format.read(value, pathTo(path, kind));
+        GOSSIP_TRY(byProtocol);
+        for (const auto& [id, keys] : *byProtocol) {
+            m_keys[kind][id].insert(keys.begin(), keys.end());
+        }
+    }
+    return {};
+}
+
+std::vector<LocalizedText> SettingNotes::sentences(const std::vector<std::string>& protocols) const
+{
+    std::vector<LocalizedText> all;
+    for (const auto& [kind, text] :
+         {std::pair(kReplacedTuning, GOSSIP_TEXT("%1 does not run with its tuned values of: %2.")),
+          std::pair(kUnusedByProtocol, kUnusedSettingsNote),
+          std::pair(kUnusedByVariant, GOSSIP_TEXT("Some variants of %1 do not use: %2."))}) {
+        for (const std::string& id : protocols) {
+            if (m_keys.contains(kind) && m_keys.at(kind).contains(id) && !m_keys.at(kind).at(id).empty()) {
+                const std::set<std::string>& keys = m_keys.at(kind).at(id);
+                all.push_back(
+                    {text, {translatable(findProtocol(id)->label), settingLabels(id, {keys.begin(), keys.end()})}});
+            }
+        }
+    }
+    return all;
+}
+
+}  // namespace gossip::experiment

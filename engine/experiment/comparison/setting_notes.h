@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/json/json_document.h"
+#include "engine/run/scenario/scenario_document.h"
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace gossip::experiment {
+
+/// Collects the settings that some variants of a comparison cannot use, and the tuned values that they have lost. A
+/// plan stores them, because its scenario and variants no longer show all of them.
+class SettingNotes {
+public:
+    void addUnused(const std::string& protocol, const std::string& key);
+    /// Adds the values that some of \p variants cannot use, and returns those that none can.
+    std::vector<UnusedSetting> findUnused(const std::vector<Scenario>& variants);
+    /// Adds the values in which \p variants differ from their `protocol_overrides` in \p original.
+    void findReplacedTuning(const ScenarioDocument& original, const std::vector<Scenario>& variants);
+
+    /// Adds the notes of json(), which need not be trusted.
+    Result<void> read(const scenario::Json& json, const std::string& path);
+    [[nodiscard]] scenario::Json json() const { return m_keys; }
+    /// Returns one sentence for each kind of note on each of \p protocols.
+    [[nodiscard]] std::vector<LocalizedText> sentences(const std::vector<std::string>& protocols) const;
+
+private:
+    /// By the kind of note, and then by protocol.
+    std::map<std::string, std::map<std::string, std::set<std::string>>> m_keys;
+};
+
+}  // namespace gossip::experiment
