@@ -6501,6 +6501,14 @@
         <source>The run was stopped by the user. Its results are estimates from %1 of the test samples and %2 of the workers.</source>
         <translation>実行を手動で終了しました。結果は、テストデータ%1件とワーカー%2台から求めた推定値です。</translation>
     </message>
+    <message>
+        <source>It applies only to images, and these data are a table.</source>
+        <translation>この設定は画像にのみ有効ですが、このデータは表です。</translation>
+    </message>
+    <message>
+        <source>It applies only to a table, and these data are images.</source>
+        <translation>この設定は表にのみ有効ですが、このデータは画像です。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>

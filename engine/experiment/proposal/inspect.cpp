@@ -42,6 +42,31 @@ void describeStandardDataset(const Dataset& data, ImportReport& report)
         {data.shape.height, data.shape.width, data.train.count() + data.validation.count() + data.test.count()}};
 }
 
+/// Refuses the settings for images if the data have turned out to be a table, and the other way round.
+Result<void> refuseSettingsOfOtherKind(const DatasetSpec& spec, SourceKind kind)
+{
+    const auto firstChanged = [&spec](const char* reason, std::vector<std::string> keys) -> Result<void> {
+        Scenario scenario;
+        scenario.dataset = spec;
+        for (std::string& key : keys) {
+            key.insert(0, "dataset.");
+        }
+        const std::vector<std::string> changed = changedKeysWithin(scenario, keys);
+        return changed.empty() ? Result<void>() : Error{UnusedSetting{changed.front(), {reason, {}}}.text()};
+    };
+    if (spec.path.empty()) {
+        return {};
+    }
+    if (kind == SourceKind::table) {
+        return firstChanged(GOSSIP_TEXT("It applies only to images, and these data are a table."),
+                            {"import.size", "import.color", "import.fit", "import.range", "import.pixel_range",
+                             "import.class_pattern", "import.part_pattern", "import.skip_masks"});
+    }
+    return firstChanged(GOSSIP_TEXT("It applies only to a table, and these data are images."),
+                        {"import.missing", "import.leave_out", "import.columns", "import.categories", "import.fill",
+                         "import.files_are_sites", "split.time_order"});
+}
+
 ImportResult resultOf(LoadedData loaded)
 {
     return {std::move(loaded.report), std::make_shared<const Dataset>(std::move(loaded.data)), loaded.files};
@@ -57,6 +82,7 @@ Result<ImportResult> Importer::inspect(const Scenario& scenario, const LoadProgr
     Result<LoadedData> loaded = loadWithReport(scenario.dataset, *m_source, progress);
     m_layout = m_source->takeLayout();
     GOSSIP_TRY(loaded);
+    GOSSIP_TRY(refuseSettingsOfOtherKind(scenario.dataset, loaded->report.layout.kind));
     if (const double share = proposedValidationShare(loaded->report);
         policy == ValidationPolicy::proposed && share != scenario.dataset.split.validationShare) {
         *loaded = {};  // Free the first copy; two may not fit into memory.
@@ -110,6 +136,7 @@ Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgres
     UserSource source;
     Result<LoadedData> loaded = loadWithReport(spec, source, progress);
     GOSSIP_TRY(loaded);
+    GOSSIP_TRY(refuseSettingsOfOtherKind(spec, loaded->report.layout.kind));
     return resultOf(std::move(*loaded));
 }
 

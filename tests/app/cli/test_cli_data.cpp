@@ -30,6 +30,7 @@ private Q_SLOTS:
     void theBackboneIsOfferedUnlessTheModelIsSet();
     void theInstalledBackboneIsUsedAndNamed();
     void aMissingPathGivesOneError();
+    void aSettingReachesTheProposalOrIsRefused();
 
 private:
     [[nodiscard]] test::Ended run(const QStringList& arguments) const { return test::cli(arguments, m_environment); }
@@ -85,6 +86,29 @@ void TestCliData::theProposedScenarioRunsAndResumes()
     const test::Ended further = run({QStringLiteral("run"), folder, QStringLiteral("--resume"), QStringLiteral("--set"),
                                      QStringLiteral("stop.epochs=2")});
     QVERIFY2(further.code == 0, qPrintable(further.err));
+}
+
+void TestCliData::aSettingReachesTheProposalOrIsRefused()
+{
+    const QString scenario = m_folder->filePath("ours.json");
+    QCOMPARE(run({"data", m_data, "--set", "training.batch=5", "--scenario", scenario}).code, 0);
+    const QJsonObject proposal = test::jsonFile(scenario);
+    QCOMPARE(proposal["training"]["batch"].toInt(), 5);
+    QCOMPARE(proposal["protocol_overrides"]["gosgd"]["probability"], proposal["protocol"]["probability"]);
+
+    QByteArray rows = "width,class\n";
+    for (int i = 0; i < 60; ++i) {
+        rows += QByteArray::number(i) + (i % 2 == 0 ? ",ok\n" : ",ng\n");
+    }
+    QFile table(m_folder->filePath("table.csv"));
+    QVERIFY(table.open(QIODevice::WriteOnly) && table.write(rows) > 0 && table.flush());
+    for (const auto& [data, setting] : {std::pair(m_data, "dataset.import.missing=drop"),
+                                        {m_data, "network.server_ms=5"},
+                                        {table.fileName(), "dataset.import.color=gray"}}) {
+        const test::Ended refused = run({"data", data, "--set", setting});
+        QCOMPARE(refused.code, 2);
+        QVERIFY2(refused.err.contains(QString(setting).section('=', 0, 0) + " has no effect"), qPrintable(refused.err));
+    }
 }
 
 void TestCliData::smallAndFewDefectsAreReportedBeforeTraining()

@@ -113,6 +113,14 @@ void adaptClassesToSites(Scenario& scenario, const Scenario& before)
     }
 }
 
+/// A scenario may keep the values for another clock, because a comparison or a start on several PCs changes the clock.
+Requirement clockIs(const std::string& name)
+{
+    Requirement requirement = keyIs("clock", {name});
+    requirement.isKept = true;
+    return requirement;
+}
+
 void addStopKeys(const Rows& rows)
 {
     rows.number("stop.epochs", GOSSIP_MEMBER(stop.epochs), 0, 1e6)
@@ -216,7 +224,7 @@ void addWorkersKeys(const Rows& rows)
     rows.number("workers.step_jitter", GOSSIP_MEMBER(workers.stepJitter), 0, 2)
         .texts(GOSSIP_TEXT("Step time jitter"), GOSSIP_TEXT("In simulated time, the random variation of the step time "
                                                             "(standard deviation of its logarithm). 0 turns this off."))
-        .onlyIf(keyIs("clock", {"simulated"}));
+        .onlyIf(clockIs("simulated"));
     rows.names("workers.names", GOSSIP_MEMBER(workers.names), namesFormat(kMaxWorkers, kMaxNameLength))
         .texts(GOSSIP_TEXT("Worker names"),
                GOSSIP_TEXT("One name per worker, separated by commas. Empty: workers are numbered."));
@@ -244,9 +252,7 @@ void addRunKeys(const Rows& rows)
         .reported(Reported::never);
     addStopKeys(rows);
     addEvaluationKeys(rows);
-    Requirement isDistributed = keyIs("clock", {"distributed"});
-    isDistributed.isKept = true;  // Starting a scenario on several PCs changes its clock.
-    addNodesKeys(rows.onlyIf(isDistributed));
+    addNodesKeys(rows.onlyIf(clockIs("distributed")));
 }
 
 }  // namespace gossip::scenario
