@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
+#include "engine/run/folder/summary_json.h"
 #include "engine/run/scenario/parser.h"
 #include "tests/support/faults.h"
 #include "tests/support/watched_run.h"

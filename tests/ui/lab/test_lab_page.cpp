@@ -511,7 +511,7 @@ private Q_SLOTS:
         LabSession next(m_loader);
         next.restoreSettings();
         QCOMPARE(next.settings().workers.count, 9);
-        QCOMPARE(next.experiment().workers.count, 3);
+        QCOMPARE(next.experiment().scenario().workers.count, 3);
     }
 };
 

@@ -15,7 +15,7 @@ class TestLiveProtocols : public QObject {
 private Q_SLOTS:
     void everyProtocolLearns_data();
     void everyProtocolLearns();
-    void everyProtocolRecoversFromFaults_data() { learns_data(); }
+    void everyProtocolRecoversFromFaults_data() { everyProtocolLearns_data(); }
     void everyProtocolRecoversFromFaults();
     void noWorkerRejoinsAFailedRun();
 };

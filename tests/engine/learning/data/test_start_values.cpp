@@ -4,6 +4,7 @@
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/parser.h"
 #include "tests/support/group_rig.h"
+#include "tests/support/run_files.h"
 #include "tests/support/start_values.h"
 
 #include <QTest>

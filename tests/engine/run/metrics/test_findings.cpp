@@ -3,6 +3,7 @@
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/parser.h"
+#include "tests/support/run_files.h"
 
 #include <QTest>
 
@@ -138,8 +139,8 @@ void TestFindings::aFieldsRangeIsTheOneThatTheScenarioTakes()
         return std::ranges::find(fields, std::string("workers.count"), &FieldInfo::path)->maximum;
     };
     const double most = maxWorkers();
-    QVERIFY(setKey(scenario, "workers.count", std::to_string(int(most))));
-    QVERIFY(!setKey(scenario, "workers.count", std::to_string(int(most) + 1)));
+    QVERIFY(test::setKey(scenario, "workers.count", std::to_string(int(most))));
+    QVERIFY(!test::setKey(scenario, "workers.count", std::to_string(int(most) + 1)));
     scenario.workload = Workload::averaging;
     QVERIFY(maxWorkers() > most);
 }

@@ -7,6 +7,7 @@
 #include "engine/run/scenario/keys/keys.h"
 #include "engine/run/scenario/parser.h"
 #include "tests/support/random_scenario.h"
+#include "tests/support/run_files.h"
 
 #include <QDir>
 #include <QFile>
@@ -375,12 +376,12 @@ void TestScenario::singleWorkersAndClassesHaveValuesOfTheirOwn()
     QCOMPARE(toJson(parsed(toJson(s))), toJson(s));
     // Sets one key at a time, as the form does. Removing a worker also removes its label noise.
     Scenario changed = s;
-    QVERIFY(setKey(changed, "training.class_weights", "\"balanced\""));
+    QVERIFY(test::setKey(changed, "training.class_weights", "\"balanced\""));
     QVERIFY(changed.training.classWeights == ClassWeights::balanced);
     QVERIFY(changed.training.classWeightsByName.empty());
-    QVERIFY(setKey(changed, "workers.count", "3"));
+    QVERIFY(test::setKey(changed, "workers.count", "3"));
     QVERIFY(changed.dataset.labelNoiseByWorker.empty());
-    QVERIFY(setKey(changed, "dataset.label_noise", "0.5"));
+    QVERIFY(test::setKey(changed, "dataset.label_noise", "0.5"));
     QCOMPARE(fieldValue(changed, "dataset.label_noise"), std::string("0.5"));
 }
 
@@ -422,10 +423,10 @@ void TestScenario::anotherProtocolDropsTheOldOnesParameters()
              QStringLiteral("protocol.probability has no effect. Local only has no such parameter; it is for protocols "
                             "such as gosgd."));
     Scenario form = parsed(sites);
-    QVERIFY(setKey(form, "protocol.id", "\"pooled\""));
+    QVERIFY(test::setKey(form, "protocol.id", "\"pooled\""));
     QCOMPARE(form.protocol.parameters.size(), std::size_t(1));
     QCOMPARE(form.protocol.parameters.at("batch_multiple"), 1.0);
-    QVERIFY(setKey(form, "protocol.batch_multiple", "8"));
+    QVERIFY(test::setKey(form, "protocol.batch_multiple", "8"));
     QCOMPARE(fieldValue(form, "protocol.batch_multiple"), std::string("8"));
 }
 

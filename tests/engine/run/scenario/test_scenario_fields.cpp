@@ -134,7 +134,7 @@ void TestScenarioFields::fieldsReadAndSetEveryValueAtTheirBounds()
                                                "dataset": {"partition": {"classes": {"A": [1]}}}})");
         for (const std::string& value : values) {
             Scenario scenario = base;
-            const Result<void> set = setKey(scenario, field.path, value);
+            const Result<void> set = test::setKey(scenario, field.path, value);
             QVERIFY2(set, (field.path + "=" + value + ": " + (set ? "" : set.error().str())).c_str());
             QCOMPARE(fieldValue(scenario, field.path), value);
             QVERIFY(parseScenario(toJson(scenario)));
@@ -161,28 +161,28 @@ void TestScenarioFields::aFieldBeyondItsBoundsIsRefusedAndNothingChanges()
             bad.insert(bad.end(), {"\"nonsense\"", "1"});
         }
         for (const std::string& value : bad) {
-            const Result<void> set = setKey(scenario, field.path, value);
+            const Result<void> set = test::setKey(scenario, field.path, value);
             QVERIFY2(!set, (field.path + "=" + value).c_str());
             QVERIFY2(set.error().str().starts_with(field.path + ": "), set.error().str().c_str());
         }
     }
-    QVERIFY(setKey(scenario, "training.nothing", "1").error().str().starts_with("training.nothing: unknown key"));
+    QVERIFY(test::setKey(scenario, "training.nothing", "1").error().str().starts_with("training.nothing: unknown key"));
     QCOMPARE(toJson(scenario), before);
 }
 
 void TestScenarioFields::namesGroupsAndSpeedsFollowTheNumberOfWorkers()
 {
     Scenario s = scenarioFrom(contentOf(GOSSIP_SOURCE_DIR "/resources/scenarios/two-plants.json").toStdString());
-    QVERIFY(setKey(s, "workers.speed", "[1, 1, 1, 1, 1, 1, 1, 0.5]"));
-    QVERIFY(setKey(s, "workers.count", "10"));
+    QVERIFY(test::setKey(s, "workers.speed", "[1, 1, 1, 1, 1, 1, 1, 0.5]"));
+    QVERIFY(test::setKey(s, "workers.count", "10"));
     QVERIFY((s.workers.groups == Groups{{"A", {0, 1, 2, 3, 8}}, {"B", {4, 5, 6, 7, 9}}}));
     QCOMPARE(s.workerName(8), std::string("A-5"));
     QCOMPARE(s.workerName(9), std::string("B-5"));
     QCOMPARE(s.workers.speed.size(), std::size_t(10));
-    QVERIFY(setKey(s, "workers.count", "5"));
+    QVERIFY(test::setKey(s, "workers.count", "5"));
     QVERIFY((s.workers.groups == Groups{{"A", {0, 1, 2}}, {"B", {3, 4}}}));
     QCOMPARE(s.workers.names, (std::vector<std::string>{"A-1", "A-2", "A-3", "B-1", "B-2"}));
-    QVERIFY(setKey(s, "workers.count", "1"));
+    QVERIFY(test::setKey(s, "workers.count", "1"));
     QVERIFY((s.workers.groups == Groups{{"A", {0}}}));
     QVERIFY((s.dataset.partition.classes == Groups{{"A", {0, 1, 2, 3, 4}}}));
 }
@@ -190,16 +190,16 @@ void TestScenarioFields::namesGroupsAndSpeedsFollowTheNumberOfWorkers()
 void TestScenarioFields::faultsSurviveFewerWorkers()
 {
     Scenario s = scenarioFrom("{}");
-    QVERIFY(setKey(s, "faults", R"([{"at_s": 1, "kind": "crash", "workers": [2, 7]},
+    QVERIFY(test::setKey(s, "faults", R"([{"at_s": 1, "kind": "crash", "workers": [2, 7]},
                                            {"at_s": 2, "kind": "partition", "groups": [[0, 1, 2, 3]]}])"));
-    QVERIFY(setKey(s, "workers.count", "4"));  // The workers 0, 2, 4 and 7 remain.
+    QVERIFY(test::setKey(s, "workers.count", "4"));  // The workers 0, 2, 4 and 7 remain.
     QCOMPARE(s.faults.at(0).workers, (std::vector{1, 3}));
     QCOMPARE(s.faults.at(1).groups.at(0), (std::vector{0, 1}));
 }
 
 void TestScenarioFields::aNewWorkloadGetsItsOwnStop()
 {
-    const ScenarioDocument averaging = documentFrom("{}", {"workload=averaging"});
+    const ScenarioDocument averaging = test::documentFrom("{}", {"workload=averaging"});
     QVERIFY(averaging.scenario().stop.epochs == 0.0);
     QVERIFY(averaging.scenario().stop.steps == 100000);
     const StopSpec training = averaging.with({"workload=training"})->scenario().stop;
@@ -213,15 +213,15 @@ void TestScenarioFields::aNewClockGetsItsOwnStepTime()
     QCOMPARE(scenarioFrom(R"({"clock": "simulated"})").workers.stepMs, 10.0);
     QVERIFY(scenarioFrom(R"({"clock": "simulated", "workers": {"step_ms": "measure"}})").workers.measureStep);
     Scenario s = scenarioFrom("{}");
-    QVERIFY(setKey(s, "clock", "\"simulated\""));
+    QVERIFY(test::setKey(s, "clock", "\"simulated\""));
     QCOMPARE(s.workers.stepMs, 10.0);
-    QVERIFY(setKey(s, "workers.step_ms", "\"measure\""));
+    QVERIFY(test::setKey(s, "workers.step_ms", "\"measure\""));
     QCOMPARE(fieldValue(s, "workers.step_ms"), std::string("\"measure\""));
-    QVERIFY(setKey(s, "clock", "\"live\""));
+    QVERIFY(test::setKey(s, "clock", "\"live\""));
     QVERIFY(s.workers.stepMs == 0.0);
     QVERIFY(!s.workers.measureStep);
-    QVERIFY(setKey(s, "workers.step_ms", "30"));
-    QVERIFY(setKey(s, "clock", "\"simulated\""));
+    QVERIFY(test::setKey(s, "workers.step_ms", "30"));
+    QVERIFY(test::setKey(s, "clock", "\"simulated\""));
     QCOMPARE(s.workers.stepMs, 30.0);
 }
 
