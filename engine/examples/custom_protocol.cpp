@@ -79,7 +79,8 @@ constexpr const char* kScenario = R"({
 
 Result<void> compareWithGoSgd()
 {
-    // This must precede everything that reads the catalog.
+    // This must precede everything that reads the catalog of protocols, such as parseScenario(). The entry is minimal.
+    // A full one would predict the traffic, and set `followsTopology` to false because the class picks its receivers.
     GOSSIP_TRY(registerProtocol(makeEntry<ExponentialPush>({.id = "exponential-push", .label = "Exponential push"})));
 
     const Result<Scenario> scenario = parseScenario(kScenario);

@@ -17,8 +17,9 @@ constexpr const char* kScenario = R"({
 
 Result<void> runScenario()
 {
+    // parseScenario() reads a ScenarioDocument and returns its Scenario.
     const Result<Scenario> scenario = parseScenario(kScenario);
-    GOSSIP_TRY(scenario);
+    GOSSIP_TRY(scenario);  // Returns the error, if there is one.
     const Result<DatasetPtr> dataset = datasets::loadForTraining(*scenario);
     GOSSIP_TRY(dataset);
     // With RunOptions::folder, the run would also write its CSV files, checkpoints and model.

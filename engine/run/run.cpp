@@ -26,7 +26,7 @@ private:
     void control()
     try {
         m_engine->begin();
-        stopAtTarget();  // The run may have been killed while it was ending.
+        stopAtTarget();  // A resumed run may have reached its target just before it was killed.
         while (m_engine->advance()) {
             m_engine->recorder().poll();
             stopAtTarget();
@@ -84,7 +84,7 @@ void Run::requestStop()
 {
     m_engine->markAsStopped();
     submit(FlowCommand::stop);
-    leave();  // This also applies to a member that is not allowed to issue commands.
+    leave();  // On several PCs, this node stops even if it may not issue commands to the others.
 }
 
 void Run::leave()

@@ -30,6 +30,10 @@ bool WorkerGroup::isCurrent(const StepTicket& ticket) const
     return replica.isAlive() && replica.incarnation == ticket.incarnation;
 }
 
+// A step is beginStep(), computeStep() and finishStep(). They use these terms:
+// - ReplicaContext is the Worker that a protocol's hooks receive. reportingMix() calls a hook and reports any mix.
+// - A worker's incarnation counts its crashes, so a ticket from before a crash no longer matches.
+// - A private worker trains without exchanging models, to protect its data; see Placement::privateSteps.
 std::optional<StepTicket> WorkerGroup::beginStep(int id, double nowS, Outbox& outbox)
 {
     Replica& worker = m_shared.at(id);
@@ -150,7 +154,8 @@ bool WorkerGroup::receive(RoutedMessage& message, double nowS, Outbox& outbox)
     return arrives;
 }
 
-/// Another PC may only pretend to rejoin. It must neither fill the memory with replies nor follow a model step by step.
+/// Limits the replies to another PC, which might only be pretending to rejoin. Unlimited replies could fill the memory,
+/// or let that PC watch a model change step by step.
 bool WorkerGroup::maySendState(const Replica& worker, int rejoiner) const
 {
     const Placement& placement = m_shared.placement;

@@ -9,6 +9,9 @@
 namespace gossip {
 
 // --- The algorithm ---
+// After a step, with probability p, a worker sends its parameters x and half of its sum-weight w to a random neighbor.
+// The receiver mixes by weight: x ← (w x + w_s x_s)/(w + w_s) and w ← w + w_s, where s is the sender.
+// m_probability holds p. Optionally, it adapts p or keeps a traffic budget, in which a message costs one token.
 
 void GoSgd::beforeStep(Worker& worker)
 {
