@@ -6,7 +6,7 @@
 #include "engine/experiment/comparison/comparison_result.h"
 #include "engine/experiment/experiment.h"
 #include "engine/run/folder/summary_writer.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/run/scenario/scenario_document.h"
 
 #include <cstdio>
 
@@ -79,18 +79,18 @@ constexpr const char* kScenario = R"({
 
 Result<void> compareWithGoSgd()
 {
-    // This must precede everything that reads the catalog of protocols, such as parseScenario(). The entry is minimal.
-    // A full one would predict the traffic, and set `followsTopology` to false because the class picks its receivers.
-    GOSSIP_TRY(registerProtocol(makeEntry<ExponentialPush>({.id = "exponential-push", .label = "Exponential push"})));
+    // This must precede everything that reads the catalog of protocols, such as parsing a scenario.
+    GOSSIP_TRY(registerProtocol(
+        makeEntry<ExponentialPush>({.id = "exponential-push", .label = "Exponential push", .followsTopology = false})));
 
-    const Result<Scenario> scenario = parseScenario(kScenario);
-    GOSSIP_TRY(scenario);
+    const Result<ScenarioDocument> document = ScenarioDocument::parse(kScenario);
+    GOSSIP_TRY(document);
     const Result<ExperimentPlan> plan =
-        planComparison({.scenario = *scenario, .protocols = {"exponential-push", "gosgd", "isolated"}});
+        planComparison({.scenario = *document, .protocols = {"exponential-push", "gosgd", "isolated"}});
     GOSSIP_TRY(plan);
     const auto load = [](const Scenario& run) { return datasets::loadForTraining(run); };
     FolderReservation reservation;
-    const std::string folder = reservation.reserve(defaultRunFolder(*scenario));
+    const std::string folder = reservation.reserve(defaultRunFolder(document->scenario()));
     const Result<std::unique_ptr<Experiment>> experiment = Experiment::start(*plan, load, {.folder = folder});
     GOSSIP_TRY(experiment);
 
