@@ -61,7 +61,7 @@ ExportTask makeExportTask(RunExporter::Kind kind, const LabRun& run, const std::
     if (kind == RunExporter::Kind::model) {
         return [model = RunModel(run), path] { return model.save(path); };
     }
-    if (const LabRunPtr rival = run.opponent.lock(); rival && toLowerAscii(path).ends_with(".csv")) {
+    if (const LabRunPtr rival = run.opponent.lock(); rival && lowercaseExtension(path) == "csv") {
         return run.number < rival->number ? makeRaceCsvTask(run, *rival, path) : makeRaceCsvTask(*rival, run, path);
     }
     if (kind == RunExporter::Kind::csv) {
