@@ -190,7 +190,6 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
                       .scenario = scenario};
     document.chartContext = dataAndModelLabels(scenario, plan.keys);
     std::vector<LocalizedText> warnings = variantWarnings(result);
-    warnings.insert(warnings.end(), plan.notes.begin(), plan.notes.end());
     const Result<RunReportData> run = readRun(trialFolder(folder, featured.firstRun));
     if (run) {
         warnings.insert(warnings.end(), run->files.readWarnings.begin(), run->files.readWarnings.end());
@@ -214,6 +213,7 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     blocks.emplace_back(Description{scenario.description});
 
     Section results{{GOSSIP_TEXT("Results"), {}}, {variantTable(result)}};
+    addParagraph(results.blocks, Paragraph::Kind::note, plan.notes);
     for (Figure& figure : variantFigures(result)) {
         if (auto* curves = std::get_if<LineFigure>(&figure); curves != nullptr && run && !curves->x.isBytes) {
             curves->faultSpans = run->faultSpans;

@@ -145,6 +145,9 @@ void addRunTraffic(const Scenario& scenario, const Summary& summary, RankedMetri
         sent.note = {ratio.starts_with("1/") ? GOSSIP_TEXT("%1 of all-reduce") : GOSSIP_TEXT("%1 × all-reduce"),
                      {ratio}};
     }
+    if (summary.dataUpload.bytes > 0) {
+        sent.note = {GOSSIP_TEXT("after an upload of %1"), {formatBytes(double(summary.dataUpload.bytes))}};
+    }
     metrics.key.push_back(std::move(sent));
     metrics.key.push_back(namedValue(GOSSIP_TEXT("Time"), {GOSSIP_TEXT("%1 s"), {formatElapsedSeconds(last.timeS)}},
                                      {scenario.clock == Clock::simulated ? GOSSIP_TEXT("simulated time") : "", {}}));

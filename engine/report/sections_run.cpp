@@ -20,6 +20,8 @@ namespace gossip::report {
 
 namespace {
 
+constexpr std::size_t kMaxKeyMetrics = 3;
+
 std::vector<FaultSpan> faultSpansOf(const RunFiles& run)
 {
     const ProtocolInfo* protocol = findProtocol(run.scenario.protocol.id);
@@ -156,7 +158,6 @@ std::optional<RunAnswer> answerOfSites(const RunReportData& run)
 
 RunAnswer answerOfThisPc(const RunReportData& run)
 {
-    constexpr std::size_t kMaxKeyMetrics = 3;
     RunAnswer answer{{}, std::get<MetricGroup>(runMetrics(run.scenario(), run.summary).front())};
     answer.metrics.items.resize(std::min(answer.metrics.items.size(), kMaxKeyMetrics));
     if (const auto note = singlePcTestNote(run.scenario())) {
@@ -182,6 +183,9 @@ Blocks withMetricsAsTable(const Blocks& blocks)
         } else {
             result.push_back(block);
         }
+    }
+    if (std::get<Table>(result.front()).rows.empty()) {
+        result.erase(result.begin());
     }
     return result;
 }
@@ -220,8 +224,12 @@ Blocks runAnswer(const RunReportData& run)
 
 Section summarySection(const RunReportData& run)
 {
-    return withSinglePcNote({{GOSSIP_TEXT("Summary"), {}}, withMetricsAsTable(runMetrics(run.scenario(), run.summary))},
-                            run);
+    Blocks metrics = runMetrics(run.scenario(), run.summary);
+    if (!answerOfSites(run)) {  // The key metrics already stand in large type above this section.
+        std::vector<MetricGroup::Item>& key = std::get<MetricGroup>(metrics.front()).items;
+        key.erase(key.begin(), key.begin() + std::ptrdiff_t(std::min(key.size(), kMaxKeyMetrics)));
+    }
+    return withSinglePcNote({{GOSSIP_TEXT("Summary"), {}}, withMetricsAsTable(metrics)}, run);
 }
 
 Section curvesSection(const RunReportData& run)

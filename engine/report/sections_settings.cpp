@@ -6,6 +6,7 @@
 #include "engine/report/sections.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/key_labels.h"
+#include "engine/run/scenario/model_label.h"
 #include "engine/run/scenario/parser.h"
 
 #include <algorithm>
@@ -24,6 +25,9 @@ LocalizedText settingValueOf(const ReproductionInfo& reproduction, const std::st
     // Show only the file name: the user's folder structure is private.
     if (path == "dataset.id" && !datasetPath.empty()) {
         return verbatim(std::filesystem::path(datasetPath).filename().string());
+    }
+    if (path == "model.id" && reproduction.scenario.model.id.empty()) {
+        return modelLabel(reproduction.scenario.model);
     }
     return path == "dataset.id" ? LocalizedText{datasets::labelOf(reproduction.scenario.dataset), {}}
                                 : valueLabel(path, fieldValue(withoutFolders(reproduction.scenario), path));
@@ -62,12 +66,11 @@ void addProtocolParameterRows(const ReproductionInfo& reproduction, std::vector<
     }
 }
 
-/// Returns true for a key that would be listed as "0" only because a scenario without a target accuracy leaves it
-/// unset.
-bool isUnusedWithoutTarget(const Scenario& scenario, const std::string& path)
+/// Returns true for a target or an epoch limit that the scenario does not have, and that would be listed as "0".
+bool isUnsetLimit(const Scenario& scenario, const std::string& path)
 {
-    return scenario.effectiveTargetAccuracy() <= 0.0 &&
-           (path == "evaluation.goal" || (path == "stop.epochs" && scenario.stop.epochs <= 0.0));
+    return (path == "evaluation.goal" && scenario.effectiveTargetAccuracy() <= 0.0) ||
+           (path == "stop.epochs" && scenario.stop.epochs <= 0.0);
 }
 
 Table settingsTable(const ReproductionInfo& reproduction)
@@ -84,7 +87,7 @@ Table settingsTable(const ReproductionInfo& reproduction)
         // The row of dataset.id also names a user's data.
         const bool isUsed = hasEffect(scenario, field.path == "dataset.id" ? "dataset.path" : field.path);
         if (!isUsed || isOfProtocol || wasVaried(reproduction, field.path) ||
-            field.reported == FieldInfo::Reported::never || isUnusedWithoutTarget(scenario, field.path) ||
+            field.reported == FieldInfo::Reported::never || isUnsetLimit(scenario, field.path) ||
             (!isChanged && field.reported != FieldInfo::Reported::always)) {
             continue;
         }
@@ -116,12 +119,12 @@ LocalizedText describeSampleSize(Metric metric, std::uint64_t images, const Conf
 
 LocalizedText describeSeedCount(int seeds)
 {
-    return {seeds <= 1 ? GOSSIP_TEXT("Only one seed was run, so the run-to-run variance is unknown.")
-            : seeds < kMinSeedsForClaim
-                ? GOSSIP_TEXT("Only %1 seeds were run, which is too few to estimate the run-to-run variance.")
-                : GOSSIP_TEXT(
-                      "%1 seeds were run. Tables and whiskers show the mean with its 95 % confidence interval (CI)."),
-            {std::to_string(seeds)}};
+    return {
+        seeds <= 1 ? GOSSIP_TEXT("Only one seed was run, so the run-to-run variance is unknown.")
+        : seeds < kMinSeedsForClaim
+            ? GOSSIP_TEXT("Only %1 seeds were run, which is too few to estimate the run-to-run variance.")
+            : GOSSIP_TEXT("%1 seeds were run. Tables and curves show the mean with its 95 % confidence interval (CI)."),
+        {std::to_string(seeds)}};
 }
 
 }  // namespace

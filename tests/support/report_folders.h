@@ -32,11 +32,12 @@ inline std::string runIn(const QTemporaryDir& dir, const Scenario& scenario)
 }
 
 inline std::string protocolsComparedIn(const QTemporaryDir& dir, const std::vector<std::string>& protocols,
-                                       const std::vector<std::uint64_t>& seeds, const Scenario& scenario = crashing())
+                                       const std::vector<std::uint64_t>& seeds, const Scenario& scenario = crashing(),
+                                       const Settings& settings = {})
 {
     const std::string folder = dir.filePath(QStringLiteral("protocols")).toStdString();
-    const Result<ExperimentPlan> plan =
-        planComparison({.scenario = ScenarioDocument(scenario), .protocols = protocols, .seeds = seeds});
+    const Result<ExperimentPlan> plan = planComparison(
+        {.scenario = *ScenarioDocument(scenario).with(settings), .protocols = protocols, .seeds = seeds});
     const auto load = [](const Scenario&) -> Result<DatasetPtr> { return stripes(); };
     const Result<std::unique_ptr<Experiment>> started =
         plan ? Experiment::start(*plan, load, {.folder = folder, .threads = 2}) : plan.error();

@@ -112,7 +112,7 @@ private:
     void addHeadline(const std::vector<LocalizedText>& sentences)
     {
         addText(m_language.text(sentences.front()), {.size = 13.0, .isBold = true, .leading = 1.45, .isBalanced = true},
-                7.0);
+                13.0);
         if (sentences.size() > 1) {
             addText(m_language.text(std::vector(sentences.begin() + 1, sentences.end())), {.size = 10.0}, 7.0);
         }

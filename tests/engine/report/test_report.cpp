@@ -155,6 +155,9 @@ void TestReport::aRunBecomesADocument()
     const auto* made = firstBlock<report::Table>(sectionOf(document, "Setup"));
     QCOMPARE(valueOf(made, "dataset.partition.kind"), std::string("IID (uniform)"));
     QCOMPARE(valueOf(made, "protocol.probability"), std::string("30 %"));
+    QVERIFY(!valueOf(made, "model.id").empty());  // The scenario lists its layers.
+    QVERIFY(valueOf(made, "stop.epochs").empty());
+    QCOMPARE(textsOf(document).count("Data sent"), 1);
 }
 
 void TestReport::anInterruptedRunGetsAWarning()
@@ -181,9 +184,8 @@ void TestReport::aModelThatHasNotLearnedIsNamedFirst()
     }));
     QCOMPARE(keyMetricsOf(document).at(0).value.str(), std::string("not learned"));
 
-    const std::string comparison =
-        protocolsComparedIn(dir, {"gosgd", "allreduce"}, {1},
-                            scenarioFrom(toJson(crashing()), {"protocol_overrides.gosgd.learning_rate=1e-9"}));
+    const std::string comparison = protocolsComparedIn(dir, {"gosgd", "allreduce"}, {1}, crashing(),
+                                                       {"protocol_overrides.gosgd.learning_rate=1e-9"});
     const std::vector<LocalizedText> warnings = warningsOf(read(comparison));
     QCOMPARE(warnings.size(), std::size_t(1));
     QVERIFY(warnings[0].str().find("GoSGD") != std::string::npos);
@@ -261,7 +263,7 @@ void TestReport::aComparisonIsReadBack()
 
     const report::Document document = read(folder);
     QVERIFY(warningsOf(document).empty());
-    QCOMPARE(document.kind.str(), std::string("Comparison of 2 variants"));
+    QCOMPARE(document.kind.str(), std::string("Comparison of 2 variants (synthetic data)"));
     QCOMPARE(answerOf(document).size(), std::size_t(1));
     QVERIFY(answerOf(document)[0].str().ends_with("A winner needs at least three seeds."));
     QCOMPARE(firstBlock<report::Table>(sectionOf(document, "Results"))->rows.size(), std::size_t(2));
@@ -290,7 +292,7 @@ void TestReport::twoVariedKeysGiveAHeatMap()
     const QTemporaryDir dir;
     const std::string folder = comparisonIn(dir, easyComparison(kTwoKeys));
     const report::Document document = read(folder);
-    QCOMPARE(document.kind.str(), std::string("Comparison of 4 variants"));
+    QCOMPARE(document.kind.str(), std::string("Comparison of 4 variants (synthetic data)"));
 
     const BlockSpan settings = sectionOf(document, "Results");
     const auto* figures = firstBlock<report::FigureRow>(settings);

@@ -60,6 +60,9 @@ void TestRunResult::thePageKeepsTheFinalAveragingApart()
     const Blocks page = runMetrics({}, summary);
     QCOMPARE(figureOf(page, "Data sent"), std::string("21.5 MB|"));
     QVERIFY(figureOf(page, "Final averaging").starts_with("3.3 MB|"));
+    summary = {};
+    summary.dataUpload = {1.0, 13'100'000};
+    QCOMPARE(figureOf(runMetrics({}, summary), "Data sent"), std::string("0 B|after an upload of 13.1 MB"));
 }
 
 void TestRunResult::thePageCountsErrorsFromTheConfusionMatrix()
