@@ -238,15 +238,6 @@ std::map<std::string, std::string> networkOf(const ExperimentPlan& plan, const V
     return settings;
 }
 
-LocalizedText networkName(const ExperimentPlan& plan, const Variant& variant)
-{
-    LocalizedText name;
-    for (const auto& [key, value] : networkOf(plan, variant)) {
-        name = joinedName(name, LocalizedText{"%1 %2", {settingLabel(variant.protocol, key), valueLabel(key, value)}});
-    }
-    return name.text.empty() ? LocalizedText{GOSSIP_TEXT("on the scenario's network"), {}} : name;
-}
-
 /// Returns true if there are several protocols and several networks, and each protocol runs on each network.
 bool crossesProtocolsWithNetworks(const ExperimentPlan& plan)
 {
@@ -336,21 +327,16 @@ LocalizedText timeLead(const ComparisonResult& result, const std::vector<Variant
                : lead;
 }
 
-/// Names the measure, and whatever has kept other variants from competing.
 LocalizedText verdictSubject(const ComparisonResult& result)
 {
     const Scenario& scenario = result.plan.firstScenario;
-    LocalizedText measure =
+    const LocalizedText measure =
         result.ranksByTime
             ? LocalizedText{GOSSIP_TEXT("Time to %1"), {formatCompactPercent(scenario.effectiveTargetAccuracy())}}
             : LocalizedText{result.isTraining() ? metricTitle(scenario.evaluation.metric)
                                                 : GOSSIP_TEXT("Consensus distance"),
                             {}};
-    const Variant& leader = result.variants[*result.leader].variant;
-    if (crossesProtocolsWithNetworks(result.plan)) {
-        measure = {GOSSIP_TEXT("%1 (%2)"), {measure, networkName(result.plan, leader)}};
-    }
-    const double budget = leader.trafficBudget;
+    const double budget = result.variants[*result.leader].variant.trafficBudget;
     return budget > 0.0 ? LocalizedText{GOSSIP_TEXT("%1 at %2 of traffic"), {measure, formatBytes(budget)}} : measure;
 }
 

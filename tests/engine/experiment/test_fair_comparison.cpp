@@ -84,7 +84,7 @@ class TestFairComparison : public QObject {
 private Q_SLOTS:
     void theVerdictLeadsWithTime();
     void theFastestVariantLeadsInWhateverOrderTheyAreListed();
-    void aVerdictOnOneOfSeveralNetworksNamesIt();
+    void protocolsMeetOnTheLastNetworkThatHasResults();
     void allVariantsGetTheSameTime();
     void matchedTrafficAccountsForWaiting();
     void aSmallChangeOfTheBudgetKeepsTheWinner();
@@ -124,7 +124,7 @@ void TestFairComparison::theFastestVariantLeadsInWhateverOrderTheyAreListed()
     } while (std::ranges::next_permutation(order).found);
 }
 
-void TestFairComparison::aVerdictOnOneOfSeveralNetworksNamesIt()
+void TestFairComparison::protocolsMeetOnTheLastNetworkThatHasResults()
 {
     const ExperimentPlan plan = planOf(
         smallComparison(R"("seeds": [0], "protocols": ["gosgd", "d-psgd"], "vary": {"network.loss": [0, 0.3]})"));
@@ -135,9 +135,9 @@ void TestFairComparison::aVerdictOnOneOfSeveralNetworksNamesIt()
         }
         return verdictOfPlan(plan, times);
     };
-    QVERIFY2(verdictIf(3.0).startsWith("Time to 50 % (Message loss 30 %): GoSGD, Message loss 30 % is 2.00 times"),
+    QVERIFY2(verdictIf(3.0).startsWith("Time to 50 %: GoSGD, Message loss 30 % is 2.00 times"),
              qPrintable(verdictIf(3.0)));
-    QVERIFY2(verdictIf(-1.0).startsWith("Time to 50 % (Message loss 0 %): GoSGD"), qPrintable(verdictIf(-1.0)));
+    QVERIFY2(verdictIf(-1.0).startsWith("Time to 50 %: GoSGD, Message loss 0 % is"), qPrintable(verdictIf(-1.0)));
 }
 
 void TestFairComparison::allVariantsGetTheSameTime()
