@@ -205,6 +205,12 @@ void addSummary(TrialResult& row, const io::SummaryFile& file, const Scenario& s
     row.stepsToTarget = summary.stepsToTarget;
     row.score = summary.score;
     takeEvaluation(row, summary.outcome == RunState::failed ? MetricsRow() : last, scenario.evaluation.metric);
+    // The final record has no training loss if no step has ended since the record before it.
+    for (const CurvePoint& point : row.curve) {
+        if (summary.outcome != RunState::failed && !std::isnan(point.loss)) {
+            row.trainLoss = point.loss;
+        }
+    }
     row.outcome = summary.outcome;
     row.reason = summary.reason;
     row.stoppedBy = summary.stoppedBy;

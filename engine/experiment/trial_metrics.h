@@ -57,7 +57,7 @@ TrialResult emptyRow(const ExperimentPlan& plan, std::size_t run, TrialResult::S
 /// \param metric  The metric in which accuracy is measured.
 /// \param target  Must have seen all earlier records of the run.
 void addRecords(TrialResult& row, const std::vector<Record>& records, Metric metric, TargetAccuracyMonitor& target);
-/// Sets everything but the curve from the summary of a run of \p scenario.
+/// Sets everything but the curve, which must be there already, from the summary of a run of \p scenario.
 void addSummary(TrialResult& row, const io::SummaryFile& file, const Scenario& scenario);
 
 }  // namespace gossip::experiment

@@ -69,9 +69,9 @@ class Notebook(unittest.TestCase):
         pd.testing.assert_frame_equal(pd.read_csv("copy.curves.csv"), curves)
 
     def test_the_runs_that_lost_the_tuning_are_marked(self):
-        runs, curves = compare("--tune")
-        self.assertGreater(len(runs), 2)
-        self.assertEqual(list(runs.query("chosen == 1").seed), [1, 2])
+        runs, curves = compare("--protocols", "gosgd,isolated", "--tune")
+        self.assertGreater(len(runs), 4)
+        self.assertEqual(sorted(runs.query("chosen == 1").seed), [1, 1, 2, 2])
         self.assertEqual(set(curves.query("chosen == 1").run), set(runs.query("chosen == 1").run))
 
 

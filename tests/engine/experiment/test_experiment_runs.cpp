@@ -87,7 +87,7 @@ void TestExperimentRuns::initTestCase()
     QCOMPARE(outcome.rows.size(), std::size_t(8));
     m_expected = table("whole");
     QCOMPARE(m_expected.count('\n'), 9);
-    QVERIFY(m_expected.contains("\n3-gosgd-1,gosgd,1,1,finished,"));
+    QVERIFY(m_expected.contains("\n3-gosgd-1,\"GoSGD, Gossip probability 100 %\",gosgd,1,1,finished,"));
     const std::string one = at("whole/runs/3-gosgd-1");
     QCOMPARE(runFolderState(one), RunFolderState::finished);
     QVERIFY(QFile::exists(QString::fromStdString(one + "/model.onnx")));
