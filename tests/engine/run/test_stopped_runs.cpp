@@ -48,14 +48,14 @@ private Q_SLOTS:
 
     void aStopCutsTheFinalEvaluationShortAndTheRunCanResume()
     {
-        // On so many samples, the whole evaluation would take minutes.
+        // On so many samples, the whole evaluation is far from done when it is stopped.
         const auto large = std::make_shared<Dataset>(*stripes());
         for (const LabeledSamples& test = stripes()->test; large->test.count() < 100'000;) {
             large->test.pixels.insert(large->test.pixels.end(), test.pixels.begin(), test.pixels.end());
             large->test.labels.insert(large->test.labels.end(), test.labels.begin(), test.labels.end());
         }
         const Scenario scenario =
-            scenarioFrom(kManyWorkers, {"model.id=easgd-cnn", "stop.seconds=0.02", "training.batch=2"});
+            scenarioFrom(kManyWorkers, {"model.id=compact-cnn", "stop.seconds=0.02", "training.batch=2"});
         const QTemporaryDir dir;
         RunOptions options{.folder = dir.path().toStdString()};
         for (const bool resume : {false, true}) {
