@@ -59,6 +59,10 @@ void SimulatedScheduler::advance(double untilS)
             }
         }
     } while (isMidInstant() || Steady::now() < deadline);
+    // Whether the caller learns that the run ends at this instant must not depend on where the time slice has ended.
+    if (m_pendingCommands.empty()) {
+        endsNow();
+    }
 }
 
 /// Handles one event or one command.

@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/clocks/simulated_scheduler.h"
+#include "engine/run/workers/lost_weight_ledger.h"
 #include "tests/support/simulated_rig.h"
 #include "tests/support/simulated_runs.h"
 
 #include <QElapsedTimer>
 #include <QTest>
+
+#include <chrono>
+#include <thread>
+#include <utility>
 
 #include <algorithm>
 
@@ -19,6 +25,7 @@ private Q_SLOTS:
     void pausesPaceAndDrainingChangeNothing();
     void runsStopExactlyAtTheirLimits();
     void everyInstantHasOneRecord();
+    void theEndIsKnownEvenIfTheTimeSliceEndsWithIt();
     void withAWatcherAStalledRunWaits();
     void aPaceIsKept();
 };
@@ -73,6 +80,30 @@ void TestSimulatedSchedule::runsStopExactlyAtTheirLimits()
     QCOMPARE(summary.stoppedBy, std::string("target_accuracy"));
     // The final evaluation follows that of the target by one tick.
     QCOMPARE(*summary.timeToTargetS + 0.5 + 1e-9, summary.final.metrics.timeS);
+}
+
+/// The recorder would otherwise take an ordinary record there, but only on a busy PC.
+void TestSimulatedSchedule::theEndIsKnownEvenIfTheTimeSliceEndsWithIt()
+{
+    struct SlowListener : GroupListener {
+        void onEvent(const Event&) override {}
+        void onMessage(const MessageTrace&) override { std::this_thread::sleep_for(std::exchange(delay, {})); }
+        std::chrono::milliseconds delay{20};  // Longer than a time slice.
+    };
+    // The wall clock is read after a fixed number of events, so some of these runs end with the last one before that.
+    for (int limitMs = 420; limitMs < 500; ++limitMs) {
+        Scenario scenario = simulated(Workload::averaging, 5, 0.05, std::uint64_t(limitMs));
+        scenario.workers.stepJitter = 0.3;
+        scenario.stop = {.seconds = 1e-3 * limitMs};
+        SlowListener listener;
+        LostWeightLedger ledger;
+        SimulatedScheduler scheduler({scenario, makeWorkFactory(scenario, nullptr, nullptr), listener, ledger}, nullptr,
+                                     {.threads = 1});
+        for (scheduler.start(); toTicks(scheduler.now()) < toTicks(scenario.stop.seconds);) {
+            scheduler.advance(scenario.stop.seconds);
+        }
+        QCOMPARE(scheduler.endReason(), EndReason::seconds);
+    }
 }
 
 void TestSimulatedSchedule::everyInstantHasOneRecord()
