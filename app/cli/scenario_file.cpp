@@ -138,6 +138,10 @@ std::vector<UnusedSetting> unusedOnSeveralPcs(Scenario scenario)
 {
     scenario.clock = Clock::distributed;
     std::vector<UnusedSetting> unused = unusedSettings(scenario);
+    // Only the nodes know whether they have their own data.
+    std::erase_if(unused, [](const UnusedSetting& each) {
+        return each.path.starts_with("dataset.") && !each.path.starts_with("dataset.partition");
+    });
     for (const std::string& key :
          changedKeysWithin(scenario, {"network.latency_ms", "network.jitter_ms", "network.bandwidth_mbps",
                                       "network.loss", "network.server_ms"})) {
@@ -157,7 +161,9 @@ void printSettingNotes(const ScenarioDocument& document)
         printDiagnostic("Note: for " + scenario.protocol.id + ", protocol_overrides sets " + tuned + ".", kExitDone);
     }
     for (const UnusedSetting& unused : unusedSettings(scenario)) {
-        printDiagnostic("Note: " + unused.text().str(), kExitDone);
+        if (unused.path != "dataset.id") {  // It goes without saying that the user's data replace it.
+            printDiagnostic("Note: " + unused.text().str(), kExitDone);
+        }
     }
 }
 

@@ -97,8 +97,8 @@ struct ComparisonRequest {
 
 /// Plans a comparison for Experiment::start(), and validates every variant. An error names the key, its value and what
 /// is allowed. Variants that differ in how results are measured are refused, and so is a value that no variant can use.
-/// Variants that would be the same run only once. \param load  Needed for traffic budgets and to turn epochs into time.
-/// Planning then blocks on it.
+/// Variants that would be the same run only once.
+/// \param load  Needed for traffic budgets and to turn epochs into time. Planning then blocks on it.
 Result<ExperimentPlan> planComparison(const ComparisonRequest& request, const DataLoader& load = {});
 
 /// The text of a scenario and the folder that its paths are relative to.

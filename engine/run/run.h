@@ -95,7 +95,7 @@ public:
     void resume();
     /// Ends the run after the steps in flight, evaluates it briefly, and writes everything. Does not block.
     void requestStop();
-    /// Like requestStop(), but the other nodes of a distributed run continue, and so does a final evaluation.
+    /// Like requestStop(), but other nodes continue, and a final evaluation that has begun is not cut short.
     void leave();
     /// Simulated clock only: limits the speed to this many virtual seconds per real second. 0, the default, means as
     /// fast as possible. With a pace, time also passes while the run is stalled.

@@ -2698,8 +2698,8 @@
         <translation>試行は1回のみのため、結果のばらつきは不明です。</translation>
     </message>
     <message>
-        <source>%1 seeds were run. Tables and whiskers show the mean with its 95 % confidence interval (CI).</source>
-        <translation>試行回数は%1回です。表と棒グラフの細線は、平均とその95%信頼区間を示します。</translation>
+        <source>%1 seeds were run. Tables and curves show the mean with its 95 % confidence interval (CI).</source>
+        <translation>試行回数は%1回です。表とグラフは、平均とその95%信頼区間を示します。</translation>
     </message>
     <message>
         <source>This run was interrupted or is still in progress. The report covers its first %1 s.</source>
@@ -4646,6 +4646,10 @@
         <translation>計算値</translation>
     </message>
     <message>
+        <source>after an upload of %1</source>
+        <translation>ほかにデータの送信が%1</translation>
+    </message>
+    <message>
         <source>after %1 sent</source>
         <translation>通信量%1で到達</translation>
     </message>
@@ -6403,11 +6407,11 @@
     </message>
     <message>
         <source>protocol.id: a study compares gossip with training alone and centrally, so it needs a gossip protocol that exchanges models, such as gosgd-rr.</source>
-        <translation>protocol.id: 導入評価は、ゴシップ学習を単独での学習や集約した学習と比べます。gosgd-rrなど、モデルを交換するゴシップ方式のプロトコルを指定してください。</translation>
+        <translation>protocol.id：導入評価は、ゴシップ学習を単独での学習や集約した学習と比べます。gosgd-rrなど、モデルを交換するゴシップ方式のプロトコルを指定してください。</translation>
     </message>
     <message>
         <source>faults: a study trains without faults. Remove them, or use a run or a comparison.</source>
-        <translation>faults: 導入評価は障害なしで学習します。障害を削除するか、実行または比較を使ってください。</translation>
+        <translation>faults：導入評価は障害なしで学習します。障害を削除するか、実行または比較を使ってください。</translation>
     </message>
     <message>
         <source>A study arranges this itself; it is meant for single runs.</source>
@@ -6490,14 +6494,6 @@
         <translation>このプロトコルには専用のモーメンタムがあります。</translation>
     </message>
     <message>
-        <source>on the scenario&apos;s network</source>
-        <translation>シナリオの通信条件</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <translation>%1（%2）</translation>
-    </message>
-    <message>
         <source>The run was stopped by the user. Its results are estimates from %1 of the test samples and %2 of the workers.</source>
         <translation>実行を手動で終了しました。結果は、テストデータ%1件とワーカー%2台から求めた推定値です。</translation>
     </message>
@@ -6508,6 +6504,22 @@
     <message>
         <source>It applies only to a table, and these data are images.</source>
         <translation>この設定は表にのみ有効ですが、このデータは画像です。</translation>
+    </message>
+    <message>
+        <source>The run ends before this fault begins.</source>
+        <translation>この障害が始まる前に実行が終了します。</translation>
+    </message>
+    <message>
+        <source>With this protocol, a worker waits only when it rejoins after a crash.</source>
+        <translation>このプロトコルでワーカーが待つのは、停止後に復帰するときだけです。</translation>
+    </message>
+    <message>
+        <source>The learning rate never decays, because training.schedule.at_epochs is empty.</source>
+        <translation>training.schedule.at_epochsが空のため、学習率は減衰しません。</translation>
+    </message>
+    <message>
+        <source>%1: this key was removed after version 2.0</source>
+        <translation>%1：このキーはバージョン2.0を最後に廃止されました</translation>
     </message>
 </context>
 <context>

@@ -26,7 +26,7 @@ inline std::vector<std::string> otherValues(const FieldInfo& field, const Scenar
         candidates = {"other"};
     } else if (current.is_number() && field.choices.empty()) {
         const double now = current.get<double>();
-        for (const double value : {now / 4, now + 2, 0.3, 3.0, 30.0}) {
+        for (const double value : {now + 2, now / 4, 0.3, 3.0, 30.0}) {
             const double fitted = std::clamp(value, field.minimum, field.maximum);
             candidates.push_back(field.type == FieldInfo::Type::integer ? Json(std::int64_t(fitted)) : Json(fitted));
         }

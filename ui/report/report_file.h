@@ -11,8 +11,8 @@
 namespace gossip::ui {
 
 /// Writes a report as PDF or, if \p path ends in .svg or .png, its report::mainChartsOf() as one image. An existing
-/// file is replaced only once the new one is complete. Needs no display. Threading: may be called from any thread.
-/// Blocks for a few tenths of a second. \param language "ja" or "en", independent of the system language.
+/// file is replaced only once the new one is complete. Needs no display, blocks briefly, and may run on any thread.
+/// \param language  "ja" or "en", independent of the system language.
 Result<void> writeReport(const report::Document& document, const std::string& path, const std::string& language);
 
 /// Returns the function with which exportFolder() translates into "ja" or "en". It must be used by one thread only.

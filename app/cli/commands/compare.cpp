@@ -15,6 +15,7 @@
 #include <filesystem>
 #include <limits>
 #include <memory>
+#include <set>
 #include <sstream>
 #include <string>
 #include <system_error>
@@ -66,10 +67,14 @@ Result<void> addOptionsToFile(const CompareArguments& arguments, Json& file)
             file["set"].push_back(setting);
         }
     }
+    std::set<std::string> variedKeys;
     for (const std::string& varied : arguments.vary) {
         const std::size_t equals = varied.find('=');
         if (equals == std::string::npos) {
             return error("--vary: %1 is not allowed; expected KEY=a,b,c", {varied});
+        }
+        if (!variedKeys.insert(varied.substr(0, equals)).second) {
+            return error("--vary: %1 is given twice; list all its values once", {varied.substr(0, equals)});
         }
         if (file["vary"].is_null() || file["vary"].is_object()) {
             file["vary"][varied.substr(0, equals)] = variedValuesJson(varied.substr(equals + 1));
@@ -151,9 +156,6 @@ std::string comparisonText(const ComparisonResult& result, const std::string& fo
 /// Runs a comparison, or prints or continues the one in a folder. Returns the exit code.
 Result<int> compareCommand(const CLI::App& command, CompareArguments arguments)
 {
-    if (arguments.common.dryRun) {
-        GOSSIP_TRY(refuseOptions(command, {"--out", "--jobs"}, "has no effect with --dry-run"));
-    }
     const DataLoader load = experimentLoader(arguments.common.quiet, DataWarnings::print);
     const auto print = [&arguments](const ExperimentOutcome& outcome, const std::string& folder) {
         const ComparisonResult result = comparisonResult(outcome, folder);

@@ -185,7 +185,7 @@ Result<int> runAsRank(const RunArguments& arguments, const Scenario& scenario)
 }
 
 /// Runs a scenario until it ends or the user presses Ctrl-C. Returns the exit code.
-Result<int> runCommand(const CLI::App& command, const RunArguments& given)
+Result<int> runCommand(const RunArguments& given)
 {
     const Result<RunArguments> complete = resolveResumeArguments(given);
     GOSSIP_TRY(complete);
@@ -199,8 +199,6 @@ Result<int> runCommand(const CLI::App& command, const RunArguments& given)
         printSettingNotes(*document);
     }
     if (arguments.dryRun) {
-        GOSSIP_TRY(
-            refuseOptions(command, {"--out", "--threads", "--log-level", "--no-mpi"}, "has no effect with --dry-run"));
         return printOutput(document->fileText());
     }
     if (isRank) {
@@ -301,7 +299,7 @@ void addRunCommand(CLI::App& app, int& exitCode)
                 "  mpirun -n 4 gossiplab-cli run two-plants -o results/mpi\n"
                 "  gossiplab-cli run two-plants --dry-run > mine.json\n"
                 "  gossiplab-cli run - --json -q < mine.json > summary.json");
-    run->callback([run, arguments, &exitCode] { exitCode = exitCodeOf(runCommand(*run, *arguments)); });
+    run->callback([arguments, &exitCode] { exitCode = exitCodeOf(runCommand(*arguments)); });
 }
 
 }  // namespace gossip::cli

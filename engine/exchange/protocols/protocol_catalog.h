@@ -68,7 +68,7 @@ bool isGossip(const std::string& protocol);
 /// The mean traffic of one step of one worker.
 struct ExpectedTraffic {
     double messages = 0.0;
-    double bytes = 0.0;  ///< Including headers.
+    double bytes = 0.0;  ///< A protocol leaves out the headers, and expectedTraffic() adds them.
     /// For the memory check: how many of the worker's messages exist at the same time, and how many whole parameter
     /// arrays they amount to.
     double messagesAtOnce = messages;

@@ -112,11 +112,12 @@ bool isOwnKey(const std::string& protocol, const std::string& key)
 /// Turns a comparison file into a plan, one part after another.
 class ComparisonReader {
 public:
-    /// \param original  See ComparisonRequest::original.
+    /// \param request  What \p file was made from, if it is not the user's. It must outlive the reader.
     ComparisonReader(Json file, std::string folder, const ScenarioResolver& resolver, const DataLoader& load,
-                     std::optional<ScenarioDocument> original = {})
+                     const ComparisonRequest* request = nullptr)
         : m_file(std::move(file)),
-          m_original(std::move(original)),
+          m_request(request),
+          m_original(request != nullptr ? request->original : std::nullopt),
           m_folder(std::move(folder)),
           m_resolver(resolver),
           m_hasLoader(bool(load)),
@@ -339,6 +340,11 @@ private:
                     m_notes.addUnused(draft.protocol, key);
                 }
             }
+            for (const scenario::Key* key : scenario::overridableKeys(draft.protocol)) {
+                if (own.contains(key->info.path) && own.contains(scenario::overridePath(draft.protocol, *key))) {
+                    return alreadySet(key->info.path);
+                }
+            }
             changePaths(own, absolutePath, m_folder);
             draft.settings = std::move(own);
         }
@@ -355,12 +361,15 @@ private:
             }
             Settings each;
             for (const std::string& id : m_plan.protocols) {
-                if (isOwnKey(id, key)) {
-                    each.push_back(scenario::overridePath(id, *scenario::findKey(key, id)) +
-                                   setting.substr(key.size()));
-                } else {
+                if (!isOwnKey(id, key)) {
                     m_notes.addUnused(id, key);
+                    continue;
                 }
+                // A value that is set for this protocol alone takes precedence.
+                const std::string path = scenario::overridePath(id, *scenario::findKey(key, id));
+                each.push_back(path + setting.substr(key.size()));
+                std::ranges::copy_if(m_settings, std::back_inserter(each),
+                                     [&path](const std::string& other) { return keyOfSetting(other) == path; });
             }
             if (each.empty()) {
                 return m_plan.scenario.with({"protocol.id=" + m_plan.protocols.front(), setting}).error();
@@ -385,6 +394,10 @@ private:
             }
         }
         varied.erase("protocol.id");
+        if (std::ranges::count(m_settings, "protocol.id", keyOfSetting) > 0 &&
+            std::ranges::count(m_plan.protocols, common().protocol.id) == 0) {
+            return alreadySet("protocol.id");
+        }
         for (const std::string& setting : m_settings) {
             const std::string key = keyOfSetting(setting);
             if (varied.contains(key) &&
@@ -400,7 +413,8 @@ private:
             return {};
         }
         chosen.insert(chosen.end(), varied.begin(), varied.end());
-        GOSSIP_TRY(refuseUnusedChoices(unusedByAll, m_given, chosen));
+        // A document that has been edited may hold values that have lost their effect, whereas a file may not.
+        GOSSIP_TRY(refuseUnusedChoices(unusedByAll, m_request != nullptr ? "{}" : m_given, chosen));
         for (const std::string& key : varied) {
             if (key.starts_with(std::string(scenario::kOverridesKey) + ".") &&
                 std::ranges::none_of(variants, [&key](const Scenario& variant) { return canUse(variant, key); })) {
@@ -561,6 +575,7 @@ private:
     };
 
     Json m_file;
+    const ComparisonRequest* m_request;
     std::optional<ScenarioDocument> m_original;
     std::string m_folder;
     const ScenarioResolver& m_resolver;
@@ -606,7 +621,7 @@ Result<ExperimentPlan> planComparison(const ComparisonRequest& request, const Da
             file["vary"][varied.key].push_back(*value);
         }
     }
-    return ComparisonReader(std::move(file), ".", {}, load, request.original).read();
+    return ComparisonReader(std::move(file), ".", {}, load, &request).read();
 }
 
 Result<ExperimentPlan> withMoreSeeds(const ExperimentPlan& plan, const std::vector<std::uint64_t>& seeds)

@@ -69,6 +69,14 @@ std::vector<UnusedSetting> unusedInStudy(Scenario scenario, bool isOnSeveralPcs)
     if (scenario.clock == Clock::simulated) {
         arranged.erase(arranged.begin());
     }
+    arranged.emplace_back("dataset.split.test_share");  // The folds test every sample.
+    // The budget is the first of the limits in steps, epochs and seconds.
+    if (scenario.stop.steps > 0) {
+        arranged.emplace_back("stop.epochs");
+    }
+    if (scenario.stop.steps > 0 || scenario.stop.epochs > 0.0) {
+        arranged.emplace_back("stop.seconds");
+    }
     if (isOnSeveralPcs) {
         arranged.insert(arranged.end(), {"topology", "topology_changes", "network.latency_ms", "network.jitter_ms",
                                          "network.bandwidth_mbps", "network.loss", "dataset.partition"});

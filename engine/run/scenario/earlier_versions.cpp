@@ -133,6 +133,16 @@ std::string currentSpelling(const std::string& path)
     return path == kOldColorKey ? kColorKey : path;
 }
 
+Result<void> refuseRemovedParameter(const std::string& path)
+{
+    const std::string name = splitPath(path).back();
+    if (path.starts_with("protocol") && std::ranges::count(kRemovedParameters, name) > 0 &&
+        findKey("protocol." + name, "") == nullptr) {
+        return error(GOSSIP_TEXT("%1: this key was removed after version 2.0"), {path});
+    }
+    return {};
+}
+
 Result<void> refuseRemovedProtocol(const Json& id)
 {
     for (const auto& [removed, lastVersion] : kRemovedProtocols) {

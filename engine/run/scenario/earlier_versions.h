@@ -22,6 +22,9 @@ void shareParametersAsVersion2(Json& document);
 /// Returns the key \p path as it is spelled today.
 std::string currentSpelling(const std::string& path);
 
+/// Returns an error if the key \p path is a parameter of an earlier version that no longer exists.
+Result<void> refuseRemovedParameter(const std::string& path);
+
 /// Returns an error if \p id names a protocol of an earlier version that no longer exists.
 Result<void> refuseRemovedProtocol(const Json& id);
 

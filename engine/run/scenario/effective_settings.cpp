@@ -46,6 +46,9 @@ const char* whyFaultIsUnused(const Fault& fault, const Scenario& scenario)
 {
     const ProtocolInfo& protocol = *findProtocol(scenario.protocol.id);
     const FaultTarget target = faultKindInfo(fault.kind).target;
+    if (scenario.stop.seconds > 0.0 && fault.atS > scenario.stop.seconds) {
+        return GOSSIP_TEXT("The run ends before this fault begins.");
+    }
     if (target == FaultTarget::protocol && !initialExchangeProbability(scenario.protocol)) {
         return GOSSIP_TEXT("This protocol has no gossip probability.");
     }

@@ -50,8 +50,8 @@ struct EffectiveSetting {
 using EffectiveSettings = std::vector<EffectiveSetting>;
 
 /// Returns for each variant its value of every key in which any variant differs from \p common, followed by its
-/// protocol's parameters. What a protocol changes itself, such as a larger batch or no compression, is included. \param
-/// variants  Resolved scenarios.
+/// protocol's parameters. What a protocol changes itself, such as a larger batch or no compression, is included.
+/// \param variants  Resolved scenarios.
 std::vector<EffectiveSettings> effectiveSettings(const Scenario& common, std::vector<Scenario> variants);
 
 /// Returns the keys of the protocol's parameters, such as "protocol.tau", without the variants that are left at their

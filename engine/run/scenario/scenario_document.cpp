@@ -129,6 +129,20 @@ Result<void> putProtocolAside(Json& document)
     return {};
 }
 
+/// Removes the default parameters of other protocols, which remain when the user changes only the id in a file that
+/// spells them out.
+void dropDefaultsOfOtherProtocols(Json& document)
+{
+    const ProtocolInfo* selected = selectedProtocol(document);
+    for (const Key& key : parameterKeys()) {
+        const Json* value = key.belongsToProtocol() ? findValue(document, key.info.path) : nullptr;
+        if (value != nullptr && selected != nullptr && findKey(key.info.path, selected->id) == nullptr &&
+            *value == key.write(Scenario())) {
+            eraseValue(document, key.info.path);
+        }
+    }
+}
+
 /// Removes the entries of `protocol_overrides` that would hide a value at \p path.
 void dropTuning(Json& document, const std::string& path)
 {
@@ -249,6 +263,7 @@ Result<ScenarioDocument> ScenarioDocument::parse(std::string_view json, const Se
     GOSSIP_TRY(changes);
     static_cast<void>(dropRemovedFeatures(*original));  // The settings may replace what this refuses.
     dropSpelledOutDefaults(*original);
+    dropDefaultsOfOtherProtocols(*original);
     if (!folder.empty()) {
         changePaths(*original, absolutePath, folder);
     }
@@ -334,6 +349,9 @@ std::vector<std::string> ScenarioDocument::tunedKeys() const
 Result<void> refuseUnusedChoices(const std::vector<UnusedSetting>& unused, std::string_view json,
                                  const Settings& settings)
 {
+    for (const std::string& setting : settings) {
+        GOSSIP_TRY(scenario::refuseRemovedParameter(keyOfSetting(setting)));
+    }
     Settings protocol = settings;
     std::erase_if(protocol, [](const std::string& setting) { return keyOfSetting(setting) != "protocol.id"; });
     const Result<ScenarioDocument> file = ScenarioDocument::parse(json, protocol);

@@ -40,7 +40,7 @@ public:
     /// Returns the document with \p settings applied. Files, `--set`, `--vary`, lessons and the window all change
     /// values here.
     /// - `protocol.id` applies first. The earlier protocol keeps its parameters, in `protocol_overrides`.
-    /// - Any other value is written where it takes effect, so a general one replaces the tuning of all protocols.
+    /// - Any other value is written where it takes effect, so a general one also replaces its `protocol_overrides`.
     /// - If the result would be invalid, the values that depend on a changed key follow it, as the names and sites of
     ///   the workers follow their number.
     [[nodiscard]] Result<ScenarioDocument> with(const Settings& settings) const;
@@ -61,9 +61,9 @@ private:
     Scenario m_scenario;
 };
 
-/// Refuses the first of the \p unused values that the user has chosen in vain: one that \p settings give, or one that
-/// the file \p json has and could never use. A value of the file is not refused if it is kept for other protocols, or
-/// if it is \p settings that take its effect away.
+/// Returns an error for the first of the \p unused values that \p settings give, or that the file \p json gives. A
+/// value in the file is accepted if it is kept for other uses (UnusedSetting::isKept), or if it has lost its effect
+/// only through \p settings other than `protocol.id`.
 Result<void> refuseUnusedChoices(const std::vector<UnusedSetting>& unused, std::string_view json,
                                  const Settings& settings);
 

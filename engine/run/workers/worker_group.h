@@ -66,7 +66,7 @@ public:
     void fireTimer(const TimerTicket& ticket, double nowS, Outbox& outbox);
 
     /// Saves or loads all state that does not follow from the scenario, so that the run can resume exactly. Future
-    /// events are left to the host. It also sets the archive's array pool, replica count and header types.
+    /// events are left to the GroupDriver. It also sets the archive's array pool, replica count and header types.
     /// While saving, no gradient may be in computation: each worker must be between steps or between computeStep() and
     /// finishStep(). Loading must be the first call on a new worker group of the same scenario (stop limits may
     /// differ).

@@ -613,8 +613,8 @@ void TestCli::shippedScenariosAreReadableByName()
     QVERIFY(files.size() >= 5);
     for (const QFileInfo& file : files) {
         // The scenario parses, and is then rejected because of its data or output folder, so nothing is trained.
-        const Ended ended =
-            cli({"run", file.completeBaseName(), "--set", "dataset.path=nowhere", "--quiet", "--out", "small.json/x"});
+        const Ended ended = cli({"run", file.completeBaseName(), "--set", "workload=training", "--set",
+                                 "dataset.path=nowhere", "--quiet", "--out", "small.json/x"});
         QCOMPARE(ended.code, 2);
         QVERIFY2(ended.err.contains(QStringLiteral("small.json")) ||
                      ended.err.contains(QStringLiteral("no folder or file")),

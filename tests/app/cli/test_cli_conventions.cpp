@@ -133,7 +133,7 @@ void TestCliConventions::theMainOptionsWorkOnEveryBundledScenario()
     }
     QVERIFY(command("run two-plants --dry-run -p 0.375").out.contains("\"probability\": 0.375"));
     QVERIFY(command("run two-plants --set protocol.id=isolated --dry-run -p 0.375")
-                .err.contains("isolated has no gossip probability"));
+                .err.contains("Local only has no such parameter"));
     QCOMPARE(command("run two-plants --dry-run --loss 10").code, 2);
 }
 
@@ -231,9 +231,6 @@ void TestCliConventions::optionsWithoutEffectAreRefused()
                                "study small.json --no-beacon",
                                "study small.json --peers=a",
                                "study small.json --false-alarms=1%",
-                               "run small.json --dry-run --out=x",
-                               "run small.json --dry-run --threads=1",
-                               "compare c --dry-run --jobs=2",
                                "compare c --jobs=2",
                                "compare c --threads=1",
                                "models list --yes",
@@ -247,11 +244,12 @@ void TestCliConventions::optionsWithoutEffectAreRefused()
 
 void TestCliConventions::settingsWithoutEffectAreNotRecorded()
 {
+    QCOMPARE(command("run small.json --dry-run --set training.momentum=0.5 > momentum.json").code, 0);
     const QString idle =
-        " --set training.optimizer=adamw --set training.learning_rate=0.001 --set training.momentum=0.5"
-        " --set dataset.partition.alpha=3 --set dataset.surface.plants=2 --set protocol.p_min=0.01"
-        " --set protocol_overrides.easgd.tau=7";
-    QCOMPARE(command("run small.json -q -o a" + idle).code, 0);
+        " --set training.optimizer=adamw --set training.learning_rate=0.001 --set protocol_overrides.easgd.tau=7";
+    QVERIFY(command("run momentum.json --dry-run" + idle).err.contains("Note: training.momentum has no effect. "));
+    QCOMPARE(command("run small.json --dry-run --set training.momentum=0.5" + idle).code, 2);
+    QCOMPARE(command("run momentum.json -q -o a" + idle).code, 0);
     const std::string embedded = gossip::io::initialModelProvenance("a/model.onnx");
     for (const QByteArray& written : {contentOf("a/scenario.json"), QByteArray::fromStdString(embedded)}) {
         QVERIFY(written.contains("adamw"));
@@ -264,9 +262,9 @@ void TestCliConventions::settingsWithoutEffectAreNotRecorded()
     const Ended resumed = command("run a --resume -q --set stop.steps=60");
     QVERIFY2(resumed.code == 0, qPrintable(resumed.err));
 
-    QCOMPARE(command("compare small.json --protocols gosgd,easgd --seeds 1 -q -o c" + idle).code, 0);
-    QVERIFY(!contentOf("c/experiment.json").contains("momentum"));
-    QCOMPARE(command("compare small.json --protocols gosgd,easgd --seeds 1 -q -o c --resume" + idle).code, 0);
+    QCOMPARE(command("compare momentum.json --protocols gosgd,easgd --seeds 1 -q -o c" + idle).code, 0);
+    QVERIFY(!contentOf("c/scenario.json").contains("momentum"));
+    QCOMPARE(command("compare momentum.json --protocols gosgd,easgd --seeds 1 -q -o c --resume" + idle).code, 0);
 }
 
 void TestCliConventions::userDataAreNotRecordedAsABuiltInDataset()

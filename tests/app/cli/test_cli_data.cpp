@@ -98,7 +98,7 @@ void TestCliData::aSettingReachesTheProposalOrIsRefused()
 
     QByteArray rows = "width,class\n";
     for (int i = 0; i < 60; ++i) {
-        rows += QByteArray::number(i) + (i % 2 == 0 ? ",ok\n" : ",ng\n");
+        rows += QByteArray::number(i * 37 % 23 + 0.5) + (i % 2 == 0 ? ",ok\n" : ",ng\n");
     }
     QFile table(m_folder->filePath("table.csv"));
     QVERIFY(table.open(QIODevice::WriteOnly) && table.write(rows) > 0 && table.flush());

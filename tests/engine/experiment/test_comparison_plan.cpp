@@ -79,8 +79,8 @@ void TestComparisonPlan::easgdCanBeComparedWithAllProtocols()
 
 void TestComparisonPlan::aSetValueHoldsForAllVariantsEvenIfItIsADefault()
 {
-    const ExperimentPlan plan =
-        planOf(smallComparison(R"("set": ["protocol.id=downpour", "protocol.tau=1"], "protocols": ["local-sgd"])"));
+    const ExperimentPlan plan = planOf(smallComparison(
+        R"("set": ["protocol.id=downpour", "protocol.tau=1"], "protocols": ["local-sgd", "downpour"])"));
     QCOMPARE(plan.firstScenario.protocol.parameters.at("tau"), 1.0);
 }
 
@@ -146,6 +146,9 @@ void TestComparisonPlan::badFilesAreRefused_data()
     row(R"("vary": {"evaluation.goal": [0.5, 0.6]})", "decides how results are measured");
     row(R"("vary": {"network.loss": {"from": 0, "to": 1, "count": 600}, "training.batch": [1, 2]})",
         "the limit is 1000");
+    row(R"("set": ["protocol.id=allreduce"], "protocols": ["gosgd"])", "protocol.id is set in two ways");
+    row(R"("set": ["network.loss=0.1"], "vary": {"network.loss": [0.2]})", "network.loss is set in two ways");
+    row(R"("vary": {"protocol.probability": [0.1], "protocol_overrides.gosgd.probability": [0.2]})", "in two ways");
     row(R"("match_traffic": "much")", "100MB");
     row(R"("match_traffic": "1MB", "protocols": ["allreduce"])", "none of these protocols has an exchange rate");
     row(R"("match_traffic": "1MB", "vary": {"protocol.probability": [0.1]})", "is set in two ways");

@@ -229,7 +229,8 @@ void TestComparisonRuns::allStartAlikeAndFailAlike()
     }
     // Until the first exchange, infrequent gossip trains exactly like isolated workers.
     const auto comparison =
-        started(documentFrom(kSmall, {"protocol.probability=0", "faults=[]"}),
+        started(documentFrom(
+                    kSmall, {"protocol.probability=0", "protocol_overrides.gossip-average.probability=0", "faults=[]"}),
                 {.protocols = {"gosgd", "isolated", "gossip-average"}, .seeds = {}, .folder = {}, .threads = 2});
     const ResultWithRuns& result = comparison->wait();
     for (const TrialResult& row : result.runs) {

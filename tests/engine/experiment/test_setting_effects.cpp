@@ -17,7 +17,7 @@ using Json = nlohmann::ordered_json;
 /// and out of step, and one of them crashes and asks a peer for a model, whose answer takes longer than a short
 /// timeout.
 constexpr const char* kEventful = R"({"clock": "simulated", "dataset": {"id": "stripes", "test_limit": 20},
-    "model": {"id": "softmax"}, "training": {"batch": 4}, "workers": {"count": 6, "step_ms": 10, "step_jitter": 0.3},
+    "model": {"id": "softmax"}, "training": {"batch": 4}, "workers": {"count": 5, "step_ms": 10, "step_jitter": 0.3},
     "network": {"latency_ms": 8, "loss": 0.2}, "stop": {"seconds": 2.5}, "recording": {"every_s": 0.5},
     "evaluation": {"every_s": 10}, "faults": [{"at_s": 0.3, "kind": "crash", "workers": [1], "for_s": 0.2},
     {"at_s": 0.45, "kind": "link", "workers": [1], "latency_ms": 400, "for_s": 0.5}]})";
@@ -31,6 +31,7 @@ private Q_SLOTS:
     void aFileMayKeepValuesForOtherProtocols();
     void aValueThatLosesItsEffectIsLeftOutOfTheFile();
     void aFaultWithoutEffectIsRefused();
+    void aTimeoutNeedsAWorkerThatWaits();
     void aRaceSaysWhatOneSideIgnores();
     void aStudyRefusesWhatItCannotUse();
 };
@@ -53,11 +54,12 @@ void TestSettingEffects::aValueChangesTheRunOrIsRefused_data()
 {
     QTest::addColumn<QStringList>("base");
     QTest::addColumn<QStringList>("sections");
-    const QStringList exchange{"protocol.", "topology.", "network.", "workers.count", "training.momentum"};
+    const QStringList exchange{"protocol.",     "topology.",         "network.",
+                               "workers.count", "training.momentum", "dataset.partition.kind"};
     for (const ProtocolInfo& protocol : protocols()) {
         QTest::newRow(protocol.id.c_str()) << QStringList{"protocol.id=" + QString(protocol.id.c_str())} << exchange;
     }
-    QTest::newRow("training") << QStringList{"protocol.probability=0.3"} << QStringList{""};
+    QTest::newRow("training") << QStringList{"protocol.probability=0.3", "dataset.label_noise=0.1"} << QStringList{""};
     QTest::newRow("AdamW") << QStringList{"training.optimizer=adamw"} << QStringList{"training.mom", "training.nes"};
     QTest::newRow("averaging") << QStringList{"workload=averaging"} << QStringList{""};
     QTest::newRow("EASGD with a penalty")
@@ -72,8 +74,10 @@ void TestSettingEffects::aValueChangesTheRunOrIsRefused()
     for (const QString& each : base) {
         settings.push_back(each.toStdString());
     }
-    const ScenarioDocument document = documentFrom(kEventful, settings);
+    const ScenarioDocument document = documentFrom(documentFrom(kEventful, settings).fileText());
     const Scenario& scenario = document.scenario();
+    const Scenario defaults =
+        scenarioFrom("{}", {"protocol.id=" + scenario.protocol.id, "workload=" + fieldValue(scenario, "workload")});
     const QByteArray course = courseOf(scenario);
     // These name, measure or end a run, or choose data that these runs do not load.
     const QRegularExpression isPassive("^(name|protocol.id|clock|stop|evaluation|checkpoint|model.(init|backbone)|"
@@ -86,8 +90,7 @@ void TestSettingEffects::aValueChangesTheRunOrIsRefused()
             (isUsed && path.contains(isPassive))) {
             continue;
         }
-        const std::string byDefault =
-            fieldValue(scenarioFrom("{}", {"protocol.id=" + scenario.protocol.id}), field.path);
+        const std::string byDefault = fieldValue(defaults, field.path);
         bool wasTried = false;
         bool hasChanged = false;
         for (const std::string& value : otherValues(field, scenario)) {
@@ -108,9 +111,8 @@ void TestSettingEffects::aValueChangesTheRunOrIsRefused()
         if (wasTried && hasChanged != isUsed) {
             silent << path + (isUsed ? " is accepted without effect" : " is refused but has an effect");
         }
-        QCOMPARE(
-            refusalOf(document.json(), {field.path + "=" + (isUsed ? fieldValue(scenario, field.path) : byDefault)}),
-            std::string());
+        const std::string refusal = isUsed ? "" : refusalOf(document.json(), {field.path + "=" + byDefault});
+        QVERIFY2(refusal.empty(), refusal.c_str());
     }
     QVERIFY2(silent.isEmpty(), qPrintable(silent.join("; ")));
 }
@@ -119,6 +121,10 @@ void TestSettingEffects::aFileMayKeepValuesForOtherProtocols()
 {
     QCOMPARE(refusalOf(R"({"protocol": {"id": "isolated"}, "network": {"latency_ms": 20}})"), std::string());
     QCOMPARE(refusalOf("{}", {"protocol_overrides.easgd.tau=3"}), std::string());
+    QCOMPARE(refusalOf(R"({"protocol": {"id": "allreduce", "adapt": "none"}})"), std::string());
+    QCOMPARE(refusalOf(R"({"clock": "live", "workers": {"step_jitter": 0.1}})"), std::string());
+    QCOMPARE(refusalOf("{}", {"protocol.p_end=0.1"}),
+             std::string("protocol.p_end: this key was removed after version 2.0"));
     const char* ring = R"({"topology": {"id": "ring"}})";
     for (const std::string id : {"update-gossip", "allreduce"}) {
         QVERIFY(refusalOf(ring, {"protocol.id=" + id}).starts_with("topology.id has no effect. This protocol"));
@@ -139,6 +145,7 @@ void TestSettingEffects::aValueThatLosesItsEffectIsLeftOutOfTheFile()
     const ScenarioDocument document = documentFrom(json, adamw);
     QCOMPARE(document.with({"training.optimizer=sgd"})->scenario().training.momentum, 0.9);
     QCOMPARE(refusalOf(document.fileText(), {"protocol.id=diloco"}), std::string());
+    QVERIFY(planComparison({.scenario = *document.with({"clock=simulated"}), .protocols = {"gosgd", "diloco"}}));
 }
 
 void TestSettingEffects::aFaultWithoutEffectIsRefused()
@@ -150,10 +157,21 @@ void TestSettingEffects::aFaultWithoutEffectIsRefused()
     QCOMPARE(refusal("gosgd", often), std::string());
     QCOMPARE(refusal("allreduce", often),
              std::string("faults[0] has no effect. This protocol has no gossip probability."));
+    QVERIFY(!refusalOf(R"({"stop": {"seconds": 1}})", {R"(faults=[{"at_s": 2, "kind": "heal"}])"}).empty());
     const std::string server = R"("kind": "crash", "workers": ["server"])";
     QCOMPARE(refusal("easgd", server), std::string());
     QVERIFY(refusal("gosgd", server).ends_with("has no server."));
     QVERIFY(refusal("isolated", R"("kind": "network", "loss": 0.5)").ends_with("sends no messages."));
+}
+
+void TestSettingEffects::aTimeoutNeedsAWorkerThatWaits()
+{
+    for (const ProtocolInfo& protocol : protocols()) {
+        const ScenarioDocument calm = documentFrom(kEventful, {"faults=[]", "protocol.id=" + protocol.id});
+        const Scenario hasty = calm.with({"protocol.timeout_s=0.001"})->scenario();
+        QVERIFY2(hasEffect(hasty, "protocol.timeout_s") == (courseOf(hasty) != courseOf(calm.scenario())),
+                 protocol.id.c_str());
+    }
 }
 
 void TestSettingEffects::aRaceSaysWhatOneSideIgnores()
@@ -173,7 +191,7 @@ void TestSettingEffects::aStudyRefusesWhatItCannotUse()
         QVERIFY(!study && study.error().str().starts_with(keyOfSetting(setting) + ": a study"));
     }
     for (const std::string setting :
-         {"evaluation.goal=0.9", "dataset.split.validation_share=0.2", "nodes.silent_s=5"}) {
+         {"evaluation.goal=0.9", "dataset.split.validation_share=0.2", "nodes.silent_s=5", "stop.seconds=3"}) {
         const Scenario scenario = scenarioFrom(kSmallScenario, {setting});
         QVERIFY(!refuseUnusedChoices(unusedInStudy(scenario, false), kSmallScenario, {setting}));
         QVERIFY(refuseUnusedChoices(unusedInStudy(scenario, false), toJson(scenario), {}));

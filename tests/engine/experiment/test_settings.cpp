@@ -74,7 +74,10 @@ void TestSettings::aWrittenFileRepeatsTheRunAndTheComparison()
         QCOMPARE(toEffectiveJson(written.scenario()), toEffectiveJson(document.scenario()));
         QCOMPARE(written.fileText(), document.fileText());
         for (const ProtocolInfo& rival : protocols()) {
-            const Result<ExperimentPlan> before = comparisonOf(document.json(), {rival.id});
+            const Result<ExperimentPlan> before = planComparison({.scenario = document,
+                                                                  .protocols = {rival.id},
+                                                                  .seeds = {document.scenario().seed},
+                                                                  .hasEqualTime = false});
             const Result<ExperimentPlan> after = comparisonOf(written.json(), {rival.id});
             QCOMPARE(bool(after), bool(before));
             if (before) {
@@ -137,6 +140,8 @@ void TestSettings::theOrderOfSettingsDoesNotMatter()
         QCOMPARE(s.workers.speed, (std::vector{1.0, 2.0}));
         QCOMPARE(s.workerName(1), std::string("b"));
     } while (std::ranges::next_permutation(settings).found);
+    const Settings both{"protocol_overrides.easgd.tau=9", "protocol.tau=3"};
+    QCOMPARE(comparisonOf(kSmallScenario, {"easgd"}, both)->firstScenario.protocol.parameters.at("tau"), 9.0);
 }
 
 void TestSettings::aComparisonSaysWhichTuningItReplaces()

@@ -72,7 +72,7 @@ class Runs(unittest.TestCase):
 
     def test_one_run_follows_another_with_pairs_servers_and_rings(self):
         with Cluster("ABC") as c:
-            for protocol, compression in (("ad-psgd", "bf16"), ("easgd", "none"), ("allreduce", "int8"), ("sparse-broadcast", "int8"),
+            for protocol, compression in (("ad-psgd", "bf16"), ("easgd", "none"), ("allreduce", "none"), ("sparse-broadcast", "none"),
                                           ("update-gossip", "int8")):
                 c.start({**LEARNING, "protocol": {"id": protocol}}, "stop.steps=900", f"network.compression={compression}")
                 c.observe(protocol)

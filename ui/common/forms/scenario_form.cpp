@@ -56,6 +56,17 @@ Settings divideClassesAmongSites(Scenario scenario)
     return settings;
 }
 
+/// Returns the links of a directed ring, with which an edge list starts.
+Settings ringOfLinks(Scenario scenario)
+{
+    const int workers = scenario.workers.count;
+    scenario.topology = {"edges", {}, {}};
+    for (int worker = 0; workers > 1 && worker < workers; ++worker) {
+        scenario.topology.edges.emplace_back(worker, (worker + 1) % workers);
+    }
+    return {"topology.edges=" + fieldValue(scenario, "topology.edges")};
+}
+
 Settings adaptToBackbone(Scenario scenario, const std::string& backbone)
 {
     Settings settings;
@@ -102,6 +113,8 @@ Result<ScenarioDocument> withField(const ScenarioDocument& document, const std::
         settings = adaptToBackbone(scenario, choice);
     } else if (path == "dataset.partition.kind" && choice == "groups" && !hasSiteClasses) {
         settings = divideClassesAmongSites(scenario);
+    } else if (path == "topology.id" && choice == "edges" && scenario.topology.id != choice) {
+        settings = ringOfLinks(scenario);
     } else if (path == kDatasetIdPath && choice != scenario.dataset.id && hasSiteClasses) {
         scenario.dataset.id = choice;
         settings = divideClassesAmongSites(scenario);

@@ -17,7 +17,7 @@ inline constexpr auto kBackbonePath = "model.backbone";  ///< Its choices also i
 std::vector<FieldInfo> formFields(const Scenario& scenario);
 
 /// Sets one key from JSON text, and with it the settings that would rule out the user's choice: a backbone needs a head
-/// and no augmentation, and classes by site need sites and the classes of the dataset.
+/// and no augmentation, classes by site need sites and the classes of the dataset, and an edge list needs links.
 Result<ScenarioDocument> withField(const ScenarioDocument& document, const std::string& path, const std::string& json);
 
 }  // namespace gossip::ui

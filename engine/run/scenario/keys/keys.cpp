@@ -170,6 +170,14 @@ Requirement protocolUsesIt(Condition holds, const char* reason)
     return {std::move(holds), {reason, {}}, true};
 }
 
+Requirement dividesData()
+{
+    // Centralized training gets the same wrong labels as the workers would.
+    return protocolUsesIt(
+        [](const Scenario& s) { return !isPooled(s.protocol) || !s.dataset.labelNoiseByWorker.empty(); },
+        GOSSIP_TEXT("Centralized training has one worker with all the data."));
+}
+
 const Keys& keys()
 {
     static const Keys table = [] {

@@ -264,7 +264,7 @@ void addDatasetKeys(const Rows& rows)
                GOSSIP_TEXT("Maximum number of training samples to use. 0 uses all."));
     rows.number("dataset.test_limit", GOSSIP_MEMBER(dataset.testLimit), 0, 1e8)
         .texts(GOSSIP_TEXT("Test sample limit"), GOSSIP_TEXT("Maximum number of test samples to use. 0 uses all."));
-    addPartitionKeys(rows);
+    addPartitionKeys(rows.onlyIf(dividesData()));
     rows.custom("dataset.label_noise", readLabelNoise, writeLabelNoise)
         .takes(Type::number, 0, 1)
         .texts(GOSSIP_TEXT("Label noise"),

@@ -65,6 +65,13 @@ Result<void> checkOverrides(const Json& json, const std::string& path, Scenario&
     return {};
 }
 
+/// A protocol that waits for messages has them retransmitted by default, and so does one whose messages expire.
+bool anyWorkerWaits(const Scenario& s)
+{
+    return findProtocol(s.protocol.id)->reliable || isReliable(s.network.delivery, s.protocol) ||
+           s.clock == Clock::distributed || std::ranges::count(s.faults, FaultKind::crash, &Fault::kind) > 0;
+}
+
 Requirement exchangesModels()
 {
     return protocolUsesIt([](const Scenario& s) { return findProtocol(s.protocol.id)->exchanges; },
@@ -189,19 +196,6 @@ Result<void> requireChangesInOrder(const std::vector<TopologyChange>& changes, c
     return {};
 }
 
-void adaptToTopology(Scenario& s, const Scenario& before)
-{
-    if (s.topology.id != before.topology.id) {
-        s.topology.parameters.clear();
-    }
-    const int workers = s.workers.count;
-    if (findTopology(s.topology.id)->hasEdgeList && s.topology.edges.empty() && workers > 1) {
-        for (int worker = 0; worker < workers; ++worker) {
-            s.topology.edges.emplace_back(worker, (worker + 1) % workers);  // An edge list starts as a directed ring.
-        }
-    }
-}
-
 /// Adds a row for each parameter of \p owner, whose values are in the member \p spec.
 template <class Info, class Spec>
 void addParameterKeys(const Rows& rows, const std::string& section, const Info& owner, Spec Scenario::*spec)
@@ -270,7 +264,6 @@ void addTopologyKeys(const Rows& rows)
                  {"erdos-renyi", GOSSIP_TEXT("random (Erdős–Rényi)")},
                  {"small-world", GOSSIP_TEXT("small world")},
                  {"edges", GOSSIP_TEXT("custom edge list")}})
-        .followedBy(adaptToTopology)
         .reported(Reported::always);
     rows.value("topology", GOSSIP_MEMBER(topology), {readTopology, writeTopology});
     const auto changes = listOf<TopologyChange>({readTopologyChange, writeTopologyChange}, kMaxTopologyChanges);
@@ -344,6 +337,8 @@ void addExchangeKeys(const Rows& rows)
                            "The default of 1 s grows with the delay of the network."),
                "s")
         .onlyIf(exchangesModels())
+        .onlyIf(protocolUsesIt(anyWorkerWaits,
+                               GOSSIP_TEXT("With this protocol, a worker waits only when it rejoins after a crash.")))
         .variableDefault()
         .perProtocol();
     rows.custom("protocol", readProtocolSection, writeProtocolSection);

@@ -277,8 +277,11 @@ void addImportKeys(const Rows& rows)
     addFeatureKeys(rows.onlyIf(hasUserData()));
     addTextFormatKeys(rows.onlyIf(hasUserData()));
     addSplitKeys(rows);
+    Requirement hasClassNames = hasUserData();
+    hasClassNames.isKept = true;  // The record of a run on several PCs has the agreed classes, but no path.
     rows.names("dataset.classes", GOSSIP_MEMBER(dataset.classes),
-               namesFormat(kMaxListedClasses, kMaxImportNameLength).omittedIfEmpty());
+               namesFormat(kMaxListedClasses, kMaxImportNameLength).omittedIfEmpty())
+        .onlyIf(hasClassNames);
     rows.value("dataset.scaling", GOSSIP_MEMBER(dataset.scaling),
                listOf<std::array<double, 2>>({readMeanAndDeviation}, kMaxImportNames).omittedIfEmpty());
 }

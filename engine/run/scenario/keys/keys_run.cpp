@@ -197,21 +197,18 @@ void addNodesKeys(const Rows& rows)
 
 void addWorkersKeys(const Rows& rows)
 {
-    const Requirement hasSeveralWorkers =
-        protocolUsesIt([](const Scenario& s) { return !isPooled(s.protocol); },
-                       GOSSIP_TEXT("Centralized training has one worker with all the data."));
     rows.custom("workers.count", readWorkerCount, [](const Scenario& s) { return Json(s.workers.count); })
         .takes(Type::integer, 1, kMaxWorkers)
         .texts(GOSSIP_TEXT("Workers"),
                GOSSIP_TEXT("Number of workers. Each trains its own copy of the model on its own share of the data."))
         .followedBy([](Scenario& s, const Scenario& before) { adaptToWorkerCount(s, before.workers.count); })
-        .onlyIf(hasSeveralWorkers)
+        .onlyIf(dividesData())
         .reported(Reported::always)
         .maximumIn = maxWorkerCount;
     rows.custom("workers.speed", readSpeeds,
                 [](const Scenario& s) { return s.workers.speed.empty() ? Json(1.0) : Json(s.workers.speed); })
         .texts(GOSSIP_TEXT("Worker speeds"))
-        .onlyIf(hasSeveralWorkers);
+        .onlyIf(dividesData());
     rows.custom("workers.step_ms", readStepTime,
                 [](const Scenario& s) { return s.workers.measureStep ? Json("measure") : Json(s.workers.stepMs); })
         .takes(Type::number, 0, kMaxStepMs)

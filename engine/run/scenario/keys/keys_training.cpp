@@ -111,7 +111,9 @@ void addScheduleKeys(const Rows& rows)
         .texts(
             GOSSIP_TEXT("Decay factor"),
             GOSSIP_TEXT("With step decay, the learning rate is multiplied by this factor at each of the given epochs."))
-        .onlyIf(keyIs("training.schedule.kind", {"step"}));
+        .onlyIf(keyIs("training.schedule.kind", {"step"}))
+        .onlyIf({[](const Scenario& s) { return !s.training.schedule.atEpochs.empty(); },
+                 {GOSSIP_TEXT("The learning rate never decays, because training.schedule.at_epochs is empty."), {}}});
     rows.number("training.schedule.decay_share", GOSSIP_MEMBER(training.schedule.decayShare), 0, 1)
         .texts(GOSSIP_TEXT("Decay fraction"),
                GOSSIP_TEXT(

@@ -97,6 +97,7 @@ Requirement trainsModel();
 Requirement hasUserData();
 /// Returns a requirement that depends on the protocol, for a key that the protocols of a comparison share.
 Requirement protocolUsesIt(Condition holds, const char* reason);
+Requirement dividesData();  ///< Rules out centralized training.
 
 /// Requires that the protocol does not set \p member itself, which shows in whether \p a and \p b stay different.
 template <class T>

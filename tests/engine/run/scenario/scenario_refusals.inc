@@ -66,7 +66,7 @@ row("hopeless random graph", R"({"topology": {"id": "erdos-renyi", "edge_probabi
     "Use a higher value, such as 0.51986, or 0 for the default.");
 row("p = 1.5", R"({"protocol": {"probability": 1.5}})", "protocol.probability: 1.5 is out of range; it must be between 0 and 1");
 row("another protocol's parameter", R"({"protocol": {"id": "pooled", "probability": 0.5}})",
-    "protocol.probability: unknown key; valid keys are id, timeout_s, batch_multiple");
+    "protocol.probability has no effect. Centralized has no such parameter; it is for protocols such as gosgd.");
 row("0 workers", R"({"workers": {"count": 0}})", "workers.count: 0 is out of range; it must be between 1 and 1024");
 row("a million workers", R"({"workers": {"count": 1000000}})", "workers.count: 1000000 is out of range; it must be between 1 and 1024");
 row("a million workers without data", R"({"workload": "averaging", "workers": {"count": 1000000}})",

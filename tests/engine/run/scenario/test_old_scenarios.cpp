@@ -26,14 +26,17 @@ void TestOldScenarios::filesLoadWithAllTheirValues()
     const std::string folder = GOSSIP_SOURCE_DIR "/tests/engine/run/scenario/version_1_0/";
     for (const char* name : {"bundled.json", "run-folder.json", "spelled-out.json"}) {
         const std::string text = contentOf(folder + name).toStdString();
-        const Result<Scenario> read = parseScenario(text);
+        const Result<ScenarioDocument> read = ScenarioDocument::parse(text);
         QVERIFY2(read, read ? "" : read.error().str().c_str());
-        const nlohmann::json loaded = nlohmann::json::parse(toJson(*read));
+        nlohmann::json loaded = nlohmann::json::parse(toJson(read->scenario()));
+        loaded["protocol_overrides"] =
+            nlohmann::json::parse(read->json()).value("protocol_overrides", nlohmann::json::object());
         nlohmann::json both = loaded;
         both.merge_patch(nlohmann::json::parse(text));
         for (const char* removed : {"decoupled", "gasloc", "noloco", "relay"}) {
             both["protocol_overrides"].erase(removed);
         }
+        both["dataset"]["import"].erase("colour");  // It is at its default.
         for (const char* removed : {"merge", "clip_radius", "merge_senders", "trim", "p_end", "schedule_steps"}) {
             both["protocol"].erase(removed);
         }

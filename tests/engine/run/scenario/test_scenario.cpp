@@ -78,7 +78,7 @@ void TestScenario::anEmptyScenarioHasEveryDefaultOfTheFormat()
         "dataset": {"id": "fashion-mnist", "path": "", "train_limit": 0, "test_limit": 0,
                     "partition": {"kind": "iid", "alpha": 0.5, "shards_per_worker": 2, "labels_per_worker": 2, "exponent": 1,
                                   "classes": {}}, "label_noise": 0,
-                    "import": {"colour": "auto", "fit": "pad", "range": "auto", "class_pattern": "", "part_pattern": "",
+                    "import": {"color": "auto", "fit": "pad", "range": "auto", "class_pattern": "", "part_pattern": "",
                                "file_column": "", "label_column": "", "site_column": "", "part_column": "", "split_column": "",
                                "good_class": "", "skip_masks": "ask", "files_are_sites": "ask", "classes": {}, "exclude": [],
                                "leave_out": [], "missing": "fill", "encoding": "auto", "separator": "auto", "decimal": "auto",
@@ -284,7 +284,7 @@ void TestScenario::shippedScenariosReadBackAsTheyWereWritten()
     QVERIFY2(stop.epochs > 0 || stop.steps > 0 || stop.seconds > 0, "a shipped scenario ends by itself");
     // Nothing that the file says may be lost or changed by reading it.
     const Json file = Json::parse(shipped(name));
-    const Json resolved = Json::parse(written);
+    const Json resolved = Json::parse(test::documentFrom(shipped(name)).fileText());
     Json both = resolved;
     both.merge_patch(file);
     QCOMPARE(nlohmann::json::parse(both.dump()).dump(), nlohmann::json::parse(resolved.dump()).dump());
