@@ -72,7 +72,6 @@ ReportDialog::ReportDialog(std::string folder, bool hasImages, QWidget* parent)
       m_saveButton(new QPushButton(tr("Save"), this)),
       m_openButton(new QPushButton(tr("Open"), this))
 {
-    setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Report"));
     m_language->addItem(QStringLiteral("日本語"), QStringLiteral("ja"));
     m_language->addItem(QStringLiteral("English"), QStringLiteral("en"));
@@ -95,6 +94,12 @@ ReportDialog::ReportDialog(std::string folder, bool hasImages, QWidget* parent)
     connect(m_openButton, &QPushButton::clicked, this,
             [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_writtenPath)); });
     connect(&m_job, &BackgroundJob::busyChanged, this, &ReportDialog::refresh);
+    // A dialog that is closed while it saves stays hidden, so that it can come back with an error.
+    connect(this, &QDialog::finished, this, [this] {
+        if (!m_job.isBusy()) {
+            deleteLater();
+        }
+    });
     refresh();
 }
 
@@ -222,7 +227,9 @@ void ReportDialog::generate(const QString& path)
             showStatus(written ? tr("Saved the report to %1.").arg(QDir::toNativeSeparators(path))
                                : engineText(written.error()),
                        bool(written));
-            if (written) {
+            if (isHidden()) {
+                written ? deleteLater() : open();
+            } else if (written) {
                 m_openButton->setFocus();
             }
         };

@@ -295,6 +295,14 @@ void TestStudyReport::oneClickSavesAndTheFieldsAreRemembered()
     user::click(dialog, "Save");
     QTRY_VERIFY_WITH_TIMEOUT(!dialog.isBusy(), kProgramTimeoutMs);
     QVERIFY2(contentOf(savedFile(".xlsx")).startsWith("PK"), qPrintable(dialog.statusText()));
+
+    ReportDialog failing(m_folder + "/missing", true, nullptr);
+    failing.show();
+    user::control<QPushButton>(failing, "Save").click();
+    failing.close();
+    QVERIFY(failing.isHidden());
+    QTRY_VERIFY_WITH_TIMEOUT(failing.isVisible(), kProgramTimeoutMs);  // It comes back with the error.
+    QVERIFY(!failing.statusText().isEmpty());
 }
 
 QTEST_MAIN(TestStudyReport)
