@@ -21,10 +21,9 @@ namespace {
 struct CallbackEvent : QEvent {
     using Callback = OrderedTask<std::function<void()>>;
 
-    CallbackEvent(Callback task, bool isLast) : QEvent(User), callback(std::move(task)), isCompletion(isLast) {}
+    explicit CallbackEvent(Callback task) : QEvent(User), callback(std::move(task)) {}
 
     Callback callback;
-    bool isCompletion;
 };
 
 std::atomic<int> pendingTasks{0};           // Those of start() that have not returned.
@@ -36,9 +35,11 @@ std::vector<std::jthread> orphanedThreads;  // Those of destroyed jobs. Only the
 struct BackgroundJob::Mailbox {
     void deliver(std::function<void()> callback, bool isCompletion)
     {
-        auto event = std::make_unique<CallbackEvent>(OrderedTask(callback ? std::move(callback) : [] {}), isCompletion);
         if (const Lock lock(mutex); job != nullptr) {
-            QCoreApplication::postEvent(job, event.release());
+            std::function<void()> receive = [receiver = job, own = std::move(callback), isCompletion] {
+                receiver->receive(own, isCompletion);
+            };
+            QCoreApplication::postEvent(job, new CallbackEvent(OrderedTask(std::move(receive))));
         }
     }
 
@@ -137,17 +138,21 @@ void BackgroundJob::waitForPendingWork()
 
 void BackgroundJob::customEvent(QEvent* event)
 {
-    const auto& delivery = *static_cast<CallbackEvent*>(event);
+    static_cast<CallbackEvent*>(event)->callback();
+}
+
+void BackgroundJob::receive(const std::function<void()>& callback, bool isCompletion)
+{
     const bool isWanted = m_replaced == 0;
-    if (delivery.isCompletion) {
+    if (isCompletion) {
         m_replaced -= isWanted ? 0 : 1;
         if (--m_unfinished == 0) {
             m_thread = {};  // The task has returned and released its captures, so this does not block.
             Q_EMIT busyChanged(false);
         }
     }
-    if (isWanted) {
-        delivery.callback();
+    if (isWanted && callback) {
+        callback();
     }
 }
 

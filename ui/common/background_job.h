@@ -62,6 +62,7 @@ Q_SIGNALS:
 private:
     struct Mailbox;
     void customEvent(QEvent* event) override;
+    void receive(const std::function<void()>& callback, bool isCompletion);
     bool launch(const std::function<void()>& task);
 
     std::shared_ptr<Mailbox> m_mailbox;
