@@ -39,7 +39,7 @@ foreach(shipped scenarios comparisons lessons)
     file(CREATE_LINK ${CMAKE_SOURCE_DIR}/resources/${shipped} ${CMAKE_BINARY_DIR}/share/gossiplab/${shipped}
         SYMBOLIC COPY_ON_ERROR)
     install(DIRECTORY ${CMAKE_SOURCE_DIR}/resources/${shipped} DESTINATION ${CMAKE_INSTALL_DATADIR}/gossiplab
-        COMPONENT command FILES_MATCHING PATTERN *.json PATTERN ??.md PATTERN lessons/README.md)
+        COMPONENT command FILES_MATCHING PATTERN *.json PATTERN *.lua PATTERN ??.md PATTERN lessons/README.md)
 endforeach()
 install(TARGETS gossiplab-cli RUNTIME COMPONENT command)
 if(GOSSIP_GUI)

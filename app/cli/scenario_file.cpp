@@ -6,8 +6,12 @@
 #include "cli/data_notes.h"
 #include "cli/status_line.h"
 #include "datasets/catalog/catalog.h"
+#include "engine/core/system/files.h"
 #include "engine/core/system/process.h"
 #include "engine/core/text/format.h"
+#include "engine/core/text/utf8.h"
+#include "engine/exchange/protocols/rule/rule.h"
+#include "engine/experiment/lesson/lesson_catalog.h"
 #include "engine/experiment/proposal/inspect.h"
 #include "engine/run/scenario/fields.h"
 
@@ -112,6 +116,13 @@ Result<std::string> readScenarioText(const std::string& nameOrPath)
     if (const fs::path shipped = builtInScenarioFile(nameOrPath); !shipped.empty()) {
         return readTextFile(shipped.string());
     }
+    if (const Result<Lesson> lesson = findLesson(fs::path(nameOrPath).parent_path().string())) {
+        for (const LessonStep& step : lesson->steps) {
+            if (step.id == fs::path(nameOrPath).filename()) {
+                return step.document.json();
+            }
+        }
+    }
     if (fs::is_directory(status)) {
         return error("%1 is a folder; give a scenario file (JSON), such as the scenario.json in a run folder",
                      {nameOrPath});
@@ -123,6 +134,19 @@ Result<std::string> readScenarioText(const std::string& nameOrPath)
                  {nameOrPath});
 }
 
+Result<std::string> readRuleFile(const std::string& path)
+{
+    const std::optional<std::string> text = platform::readFile(path, kMaxTextFileBytes);
+    if (!text) {
+        return error("--rule: cannot read %1; expected a Lua file", {path});
+    }
+    std::string script = scriptFromFile(*text);
+    if (const std::optional<RuleError> mistake = checkRule(script)) {
+        return error("%1: %2", {path, mistake->toError().message});
+    }
+    return script;
+}
+
 Result<ScenarioDocument> readScenario(const std::string& nameOrPath, const Settings& settings,
                                       const UnusedFinder& findUnused)
 {
@@ -131,6 +155,7 @@ Result<ScenarioDocument> readScenario(const std::string& nameOrPath, const Setti
     Result<ScenarioDocument> document = ScenarioDocument::parse(*text, settings, scenarioFolder(nameOrPath));
     GOSSIP_TRY(document);
     GOSSIP_TRY(refuseUnusedChoices(findUnused(document->scenario()), *text, settings));
+    GOSSIP_TRY(checkRuleOf(document->scenario().protocol));
     return document;
 }
 
@@ -155,7 +180,7 @@ void printSettingNotes(const ScenarioDocument& document)
     const Scenario& scenario = document.scenario();
     std::string tuned;
     for (const std::string& key : document.tunedKeys()) {
-        tuned += (tuned.empty() ? "" : ", ") + key + "=" + fieldValue(scenario, key);
+        tuned += (tuned.empty() ? "" : ", ") + key + "=" + truncateForDisplay(fieldValue(scenario, key), 40);
     }
     if (!tuned.empty()) {
         printDiagnostic("Note: for " + scenario.protocol.id + ", protocol_overrides sets " + tuned + ".", kExitDone);

@@ -19,10 +19,10 @@ Result<void> refuseOptions(const CLI::App& command, std::initializer_list<const 
 void addScenarioArgument(CLI::App& command, std::string& scenario, const std::string& otherwise)
 {
     command
-        .add_option(
-            "SCENARIO", scenario,
-            "A scenario file (JSON), the name of a bundled scenario (see list scenarios), or - for standard input" +
-                otherwise)
+        .add_option("SCENARIO", scenario,
+                    "A scenario file (JSON), the name of a bundled scenario (see list scenarios), a step of a lesson "
+                    "as LESSON/STEP, or - for standard input" +
+                        otherwise)
         ->required();
 }
 

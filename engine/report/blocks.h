@@ -29,7 +29,8 @@ struct Paragraph {
         warning,   ///< Warns that a run is incomplete or that its model has not learned.
         alert,     ///< Warns that a model must not be used as it is.
         ruled,     ///< Followed by a ruled line to write on.
-        command    ///< A shell command.
+        formula,   ///< One line of mathematics, as ui::drawFormula() reads it.
+        code       ///< A shell command or the text of a rule.
     };
     Kind kind = Kind::plain;
     std::vector<LocalizedText> sentences;

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/report/worksheet.h"
 
+#include "engine/experiment/lesson/lesson_metric_names.h"
+#include "engine/report/lesson_chart.h"
 #include "engine/report/report_format.h"
 
 #include <functional>
+#include <set>
 
 namespace gossip::report {
 
@@ -11,36 +14,88 @@ namespace {
 
 using Kind = Paragraph::Kind;
 
-/// Appends a section with one paragraph for each of \p texts that is not empty, unless all are.
-void addTextSection(Document& sheet, const char* title, const std::vector<std::string>& texts)
+/// Appends a paragraph, unless \p text is empty.
+void addLessonText(Blocks& blocks, Kind kind, const std::string& text)
 {
-    Section section{{title, {}}, {}};
-    for (const std::string& text : texts) {
-        if (!text.empty()) {
-            section.blocks.emplace_back(Paragraph{Kind::plain, {verbatim(text)}});
-        }
+    if (!text.empty()) {
+        addParagraph(blocks, kind, {verbatim(text.substr(0, text.find_last_not_of('\n') + 1))});
     }
-    addSection(sheet.blocks, section);
 }
 
-/// Builds a sheet with the lesson's introduction, one section per step, to which \p complete appends blocks, and
-/// further reading.
-Document sheetOf(const Lesson& lesson, const std::string& language,
+/// Returns the chart of \p metric with a curve for each of \p answers. Without any, it has fixed axes to draw on, which
+/// reveal nothing about the result.
+LineFigure courseFigure(const Lesson& lesson, const std::string& metric, const LessonAnswers& answers,
+                        const std::string& language)
+{
+    LineFigure figure;
+    figure.x = {.title = {GOSSIP_TEXT("Time [s]"), {}}, .minimum = 0.0};
+    figure.y = lessonCourseAxis(metric).value_or(Axis{.title = {GOSSIP_TEXT("Accuracy [%]"), {}}, .maximum = 100.0});
+    if (answers.empty()) {
+        figure.y.minimum = figure.y.scale == Axis::Scale::logarithmic ? 0.1 : 0.0;
+        figure.y.maximum = 100.0;
+    }
+    for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
+        const LessonStep& step = lesson.steps[i];
+        figure.x.maximum = std::max(figure.x.maximum.value_or(0.0), step.scenario().stop.seconds);
+        if (answers.contains(step.id) && answers.at(step.id).courses.contains(metric)) {
+            Line& line = figure.lines.emplace_back(lessonStepLine(i));
+            line.name = verbatim(std::to_string(i + 1) + ". " + step.name.at(language));
+            for (const auto& [timeS, value] : answers.at(step.id).courses.at(metric)) {
+                line.points.push_back({timeS, 100.0 * value});
+            }
+        }
+    }
+    return figure;
+}
+
+/// Returns a chart for each metric that the lesson's answers are read from.
+Section curvesSection(const Lesson& lesson, const LessonAnswers& answers, const std::string& language)
+{
+    std::set<std::string> metrics;
+    for (const LessonStep& step : lesson.steps) {
+        if (step.isInAnswerKey()) {
+            metrics.insert(lessonCourseAxis(step.observed) ? step.observed : lesson::kAccuracyMean);
+        }
+    }
+    Section section{{GOSSIP_TEXT("Curves"), {}}, {}};
+    if (answers.empty() && !metrics.empty()) {
+        addParagraph(section.blocks, Kind::plain,
+                     {{GOSSIP_TEXT("Before each run, sketch the curve that you expect, and label it with the number of "
+                                   "the question. Then add the measured curve."),
+                       {}}});
+    }
+    for (const std::string& metric : metrics) {
+        section.blocks.emplace_back(FigureRow{{courseFigure(lesson, metric, answers, language)}});
+    }
+    return section;
+}
+
+/// Builds a sheet with the lesson's introduction, the curves of \p answers, one section per step, to which \p complete
+/// appends blocks, and further reading.
+Document sheetOf(const Lesson& lesson, const LessonAnswers& answers, const std::string& language,
                  const std::function<void(const LessonStep&, Blocks&)>& complete)
 {
     Document sheet;
     sheet.title = lesson.title;
     addParagraph(sheet.blocks, Kind::question, {verbatim(lesson.summary.at(language))});
     sheet.scenario = lesson.steps.front().scenario();
-    addTextSection(sheet, GOSSIP_TEXT("Key concepts"), {lesson.concepts.at(language)});
-    addTextSection(sheet, GOSSIP_TEXT("Experimental setup"), {lesson.setup.at(language)});
-    addTextSection(sheet, GOSSIP_TEXT("Formula"), {lesson.formula.at(language), lesson.notation.at(language)});
+    Section concepts{{GOSSIP_TEXT("Key concepts"), {}}, {}};
+    addLessonText(concepts.blocks, Kind::plain, lesson.concepts.at(language));
+    Section setup{{GOSSIP_TEXT("Experimental setup"), {}}, {}};
+    addLessonText(setup.blocks, Kind::plain, lesson.setup.at(language));
+    Section formula{{GOSSIP_TEXT("Formula"), {}}, {}};
+    addLessonText(formula.blocks, Kind::formula, lesson.formula.at(language));
+    addLessonText(formula.blocks, Kind::plain, lesson.notation.at(language));
+    for (const Section& section : {concepts, setup, formula, curvesSection(lesson, answers, language)}) {
+        addSection(sheet.blocks, section);
+    }
     int number = 0;
     for (const LessonStep& step : lesson.steps) {
         Section section{
             {GOSSIP_TEXT("Question %1"), {std::to_string(++number)}},
             {Paragraph{Kind::plain,
                        {verbatim(step.scenario().description.at(language)), verbatim(step.question.at(language))}}}};
+        addLessonText(section.blocks, Kind::formula, step.formula.at(language));
         complete(step, section.blocks);
         addSection(sheet.blocks, section);
     }
@@ -50,6 +105,13 @@ Document sheetOf(const Lesson& lesson, const std::string& language,
     }
     addSection(sheet.blocks, reading);
     return sheet;
+}
+
+/// Appends \p sentence and the command that runs an exercise with a student's rule.
+void addCheckCommand(Blocks& blocks, const char* sentence, const Lesson& lesson, const LessonStep& step)
+{
+    addParagraph(blocks, Kind::plain, {{sentence, {}}});
+    addLessonText(blocks, Kind::code, "gossiplab-cli run " + lesson.id + "/" + step.id + " --rule FILE.lua");
 }
 
 Paragraph ruledLine(const char* what)
@@ -81,7 +143,14 @@ Table measuredTable(const LessonStep& step, const std::vector<LessonMetrics>& se
 Document worksheetOf(const Lesson& lesson, const std::string& language)
 {
     const Paragraph emptyLine = ruledLine("\u3000");
-    Document sheet = sheetOf(lesson, language, [&](const LessonStep& step, Blocks& blocks) {
+    Document sheet = sheetOf(lesson, {}, language, [&](const LessonStep& step, Blocks& blocks) {
+        addLessonText(blocks, Kind::code, step.scenario().protocol.script);
+        if (!step.solution.empty()) {
+            addCheckCommand(blocks,
+                            GOSSIP_TEXT("Start from the rule above. Hand in your rule as a .lua file, and this sheet "
+                                        "with your result and why the rule works. It will be checked with:"),
+                            lesson, step);
+        }
         if (!step.hasAnswer()) {
             blocks.insert(blocks.end(), {ruledLine(GOSSIP_TEXT("What you tried")), emptyLine, emptyLine,
                                          ruledLine(GOSSIP_TEXT("What you found")), emptyLine, emptyLine});
@@ -103,22 +172,33 @@ Document worksheetOf(const Lesson& lesson, const std::string& language)
 Document answerSheetOf(const Lesson& lesson, const LessonAnswers& answers, const std::string& language)
 {
     LessonMetrics observed;
-    Document sheet = sheetOf(lesson, language, [&](const LessonStep& step, Blocks& blocks) {
+    Document sheet = sheetOf(lesson, answers, language, [&](const LessonStep& step, Blocks& blocks) {
         if (!step.hasAnswer()) {
-            blocks.emplace_back(Paragraph{
-                Kind::note, {{GOSSIP_TEXT("Open question: the result depends on what the student tries."), {}}}});
+            if (step.solution.empty()) {
+                addParagraph(blocks, Kind::note,
+                             {{GOSSIP_TEXT("Open question: the result depends on what the student tries."), {}}});
+            }
             if (const std::string& answer = step.modelAnswer.at(language); !answer.empty()) {
                 blocks.emplace_back(modelAnswerParagraph(answer));
             }
+            addLessonText(blocks, Kind::code, step.solution);
+        }
+        if (!step.isInAnswerKey()) {
             return;
         }
-        const std::vector<LessonMetrics>& seeds = answers.at(step.id);
+        const std::vector<LessonMetrics>& seeds = answers.at(step.id).seeds;
         blocks.emplace_back(measuredTable(step, seeds, language));
         if (const std::optional<LocalizedText> typical = describeTypicalResult(step)) {
             blocks.emplace_back(Paragraph{Kind::note, {*typical}});
         }
-        blocks.emplace_back(
-            modelAnswerParagraph(fillPlaceholders(step.explanation.at(language), lesson, seeds.front(), observed)));
+        if (step.hasAnswer()) {
+            blocks.emplace_back(
+                modelAnswerParagraph(fillPlaceholders(step.explanation.at(language), lesson, seeds.front(), observed)));
+        } else {
+            addCheckCommand(blocks,
+                            GOSSIP_TEXT("To check a student's file, run this. Add --seed N to try another seed."),
+                            lesson, step);
+        }
         observed[step.id] = seeds.front().at(step.observed);
     });
     sheet.kind = {GOSSIP_TEXT("Answer key"), {}};

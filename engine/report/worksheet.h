@@ -10,11 +10,11 @@
 /// "ja".
 namespace gossip::report {
 
-/// Returns the student's worksheet: the setup, the formula and the questions, with space for a prediction, the measured
-/// value and an explanation.
+/// Returns the student's worksheet: the setup, the formula, empty axes, and the questions with their rules and with
+/// space for a prediction, the measured value and an explanation.
 Document worksheetOf(const Lesson& lesson, const std::string& language);
 
-/// Returns the teacher's answer sheet: the same content, the result for each seed and the model answers.
+/// Returns the teacher's answer sheet: the measured curves, the result for each seed, the model answers and solutions.
 Document answerSheetOf(const Lesson& lesson, const LessonAnswers& answers, const std::string& language);
 
 }  // namespace gossip::report

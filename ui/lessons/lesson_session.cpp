@@ -32,6 +32,7 @@ void LessonSession::begin(const Lesson& lesson)
     m_progress.assign(lesson.steps.size(), StepProgress());
     m_lab.load(step().document);   // Runs from before the lesson must not appear on its charts.
     m_lab.control().setPace(1.0);  // At full speed, a simulated run would be over before it could be watched.
+    m_lab.control().setRunsTemporary(true);
     goToStep(0);
     Q_EMIT begun();
 }
@@ -47,14 +48,21 @@ void LessonSession::end()
 void LessonSession::forgetLesson()
 {
     m_lesson.reset();
-    m_lab.control().setPace(0.0);
+    m_lab.control().setPace(std::nullopt);
+    m_lab.control().setRunsTemporary(false);
     Q_EMIT changed();
 }
 
 void LessonSession::goToStep(std::size_t index)
 {
+    if (!step().hasAnswer()) {
+        m_progress[m_stepIndex].work = m_lab.document();
+    }
     m_stepIndex = index;
     m_lab.loadLessonStep(int(index) + 1, lesson().steps);
+    if (progress().work) {
+        m_lab.setDocument(*progress().work);
+    }
     Q_EMIT changed();
 }
 
@@ -85,6 +93,7 @@ void LessonSession::recordResult(const LabRunPtr& run)
         current.metrics = lessonMetrics(run->scenario, *run->firstMetrics(), *run->summary);
         current.hasAddedFaults =
             run->hasStarted() && run->latest().status.faults->all().size() > run->scenario.faults.size();
+        current.hasEditedRule = run->scenario.protocol.script != step().scenario().protocol.script;
     }
     Q_EMIT changed();
 }

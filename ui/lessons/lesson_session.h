@@ -17,6 +17,8 @@ struct StepProgress {
     std::optional<int> guess;              ///< The index of an answer or, if the step has no answers, a percentage.
     std::optional<LessonMetrics> metrics;  ///< Of the last run that reached its end.
     bool hasAddedFaults = false;           ///< True if the student injected faults into that run.
+    bool hasEditedRule = false;            ///< True if that run had another rule than the step.
+    std::optional<ScenarioDocument> work;  ///< What the student had set up in an open question on leaving it.
     bool wasStopped = false;               ///< True if the last run ended early, and so gave no metrics.
 };
 

@@ -7,11 +7,13 @@
 #include "ui/common/theme/theme.h"
 #include "ui/lab/lab_page.h"
 #include "ui/lessons/lesson_session.h"
+#include "ui/report/formula.h"
 
 #include <QBoxLayout>
 #include <QButtonGroup>
 #include <QLabel>
 #include <QMessageBox>
+#include <QPainter>
 #include <QPushButton>
 #include <QRadioButton>
 #include <QRegularExpression>
@@ -25,11 +27,23 @@ namespace {
 
 constexpr int kAnswerButtons = 4;  // readLesson() accepts no more answers.
 constexpr Px kGuessSliderWidth(260);
+constexpr Px kFormulaHeight(50);
+constexpr Px kFormulaFontSize(17);
+
+/// Typesets its accessible description, so that a screen reader has the same formula.
+class FormulaView : public QWidget {
+protected:
+    void paintEvent(QPaintEvent*) override
+    {
+        QPainter painter(this);
+        painter.setPen(theme().ink);
+        drawFormula(painter, rect().adjusted(0, 4, 0, 0), accessibleDescription(), kFormulaFontSize);
+    }
+};
 
 QStringList setupParagraphs(const Lesson& lesson)
 {
-    QStringList paragraphs = {textInCurrentLanguage(lesson.setup), textInCurrentLanguage(lesson.formula),
-                              textInCurrentLanguage(lesson.notation)};
+    QStringList paragraphs = {textInCurrentLanguage(lesson.setup), textInCurrentLanguage(lesson.notation)};
     paragraphs.removeAll(QString());
     return paragraphs;
 }
@@ -56,6 +70,8 @@ LessonStrip::LessonStrip(LessonSession& session, LabPage& lab)
       m_verdict(new QLabel),
       m_setup(new QPushButton(tr("Setup and symbols"))),
       m_modelAnswer(new QPushButton(tr("Model answer"))),
+      m_steps(new QButtonGroup(this)),
+      m_formula(new FormulaView),
       m_back(new QPushButton(tr("Back"))),
       m_next(new QPushButton(tr("Next")))
 {
@@ -75,6 +91,8 @@ LessonStrip::LessonStrip(LessonSession& session, LabPage& lab)
     column->addWidget(m_text);
     column->addLayout(makeAnswerRow());
     lab.addStrip(this);
+    m_formula->setAccessibleName(tr("Formula"));
+    lab.addBelowCharts(m_formula);
 
     connect(&session, &LessonSession::changed, this, &LessonStrip::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &LessonStrip::refresh);
@@ -96,7 +114,19 @@ QLayout* LessonStrip::makeHeadingRow()
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
     row->addWidget(m_heading, 1);
-    for (QPushButton* button : {m_modelAnswer, m_setup, m_back, m_next, leave}) {
+    row->addWidget(m_modelAnswer);
+    row->addWidget(m_setup);
+    for (int index = 0; index < int(kMaxLessonSteps); ++index) {
+        auto* step = new QPushButton(QString::number(index + 1));
+        setRole(step, "badge");
+        step->setCheckable(true);
+        step->setAccessibleName(tr("Step %1").arg(index + 1));
+        step->setShortcut(QKeySequence(QStringLiteral("Alt+%1").arg((index + 1) % 10)));
+        m_steps->addButton(step, index);
+        row->addWidget(step);
+    }
+    connect(m_steps, &QButtonGroup::idClicked, this, [this](int index) { m_session.goToStep(std::size_t(index)); });
+    for (QPushButton* button : {m_back, m_next, leave}) {
         row->addWidget(button);
     }
     return row;
@@ -142,9 +172,11 @@ void LessonStrip::refresh()
 {
     setVisible(m_session.isActive());
     if (!m_session.isActive()) {
+        m_formula->hide();
         return m_lab.setLessonView(std::nullopt);
     }
     refreshTexts();
+    refreshFormula();
     refreshAnswers();
     refreshButtons();
     narrowLab();
@@ -164,6 +196,15 @@ void LessonStrip::refreshTexts()
     m_text->setText(
         withUnbrokenUnits(explanation.isEmpty() ? textInCurrentLanguage(m_session.step().question) : explanation));
     m_verdict->setText(m_session.isRunning() ? QString() : withUnbrokenUnits(verdict()));
+}
+
+void LessonStrip::refreshFormula()
+{
+    const QString own = textInCurrentLanguage(m_session.step().formula);
+    m_formula->setAccessibleDescription(own.isEmpty() ? textInCurrentLanguage(m_session.lesson().formula) : own);
+    m_formula->setFixedHeight(kFormulaHeight.rounded());
+    m_formula->setVisible(!m_formula->accessibleDescription().isEmpty());
+    m_formula->update();
 }
 
 void LessonStrip::refreshAnswers()
@@ -195,11 +236,21 @@ void LessonStrip::refreshButtons()
 {
     const LessonStep& step = m_session.step();
     const bool hasResult = m_session.progress().metrics.has_value();
-    const bool isLast = m_session.stepIndex() + 1 == m_session.lesson().steps.size();
-    m_modelAnswer->setVisible(hasResult && !textInCurrentLanguage(step.modelAnswer).isEmpty());
+    const std::vector<LessonStep>& steps = m_session.lesson().steps;
+    for (std::size_t index = 0; index < kMaxLessonSteps; ++index) {
+        QAbstractButton* button = m_steps->button(int(index));
+        button->setVisible(index < steps.size());
+        if (index < steps.size()) {
+            button->setToolTip(tr("%1: %2").arg(button->shortcut().toString(QKeySequence::NativeText),
+                                                textInCurrentLanguage(steps[index].name).toHtmlEscaped()));
+        }
+    }
+    m_steps->button(int(m_session.stepIndex()))->setChecked(true);
+    // An exercise may be homework, so only the answer key has its answer.
+    m_modelAnswer->setVisible(hasResult && step.solution.empty() && !textInCurrentLanguage(step.modelAnswer).isEmpty());
     m_setup->setVisible(!setupParagraphs(m_session.lesson()).isEmpty());
     m_back->setEnabled(m_session.stepIndex() > 0);
-    m_next->setEnabled(!isLast && (hasResult || !step.hasAnswer()));  // Later explanations quote this result.
+    m_next->setEnabled(m_session.stepIndex() + 1 < steps.size());
 }
 
 void LessonStrip::narrowLab()
@@ -207,15 +258,7 @@ void LessonStrip::narrowLab()
     static const std::map<std::string, LabControl> controlsByName = {
         {"exchange_rate", LabControl::exchangeRate}, {"loss", LabControl::loss}, {"faults", LabControl::faults}};
     LabPage::LessonView view;
-    // The accuracy always has its chart, so the second one can show what the lesson's formula is about.
-    const auto hasCourse = [](const std::string& name) {
-        return !name.starts_with("accuracy") && name != "time_to_target";
-    };
-    const std::vector<LessonStep>& steps = m_session.lesson().steps;
-    const auto other = std::ranges::find_if(steps, hasCourse, &LessonStep::observed);
-    view.observed = hasCourse(m_session.step().observed) ? m_session.step().observed
-                    : other != steps.end()               ? other->observed
-                                                         : "steps_done";
+    view.observed = m_session.step().charted.empty() ? m_session.step().observed : m_session.step().charted;
     for (const std::string& name : m_session.step().controls) {
         if (name == "links") {
             view.areLinksEditable = true;
@@ -246,6 +289,9 @@ QString LessonStrip::verdict() const
     }
     if (step.hasAnswer() && progress.hasAddedFaults) {
         return tr("You added faults, so the explanation may not apply. Start the run again.");
+    }
+    if (step.hasAnswer() && progress.hasEditedRule) {
+        return tr("You changed the rule, so the explanation may not apply. Click the step’s number to restore it.");
     }
     const QString value = withLocalPercentSigns(QString::fromStdString(formatLessonValue(step.observed, *measured)));
     if (!step.hasAnswer()) {

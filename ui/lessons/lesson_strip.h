@@ -32,6 +32,7 @@ private:
     void showNotes(const QString& title, const QStringList& paragraphs);
     void refresh();
     void refreshTexts();
+    void refreshFormula();
     void refreshAnswers();
     void refreshButtons();
     void narrowLab();
@@ -48,6 +49,8 @@ private:
     QLabel* m_verdict;
     QPushButton* m_setup;
     QPushButton* m_modelAnswer;
+    QButtonGroup* m_steps;
+    QWidget* m_formula;  ///< Belongs to the Lab, which shows it below its charts.
     QPushButton* m_back;
     QPushButton* m_next;
 };

@@ -3,6 +3,7 @@
 
 #include "engine/run/scenario/provenance.h"
 #include "ui/report/figures.h"
+#include "ui/report/formula.h"
 #include "ui/report/pagination.h"
 #include "ui/report/pdf_updates.h"
 #include "ui/report/study_layout.h"
@@ -188,10 +189,12 @@ private:
         case rep::Paragraph::Kind::warning:
         case rep::Paragraph::Kind::alert:
             return addFramed(text, {.size = 9.5}, QStringLiteral("slow"));
-        case rep::Paragraph::Kind::command:
-            return addFramed(text, {.size = 8.0, .isMonospace = true}, QStringLiteral("border"));
+        case rep::Paragraph::Kind::code:
+            return addFramed(text, {.size = 8.0, .leading = 1.35, .isMonospace = true}, QStringLiteral("border"));
         case rep::Paragraph::Kind::ruled:
             return addRuled(text);
+        case rep::Paragraph::Kind::formula:
+            return addFormula(text);
         case rep::Paragraph::Kind::plain:
             break;
         }
@@ -217,6 +220,15 @@ private:
                  canvas.drawText(rect.bottomLeft() - QPointF(0.0, 4.0), text, {8.0, QStringLiteral("muted")});
                  canvas.drawPolyline({rect.bottomLeft(), rect.bottomRight()}, {QStringLiteral("border"), 0.5});
              }});
+    }
+
+    void addFormula(const QString& text)
+    {
+        m_items.push_back({.height = 32.0, .gap = 6.0, .draw = [text](const QRectF& rect, Canvas& canvas) {
+                               const QRectF place(kUnitsPerPoint * rect.topLeft(), kUnitsPerPoint * rect.size());
+                               canvas.painter().setPen(reportColor(QStringLiteral("ink")));
+                               drawFormula(canvas.painter(), place, text, 10.0 * kUnitsPerPoint);
+                           }});
     }
 
     /// Adds text on a shaded background with a colored bar on its left.

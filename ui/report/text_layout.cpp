@@ -36,7 +36,7 @@ TextLayout::TextLayout(const QString& text, double width, const Style& style)
         bold.format.setFont(reportFont(style.size * kUnitsPerPoint, true));
         formats << bold;
     }
-    if (const int small = int(text.indexOf(QLatin1Char('\n'))); small >= 0) {
+    if (const int small = int(text.indexOf(QLatin1Char('\n'))); small >= 0 && !style.isMonospace) {
         QTextLayout::FormatRange rest{small, int(text.size()) - small, {}};
         rest.format.setFont(reportFont(kSecondaryTextScale * style.size * kUnitsPerPoint));
         rest.format.setForeground(reportColor(QStringLiteral("muted")));

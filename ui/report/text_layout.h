@@ -21,7 +21,7 @@ public:
         Qt::Alignment alignment = Qt::AlignLeft;
         int boldPrefixLength = 0;  ///< Number of leading characters that are bold regardless of isBold.
         bool isBalanced = false;   ///< Makes the lines about equally long, for headings.
-        bool isMonospace = false;  ///< For shell commands.
+        bool isMonospace = false;  ///< For shell commands and rules.
     };
     TextLayout(const QString& text, double width, const Style& style);
 

@@ -24,7 +24,6 @@ using scenario::pathTo;
 
 constexpr const char* kStepsFile = "lesson.json";
 constexpr const char* kExperimentFile = "scenario.json";
-constexpr std::size_t kMaxLessonSteps = 10;
 constexpr std::size_t kMaxAnswers = 4;
 constexpr std::size_t kMaxReadingLinks = 4;
 constexpr double kMaxMetricValue = 1e6;
@@ -112,6 +111,26 @@ Result<ScenarioDocument> scenarioWithChanges(const ScenarioDocument& experiment,
     return isUsed ? read : errorInFile(path, isUsed.error());
 }
 
+/// Returns \p experiment with the rule whose file in the lesson's \p folder is named by \p name.
+Result<ScenarioDocument> scenarioWithRule(const ScenarioDocument& experiment, const Json& name, const fs::path& folder,
+                                          const std::string& path)
+{
+    const Result<std::string> file = scenario::readText(name, path, 1, 80);
+    GOSSIP_TRY(file);
+    std::error_code missing;
+    const std::optional<std::string> script =
+        fs::path(*file).filename() == *file && fs::is_regular_file(folder / *file, missing)
+            ? platform::readFile((folder / *file).string(), scenario::kMaxDocumentBytes)
+            : std::nullopt;
+    if (!script) {
+        return error(GOSSIP_TEXT("%1: the lesson's folder has no readable file %2"), {path, *file});
+    }
+    const Result<ScenarioDocument> read =
+        experiment.with({"protocol.id=" + Json(kRuleId).dump(),
+                         "protocol.script=" + Json(*script).dump(-1, ' ', false, Json::error_handler_t::replace)});
+    return read ? read : errorInFile(path, read.error());
+}
+
 Result<void> readStepKey(const std::string& key, const Json& value, const std::string& path, LessonStep& step)
 {
     const auto assign = [](const auto& read, auto& target) -> Result<void> {
@@ -134,13 +153,20 @@ Result<void> readStepKey(const std::string& key, const Json& value, const std::s
     if (key == "observe") {
         return assign(scenario::readText(value, path, 1, 40), step.observed);
     }
+    if (key == "chart") {
+        return assign(scenario::readText(value, path, 1, 40), step.charted);
+    }
     if (key == "limits") {
         return assign(readAscendingValues(value, path, kMaxAnswers - 1), step.limits);
     }
     if (key == "typical") {
         return assign(readTypicalResult(value, path), step.typical);
     }
-    return scenario::unknownKey(path, key, {"id", "do", "controls", "observe", "limits", "typical", "race"});
+    if (key == "rule" || key == "solution") {
+        return {};  // readStep() reads them, because they come before and after "do".
+    }
+    return scenario::unknownKey(
+        path, key, {"id", "do", "controls", "observe", "chart", "limits", "typical", "race", "rule", "solution"});
 }
 
 /// Checks that the step's experiment is reproducible on every PC and provides the metric that the step observes.
@@ -155,19 +181,34 @@ Result<void> checkStep(const LessonStep& step, const std::string& path)
                      {path});
     }
     const NameList& metricNames = step.scenario().workload == Workload::training ? kTrainingMetrics : kDatalessMetrics;
-    if (!step.observed.empty() && !isOneOf(metricNames, step.observed)) {
-        return scenario::notAllowed(pathTo(path, "observe"), Json(step.observed), metricNames);
+    for (const auto& [key, metric] : {std::pair("observe", step.observed), std::pair("chart", step.charted)}) {
+        if (!metric.empty() && !isOneOf(metricNames, metric)) {
+            return scenario::notAllowed(pathTo(path, key), Json(metric), metricNames);
+        }
     }
     return {};
 }
 
-Result<LessonStep> readStep(const Json& json, const std::string& path, const ScenarioDocument& common)
+Result<LessonStep> readStep(const Json& json, const std::string& path, const ScenarioDocument& common,
+                            const fs::path& folder)
 {
     GOSSIP_TRY(scenario::requireObject(json, path));
     LessonStep step;
-    step.document = common;
+    const Result<ScenarioDocument> start =
+        json.contains("rule") ? scenarioWithRule(common, json["rule"], folder, pathTo(path, "rule")) : common;
+    GOSSIP_TRY(start);
+    step.document = *start;
     for (const auto& [key, value] : json.items()) {
         GOSSIP_TRY(readStepKey(key, value, pathTo(path, key), step));
+    }
+    if (json.contains("solution")) {
+        if (!json.contains("rule")) {
+            return error(GOSSIP_TEXT("%1: this key is required"), {pathTo(path, "rule")});
+        }
+        const Result<ScenarioDocument> solved =
+            scenarioWithRule(step.document, json["solution"], folder, pathTo(path, "solution"));
+        GOSSIP_TRY(solved);
+        step.solution = solved->scenario().protocol.script;
     }
     GOSSIP_TRY(checkStep(step, path));
     return step;
@@ -257,7 +298,7 @@ Result<Lesson> readLessonStructure(const fs::path& folder)
     };
     const auto steps = readLessonList<LessonStep>(
         *text, *json, "steps", kMaxLessonSteps, [&](const Json& entry, const std::string& path) {
-            Result<LessonStep> step = readStep(entry, path, *common);
+            Result<LessonStep> step = readStep(entry, path, *common, folder);
             if (step && isOneOf(ids, step->id)) {
                 step = scenario::listedTwice(pathTo(path, "id"), Json(step->id));
             } else if (step && !step->rival.empty() && !isOneOf(idsByData[dataOf(*step)], step->rival)) {
@@ -303,6 +344,11 @@ Result<void> checkLimits(const LessonStep& step, std::size_t index, bool isOpenQ
     const std::string path = pathTo(pathTo(std::string(kStepsFile) + ": steps", index), "limits");
     if (isOpenQuestion && !step.limits.empty()) {
         return error(GOSSIP_TEXT("%1: a step without an explanation is an open question and has no limits"), {path});
+    }
+    if (!isOpenQuestion && !step.solution.empty()) {
+        return error(
+            GOSSIP_TEXT("%1: a step with a solution is an exercise, and has an answer instead of an explanation"),
+            {pathTo(std::string(kStepsFile) + ": steps", index)});
     }
     if (!isOpenQuestion && !step.observed.empty() && step.limits.empty() && !isOneOf(kAccuracyMetrics, step.observed)) {
         return error(GOSSIP_TEXT("%1: only accuracies can be predicted as a number; add limits between the answers, "
@@ -359,6 +405,7 @@ Result<void> addLessonTexts(Lesson& lesson, const std::string& language, const l
         step.document = std::move(*described);
         step.name[language] = stepContent.name;
         step.question[language] = stepContent.question;
+        step.formula[language] = stepContent.formula;
         step.modelAnswer[language] = stepContent.modelAnswer;
         step.answers.resize(answers);
         for (std::size_t k = 0; k < answers; ++k) {

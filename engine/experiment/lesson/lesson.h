@@ -25,6 +25,7 @@ using LessonText = std::map<std::string, std::string>;  ///< Keyed by language (
 using LessonMetrics = std::map<std::string, double>;
 
 inline constexpr int kTypicalSeeds = 20;
+inline constexpr std::size_t kMaxLessonSteps = 10;
 
 /// What a step's metric comes to with the seeds 1 to kTypicalSeeds.
 struct TypicalResult {
@@ -42,6 +43,7 @@ struct LessonStep {
     /// What the student may change: "exchange_rate", "loss", "faults" or "links".
     std::vector<std::string> controls;
     std::string observed;  ///< The metric to measure (see lessonMetrics()). May be empty.
+    std::string charted;   ///< The metric whose course the Lab shows below the accuracy. If empty, it is `observed`.
     /// The increasing boundaries between the multiple-choice answers, in the metric's unit. If empty, an accuracy is
     /// guessed as a percentage instead. An open question has none, because nothing is guessed.
     std::vector<double> limits;
@@ -50,11 +52,15 @@ struct LessonStep {
     /// Has placeholders for fillPlaceholders(). Empty for an open question, which can be tried repeatedly.
     LessonText explanation;
     LessonText modelAnswer;                ///< For an open question. The texts may be empty.
-    std::optional<TypicalResult> typical;  ///< As measured by the lesson's author.
+    LessonText formula;                    ///< If not empty, it stands in for the lesson's during this step.
+    std::string solution;                  ///< Makes an open question an exercise: the text of a rule that solves it.
+    std::optional<TypicalResult> typical;  ///< As measured by the lesson's author. In an exercise, of its solution.
 
     [[nodiscard]] const Scenario& scenario() const { return document.scenario(); }
     /// Returns true if the experiment is the same for every student and its outcome is guessed.
     [[nodiscard]] bool hasAnswer() const { return !observed.empty() && !explanation.empty(); }
+    /// Returns true if the answer key runs this step: it has an answer, or it is an exercise with a measured solution.
+    [[nodiscard]] bool isInAnswerKey() const { return hasAnswer() || (!observed.empty() && !solution.empty()); }
 };
 
 /// A link to further reading.
@@ -70,7 +76,7 @@ struct Lesson {
     LessonText summary;
     LessonText concepts;  ///< The terms that the lesson teaches. This and the next three texts may be empty.
     LessonText setup;
-    LessonText formula;   ///< One line of plain Unicode text.
+    LessonText formula;   ///< One line, as ui::drawFormula() reads it.
     LessonText notation;  ///< Explains the formula and its symbols.
     std::vector<LessonStep> steps;
     std::vector<FurtherReading> reading;
@@ -109,13 +115,18 @@ std::string fillPlaceholders(const std::string& text,
 
 /// Replaces the placeholders with measured values.
 /// \param own  The metrics of the step's run.
-/// \param observed  The values observed in earlier steps, keyed by step id.
+/// \param observed  The values observed in earlier steps, keyed by step id. A step that was skipped is quoted with its
+///                  typical median.
 std::string fillPlaceholders(const std::string& text, const Lesson& lesson, const LessonMetrics& own,
                              const LessonMetrics& observed);
 
-/// Maps the id of each step that has an answer to its metrics: first for the step's own seed, then for the following
-/// seeds.
-using LessonAnswers = std::map<std::string, std::vector<LessonMetrics>>;
+/// The measured results of one step.
+struct StepAnswers {
+    std::vector<LessonMetrics> seeds;  ///< First for the step's own seed, then for the following seeds.
+    /// For the step's own seed: lessonCourse() and the workers' mean accuracy, by metric and time [s].
+    std::map<std::string, std::map<double, double>> courses;
+};
+using LessonAnswers = std::map<std::string, StepAnswers>;  ///< Keyed by step id.
 
 /// Options for computeLessonAnswers().
 struct AnswerOptions {
@@ -126,11 +137,11 @@ struct AnswerOptions {
     std::stop_token stop = {};                        ///< Cancels the computation, which then returns an error.
 };
 
-/// Runs every step that has an answer, without intervention and as fast as possible, and blocks until all are done.
+/// Runs every step of the answer key, without intervention and as fast as possible, and blocks until all are done.
 /// Each result includes the metric that its step observes.
 Result<LessonAnswers> computeLessonAnswers(const Lesson& lesson, const AnswerOptions& options);
 
-/// Runs every step that has an answer with the seeds 1 to kTypicalSeeds, whatever `options.seeds` says.
+/// Runs every step of the answer key with the seeds 1 to kTypicalSeeds, whatever `options.seeds` says.
 /// \return The results by step id.
 Result<std::map<std::string, TypicalResult>> computeTypicalResults(Lesson lesson, AnswerOptions options);
 

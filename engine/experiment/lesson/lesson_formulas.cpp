@@ -73,7 +73,10 @@ std::function<LessonMetrics(double)> lessonFormulas(const Scenario& scenario)
             values[lesson::kStepsDone] = *steps * stepS / scenario.stop.seconds;
         }
         // These are the formulas of lessons 3 and 4. The second neglects headers, which only a model can afford.
-        const bool pushes = findProtocol(scenario.protocol.id)->mixing == MixingModel::pushes;
+        // Neither holds for a rule or for an adaptive p.
+        const std::map<std::string, double>& own = scenario.protocol.parameters;
+        const bool pushes = findProtocol(scenario.protocol.id)->mixing == MixingModel::pushes &&
+                            scenario.protocol.id != kRuleId && (!own.contains("adapt") || own.at("adapt") == 0.0);
         if (pushes && scenario.workload != Workload::training) {
             values[lesson::kMeanError] = 0.0;
         } else if (pushes) {

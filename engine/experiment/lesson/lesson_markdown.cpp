@@ -21,7 +21,7 @@ constexpr int kMaxQuestionColumns = 200;
 constexpr int kMaxAnswersColumns = 105;  // For all answers of a question together.
 constexpr int kMaxExplanationColumns = 230;
 constexpr int kMaxConceptsColumns = 120;
-constexpr int kMaxFormulaColumns = 110;
+constexpr int kMaxFormulaColumns = 200;
 constexpr int kMaxPrintedColumns = 800;  // For the texts that are meant for the sheets.
 
 int displayColumns(const std::string& text)
@@ -100,6 +100,7 @@ public:
             for (const std::string& answer : step.answers) {
                 texts.emplace_back(step.line, &answer, kMaxAnswersColumns / int(step.answers.size()), "- " + answer);
             }
+            addOptional(step.line, step.formula, kMaxFormulaColumns, "### formula");
             addOptional(step.line, step.explanation, kMaxExplanationColumns, "### explain");
             addOptional(step.line, step.modelAnswer, kMaxPrintedColumns, "### answer");
         }
@@ -137,8 +138,8 @@ private:
             m_paragraph = &m_content.concepts;
         } else if (line == "### setup" && isInIntroduction) {
             m_paragraph = &m_content.setup;
-        } else if (line == "### formula" && isInIntroduction) {
-            m_paragraph = &m_content.formula;
+        } else if (line == "### formula" && !m_content.title.empty()) {
+            m_paragraph = isInIntroduction ? &m_content.formula : &m_content.steps.back().formula;
         } else if (line == "### notation" && isInIntroduction) {
             m_paragraph = &m_content.notation;
         } else if (line == "### ask" && !m_content.steps.empty()) {
@@ -151,7 +152,7 @@ private:
         } else {
             return errorAtLine(
                 GOSSIP_TEXT("%1, line %2: unexpected heading; the title (#) may be followed by ### concepts, setup, "
-                            "formula and notation, and each step (##) by ### ask, explain and answer"));
+                            "formula and notation, and each step (##) by ### formula, ask, explain and answer"));
         }
         return {};
     }

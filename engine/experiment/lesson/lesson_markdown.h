@@ -20,6 +20,7 @@ struct StepContent {
     std::string explanation;
     std::string modelAnswer;
     std::string name = {};
+    std::string formula = {};
 };
 
 /// The texts of a lesson in one language.

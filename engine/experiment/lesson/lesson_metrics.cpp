@@ -58,11 +58,25 @@ void addIfMeasured(LessonMetrics& values, const char* name, MaybeNumber value)
     }
 }
 
-Result<LessonMetrics> runLessonStep(const LessonStep& step, int seedOffset, DatasetPtr data,
-                                    const std::stop_token& stop)
+void addCourses(const Scenario& scenario, const std::vector<Record>& records, double modelBytes, StepAnswers& answers)
+{
+    for (const Record& record : records) {
+        LessonMetrics values = lessonCourse(scenario, records.front().metrics, record, modelBytes);
+        addIfMeasured(values, lesson::kAccuracyMean, scoreOf(record.metrics, scenario.evaluation.metric));
+        for (const auto& [metric, value] : values) {
+            answers.courses[metric][record.metrics.timeS] = value;
+        }
+    }
+}
+
+/// Runs \p step with the next seed that \p answers lacks, and adds the result.
+Result<void> runLessonStep(const LessonStep& step, DatasetPtr data, const std::stop_token& stop, StepAnswers& answers)
 {
     Scenario scenario = step.scenario();
-    scenario.seed += std::uint64_t(seedOffset);
+    scenario.seed += answers.seeds.size();
+    if (!step.solution.empty()) {
+        scenario.protocol.script = step.solution;
+    }
     Result<std::unique_ptr<Run>> run = Run::start(scenario, std::move(data), {});
     GOSSIP_TRY(run);
     const std::stop_callback onStop(stop, [&run] { (*run)->requestStop(); });
@@ -77,7 +91,11 @@ Result<LessonMetrics> runLessonStep(const LessonStep& step, int seedOffset, Data
         return error(GOSSIP_TEXT("Step \"%1\" observes %2, but its run produced no such value."),
                      {step.id, step.observed});
     }
-    return values;
+    if (answers.seeds.empty()) {
+        addCourses(scenario, update.delta.records, 4.0 * double(summary.modelParameters), answers);
+    }
+    answers.seeds.push_back(std::move(values));
+    return {};
 }
 
 }  // namespace
@@ -158,6 +176,9 @@ std::string fillPlaceholders(const std::string& text, const Lesson& lesson, cons
             if (step.id == placeholder && observed.contains(placeholder)) {
                 return formatLessonValue(step.observed, observed.at(placeholder));
             }
+            if (step.id == placeholder && step.typical) {
+                return formatLessonValue(step.observed, step.typical->median);
+            }
         }
         return "–";
     });
@@ -165,21 +186,18 @@ std::string fillPlaceholders(const std::string& text, const Lesson& lesson, cons
 
 Result<LessonAnswers> computeLessonAnswers(const Lesson& lesson, const AnswerOptions& options)
 {
-    const auto runs =
-        options.seeds * std::count_if(lesson.steps.begin(), lesson.steps.end(), std::mem_fn(&LessonStep::hasAnswer));
+    const auto runs = options.seeds * std::ranges::count_if(lesson.steps, &LessonStep::isInAnswerKey);
     int done = 0;
     LessonAnswers answers;
     for (const LessonStep& step : lesson.steps) {
-        if (!step.hasAnswer()) {
+        if (!step.isInAnswerKey()) {
             continue;
         }
         const Result<DatasetPtr> data =
             step.scenario().workload == Workload::training ? options.load(step.scenario()) : DatasetPtr();
-        for (int seedOffset = 0; seedOffset < options.seeds; ++seedOffset) {
-            const Result<LessonMetrics> values =
-                data ? runLessonStep(step, seedOffset, *data, options.stop) : data.error();
-            GOSSIP_TRY(values);
-            answers[step.id].push_back(*values);
+        GOSSIP_TRY(data);
+        for (int seed = 0; seed < options.seeds; ++seed) {
+            GOSSIP_TRY(runLessonStep(step, *data, options.stop, answers[step.id]));
             if (options.progress) {
                 options.progress(++done / double(runs));
             }
@@ -198,11 +216,11 @@ Result<std::map<std::string, TypicalResult>> computeTypicalResults(Lesson lesson
     GOSSIP_TRY(answers);
     std::map<std::string, TypicalResult> results;
     for (const LessonStep& step : lesson.steps) {
-        if (!step.hasAnswer()) {
+        if (!step.isInAnswerKey()) {
             continue;
         }
         std::vector<double> values;
-        for (const LessonMetrics& metrics : answers->at(step.id)) {
+        for (const LessonMetrics& metrics : answers->at(step.id).seeds) {
             values.push_back(metrics.at(step.observed));
         }
         std::sort(values.begin(), values.end());

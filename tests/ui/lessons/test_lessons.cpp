@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/experiment/lesson/lesson_catalog.h"
+#include "engine/report/worksheet.h"
 #include "engine/run/scenario/parser.h"
 #include "tests/support/programs.h"
 #include "tests/ui/support/user.h"
@@ -15,10 +16,13 @@
 #include "ui/lessons/lesson_session.h"
 #include "ui/lessons/lesson_strip.h"
 #include "ui/lessons/lessons_page.h"
+#include "ui/report/formula.h"
 
+#include <QBitmap>
 #include <QDir>
 #include <QFileDialog>
 #include <QLineEdit>
+#include <QPainter>
 #include <QPushButton>
 #include <QSettings>
 #include <QSignalSpy>
@@ -156,6 +160,10 @@ private Q_SLOTS:
     void everyStepFitsTheStrip();
     void singleStepsShowTheirArithmetic();
     void aStepCanRaceAnEarlierOne();
+    void aLecturerJumpsToAnyStep();
+    void anExerciseKeepsTheStudentsRule();
+    void onlyTheAnswerKeyHasCurvesAndSolutions();
+    void formulasHaveFractionsAndScripts();
 
 private:
     QTemporaryDir m_folder;
@@ -197,7 +205,6 @@ void TestLessons::aStudentGoesThroughALesson()
     LessonRig rig;
     rig.begin("graphs");
     QVERIFY(!rig.isEnabled("Start"));
-    QVERIFY(!rig.isEnabled("Next"));
     QVERIFY(!user::findIn<QSlider>(*rig.page, "Latency"));
     rig.click("Less");
     QVERIFY(rig.runToEnd());
@@ -289,11 +296,13 @@ void TestLessons::everyStepStaysOnTheChart()
     const QStringList charts = {
         "Consensus distance left [%]",    "Consensus distance left [%]",     "Parameter divergence",
         "Error of the workers’ mean [%]", "Share of all possible steps [%]", "Consensus distance left [%]"};
+    std::vector<report::ColorRole> colors;
     for (int step = 0; step < 6; ++step) {
         rig.session.goToStep(std::size_t(step));
         rig.session.setGuess(0);
         QVERIFY(rig.runToEnd());
         QVERIFY(!rig.chart(charts[step]).lines.empty());
+        colors.push_back(rig.lab.selected()->color);
     }
     QVERIFY(rig.runToEnd());  // Another attempt replaces the first.
 
@@ -301,6 +310,7 @@ void TestLessons::everyStepStaysOnTheChart()
     QCOMPARE(rig.labelsOf("Share of all possible steps [%]"),
              QStringList({"ring", "star", "complete", "weights", "steps", "try"}));
     const std::vector<report::Line> lines = rig.chart("Share of all possible steps [%]").lines;
+    QVERIFY(std::ranges::equal(lines, colors, {}, &report::Line::colorRole));
     const auto styleOf = [](const report::Line& line) { return penOf(strokeOf(line), 1.0, false); };
     for (const report::Line& line : lines) {
         QVERIFY(std::ranges::count(lines, styleOf(line), styleOf) == 1);
@@ -357,7 +367,6 @@ void TestLessons::aStoppedRunGivesNoAnswer()
     rig.click("Stop");
     QTRY_VERIFY_WITH_TIMEOUT(rig.shows("gives no answer"), user::kPatienceMs);
     QVERIFY(rig.shows("How much remains?"));
-    QVERIFY(!rig.isEnabled("Next"));
 }
 
 void TestLessons::anAccuracyIsGuessedWithASlider()
@@ -487,6 +496,76 @@ void TestLessons::aStepCanRaceAnEarlierOne()
     rig.click("Start");
     QTRY_COMPARE_WITH_TIMEOUT(rig.labelsOf("Share of all possible steps [%]"),
                               QStringList({"Ring all-reduce", "Local SGD", "formula"}), user::kPatienceMs);
+}
+
+void TestLessons::aLecturerJumpsToAnyStep()
+{
+    LessonRig rig;
+    rig.begin("graphs");
+    rig.click("Step 5");
+    QVERIFY(rig.shows("Step 5 of 6") && !user::findIn<QPushButton>(*rig.page, "Step 7"));
+    QVERIFY(QTest::qWaitForWindowActive(rig.page.get()));
+    QTest::keyClick(rig.page.get(), Qt::Key_2, Qt::AltModifier);
+    QTRY_VERIFY(rig.shows("Step 2 of 6"));
+    rig.click("Less");
+    QVERIFY(rig.runToEnd());
+    QVERIFY(rig.shows("Compare with 20 % on the ring"));  // The skipped step is quoted with its median.
+}
+
+void TestLessons::anExerciseKeepsTheStudentsRule()
+{
+    LessonRig rig;
+    rig.begin("08-rule");
+    for (const std::size_t step : {0, 2}) {
+        rig.session.goToStep(step);
+        QCOMPARE(rig.lab.setField("protocol.script", "\"mine = 1\""), QString());
+        rig.session.goToStep(1);
+        rig.session.goToStep(step);
+        QCOMPARE(rig.lab.settings().protocol.script == "mine = 1", !rig.session.step().hasAnswer());
+    }
+}
+
+void TestLessons::onlyTheAnswerKeyHasCurvesAndSolutions()
+{
+    Lesson lesson = *findLesson("08-rule");
+    lesson.steps = {lesson.steps.back()};
+    const LessonStep& step = lesson.steps.front();
+    const StepAnswers answers{{{{step.observed, 0.9}}}, {{step.observed, {{0.0, 0.5}, {20.0, 0.9}}}}};
+    for (const bool isKey : {false, true}) {
+        std::string text;
+        std::vector<std::size_t> curves;
+        for (const report::Block& block :
+             (isKey ? report::answerSheetOf(lesson, {{step.id, answers}}, "en") : report::worksheetOf(lesson, "en"))
+                 .blocks) {
+            if (const auto* paragraph = std::get_if<report::Paragraph>(&block)) {
+                text += paragraph->sentences.front().str() + "\n";
+            } else if (const auto* row = std::get_if<report::FigureRow>(&block)) {
+                curves.push_back(std::get<report::LineFigure>(row->figures.front()).lines.size());
+            }
+        }
+        QCOMPARE(curves, std::vector<std::size_t>{isKey ? 1U : 0U});
+        QCOMPARE(text.find(step.solution) != std::string::npos, isKey);
+        QCOMPARE(text.find(step.scenario().protocol.script) != std::string::npos, !isKey);
+        QVERIFY(text.find("run 08-rule/attack --rule") != std::string::npos);
+    }
+}
+
+void TestLessons::formulasHaveFractionsAndScripts()
+{
+    const auto inkOf = [](const QString& formula) {
+        QImage image(400, 100, QImage::Format_ARGB32);
+        image.fill(Qt::transparent);
+        QPainter painter(&image);
+        drawFormula(painter, image.rect(), formula, 20.0);
+        return QRegion(QBitmap::fromImage(image.createAlphaMask())).boundingRect().size();
+    };
+    const QSize plain = inkOf("888");
+    QVERIFY(inkOf("\\frac{888}{888}").height() > 2 * plain.height());
+    QVERIFY(inkOf("\\frac{888}{888}").width() < 1.5 * plain.width());
+    QVERIFY(inkOf("8^{88}").height() > plain.height() && inkOf("8^{88}").width() < plain.width());
+    for (const char* unfinished : {"\\frac", "{", "_", "\\bar"}) {
+        QVERIFY(inkOf("888" + QString(unfinished).repeated(40)).width() > 0);
+    }
 }
 
 QTEST_MAIN(TestLessons)

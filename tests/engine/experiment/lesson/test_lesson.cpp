@@ -81,7 +81,7 @@ void TestLesson::init()
 void TestLesson::everyShippedLessonIsSound()
 {
     const QStringList names = QDir(shipped({})).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
-    QCOMPARE(names.size(), 6);
+    QCOMPARE(names.size(), 8);
     for (const QString& name : names) {
         const Result<Lesson> lesson = readLesson(shipped(name).toStdString());
         QVERIFY2(lesson,
@@ -95,7 +95,7 @@ void TestLesson::everyShippedLessonIsSound()
             for (const LessonStep& step : lesson->steps) {
                 QVERIFY2(step.hasAnswer() ? step.typical.has_value() : !step.modelAnswer.at(language).empty(),
                          step.id.c_str());
-                QVERIFY2(step.controls.empty() == step.hasAnswer(), step.id.c_str());
+                QVERIFY2(step.controls.empty() == step.isInAnswerKey(), step.id.c_str());
             }
         }
         QVERIFY(lesson->steps.size() >= 3);
@@ -149,6 +149,11 @@ void TestLesson::errorsAreReportedWithTheirLocation_data()
         "steps[0]: the scenario must be reproducible and end by itself");
     row("a step twice", "lesson.json", "\"twice\"", "\"pairs\"", "line 5: steps[1].id");
     row("no step", "lesson.json", "{\"id\": \"twice\"", "7\n, {\"id\": \"twice\"", "line 5: steps[1]");
+    row("a rule elsewhere", "lesson.json", "\"pairs\"", R"("pairs", "rule": "./en.md")",
+        "steps[0].rule: the lesson's folder has no readable file ./en.md");
+    row("a rule that is not Lua", "lesson.json", "\"pairs\"", R"("pairs", "rule": "en.md")", "line 4: steps[0].rule: ");
+    row("a solution without a start", "lesson.json", "\"try\"", R"("try", "solution": "a.lua")",
+        "steps[3].rule: this key is required");
     row("no web page", "lesson.json", "https://", "file://", "reading[0].address");
     row("other steps", "en.md", "## twice", "## double",
         "en.md: step 2 is \"double\" here and \"twice\" in lesson.json");
@@ -215,6 +220,8 @@ void TestLesson::valuesHaveTheirUnit()
     QCOMPARE(fillPlaceholders("{first}, {accuracy}, {mean_error}", lesson, {{"accuracy", 0.871}, {"mean_error", 3e-4}},
                               {{"first", 8.5}}),
              std::string("8.5 s, 87 %, 0.03 %"));
+    lesson.steps[0].typical = TypicalResult{1.0, 2.0, 3.0};  // It stands in for a step that was skipped.
+    QCOMPARE(fillPlaceholders("{first}", lesson, {}, {}), std::string("2.0 s"));
 }
 
 void TestLesson::theMeanErrorIsRelativeToTheTrueMean()

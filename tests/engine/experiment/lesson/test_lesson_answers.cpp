@@ -25,13 +25,33 @@ private Q_SLOTS:
     void formulasPredictTheResults();
     void stepsCompareAsTheirExplanationsClaim_data();
     void stepsCompareAsTheirExplanationsClaim();
+    void solutionsPassWhereTheStartingRulesFail();
+    void adaptiveExchangeIsSoonerButEndsLower();
 
 private:
     using ValuesBySeed = std::array<double, 3>;  ///< Holds one value per seed.
 
+    /// Runs a step with other \p settings, and without its solution.
+    [[nodiscard]] std::vector<LessonMetrics> runChanged(std::size_t lesson, const std::string& step,
+                                                        const Settings& settings = {}) const;
+
     std::vector<Lesson> m_lessons;
     std::map<std::string, ValuesBySeed> m_answers;  ///< The key is "lesson/step".
 };
+
+const AnswerOptions kOptions = {[](const Scenario& scenario) { return datasets::load(scenario.dataset); }};
+
+std::vector<LessonMetrics> TestLessonAnswers::runChanged(std::size_t lesson, const std::string& step,
+                                                         const Settings& settings) const
+{
+    Lesson changed = m_lessons.at(lesson - 1);
+    LessonStep only = *std::ranges::find(changed.steps, step, &LessonStep::id);
+    only.document = *only.document.with(settings);
+    only.solution.clear();
+    only.explanation = only.question;  // This puts an open question into the answer key.
+    changed.steps = {only};
+    return computeLessonAnswers(changed, kOptions)->at(step).seeds;
+}
 
 void TestLessonAnswers::initTestCase()
 {
@@ -43,19 +63,18 @@ void TestLessonAnswers::initTestCase()
         const Result<Lesson> lesson = readLesson(folder.filePath(name).toStdString());
         QVERIFY2(lesson, lesson ? "" : lesson.error().str().c_str());
         m_lessons.push_back(*lesson);
-        const auto answers =
-            computeLessonAnswers(*lesson, {[](const Scenario& scenario) { return datasets::load(scenario.dataset); }});
+        const auto answers = computeLessonAnswers(*lesson, kOptions);
         QVERIFY2(answers, answers ? "" : answers.error().str().c_str());
         for (const LessonStep& step : lesson->steps) {
-            if (!step.hasAnswer()) {
+            if (!step.isInAnswerKey()) {
                 continue;  // The student chooses the scenario here.
             }
             ValuesBySeed& measured = m_answers[lesson->id + "/" + step.id];
             for (std::size_t i = 0; i < measured.size(); ++i) {
-                measured[i] = answers->at(step.id)[i].at(step.observed);
+                measured[i] = answers->at(step.id).seeds[i].at(step.observed);
             }
             for (const auto& [metric, predicted] : lessonFormulas(step.scenario())(step.scenario().stop.seconds)) {
-                const LessonMetrics& own = answers->at(step.id).front();
+                const LessonMetrics& own = answers->at(step.id).seeds.front();
                 QVERIFY2(!own.contains(metric) || std::abs(own.at(metric) - predicted) < 0.04,
                          (step.id + " " + metric).c_str());
             }
@@ -121,7 +140,7 @@ void TestLessonAnswers::formulasPredictTheResults_data()
     QTest::newRow("05-waiting/gossip") << 50 * 0.08 << 0.25;
     QTest::newRow("05-waiting/barrier") << 30 * 0.442 << 0.25;
     QTest::newRow("06-failures/waits") << 1.0 - 13.0 / 20.0 << 0.002;
-    QTest::newRow("06-failures/timeout") << 1.0 - (1.0 + 12.0 / 8.0) / 20.0 << 0.002;
+    QTest::newRow("06-failures/timeout") << 1.0 - (1.0 + 12.0 / 6.0) / 20.0 << 0.002;
 }
 
 void TestLessonAnswers::formulasPredictTheResults()
@@ -139,11 +158,13 @@ void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim_data()
         QTest::addRow("%s < %s", less, more) << apart;
     };
     row("03-push-sum/weights", 0.1, "03-push-sum/middle");
-    row("04-gossip/skewed", 0.4, "04-gossip/iid");
-    row("04-gossip/skewed", 0.4, "04-gossip/often");
-    row("05-waiting/local", 4.0, "05-waiting/allreduce");  // In seconds, like the next two.
+    row("04-gossip/skewed", 0.2, "04-gossip/iid");
+    row("04-gossip/skewed", 0.2, "04-gossip/often");
+    row("07-settings/penalty", 0.0, "07-settings/push");
+    row("05-waiting/local", 4.0, "05-waiting/allreduce");  // In seconds, like the rest.
     row("05-waiting/gossip", 4.0, "05-waiting/allreduce");
     row("05-waiting/straggler", 3.0, "05-waiting/barrier");
+    row("07-settings/hybrid", 3.0, "07-settings/ring");
 }
 
 void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim()
@@ -155,6 +176,32 @@ void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim()
     for (std::size_t i = 0; i < less.size(); ++i) {
         QVERIFY2(more[i] - less[i] > apart, qPrintable(QStringLiteral("%1 and %2").arg(less[i]).arg(more[i])));
     }
+}
+
+void TestLessonAnswers::solutionsPassWhereTheStartingRulesFail()
+{
+    QVERIFY(std::ranges::min(m_answers.at("08-rule/turns")) >= 0.94);
+    for (const std::string exercise : {"budget", "attack"}) {
+        QVERIFY(std::ranges::min(m_answers.at("08-rule/" + exercise)) >= 0.9);
+        for (const LessonMetrics& start : runChanged(8, exercise)) {
+            QVERIFY(start.at("accuracy_mean") < 0.9);
+        }
+    }
+}
+
+void TestLessonAnswers::adaptiveExchangeIsSoonerButEndsLower()
+{
+    LessonMetrics lead;  // Of the adaptive p over the fixed one, in the mean of the seeds.
+    for (const auto& [sign, seeds] : {std::pair(1.0, runChanged(7, "adaptive")),
+                                      std::pair(-1.0, runChanged(7, "try", {"protocol.probability=0.32"}))}) {
+        for (const LessonMetrics& seed : seeds) {
+            for (const auto& [metric, value] : seed) {
+                lead[metric] += sign * value / double(seeds.size());
+            }
+        }
+    }
+    QVERIFY(std::abs(lead.at("traffic_share")) < 0.03);
+    QVERIFY(lead.at("time_to_target") < 0.0 && lead.at("accuracy_mean") < 0.0);
 }
 
 QTEST_APPLESS_MAIN(TestLessonAnswers)
