@@ -28,6 +28,7 @@ packages=(
     libonnx-dev libprotobuf-dev protobuf-compiler zlib1g-dev libarchive-dev libxlsxwriter-dev
     libzip-dev libpng-dev libutf8proc-dev libfmt-dev libspdlog-dev libgsl-dev libxxhash-dev
     libtiff-dev                                         # TIFF images
+    liblua5.4-dev                                       # the user's own rules
     libexpat1-dev                                       # Excel workbooks
     libcurl4-openssl-dev ca-certificates                # downloading the pretrained backbone
     libzmq3-dev cppzmq-dev libsodium-dev                # several PCs

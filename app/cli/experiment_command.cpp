@@ -60,7 +60,7 @@ private:
     static std::string resultText(const TrialResult& row, Metric metric)
     {
         if (row.outcome == RunState::failed) {
-            return "diverged";
+            return row.stoppedBy == "rule" ? row.reason.str() : "diverged";
         }
         const std::string goal =
             row.timeToTargetS ? "target reached after " + formatFixed(*row.timeToTargetS, 1) + " s, " : "";
@@ -199,8 +199,13 @@ Result<int> runExperiment(ExperimentPlan plan, const ExperimentArguments& argume
     const bool allFailed =
         !outcome.rows.empty() && std::all_of(outcome.rows.begin(), outcome.rows.end(),
                                              [](const TrialResult& row) { return row.outcome == RunState::failed; });
-    return allFailed ? printDiagnostic("Training diverged in every run; try a lower learning rate", kExitFailed)
-                     : printed;
+    if (!allFailed) {
+        return printed;
+    }
+    const TrialResult& first = outcome.rows.front();
+    return printDiagnostic(first.stoppedBy == "rule" ? "Every run failed. " + first.reason.str()
+                                                     : "Training diverged in every run; try a lower learning rate",
+                           kExitFailed);
 }
 
 Result<int> revisitExperiment(ExperimentOutcome outcome, const ExperimentArguments& arguments, const DataLoader& load,

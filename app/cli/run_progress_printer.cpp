@@ -31,7 +31,9 @@ void RunProgressPrinter::update(const RunUpdate& update)
     m_timeLeft.update(update.status, TimeLeft::Clock::now());
     updateLatestEvaluation(update.delta.records);
     for (const Event& event : update.delta.events) {
-        if (event.fault || event.kind == EventKind::diverged || isPcEvent(event)) {
+        if (event.kind == EventKind::printed) {
+            m_status.printLine(formatFixed(event.timeS, 2) + " s, worker " + event.subject + ": " + event.text);
+        } else if (event.fault || event.kind == EventKind::diverged || isPcEvent(event)) {
             printEvent(event);
         }
     }

@@ -49,6 +49,12 @@ target_compile_definitions(gossip::onnx INTERFACE ONNX_NAMESPACE=onnx ONNX_ML=1)
 # Debian's libzip-config.cmake fails unless libzip's command-line tools are installed too.
 gossip_import_library(zip zip.h zip)
 
+# Lua compiled as C++ runs destructors when a rule fails. conda-forge has only the C build, with which a rule that runs
+# out of memory may leak a little.
+find_path(lua_INCLUDE_DIR lua.hpp PATH_SUFFIXES lua5.4 REQUIRED)
+find_library(lua_LIBRARY NAMES lua5.4-c++ lua NAMES_PER_DIR REQUIRED)
+gossip_import_library(lua lua.hpp lua)
+
 gossip_import_library(xxhash xxhash.h xxhash)
 gossip_import_library(sodium sodium.h sodium)
 gossip_import_library(utf8proc utf8proc.h utf8proc)

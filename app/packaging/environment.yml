@@ -27,6 +27,7 @@ dependencies:
   - libtiff
   - libutf8proc
   - libzip
+  - lua=5.4
   - nlohmann_json
   - onednn=*=omp*   # The engine sets the number of threads through OpenMP.
   - spdlog>=1.12    # Older builds bring their own copy of fmt.

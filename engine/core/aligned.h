@@ -44,6 +44,12 @@ public:
 
     /// Returns the number of floats in a whole array.
     [[nodiscard]] std::size_t arraySize() const { return m_size; }
+    /// Returns the number of arrays that have been acquired and not returned yet.
+    [[nodiscard]] std::size_t lentCount() const
+    {
+        const Lock lock(m_mutex);
+        return m_lentCount;
+    }
 
     /// Returns a free array, allocating one if necessary. A reused array keeps its previous contents.
     [[nodiscard]] PooledArray acquire() { return acquire(m_size); }
@@ -51,6 +57,7 @@ public:
     [[nodiscard]] PooledArray acquire(std::size_t size)
     {
         const Lock lock(m_mutex);
+        ++m_lentCount;
         auto& free = size == m_size ? m_free : m_freeParts;
         if (free.empty()) {
             return PooledArray(new FlatArray(size), Deleter{this});
@@ -65,12 +72,14 @@ private:
     void recycle(std::unique_ptr<FlatArray> array)
     {
         const Lock lock(m_mutex);
+        --m_lentCount;
         auto& free = array->size() == m_size ? m_free : m_freeParts;
         free.push_back(std::move(array));
     }
 
     std::size_t m_size;
-    Mutex m_mutex;
+    mutable Mutex m_mutex;
+    std::size_t m_lentCount GOSSIP_GUARDED_BY(m_mutex) = 0;
     std::vector<std::unique_ptr<FlatArray>> m_free GOSSIP_GUARDED_BY(m_mutex);
     std::vector<std::unique_ptr<FlatArray>> m_freeParts GOSSIP_GUARDED_BY(m_mutex);
 };

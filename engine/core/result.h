@@ -64,12 +64,13 @@ struct LocalizedText {
 };
 
 /// The category of a failure that prevented a run from starting or finishing, used to suggest a remedy.
-enum class FailureKind { other, diverged, memory, diskFull, folder, data, alreadyFinished };
+enum class FailureKind { other, diverged, memory, diskFull, folder, data, alreadyFinished, rule };
 
 /// Describes an expected failure, such as invalid input or an unreadable file.
 struct Error {
     LocalizedText message;  ///< What happened and where, and what is allowed or how to fix it.
     FailureKind kind = FailureKind::other;
+    int ruleLine = 0;  ///< For FailureKind::rule: the line of the rule, from 1, or 0 if it is unknown.
 
     [[nodiscard]] std::string str() const { return message.str(); }
 };

@@ -5,6 +5,7 @@
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/protocol.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/exchange/protocols/rule/rule.h"
 #include "engine/experiment/comparison/varied_keys.h"
 #include "engine/experiment/planning.h"
 
@@ -70,10 +71,13 @@ Result<Scenario> trialScenario(const ExperimentPlan& plan, const Trial& run)
     return own;
 }
 
-std::string experiment::unquoted(const std::string& json)
+std::string experiment::valueText(const std::string& key, const std::string& json)
 {
     const Json value = Json::parse(json, nullptr, false);
-    return value.is_string() ? value.get<std::string>() : json;
+    if (!value.is_string()) {
+        return json;
+    }
+    return key.ends_with(".script") ? ruleLabel(value.get<std::string>()) : value.get<std::string>();
 }
 
 std::string variantSettingsText(const ExperimentPlan& plan, const Variant& variant)
@@ -82,7 +86,7 @@ std::string variantSettingsText(const ExperimentPlan& plan, const Variant& varia
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
         if (!variant.values[i].empty()) {
             text += (text.empty() ? "" : ", ") + plan.keys[i] + " " +
-                    truncateForDisplay(experiment::unquoted(variant.values[i]), 40);
+                    truncateForDisplay(experiment::valueText(plan.keys[i], variant.values[i]), 40);
         }
     }
     return text;

@@ -79,6 +79,12 @@ struct VariedKey {
     std::vector<std::string> values;  ///< JSON texts.
 };
 
+/// A rule that is compared under a name of its own.
+struct NamedRule {
+    std::string name;    ///< At most 100 characters.
+    std::string script;  ///< See ProtocolSpec::script.
+};
+
 /// What to compare. The variants are all combinations of the protocols, the varied values and the traffic budgets.
 struct ComparisonRequest {
     ScenarioDocument scenario;
@@ -93,6 +99,7 @@ struct ComparisonRequest {
     bool hasEqualTime = true;
     /// The document from which `scenario` was edited, if any. The plan notes where the edits replace its tuning.
     std::optional<ScenarioDocument> original = {};
+    std::vector<NamedRule> rules = {};  ///< Each counts as one more of `protocols`.
 };
 
 /// Plans a comparison for Experiment::start(), and validates every variant. An error names the key, its value and what

@@ -53,7 +53,7 @@ Result<double> rateForTraffic(Scenario scenario, const DatasetPtr& data, double 
 /// Returns the name of a variant in all results, such as "GoSGD, Message loss 10 %".
 LocalizedText variantName(const ExperimentPlan& plan, const Variant& variant);
 
-/// Returns a JSON value as it is shown in tables: strings lose their quotation marks.
-std::string unquoted(const std::string& json);
+/// Returns a JSON value as it is shown in tables: strings lose their quotation marks, and a rule becomes its label.
+std::string valueText(const std::string& key, const std::string& json);
 
 }  // namespace gossip::experiment

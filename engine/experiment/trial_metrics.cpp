@@ -90,8 +90,8 @@ std::vector<io::CsvBuilder> trialLabels(const ExperimentPlan& plan, const std::v
         io::CsvBuilder& csv = labels.emplace_back();
         csv.field(run.name).field(experiment::variantName(plan, plan.variants[run.variant]).str());
         csv.field(run.protocol).field(run.seed);
-        for (const std::string& value : plan.variants[run.variant].values) {
-            csv.field(experiment::unquoted(value));
+        for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+            csv.field(experiment::valueText(plan.keys[i], plan.variants[run.variant].values[i]));
         }
         if (plan.tunes()) {
             csv.field(std::ranges::count(chosen[run.variant].runs, row.run)).field(run.learningRate);

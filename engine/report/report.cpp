@@ -24,6 +24,7 @@
 #include <chrono>
 #include <filesystem>
 #include <iterator>
+#include <set>
 #include <utility>
 
 namespace gossip::report {
@@ -127,6 +128,7 @@ Document buildRunReport(const RunReportData& run)
     addSection(blocks, summarySection(run));
     addSection(blocks, curvesSection(run));
     addSection(blocks, classesSection(run));
+    addSection(blocks, ruleSection({GOSSIP_TEXT("Rule"), {}}, scenario.protocol));
     addSection(blocks, settingsSection({.scenario = scenario,
                                         .versions = run.files.versions,
                                         .machine = run.files.machine,
@@ -221,6 +223,13 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
         results.blocks.emplace_back(FigureRow{{std::move(figure)}});
     }
     addSection(blocks, results);
+    std::set<std::string> shownRules;
+    for (const VariantResult& variant : result.variants) {
+        const ProtocolSpec protocol = trialScenario(plan, variant.firstRun)->protocol;
+        if (shownRules.insert(variant.variant.name + '\n' + protocol.script).second) {
+            addSection(blocks, ruleSection({GOSSIP_TEXT("Rule: %1"), {variant.name}}, protocol));
+        }
+    }
     addSection(blocks, settingsSection({.scenario = scenario,
                                         .versions = run ? run->files.versions : "",
                                         .machine = run ? run->files.machine : "",

@@ -48,6 +48,8 @@ struct ReproductionInfo {
     std::vector<Table::Row> variantRows = {};
 };
 Section settingsSection(const ReproductionInfo& making);
+/// Shows the text of the rule in \p protocol with its line numbers, or nothing for another protocol.
+Section ruleSection(LocalizedText title, const ProtocolSpec& protocol);
 
 /// The input of the limitations of a comparison, which warn against conclusions that its results do not support.
 struct LimitationsInput {

@@ -2,6 +2,8 @@
 #include "datasets/catalog/catalog.h"
 #include "engine/core/spec/data_path.h"
 #include "engine/core/text/format.h"
+#include "engine/core/text/utf8.h"
+#include "engine/exchange/protocols/rule/rule.h"
 #include "engine/report/report_format.h"
 #include "engine/report/sections.h"
 #include "engine/run/scenario/effective_settings.h"
@@ -12,6 +14,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <optional>
+#include <sstream>
 #include <utility>
 #include <vector>
 
@@ -158,7 +161,28 @@ Section settingsSection(const ReproductionInfo& reproduction)
                     "The command below reproduces the comparison from the plan file in its folder. The scenario of "
                     "the leading variant is embedded in this file."),
           {}}}});
-    section.blocks.emplace_back(Paragraph{Paragraph::Kind::command, {verbatim(reproduction.commandLine)}});
+    section.blocks.emplace_back(Paragraph{Paragraph::Kind::code, {verbatim(reproduction.commandLine)}});
+    return section;
+}
+
+Section ruleSection(LocalizedText title, const ProtocolSpec& protocol)
+{
+    // A paragraph cannot be split between pages, so a long rule takes several.
+    constexpr std::size_t kLinesPerParagraph = 25;
+    constexpr std::size_t kBytesPerParagraph = 1500;
+    Section section{std::move(title), {}};
+    std::istringstream lines(protocol.id == kRuleId ? scriptOf(protocol) : "");
+    std::string part;
+    std::size_t number = 0;
+    for (std::string line; std::getline(lines, line);) {
+        std::ranges::replace(line, '\t', ' ');
+        const std::string label = std::to_string(++number);
+        part += (part.empty() ? "" : "\n") + std::string(3 - std::min<std::size_t>(label.size(), 3), ' ') + label +
+                "  " + truncateForDisplay(line, kBytesPerParagraph);
+        if (number % kLinesPerParagraph == 0 || part.size() > kBytesPerParagraph || lines.peek() == EOF) {
+            addParagraph(section.blocks, Paragraph::Kind::code, {verbatim(std::exchange(part, {}))});
+        }
+    }
     return section;
 }
 

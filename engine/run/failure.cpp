@@ -252,6 +252,7 @@ std::vector<Remedy> remediesFor(FailureKind kind, const Scenario& scenario, cons
                  {GOSSIP_TEXT("Find the data"), {}},
                  {GOSSIP_TEXT("Shows the current contents and lets you choose another folder or file."), {}}}};
     case FailureKind::alreadyFinished:
+    case FailureKind::rule:
     case FailureKind::other:
         break;
     }

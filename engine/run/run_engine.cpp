@@ -17,6 +17,8 @@ namespace gossip {
 Error errorOfCurrentException()
 try {
     throw;
+} catch (const ProtocolFailure& failure) {
+    return failure.error;
 } catch (const std::bad_alloc&) {
     return error(
         GOSSIP_TEXT(
@@ -40,7 +42,7 @@ RunEngine::RunEngine(RunSetup prepared, std::unique_ptr<io::RunFolder> folder, c
           makeScheduler({m_setup.effective, m_setup.work, m_updates, m_ledger, placement}, m_setup.net,
                         {m_setup.threads, options.waitWhenStalled, checkpoint ? &checkpoint->archive() : nullptr})),
       m_group(m_scheduler->group()),
-      m_recorder(m_setup, *m_scheduler, m_updates, m_folder.get()),
+      m_recorder(m_setup, *m_scheduler, m_updates, m_folder.get(), options.drawsDecisionMaps),
       m_checkpointer(m_setup, m_folder.get(), checkpoint ? checkpoint->wallSeconds() : 0.0),
       m_horizonS(options.horizonS)
 {
@@ -303,10 +305,14 @@ void RunEngine::fail(const Error& why)
     history.failure = why;
     history.wallSeconds = m_checkpointer.wallSeconds();
     m_summary = summarize(m_setup, history, {});
-    logRun(EventKind::failed, R"({"by":"error"})");
+    logRun(EventKind::failed, fmt::format(R"({{"by":"{}"}})", m_summary.stoppedBy));
     if (m_folder) {
         (void)writeEvents();
-        m_folder->logSummary(m_summary);
+        if (why.kind == FailureKind::rule) {  // It is the run's result, and would happen again if the run were resumed.
+            (void)m_folder->writeSummary(m_setup.scenario, m_summary, m_setup.classNames());
+        } else {
+            m_folder->logSummary(m_summary);
+        }
     }
     releaseFolderAndWaiters();
 }

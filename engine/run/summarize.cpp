@@ -67,7 +67,8 @@ void setOutcome(const RunSetup& setup, const History& history, const FinalModels
     const StopSpec& stop = setup.scenario.stop;
     if (history.failure) {
         summary.failure = history.failure->kind;
-        assign(RunState::failed, "error", history.failure->message);
+        summary.ruleLine = history.failure->ruleLine;
+        assign(RunState::failed, summary.failure == FailureKind::rule ? "rule" : "error", history.failure->message);
         return;
     }
     if (history.hasFailed()) {

@@ -35,6 +35,10 @@ _gossiplab_cli()
             COMPREPLY=($(compgen -W "debug info warning error off" -- "$cur"))
             return
             ;;
+        *\ --rule)
+            _filedir lua
+            return
+            ;;
         *\ --prices)
             _filedir json
             return

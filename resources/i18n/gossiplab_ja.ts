@@ -21,41 +21,6 @@
     </message>
 </context>
 <context>
-    <name>Examples</name>
-    <message>
-        <source>Watch each factory learn the defects that only the others have seen.</source>
-        <translation>ほかの工場にしかない不良を、各工場が覚えていく様子をご覧ください。</translation>
-    </message>
-    <message>
-        <source>Disconnect the sites, and each forgets the other’s classes.</source>
-        <translation>拠点間を切断すると、互いのクラスを忘れていきます。</translation>
-    </message>
-    <message>
-        <source>With evenly mixed data, even rare gossip is enough.</source>
-        <translation>データに偏りがなければ、たまのゴシップで十分です。</translation>
-    </message>
-    <message>
-        <source>Each worker has only a few classes, so the protocol matters.</source>
-        <translation>各PCのクラスが少ないため、方式によって差が出ます。</translation>
-    </message>
-    <message>
-        <source>One slow worker holds back All-reduce SGD, but not gossip.</source>
-        <translation>遅いPCが1台あるとAll-reduce SGDは遅れますが、ゴシップは遅れません。</translation>
-    </message>
-    <message>
-        <source>Each worker sends to one peer at a time, however many there are.</source>
-        <translation>台数が多くても、各PCが一度に送る相手は1台だけです。</translation>
-    </message>
-    <message>
-        <source>There is no model here: watch plain numbers find their mean.</source>
-        <translation>モデルは使いません。数値が平均に集まる様子をご覧ください。</translation>
-    </message>
-    <message>
-        <source>Race against All-reduce SGD, which mostly waits.</source>
-        <translation>大半が待ち時間になるAll-reduce SGDと競わせてみてください。</translation>
-    </message>
-</context>
-<context>
     <name>ReplicaPainter</name>
     <message>
         <source>Has all classes</source>
@@ -106,6 +71,22 @@
         <source>slow (1/%1)</source>
         <translation>低速（1/%1）</translation>
     </message>
+    <message>
+        <source>Test points</source>
+        <translation>テスト用の点</translation>
+    </message>
+    <message>
+        <source>Server’s model</source>
+        <translation>サーバーのモデル</translation>
+    </message>
+    <message>
+        <source>Averaged model</source>
+        <translation>共同モデル</translation>
+    </message>
+    <message>
+        <source>Largest group</source>
+        <translation>最大のグループ</translation>
+    </message>
 </context>
 <context>
     <name>RunTexts</name>
@@ -154,14 +135,6 @@
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>%1 for %2 s</source>
-        <translation>%1（%2秒間）</translation>
-    </message>
-    <message>
-        <source>%1 from %2 s</source>
-        <translation>%2秒から%1</translation>
-    </message>
-    <message>
         <source>, </source>
         <comment>between the differences of a run</comment>
         <translation>、</translation>
@@ -187,34 +160,6 @@
         <translation>すべてのPCが復旧し、再びつながりました。</translation>
     </message>
     <message>
-        <source>Gossip: %1</source>
-        <translation>ゴシップ：%1</translation>
-    </message>
-    <message>
-        <source>Server: %1</source>
-        <translation>サーバー：%1</translation>
-    </message>
-    <message>
-        <source>Synchronous: %1</source>
-        <translation>同期：%1</translation>
-    </message>
-    <message>
-        <source>%1 has failed.</source>
-        <translation>%1は失敗しました。</translation>
-    </message>
-    <message>
-        <source>%1 stands still: every worker is waiting or down.</source>
-        <translation>%1は全PCが待機中または停止中です。</translation>
-    </message>
-    <message>
-        <source>%1 reached %2 after %3.</source>
-        <translation>%1は%3で%2に到達しました。</translation>
-    </message>
-    <message>
-        <source>%1 did not reach %2.</source>
-        <translation>%1は%2に届きませんでした。</translation>
-    </message>
-    <message>
         <source>This PC’s processor is the limit. Use fewer workers or the simulated clock.</source>
         <translation>このPCのCPU性能が上限です。台数を減らすか、シミュレーション時間を使ってください。</translation>
     </message>
@@ -237,6 +182,34 @@
     <message>
         <source>replayed</source>
         <translation>再現</translation>
+    </message>
+    <message>
+        <source>Gossip</source>
+        <translation type="unfinished">ゴシップ</translation>
+    </message>
+    <message>
+        <source>Synchronous</source>
+        <translation type="unfinished">同期</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: failed.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: every worker is waiting or down.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2 after %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2 not reached.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -2248,10 +2221,6 @@
     <message>
         <source>%1, line %2: the text at %3 is %4 columns wide but must be 1 to %5 (a Japanese character counts as two)</source>
         <translation>%1、%2行目：%3の文が%4桁あります。全角文字を2桁として、1～%5桁にしてください</translation>
-    </message>
-    <message>
-        <source>%1, line %2: unexpected heading; the title (#) may be followed by ### concepts, setup, formula and notation, and each step (##) by ### ask, explain and answer</source>
-        <translation>%1、%2行目：この見出しは使用できません。タイトル（#）の後には### concepts、setup、formula、notationを、各ステップ（##）の後には### ask、explain、answerを記述できます</translation>
     </message>
     <message>
         <source>Step &quot;%1&quot; observes %2, but its run produced no such value.</source>
@@ -6521,6 +6490,490 @@
         <source>%1: this key was removed after version 2.0</source>
         <translation>%1：このキーはバージョン2.0を最後に廃止されました</translation>
     </message>
+    <message>
+        <source>yellow</source>
+        <translation>黄色</translation>
+    </message>
+    <message>
+        <source>green</source>
+        <translation>緑色</translation>
+    </message>
+    <message>
+        <source>Draw at least %1 points of each color, so that there is something to tell apart. So far, %2 has %3.</source>
+        <translation>見分ける対象ができるよう、どちらの色も%1点以上描いてください。%2はまだ%3点です。</translation>
+    </message>
+    <message>
+        <source>Points in a plane (playground, 2 classes)</source>
+        <translation>平面上の点（プレイグラウンド、2クラス）</translation>
+    </message>
+    <message>
+        <source>A spiral, rings, clusters or your own drawing. The Lab shows what each worker’s model answers everywhere in the plane.</source>
+        <translation>渦巻き、同心円、かたまり、または自分で描いた点です。ラボでは、各PCのモデルが平面の各場所で出す答えを表示します。</translation>
+    </message>
+    <message>
+        <source>The character “%1” can stand only in a comment. Use plain half-width letters, digits, signs and spaces.</source>
+        <translation>文字「%1」はコメントの中でしか使えません。英数字、記号、スペースは半角で入力してください。</translation>
+    </message>
+    <message>
+        <source>Write ~= for “is not equal to”, instead of !=.</source>
+        <translation>「等しくない」は、!= ではなく ~= と書きます。</translation>
+    </message>
+    <message>
+        <source>Lua has no +=, ++ or the like. Write it out: n = n + 1.</source>
+        <translation>Luaには += や ++ がありません。n = n + 1 のように書いてください。</translation>
+    </message>
+    <message>
+        <source>Write the words and, or, not instead of &amp;&amp;, ||, !.</source>
+        <translation>&amp;&amp;、||、! の代わりに and、or、not と書きます。</translation>
+    </message>
+    <message>
+        <source>Write a ^ b for a power, instead of a ** b.</source>
+        <translation>べき乗は、a ** b ではなく a ^ b と書きます。</translation>
+    </message>
+    <message>
+        <source>A comment begins with two hyphens: -- like this.</source>
+        <translation>コメントはハイフン2つ（--）で始めます。</translation>
+    </message>
+    <message>
+        <source>Lua has no colons or braces around blocks. Write: function f() ... end, or: if a then ... elseif b then ... else ... end.</source>
+        <translation>Luaではブロックにコロンや波かっこを使いません。function f() ... end や、if a then ... elseif b then ... else ... end のように書きます。</translation>
+    </message>
+    <message>
+        <source>Write == to compare. A single = gives a variable a value.</source>
+        <translation>比較には == を使います。= は変数への代入です。</translation>
+    </message>
+    <message>
+        <source>“then” is missing after the condition: if a &lt; b then ... end.</source>
+        <translation>条件の後に「then」がありません。if a &lt; b then ... end のように書きます。</translation>
+    </message>
+    <message>
+        <source>A loop is written as: for i = 1, n do ... end, or: while a &lt; b do ... end.</source>
+        <translation>繰り返しは、for i = 1, n do ... end または while a &lt; b do ... end と書きます。</translation>
+    </message>
+    <message>
+        <source>An “end” is missing in the block that begins here. Every function, if, for and while needs its own.</source>
+        <translation>ここから始まるブロックの中で「end」が足りません。function、if、for、whileにはそれぞれendが必要です。</translation>
+    </message>
+    <message>
+        <source>This “end” closes nothing. There is one too many, here or above.</source>
+        <translation>この「end」に対応するブロックがありません。この行かその上に余分なendがあります。</translation>
+    </message>
+    <message>
+        <source>A bracket is not closed, or a comma or an operator is missing inside it.</source>
+        <translation>かっこが閉じていないか、その中でカンマや演算子が抜けています。</translation>
+    </message>
+    <message>
+        <source>A quoted text or a long comment is not closed.</source>
+        <translation>文字列の引用符、または複数行のコメントが閉じていません。</translation>
+    </message>
+    <message>
+        <source>The rule ends in the middle of a statement.</source>
+        <translation>ルールが文の途中で終わっています。</translation>
+    </message>
+    <message>
+        <source>“%1” is not expected here. Look for a missing or mistyped word or sign just before it.</source>
+        <translation>ここに「%1」は書けません。直前の語や記号に、抜けや入力ミスがないか確認してください。</translation>
+    </message>
+    <message>
+        <source>Lua reports: %1</source>
+        <translation>Luaからのメッセージ：%1</translation>
+    </message>
+    <message>
+        <source>A for loop needs numbers, as in: for i = 1, n do, or a table, as in: for k, v in pairs(t) do.</source>
+        <translation>forには、for i = 1, n do のように数値を指定するか、for k, v in pairs(t) do のようにテーブルを指定します。</translation>
+    </message>
+    <message>
+        <source>The single elements of a vector cannot be read or changed.</source>
+        <translation>ベクトルの個々の要素は、読み取ることも変更することもできません。</translation>
+    </message>
+    <message>
+        <source>Only a table has entries. Create one first: t = {}.</source>
+        <translation>要素を持てるのはテーブルだけです。先に t = {} で作成してください。</translation>
+    </message>
+    <message>
+        <source>Something that is not a function is followed by brackets. Check its spelling, or write * to multiply.</source>
+        <translation>関数ではないものの後にかっこがあります。つづりを確認してください。掛け算には * が必要です。</translation>
+    </message>
+    <message>
+        <source>A value is missing (nil). It may be an entry that the table does not have, or a number that was not sent.</source>
+        <translation>値がありません（nil）。テーブルにない要素か、送られていない数値を使っている可能性があります。</translation>
+    </message>
+    <message>
+        <source>A function is used as a number. Add brackets to call it, as in random().</source>
+        <translation>関数を数値として使っています。呼び出すには random() のようにかっこを付けます。</translation>
+    </message>
+    <message>
+        <source>A vector is used where a number is needed. norm(v) gives its length as a number.</source>
+        <translation>数値が必要な場所でベクトルを使っています。長さは norm(v) で数値として得られます。</translation>
+    </message>
+    <message>
+        <source>Something that is not a number is used in a calculation or a comparison.</source>
+        <translation>数値ではないものを計算や比較に使っています。</translation>
+    </message>
+    <message>
+        <source>A number is divided by zero.</source>
+        <translation>数値を0で割っています。</translation>
+    </message>
+    <message>
+        <source>%1 Look at “%2”.</source>
+        <translation>%1「%2」を確認してください。</translation>
+    </message>
+    <message>
+        <source>The rule does nothing, because it has none of these functions: %1.</source>
+        <translation>次の関数が1つもないため、このルールは何もしません：%1</translation>
+    </message>
+    <message>
+        <source>A message has arrived, but the rule has no function on_receive(j, x_j).</source>
+        <translation>メッセージが届きましたが、ルールに関数 on_receive(j, x_j) がありません。</translation>
+    </message>
+    <message>
+        <source>“%1” exists only inside functions. Move this line into function on_start() ... end.</source>
+        <translation>「%1」は関数の中でしか使えません。この行を function on_start() ... end の中に移してください。</translation>
+    </message>
+    <message>
+        <source>“%1” is not available in a rule.</source>
+        <translation>「%1」はルールでは使えません。</translation>
+    </message>
+    <message>
+        <source>“%1” has no value. Check its spelling, or give it a value at the top of the rule.</source>
+        <translation>「%1」には値がありません。つづりを確認するか、ルールの先頭で値を設定してください。</translation>
+    </message>
+    <message>
+        <source>Give the weight w its first value at the top of the rule: w = 1 / workers.</source>
+        <translation>重みwの初期値は、w = 1 / workers のようにルールの先頭で設定してください。</translation>
+    </message>
+    <message>
+        <source>The name “%1” is already taken and cannot be changed. Choose another one.</source>
+        <translation>「%1」はすでに使われている名前で、変更できません。別の名前にしてください。</translation>
+    </message>
+    <message>
+        <source>“%1” is given a function inside another function. Look for a missing “end” above, or for missing brackets.</source>
+        <translation>関数の中で「%1」に関数を代入しています。上の行の「end」や、呼び出しのかっこが抜けていないか確認してください。</translation>
+    </message>
+    <message>
+        <source>Remove the word “local” before “%1”.</source>
+        <translation>「%1」の前の「local」を削除してください。</translation>
+    </message>
+    <message>
+        <source>The program never calls “%1”. Did you mean “%2”?</source>
+        <translation>「%1」は呼び出されません。「%2」の誤りではありませんか。</translation>
+    </message>
+    <message>
+        <source>A weight must not be negative or keep growing. What is sent must be subtracted from w.</source>
+        <translation>重みが負になったか、増え続けています。送った分はwから引いてください。</translation>
+    </message>
+    <message>
+        <source>Write random(), or random(n) with a whole number n of at least 1.</source>
+        <translation>random()、またはnを1以上の整数として random(n) と書いてください。</translation>
+    </message>
+    <message>
+        <source>Worker %1 cannot send to %2, which is not one of its neighbors(). Ids start at 0.</source>
+        <translation>ID %1のワーカーから%2には送れません。neighbors()に含まれていないためです。IDは0から始まります。</translation>
+    </message>
+    <message>
+        <source>A rule that has the weight w must send a part of it: send(j, x, w).</source>
+        <translation>重みwのあるルールでは、send(j, x, w) のように重みの一部を送る必要があります。</translation>
+    </message>
+    <message>
+        <source>A message can carry one vector, the weight and two more numbers at most.</source>
+        <translation>1通のメッセージで送れるのは、ベクトル1個、重み、数値2個までです。</translation>
+    </message>
+    <message>
+        <source>A worker can send %1 messages per step at most.</source>
+        <translation>1台のワーカーが1ステップに送れるメッセージは%1通までです。</translation>
+    </message>
+    <message>
+        <source>Too many messages are on their way at once. Send less often or to fewer workers.</source>
+        <translation>送信中のメッセージが多すぎます。送る頻度か、送り先の数を減らしてください。</translation>
+    </message>
+    <message>
+        <source>Your rule</source>
+        <translation>自作ルール</translation>
+    </message>
+    <message>
+        <source>A gossip rule that you write yourself, in a few lines of Lua. It starts as GoSGD.</source>
+        <translation>数行のLuaで自作するゴシップのルールです。最初はGoSGDが入っています。</translation>
+    </message>
+    <message>
+        <source>Your rule (rule) runs on one PC only: a rule is a program, and is never run on another person&apos;s PC.</source>
+        <translation>自作ルール（rule）は1台のPCでのみ実行できます。ルールはプログラムであり、ほかの人のPCでは実行しません。</translation>
+    </message>
+    <message>
+        <source>Gossip without weights</source>
+        <translation>重みのないゴシップ</translation>
+    </message>
+    <message>
+        <source>Merge by age</source>
+        <translation>学習量に応じた統合</translation>
+    </message>
+    <message>
+        <source>Epidemic Learning</source>
+        <translation>Epidemic Learning</translation>
+    </message>
+    <message>
+        <source>GoSGD with clipping</source>
+        <translation>クリッピング付きGoSGD</translation>
+    </message>
+    <message>
+        <source>Called after each training step. Every worker runs its own copy.</source>
+        <translation>学習の各ステップの後に呼ばれます。ルールはワーカーごとに独立して動きます。</translation>
+    </message>
+    <message>
+        <source>Called before the next step for each message from worker j, with what send was given.</source>
+        <translation>ワーカーjから届いたメッセージごとに、次のステップの前に呼ばれ、sendに渡された値を受け取ります。</translation>
+    </message>
+    <message>
+        <source>This worker&apos;s model, a vector. Assign to x to change it.</source>
+        <translation>このワーカーのモデル（ベクトル）です。xに代入すると変更できます。</translation>
+    </message>
+    <message>
+        <source>Arithmetic on vectors u and v and a number a. 0 * x is zero.</source>
+        <translation>ベクトルu、vと数値aの演算です。0 * xはゼロベクトルです。</translation>
+    </message>
+    <message>
+        <source>The inner product and the length. Single elements cannot be read.</source>
+        <translation>内積と長さです。個々の要素は読み取れません。</translation>
+    </message>
+    <message>
+        <source>Sends a vector and up to two numbers to neighbor j, or back to the sender. Never waits; returns false if the link is busy.</source>
+        <translation>ベクトルと最大2個の数値を、隣接ワーカーjまたは送信元に送ります。待機はせず、回線が混んでいるとfalseを返します。</translation>
+    </message>
+    <message>
+        <source>If the rule sets the weight w at its top, each message carries a weight w_j. Subtract it from w when sending, and add it when receiving. A busy link gives it back.</source>
+        <translation>ルールの先頭で重みwを設定すると、各メッセージが重みw_jを運びます。送信時にwから引き、受信時に足してください。送れなかった重みは自動で戻ります。</translation>
+    </message>
+    <message>
+        <source>One neighbor&apos;s id (false if there is none), or a list of all.</source>
+        <translation>隣接ワーカー1台のID（いなければfalse）と、全隣接ワーカーのリストです。</translation>
+    </message>
+    <message>
+        <source>The slider Gossip probability, from 0 to 1.</source>
+        <translation>スライダー「ゴシップ確率」の値（0〜1）です。</translation>
+    </message>
+    <message>
+        <source>This worker&apos;s id (from 0), the number of workers, its completed steps, and the seconds so far.</source>
+        <translation>このワーカーのID（0から）、ワーカー数、完了したステップ数、経過秒数です。</translation>
+    </message>
+    <message>
+        <source>A random number from 0 to 1, or a whole one from 1 to n.</source>
+        <translation>0〜1の乱数と、1〜nの整数の乱数です。</translation>
+    </message>
+    <message>
+        <source>Called before each step, after on_receive.</source>
+        <translation>各ステップの前、on_receiveの後に呼ばれます。</translation>
+    </message>
+    <message>
+        <source>Called first, and again after a crash, which resets all variables. Outside functions, x, id, p, step, time and random do not exist yet.</source>
+        <translation>最初と、停止からの復旧時に呼ばれます。停止すると変数は初期値に戻ります。x、id、p、step、time、randomは関数の外では使えません。</translation>
+    </message>
+    <message>
+        <source>A variable set at the top lasts from step to step. A local one belongs inside a function.</source>
+        <translation>先頭で設定した変数はステップをまたいで残ります。local変数は関数の中で使います。</translation>
+    </message>
+    <message>
+        <source>A table of numbers, vectors or tables. Lists start at 1; #t is their length; nil is no entry.</source>
+        <translation>数値、ベクトル、テーブルを入れるテーブルです。リストは1から始まり、#tはその長さ、nilは要素がないことを表します。</translation>
+    </message>
+    <message>
+        <source>Conditions use == ~= &lt; &lt;= &gt; &gt;= and or not. % is the remainder.</source>
+        <translation>条件には == ~= &lt; &lt;= &gt; &gt;= and or not を使います。%は余りです。</translation>
+    </message>
+    <message>
+        <source>Counts from 1 to n.</source>
+        <translation>1からnまで繰り返します。</translation>
+    </message>
+    <message>
+        <source>Visits each key and value of a table, in the order of the keys.</source>
+        <translation>テーブルのキーと値を、キーの順にたどります。</translation>
+    </message>
+    <message>
+        <source>Also max, abs, floor, exp, log and the rest of Lua&apos;s math.</source>
+        <translation>max、abs、floor、exp、logなど、Luaのmathの関数を使えます。</translation>
+    </message>
+    <message>
+        <source>Shows values, up to 2,000 lines in a run. Nothing else of Lua&apos;s library exists.</source>
+        <translation>値を表示します（1回の実行で2,000行まで）。Luaのほかのライブラリは使えません。</translation>
+    </message>
+    <message>
+        <source>Save the rule as UTF-8 text.</source>
+        <translation>ルールはUTF-8のテキストで保存してください。</translation>
+    </message>
+    <message>
+        <source>A rule must have 1 to %1 characters.</source>
+        <translation>ルールの長さは1〜%1文字にしてください。</translation>
+    </message>
+    <message>
+        <source>This line has an invisible control character. Type it again.</source>
+        <translation>この行に見えない制御文字があります。行を入力し直してください。</translation>
+    </message>
+    <message>
+        <source>Line %1 of the rule: %2</source>
+        <translation>ルールの%1行目：%2</translation>
+    </message>
+    <message>
+        <source>The rule keeps too much in memory. Look for a table that grows without end.</source>
+        <translation>ルールがメモリを使いすぎています。増え続けるテーブルがないか確認してください。</translation>
+    </message>
+    <message>
+        <source>A text in a rule can have about 1,000 bytes at most.</source>
+        <translation>ルール内の文字列は約1,000バイトまでです。</translation>
+    </message>
+    <message>
+        <source>A function keeps calling itself and never returns.</source>
+        <translation>関数が自分自身を呼び出し続けて、終了しません。</translation>
+    </message>
+    <message>
+        <source>The rule does too much work at once. Look for a loop that never ends.</source>
+        <translation>ルールの1回の処理量が多すぎます。終わらないループがないか確認してください。</translation>
+    </message>
+    <message>
+        <source>a number</source>
+        <translation>数値</translation>
+    </message>
+    <message>
+        <source>true or false</source>
+        <translation>真偽値</translation>
+    </message>
+    <message>
+        <source>a text</source>
+        <translation>文字列</translation>
+    </message>
+    <message>
+        <source>a table</source>
+        <translation>テーブル</translation>
+    </message>
+    <message>
+        <source>a missing value (nil)</source>
+        <translation>値なし（nil）</translation>
+    </message>
+    <message>
+        <source>a vector</source>
+        <translation>ベクトル</translation>
+    </message>
+    <message>
+        <source>a function</source>
+        <translation>関数</translation>
+    </message>
+    <message>
+        <source>“%1” needs %2 here, but got %3.</source>
+        <translation>ここでは「%1」に%2が必要ですが、%3が渡されました。</translation>
+    </message>
+    <message>
+        <source>A value is infinite or not a number (NaN). Look for a division by zero, or for values that keep growing.</source>
+        <translation>値が無限大または非数（NaN）になりました。0での割り算や、増え続ける値がないか確認してください。</translation>
+    </message>
+    <message>
+        <source>“%1” cannot combine %2 and %3. With vectors u and v and a number a, you can write u + v, u - v, a * v, v / a and dot(u, v).</source>
+        <translation>%2と%3は「%1」で計算できません。ベクトルu、vと数値aについて書けるのは、u + v、u - v、a * v、v / a、dot(u, v)です。</translation>
+    </message>
+    <message>
+        <source>The keys of a table must be numbers or texts, but one is %1.</source>
+        <translation>テーブルのキーには数値か文字列が必要ですが、%1が使われています。</translation>
+    </message>
+    <message>
+        <source>A table that lasts from step to step cannot hold a function.</source>
+        <translation>ステップをまたいで残るテーブルには、関数を入れられません。</translation>
+    </message>
+    <message>
+        <source>The traffic of a rule cannot be matched, because only the rule knows how much it sends. Vary %1 instead.</source>
+        <translation>ルールの通信量はルール次第のため、そろえられません。代わりに%1を変えて比較してください。</translation>
+    </message>
+    <message>
+        <source>%1 gets no verdict. %2</source>
+        <translation>%1は判定できません。%2</translation>
+    </message>
+    <message>
+        <source>%1: the lesson&apos;s folder has no readable file %2</source>
+        <translation>%1：教材のフォルダーに、読み込めるファイル「%2」がありません</translation>
+    </message>
+    <message>
+        <source>%1: a step with a solution is an exercise, and has an answer instead of an explanation</source>
+        <translation>%1：solutionのあるステップは演習のため、explainではなくanswerを書きます</translation>
+    </message>
+    <message>
+        <source>%1, line %2: unexpected heading; the title (#) may be followed by ### concepts, setup, formula and notation, and each step (##) by ### formula, ask, explain and answer</source>
+        <translation>%1、%2行目：この見出しは使用できません。タイトル（#）の後には### concepts、setup、formula、notationを、各ステップ（##）の後には### formula、ask、explain、answerを記述できます</translation>
+    </message>
+    <message>
+        <source>Both have the same learning rate.</source>
+        <translation>学習率はどちらも同じです。</translation>
+    </message>
+    <message>
+        <source>Consensus distance left [%]</source>
+        <translation>残りのコンセンサス距離 [%]</translation>
+    </message>
+    <message>
+        <source>Error of the workers’ mean [%]</source>
+        <translation>各PCの値の平均のずれ [%]</translation>
+    </message>
+    <message>
+        <source>Share of all possible steps [%]</source>
+        <translation>可能な全ステップに対する割合 [%]</translation>
+    </message>
+    <message>
+        <source>Traffic relative to all-reduce [%]</source>
+        <translation>All-reduce比の通信量 [%]</translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation>ルール</translation>
+    </message>
+    <message>
+        <source>Rule: %1</source>
+        <translation>ルール：%1</translation>
+    </message>
+    <message>
+        <source>Accuracy [%]</source>
+        <translation>正解率 [%]</translation>
+    </message>
+    <message>
+        <source>Before each run, sketch the curve that you expect, and label it with the number of the question. Then add the measured curve.</source>
+        <translation>実行する前に、予想する曲線を描き、問題の番号を添えてください。実行した後に、実測の曲線を描き足します。</translation>
+    </message>
+    <message>
+        <source>Start from the rule above. Hand in your rule as a .lua file, and this sheet with your result and why the rule works. It will be checked with:</source>
+        <translation>上のルールを元にしてください。ルールの.luaファイルと、結果およびそのルールがうまく働く理由を書いたこの用紙を提出します。次のコマンドで確認します：</translation>
+    </message>
+    <message>
+        <source>To check a student&apos;s file, run this. Add --seed N to try another seed.</source>
+        <translation>提出されたファイルは、次のコマンドで確認します。別のシードで試すには、--seed Nを付けます。</translation>
+    </message>
+    <message>
+        <source>%1: a point is written as [x, y, class], and its class is 0 or 1</source>
+        <translation>%1：点は [x, y, クラス] の形で書き、クラスは0または1にしてください</translation>
+    </message>
+    <message>
+        <source>by region (playground)</source>
+        <translation>区域ごと（プレイグラウンド）</translation>
+    </message>
+    <message>
+        <source>Points</source>
+        <translation>点</translation>
+    </message>
+    <message>
+        <source>The pattern of the playground’s points. A drawing is kept in dataset.points.drawn, as a list of [x, y, class] with x and y from -1 to 1 and the class 0 or 1.</source>
+        <translation>プレイグラウンドの点の模様です。描いた点は、[x, y, クラス] のリストとして dataset.points.drawn に保存されます。xとyは-1から1、クラスは0または1です。</translation>
+    </message>
+    <message>
+        <source>spiral</source>
+        <translation>渦巻き</translation>
+    </message>
+    <message>
+        <source>rings</source>
+        <translation>同心円</translation>
+    </message>
+    <message>
+        <source>clusters</source>
+        <translation>かたまり</translation>
+    </message>
+    <message>
+        <source>drawn</source>
+        <translation>手描き</translation>
+    </message>
+    <message>
+        <source>dataset.partition.kind: only the playground’s points (dataset.id &quot;points&quot;) have regions; choose another data distribution</source>
+        <translation>dataset.partition.kind：区域があるのはプレイグラウンドの点（dataset.id &quot;points&quot;）だけです。別のデータの分け方を選んでください</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -6964,6 +7417,30 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <source>Protocol and message loss</source>
         <translation>プロトコルと欠落率</translation>
     </message>
+    <message>
+        <source>Adds earlier versions of your rule, or rules from files.</source>
+        <translation>自作ルールの以前の版や、ファイルのルールを追加します。</translation>
+    </message>
+    <message>
+        <source>Add files…</source>
+        <translation>ファイルを追加…</translation>
+    </message>
+    <message>
+        <source>Add rules</source>
+        <translation>ルールを追加</translation>
+    </message>
+    <message>
+        <source>Rules (*.lua *.json)</source>
+        <translation>ルール (*.lua *.json)</translation>
+    </message>
+    <message>
+        <source>Other rules</source>
+        <translation>ほかのルール</translation>
+    </message>
+    <message>
+        <source>Other rules (%1 selected)</source>
+        <translation>ほかのルール（%1件選択中）</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::ComparePage</name>
@@ -7330,6 +7807,49 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>The images stay in their factory. Only what the models learn is sent.</source>
         <translation>画像は工場の外に出ません。送るのは、モデルが学んだ内容だけです。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::DrawingDialog</name>
+    <message>
+        <source>Draw the points</source>
+        <translation>点を描く</translation>
+    </message>
+    <message>
+        <source>Yellow</source>
+        <translation>黄色</translation>
+    </message>
+    <message>
+        <source>Green</source>
+        <translation>緑色</translation>
+    </message>
+    <message>
+        <source>Erase</source>
+        <translation>消しゴム</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>元に戻す</translation>
+    </message>
+    <message>
+        <source>Clear</source>
+        <translation>すべて消去</translation>
+    </message>
+    <message>
+        <source>Use these points</source>
+        <translation>この点を使う</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>Drag the mouse to draw points, first in one color and then in the other.</source>
+        <translation>マウスをドラッグして、2色の点を1色ずつ描いてください。</translation>
+    </message>
+    <message>
+        <source>%1 of at most %2 points. Every fifth is kept back for testing.</source>
+        <translation>%1点（上限%2点）。5点に1点はテスト用に取っておきます。</translation>
     </message>
 </context>
 <context>
@@ -8018,22 +8538,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <source>All workers hold the same model.</source>
         <translation>すべてのPCが同じモデルを持っています。</translation>
     </message>
-    <message>
-        <source>Consensus distance left [%]</source>
-        <translation>残りのコンセンサス距離 [%]</translation>
-    </message>
-    <message>
-        <source>Error of the workers’ mean [%]</source>
-        <translation>各PCの値の平均のずれ [%]</translation>
-    </message>
-    <message>
-        <source>Share of all possible steps [%]</source>
-        <translation>可能な全ステップに対する割合 [%]</translation>
-    </message>
-    <message>
-        <source>Traffic relative to all-reduce [%]</source>
-        <translation>All-reduce比の通信量 [%]</translation>
-    </message>
 </context>
 <context>
     <name>gossip::ui::LabControls</name>
@@ -8160,6 +8664,10 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <source>There is nothing to export yet. Start a run, or select one in the list.</source>
         <translation>エクスポートできる結果がありません。実行を開始するか、一覧から選んでください。</translation>
     </message>
+    <message>
+        <source>Change the rule and start. Ctrl+Enter does the same.</source>
+        <translation>ルールを書き換えて開始してください。Ctrl+Enterでも開始できます。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::LayoutDiagram</name>
@@ -8281,6 +8789,22 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Measured: %1.</source>
         <translation>結果は%1でした。</translation>
+    </message>
+    <message>
+        <source>Formula</source>
+        <translation>式</translation>
+    </message>
+    <message>
+        <source>Step %1</source>
+        <translation>ステップ%1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>You changed the rule, so the explanation may not apply. Click the step’s number to restore it.</source>
+        <translation>ルールが変更されたため、解説が当てはまらない場合があります。ステップの番号を押すと元に戻ります。</translation>
     </message>
 </context>
 <context>
@@ -8448,6 +8972,26 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Each card shows which classes the worker has.</source>
         <translation>各カードは、そのPCが持つクラスを示します。</translation>
+    </message>
+    <message>
+        <source>Show all workers</source>
+        <translation>すべてのPCを表示</translation>
+    </message>
+    <message>
+        <source>A saved run has no pictures of its models. Replay draws them again.</source>
+        <translation>保存した実行にはモデルの図がありません。再実行すると表示されます。</translation>
+    </message>
+    <message>
+        <source>Click the worker for its numbers and faults.</source>
+        <translation>カードをクリックすると、数値と障害のメニューが開きます。</translation>
+    </message>
+    <message>
+        <source>%1: dots are a worker’s points, and colors are its answers everywhere.</source>
+        <translation>%1：点は各PCのデータ、色はそのモデルの答えです。</translation>
+    </message>
+    <message>
+        <source>Each card shows a worker’s points. After Start, the colors are its answers everywhere.</source>
+        <translation>カードは各PCが持つ点です。開始すると、モデルの答えが色で表示されます。</translation>
     </message>
 </context>
 <context>
@@ -8619,6 +9163,45 @@ messages</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::PlaygroundBar</name>
+    <message>
+        <source>Points</source>
+        <translation>点</translation>
+    </message>
+    <message>
+        <source>Spiral</source>
+        <translation>渦巻き</translation>
+    </message>
+    <message>
+        <source>Rings</source>
+        <translation>同心円</translation>
+    </message>
+    <message>
+        <source>Clusters</source>
+        <translation>かたまり</translation>
+    </message>
+    <message>
+        <source>Draw…</source>
+        <translation>描く…</translation>
+    </message>
+    <message>
+        <source>Each sees</source>
+        <translation>各PCの点</translation>
+    </message>
+    <message>
+        <source>Region</source>
+        <translation>区域</translation>
+    </message>
+    <message>
+        <source>Class</source>
+        <translation>クラス</translation>
+    </message>
+    <message>
+        <source>Mix</source>
+        <translation>混合</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::PlotView</name>
     <message>
         <source>%1: %2</source>
@@ -8627,6 +9210,17 @@ messages</source>
     <message>
         <source>95 % confidence interval: %1 to %2</source>
         <translation>95%信頼区間：%1～%2</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::PointCanvas</name>
+    <message>
+        <source>Drawing</source>
+        <translation>描画領域</translation>
+    </message>
+    <message>
+        <source>The arrow keys move the brush, and the space bar draws.</source>
+        <translation>矢印キーで筆を動かし、スペースキーで描きます。</translation>
     </message>
 </context>
 <context>
@@ -8804,20 +9398,28 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>同期</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
         <source>to reach %1</source>
         <translation>%1到達までの時間</translation>
     </message>
     <message>
-        <source>of the time waiting</source>
-        <translation>待ち時間の割合</translation>
-    </message>
-    <message>
         <source>sent to reach %1</source>
         <translation>%1到達までの通信量</translation>
+    </message>
+    <message>
+        <source>not reached</source>
+        <translation type="unfinished">未到達</translation>
+    </message>
+    <message>
+        <source>and still below %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waiting since the start</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>sent so far</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8912,6 +9514,84 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Include the example images</source>
         <translation>画像の例を載せる</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::RuleSession</name>
+    <message>
+        <source>Your rule, version %1</source>
+        <translation>自作ルール 第%1版</translation>
+    </message>
+    <message>
+        <source>%1 has no rule. A rule is plain text of at most %L2 characters.</source>
+        <translation>%1にはルールがありません。ルールは%L2文字以内のテキストです。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::RuleTabs</name>
+    <message>
+        <source>Workers</source>
+        <translation>ワーカー</translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation>ルール</translation>
+    </message>
+    <message>
+        <source>Examples…</source>
+        <translation>サンプル…</translation>
+    </message>
+    <message>
+        <source>Versions…</source>
+        <translation>履歴…</translation>
+    </message>
+    <message>
+        <source>Open…</source>
+        <translation>開く…</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>保存…</translation>
+    </message>
+    <message>
+        <source>The rule, in Lua</source>
+        <translation>ルール（Lua）</translation>
+    </message>
+    <message>
+        <source>Tab indents. To leave the editor, press Esc and then Tab.</source>
+        <translation>Tabは字下げです。エディターから出るには、Escに続けてTabを押してください。</translation>
+    </message>
+    <message>
+        <source>Printed lines</source>
+        <translation>printの出力</translation>
+    </message>
+    <message>
+        <source>What a rule can use</source>
+        <translation>ルールで使えるもの</translation>
+    </message>
+    <message>
+        <source>%1, id %2: %3</source>
+        <translation>%1 id %2：%3</translation>
+    </message>
+    <message>
+        <source>Each text that you run is kept here.</source>
+        <translation>実行したルールがここに残ります。</translation>
+    </message>
+    <message>
+        <source>Open a rule</source>
+        <translation>ルールを開く</translation>
+    </message>
+    <message>
+        <source>Rules (*.lua *.json)</source>
+        <translation>ルール (*.lua *.json)</translation>
+    </message>
+    <message>
+        <source>Save the rule</source>
+        <translation>ルールを保存</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: %2.</source>
+        <translation>%1に書き込めません：%2。</translation>
     </message>
 </context>
 <context>
@@ -9472,8 +10152,8 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>%1：待ち時間%2</translation>
     </message>
     <message>
-        <source>steps in the last %1 s</source>
-        <translation>直近%1秒のステップ</translation>
+        <source>in the last %1 s</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

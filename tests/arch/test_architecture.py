@@ -17,7 +17,7 @@ MAX_FILES_PER_FOLDER = 40
 LAYERS = {"engine/core/": 1, "engine/learning/": 2, "engine/exchange/": 2, "engine/run/": 3, "datasets/": 3,
           "engine/experiment/": 4, "engine/remote/": 5, "engine/report/": 5}
 # The window, the command line and the readers of data do not reach into the engine's machinery.
-INTERNAL = r"engine/(learning/nn/(layers|kernels)|exchange/protocols/\w+|run/(workers|clocks))/"
+INTERNAL = r"engine/(learning/nn/(layers|kernels)|exchange/protocols/(?!rule/rule\.h)\w+|run/(workers|clocks))/"
 LICENSE = "SPDX-License-Identifier: GPL-3.0-or-later"
 FEATURES = {"lab", "data", "compare", "lessons", "help"}
 
@@ -32,6 +32,7 @@ CONFINED = [
      "parallel work goes through Executor"),
     (r"#include <onnx", r"engine/learning/model_files/", ("engine/learning/nn/a.h", "#include <onnx/onnx_pb.h>"), "ONNX belongs to model_files"),
     (r"#include <Eigen", r"engine/exchange/topology/", ("engine/learning/nn/a.h", "#include <Eigen/Core>"), "Eigen belongs to topology"),
+    (r"#include <(lua|lauxlib)", r"engine/exchange/protocols/rule/", ("ui/lab/a.h", "#include <lua.hpp>"), "Lua runs only in the sandbox of a rule"),
     (r"#include <spdlog/", r"engine/run/folder/run_log\.cpp", ("engine/run/a.h", "#include <spdlog/spdlog.h>"), "log through RunLog"),
     (r"#include <(sys/|netinet/|arpa/|(netdb|unistd|fcntl|dlfcn|iconv|windows|ws2tcpip)\.h)|_WIN32|__linux__|Q_OS_", r"engine/core/system/",
      ("ui/shell/a.h", "#ifdef _WIN32"), "calls to the operating system belong to linux.cpp and windows.cpp"),

@@ -20,9 +20,9 @@ namespace gossip::ui {
 namespace {
 
 /// The chapters, in reading order.
-constexpr std::array kChapters = {"index.html", "lab.html",       "your-data.html",   "compare.html",  "lessons.html",
-                                  "model.html", "when.html",      "several-pcs.html", "it-guide.html", "trouble.html",
-                                  "terms.html", "protocols.html", "settings.html",    "files.html"};
+constexpr std::array kChapters = {"index.html",   "lab.html",   "your-data.html", "compare.html",     "lessons.html",
+                                  "rules.html",   "model.html", "when.html",      "several-pcs.html", "it-guide.html",
+                                  "trouble.html", "terms.html", "protocols.html", "settings.html",    "files.html"};
 
 QByteArray readResource(const QString& name)
 {

@@ -3,6 +3,7 @@
 
 #include "datasets/catalog/catalog.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/exchange/protocols/rule/rule.h"
 #include "engine/exchange/topology/topology_catalog.h"
 #include "engine/learning/nn/model_catalog.h"
 #include "engine/run/scenario/key_labels.h"
@@ -11,6 +12,7 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/field_editor.h"
 #include "ui/common/forms/scenario_form.h"
+#include "ui/common/language.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -164,6 +166,24 @@ QString parametersHtml(const QString& id)
     return html;
 }
 
+/// Returns the reference of rules, or the text of the example \p id.
+QString ruleHtml(const QString& id)
+{
+    const auto code = [](const std::string& text) { return QString::fromStdString(text).toHtmlEscaped(); };
+    for (const RuleExample& example : ruleExamples()) {
+        if (id == QLatin1String(example.id.c_str())) {
+            const bool isJapanese = Language::current() == QLatin1String("ja");
+            return QStringLiteral("<pre>%1</pre>\n").arg(code(isJapanese ? example.japaneseText : example.text));
+        }
+    }
+    QString rows;
+    for (const RuleReferenceRow& row : ruleReference()) {
+        rows += QStringLiteral("<tr><td><code>%1</code></td><td>%2</td></tr>\n")
+                    .arg(code(row.code), engineText(row.meaning).toHtmlEscaped());
+    }
+    return QStringLiteral("<table>\n%1</table>\n").arg(rows);
+}
+
 }  // namespace
 
 QString manualTable(const QString& kind, const QString& argument)
@@ -171,6 +191,7 @@ QString manualTable(const QString& kind, const QString& argument)
     return kind == QLatin1String("settings")     ? settingsHtml(argument.split(QLatin1Char(' ')))
            : kind == QLatin1String("protocol")   ? protocolHtml(argument)
            : kind == QLatin1String("parameters") ? parametersHtml(argument)
+           : kind == QLatin1String("rule")       ? ruleHtml(argument)
                                                  : QString();
 }
 

@@ -7,8 +7,9 @@ namespace gossip::ui {
 
 /// Generates a reference table for the manual, as HTML in the current language. Returns an empty string for an unknown
 /// \p kind.
-/// \param kind "settings", "protocol" or "parameters".
-/// \param argument For "settings", space-separated key prefixes; for "protocol" and "parameters", the protocol's ID.
+/// \param kind "settings", "protocol", "parameters" or "rule".
+/// \param argument For "settings", space-separated key prefixes; for "protocol" and "parameters", the protocol's ID;
+/// for "rule", the ID of an example, or "reference".
 QString manualTable(const QString& kind, const QString& argument);
 
 }  // namespace gossip::ui

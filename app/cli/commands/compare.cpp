@@ -7,11 +7,14 @@
 #include "cli/result_text.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
+#include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/experiment/comparison/named_rules.h"
 #include "engine/report/comparison_report.h"
 
 #include <CLI/CLI.hpp>
 
+#include <algorithm>
 #include <filesystem>
 #include <limits>
 #include <memory>
@@ -31,6 +34,7 @@ struct CompareArguments {
     std::string source;  ///< A scenario, a comparison file, a ready comparison or the folder of a comparison.
     std::vector<std::string> settings;
     std::vector<std::string> protocols;
+    std::vector<std::string> ruleFiles;
     std::vector<std::string> vary;  ///< Each is "KEY=a,b,c".
     std::vector<std::string> trafficBudgets;
     std::vector<std::uint64_t> seeds;
@@ -40,7 +44,7 @@ struct CompareArguments {
 
     [[nodiscard]] bool variesSomething() const
     {
-        return !protocols.empty() || !vary.empty() || !trafficBudgets.empty();
+        return !protocols.empty() || !ruleFiles.empty() || !vary.empty() || !trafficBudgets.empty();
     }
 };
 
@@ -57,6 +61,21 @@ Json variedValuesJson(const std::string& list)
         values.push_back(Json::accept(part) ? Json::parse(part) : Json(part));
     }
     return values;
+}
+
+/// Reads the rules and names them after their files, or after their whole paths if two files have the same name.
+Result<std::vector<NamedRule>> readRuleFiles(const std::vector<std::string>& paths)
+{
+    constexpr std::size_t kMaxNameLength = 99;
+    const auto stemOf = [](const std::string& path) { return std::filesystem::path(path).stem().string(); };
+    std::vector<NamedRule> rules;
+    for (const std::string& path : paths) {
+        const Result<std::string> script = readRuleFile(path);
+        GOSSIP_TRY(script);
+        const bool isUnique = std::ranges::count(paths, stemOf(path), stemOf) == 1;
+        rules.push_back({truncateForDisplay(isUnique ? stemOf(path) : path, kMaxNameLength), *script});
+    }
+    return rules;
 }
 
 /// Puts the options into a comparison file. They replace its values, except that --set and --vary add to them.
@@ -88,6 +107,12 @@ Result<void> addOptionsToFile(const CompareArguments& arguments, Json& file)
     } else if (!arguments.protocols.empty()) {
         file["protocols"] = arguments.protocols;
     }
+    const Result<std::vector<NamedRule>> rules = readRuleFiles(arguments.ruleFiles);
+    GOSSIP_TRY(rules);
+    if (!rules->empty() && file.contains("variants")) {
+        return error("--rule cannot be added to a comparison that lists its variants; add the rule to that list");
+    }
+    experiment::addRules(file, *rules);
     if (!arguments.trafficBudgets.empty()) {
         file["match_traffic"] = arguments.trafficBudgets;
     }
@@ -129,7 +154,7 @@ Result<ExperimentPlan> planFromArguments(const CompareArguments& arguments, cons
     const std::string json = file.dump(-1, ' ', false, Json::error_handler_t::replace);
     Result<ExperimentPlan> plan = readComparison(json, isFile ? folder : ".", resolve, load);
     if (plan && !isFile && !arguments.variesSomething()) {
-        return error("Say what to compare with --protocols, --vary or --match-traffic");
+        return error("Say what to compare with --protocols, --rule, --vary or --match-traffic");
     }
     return plan;
 }
@@ -196,13 +221,14 @@ constexpr const char* kCompareHelp =
 )"
     "Ctrl-C stops and saves everything, and --resume continues, also with more --seeds. A second Ctrl-C exits "
     "immediately.\n"
-    "Exit status: 0 success, 1 a run could not be started or saved, or all runs diverged, 2 invalid usage or input, "
+    "Exit status: 0 success, 1 a run could not be started or saved, or all runs failed, 2 invalid usage or input, "
     "128+N stopped by signal N.\n"
     R"(
 Examples:
   gossiplab-cli compare slow-network --protocols gosgd,easgd,allreduce
   gossiplab-cli compare uneven-data --vary network.loss=0,0.2,0.5 -o loss
   gossiplab-cli compare uneven-data --protocols gosgd,easgd --match-traffic 50MB
+  gossiplab-cli compare playground --protocols gosgd --rule homework/*.lua
   gossiplab-cli compare paper-consensus
   gossiplab-cli compare loss --resume)";
 
@@ -223,6 +249,10 @@ void addCompareCommand(CLI::App& app, int& exitCode)
         ->type_name("ID,...")
         ->delimiter(',')
         ->allow_extra_args(false);
+    command
+        ->add_option("--rule", arguments->ruleFiles,
+                     "Your own gossip rules in Lua, each compared like a protocol and named after its file")
+        ->type_name("FILE ...");
     command
         ->add_option("--match-traffic", arguments->trafficBudgets,
                      "Set each protocol's exchange rate so that a run sends this much, e.g. 100MB or 20MB,100MB")

@@ -374,7 +374,7 @@ void addListCommand(CLI::App& app, int& exitCode)
     list->add_flag("--json", arguments->json, "Print JSON");
     list->footer(
         "list keys shows the keys that take a single value. The keys under protocol and topology are listed with their "
-        "protocol or topology; lists such as faults, model.layers and workers.speed are described in the manual. "
+        "protocol or topology; protocol.script and lists such as faults and workers.speed are described in the manual. "
         "list models shows the architectures for model.id; for pretrained backbones, see gossiplab-cli "
         "models. list lessons FOLDER validates a lesson that you have written.\n"
         "\n"

@@ -4,6 +4,7 @@
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
+#include "cli/json.h"
 #include "cli/mpi_module.h"
 #include "cli/poll_until_ended.h"
 #include "cli/result_text.h"
@@ -56,6 +57,7 @@ constexpr std::array kKeyOptions{
 struct RunArguments {
     std::string scenario;
     Settings settings;
+    std::optional<std::string> ruleFile;
     std::array<std::optional<std::string>, kKeyOptions.size()> keyValues;  ///< In the order of kKeyOptions.
     std::optional<std::int64_t> seed;
     std::string folder;   ///< If empty, runs/<name>-<UTC> is used.
@@ -84,9 +86,15 @@ Result<RunArguments> resolveResumeArguments(RunArguments arguments)
     return arguments;
 }
 
-Settings allSettings(const RunArguments& arguments)
+Result<Settings> allSettings(const RunArguments& arguments)
 {
     Settings settings = arguments.settings;
+    if (arguments.ruleFile) {
+        const Result<std::string> script = readRuleFile(*arguments.ruleFile);
+        GOSSIP_TRY(script);
+        // These come first, so that --set with another protocol is refused and not overruled.
+        settings.insert(settings.begin(), {"protocol.id=rule", "protocol.script=" + Json(*script).dump()});
+    }
     if (arguments.seed) {
         settings.push_back("seed=" + std::to_string(*arguments.seed));
     }
@@ -192,7 +200,9 @@ Result<int> runCommand(const RunArguments& given)
     const RunArguments& arguments = *complete;
     const bool isRank = !arguments.ignoresLauncher && launchedRanks() > 0;
     const UnusedFinder findUnused = isRank ? UnusedFinder(unusedOnSeveralPcs) : unusedSettings;
-    const Result<ScenarioDocument> document = readScenario(arguments.scenario, allSettings(arguments), findUnused);
+    const Result<Settings> settings = allSettings(arguments);
+    GOSSIP_TRY(settings);
+    const Result<ScenarioDocument> document = readScenario(arguments.scenario, *settings, findUnused);
     GOSSIP_TRY(document);
     const Scenario& scenario = document->scenario();
     if (!arguments.quiet && !isRank) {
@@ -235,10 +245,12 @@ Result<int> runCommand(const RunArguments& given)
         (*run)->drain(update);
         progress.restoreHistory(update);
     }
-    pollUntilEnded(**run, progress, [&] {
+    const auto poll = [&] {
         (*run)->drain(update);
         progress.update(update);
-    });
+    };
+    pollUntilEnded(**run, progress, poll);
+    poll();  // The last lines that a rule prints are those that explain its failure.
     const Summary& summary = (*run)->wait();
     progress.finish();
     return printRunResult(arguments, (*run)->scenario(), summary, *data, folder);
@@ -271,6 +283,8 @@ void addRunCommand(CLI::App& app, int& exitCode)
         const KeyOption& option = kKeyOptions[i];
         run->add_option(option.names, arguments->keyValues[i], option.help)->type_name(option.typeName);
     }
+    run->add_option("--rule", arguments->ruleFile, "Use your own gossip rule, written in Lua, as the protocol")
+        ->type_name("FILE");
     addSetOption(*run, arguments->settings, "training.batch=64");
     addNumberOption(*run, "--seed", arguments->seed, kSeedRange, "Same as --set seed=N");
     addOutOption(*run, arguments->folder, "Output folder, new or empty (default: runs/<name>-<time>)");
@@ -295,6 +309,7 @@ void addRunCommand(CLI::App& app, int& exitCode)
                 "Examples:\n"
                 "  gossiplab-cli run two-plants\n"
                 "  gossiplab-cli run two-plants --workers 4 -p 0.02 --loss 0.1 -o results/p002\n"
+                "  gossiplab-cli run playground --rule mine.lua\n"
                 "  gossiplab-cli run results/p002 --resume --set stop.epochs=20\n"
                 "  mpirun -n 4 gossiplab-cli run two-plants -o results/mpi\n"
                 "  gossiplab-cli run two-plants --dry-run > mine.json\n"

@@ -80,6 +80,16 @@ gsl() {
     install -D -m 644 -t $prefix/include/gsl gsl/*.h
 }
 
+# Lua is compiled as C++, like Debian's liblua5.4-c++. A rule gets only its math library, so the others are left out.
+lua() {
+    cd src
+    rm lua.c luac.c linit.c loadlib.c l{base,coro,db,io,os,str,tab,utf8}lib.c
+    $target-g++ -x c++ -c -O2 ./*.c
+    $target-ar rcs $prefix/lib/liblua5.4-c++.a ./*.o
+    install -m 644 -t $prefix/include lua.h lua.hpp luaconf.h lualib.h lauxlib.h
+    cd ..
+}
+
 # Reading and writing ONNX takes only its message classes and the small runtime of protobuf.
 protobuf_and_onnx() {
     cmake -B out -G Ninja --toolchain "$here/toolchain.cmake" -DCMAKE_CXX_FLAGS='-O1 -DNDEBUG' \
@@ -143,6 +153,7 @@ library curl=8.14.1-2+deb13u7 with_cmake "CURL_USE_LIBPSL ENABLE_CURL_MANUAL $(e
     -D{HTTP_ONLY,CURL_USE_SCHANNEL,CMAKE_UNITY_BUILD}=ON
 library libsodium=1.0.18-1+deb13u1 sodium
 library zeromq3=4.3.5-1 zeromq
+library lua5.4=5.4.4-3+deb12u1 lua
 library gsl=2.8+dfsg-5 gsl
 library protobuf=3.21.12-11+deb13u1 protobuf_and_onnx
 for package in libeigen3-dev=3.4.0-5 nlohmann-json3-dev=3.11.3-2.1 libcli11-dev=2.4.1+ds-2 cppzmq-dev=4.10.0-1+b2; do

@@ -173,8 +173,8 @@ std::size_t editDistance(const std::string& a, const std::string& b)
     return row[b.size()];
 }
 
-/// Returns the entry of \p allowed that \p key is probably a misspelling of, or an empty string if none is close
-/// enough.
+}  // namespace
+
 std::string closestKey(const std::string& key, const std::vector<std::string>& allowed)
 {
     std::string best;
@@ -191,8 +191,6 @@ std::string closestKey(const std::string& key, const std::vector<std::string>& a
     }
     return best;
 }
-
-}  // namespace
 
 Result<std::optional<Json>> parseIfJson(std::string_view text)
 {

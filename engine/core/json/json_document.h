@@ -50,6 +50,9 @@ void eraseValue(Json& document, std::string_view path);
 /// ".0".
 void normalizeWholeNumbers(Json& json);
 
+/// Returns the entry of \p allowed that \p key is probably a misspelling of, or an empty string if none is close
+/// enough.
+std::string closestKey(const std::string& key, const std::vector<std::string>& allowed);
 /// Returns the error for an unknown key. It suggests the most similar allowed key, if one is close enough.
 Error unknownKey(const std::string& path, const std::string& key, const std::vector<std::string>& allowed);
 Error notAllowed(const std::string& path, const Json& value, const std::vector<std::string>& allowed);

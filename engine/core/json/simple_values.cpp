@@ -70,7 +70,7 @@ Result<std::string> readText(const Json& value, const std::string& path, std::si
                      {path, std::to_string(characters->size()), range});
     }
     const bool clean = std::none_of(characters->begin(), characters->end(), [lines](char32_t c) {
-        return isControl(c) && !(c == '\n' && lines == LineMode::multiLine);
+        return isControl(c) && !(c == '\n' && lines != LineMode::singleLine) && !(c == '\t' && lines == LineMode::code);
     });
     if (!clean) {
         return error(GOSSIP_TEXT("%1: %2 contains control characters; use printable characters only"),

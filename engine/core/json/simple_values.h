@@ -20,9 +20,9 @@ Result<bool> readBoolean(const Json& value, const std::string& path);
 Result<std::size_t> readChoice(const Json& value, const std::string& path, const std::vector<std::string>& choices);
 
 /// Whether a text may span several lines.
-enum class LineMode { singleLine, multiLine };
+enum class LineMode { singleLine, multiLine, code };
 /// Reads a UTF-8 string of \p minimum to \p maximum code points without control characters. LineMode::multiLine allows
-/// line feeds.
+/// line feeds, and LineMode::code also tabs.
 Result<std::string> readText(const Json& value, const std::string& path, std::size_t minimum, std::size_t maximum,
                              LineMode lines = LineMode::singleLine);
 Result<void> requireObject(const Json& value, const std::string& path);

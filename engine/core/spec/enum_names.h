@@ -33,13 +33,22 @@ struct EnumNames<StartPattern> {
 
 template <>
 struct EnumNames<PartitionKind> {
-    static constexpr std::array<std::pair<PartitionKind, const char*>, 7> kAll{{{PartitionKind::iid, "iid"},
+    static constexpr std::array<std::pair<PartitionKind, const char*>, 8> kAll{{{PartitionKind::iid, "iid"},
                                                                                 {PartitionKind::dirichlet, "dirichlet"},
                                                                                 {PartitionKind::shards, "shards"},
                                                                                 {PartitionKind::labels, "labels"},
                                                                                 {PartitionKind::quantity, "quantity"},
                                                                                 {PartitionKind::groups, "groups"},
-                                                                                {PartitionKind::sites, "sites"}}};
+                                                                                {PartitionKind::sites, "sites"},
+                                                                                {PartitionKind::regions, "regions"}}};
+};
+
+template <>
+struct EnumNames<PointsShape> {
+    static constexpr std::array<std::pair<PointsShape, const char*>, 4> kAll{{{PointsShape::spiral, "spiral"},
+                                                                              {PointsShape::rings, "rings"},
+                                                                              {PointsShape::clusters, "clusters"},
+                                                                              {PointsShape::drawn, "drawn"}}};
 };
 
 template <>
@@ -119,14 +128,15 @@ struct EnumNames<Optimizer> {
 
 template <>
 struct EnumNames<FailureKind> {
-    static constexpr std::array<std::pair<FailureKind, const char*>, 7> kAll{
+    static constexpr std::array<std::pair<FailureKind, const char*>, 8> kAll{
         {{FailureKind::other, "other"},
          {FailureKind::diverged, "diverged"},
          {FailureKind::memory, "memory"},
          {FailureKind::diskFull, "disk_full"},
          {FailureKind::folder, "folder"},
          {FailureKind::data, "data"},
-         {FailureKind::alreadyFinished, "already_finished"}}};
+         {FailureKind::alreadyFinished, "already_finished"},
+         {FailureKind::rule, "rule"}}};
 };
 
 template <>

@@ -15,6 +15,7 @@ struct ProtocolSpec {
     std::optional<double> timeoutS;
     /// For example {"probability", 0.02}. A resolved scenario has all of the protocol's parameters.
     std::map<std::string, double> parameters;
+    std::string script = {};  ///< For the protocol kRuleId: the rule's Lua 5.4 text. Empty means the default.
 };
 
 /// Returns the exchange probability at the start of a run, or nullopt if the protocol has none.
@@ -23,5 +24,8 @@ std::optional<double> initialExchangeProbability(const ProtocolSpec& spec);
 /// The id of centralized training, in which one worker has all the data.
 inline constexpr const char* kPooledId = "pooled";
 bool isPooled(const ProtocolSpec& spec);
+
+/// The id of the protocol that the user writes, in ProtocolSpec::script.
+inline constexpr const char* kRuleId = "rule";
 
 }  // namespace gossip

@@ -2,7 +2,9 @@
 #include "engine/exchange/network/event_format.h"
 
 #include "engine/core/json/fault_detail.h"
+#include "engine/core/json/json_document.h"
 #include "engine/core/spec/fault_kinds.h"
+#include "engine/core/text/utf8.h"
 
 #include <algorithm>
 #include <array>
@@ -19,7 +21,7 @@ constexpr std::string_view kServerSubject = "server";
 constexpr std::string_view kNetworkSubject = "network";
 constexpr std::string_view kFaultEndSuffix = "-end";
 
-constexpr std::array<std::pair<EventKind, std::string_view>, 15> kEventKindNames = {
+constexpr std::array<std::pair<EventKind, std::string_view>, 16> kEventKindNames = {
     {{EventKind::started, "started"},
      {EventKind::paused, "paused"},
      {EventKind::resumed, "resumed"},
@@ -30,6 +32,7 @@ constexpr std::array<std::pair<EventKind, std::string_view>, 15> kEventKindNames
      {EventKind::rejoined, "rejoined"},
      {EventKind::diverged, "diverged"},
      {EventKind::rejected, "rejected"},
+     {EventKind::printed, "printed"},
      {EventKind::pcUp, "pc-up"},
      {EventKind::pcSilent, "pc-silent"},
      {EventKind::pcDead, "pc-dead"},
@@ -147,11 +150,26 @@ Event makeWorkerEvent(double nowS, EventKind kind, int worker, std::optional<int
     return event;
 }
 
+Event makePrintEvent(double nowS, int worker, const std::string& text)
+{
+    Event event = makeWorkerEvent(nowS, EventKind::printed, worker);
+    event.text = truncateForDisplay(text, text.size());
+    event.detail = scenario::Json{{"text", event.text}}.dump();
+    return event;
+}
+
 Event parseEvent(double timeS, const std::string& kind, std::string subject, std::string detail)
 {
     Event event{timeS, parseEventKind(kind), std::move(subject), std::move(detail)};
     if (event.kind == EventKind::rejoined || event.kind == EventKind::diverged || event.kind == EventKind::rejected) {
         event.worker = parseEventReplica(event.subject);
+    } else if (event.kind == EventKind::printed) {
+        event.worker = parseEventReplica(event.subject);
+        const Result<scenario::Json> fields = scenario::parseStrictJson(event.detail);
+        if (const scenario::Json* text = fields ? scenario::findValue(*fields, "text") : nullptr;
+            text != nullptr && text->is_string()) {
+            event.text = truncateForDisplay(text->get<std::string>(), event.detail.size());
+        }
     } else if (event.kind == EventKind::unknown) {
         if (std::optional<Event> faultEvent = parseFaultEvent(event, kind)) {
             return *std::move(faultEvent);

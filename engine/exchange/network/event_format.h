@@ -30,6 +30,8 @@ Event makeFaultEndEvent(const FaultInstance& fault);
 /// Creates a worker event of kind `rejoined`, `diverged` or `rejected`.
 /// \param from  The peer involved, if any.
 Event makeWorkerEvent(double nowS, EventKind kind, int worker, std::optional<int> from = {});
+/// Creates the event for a line that a worker has printed.
+Event makePrintEvent(double nowS, int worker, const std::string& text);
 
 /// Parses the fields of a row of events.csv. An unknown kind, or a fault with a malformed detail, yields
 /// EventKind::unknown. The texts are kept in any case.

@@ -30,6 +30,7 @@ enum class EventKind {
     rejoined,  ///< The detail names the peer that sent the state as "from". Without one, it is empty.
     diverged,
     rejected,  ///< The detail names the sender as "from". Only the first rejection per sender is reported.
+    printed,   ///< The worker's protocol has printed a line, which the detail holds as "text".
 
     // Events about another PC have its name as their subject.
     pcUp,
@@ -58,6 +59,7 @@ struct Event {
     std::optional<int> worker = {};  ///< Worker events: the worker, or kServerReplica for the server.
     std::optional<int> from = {};    ///< Worker events: the peer. It is not read back from files.
     std::string unknownKind = {};    ///< For EventKind::unknown: the kind as it was read, so that it can be shown.
+    std::string text = {};           ///< For EventKind::printed: one line of UTF-8 without control characters.
 };
 
 /// The value of ExchangeRow::to in a row that totals everything a replica sent.

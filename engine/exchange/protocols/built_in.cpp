@@ -32,6 +32,7 @@ std::vector<ProtocolEntry> builtInEntries()
     GOSSIP_ADD_PROTOCOL(dilocoEntry);
     GOSSIP_ADD_PROTOCOL(isolatedEntry);
     GOSSIP_ADD_PROTOCOL(pooledEntry);
+    GOSSIP_ADD_PROTOCOL(ruleEntry);
     return entries;
 }
 

@@ -9,6 +9,8 @@
 #include <memory>
 #include <optional>
 #include <span>
+#include <stdexcept>
+#include <utility>
 #include <vector>
 
 namespace gossip {
@@ -72,6 +74,14 @@ struct Notice {
     std::uint32_t token = 0;
     SumWeight weight = {};
     double probability = 0.0;
+};
+
+/// Ends the run with an error for the user. A protocol may throw it from its constructor, Protocol::beforeStep(),
+/// Protocol::afterStep() and Protocol::serialize().
+struct ProtocolFailure : std::runtime_error {
+    explicit ProtocolFailure(Error why) : std::runtime_error(why.str()), error(std::move(why)) {}
+
+    Error error;
 };
 
 /// A communication protocol: decides what a worker sends, to which workers and when, and how it combines what it

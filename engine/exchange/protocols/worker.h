@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <optional>
 #include <span>
+#include <string>
 
 namespace gossip {
 
@@ -96,6 +97,8 @@ public:
     [[nodiscard]] virtual bool linkIsFree(std::size_t receivers = 1) const = 0;
     /// Returns how long the uplink remains busy with messages already sent [s].
     [[nodiscard]] virtual double uplinkBusyS() const = 0;
+    /// Returns how many messages with values exist in this process, in transit or kept by any protocol.
+    [[nodiscard]] virtual std::size_t messagesInMemory() const = 0;
     /// Copies the message and returns immediately. The copy is handed to the network after the hook returns and is
     /// later delivered, lost or rejected. The scenario's compression and any corruption fault of this replica are
     /// applied to the copy.
@@ -126,6 +129,11 @@ public:
     /// Schedules a Notice::timer in \p delayS seconds, unless the worker crashes first. Timers cannot be canceled; use
     /// \p token to recognize obsolete ones.
     virtual void startTimer(double delayS, std::uint32_t token) = 0;
+
+    // --- Diagnostics ---
+
+    /// Shows the user one line of UTF-8 as an event of the run. Events are never dropped, so limit their number.
+    virtual void print(const std::string& line) = 0;
 
 protected:
     /// The engine's data behind the accessors above.

@@ -4,6 +4,8 @@
 #include "engine/core/spec/data_path.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/exchange/protocols/rule/rule.h"
+#include "engine/experiment/comparison/named_rules.h"
 #include "engine/experiment/comparison/setting_notes.h"
 #include "engine/experiment/comparison/varied_keys.h"
 #include "engine/experiment/dataset_cache.h"
@@ -475,6 +477,11 @@ private:
                 m_drafts.push_back(draft);
                 continue;
             }
+            if (draft.protocol == kRuleId) {
+                return error(GOSSIP_TEXT("The traffic of a rule cannot be matched, because only the rule knows how "
+                                         "much it sends. Vary %1 instead."),
+                             {key});
+            }
             if (draft.settings.contains(key) ||
                 draft.settings.contains("protocol_overrides." + draft.protocol + key.substr(key.find('.')))) {
                 return alreadySet(key);
@@ -507,6 +514,10 @@ private:
         for (const Draft& draft : std::exchange(m_drafts, {})) {
             const Result<Scenario> own = experiment::variantScenario(m_plan.scenario, draft.settings);
             GOSSIP_TRY(own);
+            if (const Result<void> compiled = checkRuleOf(own->protocol); !compiled) {
+                return draft.name.empty() ? compiled
+                                          : error(GOSSIP_TEXT("%1: %2"), {draft.name, compiled.error().message});
+            }
             if (own->workers.measureStep != common().workers.measureStep ||
                 (own->workers.measureStep && draft.settings.size() > 1)) {
                 return error(GOSSIP_TEXT("workers.step_ms: \"measure\" works only if nothing but the protocol is "
@@ -614,6 +625,7 @@ Result<ExperimentPlan> planComparison(const ComparisonRequest& request, const Da
               {"seeds", request.seeds},
               {"tune", request.tunes},
               {"equal", request.hasEqualTime ? "time" : "epochs"}};
+    experiment::addRules(file, request.rules);
     for (const VariedKey& varied : request.vary) {
         for (const std::string& text : varied.values) {
             const Result<Json> value = scenario::parseStrictJson(text);

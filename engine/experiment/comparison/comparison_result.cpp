@@ -142,7 +142,10 @@ void addVariantWarnings(const VariantRows& rows, VariantResult& result)
         }
     };
     warnIf(GOSSIP_TEXT("%1 gets no verdict: it diverged in %2 of %3 runs."),
-           [](const TrialResult& row) { return row.outcome == RunState::failed; });
+           [](const TrialResult& row) { return row.outcome == RunState::failed && row.stoppedBy != "rule"; });
+    if (const auto failed = std::ranges::find(rows, "rule", &TrialResult::stoppedBy); failed != rows.end()) {
+        result.warnings.push_back({GOSSIP_TEXT("%1 gets no verdict. %2"), {result.name, (*failed)->reason}});
+    }
     warnIf(GOSSIP_TEXT("%1: the exported model failed to learn in %2 of %3 runs."), &TrialResult::hasNotLearned);
     warnIf(GOSSIP_TEXT("%1 stalled in %2 of %3 runs."),
            [](const TrialResult& row) { return row.stoppedBy == "stall"; });
@@ -183,6 +186,7 @@ void measureTarget(const ExperimentPlan& plan, const VariantRows& rows, VariantR
     }
     if (result.reached > 0) {
         result.timeToTargetS = meanOverSeeds(evidence.timesS);
+        result.resolutionS = evidence.resolutionS / std::sqrt(double(rows.size()));
         result.bytesToTarget = meanOverSeeds(valuesBySeed(rows, [](const TrialResult& row) {
             return row.bytesToTarget || row.curve.empty() ? row.bytesToTarget : double(row.curve.back().bytes);
         }));
@@ -344,8 +348,7 @@ LocalizedText verdictSubject(const ComparisonResult& result)
 LocalizedText rankedValue(const ComparisonResult& result, const VariantResult& variant)
 {
     if (result.ranksByTime) {
-        return targetText(variant,
-                          {GOSSIP_TEXT("%1 s"), {formatSeconds(variant.timeToTargetS.value_or(Estimate()).mean)}});
+        return targetText(variant, {GOSSIP_TEXT("%1 s"), {formatTimeToTarget(variant)}});
     }
     const double mean = result.measureOf(variant)->mean;
     return {"%1", {result.isTraining() ? formatPercent(mean) : formatDistance(mean)}};
@@ -409,7 +412,9 @@ scenario::Json variantRowJson(const ExperimentPlan& plan, const VariantResult& r
     using scenario::Json;
     Json row{{"variant", result.name.str()}, {"protocol", result.variant.protocol}};
     for (std::size_t i = 0; i < result.variant.values.size(); ++i) {
-        row[plan.keys[i]] = result.variant.values[i].empty() ? Json() : Json::parse(result.variant.values[i]);
+        const std::string& json = result.variant.values[i];
+        const Json value = json.empty() ? Json() : Json::parse(json);
+        row[plan.keys[i]] = value.is_string() ? Json(experiment::valueText(plan.keys[i], json)) : value;
     }
     if (result.firstRun.learningRate) {
         row[experiment::kLearningRateKey] = *result.firstRun.learningRate;
@@ -484,6 +489,11 @@ LocalizedText targetText(const VariantResult& variant, const LocalizedText& amou
         return {GOSSIP_TEXT("not reached"), {}};
     }
     return variant.reached < variant.runs ? LocalizedText{GOSSIP_TEXT("at least %1"), {amount}} : amount;
+}
+
+std::string formatTimeToTarget(const VariantResult& variant)
+{
+    return formatSeconds(variant.timeToTargetS.value_or(Estimate()).mean, variant.resolutionS);
 }
 
 std::string formatEstimate(const Estimate& estimate, std::string (*format)(double))

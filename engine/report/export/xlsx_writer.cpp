@@ -4,6 +4,7 @@
 #include "engine/core/system/atomic_file.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
+#include "engine/exchange/protocols/rule/rule.h"
 #include "engine/experiment/experiment.h"
 #include "engine/experiment/study/study_folder.h"
 #include "engine/report/export/study_sheets.h"
@@ -25,6 +26,7 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <sstream>
 #include <string_view>
 #include <system_error>
 #include <utility>
@@ -218,6 +220,17 @@ void writeSettings(lxw_workbook* book, const Scenario& scenario, lxw_format* hea
     }
 }
 
+/// Writes a sheet whose row numbers are the line numbers of the rule.
+void writeRule(lxw_workbook* book, const std::string& script)
+{
+    lxw_worksheet* sheet = workbook_add_worksheet(book, "rule");
+    std::istringstream lines(script);
+    lxw_row_t row = 0;
+    for (std::string line; std::getline(lines, line); ++row) {
+        worksheet_write_string(sheet, row, 0, line.c_str(), nullptr);
+    }
+}
+
 /// Writes the workbook to the temporary file \p path.
 /// \param scenario  Null if the directory has no single scenario.
 /// \param study  Null unless the directory holds a study.
@@ -260,6 +273,9 @@ Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>
     }
     if (scenario != nullptr) {
         writeSettings(book, *scenario, heading);
+    }
+    if (isRun && scenario != nullptr && scenario->protocol.id == kRuleId) {
+        writeRule(book, scriptOf(scenario->protocol));
     }
     const lxw_error failure = workbook_close(book);
     return failure == LXW_NO_ERROR

@@ -161,6 +161,9 @@ void outcomeFields(JsonArchive& json, const Scenario& scenario, Summary& summary
     } else {
         json.derived("failure", nullptr);
     }
+    if (summary.failure == FailureKind::rule) {
+        json.field("rule_line", summary.ruleLine);
+    }
     json.field("warnings", summary.warnings, [&](JsonArchive& entry, RunWarning& warning) {
         entry.field("id", warning);
         entry.derived("message", [&] { return describeWarning(warning, scenario, summary).str(); });

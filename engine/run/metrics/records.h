@@ -21,6 +21,8 @@
 /// Accuracies and message loss rates range from 0 to 1.
 namespace gossip {
 
+struct DecisionMap;
+
 /// One row of metrics.csv. An unset optional means that the value was not measured. The test loss and the scores are
 /// means over the local models, which the workers really hold, unless their names say otherwise.
 struct MetricsRow {
@@ -79,6 +81,8 @@ struct WorkerRow {
     /// Measured at evaluations, and not written to the file: the class that the worker's model predicts for each of
     /// exampleSamples(), by the sample's index in the test set.
     std::map<std::uint32_t, int> exampleAnswers = {};
+    /// Set at evaluations with RunOptions::drawsDecisionMaps, and not written to the file.
+    std::shared_ptr<const DecisionMap> decisionMap = {};
 };
 
 /// One row of groups.csv: a set of workers that can currently reach each other, and the mean over their local models.
@@ -106,6 +110,8 @@ struct Record {
     bool averagedModelAttainable = true;  ///< False if no replica could have computed the average over all workers.
     /// One row of ledger.csv. Set in distributed runs, at an observer's evaluations and at the end.
     std::optional<WeightAccount> weights = {};
+    /// Like WorkerRow::decisionMap, for the model of MetricsRow::averagedAccuracy.
+    std::shared_ptr<const DecisionMap> averagedDecisionMap = {};
 };
 
 /// Returns true if the run that made \p records used a validation set. Unlike Summary::usedValidation, this is also
@@ -157,11 +163,12 @@ struct Transfer {
 struct Summary {
     RunState outcome = RunState::finished;
     LocalizedText reason;   ///< Why the run ended, for display.
-    std::string stoppedBy;  ///< "epochs", "seconds", "steps", "target_accuracy", "user", "error", …
+    std::string stoppedBy;  ///< "epochs", "seconds", "steps", "target_accuracy", "user", "error", "rule", …
     FailureKind failure = FailureKind::other;  ///< Meaningful only if the run failed.
-    std::vector<RunWarning> warnings;          ///< Each at most once. Empty if the run failed.
-    std::size_t seenTestImages = 0;            ///< The number behind the warning of this name.
-    std::vector<std::string> droppedClasses;   ///< The names behind the warning of this name.
+    int ruleLine = 0;  ///< For FailureKind::rule: the line of the rule that failed, from 1, or 0 if it is unknown.
+    std::vector<RunWarning> warnings;         ///< Each at most once. Empty if the run failed.
+    std::size_t seenTestImages = 0;           ///< The number behind the warning of this name.
+    std::vector<std::string> droppedClasses;  ///< The names behind the warning of this name.
     /// The classes that the outputs of `model.init` were taken for, if they were matched by position and not by name.
     std::vector<std::string> assumedClasses;
     Record final;
@@ -225,7 +232,7 @@ struct Summary {
     }
 
     /// Returns true if an error has prevented the final evaluation, so that `final` is merely the latest record.
-    [[nodiscard]] bool isCutShort() const { return stoppedBy == "error" && !evaluation; }
+    [[nodiscard]] bool isCutShort() const { return (stoppedBy == "error" || stoppedBy == "rule") && !evaluation; }
 };
 
 }  // namespace gossip

@@ -37,7 +37,7 @@ std::vector<FieldInfo> editableFields(const Scenario& scenario)
         }
         const std::string section = key.info.path + ".";
         for (const Key& parameter : scenario::parameterKeys()) {
-            if (parameter.info.path.starts_with(section) &&
+            if (parameter.info.path.starts_with(section) && !parameter.info.help.empty() &&
                 &parameter == scenario::findKey(parameter.info.path, scenario)) {
                 fields.push_back(parameter.info);
             }

@@ -70,7 +70,7 @@ Result<void> applyOwnOverrides(Json& document)
     for (const Key* key : overridableKeys(protocol->id)) {
         if (const Json* value = findValue(document, overridePath(protocol->id, *key))) {
             if (const Json* general = findValue(document, key->info.path)) {
-                GOSSIP_TRY(readScalar(*general, key->info.path, key->info));
+                GOSSIP_TRY(key->read(*general, key->info.path, unused));
             }
             setValueAtPath(document, key->info.path, Json(*value));
         }

@@ -35,6 +35,28 @@ std::vector<Topology> topologiesOf(const Scenario& scenario)
     return all;
 }
 
+/// Stands in for a protocol whose constructor has failed. The run then starts, and ends as it does after any later
+/// failure: with a summary.
+class FailedProtocol final : public Protocol {
+public:
+    explicit FailedProtocol(Error why) : m_why(std::move(why)) {}
+    void beforeStep(Worker&) override { throw ProtocolFailure(m_why); }
+    void serialize(Archive&) override {}
+
+private:
+    Error m_why;
+};
+
+/// \param failure  Keeps the first failure, which may have taken long, so that it is not repeated for every worker.
+std::unique_ptr<Protocol> makeProtocolUnlessFailed(const Scenario& scenario, std::optional<Error>& failure)
+try {
+    return failure ? std::make_unique<FailedProtocol>(*failure)
+                   : makeProtocol(scenario.protocol, scenario.workers.count);
+} catch (const ProtocolFailure& first) {
+    failure = first.error;
+    return std::make_unique<FailedProtocol>(first.error);
+}
+
 }  // namespace
 
 double maxWorkerSpeed(const WorkersSpec& workers)
@@ -61,6 +83,7 @@ GroupState::GroupState(const GroupSetup& setup, GroupDriver& owner)
       m_activeFaults(std::make_shared<const ActiveFaults>(scenario, findProtocol(scenario.protocol.id)->hasServer))
 {
     updateTimeout(*m_activeFaults);
+    std::optional<Error> failure;
     for (int id = 0; id < int(stepsByReplica.size()); ++id) {
         const auto add = [&](FlatArray x, std::unique_ptr<LocalWork> own, std::unique_ptr<Protocol> protocol) {
             replicas.push_back(std::make_unique<Replica>(id, scenario, std::move(x), std::move(own),
@@ -70,7 +93,7 @@ GroupState::GroupState(const GroupSetup& setup, GroupDriver& owner)
             add({}, nullptr, std::make_unique<ProxyProtocol>());
             replicas.back()->state = ReplicaState::crashed;  // Until its first report arrives.
         } else if (id < workers()) {
-            add(initialParameters(id), work->makeLocal(id), makeProtocol(scenario.protocol, workers()));
+            add(initialParameters(id), work->makeLocal(id), makeProtocolUnlessFailed(scenario, failure));
             replicas.back()->privateStepsLeft = placement.privateSteps;
         } else {
             add(meanInitialParameters(), nullptr, makeServer(scenario.protocol, workers()));

@@ -3,6 +3,7 @@
 
 #include "engine/core/vector_ops.h"
 #include "engine/exchange/network/compression.h"
+#include "engine/exchange/network/event_format.h"
 
 #include <algorithm>
 #include <cmath>
@@ -181,6 +182,11 @@ void ReplicaContext::resume()
 void ReplicaContext::startTimer(double delayS, std::uint32_t token)
 {
     m_timers.emplace_back(nowS() + delayS, TimerTicket{m_replica.id, m_replica.incarnation.load(), token});
+}
+
+void ReplicaContext::print(const std::string& line)
+{
+    m_shared.listener.onEvent(makePrintEvent(nowS(), m_shared.scenarioId(id()), line));
 }
 
 void ReplicaContext::notifyHost()

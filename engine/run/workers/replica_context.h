@@ -29,12 +29,14 @@ public:
     [[nodiscard]] bool canReach(int replica) const override;
     [[nodiscard]] bool linkIsFree(std::size_t receivers) const override;
     [[nodiscard]] double uplinkBusyS() const override { return m_shared.network.uplinkBusyS(id(), nowS()); }
+    [[nodiscard]] std::size_t messagesInMemory() const override { return m_shared.arrays.lentCount(); }
     void send(const OutgoingMessage& outgoing) override;
     void applyCorruption(std::span<float> values) override;
     void recordMix(int from, std::uint64_t senderStep, double share) override;
     void wait(std::optional<std::uint32_t> timeoutToken) override;
     void resume() override;
     void startTimer(double delayS, std::uint32_t token) override;
+    void print(const std::string& line) override;
 
     /// Makes a call of the protocol, and tells the listener what it has mixed in. The replica's lock must be held.
     template <class Call>

@@ -65,7 +65,7 @@ QStringList textsOf(const report::Document& document)
     }
     for (const report::Block& block : document.blocks) {
         if (const auto* paragraph = std::get_if<report::Paragraph>(&block);
-            paragraph != nullptr && paragraph->kind != report::Paragraph::Kind::command) {
+            paragraph != nullptr && paragraph->kind != report::Paragraph::Kind::code) {
             add(paragraph->sentences);
         } else if (const auto* table = std::get_if<report::Table>(&block)) {
             for (const report::Table::Column& column : table->columns) {

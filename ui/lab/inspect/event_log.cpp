@@ -58,6 +58,8 @@ QString loggedEventKindText(const Event& event)
         return EventLog::tr("Diverged and stopped; the others continue");
     case EventKind::rejected:
         return EventLog::tr("Rejected a corrupt model");
+    case EventKind::printed:
+        return QString::fromStdString(event.text);
     case EventKind::pcUp:
         return EventLog::tr("PC connected");
     case EventKind::pcSilent:

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/exchange/protocols/rule/rule.h"
 #include "engine/exchange/topology/topology_catalog.h"
 #include "engine/run/scenario/keys/compound_values.h"
 #include "engine/run/scenario/keys/rows.h"
@@ -13,6 +14,7 @@ namespace {
 constexpr std::size_t kMaxEdges = 200'000;  // More than fit into a document of the maximum size.
 constexpr std::size_t kMaxTopologyChanges = 100;
 constexpr double kMaxTimeoutS = 3600;
+constexpr const char* kScriptKey = "protocol.script";
 
 using ParameterValues = std::map<std::string, double>;
 
@@ -46,7 +48,13 @@ Result<void> readProtocolSection(const Json& json, const std::string& path, Scen
                          {where, translatable(protocol.label), other->owner});
         }
     }
-    return store(readParameters(json, path, protocol, {"id", "timeout_s"}), s.protocol.parameters);
+    std::vector<std::string> others{"id", "timeout_s"};
+    if (protocol.id == kRuleId) {
+        others.emplace_back("script");
+        const Json script = json.value("script", Json(ruleExamples().front().text));
+        GOSSIP_TRY(findKey(kScriptKey, kRuleId)->read(script, kScriptKey, s));
+    }
+    return store(readParameters(json, path, protocol, others), s.protocol.parameters);
 }
 
 /// Only validates the values, because resolve() has already applied those of the selected protocol.
@@ -57,7 +65,8 @@ Result<void> checkOverrides(const Json& json, const std::string& path, Scenario&
         std::vector<std::string> allowed;
         for (const Key* key : overridableKeys(id)) {
             if (const std::string& name = allowed.emplace_back(key->name()); section.contains(name)) {
-                GOSSIP_TRY(readScalar(section[name], overridePath(id, *key), key->info));
+                Scenario unused;
+                GOSSIP_TRY(key->read(section[name], overridePath(id, *key), unused));
             }
         }
         GOSSIP_TRY(requireObject(section, pathTo(path, id), allowed));
@@ -84,6 +93,9 @@ Json writeProtocolSection(const Scenario& s)
     for (const auto& [name, value] : s.protocol.parameters) {
         const Key* key = findKey("protocol." + name, s);
         json[name] = key != nullptr ? key->write(s) : Json(value);  // The reader rejects an unknown parameter.
+    }
+    if (s.protocol.id == kRuleId) {
+        json["script"] = scriptOf(s.protocol);
     }
     return json;
 }
@@ -318,6 +330,18 @@ void addNetworkKeys(const Rows& rows)
                                GOSSIP_TEXT("This protocol has no server.")));
 }
 
+/// The key has no help text, because a rule needs an editor and not a field in a form.
+void addScriptKey(const Rows& rows)
+{
+    Key& key = rows.value(kScriptKey, GOSSIP_MEMBER(protocol.script), textOf(1, kMaxRuleCharacters, LineMode::code))
+                   .takes(Type::text, 1, kMaxRuleCharacters)
+                   .texts(GOSSIP_TEXT("Rule"))
+                   .perProtocol();
+    key.owner = kRuleId;
+    key.write = [](const Scenario& s) { return Json(scriptOf(s.protocol)); };
+    key.labelOf = ruleLabel;
+}
+
 }  // namespace
 
 void addExchangeKeys(const Rows& rows)
@@ -354,6 +378,7 @@ const Keys& parameterKeys()
         for (const ProtocolInfo& protocol : protocols()) {
             addParameterKeys(Rows(all), "protocol", protocol, &Scenario::protocol);
         }
+        addScriptKey(Rows(all));
         for (const TopologyInfo& topology : topologies()) {
             const Rows rows = Rows(all).onlyIf(followsTopology());
             addParameterKeys(rows, "topology", topology, &Scenario::topology);

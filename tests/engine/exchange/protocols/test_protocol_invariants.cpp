@@ -179,7 +179,9 @@ void TestProtocolInvariants::trafficIsAsExpectedOnEveryGraph_data()
     QTest::addColumn<QString>("graph");
     for (const ProtocolInfo& info : protocols()) {
         for (const char* graph : {"ring", "star", "one-peer-exponential"}) {
-            QTest::addRow("%s, %s", info.id.c_str(), graph) << QString::fromStdString(info.id) << graph;
+            if (info.id != kRuleId) {  // Its traffic is not predicted.
+                QTest::addRow("%s, %s", info.id.c_str(), graph) << QString::fromStdString(info.id) << graph;
+            }
         }
     }
 }

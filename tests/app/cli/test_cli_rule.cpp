@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/programs.h"
+#include "tests/support/report_blocks.h"
+
+#include <QDir>
+#include <QTemporaryDir>
+#include <QtTest>
+
+namespace test_cli_rule {
+
+using namespace gossip::test;
+
+/// Tests the option --rule of the commands `run` and `compare`.
+class TestCliRule : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void aRuleFromWindowsRunsAndPrints();
+    void badInputIsRefusedBeforeAnythingRuns();
+    void rulesAreComparedUnderTheirNamesEvenIfOneFails();
+
+private:
+    [[nodiscard]] QString at(const QString& name) const { return m_folder.filePath(name); }
+
+    QTemporaryDir m_folder;
+};
+
+void TestCliRule::initTestCase()
+{
+    for (const auto& [name, content] :
+         {std::pair("alice.lua", "\xEF\xBB\xBF-- By Alice\r\nfunction on_start()\r\n\tprint('hello', id)\r\nend\r\n"),
+          {"bob.lua", "-- By Bob\nwhile true do end"},
+          {"typo.lua", "n = 0\nn += 1"}}) {
+        QFile file(at(name));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) > 0);
+    }
+}
+
+void TestCliRule::aRuleFromWindowsRunsAndPrints()
+{
+    const Ended ended = cli({"run", "averaging", "--rule", at("alice.lua"), "--set", "stop.steps=16", "-o", at("run")});
+    QVERIFY2(ended.code == 0 && ended.err.contains("worker 3: hello 3\n"), qPrintable(ended.err));
+    QVERIFY(contentOf(at("run/scenario.json")).contains("-- By Alice\\nfunction"));
+
+    const Ended failed = cli({"run", "averaging", "--rule", at("bob.lua"), "-o", at("failed")});
+    QVERIFY2(failed.code == 1 && failed.err.contains("Line 2 of the rule"), qPrintable(failed.err));
+    QCOMPARE(jsonFile(at("failed/summary.json"))["rule_line"].toInt(), 2);
+}
+
+void TestCliRule::badInputIsRefusedBeforeAnythingRuns()
+{
+    const auto refuses = [](const QStringList& arguments, const char* words) {
+        const Ended ended = cli(arguments + QStringList{"--dry-run"});
+        QVERIFY2(ended.code == 2 && ended.err.contains(words), qPrintable(ended.err));
+    };
+    refuses({"run", "averaging", "--rule", at("typo.lua")}, "typo.lua: Line 2");
+    refuses({"run", "averaging", "--rule", at("missing.lua")}, "cannot read");
+    refuses({"run", "averaging", "--rule", at("alice.lua"), "--set", "protocol.id=gosgd"}, "no effect");
+    refuses({"run", "averaging", "--set", "protocol.id=rule", "--set", "protocol.script=n += 1"}, "Line 1");
+    refuses({"compare", "averaging", "--protocols", "rule", "--set", "protocol.script=n += 1"}, "Line 1");
+    refuses({"compare", "averaging", "--rule", at("alice.lua"), "--match-traffic", "2MB"}, "cannot be matched");
+    QCOMPARE(cli({"run", "averaging", "--rule", at("bob.lua"), "--dry-run"}).code, 0);
+}
+
+void TestCliRule::rulesAreComparedUnderTheirNamesEvenIfOneFails()
+{
+    const Ended ended = cli({"compare", "averaging", "--protocols", "gosgd", "--rule", at("alice.lua"), at("bob.lua"),
+                             "--seeds", "1", "--set", "stop.steps=80", "-o", at("marks")});
+    QVERIFY2(ended.code == 0 && ended.out.contains("bob gets no verdict. Line 2"), qPrintable(ended.out + ended.err));
+    for (const char* table : {"marks/comparison.csv", "marks/runs.csv"}) {
+        QCOMPARE(contentOf(at(table)).count('\n'), 4);
+        QVERIFY(contentOf(at(table)).contains("alice,"));
+    }
+    const auto report = gossip::report::buildReport(at("marks").toStdString());
+    QVERIFY(report);
+    QVERIFY(sentencesOf(report->blocks, ParagraphKind::code).at(1).str().ends_with("  2  while true do end"));
+}
+
+QTEST_GUILESS_MAIN(TestCliRule)
+
+}  // namespace test_cli_rule
+
+#include "test_cli_rule.moc"
