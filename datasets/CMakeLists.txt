@@ -5,11 +5,11 @@ find_package(Qt6 6.4 QUIET COMPONENTS Gui)
 gossip_add_module(gossip_datasets_io common io HOT
     MODULES gossip_learning
     LIBRARIES LibArchive::LibArchive EXPAT::EXPAT gossip::utf8proc)
-gossip_add_module(gossip_datasets_builtin builtin HOT
-    MODULES gossip_datasets_io)
 gossip_add_module(gossip_datasets_tables tables tables/formats HOT
     MODULES gossip_datasets_io
     LIBRARIES gossip::utf8proc gossip::xxhash)
+gossip_add_module(gossip_datasets_builtin builtin HOT
+    MODULES gossip_datasets_tables)
 gossip_add_module(gossip_datasets_folders folders
     MODULES gossip_datasets_io)
 gossip_add_module(gossip_datasets_images images images/lists HOT

@@ -4,6 +4,7 @@
 #include "datasets/builtin/cifar10.h"
 #include "datasets/builtin/digits.h"
 #include "datasets/builtin/idx_folder.h"
+#include "datasets/builtin/points.h"
 #include "datasets/builtin/stripes.h"
 #include "datasets/builtin/surface.h"
 #include "datasets/catalog/load_with_report.h"
@@ -110,7 +111,8 @@ void truncateToLimit(LabeledSamples& images, const ImageShape& shape, int limit)
 {
     if (limit > 0 && std::size_t(limit) < images.count()) {
         images.labels.resize(std::size_t(limit));
-        images.pixels.resize(std::size_t(limit) * shape.size());
+        images.pixels.resize(std::min(images.pixels.size(), std::size_t(limit) * shape.size()));
+        images.values.resize(std::min(images.values.size(), std::size_t(limit) * shape.size()));
         images.groups.resize(std::min(images.groups.size(), std::size_t(limit)));
     }
 }
@@ -210,6 +212,20 @@ DatasetInfo describeSurface(const DatasetSpec& spec)
     return info;
 }
 
+DatasetInfo describePoints(const DatasetSpec&)
+{
+    DatasetInfo info;
+    info.label = GOSSIP_TEXT("Points in a plane (playground, 2 classes)");
+    info.help = GOSSIP_TEXT("A spiral, rings, clusters or your own drawing. The Lab shows what each worker’s model "
+                            "answers everywhere in the plane.");
+    info.classNames = pointsClassNames();
+    info.trainCount = kPointsTrainCount;
+    info.testCount = kPointsTestCount;
+    info.shape = kPointsShape;
+    info.available = true;
+    return info;
+}
+
 Result<Dataset> loadFashionMnist(const DatasetSpec& spec, const LoadProgress& progress)
 {
     const fs::path folder = findIdxSet({"fashion-mnist"});
@@ -262,7 +278,9 @@ constexpr std::array kBuiltInDatasets{
         [](const DatasetSpec& spec, const LoadProgress& progress) { return makeSurface(spec.surface, progress); },
         true},
     BuiltInDataset{"stripes", describeStripes,
-                   [](const DatasetSpec&, const LoadProgress&) -> Result<Dataset> { return makeStripes(); }, true}};
+                   [](const DatasetSpec&, const LoadProgress&) -> Result<Dataset> { return makeStripes(); }, true},
+    BuiltInDataset{kPointsId, describePoints,
+                   [](const DatasetSpec& spec, const LoadProgress&) { return makePoints(spec.points); }, true}};
 
 /// Returns nullptr if no built-in dataset has this id.
 const BuiltInDataset* findBuiltInDataset(const std::string& id)

@@ -67,6 +67,7 @@ void holdOutValidationSet(Dataset& data, const SplitSpec& split)
     }
     const std::vector<bool> isHeldOut = drawHeldOut(data, split);
     moveHeldOutRows(data.train.pixels, data.validation.pixels, data.shape.size(), isHeldOut);
+    moveHeldOutRows(data.train.values, data.validation.values, data.shape.size(), isHeldOut);
     moveHeldOutRows(data.train.labels, data.validation.labels, 1, isHeldOut);
     moveHeldOutRows(data.train.groups, data.validation.groups, 1, isHeldOut);
 }

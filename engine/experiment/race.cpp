@@ -36,9 +36,14 @@ std::vector<LocalizedText> raceNotes(const std::array<Scenario, 2>& racers)
                 keys.push_back(unused.path);
             }
         }
-        if (const std::string& id = racers[i].protocol.id; !keys.empty()) {
+        // That a worker alone does not use the network goes without saying.
+        if (const std::string& id = racers[i].protocol.id; !keys.empty() && findProtocol(id)->exchanges) {
             notes.push_back({kUnusedSettingsNote, {translatable(findProtocol(id)->label), settingLabels(id, keys)}});
         }
+    }
+    // A rival with a larger batch could take larger steps, so an equal rate does not show each protocol at its best.
+    if (racers[0].dataset.isPoints() && racers[0].training.learningRate == racers[1].training.learningRate) {
+        notes.push_back({GOSSIP_TEXT("Both have the same learning rate."), {}});
     }
     return notes;
 }

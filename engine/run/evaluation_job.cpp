@@ -39,7 +39,20 @@ bool EvaluationJob::runChunk(nn::ExecutionSlot& slot)
         return false;
     }
     const double startedS = platform::threadCpuSeconds();
-    const Chunk& chunk = m_chunks[taken];
+    if (const Chunk& chunk = m_chunks[taken]; chunk.mapSide > 0) {
+        Model& model = m_models[chunk.model];
+        model.map = std::make_shared<const DecisionMap>(
+            computeDecisionMap(*m_net, slot, m_data->gather, model.parameters, chunk.mapSide));
+    } else {
+        scoreSamples(chunk, slot);
+    }
+    m_cpuSeconds += platform::threadCpuSeconds() - startedS;
+    ++m_chunksDone;
+    return true;
+}
+
+void EvaluationJob::scoreSamples(const Chunk& chunk, nn::ExecutionSlot& slot)
+{
     const Model& model = m_models[chunk.model];
     const auto images = model.order.subspan(chunk.first, std::size_t(chunk.count));
     const std::span<const float> logits = slot.infer(model.parameters, m_data->gather, *model.split, images);
@@ -67,9 +80,6 @@ bool EvaluationJob::runChunk(nn::ExecutionSlot& slot)
         std::copy(probabilities.begin(), probabilities.end(),
                   score.probabilities.begin() + std::ptrdiff_t(chunk.first * classes));
     }
-    m_cpuSeconds = m_cpuSeconds.load() + platform::threadCpuSeconds() - startedS;
-    ++m_chunksDone;
-    return true;
 }
 
 /// Accumulates chunks in sample order, regardless of completion order, so that the sum of the losses is always rounded

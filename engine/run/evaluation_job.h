@@ -5,6 +5,7 @@
 #include "engine/core/mutex.h"
 #include "engine/learning/nn/net.h"
 #include "engine/learning/scores/score_accumulator.h"
+#include "engine/run/decision_map.h"
 #include "engine/run/metrics/records.h"
 #include "engine/run/run.h"
 #include "engine/run/workers/work.h"
@@ -30,6 +31,8 @@ public:
     /// \param options  Its `progress` callback is ignored.
     /// \return The index to pass to result().
     std::size_t add(FlatArray parameters, const EvaluateOptions& options);
+    /// Also computes the decision map of \p model, with \p side cells in each direction. The same rule applies.
+    void addDecisionMap(std::size_t model, int side) { m_chunks.push_back({.model = model, .mapSide = side}); }
     /// Processes one chunk. Returns false if no chunk is left.
     bool runChunk(nn::ExecutionSlot& slot);
     /// Discards the chunks that have not begun. The job then has no result.
@@ -41,6 +44,11 @@ public:
     /// training has priority.
     [[nodiscard]] bool isBehind(double passedS, double everyS, int threads) const;
     [[nodiscard]] Evaluation result(std::size_t model) const;
+    /// Returns null unless addDecisionMap() was called for \p model.
+    [[nodiscard]] std::shared_ptr<const DecisionMap> decisionMap(std::size_t model) const
+    {
+        return m_models[model].map;
+    }
     [[nodiscard]] const FlatArray& parameters(std::size_t model) const { return m_models[model].parameters; }
     [[nodiscard]] double cpuSeconds() const { return m_cpuSeconds.load(); }
 
@@ -51,6 +59,7 @@ private:
         std::span<const std::uint32_t> order;  ///< Indices of the samples to evaluate, in order.
         std::size_t keptMistakes;
         bool keepsProbabilities;
+        std::shared_ptr<const DecisionMap> map = {};  ///< Only one chunk writes it, so it needs no lock.
     };
     /// The partial results of one model.
     struct Score {
@@ -66,7 +75,9 @@ private:
         std::size_t model = 0;
         std::size_t first = 0;
         int count = 0;
+        int mapSide = 0;  ///< If positive, the chunk is the model's decision map and has no samples.
     };
+    void scoreSamples(const Chunk& chunk, nn::ExecutionSlot& slot);
     void add(Score& score, std::size_t first, metrics::ScoreAccumulator chunk) const;
     static void mergeMistakes(Score& score, const std::vector<std::pair<std::size_t, Mistake>>& found,
                               std::size_t limit);

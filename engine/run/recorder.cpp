@@ -14,9 +14,14 @@ namespace gossip {
 
 namespace {
 
-/// Of more live workers than this, an evenly spaced subset is evaluated.
 constexpr std::size_t kMaxScoredWorkers = 16;
 constexpr std::size_t kMaxScoredWorkersAtEnd = 128;
+
+/// Returns the side of the maps. Those of many workers are shown small, and must not take the time for training.
+int decisionMapSide(const Scenario& scenario)
+{
+    return scenario.workers.count <= int(kMaxScoredWorkers) ? 48 : 32;
+}
 
 /// Returns the first multiple of \p everyS after \p nowS, rounded to the simulated clock's nanosecond.
 double nextMultiple(double nowS, double everyS)
@@ -108,7 +113,8 @@ void estimateFromSketches(const RemoteSnapshot& remote, Record& record)
 
 }  // namespace
 
-Recorder::Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& updates, io::RunFolder* folder)
+Recorder::Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& updates, io::RunFolder* folder,
+                   bool drawsDecisionMaps)
     : m_scenario(setup.scenario),
       m_group(scheduler.group()),
       m_scheduler(scheduler),
@@ -118,7 +124,9 @@ Recorder::Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& upd
       m_folder(folder),
       m_target(setup.scenario),
       m_examples(m_data ? exampleSamples(*m_data->dataset) : std::vector<std::uint32_t>()),
-      m_usesValidation(m_data && !m_data->validationOrder.empty())
+      m_usesValidation(m_data && !m_data->validationOrder.empty()),
+      m_maxScoredWorkers(hasDecisionMaps(m_scenario) ? DecisionMap::kMaxWorkers : kMaxScoredWorkers),
+      m_mapSide(drawsDecisionMaps && hasDecisionMaps(m_scenario) ? decisionMapSide(m_scenario) : 0)
 {}
 
 void Recorder::recordStart()
@@ -191,7 +199,7 @@ void Recorder::takeFinalRecord(double nowS, const std::optional<FlatArray>& outp
     const auto samples = std::size_t(m_scenario.evaluation.samples);
     const bool mayBeBrief =
         m_net && !isDistributed() &&
-        (std::size_t(m_group.workers()) > kMaxScoredWorkers ||
+        (std::size_t(m_group.workers()) > m_maxScoredWorkers ||
          (samples > 0 && samples < std::max(m_data->testOrder.size(), m_data->validationOrder.size())));
     takeRecord(nowS, mayBeBrief && isStopped ? Scope::brief : Scope::whole, remote, outputModel);
     const std::shared_ptr<EvaluationJob> job = m_pending.back().job;
@@ -314,6 +322,9 @@ Recorder::PlannedModel Recorder::planModel(int worker, FlatArray parameters, Pen
                             .mistakes = worker >= 0 ? m_net->classes() : 0,
                             .probabilities = isFinal};
     PlannedModel planned{worker, pending.job->add(parameters, options)};
+    if (m_mapSide > 0) {
+        pending.job->addDecisionMap(planned.test, m_mapSide);
+    }
     if (m_usesValidation && (isFinal || worker >= 0)) {
         options.onValidation = true;
         planned.validation = pending.job->add(std::move(parameters), options);
@@ -356,7 +367,7 @@ void Recorder::planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending
 {
     const std::size_t living = snapshot.living.size();
     const std::size_t count =
-        std::min(living, pending.scope == Scope::whole ? kMaxScoredWorkersAtEnd : kMaxScoredWorkers);
+        std::min(living, pending.scope == Scope::whole ? kMaxScoredWorkersAtEnd : m_maxScoredWorkers);
     const FlatArray* previous = nullptr;
     for (std::size_t i = 0; i < count; ++i) {
         const int worker = snapshot.living[i * living / count];
@@ -414,6 +425,7 @@ void Recorder::complete(PendingRecord& pending)
         record.workers[std::size_t(own.worker)].testAccuracy = own.test.accuracy;
         record.workers[std::size_t(own.worker)].balancedAccuracy = own.test.balancedAccuracy;
         record.workers[std::size_t(own.worker)].exampleAnswers = answersOnExamples(own.test);
+        record.workers[std::size_t(own.worker)].decisionMap = job.decisionMap(planned.test);
         loss.add(own.test.loss);
         if (planned.validation) {
             onValidation.add(scoreOf(own.validation, m_scenario.evaluation.metric));
@@ -426,6 +438,7 @@ void Recorder::complete(PendingRecord& pending)
         models.output = scored(*pending.output);
         record.metrics.averagedAccuracy = models.output->test.accuracy;
         record.metrics.averagedBalancedAccuracy = models.output->test.balancedAccuracy;
+        record.averagedDecisionMap = job.decisionMap(pending.output->test);
     }
     if (pending.bestCandidate) {
         keepIfBest(job, *pending.bestCandidate);

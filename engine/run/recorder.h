@@ -29,7 +29,9 @@ namespace gossip {
 class Recorder {
 public:
     /// \param folder  If null, nothing is written.
-    Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& updates, io::RunFolder* folder);
+    /// \param drawsDecisionMaps  See RunOptions.
+    Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& updates, io::RunFolder* folder,
+             bool drawsDecisionMaps);
 
     /// Takes the record at time 0. Call it before the worker group starts.
     void recordStart();
@@ -135,7 +137,9 @@ private:
     FinalModels m_finalModels;
     const std::vector<std::uint32_t> m_examples;  ///< See exampleSamples().
     const bool m_usesValidation;
-    double m_lastValidationScore = 0.0;  ///< Of the output model.
+    const std::size_t m_maxScoredWorkers;  ///< Of more live workers, a run evaluates an evenly spaced subset.
+    const int m_mapSide;                   ///< Of the decision maps, or 0 if there are none.
+    double m_lastValidationScore = 0.0;    ///< Of the output model.
     mutable Mutex m_bestMutex;
     std::shared_ptr<const BestModel> m_best GOSSIP_GUARDED_BY(m_bestMutex);
     std::optional<Record> m_lastRecord;

@@ -2,9 +2,10 @@
 // Measures the window's responsiveness while every core trains: the time from maximizing it to the first paint at the
 // new size, frames per second, event loop delays, and the time from a click to the repaint that shows it.
 //
-//   window_latency [SCENARIO] [WORKERS] [SECONDS]      Needs a real display or Xvfb; prints one table.
+//   window_latency [SCENARIO] [WORKERS] [SECONDS] [RIVAL]      Needs a real display or Xvfb; prints one table.
 //
-// SCENARIO is a file or the name of a bundled scenario. It runs in real time, without its stop limits.
+// SCENARIO is a file or the name of a bundled scenario. It runs in real time, without its stop limits. With the
+// protocol RIVAL, it runs as a race.
 
 #include "tests/bench/stage.h"
 #include "tests/ui/support/user.h"
@@ -206,6 +207,7 @@ int main(int argc, char** argv)
         std::fprintf(stderr, "%s\n", qPrintable(error));
         return 2;
     }
+    window.lab().setRivalProtocol(QApplication::arguments().value(4).toStdString());
     window.resize(1280, 776);
     window.showNormal();
     auto* map = window.findChild<WorkerMap*>();
@@ -224,8 +226,10 @@ int main(int argc, char** argv)
                 isManaged ? "with a window manager" : "no window manager", idleMs.value_or(NAN));
     window.showNormal();
     window.resize(1280, 776);
+    const double clickedMs = observer.nowMs();
     button->click();
-    waitUntil([&] { return window.lab().runInProgress() != nullptr; });
+    waitUntil([&] { return window.lab().runInProgress() && window.lab().selected()->latest().scored; });
+    std::printf("from Start to the first evaluated models: %.0f ms\n", observer.nowMs() - clickedMs);
     wait(std::chrono::seconds(3));  // Skips the first evaluation and the cache warm-up.
     std::printf(
         "           first paint    frames  between frames [ms]  click to repaint [ms]              evaluations\n"

@@ -12,7 +12,8 @@
 /// The `dataset` section of a scenario: which data is used, and how it is imported, split and partitioned.
 namespace gossip {
 
-enum class PartitionKind { iid, dirichlet, shards, labels, quantity, groups, sites };
+enum class PartitionKind { iid, dirichlet, shards, labels, quantity, groups, sites, regions };
+enum class PointsShape { spiral, rings, clusters, drawn };
 enum class ImportColor { automatic, gray, rgb };
 enum class ImportFit { pad, stretch, cut };
 enum class ImportRange { automatic, full };
@@ -123,6 +124,24 @@ struct SurfaceSpec {
     double imbalance = 1.0;  ///< Number of defect-free images per defective image.
 };
 
+/// The id of the playground's dataset: points of two classes in the square from -1 to 1.
+inline constexpr const char* kPointsId = "points";
+inline constexpr std::size_t kMaxDrawnPoints = 2000;
+
+struct LabeledPoint {
+    double x = 0.0;
+    double y = 0.0;  ///< It grows upward.
+    int label = 0;   ///< 0 or 1.
+
+    bool operator==(const LabeledPoint&) const = default;
+};
+
+/// Parameters of the dataset kPointsId.
+struct PointsSpec {
+    PointsShape shape = PointsShape::spiral;
+    std::vector<LabeledPoint> drawn;  ///< For PointsShape::drawn.
+};
+
 /// The dataset of a run and how it is prepared (`dataset`).
 struct DatasetSpec {
     std::string id = "fashion-mnist";
@@ -135,11 +154,14 @@ struct DatasetSpec {
     ImportSpec import;
     SplitSpec split;
     SurfaceSpec surface;
+    PointsSpec points;
     /// For a user dataset: the model's classes in order, including any that have no samples here. If empty, the classes
     /// found in the data are used.
     std::vector<std::string> classes;
     /// Mean and standard deviation of each channel or feature. If empty, they are computed from the data.
     std::vector<std::array<double, 2>> scaling;
+
+    [[nodiscard]] bool isPoints() const { return id == kPointsId && path.empty(); }
 };
 
 }  // namespace gossip

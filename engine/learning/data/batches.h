@@ -30,6 +30,8 @@ using WorkerParts = std::vector<std::vector<std::uint32_t>>;
 /// - `groups`: each class is divided equally among the workers of all groups that hold it.
 /// - `sites`: the samples of a site are divided equally, class by class, among the workers of the group with the same
 ///   name.
+/// - `regions`: the playground's points are cut into sectors around the origin, with equally many points (± 1). They
+///   follow each other clockwise from the top, as the workers do on the map.
 ///
 /// For centralized (pooled) training there is a single part with all samples. Fails if a worker would get no sample and
 /// so could not fill a batch, or if a site has no workers.

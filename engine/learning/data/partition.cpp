@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <numbers>
 #include <numeric>
 #include <string>
 #include <utility>
@@ -289,9 +290,31 @@ Result<WorkerParts> partitionBySites(const Groups& groups, const SampleSites& si
     return parts;
 }
 
-Result<WorkerParts> partitionByKind(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes,
-                                    const SampleSites& sites, int workers)
+/// Sectors of equal counts, unlike those of equal angles, leave no worker without points, whatever was drawn.
+/// \param points  The x and y of each sample.
+WorkerParts partitionBySectors(std::span<const float> points, int workers)
 {
+    constexpr double kTurn = 2.0 * std::numbers::pi;
+    std::vector<std::pair<double, std::uint32_t>> byAngle;
+    for (std::uint32_t i = 0; i < points.size() / 2; ++i) {
+        // The first sector is centered on the top.
+        const double angle = std::atan2(double(points[2 * i]), double(points[2 * i + 1])) + kTurn / (2.0 * workers);
+        byAngle.emplace_back(angle < 0.0 ? angle + kTurn : angle, i);
+    }
+    std::ranges::sort(byAngle);
+    WorkerParts parts(std::size_t(workers), SampleIndices{});
+    for (std::size_t i = 0; i < byAngle.size(); ++i) {
+        parts[i * parts.size() / byAngle.size()].push_back(byAngle[i].second);
+    }
+    return parts;
+}
+
+Result<WorkerParts> partitionByKind(const Scenario& scenario, const Dataset& dataset, int workers)
+{
+    const std::span<const std::uint16_t> labels = dataset.train.labels;
+    const auto classes = int(dataset.classNames.size());
+    const bool areSitesKnown = dataset.train.groups.size() >= dataset.train.count();
+    const SampleSites sites = areSitesKnown ? SampleSites{dataset.train.groups, dataset.groupNames} : SampleSites{};
     RandomStream random(scenario.seed, RandomPurpose::partition, 0);
     const PartitionSpec& spec = scenario.dataset.partition;
     switch (spec.kind) {
@@ -310,15 +333,19 @@ Result<WorkerParts> partitionByKind(const Scenario& scenario, std::span<const st
     }
     case PartitionKind::sites:
         return partitionBySites(scenario.workers.groups, sites, indicesByClass(labels, classes, random), workers);
+    case PartitionKind::regions:
+        return partitionBySectors(dataset.train.values, workers);
     case PartitionKind::iid:
         break;
     }
     return partitionByQuantity(0.0, labels.size(), workers, random);
 }
 
-Result<WorkerParts> partition(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes,
-                              const SampleSites& sites, int workers)
+}  // namespace
+
+Result<WorkerParts> partition(const Scenario& scenario, const Dataset& dataset, int workers)
 {
+    const std::span<const std::uint16_t> labels = dataset.train.labels;
     if (labels.size() < std::size_t(workers)) {
         return error(GOSSIP_TEXT("%1 training samples are too few for %2 workers; each needs at least one"),
                      {std::to_string(labels.size()), std::to_string(workers)});
@@ -328,7 +355,7 @@ Result<WorkerParts> partition(const Scenario& scenario, std::span<const std::uin
         std::iota(all.begin(), all.end(), 0U);
         return WorkerParts{std::move(all)};
     }
-    Result<WorkerParts> parts = partitionByKind(scenario, labels, classes, sites, workers);
+    Result<WorkerParts> parts = partitionByKind(scenario, dataset, workers);
     GOSSIP_TRY(parts);
     for (std::size_t w = 0; w < parts->size(); ++w) {
         if ((*parts)[w].empty()) {
@@ -339,15 +366,6 @@ Result<WorkerParts> partition(const Scenario& scenario, std::span<const std::uin
         std::sort((*parts)[w].begin(), (*parts)[w].end());
     }
     return parts;
-}
-
-}  // namespace
-
-Result<WorkerParts> partition(const Scenario& scenario, const Dataset& dataset, int workers)
-{
-    const bool isKnown = dataset.train.groups.size() >= dataset.train.count();
-    const SampleSites sites = isKnown ? SampleSites{dataset.train.groups, dataset.groupNames} : SampleSites{};
-    return partition(scenario, dataset.train.labels, int(dataset.classNames.size()), sites, workers);
 }
 
 }  // namespace gossip::data

@@ -67,6 +67,10 @@ Theme readTheme(const QString& variant)
                                                      {"failedText", &t.failedText},
                                                      {"cut", &t.cut},
                                                      {"resting", &t.resting},
+                                                     {"yellowPoint", &t.classPoint[0]},
+                                                     {"greenPoint", &t.classPoint[1]},
+                                                     {"yellowArea", &t.classArea[0]},
+                                                     {"greenArea", &t.classArea[1]},
                                                      {"gauge", &t.gauge}};
     for (const auto& [name, target] : names) {
         *target = color(name);
@@ -76,12 +80,6 @@ Theme readTheme(const QString& variant)
     std::transform(heat.begin(), heat.end(), t.heat.begin(),
                    [](const QJsonValue& value) { return QColor(value.toString()); });
     return t;
-}
-
-QColor blendColors(const QColor& a, const QColor& b, double shareOfB)
-{
-    const auto variant = [shareOfB](int x, int y) { return int(x + (y - x) * shareOfB + 0.5); };
-    return {variant(a.red(), b.red()), variant(a.green(), b.green()), variant(a.blue(), b.blue())};
 }
 
 QPalette paletteOf(const Theme& t)
@@ -261,6 +259,12 @@ void ThemeStore::applyText()
 const Theme& theme()
 {
     return ThemeStore::instance().theme();
+}
+
+QColor blendColors(const QColor& a, const QColor& b, double shareOfB)
+{
+    const auto variant = [shareOfB](int x, int y) { return int(x + (y - x) * shareOfB + 0.5); };
+    return {variant(a.red(), b.red()), variant(a.green(), b.green()), variant(a.blue(), b.blue())};
 }
 
 QColor heatColor(double share)

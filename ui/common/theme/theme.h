@@ -19,9 +19,10 @@ struct Theme {
     QColor background, panel, ink, muted, grid, border;
     QColor primary, primaryText;
     QColor running, slow, slowText, failed, failedText, cut,
-        resting;                 ///< Worker and link states. "resting" means rejoining or not started.
-    QColor gauge;                ///< The fill color of a node.
-    std::array<QColor, 6> heat;  ///< Heat map color stops, from lowest to highest.
+        resting;                                  ///< Worker and link states. "resting" means rejoining or not started.
+    QColor gauge;                                 ///< The fill color of a node.
+    std::array<QColor, 2> classPoint, classArea;  ///< The playground's two classes, and where a model answers them.
+    std::array<QColor, 6> heat;                   ///< Heat map color stops, from lowest to highest.
 };
 
 /// The user's theme setting.
@@ -53,6 +54,7 @@ private:
 /// Shorthand for ThemeStore::instance().theme().
 const Theme& theme();
 
+QColor blendColors(const QColor& a, const QColor& b, double shareOfB);
 /// Returns the heat map color for a fraction from 0 to 1, interpolated between the theme's six color stops.
 QColor heatColor(double share);
 /// Returns black or white, whichever has the higher contrast on \p background.

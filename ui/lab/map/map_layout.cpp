@@ -3,6 +3,9 @@
 
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/topology/graphs.h"
+#include "ui/lab/playground/boundary_cards.h"
+
+#include <QPolygonF>
 
 #include <algorithm>
 #include <array>
@@ -14,6 +17,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr int kMaxRingWorkers = 24;
+constexpr int kMaxBoundaryCardsInRing = 12;
 
 QRectF centeredAt(const QPointF& center, const QSizeF& size)
 {
@@ -105,6 +109,89 @@ std::vector<QRectF> gridPlaces(int replicas, const QRectF& bounds, bool isTorus)
     return places;
 }
 
+/// Returns the centers of \p count cards around the edge of the square from -1 to 1, clockwise from the top.
+std::vector<QPointF> ringCenters(int count)
+{
+    std::vector<QPointF> centers;
+    QPolygonF ring;
+    for (int card = 0; card < count; ++card) {
+        const double angle = 2.0 * std::numbers::pi * card / count;
+        ring << QPointF(std::sin(angle), -std::cos(angle));
+    }
+    const QRectF extent = ring.boundingRect();
+    for (const QPointF& place : ring) {
+        const QPointF at = 2.0 * (place - extent.center());
+        centers.emplace_back(count > 2 ? QPointF(at.x() / extent.width(), at.y() / extent.height())
+                                       : QPointF(at.y() / 2.0, 0.0));
+    }
+    return centers;
+}
+
+/// Returns the fewest columns in which \p count squares get the largest size.
+int roomiestColumns(int count, const QSizeF& room)
+{
+    const auto sideWith = [&](int columns) {
+        const int rows = (count + columns - 1) / columns;
+        return std::min(room.width() / columns, room.height() / rows);
+    };
+    int best = 1;
+    for (int columns = 2; columns <= count; ++columns) {
+        best = sideWith(columns) > sideWith(best) ? columns : best;
+    }
+    return best;
+}
+
+std::vector<QPointF> gridCenters(int count, int columns)
+{
+    const int rows = (count + columns - 1) / columns;
+    const auto spread = [](int index, int of) { return of > 1 ? 2.0 * index / (of - 1) - 1.0 : 0.0; };
+    std::vector<QPointF> centers;
+    for (int card = 0; card < count; ++card) {
+        centers.emplace_back(spread(card % columns, columns), spread(card / columns, rows));
+    }
+    return centers;
+}
+
+/// Makes the playground's cards as large as they can be, with room for the messages between them.
+std::vector<QRectF> boundaryCardPlaces(int workers, bool hasServer, const std::string& graph, const QRectF& bounds)
+{
+    const int replicas = workers + (hasServer ? 1 : 0);
+    const bool isGrid = workers > kMaxBoundaryCardsInRing || graph == "torus";
+    const QSizeF room(bounds.width(), bounds.height() / BoundaryCards::kAspect);  // In it, the cards are square.
+    std::vector<QPointF> centers;
+    if (isGrid) {
+        centers = gridCenters(replicas, graph == "torus" ? workers / topology::torusRows(workers)
+                                                         : roomiestColumns(replicas, room));
+    } else {
+        centers = ringCenters(graph == "star" ? workers - 1 : workers);
+        if (graph == "star") {
+            centers.insert(centers.begin(), QPointF());
+        } else if (hasServer) {
+            centers.push_back(workers == 1 ? QPointF(-1.0, 0.0) : QPointF());
+        }
+    }
+    const double pitch = isGrid ? 1.1 : 1.15;  // The least distance of two centers, in cards.
+    double width = std::min(room.width(), room.height());
+    for (auto a = centers.begin(); a != centers.end(); ++a) {
+        for (auto b = centers.begin(); b != a; ++b) {
+            const auto fitting = [pitch](double length, double apart) {
+                return length * apart / (apart + 2.0 * pitch);
+            };
+            width = std::min(width, std::max(fitting(room.width(), std::abs(a->x() - b->x())),
+                                             fitting(room.height(), std::abs(a->y() - b->y()))));
+        }
+    }
+    const QSizeF card(std::floor(width), std::floor(width * BoundaryCards::kAspect));
+    const QSizeF reach = (bounds.size() - card) / 2.0;
+    std::vector<QRectF> places;
+    for (const QPointF& at : centers) {
+        const bool isServer = std::ssize(places) == workers;
+        places.push_back(centeredAt(bounds.center() + QPointF(at.x() * reach.width(), at.y() * reach.height()),
+                                    isServer ? QSizeF(1.0, 1.0) * std::min(width, bounds.width() / 9.0) : card));
+    }
+    return places;
+}
+
 }  // namespace
 
 MapLayout layOutMap(const Scenario& scenario, MapLayout::Shape shape, const QRectF& bounds, double nameHeight)
@@ -113,6 +200,9 @@ MapLayout layOutMap(const Scenario& scenario, MapLayout::Shape shape, const QRec
     const int workers = effectiveWorkerCount(scenario);
     const bool hasServer = findProtocol(scenario.protocol.id)->hasServer;
     const std::string graph = hasServer || workers < 3 || shape == Shape::imageCard ? "" : scenario.topology.id;
+    if (shape == Shape::boundaryCard) {
+        return {shape, boundaryCardPlaces(workers, hasServer, graph, bounds), 0.0};
+    }
     if (workers > kMaxRingWorkers || graph == "torus") {
         return {Shape::circle, gridPlaces(workers + (hasServer ? 1 : 0), bounds, graph == "torus"), 0.0};
     }

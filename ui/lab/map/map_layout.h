@@ -16,7 +16,7 @@ struct MapLayout {
 
     static constexpr int kMaxClassCards = 10;
     static constexpr QSizeF kClassCardSize{92.0, 62.0};
-    enum class Shape { circle, classCard, imageCard };
+    enum class Shape { circle, classCard, imageCard, boundaryCard };
 
     Shape shape = Shape::circle;   ///< Of the workers.
     std::vector<QRectF> replicas;  ///< The workers, followed by the server.
@@ -24,7 +24,7 @@ struct MapLayout {
 };
 
 /// Arranges up to six image cards in rows, and up to 24 other workers in a ring, a star or two sites. A torus and
-/// larger numbers form a grid.
+/// larger numbers form a grid, as do more than twelve cards of the playground.
 /// \param nameHeight  The height that a name needs, in pixels.
 MapLayout layOutMap(const Scenario& scenario, MapLayout::Shape shape, const QRectF& bounds, double nameHeight);
 

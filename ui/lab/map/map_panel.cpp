@@ -9,8 +9,10 @@
 #include "ui/common/theme/role.h"
 #include "ui/lab/charts/timeline.h"
 #include "ui/lab/map/worker_map.h"
+#include "ui/lab/playground/playground_bar.h"
 #include "ui/lab/session/lab_faults.h"
 #include "ui/lab/session/lab_session.h"
+#include "ui/lab/session/run_texts.h"
 
 #include <QMenu>
 #include <QMouseEvent>
@@ -50,6 +52,7 @@ MapPanel::MapPanel(LabSession& lab, QWidget* parent)
       m_map(new WorkerMap(lab)),
       m_gap(makeRoleLabel(QStringLiteral("title"), this)),
       m_caption(makeRoleLabel(QStringLiteral("muted"), this)),
+      m_allWorkers(new QPushButton(tr("Show all workers"))),
       m_timeline(new Timeline)
 {
     for (QLabel* label : {m_gap, m_caption}) {
@@ -59,22 +62,33 @@ MapPanel::MapPanel(LabSession& lab, QWidget* parent)
     m_gap->setToolTip(tr("The fraction by which each step shrinks the slowest mode of the consensus distance."));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
+    auto* playground = new PlaygroundBar(lab, this);
+    column->addWidget(playground);
     column->addWidget(m_gap);
     column->addWidget(m_map, 1);
-    column->addWidget(m_caption);
+    auto* captionRow = new QHBoxLayout;
+    captionRow->addWidget(m_caption, 1);
+    captionRow->addWidget(m_allWorkers);
+    column->addLayout(captionRow);
+    setRole(m_allWorkers, "link");
     column->addWidget(m_timeline);
     connect(&lab, &LabSession::runsChanged, this, [this] { m_firstLinkEnd.reset(); });
-    connect(m_map, &WorkerMap::replicaActivated, this,
-            [this](int replica) { isEditingLinks() ? pickLinkEnd(replica) : showReplicaMenu(replica); });
+    connect(m_map, &WorkerMap::replicaActivated, this, &MapPanel::activate);
+    connect(m_map, &WorkerMap::enlargedWorkerChanged, this, [this] { refresh(m_momentS); });
+    connect(m_allWorkers, &QPushButton::clicked, this, [this] { m_map->setEnlargedWorker({}); });
+    connect(playground, &PlaygroundBar::failed, this, &MapPanel::failed);
 }
 
 void MapPanel::refresh(std::optional<double> momentS)
 {
+    m_momentS = momentS;
     m_map->refresh(momentS);
+    m_allWorkers->setVisible(m_map->enlargedWorker().has_value());
     m_gap->setText(tr("Spectral gap 1 − |λ₂| = %1").arg(numberText(m_map->gap(), 3)));
     m_gap->setVisible(m_map->gap().has_value());
     m_caption->setText(caption(momentS));
-    m_timeline->setVisible(m_lab.shownScenario().workload == Workload::training);
+    m_timeline->setVisible(m_lab.shownScenario().workload == Workload::training &&
+                           std::ranges::any_of(m_lab.shownRuns(), Timeline::canWait));
     m_timeline->setRuns(m_lab.shownRuns());
 }
 
@@ -92,10 +106,13 @@ bool MapPanel::isEditingLinks() const
 QString MapPanel::caption(std::optional<double> momentS) const
 {
     if (momentS) {
-        return tr("The workers at %1.").arg(secondsText(*momentS));
+        return tr("The workers at %1.").arg(secondsText(*momentS, m_lab.shownScenario().recordingEveryS));
     }
     if (isEditingLinks()) {
         return tr("Click two workers to add or remove their link.");
+    }
+    if (m_map->shape() == MapLayout::Shape::boundaryCard) {
+        return playgroundCaption();
     }
     if (const LabRunPtr& run = m_lab.selected(); run && run->latest().scored) {
         const Record& record = *run->latest().scored;
@@ -113,6 +130,36 @@ QString MapPanel::caption(std::optional<double> momentS) const
     }
     return m_map->hasCards() ? tr("Each worker’s own model, on the same test images.")
                              : tr("Dots are messages. Click a worker for its numbers.");
+}
+
+QString MapPanel::playgroundCaption() const
+{
+    const LabRunPtr& run = m_lab.selected();
+    if (!m_map->problem().isEmpty()) {
+        return m_map->problem();
+    }
+    if (run && !run->engine) {
+        return tr("A saved run has no pictures of its models. Replay draws them again.");
+    }
+    if (m_map->enlargedWorker()) {
+        return tr("Click the worker for its numbers and faults.");
+    }
+    return run ? tr("%1: dots are a worker’s points, and colors are its answers everywhere.")
+                     .arg(RunTexts::shortName(*run))
+               : tr("Each card shows a worker’s points. After Start, the colors are its answers everywhere.");
+}
+
+void MapPanel::activate(int replica)
+{
+    const bool isCard =
+        m_map->shape() == MapLayout::Shape::boundaryCard && replica < effectiveWorkerCount(m_lab.shownScenario());
+    if (isEditingLinks()) {
+        pickLinkEnd(replica);
+    } else if (isCard && !m_map->enlargedWorker()) {
+        m_map->setEnlargedWorker(replica);
+    } else {
+        showReplicaMenu(replica);
+    }
 }
 
 void MapPanel::showReplicaMenu(int replica)

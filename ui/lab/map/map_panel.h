@@ -6,6 +6,7 @@
 #include <optional>
 
 class QLabel;
+class QPushButton;
 
 namespace gossip::ui {
 
@@ -13,8 +14,8 @@ class WorkerMap;
 class LabSession;
 class Timeline;
 
-/// The map with its caption and timeline, and what a click on a replica does: it opens the replica's menu or, in a
-/// lesson, edits links.
+/// The map with its caption and timeline, and what a click on a replica does: it enlarges a card of the playground,
+/// opens the replica's menu or, in a lesson, edits links.
 class MapPanel : public QWidget {
     Q_OBJECT
 public:
@@ -30,6 +31,8 @@ Q_SIGNALS:
 private:
     [[nodiscard]] bool isEditingLinks() const;
     [[nodiscard]] QString caption(std::optional<double> momentS) const;
+    [[nodiscard]] QString playgroundCaption() const;
+    void activate(int replica);
     void showReplicaMenu(int replica);
     void pickLinkEnd(int worker);
 
@@ -37,6 +40,8 @@ private:
     WorkerMap* m_map;
     QLabel* m_gap;
     QLabel* m_caption;
+    QPushButton* m_allWorkers;
+    std::optional<double> m_momentS;
     Timeline* m_timeline;
     bool m_areLinksEditable = false;
     std::optional<int> m_firstLinkEnd;

@@ -4,6 +4,7 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/data/partition.h"
 #include "engine/learning/scores/inspection.h"
+#include "engine/run/decision_map.h"
 #include "engine/run/initial_values.h"
 #include "engine/run/metrics/primary_metric.h"
 #include "ui/common/display_text.h"
@@ -52,13 +53,18 @@ void drawElided(QPainter& painter, const QRectF& place, int alignment, const QSt
 
 }  // namespace
 
-ReplicaPainter::ReplicaPainter(const Scenario& scenario, const DatasetPtr& dataset)
+ReplicaPainter::ReplicaPainter(const Scenario& scenario, const DatasetPtr& dataset, bool isLoading)
     : m_scenario(scenario),
+      m_isLoading(isLoading),
       m_initialValues(initialValues(scenario))
 {
     constexpr std::size_t kMaxClassImages = 10;
     if (!m_initialValues.empty()) {
         m_valueRange = std::ranges::minmax(m_initialValues);
+    }
+    if (hasDecisionMaps(scenario)) {
+        m_boundaries.emplace(scenario, dataset);
+        return;
     }
     if (!dataset || effectiveWorkerCount(scenario) > MapLayout::kMaxClassCards) {
         return;
@@ -105,6 +111,12 @@ ReplicaPainter::ReplicaPainter(const Scenario& scenario, const DatasetPtr& datas
 MapLayout::Shape ReplicaPainter::shape() const
 {
     using Shape = MapLayout::Shape;
+    if (m_boundaries) {
+        return Shape::boundaryCard;
+    }
+    if (const int workers = effectiveWorkerCount(m_scenario); m_isLoading && workers <= MapLayout::kMaxClassCards) {
+        return workers <= MapLayout::kMaxCards ? Shape::imageCard : Shape::classCard;
+    }
     return !m_tiles.empty() ? Shape::imageCard : m_counts.empty() ? Shape::circle : Shape::classCard;
 }
 
@@ -166,7 +178,9 @@ void ReplicaPainter::paint(QPainter& painter, const MapLayout& layout, int repli
     const QRectF& place = layout.replicas[std::size_t(replica)];
     const Look look = lookOf(replica, moment);
     painter.save();
-    if (layout.shape != MapLayout::Shape::circle && replica < effectiveWorkerCount(m_scenario)) {
+    if (m_boundaries && replica < effectiveWorkerCount(m_scenario)) {
+        m_boundaries->paintWorker(painter, place.toRect(), replica, boundaryCard(replica, look));
+    } else if (layout.shape != MapLayout::Shape::circle && replica < effectiveWorkerCount(m_scenario)) {
         const bool hasTiles = layout.shape == MapLayout::Shape::imageCard;
         const double scale = place.width() / (hasTiles ? MapLayout::kCardSize : MapLayout::kClassCardSize).width();
         painter.translate(place.topLeft());
@@ -176,6 +190,35 @@ void ReplicaPainter::paint(QPainter& painter, const MapLayout& layout, int repli
         paintCircle(painter, place, layout.nameHeight, replica, look);
     }
     painter.restore();
+}
+
+BoundaryCards::Card ReplicaPainter::boundaryCard(int worker, const Look& look) const
+{
+    return {.title = RunTexts::replicaTitle(m_scenario, worker),
+            .shortTitle = workerText(m_scenario, worker),
+            .trouble = look.trouble,
+            .troubleColor = look.color,
+            .score = look.number,
+            .map = look.scored != nullptr ? look.scored->decisionMap : nullptr,
+            .isDown = look.isDown};
+}
+
+void ReplicaPainter::paintEnlarged(QPainter& painter, const std::array<QRect, 2>& places, int worker,
+                                   const LabMoment* moment) const
+{
+    m_boundaries->paintWorker(painter, places[0], worker, boundaryCard(worker, lookOf(worker, moment)));
+    BoundaryCards::Card output;
+    output.title = tr("Test points");
+    if (const Record* record = moment != nullptr ? moment->scored.get() : nullptr;
+        record && record->averagedDecisionMap) {
+        output.title = findProtocol(m_scenario.protocol.id)->hasServer ? tr("Server’s model")
+                       : record->averagedModelAttainable               ? tr("Averaged model")
+                                                                       : tr("Largest group");
+        output.score = percentText(averagedScore(record->metrics, m_scenario.evaluation.metric), 0);
+        output.map = record->averagedDecisionMap;
+    }
+    output.shortTitle = output.title;
+    m_boundaries->paintWithTestPoints(painter, places[1], output);
 }
 
 void ReplicaPainter::paintCard(QPainter& painter, int worker, const Look& look) const
@@ -228,6 +271,9 @@ void ReplicaPainter::paintClassCard(QPainter& painter, int worker, const Look& l
     painter.setPen(theme().muted);
     drawElided(painter, heading.adjusted(0.0, 0.0, -numberWidth, 0.0), Qt::AlignVCenter,
                workerText(m_scenario, worker));
+    if (m_isLoading) {
+        return;
+    }
 
     painter.setOpacity(look.isDown ? 0.25 : 1.0);
     const std::vector<std::uint32_t>& counts = m_counts[std::size_t(worker)];
@@ -274,6 +320,7 @@ void ReplicaPainter::paintTile(QPainter& painter, const QRectF& place, const Til
 void ReplicaPainter::paintCircle(QPainter& painter, const QRectF& place, double nameHeight, int replica,
                                  const Look& look) const
 {
+    constexpr double kMinDiameterForName = 18.0;
     constexpr double kMinDiameterForText = 30.0;
     constexpr double kMinDiameterForWeight = 50.0;
     const bool isHealthy = look.trouble.isEmpty();
@@ -316,6 +363,12 @@ void ReplicaPainter::paintCircle(QPainter& painter, const QRectF& place, double 
         drawElided(painter,
                    QRectF(place.left() - place.width() / 3.0, place.bottom(), place.width() * 5.0 / 3.0, nameHeight),
                    Qt::AlignCenter, isHealthy ? name : name + u' ' + look.trouble);
+    } else if (!isServer && (place.width() >= kMinDiameterForName || !isHealthy)) {
+        // Sentences name workers, so each needs its name. Only the corner between the circles has room for it.
+        painter.setFont(unscaledFont(9));
+        painter.setPen(isHealthy ? theme().muted : look.color);
+        painter.drawText(QRectF(place.topLeft(), QSizeF()), Qt::AlignCenter | Qt::TextDontClip,
+                         workerText(m_scenario, replica));
     }
 }
 

@@ -3,6 +3,7 @@
 
 #include "engine/learning/data/partition.h"
 #include "ui/lab/map/map_layout.h"
+#include "ui/lab/playground/boundary_cards.h"
 #include "ui/lab/session/lab_run.h"
 
 #include <algorithm>
@@ -16,16 +17,23 @@ class QPainter;
 
 namespace gossip::ui {
 
-/// Draws the workers and the server of one scenario, as cards with test images or classes, or as circles.
+/// Draws the workers and the server of one scenario, as cards with test images, classes or decision maps, or as
+/// circles.
 class ReplicaPainter {
     Q_DECLARE_TR_FUNCTIONS(ReplicaPainter)
 public:
     /// \param dataset  May be null, and then there are no cards.
-    ReplicaPainter(const Scenario& scenario, const DatasetPtr& dataset);
+    /// \param isLoading  True if the dataset is on its way. Until then, the cards are empty.
+    ReplicaPainter(const Scenario& scenario, const DatasetPtr& dataset, bool isLoading = false);
 
     [[nodiscard]] MapLayout::Shape shape() const;
     /// \param moment  Null before a run.
     void paint(QPainter& painter, const MapLayout& layout, int replica, const LabMoment* moment) const;
+    /// Draws one card of the playground large, beside the run's output model with all test points.
+    void paintEnlarged(QPainter& painter, const std::array<QRect, 2>& places, int worker,
+                       const LabMoment* moment) const;
+    /// Returns why the playground's cards have no points, translated, or an empty string.
+    [[nodiscard]] QString problem() const { return m_boundaries ? m_boundaries->problem() : QString(); }
     /// Returns the numbers of a replica, one per line.
     [[nodiscard]] QStringList describe(int replica, const LabMoment* moment) const;
 
@@ -47,6 +55,7 @@ private:
         QColor fill;  ///< Stands for the value in averaging, and is invalid otherwise.
     };
     [[nodiscard]] Look lookOf(int replica, const LabMoment* moment) const;
+    [[nodiscard]] BoundaryCards::Card boundaryCard(int worker, const Look& look) const;
     void paintCard(QPainter& painter, int worker, const Look& look) const;
     void showValue(double value, Look& look) const;
     void paintClassCard(QPainter& painter, int worker, const Look& look) const;
@@ -54,12 +63,14 @@ private:
     void paintCircle(QPainter& painter, const QRectF& place, double nameHeight, int replica, const Look& look) const;
 
     Scenario m_scenario;
+    bool m_isLoading;
     std::vector<double> m_initialValues;
     std::ranges::minmax_result<double> m_valueRange = {};
     ClassMatrix m_counts;
     std::map<std::size_t, QImage> m_classImages;  ///< Empty if bars say more about the classes than images.
     std::vector<Tile> m_tiles;
-    QStringList m_holdings;  ///< For each card: which classes the worker has.
+    std::optional<BoundaryCards> m_boundaries;  ///< Set in the playground.
+    QStringList m_holdings;                     ///< For each card: which classes the worker has.
 };
 
 }  // namespace gossip::ui

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/map/worker_map.h"
 
+#include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/time_chart.h"
@@ -19,7 +20,8 @@ namespace gossip::ui {
 namespace {
 
 constexpr int kMapFrameMs = 33;
-constexpr std::uint64_t kMaxDrawnLinks = 260;  // Directed links; all those of 16 workers.
+constexpr std::uint64_t kMaxDrawnLinks = 260;      // Directed links; all those of 16 workers.
+constexpr std::size_t kMaxLinksBetweenCards = 66;  // Of more, only fragments would show in the gaps.
 constexpr int kMaxWorkersForGap = 128;
 
 }  // namespace
@@ -52,10 +54,13 @@ WorkerMap::WorkerMap(const LabSession& lab, QWidget* parent)
 void WorkerMap::rebuild()
 {
     const Scenario& scenario = m_lab.shownScenario();
-    m_replicas = ReplicaPainter(scenario, m_lab.shownDataset());
+    m_replicas = ReplicaPainter(scenario, m_lab.shownDataset(), m_lab.isLoadingPreview());
     m_layout = layOutMap(scenario, m_replicas.shape(), QRectF(rect()).adjusted(4.0, 4.0, -4.0, -4.0), Px(17));
     m_animator.clear();
     m_marked.reset();
+    if (shape() != MapLayout::Shape::boundaryCard || m_enlarged >= effectiveWorkerCount(scenario)) {
+        m_enlarged.reset();
+    }
     m_keyboardReplica = std::min(m_keyboardReplica, int(m_layout.replicas.size()) - 1);
     findLinks(0.0);
     refresh();
@@ -77,8 +82,9 @@ void WorkerMap::findLinks(double timeS)
     const ProtocolInfo& protocol = *findProtocol(scenario.protocol.id);
     const TopologySpec& current =
         m_topologyChanges == 0 ? scenario.topology : scenario.topologyChanges[m_topologyChanges - 1].topology;
-    const Result<Topology> topology =
-        Topology::make(protocol.followsTopology ? current : TopologySpec(), workers, scenario.seed);
+    // A protocol without a topology sends to all workers, unless it averages around a ring.
+    const TopologySpec own = averagesAroundRing(scenario) ? TopologySpec{"ring", {}, {}} : TopologySpec();
+    const Result<Topology> topology = Topology::make(protocol.followsTopology ? current : own, workers, scenario.seed);
     const bool onlyMixes = scenario.workload == Workload::averaging && protocol.mixing == MixingModel::neighbors;
     if (onlyMixes && topology && topology->period() == 1 && workers <= kMaxWorkersForGap) {
         m_gap = spectralGap(*topology).gap;
@@ -109,9 +115,26 @@ void WorkerMap::setMarkedReplica(std::optional<int> replica)
     update();
 }
 
+void WorkerMap::setEnlargedWorker(std::optional<int> worker)
+{
+    m_enlarged = worker;
+    m_keyboardReplica = worker.value_or(m_keyboardReplica);
+    refresh(m_momentS);
+    Q_EMIT enlargedWorkerChanged();
+}
+
+std::array<QRect, 2> WorkerMap::enlargedPlaces() const
+{
+    constexpr int kMargin = 6;
+    const int cardWidth = std::min(width() / 2 - 2 * kMargin, int((height() - kMargin) / BoundaryCards::kAspect));
+    const QSize card(cardWidth, int(cardWidth * BoundaryCards::kAspect));
+    const QPoint top(width() / 2, (height() - card.height()) / 2);
+    return {QRect(top - QPoint(cardWidth + kMargin, 0), card), QRect(top + QPoint(kMargin, 0), card)};
+}
+
 void WorkerMap::addMessages()
 {
-    if (isVisible() && m_lab.runInProgress()) {
+    if (isVisible() && !m_enlarged && m_lab.runInProgress()) {
         m_animator.add(m_lab.selected()->newMessages(), animationS());
         if (!m_frameTimer.isActive() && !m_animator.dots().empty()) {
             m_frameTimer.start();
@@ -135,6 +158,9 @@ void WorkerMap::paintEvent(QPaintEvent*)
     }
     QPainter painter(this);
     painter.fillRect(rect(), theme().panel);
+    if (m_enlarged) {
+        return painter.drawPixmap(0, 0, m_replicaLayer);
+    }
     painter.setRenderHint(QPainter::Antialiasing);
     paintLinks(painter);
     if (!m_momentS) {
@@ -165,6 +191,9 @@ void WorkerMap::paintReplicas()
     m_replicaLayer.fill(Qt::transparent);
     QPainter painter(&m_replicaLayer);
     painter.setRenderHints(QPainter::Antialiasing | QPainter::SmoothPixmapTransform);
+    if (m_enlarged) {
+        return m_replicas.paintEnlarged(painter, enlargedPlaces(), *m_enlarged, moment());
+    }
     for (int replica = 0; replica < int(m_layout.replicas.size()); ++replica) {
         m_replicas.paint(painter, m_layout, replica, moment());
     }
@@ -177,7 +206,10 @@ void WorkerMap::paintLinks(QPainter& painter) const
     if (probability && (shown != nullptr ? shown->status.probability : *probability) == 0.0) {
         return;  // The workers train alone.
     }
-    const double width = m_links.size() > 24 ? 1.0 : 2.0;
+    if (hasCards() && m_links.size() > kMaxLinksBetweenCards) {
+        return;
+    }
+    const double width = m_links.size() > 24 || shape() == MapLayout::Shape::boundaryCard ? 1.0 : 2.0;
     const Scenario& scenario = m_lab.shownScenario();
     const double latencyMs = (shown != nullptr ? shown->status.network : scenario.network).latencyMs;
     const bool isSlow = scenario.workers.stepMs > 0.0 && latencyMs > scenario.workers.stepMs;
@@ -243,6 +275,9 @@ void WorkerMap::resizeEvent(QResizeEvent*)
 
 std::optional<int> WorkerMap::replicaAt(const QPointF& position) const
 {
+    if (m_enlarged) {
+        return enlargedPlaces()[0].contains(position.toPoint()) ? m_enlarged : std::nullopt;
+    }
     for (int replica = int(m_layout.replicas.size()) - 1; replica >= 0; --replica) {
         if (replicaRect(replica).contains(position)) {
             return replica;
@@ -255,6 +290,8 @@ void WorkerMap::mousePressEvent(QMouseEvent* event)
 {
     if (const std::optional<int> replica = replicaAt(event->position())) {
         Q_EMIT replicaActivated(*replica);
+    } else if (m_enlarged) {
+        setEnlargedWorker({});
     }
 }
 
@@ -265,7 +302,7 @@ void WorkerMap::mouseMoveEvent(QMouseEvent* event)
 
 void WorkerMap::keyPressEvent(QKeyEvent* event)
 {
-    const int count = int(m_layout.replicas.size());
+    const int count = m_enlarged ? effectiveWorkerCount(m_lab.shownScenario()) : int(m_layout.replicas.size());
     switch (event->key()) {
     case Qt::Key_Right:
     case Qt::Key_Down:
@@ -280,8 +317,13 @@ void WorkerMap::keyPressEvent(QKeyEvent* event)
     case Qt::Key_Space:
         Q_EMIT replicaActivated(m_keyboardReplica);
         break;
+    case Qt::Key_Escape:
+        return m_enlarged ? setEnlargedWorker({}) : event->ignore();
     default:
         return event->ignore();
+    }
+    if (m_enlarged) {
+        setEnlargedWorker(m_keyboardReplica);
     }
     setAccessibleDescription(describe(m_keyboardReplica).join(u'\n'));
     update();

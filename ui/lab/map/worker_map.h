@@ -29,9 +29,17 @@ public:
     /// Draws a ring around \p replica, or around none.
     void setMarkedReplica(std::optional<int> replica);
 
+    /// In the playground, shows only the card of \p worker, beside the averaged model; or all cards again.
+    void setEnlargedWorker(std::optional<int> worker);
+    [[nodiscard]] std::optional<int> enlargedWorker() const { return m_enlarged; }
+    [[nodiscard]] QString problem() const { return m_replicas.problem(); }
+
     [[nodiscard]] MapLayout::Shape shape() const { return m_layout.shape; }
     [[nodiscard]] bool hasCards() const { return shape() != MapLayout::Shape::circle; }
-    [[nodiscard]] QRectF replicaRect(int replica) const { return m_layout.replicas[std::size_t(replica)]; }
+    [[nodiscard]] QRectF replicaRect(int replica) const
+    {
+        return replica == m_enlarged ? enlargedPlaces()[0] : m_layout.replicas[std::size_t(replica)];
+    }
     [[nodiscard]] QStringList describe(int replica) const { return m_replicas.describe(replica, moment()); }
     /// Returns the links of the topology, as pairs with the lower number first. It is empty if there are too many.
     [[nodiscard]] const std::set<std::pair<int, int>>& links() const { return m_links; }
@@ -41,6 +49,7 @@ public:
 
 Q_SIGNALS:
     void replicaActivated(int replica);  ///< By a click, or by the arrow keys and Return.
+    void enlargedWorkerChanged();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -56,6 +65,7 @@ private:
     void paintLinks(QPainter& painter) const;
     void paintDots(QPainter& painter) const;
     void paintReplicas();
+    [[nodiscard]] std::array<QRect, 2> enlargedPlaces() const;
     [[nodiscard]] const LabMoment* moment() const;
     [[nodiscard]] std::optional<int> replicaAt(const QPointF& position) const;
     [[nodiscard]] QLineF visiblePath(int from, int to) const;
@@ -69,6 +79,7 @@ private:
     std::size_t m_topologyChanges = 0;  ///< How many of the scenario's changes m_links includes.
     std::optional<double> m_momentS;
     std::optional<int> m_marked;
+    std::optional<int> m_enlarged;
     int m_keyboardReplica = 0;
     QPixmap m_replicaLayer;  ///< The replicas change less often than the dots move. Null if they must be drawn again.
     MessageAnimator m_animator;

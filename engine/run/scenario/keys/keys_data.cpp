@@ -132,6 +132,28 @@ void adaptStopToWorkload(Scenario& s, const Scenario& before)
     }
 }
 
+/// Only points in a plane have regions.
+void adaptPartitionToData(Scenario& s, const Scenario&)
+{
+    if (s.dataset.partition.kind == PartitionKind::regions && !s.dataset.isPoints()) {
+        s.dataset.partition.kind = PartitionKind::iid;
+    }
+}
+
+/// A drawn point is written as [x, y, class].
+ValueFormat<LabeledPoint> pointFormat()
+{
+    const auto read = [](const Json& json, const std::string& path) -> Result<LabeledPoint> {
+        const Result<std::vector<double>> numbers = listOf(numberIn<double>(-1.0, 1.0), 3).read(json, path);
+        GOSSIP_TRY(numbers);
+        if (numbers->size() < 3 || (numbers->back() != 0.0 && numbers->back() != 1.0)) {
+            return error(GOSSIP_TEXT("%1: a point is written as [x, y, class], and its class is 0 or 1"), {path});
+        }
+        return LabeledPoint{(*numbers)[0], (*numbers)[1], int(numbers->back())};
+    };
+    return {read, [](const LabeledPoint& point) { return Json::array({point.x, point.y, point.label}); }};
+}
+
 std::string backboneChoiceLabel(const std::string& backbone)
 {
     return backbone.empty() ? GOSSIP_TEXT("none (from scratch)") : backboneLabel(backbone);
@@ -151,7 +173,8 @@ void addPartitionKeys(const Rows& rows)
                  {"labels", GOSSIP_TEXT("non-IID (few classes each)")},
                  {"quantity", GOSSIP_TEXT("quantity skew")},
                  {"groups", GOSSIP_TEXT("classes by site")},
-                 {"sites", GOSSIP_TEXT("by site of origin")}})
+                 {"sites", GOSSIP_TEXT("by site of origin")},
+                 {"regions", GOSSIP_TEXT("by region (playground)")}})
         .reported(Reported::always);
     rows.number("dataset.partition.alpha", GOSSIP_MEMBER(dataset.partition.alpha), 0.001, 1e6)
         .texts(GOSSIP_TEXT("Skew (Dirichlet α)"),
@@ -196,6 +219,24 @@ void addSurfaceKeys(const Rows& rows)
     rows.number("dataset.surface.imbalance", GOSSIP_MEMBER(dataset.surface.imbalance), 0.1, 1000)
         .texts(GOSSIP_TEXT("Surface: good parts per defect"),
                GOSSIP_TEXT("Number of good images per defective image in the surface dataset."));
+}
+
+void addPointsKeys(const Rows& rows)
+{
+    rows.choice("dataset.points.shape", GOSSIP_MEMBER(dataset.points.shape))
+        .texts(GOSSIP_TEXT("Points"),
+               GOSSIP_TEXT("The pattern of the playground’s points. A drawing is kept in dataset.points.drawn, as a "
+                           "list of [x, y, class] with x and y from -1 to 1 and the class 0 or 1."))
+        .labels({{"spiral", GOSSIP_TEXT("spiral")},
+                 {"rings", GOSSIP_TEXT("rings")},
+                 {"clusters", GOSSIP_TEXT("clusters")},
+                 {"drawn", GOSSIP_TEXT("drawn")}})
+        .omittedIf(
+            [](const Scenario& s) { return !s.dataset.isPoints() && s.dataset.points.shape == PointsSpec().shape; })
+        .reported(Reported::always);
+    rows.value("dataset.points.drawn", GOSSIP_MEMBER(dataset.points.drawn),
+               listOf(pointFormat(), kMaxDrawnPoints).omittedIfEmpty())
+        .onlyIf(keyIs("dataset.points.shape", {"drawn"}));
 }
 
 }  // namespace
@@ -251,6 +292,7 @@ void addDatasetKeys(const Rows& rows)
     rows.text("dataset.id", GOSSIP_MEMBER(dataset.id), 1, 100)
         .texts(GOSSIP_TEXT("Dataset"), GOSSIP_TEXT("The dataset that the workers train on."))
         .onlyIf(isBuiltIn)
+        .followedBy(adaptPartitionToData)
         .reported(Reported::always);
     rows.text("dataset.path", GOSSIP_MEMBER(dataset.path), 0, 4096)
         .texts(GOSSIP_TEXT("Your data"),
@@ -258,6 +300,7 @@ void addDatasetKeys(const Rows& rows)
                            "subfolder of images per class, an image list or table (CSV, .xlsx), or dataset files (IDX, "
                            "CIFAR-10). Leave it empty to use the built-in dataset."))
         .enteredAs(Entry::filePath)
+        .followedBy(adaptPartitionToData)
         .reported(Reported::never);
     rows.number("dataset.train_limit", GOSSIP_MEMBER(dataset.trainLimit), 0, 1e8)
         .texts(GOSSIP_TEXT("Training sample limit"),
@@ -273,6 +316,7 @@ void addDatasetKeys(const Rows& rows)
         .percent();
     addImportKeys(rows);
     addSurfaceKeys(rows.onlyIf(isBuiltIn).onlyIf(keyIs("dataset.id", {"surface"})));
+    addPointsKeys(rows.onlyIf(isBuiltIn).onlyIf(keyIs("dataset.id", {kPointsId})));
 }
 
 void addModelKeys(const Rows& rows)

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/decision_map.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+
+namespace gossip {
+
+bool hasDecisionMaps(const Scenario& scenario)
+{
+    return scenario.workload == Workload::training && scenario.dataset.isPoints() &&
+           effectiveWorkerCount(scenario) <= DecisionMap::kMaxWorkers;
+}
+
+DecisionMap computeDecisionMap(const nn::Net& net, nn::ExecutionSlot& slot, const data::BatchGatherer& gather,
+                               std::span<const float> parameters, int side)
+{
+    const auto center = [side](int cell) { return float(2 * cell + 1 - side) / float(side); };
+    LabeledSamples grid;
+    for (int row = 0; row < side; ++row) {
+        for (int column = 0; column < side; ++column) {
+            grid.values.push_back(center(column));
+            grid.values.push_back(-center(row));
+        }
+    }
+    std::vector<std::uint32_t> order(std::size_t(side) * std::size_t(side));
+    std::iota(order.begin(), order.end(), 0U);
+
+    DecisionMap map{side, {}};
+    map.cells.reserve(order.size());
+    while (map.cells.size() < order.size()) {
+        const std::size_t count = std::min(std::size_t(net.options().inferenceBatch), order.size() - map.cells.size());
+        const std::span<const float> logits =
+            slot.infer(parameters, gather, grid, std::span(order).subspan(map.cells.size(), count));
+        for (std::size_t i = 0; i < count; ++i) {
+            const double steps = DecisionMap::kStepsPerNat * double(logits[2 * i + 1] - logits[2 * i]);
+            const double cell = DecisionMap::kUndecided + (std::isfinite(steps) ? steps : 0.0);
+            map.cells.push_back(std::uint8_t(std::lround(std::clamp(cell, 0.0, 255.0))));
+        }
+    }
+    return map;
+}
+
+}  // namespace gossip

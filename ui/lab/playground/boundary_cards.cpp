@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/playground/boundary_cards.h"
+
+#include "datasets/builtin/points.h"
+#include "engine/learning/data/labels.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/theme/theme.h"
+
+#include <QPainter>
+
+#include <algorithm>
+#include <numeric>
+#include <random>
+
+namespace gossip::ui {
+
+namespace {
+
+PlanePicture pictureOf(std::span<const float> values, std::span<const std::uint16_t> labels,
+                       std::vector<std::uint32_t> samples)
+{
+    std::ranges::shuffle(samples, std::minstd_rand());
+    std::vector<LabeledPoint> points;
+    for (const std::size_t sample : samples) {
+        points.push_back({values[2 * sample], values[2 * sample + 1], labels[sample]});
+    }
+    return PlanePicture(std::move(points));
+}
+
+void paintBoundaryCard(QPainter& painter, const QRect& place, const PlanePicture& picture,
+                       const BoundaryCards::Card& card)
+{
+    const int padding = std::clamp(place.width() / 20, 2, 10);
+    const int headingHeight = std::clamp(place.width() / 6, 14, Px(30).rounded());
+    const bool isHealthy = card.trouble.isEmpty();
+    painter.save();
+    painter.setPen(isHealthy ? QPen(theme().border, 0.6) : QPen(card.troubleColor, 2.0));
+    painter.setBrush(theme().panel);
+    painter.drawRoundedRect(place, padding, padding);
+
+    const QRect heading(place.left() + padding, place.top(), place.width() - 2 * padding, headingHeight);
+    painter.setFont(unscaledFont(std::max(10, int(0.54 * headingHeight)), true));
+    painter.setPen(theme().primary);
+    painter.drawText(heading, Qt::AlignRight | Qt::AlignVCenter, card.score);
+    const int room = heading.width() - painter.fontMetrics().horizontalAdvance(card.score) - 2;
+    for (const QString& title : {(card.title + u' ' + card.trouble).trimmed(),
+                                 (card.shortTitle + u' ' + card.trouble).trimmed(), card.shortTitle}) {
+        if (title == card.shortTitle || painter.fontMetrics().horizontalAdvance(title) <= room) {
+            painter.setPen(isHealthy ? theme().ink : card.troubleColor);
+            painter.drawText(heading, Qt::AlignVCenter, painter.fontMetrics().elidedText(title, Qt::ElideRight, room));
+            break;
+        }
+    }
+
+    const int side = std::min(heading.width(), place.height() - headingHeight - padding);
+    painter.setOpacity(card.isDown ? 0.35 : 1.0);
+    picture.paint(painter, {place.left() + (place.width() - side) / 2, heading.bottom() + 1, side, side}, card.map);
+    painter.restore();
+}
+
+}  // namespace
+
+BoundaryCards::BoundaryCards(const Scenario& scenario, const DatasetPtr& dataset)
+    : m_workers(std::size_t(effectiveWorkerCount(scenario)))
+{
+    if (const Result<void> divided = dividePoints(scenario, dataset); !divided) {
+        m_problem = engineText(divided.error());
+    }
+}
+
+Result<void> BoundaryCards::dividePoints(const Scenario& scenario, const DatasetPtr& dataset)
+{
+    if (!dataset) {
+        const PointsSpec& points = scenario.dataset.points;
+        return points.shape == PointsShape::drawn ? datasets::checkDrawing(points.drawn) : Result<void>();
+    }
+    const Result<data::WorkerParts> parts = data::partition(scenario, *dataset, int(m_workers.size()));
+    GOSSIP_TRY(parts);
+    const Result<std::vector<std::uint16_t>> labels = data::trainingLabels(scenario, *dataset);
+    GOSSIP_TRY(labels);
+    for (std::size_t worker = 0; worker < m_workers.size(); ++worker) {
+        m_workers[worker] = pictureOf(dataset->train.values, *labels, (*parts)[worker]);
+    }
+    std::vector<std::uint32_t> all(dataset->test.count());
+    std::iota(all.begin(), all.end(), 0U);
+    m_test = pictureOf(dataset->test.values, dataset->test.labels, all);
+    return {};
+}
+
+void BoundaryCards::paintWorker(QPainter& painter, const QRect& place, int worker, const Card& card) const
+{
+    paintBoundaryCard(painter, place, m_workers[std::size_t(worker)], card);
+}
+
+void BoundaryCards::paintWithTestPoints(QPainter& painter, const QRect& place, const Card& card) const
+{
+    paintBoundaryCard(painter, place, m_test, card);
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/lab/playground/playground_bar.h"
+
+#include "engine/core/spec/enum_names.h"
+#include "engine/run/scenario/fields.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/label_and_panel.h"
+#include "ui/common/theme/role.h"
+#include "ui/lab/playground/drawing_dialog.h"
+#include "ui/lab/session/lab_session.h"
+
+#include <QBoxLayout>
+#include <QButtonGroup>
+#include <QPushButton>
+
+namespace gossip::ui {
+
+PlaygroundBar::PlaygroundBar(LabSession& lab, QWidget* parent) : QWidget(parent), m_lab(lab)
+{
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins({});
+    row->setSpacing(4);
+    m_shapes = addChips(tr("Points"), {{int(PointsShape::spiral), tr("Spiral")},
+                                       {int(PointsShape::rings), tr("Rings")},
+                                       {int(PointsShape::clusters), tr("Clusters")},
+                                       {int(PointsShape::drawn), tr("Draw…")}});
+    row->addSpacing(10);
+    m_partitions = addChips(tr("Each sees"), {{int(PartitionKind::regions), tr("Region")},
+                                              {int(PartitionKind::labels), tr("Class")},
+                                              {int(PartitionKind::iid), tr("Mix")}});
+    row->addStretch();
+
+    connect(m_shapes, &QButtonGroup::idClicked, this, [this](int id) {
+        const auto shape = PointsShape(id);
+        shape == PointsShape::drawn ? draw() : apply({"dataset.points.shape=" + nameOf(shape)});
+    });
+    connect(m_partitions, &QButtonGroup::idClicked, this, [this](int id) {
+        Settings settings{"dataset.partition.kind=" + nameOf(PartitionKind(id))};
+        if (PartitionKind(id) == PartitionKind::labels) {
+            settings.emplace_back("dataset.partition.labels_per_worker=1");
+        }
+        apply(settings);
+    });
+    connect(&lab, &LabSession::settingsChanged, this, &PlaygroundBar::refresh);
+    connect(&lab, &LabSession::runsChanged, this, &PlaygroundBar::refresh);  // A lesson begins or ends.
+    refresh();
+}
+
+QButtonGroup* PlaygroundBar::addChips(const QString& title, const std::vector<std::pair<int, QString>>& chips)
+{
+    QLabel* label = makeRoleLabel(QStringLiteral("muted"), this);
+    label->setWordWrap(false);
+    label->setText(title);
+    layout()->addWidget(label);
+    auto* group = new QButtonGroup(this);
+    group->setExclusive(false);  // "All settings" offers partitions that have no chip.
+    for (const auto& [id, text] : chips) {
+        auto* chip = new QPushButton(text);
+        setRole(chip, "chip");
+        chip->setCheckable(true);
+        group->addButton(chip, id);
+        layout()->addWidget(chip);
+    }
+    return group;
+}
+
+void PlaygroundBar::refresh()
+{
+    const DatasetSpec& dataset = m_lab.settings().dataset;
+    for (QAbstractButton* chip : m_shapes->buttons()) {
+        chip->setChecked(m_shapes->id(chip) == int(dataset.points.shape));
+    }
+    const QString whyNot = m_lab.whyNoEffect("dataset.partition.kind");
+    for (QAbstractButton* chip : m_partitions->buttons()) {
+        chip->setChecked(m_partitions->id(chip) == int(dataset.partition.kind));
+        chip->setEnabled(whyNot.isEmpty());
+        chip->setToolTip(whyNot);
+    }
+    setVisible(m_lab.settings().workload == Workload::training && dataset.isPoints() && !m_lab.isInLesson());
+}
+
+void PlaygroundBar::draw()
+{
+    refresh();  // The chip is checked only once there is a drawing.
+    auto* dialog = new DrawingDialog(m_lab.settings().dataset.points.drawn, this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this, [this, dialog] {
+        Scenario drawn;
+        drawn.dataset.points.drawn = dialog->points();
+        apply({"dataset.points.shape=drawn", "dataset.points.drawn=" + fieldValue(drawn, "dataset.points.drawn")});
+    });
+    dialog->open();
+}
+
+void PlaygroundBar::apply(const Settings& settings)
+{
+    const Result<ScenarioDocument> edited = m_lab.document().with(settings);
+    if (!edited) {
+        refresh();
+        Q_EMIT failed(engineText(edited.error()));
+        return;
+    }
+    m_lab.setDocument(*edited);
+    if (m_lab.control().isInProgress() || m_lab.control().phase() == RunSession::Phase::loading) {
+        m_lab.control().stop();
+        m_lab.start();
+    }
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/run/scenario/scenario_document.h"
+
+#include <QWidget>
+
+class QButtonGroup;
+
+namespace gossip::ui {
+
+class LabSession;
+
+/// The playground's two choices: the points, and which of them each worker sees. A choice during a run starts it anew.
+class PlaygroundBar : public QWidget {
+    Q_OBJECT
+public:
+    explicit PlaygroundBar(LabSession& lab, QWidget* parent = nullptr);
+
+Q_SIGNALS:
+    void failed(const QString& message);
+
+private:
+    QButtonGroup* addChips(const QString& title, const std::vector<std::pair<int, QString>>& chips);
+    void refresh();
+    void draw();
+    void apply(const Settings& settings);
+
+    LabSession& m_lab;
+    QButtonGroup* m_shapes;      ///< The id of each button is its PointsShape.
+    QButtonGroup* m_partitions;  ///< The id of each button is its PartitionKind.
+};
+
+}  // namespace gossip::ui
