@@ -34,7 +34,7 @@ set(shared gossip_engine gossip_datasets gossip_ui_plot_layout gossip_ui_report 
 # The pages. Comparisons start from the Lab's settings, and lessons run in the Lab.
 gossip_ui_module(lab/session
     MODULES ${shared})
-gossip_ui_module(lab lab/charts lab/cluster lab/demo lab/inspect lab/map lab/settings
+gossip_ui_module(lab lab/charts lab/cluster lab/demo lab/inspect lab/map lab/playground lab/rule lab/settings
     MODULES ${shared} gossip_ui_lab_session)
 gossip_ui_module(data data/import data/study
     MODULES ${shared})

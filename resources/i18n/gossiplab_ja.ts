@@ -8979,7 +8979,7 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
     <message>
         <source>A saved run has no pictures of its models. Replay draws them again.</source>
-        <translation>保存した実行にはモデルの図がありません。再実行すると表示されます。</translation>
+        <translation>保存した実行にはモデルの図がありません。「再現」を押すと表示されます。</translation>
     </message>
     <message>
         <source>Click the worker for its numbers and faults.</source>

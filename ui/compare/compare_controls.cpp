@@ -11,6 +11,7 @@
 #include <QBoxLayout>
 #include <QCheckBox>
 #include <QComboBox>
+#include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -115,7 +116,43 @@ QWidget* CompareControls::makeProtocols()
                     [this, id = protocol.id](bool isChecked) { selectProtocol(id, isChecked); });
         }
     }
-    return makeFormGroup(QBoxLayout::TopToBottom, parts << m_more);
+    m_rules = new QPushButton;
+    setRole(m_rules, "menu");
+    m_rules->setMenu(new QMenu(m_rules));
+    m_rules->setToolTip(tr("Adds earlier versions of your rule, or rules from files."));
+    connect(m_rules->menu(), &QMenu::aboutToShow, this, &CompareControls::fillRules);
+    return makeFormGroup(QBoxLayout::TopToBottom, parts << m_rules << m_more);
+}
+
+void CompareControls::fillRules()
+{
+    QMenu* menu = m_rules->menu();
+    menu->clear();
+    menu->addAction(tr("Add files…"), this, &CompareControls::addRuleFiles);
+    menu->addSeparator();
+    for (const RuleVersion& rule : RuleSession::versions()) {
+        QAction* action = menu->addAction(rule.name().replace(u'&', QStringLiteral("&&")));
+        action->setCheckable(true);
+        action->setChecked(std::ranges::count(m_form.rules, rule) > 0);
+        connect(action, &QAction::toggled, this, [this, rule](bool isChecked) { selectRule(rule, isChecked); });
+    }
+}
+
+void CompareControls::addRuleFiles()
+{
+    for (const QString& path : QFileDialog::getOpenFileNames(this, tr("Add rules"), {}, tr("Rules (*.lua *.json)"))) {
+        const Result<RuleVersion> rule = RuleSession::read(path);
+        rule ? selectRule(*rule, true) : Q_EMIT failed(engineText(rule.error()));
+    }
+}
+
+void CompareControls::selectRule(const RuleVersion& rule, bool isSelected)
+{
+    std::erase(m_form.rules, rule);
+    if (isSelected) {
+        m_form.rules.push_back(rule);
+    }
+    refresh();
 }
 
 QWidget* CompareControls::makeTraffic()
@@ -192,11 +229,13 @@ void CompareControls::selectProtocol(const std::string& id, bool isSelected)
 void CompareControls::refresh()
 {
     m_protocols->setVisible(m_form.settingCount() == 0);
-    m_traffic->setVisible(m_form.vary == CompareForm::Vary::protocol);
+    m_traffic->setVisible(m_form.vary == CompareForm::Vary::protocol && !m_form.hasRule());
     for (std::size_t i = 0; i < m_settings.size(); ++i) {
         m_settings[i]->setVisible(i < m_form.settingCount());
     }
     const auto others = std::ssize(m_form.protocols) - std::ranges::count_if(m_form.protocols, isCommonProtocol);
+    m_rules->setText(m_form.rules.empty() ? tr("Other rules")
+                                          : tr("Other rules (%1 selected)").arg(m_form.rules.size()));
     m_more->setText(others > 0 ? tr("More (%1 selected)").arg(others) : tr("More"));
 }
 

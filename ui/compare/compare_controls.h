@@ -21,8 +21,14 @@ public:
     /// Offers only those settings for varying that have an effect on \p scenario.
     void disableUnusedSettings(const Scenario& scenario);
 
+Q_SIGNALS:
+    void failed(const QString& message);
+
 private:
     QWidget* makeProtocols();
+    void fillRules();
+    void addRuleFiles();
+    void selectRule(const RuleVersion& rule, bool isSelected);
     QWidget* makeTraffic();
     QWidget* makeSetting(VariedSetting& setting, const QString& name, const QString& valuesName);
     [[nodiscard]] bool hasProtocol(const std::string& id) const;
@@ -32,6 +38,7 @@ private:
     CompareForm& m_form;
     QWidget* m_protocols = nullptr;
     QPushButton* m_more = nullptr;
+    QPushButton* m_rules = nullptr;
     QWidget* m_traffic = nullptr;
     std::array<QWidget*, 2> m_settings = {};
 };

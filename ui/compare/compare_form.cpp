@@ -54,15 +54,18 @@ Result<VariedKey> readVariedSetting(const VariedSetting& setting)
 
 Result<void> addVariedProtocols(const CompareForm& form, ComparisonRequest& request)
 {
-    if (form.protocols.empty()) {
+    if (form.protocols.empty() && form.rules.empty()) {
         return error(QT_TRANSLATE_NOOP("engine", "Select the protocols to compare."));
     }
     request.protocols = form.protocols;
+    for (const RuleVersion& rule : form.rules) {
+        request.rules.push_back({rule.name().toStdString(), rule.text});
+    }
     if (form.vary == CompareForm::Vary::protocolAndLatency) {
         request.vary.push_back({"network.latency_ms", {"1", "30", "150"}});
     } else if (form.vary == CompareForm::Vary::protocolAndLoss) {
         request.vary.push_back({"network.loss", {"0", "0.1", "0.3"}});
-    } else if (form.hasEqualTraffic) {
+    } else if (form.hasEqualTraffic && !form.hasRule()) {
         const auto budgets = readNumberList(form.trafficMb, {QT_TRANSLATE_NOOP("engine", "Equal traffic"), {}},
                                             kMinTrafficMb, kMaxTrafficMb);
         GOSSIP_TRY(budgets);

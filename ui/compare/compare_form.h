@@ -2,9 +2,11 @@
 #pragma once
 
 #include "engine/experiment/experiment_plan.h"
+#include "ui/lab/session/rule_session.h"
 
 #include <QString>
 
+#include <algorithm>
 #include <array>
 #include <string>
 #include <vector>
@@ -27,11 +29,14 @@ struct CompareForm {
     Vary vary = Vary::protocol;
     /// The protocols apply if no setting is varied, and the traffic only to Vary::protocol.
     std::vector<std::string> protocols = {"gosgd-rr", "update-gossip", "local-sgd", "allreduce", "isolated"};
+    std::vector<RuleVersion> rules;  ///< They count as further protocols.
     bool hasEqualTraffic = false;
     QString trafficMb = QStringLiteral("2, 10, 30");
     std::array<VariedSetting, 2> settings = {variableSettings()[0], variableSettings()[1]};
     int seeds = int(kDefaultSeedCount);
 
+    /// Returns true if a rule is among the protocols. Its traffic cannot be predicted, and so cannot be matched.
+    [[nodiscard]] bool hasRule() const { return !rules.empty() || std::ranges::count(protocols, kRuleId) > 0; }
     /// Returns how many of `settings` are varied.
     [[nodiscard]] std::size_t settingCount() const { return vary <= Vary::twoSettings ? std::size_t(vary) : 0; }
 };

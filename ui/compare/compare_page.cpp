@@ -64,6 +64,7 @@ ComparePage::ComparePage(CompareSession& session, const LabSession& lab, QWidget
     column->addWidget(m_hint, 1);
     column->addWidget(m_view, 1);
 
+    connect(m_controls, &CompareControls::failed, &session, &CompareSession::failed);
     connect(&session, &CompareSession::changed, this, &ComparePage::refresh);
     connect(&session, &CompareSession::exported, this,
             [this](const QString& path) { m_activity->setText(tr("Saved %1").arg(QDir::toNativeSeparators(path))); });
@@ -79,7 +80,10 @@ QLayout* ComparePage::makeBar()
     m_progress->setTextVisible(false);
     m_progress->setAccessibleName(tr("Progress of the comparison"));
     m_activity->setTextFormat(Qt::PlainText);
-    connect(m_start, &QPushButton::clicked, this, [this] { m_session.start(m_lab.document(), m_lab.experiment()); });
+    connect(m_start, &QPushButton::clicked, this, [this] {
+        const Result<ScenarioDocument> withRule = m_lab.rules().document();
+        m_session.start(m_session.form().hasRule() && withRule ? *withRule : m_lab.document(), m_lab.experiment());
+    });
     connect(m_stop, &QPushButton::clicked, &m_session, &CompareSession::stop);
     connect(m_export, &QPushButton::clicked, this, &ComparePage::exportResult);
     auto* bar = new QHBoxLayout;

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/lab_page.h"
 
+#include "engine/experiment/lesson/lesson_metric_names.h"
+#include "engine/run/decision_map.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/lab_charts.h"
 #include "ui/lab/inspect/inspect_dialog.h"
 #include "ui/lab/map/map_panel.h"
+#include "ui/lab/rule/rule_tabs.h"
 #include "ui/lab/run_bar.h"
 #include "ui/lab/run_list.h"
 #include "ui/lab/session/lab_session.h"
@@ -51,15 +54,16 @@ LabPage::LabPage(LabSession& lab, QWidget* parent)
     row->setSpacing(0);
     row->addWidget(m_sidebar);
     row->addWidget(sheet, 1);
-    auto* middle = new QHBoxLayout;
-    middle->setSpacing(24);
-    middle->addWidget(m_map, 42);
-    middle->addWidget(m_charts, 58);
+    auto* tabs = new RuleTabs(lab, m_map);
+    m_middle = new QHBoxLayout;
+    m_middle->setSpacing(24);
+    m_middle->addWidget(tabs);
+    m_middle->addWidget(m_charts);
     m_column = new QVBoxLayout(sheet);
     m_column->setContentsMargins(20, 10, 20, 6);
     m_column->setSpacing(8);
     m_column->addWidget(m_runBar);
-    m_column->addLayout(middle, 1);
+    m_column->addLayout(m_middle, 1);
     m_column->addWidget(makeRunRow());
 
     m_refreshTimer.setSingleShot(true);
@@ -77,6 +81,9 @@ LabPage::LabPage(LabSession& lab, QWidget* parent)
     connect(m_controls, &LabControls::allSettingsRequested, this,
             [this] { openAndForget(new SettingsSheet(m_lab, this)); });
     connect(m_controls, &LabControls::failed, this, &LabPage::failed);
+    connect(&lab, &LabSession::settingsChanged, this, &LabPage::scheduleRefresh);
+    connect(tabs, &RuleTabs::restartRequested, this, &LabPage::restart);
+    connect(tabs, &RuleTabs::saved, this, [this](const QString& path) { Q_EMIT exported(path, {}); });
     connect(m_map, &MapPanel::failed, this, &LabPage::failed);
     connect(m_exporter, &RunExporter::failed, this, &LabPage::failed);
     connect(m_exporter, &RunExporter::exported, this, &LabPage::exported);
@@ -119,6 +126,7 @@ void LabPage::setLessonView(const std::optional<LessonView>& view)
     m_sidebar->setVisible(!view || !view->controls.empty());
     m_runRow->setVisible(!view);
     m_map->setLinksEditable(view && view->areLinksEditable);
+    m_map->allowTimeline(!view || view->observed == lesson::kStepsDone);  // Only such a step is about waiting.
     m_charts->setObservedMetric(view ? view->observed : std::string());
     m_runBar->setStartBlocker(view ? view->startBlocker : QString());
     refresh();
@@ -129,9 +137,23 @@ void LabPage::addStrip(QWidget* strip)
     m_column->addWidget(strip);
 }
 
+void LabPage::addBelowCharts(QWidget* widget)
+{
+    m_charts->layout()->addWidget(widget);
+}
+
 void LabPage::showEvent(QShowEvent*)
 {
     refresh();
+}
+
+/// Other people may depend on a run on several PCs, so a shortcut does not end it.
+void LabPage::restart()
+{
+    if (!m_runBar->isStartBlocked() && !m_lab.control().isDistributed()) {
+        m_lab.control().stop();
+        m_lab.startOrPause();
+    }
 }
 
 void LabPage::scheduleRefresh()
@@ -146,8 +168,15 @@ void LabPage::refresh()
     const LabRunPtr& run = m_lab.selected();
     const bool isTraining = m_lab.shownScenario().workload == Workload::training;
     m_sidebar->setFixedWidth(kSidebarWidth.rounded());
-    m_controls->refreshFaultButtons();
-    m_runBar->refresh(m_controls->advice());
+    m_controls->refreshFromRun();
+    const bool hasRule = m_lab.rules().isUsed();
+    // The editor needs room for 80 characters, and the playground's cards for their pictures.
+    const int mapPercent = hasRule || hasDecisionMaps(m_lab.shownScenario()) ? 58 : 42;
+    m_middle->setStretch(0, mapPercent);
+    m_middle->setStretch(1, 100 - mapPercent);
+    m_runBar->refresh(hasRule && !m_lab.control().isActive()
+                          ? tr("Change the rule and start. Ctrl+Enter does the same.")
+                          : m_controls->advice());
     m_map->refresh(m_momentS);
     m_charts->refresh(m_momentS);
     m_runs->refresh();

@@ -11,6 +11,7 @@
 #include <set>
 #include <string>
 
+class QHBoxLayout;
 class QPushButton;
 class QScrollArea;
 class QVBoxLayout;
@@ -37,13 +38,15 @@ public:
     struct LessonView {
         std::set<LabControl> controls;  ///< The others are hidden. If it is empty, so is the left column.
         bool areLinksEditable = false;
-        std::string observed;  ///< See LessonStep::observed.
+        std::string observed;  ///< See LessonStep::charted.
         QString startBlocker;  ///< If not empty, the reason why no run can be started yet.
     };
     /// Narrows the page to what a lesson needs and hides the list of runs, or shows everything again.
     void setLessonView(const std::optional<LessonView>& view);
     /// Places \p strip below the map and the charts, and takes ownership of it.
     void addStrip(QWidget* strip);
+    /// Places \p widget below the charts, and takes ownership of it.
+    void addBelowCharts(QWidget* widget);
 
 Q_SIGNALS:
     void failed(const QString& message);
@@ -54,6 +57,7 @@ protected:
 
 private:
     QWidget* makeRunRow();
+    void restart();
     void scheduleRefresh();
     void refresh();
 
@@ -65,6 +69,7 @@ private:
     LabCharts* m_charts;
     RunList* m_runs;
     RunExporter* m_exporter;
+    QHBoxLayout* m_middle = nullptr;
     QVBoxLayout* m_column = nullptr;
     QWidget* m_runRow = nullptr;
     QPushButton* m_inspect = nullptr;

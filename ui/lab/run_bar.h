@@ -20,6 +20,7 @@ public:
     void refresh(const QString& advice);
     /// While \p reason is not empty, no run can be started and the bar shows it.
     void setStartBlocker(const QString& reason) { m_startBlocker = reason; }
+    [[nodiscard]] bool isStartBlocked() const { return !m_startBlocker.isEmpty(); }
 
 private:
     [[nodiscard]] QString sentence(const QString& advice) const;

@@ -4,8 +4,10 @@
 #include "engine/core/text/string_utils.h"
 #include "engine/experiment/experiment.h"
 #include "ui/common/bundled_files.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/session/scenario_io.h"
+#include "ui/lab/session/run_texts.h"
 #include "ui/shell/window_sessions.h"
 
 #include <QDir>
@@ -65,6 +67,9 @@ PathOpener::Outcome PathOpener::openPath(const QString& path)
     if (lowercaseExtension(path.toStdString()) == "json" && !isResultJson) {
         return openScenario(path);
     }
+    if (lowercaseExtension(path.toStdString()) == "lua") {
+        return openRule(path);
+    }
     // Any file that a run has written (metrics.csv, model.onnx, checkpoint/state) stands for its folder.
     for (const QString& folder : {parent, QFileInfo(parent).absolutePath()}) {
         if (runFolderState(folder.toStdString()) != RunFolderState::none && isRunFolder(folder)) {
@@ -121,6 +126,19 @@ PathOpener::Outcome PathOpener::openRunFolder(const QString& folder)
     return {MainWindow::Page::lab};
 }
 
+PathOpener::Outcome PathOpener::openRule(const QString& path)
+{
+    LabSession& lab = m_sessions.lab;
+    const Result<RuleVersion> rule = RuleSession::read(path);
+    if (rule && !lab.rules().isUsed()) {
+        m_sessions.lessons.end();
+    }
+    if (const Result<void> shown = rule ? lab.rules().replace(*rule) : rule.error(); !shown) {
+        return {std::nullopt, engineText(shown.error())};
+    }
+    return {MainWindow::Page::lab, lab.rules().isUsed() ? QString() : lab.setField("protocol.id", R"("rule")")};
+}
+
 PathOpener::Outcome PathOpener::openScenario(const QString& path)
 {
     QString problem;
@@ -128,11 +146,18 @@ PathOpener::Outcome PathOpener::openScenario(const QString& path)
     if (!scenario) {
         return {std::nullopt, problem};
     }
-    m_sessions.loadIntoLab(*scenario);
+    LabSession& lab = m_sessions.lab;
+    const bool hasRule = scenario->scenario().protocol.id == kRuleId;
+    if (hasRule && !lab.isInLesson() && differingKeys(scenario->scenario(), lab.settings()).empty()) {
+        // Only the rule differs, as between the files that students hand in, so the runs can still be compared.
+        lab.restore({*scenario, *scenario, lab.snapshot().runs, lab.rivalProtocol()});
+    } else {
+        m_sessions.loadIntoLab(*scenario);
+    }
     if (!isBundled(path)) {
         addRecentFile(RecentKind::scenarios, path);
     }
-    return {MainWindow::Page::lab};
+    return hasRule && QFileInfo(path).isFile() ? openRule(path) : Outcome{MainWindow::Page::lab};
 }
 
 }  // namespace gossip::ui

@@ -29,6 +29,7 @@ private:
     Outcome openClassFolders(const QStringList& paths);
     std::optional<Outcome> openExperiment(const QString& path);
     Outcome openRunFolder(const QString& folder);
+    Outcome openRule(const QString& path);
     Outcome openScenario(const QString& path);
 
     WindowSessions& m_sessions;

@@ -30,6 +30,9 @@ void RunMessages::showFailure(const QString& message)
     if (!failure || failure->isWarning()) {  // A warning does not explain an error.
         return m_bar.showError(message);
     }
+    if (failure->isInRule() && m_sessions.lab.rules().isUsed()) {
+        return;  // The Lab shows it beside the editor.
+    }
     m_bar.showError(engineText(failure->what));
     addRemedies();
 }

@@ -16,6 +16,8 @@
 
 #include <QFileInfo>
 #include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QSpinBox>
@@ -89,6 +91,7 @@ private Q_SLOTS:
     void protocolsGiveTheVerdictAndTableOfTheEngine();
     void twoSettingsGiveAHeatMapThatFits();
     void equalTrafficIsPlottedAgainstTraffic();
+    void theLabsRuleIsComparedWithAnEarlierVersion();
     void aMistakeInTheFormIsExplained();
     void theFormAndTheResultSurviveARebuild();
     void aComparisonCanBeStopped();
@@ -107,7 +110,7 @@ void TestComparePage::theDefaultExampleCanBeComparedInEveryWay()
     for (const auto& [vary, variants] : {std::pair(Vary::protocol, 5), {Vary::oneSetting, 3}, {Vary::twoSettings, 9}}) {
         CompareForm form;
         form.vary = vary;
-        const Result<ExperimentPlan> plan = planComparison(*comparisonRequest(form, labExamples().front().document));
+        const Result<ExperimentPlan> plan = planComparison(*comparisonRequest(form, labExamples().front()));
         QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
         QCOMPARE(int(plan->variants.size()), variants);
         QCOMPARE(plan->seeds.size(), kDefaultSeedCount);
@@ -156,6 +159,27 @@ void TestComparePage::equalTrafficIsPlottedAgainstTraffic()
     QVERIFY(rig.compare());
     QCOMPARE(rig.session.result()->plan.variants.front().trafficBudget, 50000.0);
     QVERIFY(std::get<report::LineFigure>(rig.figure()).x.isBytes);
+}
+
+void TestComparePage::theLabsRuleIsComparedWithAnEarlierVersion()
+{
+    Rig rig;
+    const RuleVersion earlier = RuleSession::keep("function on_start() n = 1 end");
+    QVERIFY(rig.lab.rules().edit("function on_start() n = 2 end"));
+    rig.lab.load(ScenarioDocument(tinyScenario()));
+    rig.session.form().protocols = {"gosgd"};
+    user::click(*rig.page, "Equal traffic");
+    user::click(*rig.page, "Your rule");
+    QVERIFY(!user::findIn<QAbstractButton>(*rig.page, "Equal traffic"));
+    QMenu* others = user::control<QPushButton>(*rig.page, "Other rules").menu();
+    Q_EMIT others->aboutToShow();
+    const QList<QAction*> items = others->actions();
+    (*std::ranges::find(items, earlier.name(), &QAction::text))->trigger();
+    QVERIFY(rig.compare());
+    const ExperimentPlan& plan = rig.session.result()->plan;
+    QCOMPARE(trialScenario(plan, plan.runs.at(1))->protocol.script, "function on_start() n = 2 end");
+    QCOMPARE(trialScenario(plan, plan.runs.at(2))->protocol.script, "function on_start() n = 1 end");
+    QCOMPARE(rig.table().findItems(earlier.name(), Qt::MatchExactly).size(), 1);
 }
 
 void TestComparePage::aMistakeInTheFormIsExplained()
@@ -243,8 +267,8 @@ void TestComparePage::theWorkersOfEveryExampleCanBeVaried()
     CompareForm form;
     form.vary = CompareForm::Vary::oneSetting;
     form.settings[0] = {"workers.count", "2, 4, 8"};
-    for (const LabExample& example : labExamples()) {
-        const Result<ExperimentPlan> plan = planComparison(*comparisonRequest(form, example.document));
+    for (const ScenarioDocument& example : labExamples()) {
+        const Result<ExperimentPlan> plan = planComparison(*comparisonRequest(form, example));
         QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
         QCOMPARE(plan->firstScenario.workers.count, 2);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/cluster/cluster_dialog.h"
 
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/remote/session/run_start.h"
 #include "engine/run/scenario/parser.h"
 #include "ui/common/display_text.h"
@@ -222,10 +223,19 @@ const gossip::PcStatus* ClusterDialog::selectedNode() const
     return rows.isEmpty() ? nullptr : &m_nodes.at(rows.front().row());
 }
 
+/// Returns why the Lab's protocol, such as the user's rule, cannot run on other PCs, or an empty string.
+QString ClusterDialog::refusal() const
+{
+    return m_study ? QString() : engineText(gossip::findProtocol(m_lab.settings().protocol.id)->singleNodeReason);
+}
+
 QString ClusterDialog::nextStepText(const gossip::ClusterStatus& status) const
 {
     const auto absent =
         std::ranges::find(status.pcs, gossip::PcState::absent, [](const auto& pc) { return pc.metrics.state; });
+    if (!refusal().isEmpty() && !status.isRunning) {
+        return refusal();
+    }
     if (!m_agent) {
         return tr("Create a cluster, or open the member file that you received.");
     }
@@ -286,7 +296,7 @@ void ClusterDialog::refresh()
     m_grantsControl->setVisible(isOwner());
     m_report->setVisible(!m_report->text().isEmpty());
     m_revoke->setEnabled(m_invite->isEnabled() && selectedNode());  // A revocation is repeated to get it confirmed.
-    m_start->setEnabled(mayObserve && status.roles.controller && isFree && !m_loading.isBusy());
+    m_start->setEnabled(mayObserve && status.roles.controller && isFree && !m_loading.isBusy() && refusal().isEmpty());
     m_watch->setEnabled(mayObserve && !run.isActive() && status.run);
     m_saveResult->setEnabled(mayObserve);
     m_leave->setEnabled(run.isDistributed());

@@ -45,6 +45,7 @@ private:
     void setTexts();
     void refresh();
     [[nodiscard]] QString nextStepText(const gossip::ClusterStatus& status) const;
+    [[nodiscard]] QString refusal() const;
     [[nodiscard]] bool isOwner() const;
     [[nodiscard]] const gossip::PcStatus* selectedNode() const;
     /// Displays the error of \p result, if any, and returns true on success.

@@ -6,6 +6,7 @@
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/outage_tracker.h"
 #include "engine/run/run.h"
+#include "ui/lab/session/rule_session.h"
 #include "ui/lab/session/series_buffer.h"
 
 #include <QString>
@@ -56,6 +57,7 @@ public:
     std::optional<Summary> summary;  ///< Set when the run has ended.
     LessonText stepName;             ///< Empty outside a lesson.
     std::vector<std::string> changedKeys;  ///< The settings that the user changed from the experiment's.
+    std::optional<RuleVersion> rule;       ///< Set if the protocol is the user's rule.
     bool isReplay = false;
     report::ColorRole color = report::ColorRole::primary;
     std::weak_ptr<const LabRun> opponent;  ///< The other run of a race.

@@ -2,10 +2,13 @@
 #include "ui/lab/session/lab_session.h"
 
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/report/lesson_chart.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/fields.h"
+#include "engine/run/scenario/parser.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/scenario_form.h"
+#include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_faults.h"
@@ -21,11 +24,18 @@ namespace {
 
 constexpr auto kExperimentKey = "lab/experiment";
 constexpr auto kWorkerCountKey = "workers.count";
+constexpr auto kRivalKey = "lab/rival";
 constexpr auto kLabSettingsKey = "lab/settings";
 
 Result<ScenarioDocument> storedDocument(const char* key)
 {
     return ScenarioDocument::parse(QSettings().value(QLatin1String(key)).toString().toStdString());
+}
+
+/// The user's own data can take minutes to load, so only built-in data is loaded before it is needed.
+bool hasPreview(const Scenario& scenario)
+{
+    return scenario.workload == Workload::training && scenario.dataset.path.empty();
 }
 
 std::string settingOf(const Scenario& scenario, const std::string& key)
@@ -98,7 +108,7 @@ void LabSession::load(const ScenarioDocument& experiment)
     m_control.clearFailure();
     m_active.reset();
     m_activeRival.reset();
-    m_rivalProtocol.clear();
+    m_rivalProtocol = exampleRival(experiment);
     m_control.setSingleStepping(false);
     m_mixes.clear();
     m_changedKeys.clear();
@@ -120,13 +130,14 @@ void LabSession::loadLessonStep(int step, const std::vector<LessonStep>& steps)
 
 void LabSession::openFolder(const QString& folder)
 {
+    keepRunFolder(folder);
     m_control.leave();
     whenIdle([this, folder] { m_control.open(folder); });
 }
 
 LabSession::Snapshot LabSession::snapshot() const
 {
-    Snapshot taken{m_experiment, m_document, m_runs};
+    Snapshot taken{m_experiment, m_document, m_runs, m_rivalProtocol};
     std::erase_if(taken.runs, [](const LabRunPtr& run) { return !run->summary; });
     return taken;
 }
@@ -135,6 +146,7 @@ void LabSession::restore(const Snapshot& snapshot)
 {
     load(snapshot.experiment);
     m_runs = snapshot.runs;
+    m_rivalProtocol = snapshot.rival;
     setDocument(snapshot.document);
 }
 
@@ -143,9 +155,10 @@ void LabSession::restoreSettings()
     const Result<ScenarioDocument> experiment = storedDocument(kExperimentKey);
     const Result<ScenarioDocument> edited = storedDocument(kLabSettingsKey);
     if (experiment && edited) {
-        restore({*experiment, *edited, {}});
+        const std::string rival = QSettings().value(QLatin1String(kRivalKey)).toString().toStdString();
+        restore({*experiment, *edited, {}, findProtocol(rival) != nullptr ? rival : ""});
     } else {
-        load(labExamples().front().document);
+        load(labExamples().front());
     }
 }
 
@@ -154,6 +167,7 @@ void LabSession::saveSettings() const
     QSettings stored;
     stored.setValue(QLatin1String(kExperimentKey), QString::fromStdString(m_experiment.json()));
     stored.setValue(QLatin1String(kLabSettingsKey), QString::fromStdString(m_document.json()));
+    stored.setValue(QLatin1String(kRivalKey), QString::fromStdString(m_rivalProtocol));
 }
 
 void LabSession::setDocument(const ScenarioDocument& document)
@@ -194,11 +208,15 @@ QString LabSession::setField(const std::string& path, const std::string& json)
         setDocument(*edited);
         return {};
     }
-    // The map does not depend on these settings, so the selected run stays on it.
-    m_document = *edited;
     m_control.post(*command);
-    Q_EMIT settingsChanged();
+    adjustDocument(*edited);
     return {};
+}
+
+void LabSession::adjustDocument(const ScenarioDocument& document)
+{
+    m_document = document;
+    Q_EMIT settingsChanged();
 }
 
 void LabSession::start()
@@ -315,18 +333,34 @@ void LabSession::onStarted()
         m_isReplaying = false;
         Q_EMIT settingsChanged();
     }
+    forgetSupersededRuns();
     m_active = addRun(m_lessonStep, m_control.scenario(), m_control.folder(), m_control.engineRun());
     if (const RunSession::Rival& rival = m_control.rival(); rival.run) {
         m_activeRival = addRun(rivalStep(), rival.run->scenario(), rival.folder, rival.run);
-        m_activeRival->color = report::ColorRole::allReduce;
         m_active->raceNotes = m_activeRival->raceNotes = raceNotes({m_active->scenario, m_activeRival->scenario});
         m_activeRival->opponent = m_active;
         m_active->opponent = m_activeRival;
-        if (isGossip(m_activeRival->scenario.protocol.id) && !isGossip(m_active->scenario.protocol.id)) {
-            std::swap(m_active->color, m_activeRival->color);  // Gossip is blue, as in reports.
+        if (!isInLesson()) {  // Gossip is blue, as in reports.
+            const bool isRivalBlue =
+                isGossip(m_activeRival->scenario.protocol.id) && !isGossip(m_active->scenario.protocol.id);
+            (isRivalBlue ? m_active : m_activeRival)->color = report::ColorRole::allReduce;
         }
     }
     select(m_active);
+}
+
+/// The list is short, and should hold the versions of a rule rather than its failures and its unchanging rival.
+void LabSession::forgetSupersededRuns()
+{
+    const Scenario& own = m_control.scenario();
+    const Scenario* rival = m_control.rival().run ? &m_control.rival().run->scenario() : nullptr;
+    const bool racesRule = rival != nullptr && (own.protocol.id == kRuleId || rival->protocol.id == kRuleId);
+    std::erase_if(m_runs, [&](const LabRunPtr& run) {
+        const std::string settings = toJson(run->scenario);
+        const bool isRepeated = racesRule && (settings == toJson(own) || settings == toJson(*rival)) &&
+                                run->faults().size() <= run->scenario.faults.size();
+        return !isInLesson() && (isRepeated || (run->summary && run->summary->failure == FailureKind::rule));
+    });
 }
 
 std::shared_ptr<LabRun> LabSession::addRun(int step, const Scenario& scenario, const QString& folder,
@@ -340,12 +374,16 @@ std::shared_ptr<LabRun> LabSession::addRun(int step, const Scenario& scenario, c
     run->engine = std::move(engine);
     run->changedKeys = m_changedKeys;
     run->isReplay = m_isReplaying;
+    if (scenario.protocol.id == kRuleId) {
+        run->rule = m_rules.versionOf(scenario.protocol.script);
+    }
     const std::vector<std::string> own = activeParameterKeys(scenario.protocol);
     std::erase_if(run->changedKeys, [&own](const std::string& key) {
         return key.starts_with("protocol.") && std::ranges::count(own, key) == 0;
     });
     if (isInLesson()) {
         run->number = step;
+        run->color = report::lessonStepLine(std::size_t(step - 1)).colorRole;
         run->stepName = m_steps[std::size_t(step - 1)].name;
         std::erase_if(m_runs, [step](const LabRunPtr& earlier) { return earlier->number == step; });
     } else if (m_runs.size() == kMaxRuns) {
@@ -380,7 +418,7 @@ void LabSession::awaitEnd(const std::shared_ptr<Run>& engine, const std::weak_pt
                 run->summary = summary;
                 Q_EMIT runsChanged();
             }
-            if (summary.outcome == RunState::failed) {
+            if (summary.outcome == RunState::failed && summary.failure != FailureKind::rule) {
                 Q_EMIT m_control.failed(engineText(summary.reason));
             }
         };
@@ -404,10 +442,14 @@ DatasetPtr LabSession::shownDataset() const
     return m_selected ? m_selected->dataset : m_preview;
 }
 
-/// The user's own data can take minutes to load, so only built-in data is loaded before it is needed.
+bool LabSession::isLoadingPreview() const
+{
+    return !m_selected && hasPreview(settings()) && m_previewJob.isBusy();
+}
+
 void LabSession::loadPreview()
 {
-    const bool isWanted = settings().workload == Workload::training && settings().dataset.path.empty();
+    const bool isWanted = hasPreview(settings());
     if (isWanted && (m_preview || m_previewJob.isBusy()) && loadsSameData(m_previewSpec, settings().dataset)) {
         return;
     }

@@ -4,6 +4,7 @@
 #include "engine/run/scenario/scenario_document.h"
 #include "ui/common/background_job.h"
 #include "ui/lab/session/lab_run.h"
+#include "ui/lab/session/rule_session.h"
 #include "ui/lab/session/run_session.h"
 
 #include <QObject>
@@ -25,7 +26,8 @@ public:
     /// \param loader  Must outlive the session.
     explicit LabSession(DatasetLoader& loader, QObject* parent = nullptr);
 
-    /// Begins another experiment. The active run is stopped and saved, and the earlier runs are forgotten.
+    /// Begins another experiment. The active run is stopped and saved, and the earlier runs are forgotten. An example
+    /// gets its rival.
     void load(const ScenarioDocument& experiment);
     /// Like load(), but the runs that have ended stay. Until the next load(), each new run gets the number \p step,
     /// which counts from 1, and replaces the earlier run of that step.
@@ -38,6 +40,7 @@ public:
         ScenarioDocument experiment;
         ScenarioDocument document;
         std::vector<LabRunPtr> runs;  ///< Only those that have ended.
+        std::string rival = {};
     };
     [[nodiscard]] Snapshot snapshot() const;
     void restore(const Snapshot& snapshot);  ///< Like load().
@@ -50,6 +53,10 @@ public:
     [[nodiscard]] const Scenario& settings() const { return m_document.scenario(); }   ///< What start() would run.
     /// Replaces the settings of the next run. The active run is not affected.
     void setDocument(const ScenarioDocument& document);
+    /// Like setDocument(), for a change that the map does not depend on. The selected run stays on it.
+    void adjustDocument(const ScenarioDocument& document);
+    [[nodiscard]] RuleSession& rules() { return m_rules; }
+    [[nodiscard]] const RuleSession& rules() const { return m_rules; }
     /// Returns why neither the next run nor its rival can use the key \p path, translated. It is empty if one can.
     [[nodiscard]] QString whyNoEffect(const std::string& path) const;
     /// Changes one key; see withField(). The gossip probability and the network's loss, latency and bandwidth also
@@ -90,6 +97,7 @@ public:
     /// These return the scenario and the data of the selected run, or else of the settings. The data may be null.
     [[nodiscard]] const Scenario& shownScenario() const { return m_selected ? m_selected->scenario : settings(); }
     [[nodiscard]] DatasetPtr shownDataset() const;
+    [[nodiscard]] bool isLoadingPreview() const;  ///< True while shownDataset() is on its way.
 
 Q_SIGNALS:
     void settingsChanged();
@@ -104,6 +112,7 @@ private:
     std::shared_ptr<LabRun> addRun(int step, const Scenario& scenario, const QString& folder,
                                    std::shared_ptr<Run> engine);
     [[nodiscard]] int rivalStep() const;  ///< Counts from 1, and is 0 if there is none.
+    void forgetSupersededRuns();
     void onEnded();
     void awaitEnd(const std::shared_ptr<Run>& engine, const std::weak_ptr<LabRun>& shown);
     void whenIdle(std::function<void()> action);
@@ -113,6 +122,7 @@ private:
     RunSession m_control;
     ScenarioDocument m_experiment;
     ScenarioDocument m_document;
+    RuleSession m_rules{*this};
     std::vector<LabRunPtr> m_runs;
     int m_lessonStep = 0;  ///< 0 outside a lesson.
     std::vector<LessonStep> m_steps;

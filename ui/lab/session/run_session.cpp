@@ -4,6 +4,7 @@
 #include "engine/remote/node/node_agent.h"
 #include "engine/run/evaluation_interval.h"
 #include "engine/run/failure.h"
+#include "engine/run/folder/summary_json.h"
 #include "engine/run/metrics/learning_check.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
@@ -28,13 +29,29 @@ namespace {
 constexpr int kRunPollMs = 33;  // 30 updates a second.
 
 /// The destructor of a run waits for its last evaluation and its files, so the GUI thread must never call it.
-Result<std::shared_ptr<Run>> startLocalRun(const Scenario& scenario, const DatasetPtr& data, const RunOptions& options)
+/// \param isTemporary  Whether the folder is deleted with the run. Otherwise it becomes one of the unsaved runs.
+Result<std::shared_ptr<Run>> startLocalRun(const Scenario& scenario, const DatasetPtr& data, const RunOptions& options,
+                                           bool isTemporary)
 {
     Result<std::unique_ptr<Run>> begun = Run::start(scenario, data, options);
     GOSSIP_TRY(begun);
-    return std::shared_ptr<Run>(begun->release(), [](Run* run) {
-        const BackgroundJob::Work destroy = [run] {
+    const QString folder = QString::fromStdString(options.folder);
+    if (!isTemporary && !options.resume) {
+        addUnsavedRun(folder);
+    }
+    return std::shared_ptr<Run>(begun->release(), [folder, isTemporary](Run* run) {
+        const BackgroundJob::Work destroy = [run, folder, isTemporary] {
+            run->leave();
+            const std::uint64_t steps = run->wait().final.metrics.steps;
             delete run;
+            const auto saved = io::readSummaryFile(folder.toStdString());
+            if (isTemporary) {
+                QDir(folder).removeRecursively();
+            } else if (saved && saved->summary.final.metrics.steps == steps) {
+                releaseUnsavedRun(folder);
+            } else {
+                keepRunFolder(folder);  // The command line has resumed it meanwhile.
+            }
             return nullptr;
         };
         if (QThread::currentThread() == QCoreApplication::instance()->thread()) {
@@ -84,14 +101,20 @@ void RunSession::setPhase(Phase next)
     }
 }
 
+QString RunSession::reserveFolder(FolderReservation& reservation, const Scenario& scenario,
+                                  const std::string& prefix) const
+{
+    return reserveRunFolder(reservation, scenario, prefix, m_areRunsTemporary ? QDir::tempPath() : runsFolder());
+}
+
 void RunSession::start(const gossip::Scenario& scenario)
 {
-    begin(scenario, reserveRunFolder(m_reservation, scenario), false);
+    begin(scenario, reserveFolder(m_reservation, scenario, ""), false);
 }
 
 void RunSession::startRace(const gossip::Scenario& scenario, const RacePlanner& plan)
 {
-    begin(scenario, reserveRunFolder(m_reservation, scenario), false, plan);
+    begin(scenario, reserveFolder(m_reservation, scenario, ""), false, plan);
 }
 
 void RunSession::resumeFromCheckpoint(const QString& folder, const gossip::Scenario& scenario)
@@ -111,14 +134,17 @@ void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, 
 {
     m_stopRequested = false;
     m_historyPending = resume;
+    m_isFolderTemporary = m_areRunsTemporary && !resume;
     m_previous = {m_scenario, m_folder};
     m_scenario = scenario;
     m_folder = folder;
     gossip::RunOptions options{QDir::toNativeSeparators(folder).toStdString(), 0, true, resume};
-    options.pace = m_pace;
+    options.pace = pace();
+    options.writesCheckpoints = !m_isFolderTemporary;
     options.horizonS = m_isSingleStepping ? 0.0 : options.horizonS;  // The first exchange must not be missed.
     options.tracedWorkers = timelineWorkers(scenario);
-    const QString rivalFolder = plan ? reserveRunFolder(m_rivalReservation, scenario, "rival-") : QString();
+    options.drawsDecisionMaps = true;
+    const QString rivalFolder = plan ? reserveFolder(m_rivalReservation, scenario, "rival-") : QString();
     load([=, this](const std::stop_token& stop) { return prepare(stop, options, plan, rivalFolder); });
 }
 
@@ -170,7 +196,7 @@ gossip::Result<std::shared_ptr<gossip::Run>>
 RunSession::launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& options, const std::stop_token& stop)
 {
     if (!m_agent) {
-        return startLocalRun(m_scenario, dataset, options);
+        return startLocalRun(m_scenario, dataset, options, m_isFolderTemporary);
     }
     if (m_startOptions) {
         const auto isWanted = [&stop] { return !stop.stop_requested(); };
@@ -189,7 +215,7 @@ RunSession::launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& option
     return std::shared_ptr<Run>(std::move(*observed));
 }
 
-Result<void> RunSession::launchRace(const RacePlanner& plan, RunOptions options, PreparedRun& prepared)
+Result<void> RunSession::launchRace(const RacePlanner& plan, RunOptions options, PreparedRun& prepared) const
 {
     constexpr double kShortestRaceS = 15.0;  // A shorter race is shown in slow motion.
     const Result<std::array<Scenario, 2>> scenarios = plan(prepared.dataset);
@@ -199,7 +225,7 @@ Result<void> RunSession::launchRace(const RacePlanner& plan, RunOptions options,
     options.horizonS = 0.0;
     for (const Scenario& each : *scenarios) {
         options.tracedWorkers = timelineWorkers(each);
-        Result<std::shared_ptr<Run>> begun = startLocalRun(each, prepared.dataset, options);
+        Result<std::shared_ptr<Run>> begun = startLocalRun(each, prepared.dataset, options, m_isFolderTemporary);
         GOSSIP_TRY(begun);
         (prepared.run ? prepared.rival.run : prepared.run) = std::move(*begun);
         options.folder = QDir::toNativeSeparators(prepared.rival.folder).toStdString();
@@ -224,7 +250,8 @@ void RunSession::onPrepared(PreparedRun prepared)
             setFailure(RunFailure{prepared.error->kind,
                                   prepared.error->message,
                                   gossip::remediesFor(prepared.error->kind, wanted, {}),
-                                  {}});
+                                  {},
+                                  prepared.error->ruleLine});
         }
         setPhase(Phase::idle);
         if (!m_stopRequested) {
@@ -325,7 +352,12 @@ void RunSession::poll()
     const auto isAny = [this](RunState state) {
         return m_latest.status.state == state || (m_race && m_rival.latest.status.state == state);
     };
-    if (isAny(RunState::paused)) {
+    const auto hasFailedRule = [](const Run& run, const RunUpdate& update) {
+        return run.scenario().protocol.id == kRuleId && update.status.state == RunState::failed;
+    };
+    if (m_race && (hasFailedRule(*m_run, m_latest) || hasFailedRule(*m_rival.run, m_rival.latest))) {
+        end(&Run::requestStop);  // The user wants to mend the rule, and not to wait for its opponent.
+    } else if (isAny(RunState::paused)) {
         setPhase(Phase::paused);
     } else if (isAny(RunState::running) || (isAny(RunState::stalled) && !over)) {
         setPhase(Phase::running);  // A stalled run waits for the user to restart a worker.
@@ -357,7 +389,10 @@ void RunSession::setSummary(gossip::Summary summary)
         setFailure(RunFailure{
             m_summary->failure, gossip::describeFailure(m_scenario, *m_summary),
             gossip::remediesFor(m_summary->failure, m_scenario, QDir::toNativeSeparators(m_folder).toStdString()),
-            m_folder});
+            m_folder, m_summary->ruleLine});
+    } else if (const Summary rival = m_rival.run ? m_rival.run->wait() : Summary();
+               rival.failure == FailureKind::rule) {
+        setFailure(RunFailure{rival.failure, rival.reason, {}, m_rival.folder, rival.ruleLine});
     } else if (!m_summary->warnings.empty()) {
         const gossip::RunWarning warning = m_summary->warnings.front();
         setFailure(RunFailure{warning, gossip::describeWarning(warning, m_scenario, *m_summary),
@@ -374,11 +409,11 @@ void RunSession::setFailure(std::optional<RunFailure> failure)
     }
 }
 
-void RunSession::setPace(double timesRealTime)
+void RunSession::setPace(std::optional<double> timesRealTime)
 {
     m_pace = timesRealTime;
     if (m_run && !m_race) {
-        m_run->setPace(timesRealTime);
+        m_run->setPace(pace());
     }
 }
 

@@ -35,8 +35,10 @@ struct RunFailure {
     std::variant<gossip::FailureKind, gossip::RunWarning> kind;
     gossip::LocalizedText what;
     std::vector<gossip::Remedy> remedies;
-    QString folder;  ///< Empty if the run had no folder.
+    QString folder;    ///< Empty if the run had no folder.
+    int ruleLine = 0;  ///< See Summary::ruleLine.
 
+    [[nodiscard]] bool isInRule() const { return kind == decltype(kind)(gossip::FailureKind::rule); }
     [[nodiscard]] bool isWarning() const { return std::holds_alternative<gossip::RunWarning>(kind); }
 };
 
@@ -89,8 +91,10 @@ public:
     [[nodiscard]] const Rival& rival() const { return m_rival; }
 
     /// Limits the simulated clock to this many virtual seconds per real second; 0 means as fast as possible. The
-    /// setting carries over to later runs.
-    void setPace(double timesRealTime);
+    /// setting carries over to later runs. Without one, only the playground, which is there to be watched, has a limit.
+    void setPace(std::optional<double> timesRealTime);
+    /// While this is on, as in the demo and in lessons, new runs get temporary folders, which are deleted with them.
+    void setRunsTemporary(bool isOn) { m_areRunsTemporary = isOn; }
     /// See Run::setSingleStepping(). It also applies to the next run.
     void setSingleStepping(bool isOn);
 
@@ -139,7 +143,9 @@ Q_SIGNALS:
 private:
     struct PreparedRun;
     void setPhase(Phase next);
+    [[nodiscard]] double pace() const { return m_pace.value_or(m_scenario.dataset.isPoints() ? 1.0 : 0.0); }
     void begin(const gossip::Scenario& scenario, const QString& folder, bool resume, const RacePlanner& plan = {});
+    QString reserveFolder(FolderReservation& reservation, const Scenario& scenario, const std::string& prefix) const;
     void submit(const Race::Action& action);
     void end(void (Run::*request)());
     /// Enters the loading phase and runs \p work on the preparation thread.
@@ -151,7 +157,7 @@ private:
     void restorePreviousRun();
     BackgroundJob::Completion prepare(const std::stop_token& stop, const gossip::RunOptions& options,
                                       const RacePlanner& plan, const QString& rivalFolder);
-    static Result<void> launchRace(const RacePlanner& plan, RunOptions options, PreparedRun& prepared);
+    Result<void> launchRace(const RacePlanner& plan, RunOptions options, PreparedRun& prepared) const;
     void onPrepared(PreparedRun prepared);
     void showRunFiles(gossip::RunFiles files);
     void emitHistory(gossip::RunFiles past, gossip::RunState end);
@@ -171,8 +177,10 @@ private:
     /// The scenario and folder of the run before the one being loaded.
     std::pair<gossip::Scenario, QString> m_previous;
     gossip::FolderReservation m_reservation;
-    double m_pace = 0.0;
+    std::optional<double> m_pace;
     bool m_isSingleStepping = false;
+    bool m_areRunsTemporary = false;
+    bool m_isFolderTemporary = false;  ///< For the run that is starting.
     bool m_stopRequested = false;
     bool m_historyPending = false;  ///< True if the history of a resumed run has not been emitted yet.
     QTimer m_timer;

@@ -3,6 +3,7 @@
 
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/run_result.h"
+#include "engine/run/evaluation_interval.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/fields.h"
@@ -159,24 +160,31 @@ QStringList RunTexts::settingDifferences(const Scenario& scenario, const Scenari
 QString RunTexts::protocolName(const std::string& id)
 {
     const ProtocolInfo& protocol = *findProtocol(id);
-    const QString pattern = isGossip(id)         ? tr("Gossip: %1")
-                            : protocol.hasServer ? tr("Server: %1")
-                                                 : tr("Synchronous: %1");
-    return protocol.exchanges ? pattern.arg(protocolText(id)) : protocolText(id);
+    const QString kind = isGossip(id) ? tr("Gossip") : protocol.hasServer ? tr("Server") : tr("Synchronous");
+    const QString name = protocolText(id);
+    return protocol.exchanges && id != kRuleId && !name.contains(kind, Qt::CaseInsensitive)
+               ? tr("%1: %2").arg(kind, name)
+               : name;
+}
+
+QString RunTexts::evaluationTime(const LabRun& run, double timeS)
+{
+    const MetricsRow latest = run.latest().measured ? run.latest().measured->metrics : MetricsRow();
+    return secondsText(timeS, evaluationIntervalS(run.scenario, latest, 0.0));
 }
 
 QString RunTexts::name(const LabRun& run)
 {
-    QStringList found = {protocolName(run.scenario.protocol.id)};
+    QStringList found = {run.rule ? run.rule->name() : protocolName(run.scenario.protocol.id)};
     if (run.isReplay) {
         found << tr("replayed");
     }
     for (const std::string& key : run.changedKeys) {
         found << settingText(run.scenario, key);
     }
-    for (const RunMark& mark : marks(run)) {
-        found << (mark.untilS ? tr("%1 for %2 s").arg(mark.label, estimateText(*mark.untilS - mark.fromS))
-                              : tr("%1 from %2 s").arg(mark.label, estimateText(mark.fromS)));
+    if (const std::vector<RunMark> events = marks(run); !events.empty()) {
+        found << (events.size() == 1 ? events.front().label
+                                     : tr("%1 and %2 more").arg(events.front().label).arg(events.size() - 1));
     }
     return found.join(tr(", ", "between the differences of a run"));
 }
@@ -187,8 +195,8 @@ QString RunTexts::shortName(const LabRun& run)
         return textInCurrentLanguage(run.stepName);
     }
     const QString comma = tr(", ", "between the differences of a run");
-    const QString protocol =
-        protocolText(run.scenario.protocol.id) + (run.isReplay ? comma + tr("replayed") : QString());
+    const QString protocol = (run.rule ? run.rule->name() : protocolText(run.scenario.protocol.id)) +
+                             (run.isReplay ? comma + tr("replayed") : QString());
     const std::vector<RunMark> events = marks(run);
     if (!run.opponent.expired() || (run.changedKeys.empty() && events.empty())) {
         return protocol;
@@ -214,16 +222,15 @@ QString RunTexts::standing(const LabRun& run)
     const QString target = compactPercentText(run.scenario.effectiveTargetAccuracy());
     const RunStatus& status = run.latest().status;
     if (status.state == RunState::failed) {
-        return tr("%1 has failed.").arg(shortName(run));
+        return tr("%1: failed.").arg(shortName(run));
     }
     if (!run.summary && standsStill(status)) {
-        return tr("%1 stands still: every worker is waiting or down.").arg(shortName(run));
+        return tr("%1: every worker is waiting or down.").arg(shortName(run));
     }
     if (const std::optional<Transfer> needed = run.toTarget()) {
-        return tr("%1 reached %2 after %3.").arg(shortName(run), target, secondsText(needed->seconds));
+        return tr("%1: %2 after %3.").arg(shortName(run), target, evaluationTime(run, needed->seconds));
     }
-    return run.summary && run.summary->target > 0.0 ? tr("%1 did not reach %2.").arg(shortName(run), target)
-                                                    : QString();
+    return run.summary && run.summary->target > 0.0 ? tr("%1: %2 not reached.").arg(shortName(run), target) : QString();
 }
 
 QString RunTexts::state(const LabRun& run)
