@@ -4,6 +4,7 @@
 #include "engine/core/checksum.h"
 #include "engine/core/little_endian.h"
 
+#include <algorithm>
 #include <bit>
 #include <cmath>
 #include <cstring>
@@ -124,6 +125,21 @@ void Archive::floats(std::span<float> values)
     } else if (const std::string_view bytes = readBytes(values.size_bytes()); !bytes.empty()) {
         std::memcpy(values.data(), bytes.data(), bytes.size());
     }
+}
+
+void Archive::floatsFrom(int source, std::span<float> values)
+{
+    std::vector<float>& latest = m_latestFloats[source];
+    const bool canRepeat = !values.empty() && latest.size() == values.size();
+    // The bits are compared, because 0 equals −0 and NaN equals nothing.
+    if (canRepeat && flag(!m_isLoading && std::memcmp(latest.data(), values.data(), values.size_bytes()) == 0)) {
+        if (m_isLoading) {
+            std::ranges::copy(latest, values.begin());
+        }
+        return;
+    }
+    floats(values);
+    latest.assign(values.begin(), values.end());
 }
 
 void Archive::parameters(FlatArray& array)

@@ -24,7 +24,7 @@ struct HeaderType;
 
 /// Version of the format that Archive writes and accepts. Increment it whenever the serialized form of any object
 /// changes.
-inline constexpr std::uint32_t kStateVersion = 23;
+inline constexpr std::uint32_t kStateVersion = 24;
 
 /// Upper bound on any time in a run, in seconds.
 inline constexpr double kMaxTimeS = 1e12;
@@ -98,6 +98,9 @@ public:
 
     /// Saves or loads floats without their count, which the loading side must know.
     void floats(std::span<float> values);
+    /// Like floats(), but values that repeat the previous ones of the same \p source take a single byte. A worker that
+    /// sends its model to all others would otherwise fill a checkpoint with copies.
+    void floatsFrom(int source, std::span<float> values);
     /// Saves or loads an array that is either empty or as long as those of arrayPool().
     void parameters(FlatArray& array);
 
@@ -205,6 +208,7 @@ private:
     bool m_isLoading;
     std::string m_saved;
     std::string_view m_remaining;
+    std::map<int, std::vector<float>> m_latestFloats;  ///< By source; see floatsFrom().
     std::string m_section;
     std::optional<Error> m_failure;
     ArrayPool* m_arrayPool = nullptr;

@@ -42,12 +42,16 @@ std::optional<LocalizedText> exchangeRateText(const ComparisonResult& result, co
     return result.matchesTraffic() ? std::optional(LocalizedText{GOSSIP_TEXT("not matched"), {}}) : std::nullopt;
 }
 
-VariantCell targetCell(std::optional<Estimate> VariantResult::*metric, std::string (*format)(double))
+VariantCell targetCell(std::string (*format)(const VariantResult&))
 {
-    return [metric, format](const VariantResult& variant) {
-        return variant.runs > 0 ? targetText(variant, verbatim(format((variant.*metric).value_or(Estimate()).mean)))
-                                : verbatim("–");
+    return [format](const VariantResult& variant) {
+        return variant.runs > 0 ? targetText(variant, verbatim(format(variant))) : verbatim("–");
     };
+}
+
+std::string formatBytesToTarget(const VariantResult& variant)
+{
+    return formatBytes(variant.bytesToTarget.value_or(Estimate()).mean);
 }
 
 LocalizedText timeTitle(const ComparisonResult& result)
@@ -174,7 +178,7 @@ HeatMap gridHeatMap(const ComparisonResult& result, const GridSide& across, cons
                     .isBest = result.hasWinner && result.leader == i};
         }
         if (result.ranksByTime) {
-            cell.text = *targetCell(&VariantResult::timeToTargetS, formatSeconds)(result.variants[i]);
+            cell.text = *targetCell(formatTimeToTarget)(result.variants[i]);
         }
     }
     return map;
@@ -198,8 +202,8 @@ Table variantTable(const ComparisonResult& result)
         }
     };
     if (emptyCurveSet(result.plan.firstScenario).targetAccuracy > 0.0) {
-        addColumn(timeTitle(result), targetCell(&VariantResult::timeToTargetS, formatSeconds));
-        addColumn({GOSSIP_TEXT("Traffic to target"), {}}, targetCell(&VariantResult::bytesToTarget, formatBytes));
+        addColumn(timeTitle(result), targetCell(formatTimeToTarget));
+        addColumn({GOSSIP_TEXT("Traffic to target"), {}}, targetCell(formatBytesToTarget));
     }
     addColumn({result.isTraining() ? "%1 [%]" : "%1", {measureTitle(result)}}, [&](const VariantResult& variant) {
         const std::optional<Estimate>& measure = result.measureOf(variant);

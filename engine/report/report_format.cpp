@@ -57,9 +57,9 @@ LocalizedText percentOrDash(std::optional<double> share)
     return verbatim(share ? formatPercent(*share) : "–");
 }
 
-LocalizedText secondsMessage(double seconds)
+LocalizedText secondsMessage(double seconds, double resolutionS)
 {
-    return {GOSSIP_TEXT("%1 s"), {formatSeconds(seconds)}};
+    return {GOSSIP_TEXT("%1 s"), {formatSeconds(seconds, resolutionS)}};
 }
 
 LocalizedText bytesMessage(double bytes)

@@ -17,10 +17,10 @@ LocalizedText verbatim(std::string text);
 /// Wraps a name, which is translated only if it is marked as translatable.
 LocalizedText nameMessage(TextArgument name);
 
-std::string formatPercentRange(double low, double high);   ///< "82.8–86.0 %"
-LocalizedText percentOrDash(std::optional<double> share);  ///< "84.4 %" or "–"
-LocalizedText secondsMessage(double seconds);              ///< "2.40 s"
-LocalizedText bytesMessage(double bytes);                  ///< "47.0 MB"
+std::string formatPercentRange(double low, double high);           ///< "82.8–86.0 %"
+LocalizedText percentOrDash(std::optional<double> share);          ///< "84.4 %" or "–"
+LocalizedText secondsMessage(double seconds, double resolutionS);  ///< "2.4 s"; see formatSeconds().
+LocalizedText bytesMessage(double bytes);                          ///< "47.0 MB"
 
 /// Returns the date in this computer's time zone, such as "2026-12-22".
 std::string formatLocalDate(std::chrono::system_clock::time_point time);

@@ -5,6 +5,7 @@
 #include "engine/core/text/string_utils.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/report_format.h"
+#include "engine/run/evaluation_interval.h"
 #include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/learning_check.h"
@@ -80,7 +81,7 @@ void addRunScore(const Scenario& scenario, const Summary& summary, RankedMetrics
     }
 }
 
-void addRunTarget(const Summary& summary, RankedMetrics& metrics)
+void addRunTarget(const Scenario& scenario, const Summary& summary, RankedMetrics& metrics)
 {
     if (summary.hasWarning(RunWarning::notLearned)) {  // A constant answer can reach a target, which is no success.
         metrics.key.insert(metrics.key.begin(), namedValue(GOSSIP_TEXT("Result"), {GOSSIP_TEXT("not learned"), {}}));
@@ -92,7 +93,7 @@ void addRunTarget(const Summary& summary, RankedMetrics& metrics)
     const LocalizedText name{GOSSIP_TEXT("Time to %1"), {formatCompactPercent(summary.target)}};
     MetricGroup::Item time{name, {GOSSIP_TEXT("not reached"), {}}, {}};
     if (summary.timeToTargetS) {
-        time.value = secondsMessage(*summary.timeToTargetS);
+        time.value = secondsMessage(*summary.timeToTargetS, evaluationIntervalS(scenario, summary.final.metrics, 0.0));
     } else if (summary.outcome == RunState::running) {
         time.value = verbatim("–");
     }
@@ -214,7 +215,7 @@ Blocks runMetrics(const Scenario& scenario, const Summary& summary)
     RankedMetrics metrics;
     if (scenario.workload == Workload::training) {
         addRunScore(scenario, summary, metrics);
-        addRunTarget(summary, metrics);
+        addRunTarget(scenario, summary, metrics);
         addRunErrors(scenario, summary, metrics);
     } else {
         metrics.key.push_back(namedValue(GOSSIP_TEXT("Consensus distance"), verbatim(finalDistanceText(summary))));

@@ -185,31 +185,31 @@
     </message>
     <message>
         <source>Gossip</source>
-        <translation type="unfinished">ゴシップ</translation>
+        <translation>ゴシップ</translation>
     </message>
     <message>
         <source>Synchronous</source>
-        <translation type="unfinished">同期</translation>
+        <translation>同期</translation>
     </message>
     <message>
         <source>%1 and %2 more</source>
-        <translation type="unfinished"></translation>
+        <translation>%1ほか%2件</translation>
     </message>
     <message>
         <source>%1: failed.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：失敗しました。</translation>
     </message>
     <message>
         <source>%1: every worker is waiting or down.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：すべてのPCが待機中または停止中です。</translation>
     </message>
     <message>
         <source>%1: %2 after %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：%3で%2に到達しました。</translation>
     </message>
     <message>
         <source>%1: %2 not reached.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：%2に到達しませんでした。</translation>
     </message>
 </context>
 <context>
@@ -9407,19 +9407,19 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>not reached</source>
-        <translation type="unfinished">未到達</translation>
+        <translation>未到達</translation>
     </message>
     <message>
         <source>and still below %1</source>
-        <translation type="unfinished"></translation>
+        <translation>経過（%1に未到達）</translation>
     </message>
     <message>
         <source>waiting since the start</source>
-        <translation type="unfinished"></translation>
+        <translation>開始からの待ち時間の割合</translation>
     </message>
     <message>
         <source>sent so far</source>
-        <translation type="unfinished"></translation>
+        <translation>ここまでの通信量</translation>
     </message>
 </context>
 <context>
@@ -10153,7 +10153,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>in the last %1 s</source>
-        <translation type="unfinished"></translation>
+        <translation>直近%1秒</translation>
     </message>
 </context>
 <context>

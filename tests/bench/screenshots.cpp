@@ -21,7 +21,6 @@
 #include "ui/lab/run_bar.h"
 #include "ui/lab/session/examples.h"
 #include "ui/lab/session/lab_session.h"
-#include "ui/lab/session/run_texts.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/window_sessions.h"
 
@@ -75,14 +74,12 @@ void runToTheEnd(MainWindow& window)
 void captureLab(MainWindow& window)
 {
     window.setPage(MainWindow::Page::lab);
-    window.lab().setField("stop.seconds", "30");  // This also shortens the comparison, which uses the Lab's settings.
-    user::choose(window, LabControls::tr("Race against"), RunTexts::protocolName("allreduce"));
     user::click(window, RunBar::tr("Start"));
-    waitForRunTime(window.lab(), 16.0);
+    waitForRunTime(window.lab(), 24.0);
     user::click(window, LabControls::tr("Disconnect"));
-    waitForRunTime(window.lab(), 23.0);
+    waitForRunTime(window.lab(), 30.0);
     user::click(window, LabControls::tr("Restore all"));
-    waitForRunTime(window.lab(), 27.5);
+    waitForRunTime(window.lab(), 37.0);
     capture(window, QStringLiteral("lab"));
     waitUntil([&] { return !window.lab().control().isActive(); });
 }
@@ -142,7 +139,7 @@ void writeImages(const QDir& sites, const QStringList& siteNames, const QDir& ne
 {
     constexpr std::size_t kMaxImages = 360;
     constexpr std::size_t kNewImages = 20;
-    gossip::DatasetSpec spec = labExamples().front().document.scenario().dataset;
+    gossip::DatasetSpec spec = labExamples().front().scenario().dataset;
     spec.surface = {.sites = 1, .noise = 0.03};
     const gossip::DatasetPtr dataset = *gossip::datasets::load(spec);
     std::size_t spare = kMaxImages;

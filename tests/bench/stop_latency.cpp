@@ -56,10 +56,10 @@ int main(int argc, char** argv)
     lab.control().setPace(1.0);
     std::printf("                                 until saved [s]  next run [s]\n"
                 "example          rival              real    CPU     real    CPU\n");
-    for (const LabExample& example : labExamples()) {
+    for (const gossip::ScenarioDocument& example : labExamples()) {
         for (const char* rival : {"", "allreduce"}) {
-            std::printf("%-16s %-14s", example.document.scenario().name.c_str(), rival);
-            lab.load(example.document);
+            std::printf("%-16s %-14s", example.scenario().name.c_str(), rival);
+            lab.load(example);
             lab.setRivalProtocol(rival);
             startRun(lab);
             measure(window, {RunBar::tr("Stop")}, [&] { return !lab.control().isActive(); });

@@ -75,11 +75,6 @@ QString fixedText(double value, int decimals)
     return withLocale(formatFixed(value, decimals));
 }
 
-QString estimateText(double value)
-{
-    return withLocale(formatEstimate(value));
-}
-
 QString compactPercentText(double fraction)
 {
     return withLocale(formatCompactPercent(fraction));
@@ -111,9 +106,9 @@ QString byteCountText(std::uint64_t bytes, std::uint64_t reference)
     return withLocale(formatBytesIn(double(bytes), byteUnit(double(reference))));
 }
 
-QString secondsText(double seconds)
+QString secondsText(double seconds, double resolutionS)
 {
-    return FormatTr::tr("%1 s").arg(withLocale(formatSeconds(seconds)));
+    return FormatTr::tr("%1 s").arg(withLocale(formatSeconds(seconds, resolutionS)));
 }
 
 QString clockText(double seconds)

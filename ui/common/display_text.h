@@ -36,16 +36,14 @@ QString numberText(std::optional<double> value, int digits = 3);
 
 /// Formats a number with exactly \p decimals decimals, such as "1,250.50".
 QString fixedText(double value, int decimals);
-/// Formats a rough number, with one decimal below ten: "2.4", "13".
-QString estimateText(double value);
 
 /// Formats a byte count in decimal units, such as "290.0 MB".
 QString byteCountText(std::uint64_t bytes);
 /// Formats \p bytes in the unit that \p reference would be shown in, so that the two are easy to compare.
 QString byteCountText(std::uint64_t bytes, std::uint64_t reference);
 
-/// Formats a measured time, such as the time to the target accuracy: "2.35 s", "21.0 s", "134 s".
-QString secondsText(double seconds);
+/// Formats a measured time: "2.35 s", "21.0 s", "134 s". See gossip::formatSeconds() for \p resolutionS.
+QString secondsText(double seconds, double resolutionS = 0.0);
 
 /// Formats a duration like a stopwatch: "0:08", "0:31" or "1:02:03".
 QString clockText(double seconds);

@@ -15,10 +15,20 @@ namespace gossip::ui {
 QString runsFolder();
 void setRunsFolder(const QString& folder);
 
-/// Reserves a new folder under runsFolder() for the output of \p scenario and returns its path.
+/// Reserves a new folder under \p parent for the output of \p scenario and returns its path.
 /// \param prefix  Prepended to the scenario's name: "study-", "comparison-", or empty for a single run.
 QString reserveRunFolder(gossip::FolderReservation& reservation, gossip::Scenario scenario,
-                         const std::string& prefix = {});
+                         const std::string& prefix = {}, const QString& parent = runsFolder());
+
+/// The Lab's runs count as unsaved until the user exports, opens, moves or changes them, and only the latest few keep
+/// their folders. The program's settings list them, so no other folder is ever deleted. These functions are
+/// thread-safe.
+inline constexpr int kMaxUnsavedRuns = 6;
+/// Lists the folder of a new run. It is not deleted while it is in use, nor if the program is killed meanwhile.
+void addUnsavedRun(const QString& folder);
+/// Ends the use of \p folder, and deletes the oldest of the unsaved runs that are no longer in use. Blocks.
+void releaseUnsavedRun(const QString& folder);
+void keepRunFolder(const QString& folder);  ///< Takes \p folder off the list.
 
 /// The parts of a generated folder name, such as study-parts-20260131T235959Z.
 struct RunFolderName {

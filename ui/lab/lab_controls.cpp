@@ -2,6 +2,7 @@
 #include "ui/lab/lab_controls.h"
 
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/key_labels.h"
 #include "ui/common/display_text.h"
@@ -95,16 +96,16 @@ void LabControls::addChoices()
         box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
         box->setMaxVisibleItems(30);
     }
-    for (const LabExample& example : m_examples) {
-        m_example->addItem(scenarioTitle(example.document.scenario()),
-                           QString::fromStdString(example.document.scenario().name));
-        m_example->setItemData(m_example->count() - 1, example.advice, Qt::ToolTipRole);
+    for (const ScenarioDocument& example : m_examples) {
+        m_example->addItem(scenarioTitle(example.scenario()), QString::fromStdString(example.scenario().name));
+        m_example->setItemData(m_example->count() - 1, scenarioDescription(example.scenario()), Qt::ToolTipRole);
     }
     connect(m_example, &QComboBox::activated, this, [this](int index) {
-        const ScenarioDocument& example = m_examples[std::size_t(index)].document;
+        const ScenarioDocument& example = m_examples[std::size_t(index)];
         // Choosing the current example again restores its settings, and keeps the runs.
-        example.json() == m_lab.experiment().json() ? m_lab.restore({example, example, m_lab.snapshot().runs})
-                                                    : m_lab.load(example);
+        example.json() == m_lab.experiment().json()
+            ? m_lab.restore({example, example, m_lab.snapshot().runs, exampleRival(example)})
+            : m_lab.load(example);
     });
     addRow(LabControl::example, tr("Example"), m_example, Qt::Vertical);
 
@@ -244,7 +245,7 @@ void LabControls::showOnly(std::optional<std::set<LabControl>> controls)
 QString LabControls::advice() const
 {
     const int index = m_only ? -1 : m_example->currentIndex();
-    return index >= 0 ? m_examples[std::size_t(index)].advice : QString();
+    return index >= 0 ? scenarioDescription(m_examples[std::size_t(index)].scenario()) : QString();
 }
 
 void LabControls::refresh()
@@ -295,16 +296,25 @@ void LabControls::refresh()
         m_workers->setEnabled(false);
         m_rows.at(LabControl::workers)->setToolTip(reason);
     }
-    refreshFaultButtons();
+    refreshFromRun();
 }
 
-void LabControls::refreshFaultButtons()
+void LabControls::refreshFromRun()
 {
     const LabRunPtr run = m_lab.runInProgress();
     for (const auto& [fault, button] : m_faultButtons) {
         button->setEnabled(run && !defaultTargets(run->scenario, run->latest().status, fault).empty());
     }
     m_restore->setEnabled(run && hasFaults(run->latest().status));
+    // A replay or a schedule changes the settings by itself. The sliders follow it, and return when the run ends.
+    const LabRunPtr own = run ? m_lab.shownRuns().front() : nullptr;
+    if (own && own->hasStarted() && (own->isReplay || std::ranges::any_of(own->scenario.faults, isSetting))) {
+        const RunStatus& status = own->latest().status;
+        m_sliders.at("protocol.probability")->showValue(status.probability);
+        m_sliders.at("network.loss")->showValue(status.network.loss);
+        m_sliders.at("network.latency_ms")->showValue(status.network.latencyMs);
+        m_sliders.at("network.bandwidth_mbps")->showValue(status.network.bandwidthMbps);
+    }
 }
 
 }  // namespace gossip::ui

@@ -44,9 +44,9 @@ public:
 
     /// Hides all controls but \p controls, or shows all again.
     void showOnly(std::optional<std::set<LabControl>> controls);
-    /// Returns what to watch in the current experiment, in one sentence.
+    /// Returns the question that the current example asks, or an empty string.
     [[nodiscard]] QString advice() const;
-    void refreshFaultButtons();
+    void refreshFromRun();  ///< Updates the controls that follow the run in progress.
 
 Q_SIGNALS:
     void allSettingsRequested();
@@ -66,7 +66,7 @@ private:
     [[nodiscard]] bool isShown(LabControl control) const { return !m_only || m_only->contains(control); }
 
     LabSession& m_lab;
-    std::vector<LabExample> m_examples;
+    std::vector<ScenarioDocument> m_examples;
     std::optional<std::set<LabControl>> m_only;
     QVBoxLayout* m_column;
     std::map<LabControl, QWidget*> m_rows;

@@ -87,7 +87,8 @@ void RunBar::refresh(const QString& advice)
     m_replay->setVisible(m_lab.canReplay() && !m_lab.isInLesson());
     m_sentence->setText(sentence(advice));
     const Scenario& scenario = m_lab.shownScenario();
-    m_synthetic->setVisible(scenario.workload == Workload::training && datasets::isSynthetic(scenario.dataset));
+    m_synthetic->setVisible(scenario.workload == Workload::training && datasets::isSynthetic(scenario.dataset) &&
+                            !scenario.dataset.isPoints());
     m_time->setText(timeHtml());
 }
 
@@ -107,17 +108,19 @@ QString RunBar::sentence(const QString& advice) const
     if (!m_startBlocker.isEmpty() && !m_lab.control().isActive()) {
         return m_startBlocker;
     }
+    const QString state = m_lab.selected() ? RunTexts::state(*m_lab.selected()) : QString();
+    const QString remark = state.isEmpty() ? advice : state;
     if (const std::vector<LabRunPtr> race = m_lab.shownRuns(); race.size() > 1) {
         const QString both = (RunTexts::standing(*race[0]) + u' ' + RunTexts::standing(*race[1])).trimmed();
-        QString text =
-            both.isEmpty() ? tr("Both protocols run in simulated time, with the same data and faults.") : both;
+        QString text = !both.isEmpty()     ? both
+                       : !remark.isEmpty() ? remark
+                                           : tr("Both protocols run in simulated time, with the same data and faults.");
         for (const LocalizedText& note : race[0]->raceNotes) {
             text += u' ' + engineText(note);
         }
         return text;
     }
-    const QString state = m_lab.selected() ? RunTexts::state(*m_lab.selected()) : QString();
-    return state.isEmpty() ? advice : state;
+    return remark;
 }
 
 QString RunBar::timeHtml() const

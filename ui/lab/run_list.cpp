@@ -54,8 +54,9 @@ void RunList::refresh()
                                hasTarget ? tr("Time to %1").arg(target) : tr("Time"),
                                hasTarget ? tr("Traffic to %1").arg(target) : tr("Data sent"), tr("Waiting")});
     verticalHeader()->setDefaultSectionSize(kRunRowHeight.rounded());
-    setFixedHeight(horizontalHeader()->sizeHint().height() + int(LabSession::kMaxRuns) * kRunRowHeight.rounded());
     setRowCount(int(m_lab.runs().size()));
+    const int rows = std::clamp(rowCount(), 2, int(LabSession::kMaxRuns));  // Starting a race moves nothing.
+    setFixedHeight(horizontalHeader()->sizeHint().height() + rows * kRunRowHeight.rounded());
     if (!m_lab.selected()) {
         clearSelection();
     }
@@ -64,15 +65,15 @@ void RunList::refresh()
         const LabMoment& now = run->latest();
         const MetricsRow last = now.measured ? now.measured->metrics : MetricsRow();
         const std::optional<Transfer> spent = hasTarget ? run->toTarget() : Transfer{last.timeS, last.bytesSent};
+        const QString missing = run->summary ? tr("not reached") : tr("not yet");
         const QStringList cells = {
             RunTexts::name(*run),
             isTraining ? percentText(now.scored ? scoreOf(now.scored->metrics, shown.evaluation.metric) : std::nullopt)
                        : numberText(last.consensusDistance),
-            spent          ? secondsText(spent->seconds)
-            : run->summary ? tr("not reached")
-                           : tr("not yet"),
-            spent ? byteCountText(spent->bytes) : QStringLiteral("≥ ") + byteCountText(last.bytesSent),
-            percentText(run->shareWaited(), 0)};
+            !spent      ? missing
+            : hasTarget ? RunTexts::evaluationTime(*run, spent->seconds)
+                        : secondsText(spent->seconds, run->scenario.recordingEveryS),
+            spent ? byteCountText(spent->bytes) : missing, percentText(run->shareWaited(), 0)};
         for (int column = 0; column < cells.size(); ++column) {
             if (item(row, column) == nullptr) {
                 setItem(row, column, new QTableWidgetItem);

@@ -94,6 +94,12 @@ void LessonSession::recordResult(const LabRunPtr& run)
         current.hasAddedFaults =
             run->hasStarted() && run->latest().status.faults->all().size() > run->scenario.faults.size();
         current.hasEditedRule = run->scenario.protocol.script != step().scenario().protocol.script;
+        // The explanation must quote the rival that the student has just seen, even if its step was skipped.
+        const LabRunPtr rival = run->opponent.lock();
+        if (rival && rival->firstMetrics() && !m_progress[std::size_t(rival->number - 1)].metrics) {
+            m_progress[std::size_t(rival->number - 1)].metrics =
+                lessonMetrics(rival->scenario, *rival->firstMetrics(), *rival->summary);
+        }
     }
     Q_EMIT changed();
 }

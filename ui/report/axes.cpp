@@ -187,6 +187,57 @@ void drawAxes(const report::LineFigure& figure, const Axes& axes, const TickLabe
     }
 }
 
+FaultLabels::FaultLabels(const report::LineFigure& figure, double width, const TextOf& text)
+    : m_spans(figure.faultSpans),
+      m_width(width)
+{
+    constexpr qsizetype kMaxKeyRows = 3;
+    std::ranges::stable_sort(m_spans, {}, &report::FaultSpan::from);
+    for (std::size_t i = 0; i < m_spans.size(); ++i) {
+        const QString entry = QStringLiteral("(%1) %2").arg(i + 1).arg(text(m_spans[i].name));
+        const QString longer = m_key.value(m_key.size() - 1) + QStringLiteral("   ") + entry;
+        if (m_key.isEmpty() || labelWidth(longer) > width) {
+            m_key << entry;
+        } else {
+            m_key.back() = longer;
+        }
+    }
+    m_key = m_key.last(std::min(m_key.size(), kMaxKeyRows));
+}
+
+double FaultLabels::height() const
+{
+    return m_key.isEmpty() ? 0.0 : kFigureTextRow * double(m_key.size() + 1);
+}
+
+std::vector<FaultLabels::Number> FaultLabels::numbers(const AxisMap& x) const
+{
+    std::vector<Number> placed;
+    std::size_t first = 0;
+    for (std::size_t i = 0; i < m_spans.size(); ++i) {
+        const double left = x.position(m_spans[i].from) - 4.0;
+        if (placed.empty() || left >= placed.back().left + labelWidth(placed.back().text)) {
+            first = i;
+            placed.push_back({left, QStringLiteral("(%1)").arg(i + 1)});
+        } else {
+            placed.back().text = QStringLiteral("(%1–%2)").arg(first + 1).arg(i + 1);
+        }
+    }
+    return placed;
+}
+
+void FaultLabels::draw(const Axes& axes, Canvas& canvas) const
+{
+    double y = axes.plot.top() - height() + kFigureTextRow / 2.0;
+    for (const QString& row : m_key) {
+        drawLabel({axes.plot.left(), y}, row, m_width, Qt::AlignLeft, canvas, "muted");
+        y += kFigureTextRow;
+    }
+    for (const Number& number : numbers(axes.x)) {
+        drawLabel({number.left, y}, number.text, m_width, Qt::AlignLeft, canvas);
+    }
+}
+
 void drawBand(const report::Line& line, const Axes& axes, Canvas& canvas)
 {
     std::vector<QPointF> band;

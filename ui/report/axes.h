@@ -5,6 +5,8 @@
 #include "ui/report/canvas.h"
 #include "ui/report/report_language.h"
 
+#include <QStringList>
+
 /// The axes of every line chart, live or not, and what lies behind its lines. Lengths are in points.
 namespace gossip::ui {
 
@@ -46,6 +48,27 @@ struct TickLabeling {
 /// Draws the fault spans, the grid, the ticks and the target line.
 void drawAxes(const report::LineFigure& figure, const Axes& axes, const TickLabeling& labeling, const TextOf& text,
               Canvas& canvas);
+
+/// Labels the faults of a chart above its plot: each gets a number where it begins, and a key of up to three rows names
+/// the latest. Faults that are too close for numbers of their own share a range, such as "(2–4)".
+class FaultLabels {
+public:
+    /// \param width  The room for the key, from the left edge of the plot.
+    FaultLabels(const report::LineFigure& figure, double width, const TextOf& text);
+
+    struct Number {
+        double left = 0.0;
+        QString text;
+    };
+    [[nodiscard]] std::vector<Number> numbers(const AxisMap& x) const;
+    [[nodiscard]] double height() const;  ///< Is 0 without faults.
+    void draw(const Axes& axes, Canvas& canvas) const;
+
+private:
+    std::vector<report::FaultSpan> m_spans;
+    double m_width;
+    QStringList m_key;
+};
 
 /// Shades the intervals of the points of \p line.
 void drawBand(const report::Line& line, const Axes& axes, Canvas& canvas);

@@ -12,9 +12,8 @@ namespace gossip::ui {
 namespace {
 
 constexpr std::size_t kMaxLinesPerPanel = 8;  // More cannot be told apart, so each gets its own panel.
-constexpr std::size_t kMaxFaultRows = 4;
-constexpr std::size_t kMaxDottedPoints = 8;  // So few get dots, or the straight pieces would pass for measurements.
-constexpr double kLineSample = 16.0;         // Length of the line sample in front of a label.
+constexpr std::size_t kMaxDottedPoints = 8;   // So few get dots, or the straight pieces would pass for measurements.
+constexpr double kLineSample = 16.0;          // Length of the line sample in front of a label.
 constexpr double kLabelGap = 10.0;
 constexpr double kMaxLabelShare = 0.34;  // Of the figure's width.
 
@@ -75,11 +74,9 @@ private:
         for (const std::size_t line : m_labeled) {
             labels = std::max(labels, labelWidth(m_context.text(m_figure.lines[line].name)) + kLineSample + 8.0);
         }
-        const std::vector<std::size_t> rows = faultRows();
-        const std::size_t rowCount = rows.empty() ? 0 : std::min(std::ranges::max(rows) + 1, kMaxFaultRows);
-        m_layout.place(area.adjusted(0.0, kFigureTextRow * double(rowCount),
-                                     -std::min(labels, kMaxLabelShare * m_rect.width()), 0.0));
-        drawFaultNames(rows, rowCount);
+        const FaultLabels faults(m_figure, area.width(), m_context.text);
+        m_layout.place(area.adjusted(0.0, faults.height(), -std::min(labels, kMaxLabelShare * m_rect.width()), 0.0));
+        faults.draw(m_layout, m_canvas);
         drawAxes(m_figure, m_layout, {}, m_context.text, m_canvas);
         for (std::size_t line = 0; line < m_figure.lines.size(); ++line) {
             drawLine(line, m_context.highlightedLine >= 0 && int(line) != m_context.highlightedLine);
@@ -115,33 +112,6 @@ private:
             drawLine(m_labeled[i], false);
         }
         m_layout.plot = area;
-    }
-
-    /// Assigns each fault a row for its name, so that the names of overlapping faults are stacked.
-    [[nodiscard]] std::vector<std::size_t> faultRows() const
-    {
-        std::vector<std::size_t> rows;
-        std::vector<double> ends;
-        for (const report::FaultSpan& span : m_figure.faultSpans) {
-            const auto free = std::ranges::find_if(ends, [&span](double end) { return end <= span.from; });
-            rows.push_back(std::size_t(free - ends.begin()));
-            ends.resize(std::max(ends.size(), rows.back() + 1));
-            ends[rows.back()] = span.to;
-        }
-        return rows;
-    }
-
-    void drawFaultNames(const std::vector<std::size_t>& rows, std::size_t rowCount)
-    {
-        for (std::size_t i = 0; i < rows.size(); ++i) {
-            if (rows[i] < rowCount) {
-                const report::FaultSpan& span = m_figure.faultSpans[i];
-                const double from = m_layout.x.position(span.from);
-                const double y = m_layout.plot.top() - kFigureTextRow * double(rowCount - rows[i] - 1);
-                m_canvas.fillRect({from, y - 2.0, m_layout.x.position(span.to) - from, 1.6}, colorName(span.colorRole));
-                drawLabel({from, y - 6.5}, m_context.text(span.name), m_rect.right() - from, Qt::AlignLeft, m_canvas);
-            }
-        }
     }
 
     /// \param spacing Points that are closer to the previous one than this are left out.

@@ -13,8 +13,11 @@ WindowSessions::WindowSessions()
             lab.saveSettings();
         }
     });
-    QObject::connect(&lab.control(), &RunSession::started, &lab,
-                     [this] { addRecentFile(RecentKind::runs, lab.control().folder()); });
+    QObject::connect(&lab.control(), &RunSession::started, &lab, [this] {
+        if (!lab.isInLesson()) {
+            addRecentFile(RecentKind::runs, lab.control().folder());
+        }
+    });
 }
 
 void WindowSessions::loadIntoLab(const ScenarioDocument& document)

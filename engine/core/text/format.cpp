@@ -82,9 +82,10 @@ std::string formatCompactPercent(double share)
     return formatPercent(share, isWhole ? 0 : 1);
 }
 
-std::string formatSeconds(double seconds)
+std::string formatSeconds(double seconds, double resolutionS)
 {
-    return formatFixed(seconds, seconds >= 99.95 ? 0 : seconds >= 9.995 ? 1 : 2);
+    const bool isWhole = seconds >= 99.95 || resolutionS > 0.99;
+    return formatFixed(seconds, isWhole ? 0 : seconds >= 9.995 || resolutionS > 0.099 ? 1 : 2);
 }
 
 std::string formatElapsedSeconds(double seconds)

@@ -31,7 +31,8 @@ std::string formatCompactPercent(double share);             ///< Without a decim
 // --- Times ---
 
 /// Formats a measured time with about three digits and without its unit: "2.35", "21.0", "134".
-std::string formatSeconds(double seconds);
+/// \param resolutionS  The time between two measurements. Finer digits are left out: "6.0" for half seconds.
+std::string formatSeconds(double seconds, double resolutionS = 0.0);
 /// Formats the reading of a running clock, rounded down to a tenth of a second and without its unit: "8.4".
 std::string formatElapsedSeconds(double seconds);
 std::string formatStopwatch(double seconds);  ///< Rounded down: "0:08", "1:02:03".

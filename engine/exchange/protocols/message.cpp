@@ -67,7 +67,7 @@ void Message::serialize(Archive& archive)
     archive.bounded(offset, 0, size);
     archive.bounded(count, 0, size - offset);
     if (parameters) {
-        archive.floats(rawValues().first(count));  // The rest of the array holds stale data.
+        archive.floatsFrom(from, rawValues().first(count));  // The rest of the array holds stale data.
     }
     archive.enumeration(content, MessageContent::stateRequest);
     archive.require(content != MessageContent::model || isWhole());  // A rejoining worker copies the whole array.

@@ -35,6 +35,7 @@ struct VariantResult {
     /// makes them lower bounds.
     std::optional<Estimate> bytesToTarget;
     std::optional<Estimate> timeToTargetS;
+    double resolutionS = 0.0;  ///< Of the mean time to the target, which every further seed makes finer.
     std::vector<std::vector<CurvePoint>> curves;  ///< One per run.
     std::vector<LocalizedText> warnings;          ///< Whole sentences that name the variant.
 };
@@ -66,6 +67,9 @@ ComparisonResult comparisonResult(const ExperimentOutcome& outcome, const std::s
 /// Qualifies the time or traffic \p amount that \p variant needed for the target, if some or all of its runs missed
 /// that.
 LocalizedText targetText(const VariantResult& variant, const LocalizedText& amount);
+
+/// Formats the mean time to the target as precisely as it is known, without its unit.
+std::string formatTimeToTarget(const VariantResult& variant);
 
 /// Formats a mean with its interval, if it has one: "83.5 (81.9–85.0)".
 std::string formatEstimate(const Estimate& estimate, std::string (*format)(double));

@@ -80,6 +80,8 @@ void TestFormat::times()
     QCOMPARE(formatSeconds(2.349), "2.35");
     QCOMPARE(formatSeconds(9.996), "10.0");
     QCOMPARE(formatSeconds(99.96), "100");
+    QCOMPARE(formatSeconds(6.02, 0.5), "6.0");
+    QCOMPARE(formatSeconds(27.0, 1.0), "27");
     QCOMPARE(formatElapsedSeconds(8.49), "8.4");
     QCOMPARE(formatElapsedSeconds(0.7 + 0.1), "0.8");
     QCOMPARE(formatStopwatch(59.9), "0:59");

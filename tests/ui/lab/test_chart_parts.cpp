@@ -3,6 +3,8 @@
 #include "ui/lab/session/series_buffer.h"
 #include "ui/plot_layout/axis_steps.h"
 #include "ui/plot_layout/label_layout.h"
+#include "ui/report/axes.h"
+#include "ui/report/figure_parts.h"
 
 #include <QtTest>
 
@@ -19,6 +21,25 @@ using namespace gossip::ui;
 class TestChartParts : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void everyFaultHasANumberAndNoneOverlap()
+    {
+        report::LineFigure figure;
+        for (const double atS : {50.0, 10.0, 10.1, 10.2, 80.0}) {
+            figure.faultSpans.push_back({{"B disconnected", {}}, report::ColorRole::cut, atS, atS + 1.0});
+        }
+        const FaultLabels labels(figure, 200.0,
+                                 [](const LocalizedText& text) { return QString::fromStdString(text.str()); });
+        QStringList texts;
+        double freeFrom = 0.0;
+        for (const FaultLabels::Number& number : labels.numbers({.high = 100.0, .to = 200.0})) {
+            QVERIFY(number.left >= freeFrom);
+            freeFrom = number.left + labelWidth(number.text);
+            texts << number.text;
+        }
+        QCOMPARE(texts.join(u' '), QString("(1–3) (4) (5)"));
+        QVERIFY(labels.height() > 2.0 * kFigureTextRow);  // The key does not fit into one row.
+    }
+
     void decimationKeepsExtremesOrderAndEnds()
     {
         std::mt19937 random(7);
@@ -136,7 +157,7 @@ private Q_SLOTS:
     }
 };
 
-QTEST_APPLESS_MAIN(TestChartParts)
+QTEST_MAIN(TestChartParts)
 
 }  // namespace test_chart_parts
 

@@ -35,7 +35,7 @@ private Q_SLOTS:
         setRunsFolder(folder.filePath("runs"));
         const ThemeStore themes;
         DatasetLoader loader;
-        Scenario scenario = labExamples().front().document.scenario();
+        Scenario scenario = bundledScenario(kDemoScenario)->scenario();
         scenario.clock = Clock::simulated;
         DemoPage page(loader, ScenarioDocument(scenario));
         DemoSession& demo = page.session();
@@ -70,6 +70,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(score() > 90.0, kSceneMs);
 
         user::click(page, "Next (Space)");
+        QTRY_VERIFY_WITH_TIMEOUT(user::visibleText(page).contains("sent so far"), kSceneMs);
         user::click(page, "Cut the link to Factory B");
         QTRY_VERIFY_WITH_TIMEOUT(!demo.lab(DemoRun::badRace).selected()->faults().empty(), kSceneMs);
         user::click(page, "Back");
@@ -83,6 +84,7 @@ private Q_SLOTS:
         const QSignalSpy ownData(&page, &DemoPage::ownDataRequested);
         user::click(page, "Try your own images");
         QCOMPARE(ownData.size(), 1);
+        QVERIFY(!QFile::exists(runsFolder()));
     }
 };
 

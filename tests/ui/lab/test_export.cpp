@@ -8,6 +8,7 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QLineEdit>
+#include <QProcess>
 #include <QTimer>
 
 namespace test_export {
@@ -110,6 +111,23 @@ private Q_SLOTS:
             }
             QCOMPARE(contentOf(lab.path(exported)), expected);
         }
+    }
+
+    void theWorkbookOfARaceHasBothRuns()
+    {
+        TinyLab lab;
+        const LabRunPtr run = lab.finishedRun(TinyLab::training(200), "allreduce");
+        QCOMPARE(exportTo(Kind::csv, run, lab.path("race.xlsx")).message, QString());
+        QProcess unzip;
+        unzip.start("python3",
+                    {"-c", "import sys, zipfile; print(zipfile.ZipFile(sys.argv[1]).read('xl/worksheets/sheet1.xml'))",
+                     lab.path("race.xlsx")});
+        if (!unzip.waitForFinished(user::kPatienceMs)) {
+            QSKIP("Python is not installed.");
+        }
+        const QByteArray curves = unzip.readAllStandardOutput();
+        QVERIFY(curves.contains(">GoSGD<") && curves.contains(">All-reduce SGD<") &&
+                curves.contains(">test_accuracy<"));
     }
 
     void exportsAreQueuedAndOutliveTheirPage()

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/data/partition.h"
 #include "engine/run/scenario/parser.h"
 #include "tests/support/random_settings.h"
@@ -93,9 +94,10 @@ private Q_SLOTS:
     {
         m_lab->restoreSettings();
         QCOMPARE(user::control<QComboBox>(*m_page, "Example").currentText(), "Three factories");
-        QTRY_VERIFY_WITH_TIMEOUT(map().hasCards(), kPatienceMs);
+        QVERIFY(!m_lab->shownDataset() && map().shape() == MapLayout::Shape::imageCard);  // The data are still loading.
         startAndWaitForAScore();
-        QCOMPARE(m_lab->selected()->scenario.clock, Clock::live);
+        QCOMPARE(m_lab->shownRuns().back()->scenario.protocol.id, "isolated");
+        QVERIFY(user::findIn<Timeline>(*m_page, "Timeline") == nullptr);  // Neither of the two ever waits.
         QCOMPARE(m_lab->selected()->latest().scored->workers[0].exampleAnswers.size(), std::size_t{5});
         for (const char* name : {"Accuracy", "Training loss", "Parameter divergence"}) {
             QTRY_VERIFY2_WITH_TIMEOUT(!chart(name).lines.empty(), name, kPatienceMs);
@@ -203,7 +205,7 @@ private Q_SLOTS:
         startAndWaitForAScore();
         stop();
         const LabSession::Snapshot before = m_lab->snapshot();
-        m_lab->load(labExamples().back().document);
+        m_lab->load(labExamples().back());
         QCOMPARE(runs().rowCount(), 0);
         m_lab->restore(before);
         QCOMPARE(runs().rowCount(), 1);
@@ -213,11 +215,10 @@ private Q_SLOTS:
     {
         startAndWaitForAScore();
         user::click(*m_page, "Stop");
-        user::choose(*m_page, "Example", "Consensus averaging");
+        user::choose(*m_page, "Example", "Averaging");
         user::click(*m_page, "Start");  // The earlier run may still be saving.
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->hasStarted(), kPatienceMs);
-        QCOMPARE(m_lab->runs().size(), std::size_t{1});
-        QCOMPARE(m_lab->selected()->scenario.workload, Workload::averaging);
+        QCOMPARE(m_lab->runs().front()->scenario.workload, Workload::averaging);
     }
 
     void theNextRunStartsWhileTheStoppedOnesAreSaved()
@@ -261,9 +262,9 @@ private Q_SLOTS:
     void everyExampleAcceptsAnyNumberOfWorkers()
     {
         const QSignalSpy failed(m_page.get(), &LabPage::failed);
-        for (const LabExample& example : labExamples()) {
+        for (const ScenarioDocument& example : labExamples()) {
             for (const int count : {1, 2, 5, 6, 7, 24, 25, 1000}) {
-                m_lab->load(example.document);
+                m_lab->load(example);
                 user::control<QSpinBox>(*m_page, "Workers").setValue(count);
                 QVERIFY2(failed.isEmpty(), qPrintable(failed.value(0).value(0).toString()));
                 for (int worker = 0; worker < count; ++worker) {
@@ -301,22 +302,22 @@ private Q_SLOTS:
 
     void returningToANumberOfWorkersReturnsToItsExperiment()
     {
-        for (const LabExample& example : labExamples()) {
-            m_lab->load(example.document);
-            for (const int count : {1, 100, example.document.scenario().workers.count}) {
+        for (const ScenarioDocument& example : labExamples()) {
+            m_lab->load(example);
+            for (const int count : {1, 100, example.scenario().workers.count}) {
                 user::control<QSpinBox>(*m_page, "Workers").setValue(count);
             }
-            QCOMPARE(toJson(m_lab->settings()), toJson(example.document.scenario()));
+            QCOMPARE(toJson(m_lab->settings()), toJson(example.scenario()));
         }
     }
 
     void returningToAProtocolReturnsToItsExperiment()
     {
-        for (const LabExample& example : labExamples()) {
-            m_lab->load(example.document);
+        for (const ScenarioDocument& example : labExamples()) {
+            m_lab->load(example);
             user::choose(*m_page, "Protocol", "Local only");
-            QCOMPARE(m_lab->setField("protocol.id", '"' + example.document.scenario().protocol.id + '"'), QString());
-            QCOMPARE(toJson(m_lab->settings()), toJson(example.document.scenario()));
+            QCOMPARE(m_lab->setField("protocol.id", '"' + example.scenario().protocol.id + '"'), QString());
+            QCOMPARE(toJson(m_lab->settings()), toJson(example.scenario()));
         }
     }
 
@@ -421,7 +422,8 @@ private Q_SLOTS:
         QCOMPARE(m_lab->setField("protocol.probability", "0.3"), QString());
         QCOMPARE(m_lab->setField("network.latency_ms", "7"), QString());
         user::click(*m_page, "Crash");
-        QTRY_VERIFY_WITH_TIMEOUT(shows("All-reduce SGD stands still") && status().standstillS > 0.3, kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(shows("All-reduce SGD: every worker is waiting") && status().standstillS > 0.3,
+                                 kPatienceMs);
         user::click(*m_page, "Pause");
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->control().phase() == RunSession::Phase::paused, kPatienceMs);
         user::click(*m_page, "Restore all");
@@ -442,6 +444,118 @@ private Q_SLOTS:
         }
     }
 
+    void everyExampleAsksAQuestionAndKeepsItsRival()
+    {
+        QCOMPARE(labExamples().size(), std::size_t{6});
+        for (const ScenarioDocument& example : labExamples()) {
+            user::choose(*m_page, "Example", scenarioTitle(example.scenario()));
+            QVERIFY(shows(scenarioDescription(example.scenario())) && shows("?"));
+            QVERIFY(example.scenario().stop.seconds >= 30.0 && example.scenario().stop.seconds <= 60.0);
+            m_lab->saveSettings();
+            LabSession next(m_loader);
+            next.restoreSettings();
+            QVERIFY(findProtocol(next.rivalProtocol()) != nullptr);
+        }
+    }
+
+    void theSlidersFollowAReplay()
+    {
+        startAndWaitForAScore();
+        QTRY_VERIFY_WITH_TIMEOUT(status().timeS > 1.0, kPatienceMs);
+        QCOMPARE(m_lab->setField("network.latency_ms", "30"), QString());
+        QTRY_COMPARE_WITH_TIMEOUT(status().network.latencyMs, 30.0, kPatienceMs);
+        stop();
+        user::click(*m_page, "Replay");
+        for (const char* shown : {"0 ms", "30 ms"}) {
+            QTRY_COMPARE_WITH_TIMEOUT(user::control<QSlider>(*m_page, "Latency").accessibleDescription(), shown,
+                                      kPatienceMs);
+        }
+    }
+
+    void namesStayShortAndTimesFollowTheEvaluations()
+    {
+        m_lab->load(*ScenarioDocument::parse(
+            kEndless,
+            {"clock=simulated", "protocol.id=update-gossip", "stop.seconds=2", "evaluation.every_s=0.5",
+             "evaluation.goal=0.01",
+             R"(faults=[{"at_s": 0.6, "kind": "network", "loss": 0.1}, {"at_s": 1, "kind": "crash", "workers": [1]},
+                                  {"at_s": 1.5, "kind": "crash", "workers": [2]}])"}));
+        user::click(*m_page, "Start");
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->summary, kPatienceMs);
+        QCOMPARE(runs().item(0, 0)->text(), "Update gossip, loss 10 % and 2 more");
+        QVERIFY(QRegularExpression(R"(^\d\.[05] s$)").match(runs().item(0, 2)->text()).hasMatch());
+    }
+
+    void theTimelineCountsOnlyTheWaitsThatItShows()
+    {
+        m_lab->load(*ScenarioDocument::parse(
+            kEndless, {"clock=simulated", "protocol.id=allreduce", "stop.seconds=2",
+                       R"(faults=[{"at_s": 0, "kind": "slow", "workers": [1], "factor": 10, "for_s": 1}])"}));
+        user::click(*m_page, "Start");
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->summary, kPatienceMs);
+        QVERIFY(m_lab->selected()->shareWaited() > 0.2);
+        QCOMPARE(user::control<Timeline>(*m_page, "Timeline").accessibleDescription(), "All-reduce SGD: 0 % waiting");
+    }
+
+    void anAllReduceIsDrawnWithTheLinksThatItUses()
+    {
+        for (const auto& [collective, links] : {std::pair("ring", 8U), {"direct", 28U}}) {
+            m_lab->load(
+                *ScenarioDocument::parse(R"({"workload": "averaging", "protocol": {"id": "allreduce"}})",
+                                         {"workers.count=8", std::string("protocol.collective=") + collective}));
+            QCOMPARE(map().links().size(), links);
+        }
+    }
+
+    void manyCirclesAreNumbered()
+    {
+        m_lab->load(*ScenarioDocument::parse(R"({"workload": "averaging", "workers": {"count": 36}})"));
+        const QPoint corner = map().replicaRect(17).topLeft().toPoint();
+        const QImage image = map().grab(QRect(corner - QPoint(4, 4), QSize(6, 6))).toImage();
+        QImage blank = image;
+        blank.fill(theme().panel);
+        QVERIFY(image != blank);
+    }
+
+    void onlyTheLatestUnsavedRunsKeepTheirFolders()
+    {
+        setRunsFolder(m_folder.filePath("pruned"));
+        const ScenarioDocument brief = *ScenarioDocument::parse(R"({"workload": "averaging", "stop": {"steps": 8}})");
+        const auto finishedFolder = [&] {
+            m_lab->load(brief);
+            m_lab->start();
+            const bool hasEnded =
+                QTest::qWaitFor([&] { return m_lab->selected() && m_lab->selected()->summary; }, kPatienceMs);
+            return hasEnded ? m_lab->selected()->folder : QString();
+        };
+        const QString ofCommandLine = runsFolder() + "/averaging-20260101T000000Z";
+        (*Run::start(brief.scenario(), nullptr, {.folder = ofCommandLine.toStdString()}))->wait();
+        const QString inUse = finishedFolder();
+        const LabRunPtr stillUsed = m_lab->selected();
+        const QString opened = finishedFolder();
+        m_lab->openFolder(opened);
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && !m_lab->selected()->engine && !m_lab->control().isActive(),
+                                 kPatienceMs);
+        QFile notes(finishedFolder() + "/notes.txt");
+        QVERIFY(notes.open(QIODevice::WriteOnly));
+        QVERIFY(notes.setFileTime(QDateTime::currentDateTime().addSecs(60), QFile::FileModificationTime));
+        for (int i = 0; i < kMaxUnsavedRuns + 3; ++i) {
+            finishedFolder();
+        }
+        BackgroundJob::waitForPendingWork();
+        QVERIFY(QFile::exists(ofCommandLine) && QFile::exists(inUse) && QFile::exists(opened) && notes.exists());
+        const qsizetype withTheShownOne = 4 + kMaxUnsavedRuns + 1;
+        QCOMPARE(QDir(runsFolder()).entryList(QDir::Dirs | QDir::NoDotAndDotDot).size(), withTheShownOne);
+
+        m_lab->control().setRunsTemporary(true);
+        const QString temporary = finishedFolder();
+        QVERIFY(QFile::exists(temporary + "/summary.json") && !temporary.startsWith(runsFolder()));
+        m_page.reset();
+        m_lab.reset();
+        BackgroundJob::waitForPendingWork();
+        QVERIFY(!QFile::exists(temporary));
+    }
+
     void theTimelineHasTheRealStepsAndWaits()
     {
         m_lab->load(*ScenarioDocument::parse(
@@ -460,6 +574,7 @@ private Q_SLOTS:
     {
         m_lab->restoreSettings();
         user::choose(*m_page, "Protocol", "Server: EASGD");
+        user::choose(*m_page, "Race against", "None");
         startAndWaitForAScore();
         stop();
         user::choose(*m_page, "Example", "Three factories");

@@ -2,13 +2,13 @@
 #include "ui/lab/charts/chart_contents.h"
 
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/report/lesson_chart.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/lab/session/lab_session.h"
 #include "ui/plot_layout/axis_steps.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 
 namespace gossip::ui {
@@ -22,16 +22,6 @@ constexpr double kMainCurveWidth = 1.65;
 constexpr double kSmallChartCurveWidth = 1.25;
 constexpr double kMinorCurveWidth = 0.8;
 constexpr double kHairlineWidth = 0.65;
-
-/// No two of the first twenty steps have the same style, and neighbors differ in their dashes as well as in color.
-report::Line lessonStepLine(int step)
-{
-    const std::array colors = {report::ColorRole::allReduce, report::ColorRole::server, report::ColorRole::localSgd,
-                               report::ColorRole::isolated, report::ColorRole::pooled};
-    const std::vector<std::vector<double>> dashes = {{4, 2}, {1, 2}, {4, 2, 1, 2}, {4, 2, 1, 2, 1, 2}};
-    const auto index = std::size_t(step - 1);
-    return {{}, colors[index % colors.size()], {}, dashes[index % dashes.size()], 1.1};
-}
 
 /// Gives each point the range from the worst worker to the best. It covers the time since the previous point, so that
 /// downsampling hides no dip.
@@ -118,8 +108,8 @@ report::LineFigure ChartContents::withOtherRuns(report::Axis::Scale scale,
                      isLabeled ? lineOf(*run, kMainCurveWidth, RunTexts::shortName(*run))
                                : lineOf(*run, kSmallChartCurveWidth));
         } else if (run != m_selected) {
-            report::Line style = m_lab.isInLesson() && m_lab.shownRuns().size() < 2
-                                     ? lessonStepLine(run->number)
+            report::Line style = m_lab.isInLesson()
+                                     ? report::lessonStepLine(std::size_t(run->number - 1))
                                      : report::Line{{}, report::ColorRole::resting, {}, {}, kMinorCurveWidth};
             style.name = literalText(isLabeled ? RunTexts::shortName(*run) : QString());
             style.isBackground = !(isLabeled && m_lab.isInLesson());
@@ -174,10 +164,13 @@ report::LineFigure ChartContents::scores() const
 report::LineFigure ChartContents::values() const
 {
     report::LineFigure figure = m_common;
-    if (m_selected) {
-        for (const SeriesBuffer& curve : m_selected->curves().values) {
-            addCurve(figure, curve, lineOf(*m_selected, kHairlineWidth));
+    for (const LabRunPtr& run : m_lab.shownRuns()) {
+        for (const SeriesBuffer& curve : run->curves().values) {
+            const bool isNamed = !run->opponent.expired() && &curve == &run->curves().values.back();
+            addCurve(figure, curve, lineOf(*run, kHairlineWidth, isNamed ? RunTexts::shortName(*run) : QString()));
         }
+    }
+    if (m_selected) {
         if (const std::optional<double> mean = m_selected->curves().trueMean) {
             const std::vector<report::Point> ends = {{0.0, *mean}, {*figure.x.maximum, *mean}};
             figure.lines.push_back(

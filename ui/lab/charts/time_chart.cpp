@@ -77,9 +77,10 @@ void TimeChart::setCursorTime(std::optional<double> timeS)
 void TimeChart::placeAxes()
 {
     const double tickWidth = widestTick(m_figure.y, m_axes.y, kWindowText) * pixelsPerPoint() + scaled(6.0);
-    const QMarginsF margins(std::max(scaled(kValueLabelWidth), tickWidth),
-                            scaled(m_labelWidth > 0 ? kChartRowHeight : 7.0), scaled(m_labelWidth + 14.0),
-                            scaled(kChartRowHeight + 3.0));
+    const QMarginsF margins(
+        std::max(scaled(kValueLabelWidth), tickWidth),
+        std::max(scaled(m_labelWidth > 0 ? kChartRowHeight : 7.0), faultLabels().height() * pixelsPerPoint()),
+        scaled(m_labelWidth + 14.0), scaled(kChartRowHeight + 3.0));
     m_axes.place(QRectF(QPointF(), QSizeF(viewport()->size()) / pixelsPerPoint()) - margins / pixelsPerPoint());
     m_axes.x.maxTicks = std::clamp(int(plotRect().width() / scaled(50.0)), 2, 6);
     m_axes.y.maxTicks = std::clamp(int(plotRect().height() / scaled(2.0 * kChartRowHeight)), 3, 5);
@@ -144,15 +145,13 @@ void TimeChart::drawBackground(QPainter* painter, const QRectF& exposed)
     canvas.setSharp(true);
     drawAxes(m_figure, m_axes, {.overhang = viewport()->width() / pixelsPerPoint() - m_axes.plot.right()}, kWindowText,
              canvas);
+    faultLabels().draw(m_axes, canvas);
     canvas.setSharp(false);
     for (const report::Line& line : m_figure.lines) {
         drawBand(line, m_axes, canvas);
     }
     painter->restore();
     painter->setFont(uiFont(int(kChartTextSize * m_magnification)));
-    if (m_labelWidth > 0) {
-        drawFaultNames(*painter);
-    }
     if (m_figure.lines.empty()) {
         painter->setPen(theme().muted);
         const QRectF upperHalf = plotRect().adjusted(0.0, 0.0, 0.0, -plotRect().height() / 2.0);
@@ -160,20 +159,11 @@ void TimeChart::drawBackground(QPainter* painter, const QRectF& exposed)
     }
 }
 
-void TimeChart::drawFaultNames(QPainter& painter) const
+FaultLabels TimeChart::faultLabels() const
 {
-    double limit = viewport()->width();
-    for (auto span = m_figure.faultSpans.rbegin(); span != m_figure.faultSpans.rend(); ++span) {
-        const QString name = engineText(span->name);
-        const double start = m_axes.x.position(span->from) * pixelsPerPoint();
-        const double room = painter.fontMetrics().horizontalAdvance(name) + scaled(8.0);
-        const double left = std::min(start, limit - room);
-        if (left + room - scaled(8.0) >= start && left >= 0.0) {
-            painter.setPen(curveColor(span->colorRole));
-            painter.drawText(QRectF(left, 0.0, room, plotRect().top()), Qt::AlignVCenter, name);
-            limit = left;
-        }
-    }
+    static const report::LineFigure withoutFaults;  // The small charts share the labels of the large one.
+    return {m_labelWidth > 0 ? m_figure : withoutFaults,
+            (viewport()->width() - scaled(kValueLabelWidth)) / pixelsPerPoint(), kWindowText};
 }
 
 void TimeChart::drawForeground(QPainter* painter, const QRectF&)

@@ -47,7 +47,7 @@ protected:
 private:
     void placeAxes();
     void updateSeries();
-    void drawFaultNames(QPainter& painter) const;
+    [[nodiscard]] FaultLabels faultLabels() const;
     void drawLineLabels(QPainter& painter) const;
     [[nodiscard]] double scaled(double pixels) const;
     [[nodiscard]] double pixelsPerPoint() const;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/charts/timeline.h"
 
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "ui/common/display_text.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/time_chart.h"
@@ -18,21 +19,27 @@ namespace {
 constexpr Px kTimelineTitleHeight(22);
 constexpr Px kTimelineRowsHeight(48);
 
+/// Calls \p visit with each step and wait of \p worker since \p fromS: whether it is a step, its start and its end.
+void forEachActivity(const LabRun& run, int worker, double fromS, const auto& visit)
+{
+    const auto row = run.activities().find(worker);
+    for (std::size_t i = 0; row != run.activities().end() && i < row->second.size(); ++i) {
+        const double endS = i + 1 < row->second.size() ? row->second[i + 1].timeS : run.latest().status.timeS;
+        if (endS > fromS) {
+            visit(row->second[i].isWorking, std::max(fromS, row->second[i].timeS), endS);
+        }
+    }
+}
+
 void paintSteps(QPainter& painter, const QRectF& row, const LabRun& run, int worker, double fromS, double spanS)
 {
-    const auto position = [&](double timeS) {
-        return row.left() + row.width() * std::clamp((timeS - fromS) / spanS, 0.0, 1.0);
-    };
     const QColor stepColor = curveColor(run.color);
-    const std::deque<Activity>& activities = run.activities().at(worker);
-    for (std::size_t i = 0; i < activities.size(); ++i) {
-        const double left = position(activities[i].timeS);
-        const double length =
-            position(i + 1 < activities.size() ? activities[i + 1].timeS : run.latest().status.timeS) - left;
-        const bool isWorking = activities[i].isWorking;
+    forEachActivity(run, worker, fromS, [&](bool isWorking, double startS, double endS) {
+        const double left = row.left() + row.width() * (startS - fromS) / spanS;
+        const double length = row.width() * (endS - startS) / spanS;
         painter.fillRect(QRectF(left, row.top(), isWorking && length > 3.0 ? length - 1.0 : length, row.height()),
                          isWorking ? stepColor : theme().grid);
-    }
+    });
 }
 
 }  // namespace
@@ -58,11 +65,27 @@ void Timeline::setRuns(std::vector<LabRunPtr> runs)
     update();
 }
 
-QString Timeline::titleOf(const LabRun& run)
+bool Timeline::canWait(const LabRunPtr& run)
 {
+    const bool hasBarrier = findProtocol(run->scenario.protocol.id)->barrier && run->scenario.workers.count > 1;
+    return run->engine && (hasBarrier || run->shareWaited() > 0.0);
+}
+
+/// The number is about the blocks that are drawn. The share of the whole run would contradict them after a fault.
+QString Timeline::titleOf(const LabRun& run) const
+{
+    const RunStatus& status = run.latest().status;
+    double waitedS = 0.0;
+    double shownS = 0.0;
+    for (const int worker : timelineWorkers(run.scenario)) {
+        forEachActivity(run, worker, status.timeS - spanS(), [&](bool isWorking, double startS, double endS) {
+            waitedS += isWorking || status.faults->isDown(worker) ? 0.0 : endS - startS;
+            shownS += endS - startS;
+        });
+    }
     return tr("%1: %2 waiting")
         .arg(run.stepName.empty() ? protocolText(run.scenario.protocol.id) : RunTexts::shortName(run),
-             percentText(run.shareWaited(), 0));
+             percentText(shownS > 0.0 ? waitedS / shownS : 0.0, 0));
 }
 
 double Timeline::spanS() const
@@ -86,7 +109,7 @@ void Timeline::paintEvent(QPaintEvent*)
             painter.setFont(uiFont(11));
             painter.setPen(theme().muted);
             painter.drawText(title, Qt::AlignVCenter | Qt::AlignRight,
-                             tr("steps in the last %1 s").arg(numberText(spanS(), 2)));
+                             tr("in the last %1 s").arg(numberText(spanS(), 2)));
         }
         const std::vector<int> workers = timelineWorkers(run->scenario);
         const int pitch = (m_isLarge ? height() : kTimelineRowsHeight.rounded()) / int(workers.size());
@@ -98,9 +121,7 @@ void Timeline::paintEvent(QPaintEvent*)
                 painter.drawText(row.translated(-nameWidth, 0.0), Qt::AlignVCenter,
                                  RunTexts::replicaTitle(run->scenario, worker));
             }
-            if (run->activities().contains(worker)) {
-                paintSteps(painter, row, *run, worker, std::max(0.0, run->latest().status.timeS - spanS()), spanS());
-            }
+            paintSteps(painter, row, *run, worker, std::max(0.0, run->latest().status.timeS - spanS()), spanS());
             row.translate(0.0, pitch);
         }
         title.translate(0.0, kTimelineTitleHeight + kTimelineRowsHeight);

@@ -16,12 +16,15 @@ public:
     explicit Timeline(Size wanted = Size::compact, QWidget* parent = nullptr);
 
     void setRuns(std::vector<LabRunPtr> runs);
+    /// Returns true if the workers of \p run wait for each other or have waited. Otherwise its timeline shows nothing
+    /// new.
+    [[nodiscard]] static bool canWait(const LabRunPtr& run);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    [[nodiscard]] static QString titleOf(const LabRun& run);
+    [[nodiscard]] QString titleOf(const LabRun& run) const;
     [[nodiscard]] double spanS() const;
 
     bool m_isLarge;

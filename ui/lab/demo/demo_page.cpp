@@ -40,7 +40,9 @@ constexpr int kDemoLabelWidth = 100;
 
 }  // namespace
 
-DemoPage::DemoPage(DatasetLoader& loader, QWidget* parent) : DemoPage(loader, labExamples().front().document, parent) {}
+DemoPage::DemoPage(DatasetLoader& loader, QWidget* parent)
+    : DemoPage(loader, bundledScenario(kDemoScenario).value_or(ScenarioDocument()), parent)
+{}
 
 DemoPage::DemoPage(DatasetLoader& loader, const ScenarioDocument& scenario, QWidget* parent)
     : QFrame(parent),
@@ -283,8 +285,8 @@ QString DemoPage::raceHeadline()
         return tr("With gossip, no factory waits. Synchronously, all wait at every step.");
     }
     return tr("Gossip held %1 after %2, and synchronous training after %3.")
-        .arg(compactPercentText(m_demo.target()), secondsText(runs[0]->toTarget()->seconds),
-             secondsText(runs[1]->toTarget()->seconds));
+        .arg(compactPercentText(m_demo.target()), RunTexts::evaluationTime(*runs[0], runs[0]->toTarget()->seconds),
+             RunTexts::evaluationTime(*runs[1], runs[1]->toTarget()->seconds));
 }
 
 void DemoPage::refreshTexts()

@@ -13,6 +13,7 @@ DemoSession::DemoSession(DatasetLoader& loader, ScenarioDocument threeFactories,
 {
     for (const DemoRun run : {DemoRun::alone, DemoRun::together, DemoRun::badRace, DemoRun::goodRace}) {
         LabSession& own = m_parts.try_emplace(run, loader).first->second.lab;
+        own.control().setRunsTemporary(true);
         connect(&own, &LabSession::updated, this, [this, run] { watch(run); });
         connect(&own, &LabSession::runEnded, this, [this, run] { watch(run); });
         connect(&own.control(), &RunSession::failed, this, &DemoSession::failed);

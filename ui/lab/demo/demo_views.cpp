@@ -7,6 +7,7 @@
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/time_chart.h"
 #include "ui/lab/charts/timeline.h"
+#include "ui/lab/session/run_texts.h"
 
 #include <QGridLayout>
 #include <QLabel>
@@ -33,12 +34,14 @@ QString demoLine(const QString& text, double size, const QColor& color = theme()
              text);
 }
 
-/// Returns the time and the traffic to the target, or lower bounds as long as it has not been reached.
+/// Returns the time and the traffic to the target.
 std::array<QString, 2> spentOnTarget(const LabRun& run)
 {
-    const Transfer spent = run.toTarget().value_or(Transfer{run.latest().status.timeS, run.latest().status.bytesSent});
-    const QString bound = run.toTarget() ? QString() : QStringLiteral("≥ ");
-    return {bound + RaceCard::tr("%1 s").arg(fixedText(spent.seconds, 1)), bound + byteCountText(spent.bytes)};
+    const std::optional<Transfer> spent = run.toTarget();
+    if (!spent) {
+        return {RaceCard::tr("not reached"), RaceCard::tr("not reached")};
+    }
+    return {RunTexts::evaluationTime(run, spent->seconds), byteCountText(spent->bytes)};
 }
 
 }  // namespace
@@ -67,13 +70,19 @@ void RaceCard::showRun(const LabRunPtr& run)
 {
     const QColor color = curveColor(run->color);
     const QString target = compactPercentText(run->scenario.effectiveTargetAccuracy());
-    const auto [time, traffic] = spentOnTarget(*run);
-    m_title->setText(demoLine(tr("%1: %2").arg(sideOf(*run), protocolText(run->scenario.protocol.id)), 22, color));
+    const RunStatus& status = run->latest().status;
+    const bool isThere = run->toTarget().has_value();
+    const auto [time, traffic] =
+        isThere ? spentOnTarget(*run)
+                : std::array{tr("%1 s").arg(fixedText(status.timeS, 1)), byteCountText(status.bytesSent)};
+    m_title->setText(demoLine(RunTexts::protocolName(run->scenario.protocol.id), 22, color));
     m_timeline->setRuns({run});
-    m_numbers[0]->setText(demoLine(time, 32, color) + demoLine(tr("to reach %1").arg(target), 15));
+    m_numbers[0]->setText(demoLine(time, 32, color) +
+                          demoLine((isThere ? tr("to reach %1") : tr("and still below %1")).arg(target), 15));
     m_numbers[1]->setText(demoLine(percentText(run->shareWaited(), 0), 32, color) +
-                          demoLine(tr("of the time waiting"), 15));
-    m_numbers[2]->setText(demoLine(traffic, 32, color) + demoLine(tr("sent to reach %1").arg(target), 15));
+                          demoLine(tr("waiting since the start"), 15));
+    m_numbers[2]->setText(demoLine(traffic, 32, color) +
+                          demoLine(isThere ? tr("sent to reach %1").arg(target) : tr("sent so far"), 15));
 }
 
 DemoResultView::DemoResultView(QWidget* parent) : QWidget(parent), m_needs(makeDemoLabel())

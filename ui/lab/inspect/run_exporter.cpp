@@ -7,12 +7,14 @@
 #include "engine/run/folder/run_tables.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"
+#include "ui/common/runs_folder.h"
 #include "ui/common/save_dialog.h"
 #include "ui/lab/inspect/run_model.h"
 #include "ui/lab/session/run_texts.h"
 #include "ui/report/report_file.h"
 
 #include <QDir>
+#include <QTemporaryDir>
 #include <QWidget>
 
 #include <filesystem>
@@ -33,8 +35,8 @@ QString exportPathWithoutExtension(const LabRun& run)
     return QDir::home().filePath(QStringLiteral("%1-run-%2").arg(name).arg(run.number));
 }
 
-/// Like the CSV export of one run, with the rows of both runs of a race.
-ExportTask makeRaceCsvTask(const LabRun& first, const LabRun& second, const std::string& path)
+/// Like the export of the tables of one run, with the rows of both runs of a race.
+ExportTask makeRaceTablesTask(const LabRun& first, const LabRun& second, const std::string& path)
 {
     std::vector<LabeledRun> runs;
     for (const LabRun* run : {&first, &second}) {
@@ -49,9 +51,19 @@ ExportTask makeRaceCsvTask(const LabRun& first, const LabRun& second, const std:
         const auto write = [&runs](const std::string& to, const auto& table) {
             return writeLongTable(to, "run,variant,protocol," + table.header(), table.fileName, runs);
         };
-        GOSSIP_TRY(write(path, io::metricsTable()));
-        GOSSIP_TRY(write(std::filesystem::path(path).replace_extension("events.csv").string(), io::eventsTable()));
-        return std::vector<LocalizedText>();
+        // A workbook is made from a folder, and gets one sheet per table.
+        const QTemporaryDir tables;
+        const bool isCsv = lowercaseExtension(path) == "csv";
+        if (!isCsv && !tables.isValid()) {
+            return error(QT_TRANSLATE_NOOP("engine", "%1 cannot be written: %2"),
+                         {path, tables.errorString().toStdString()});
+        }
+        const std::string folder = tables.path().toStdString();
+        GOSSIP_TRY(write(isCsv ? path : folder + "/curves.csv", io::metricsTable()));
+        GOSSIP_TRY(
+            write(isCsv ? std::filesystem::path(path).replace_extension("events.csv").string() : folder + "/events.csv",
+                  io::eventsTable()));
+        return isCsv ? std::vector<LocalizedText>() : exportFolder(folder, path);
     };
 }
 
@@ -61,8 +73,10 @@ ExportTask makeExportTask(RunExporter::Kind kind, const LabRun& run, const std::
     if (kind == RunExporter::Kind::model) {
         return [model = RunModel(run), path] { return model.save(path); };
     }
-    if (const LabRunPtr rival = run.opponent.lock(); rival && lowercaseExtension(path) == "csv") {
-        return run.number < rival->number ? makeRaceCsvTask(run, *rival, path) : makeRaceCsvTask(*rival, run, path);
+    if (const LabRunPtr rival = run.opponent.lock();
+        rival && (lowercaseExtension(path) == "csv" || lowercaseExtension(path) == "xlsx")) {
+        return run.number < rival->number ? makeRaceTablesTask(run, *rival, path)
+                                          : makeRaceTablesTask(*rival, run, path);
     }
     if (kind == RunExporter::Kind::csv) {
         return [folder, path] { return exportFolder(folder, path); };
@@ -90,7 +104,14 @@ void RunExporter::exportAs(Kind kind, std::shared_ptr<const LabRun> run)
     if (path.isEmpty()) {
         return;
     }
-    m_job.start([this, path, task = makeExportTask(kind, *run, path.toStdString())]() -> BackgroundJob::Completion {
+    const LabRunPtr rival = run->opponent.lock();
+    keepRunFolder(run->folder);
+    if (rival) {
+        keepRunFolder(rival->folder);
+    }
+    // The task holds the engines, because a temporary folder is deleted with its engine.
+    m_job.start([this, path, task = makeExportTask(kind, *run, path.toStdString()),
+                 engines = std::array{run->engine, rival ? rival->engine : nullptr}]() -> BackgroundJob::Completion {
         return [this, path, written = task()] {
             if (!written) {
                 Q_EMIT failed(engineText(written.error()));

@@ -87,7 +87,7 @@ void MapPanel::refresh(std::optional<double> momentS)
     m_gap->setText(tr("Spectral gap 1 − |λ₂| = %1").arg(numberText(m_map->gap(), 3)));
     m_gap->setVisible(m_map->gap().has_value());
     m_caption->setText(caption(momentS));
-    m_timeline->setVisible(m_lab.shownScenario().workload == Workload::training &&
+    m_timeline->setVisible(m_allowsTimeline && m_lab.shownScenario().workload == Workload::training &&
                            std::ranges::any_of(m_lab.shownRuns(), Timeline::canWait));
     m_timeline->setRuns(m_lab.shownRuns());
 }

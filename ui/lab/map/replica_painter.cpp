@@ -62,7 +62,7 @@ ReplicaPainter::ReplicaPainter(const Scenario& scenario, const DatasetPtr& datas
     if (!m_initialValues.empty()) {
         m_valueRange = std::ranges::minmax(m_initialValues);
     }
-    if (hasDecisionMaps(scenario)) {
+    if (hasDecisionMaps(scenario, dataset.get())) {
         m_boundaries.emplace(scenario, dataset);
         return;
     }

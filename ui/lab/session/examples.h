@@ -3,20 +3,20 @@
 
 #include "engine/run/scenario/scenario_document.h"
 
-#include <QString>
-
+#include <optional>
+#include <string>
 #include <vector>
 
 namespace gossip::ui {
 
-/// A bundled scenario that the Lab offers.
-struct LabExample {
-    ScenarioDocument document;
-    QString advice;  ///< One translated sentence on what to watch.
-};
+/// Reads a scenario that is installed with the program, or returns nullopt if it is missing.
+std::optional<ScenarioDocument> bundledScenario(const char* name);
 
-/// Reads the Lab's examples, beginning with the default. A file that is missing from the installation is left out, and
-/// the result is never empty.
-std::vector<LabExample> labExamples();
+/// Reads the Lab's examples, beginning with the default. The description of each is the question that it asks. A file
+/// that is missing from the installation is left out, and the result is never empty.
+std::vector<ScenarioDocument> labExamples();
+
+/// Returns the protocol that an example races against, or an empty string for any other scenario.
+std::string exampleRival(const ScenarioDocument& document);
 
 }  // namespace gossip::ui

@@ -30,13 +30,16 @@ public:
     /// Names the settings in which \p scenario differs from \p experiment, apart from the keys in \p ignored.
     static QStringList settingDifferences(const Scenario& scenario, const Scenario& experiment,
                                           const std::vector<std::string>& ignored = {});
-    /// Returns the name of a protocol after its kind, such as "Server: EASGD".
+    /// Returns the name of a protocol after its kind, such as "Server: EASGD", unless the name already tells that.
     static QString protocolName(const std::string& id);
-    /// Names \p run by its protocol, the settings that the user changed, and what happened while it ran.
+    /// Formats the time of an evaluation of \p run, no more precisely than the evaluations follow each other.
+    static QString evaluationTime(const LabRun& run, double timeS);
+    /// Names \p run by its protocol, the settings that the user changed, and the first thing that happened in it.
     static QString name(const LabRun& run);
     /// Like name(), but short enough for the end of a curve.
     static QString shortName(const LabRun& run);
-    /// Returns one sentence on how \p run is doing in its race, or an empty string if it simply runs.
+    /// Returns one sentence on how \p run is doing in its race, or an empty string if it simply runs. The name
+    /// is never its subject, because a lesson may call a run "With a timeout".
     static QString standing(const LabRun& run);
     /// Writes out the arithmetic of \p mix.
     static QString arithmetic(const Mix& mix, const Scenario& scenario);

@@ -109,6 +109,7 @@ private Q_SLOTS:
     void valuesRoundTrip();
     void containersRoundTrip();
     void pooledArraysRoundTrip();
+    void aModelThatIsSentToManyIsSavedOnce();
     void everyTruncationAndEveryFlippedBitIsNoticed();
     void anotherVersionIsNamed();
     void hostileSizesAllocateNothing();
@@ -491,6 +492,34 @@ void TestCheckpointState::faultsMayNameTheServerOnlyIfThereIsOne()
         serializeFault(without, back, 3, false);
         QVERIFY(without.failed());
     }
+}
+
+void TestCheckpointState::aModelThatIsSentToManyIsSavedOnce()
+{
+    ArrayPool pool(1000);
+    const auto serialize = [&pool](Archive& archive, std::vector<RoutedMessage>& all) {
+        archive.setArrayPool(pool);
+        archive.setReplicaCount(2);
+        archive.sequence(all, [&](Message& message) { message.serialize(archive); });
+    };
+    const auto valueOf = [](int i) { return float(i % 2 + 2 * (i / 20)); };  // Two senders have two models each.
+    std::vector<RoutedMessage> sent(40);
+    for (int i = 0; i < 40; ++i) {
+        RoutedMessage& message = sent[std::size_t(i)];
+        message.from = i % 2;
+        message.parameters = pool.acquire();
+        message.count = pool.arraySize();
+        std::ranges::fill(message.rawValues(), valueOf(i));
+    }
+    Archive out = Archive::forSaving();
+    serialize(out, sent);
+    const std::string bytes = out.finish();
+    QVERIFY(bytes.size() < 5 * sizeof(float) * pool.arraySize());
+    Archive in = Archive::forLoading(bytes);
+    std::vector<RoutedMessage> loaded;
+    serialize(in, loaded);
+    QVERIFY(in.end());
+    QVERIFY(std::ranges::equal(sent, loaded, std::ranges::equal, &Message::rawValues, &Message::rawValues));
 }
 
 QTEST_GUILESS_MAIN(TestCheckpointState)
