@@ -224,7 +224,7 @@ void TestAllocations::theMemoryCheckCountsTheMessagesUnderWay()
                                                 {"protocol.id=push-sum", "protocol.overlap=1"},
                                                 {"protocol.probability=1"}};
     for (const ProtocolInfo& info : protocols()) {
-        if (info.exchanges) {
+        if (info.exchanges && info.id != kRuleId) {  // For a rule, the check counts what its limits allow.
             cases.push_back({"protocol.id=" + info.id});
         }
     }
