@@ -73,16 +73,23 @@ class TestRuleTab : public QObject {
     QTemporaryDir m_files;
 
 private Q_SLOTS:
+    void initTestCase() { m_rig.open(); }  // A window takes seconds to build, so the tests share one.
+    void cleanupTestCase() { m_rig.close(); }
     void init()
     {
-        m_rig.open();
         QVERIFY(QTest::qWaitForWindowActive(&window()));
         m_rig.lab().load(ScenarioDocument(endlessScenario()));
         QVERIFY(!user::findIn<QPushButton>(window(), "Rule"));
         user::choose(window(), "Protocol", "Your rule");
         QCOMPARE(editor().toPlainText().toStdString(), ruleExamples().front().text);
     }
-    void cleanup() { m_rig.close(); }
+    void cleanup()
+    {
+        m_rig.lab().control().stop();
+        QTRY_VERIFY_WITH_TIMEOUT(!m_rig.lab().control().isActive(), kPatienceMs);
+        QVERIFY(m_rig.lab().rules().replace({ruleExamples().front().text}));
+        QSettings().remove("rule");
+    }
 
     void typingIndentsAndTabDoesNotTrapTheKeyboard()
     {
@@ -148,12 +155,6 @@ private Q_SLOTS:
         QTRY_VERIFY(user::control<QPlainTextEdit>(window(), "Printed lines").toPlainText().contains("id 3: <b> 21"));
     }
 
-    void otherPcsRefuseARule()
-    {
-        chooseMenuItem(window(), {"File", "Several PCs…"});
-        QVERIFY(user::visibleText(window()).contains("runs on one PC only"));
-    }
-
     void theTextIsNeverLost()
     {
         write("mine = 1");
@@ -192,6 +193,12 @@ private Q_SLOTS:
             stop();
         }
         QCOMPARE(runNames(), QStringList({"ann.lua", "bo.json", QDir(m_files.path()).dirName() + "/ann.lua (3)"}));
+    }
+
+    void otherPcsRefuseARule()
+    {
+        chooseMenuItem(window(), {"File", "Several PCs…"});
+        QVERIFY(user::visibleText(window()).contains("runs on one PC only"));
     }
 };
 
