@@ -3,17 +3,29 @@
 
 #include "engine/experiment/lesson/lesson_metric_names.h"
 
-#include <array>
+#include <algorithm>
 #include <map>
 
 namespace gossip::report {
 
-Line lessonStepLine(std::size_t index)
+ColorRole lessonStepColor(const std::vector<LessonStep>& steps, std::size_t index)
 {
-    const std::array colors = {ColorRole::gossip, ColorRole::allReduce, ColorRole::localSgd,
-                               ColorRole::server, ColorRole::failed,    ColorRole::isolated};
+    std::vector colors = {ColorRole::gossip, ColorRole::allReduce, ColorRole::localSgd,
+                          ColorRole::server, ColorRole::isolated,  ColorRole::pooled};
+    for (std::size_t i = 0; i <= index && i < colors.size(); ++i) {
+        const auto next = colors.begin() + std::ptrdiff_t(i);
+        const auto own = std::find(next, colors.end(), colorRoleOf(steps[i].scenario().protocol.id));
+        if (own != colors.end()) {
+            std::rotate(next, own, own + 1);
+        }
+    }
+    return colors[index % colors.size()];
+}
+
+Line lessonStepLine(std::size_t index, ColorRole color)
+{
     const std::vector<std::vector<double>> dashes = {{4, 2}, {1, 2}, {4, 2, 1, 2}, {4, 2, 1, 2, 1, 2}};
-    return {{}, colors[index % colors.size()], {}, dashes[index % dashes.size()], 1.1};
+    return {{}, color, {}, dashes[index % dashes.size()], 1.1};
 }
 
 std::optional<Axis> lessonCourseAxis(const std::string& metric)

@@ -38,7 +38,7 @@ LineFigure courseFigure(const Lesson& lesson, const std::string& metric, const L
         const LessonStep& step = lesson.steps[i];
         figure.x.maximum = std::max(figure.x.maximum.value_or(0.0), step.scenario().stop.seconds);
         if (answers.contains(step.id) && answers.at(step.id).courses.contains(metric)) {
-            Line& line = figure.lines.emplace_back(lessonStepLine(i));
+            Line& line = figure.lines.emplace_back(lessonStepLine(i, lessonStepColor(lesson.steps, i)));
             line.name = verbatim(std::to_string(i + 1) + ". " + step.name.at(language));
             for (const auto& [timeS, value] : answers.at(step.id).courses.at(metric)) {
                 line.points.push_back({timeS, 100.0 * value});

@@ -118,7 +118,7 @@ QLayout* LessonStrip::makeHeadingRow()
     row->addWidget(m_setup);
     for (int index = 0; index < int(kMaxLessonSteps); ++index) {
         auto* step = new QPushButton(QString::number(index + 1));
-        setRole(step, "badge");
+        setRole(step, "step");
         step->setCheckable(true);
         step->setAccessibleName(tr("Step %1").arg(index + 1));
         step->setShortcut(QKeySequence(QStringLiteral("Alt+%1").arg((index + 1) % 10)));
@@ -266,7 +266,7 @@ void LessonStrip::narrowLab()
             view.controls.insert(controlsByName.at(name));
         }
     }
-    if (m_session.step().hasAnswer() && !m_session.progress().guess) {
+    if (m_session.step().hasAnswer() && !m_session.progress().guess && !m_session.progress().metrics) {
         view.startBlocker = tr("Make your prediction below, then start the run.");
     }
     m_lab.setLessonView(view);

@@ -87,8 +87,8 @@ QWidget* LessonsPage::makeContent()
     auto* content = new QWidget;
     content->setMaximumWidth(kLessonListWidth.rounded());
     auto* column = new QVBoxLayout(content);
-    column->setContentsMargins(12, 16, 12, 8);
-    column->setSpacing(12);
+    column->setContentsMargins(12, 12, 12, 0);
+    column->setSpacing(3);  // All bundled lessons fit the smallest window.
     column->addWidget(makeLessonLabel(tr("Learn by experiment"), "title", 20, true));
     column->addWidget(makeLessonLabel(tr("In each step, predict the outcome, run the experiment and read the "
                                          "explanation. Every lesson ends with an open question."),

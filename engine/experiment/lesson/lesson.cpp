@@ -3,6 +3,7 @@
 
 #include "engine/core/json/simple_values.h"
 #include "engine/core/system/files.h"
+#include "engine/exchange/protocols/rule/rule.h"
 #include "engine/experiment/lesson/lesson_markdown.h"
 #include "engine/experiment/lesson/lesson_metric_names.h"
 #include "engine/run/scenario/parser.h"
@@ -125,10 +126,11 @@ Result<ScenarioDocument> scenarioWithRule(const ScenarioDocument& experiment, co
     if (!script) {
         return error(GOSSIP_TEXT("%1: the lesson's folder has no readable file %2"), {path, *file});
     }
-    const Result<ScenarioDocument> read =
-        experiment.with({"protocol.id=" + Json(kRuleId).dump(),
-                         "protocol.script=" + Json(*script).dump(-1, ' ', false, Json::error_handler_t::replace)});
-    return read ? read : errorInFile(path, read.error());
+    const Result<ScenarioDocument> read = experiment.with(
+        {"protocol.id=" + Json(kRuleId).dump(),
+         "protocol.script=" + Json(scriptFromFile(*script)).dump(-1, ' ', false, Json::error_handler_t::replace)});
+    const Result<void> compiles = read ? checkRuleOf(read->scenario().protocol) : read.error();
+    return compiles ? read : errorInFile(path, compiles.error());
 }
 
 Result<void> readStepKey(const std::string& key, const Json& value, const std::string& path, LessonStep& step)

@@ -324,6 +324,8 @@ void TestCli::lessonsAreListedAndValidated()
     QVERIFY(QDir().mkdir(QStringLiteral("empty-lesson")));
     QCOMPARE(cli({"list", "lessons", "empty-lesson"}).code, 2);
     QCOMPARE(cli({"list", "lessons", "--typical"}).code, 2);
+    QVERIFY(cli({"run", "08-rule/attack", "--dry-run"}).out.contains("\"corrupt\""));
+    QCOMPARE(cli({"run", "08-rule/none", "--dry-run"}).code, 2);
 }
 
 void TestCli::helpAndVersionContainNoBuildPaths()
@@ -352,8 +354,8 @@ void TestCli::listsAreComplete_data()
                                 << QStringList{
                                        "complete", "ring",        "torus",       "exponential", "one-peer-exponential",
                                        "star",     "erdos-renyi", "small-world", "edges"};
-    QTest::newRow("datasets") << "datasets"
-                              << QStringList{"fashion-mnist", "cifar-10", "mnist", "digits", "surface", "stripes"};
+    QTest::newRow("datasets") << "datasets" << QStringList{"fashion-mnist", "cifar-10", "mnist", "digits",
+                                                           "surface",       "stripes",  "points"};
 }
 
 void TestCli::listsAreComplete()

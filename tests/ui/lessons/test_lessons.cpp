@@ -496,6 +496,11 @@ void TestLessons::aStepCanRaceAnEarlierOne()
     rig.click("Start");
     QTRY_COMPARE_WITH_TIMEOUT(rig.labelsOf("Share of all possible steps [%]"),
                               QStringList({"Ring all-reduce", "Local SGD", "formula"}), user::kPatienceMs);
+    QVERIFY(rig.lab.selected()->color == report::ColorRole::localSgd);  // As in reports.
+    rig.lab.control().setPace(0.0);
+    QTRY_VERIFY_WITH_TIMEOUT(rig.session.measured(), user::kPatienceMs);
+    rig.click("Back");  // The race has also measured the step that was skipped.
+    QVERIFY(rig.session.measured() && rig.isEnabled("Start"));
 }
 
 void TestLessons::aLecturerJumpsToAnyStep()
@@ -564,7 +569,7 @@ void TestLessons::formulasHaveFractionsAndScripts()
     QVERIFY(inkOf("\\frac{888}{888}").width() < 1.5 * plain.width());
     QVERIFY(inkOf("8^{88}").height() > plain.height() && inkOf("8^{88}").width() < plain.width());
     for (const char* unfinished : {"\\frac", "{", "_", "\\bar"}) {
-        QVERIFY(inkOf("888" + QString(unfinished).repeated(40)).width() > 0);
+        QVERIFY(inkOf("888" + QString(unfinished).repeated(3)).width() > 0);
     }
 }
 

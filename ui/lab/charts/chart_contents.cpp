@@ -109,7 +109,7 @@ report::LineFigure ChartContents::withOtherRuns(report::Axis::Scale scale,
                                : lineOf(*run, kSmallChartCurveWidth));
         } else if (run != m_selected) {
             report::Line style = m_lab.isInLesson()
-                                     ? report::lessonStepLine(std::size_t(run->number - 1))
+                                     ? report::lessonStepLine(std::size_t(run->number - 1), run->color)
                                      : report::Line{{}, report::ColorRole::resting, {}, {}, kMinorCurveWidth};
             style.name = literalText(isLabeled ? RunTexts::shortName(*run) : QString());
             style.isBackground = !(isLabeled && m_lab.isInLesson());

@@ -164,6 +164,11 @@ std::vector<QRectF> boundaryCardPlaces(int workers, bool hasServer, const std::s
                                                          : roomiestColumns(replicas, room));
     } else {
         centers = ringCenters(graph == "star" ? workers - 1 : workers);
+        if (bounds.width() > 1.3 * bounds.height()) {  // A low map, as in a lesson, needs its corners too.
+            for (QPointF& at : centers) {
+                at.setY(std::clamp(1.4 * at.y(), -1.0, 1.0));
+            }
+        }
         if (graph == "star") {
             centers.insert(centers.begin(), QPointF());
         } else if (hasServer) {

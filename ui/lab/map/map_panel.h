@@ -24,6 +24,8 @@ public:
     void refresh(std::optional<double> momentS);
     /// If true, clicking two workers between runs adds or removes their link in the settings.
     void setLinksEditable(bool isEditable);
+    /// Unless it is allowed, the timeline leaves its room to the map from the next refresh() on.
+    void allowTimeline(bool isAllowed) { m_allowsTimeline = isAllowed; }
 
 Q_SIGNALS:
     void failed(const QString& message);
@@ -44,6 +46,7 @@ private:
     std::optional<double> m_momentS;
     Timeline* m_timeline;
     bool m_areLinksEditable = false;
+    bool m_allowsTimeline = true;
     std::optional<int> m_firstLinkEnd;
 };
 

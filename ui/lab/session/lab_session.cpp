@@ -383,7 +383,7 @@ std::shared_ptr<LabRun> LabSession::addRun(int step, const Scenario& scenario, c
     });
     if (isInLesson()) {
         run->number = step;
-        run->color = report::lessonStepLine(std::size_t(step - 1)).colorRole;
+        run->color = report::lessonStepColor(m_steps, std::size_t(step - 1));
         run->stepName = m_steps[std::size_t(step - 1)].name;
         std::erase_if(m_runs, [step](const LabRunPtr& earlier) { return earlier->number == step; });
     } else if (m_runs.size() == kMaxRuns) {
