@@ -193,7 +193,7 @@
     </message>
     <message>
         <source>%1 and %2 more</source>
-        <translation>%1ほか%2件</translation>
+        <translation>%1（ほか%2件）</translation>
     </message>
     <message>
         <source>%1: failed.</source>
