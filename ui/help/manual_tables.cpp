@@ -12,7 +12,6 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/field_editor.h"
 #include "ui/common/forms/scenario_form.h"
-#include "ui/common/language.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -172,8 +171,7 @@ QString ruleHtml(const QString& id)
     const auto code = [](const std::string& text) { return QString::fromStdString(text).toHtmlEscaped(); };
     for (const RuleExample& example : ruleExamples()) {
         if (id == QLatin1String(example.id.c_str())) {
-            const bool isJapanese = Language::current() == QLatin1String("ja");
-            return QStringLiteral("<pre>%1</pre>\n").arg(code(isJapanese ? example.japaneseText : example.text));
+            return QStringLiteral("<pre>%1</pre>\n").arg(code(example.text));
         }
     }
     QString rows;

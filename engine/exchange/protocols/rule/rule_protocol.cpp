@@ -11,7 +11,7 @@
 #include <array>
 #include <bit>
 #include <cmath>
-#include <limits>
+#include <cstring>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -352,7 +352,7 @@ private:
         const char* name = luaL_checkstring(lua(), 2);
         if (isOneOf(name, {"x"})) {
             const std::span<float> x = workerFor(name).parameters();
-            std::ranges::copy(finiteVectorAt(*this, 3, name), x.begin());
+            std::copy_n(finiteVectorAt(*this, 3, name).data(), x.size(), x.data());
         } else if (isOneOf(name, {"w"})) {
             if (!m_weight && m_worker != nullptr) {
                 fail(GOSSIP_TEXT("Give the weight w its first value at the top of the rule: w = 1 / workers."));
@@ -476,7 +476,7 @@ private:
         const bool isSent = to && worker.linkIsFree(std::size_t(m_mostSends));
         if (isSent) {
             // A worker that rejoins adopts a model, and must not take any other vector for one.
-            const bool isModel = std::ranges::equal(values, worker.parameters());
+            const bool isModel = std::memcmp(values.data(), worker.parameters().data(), values.size_bytes()) == 0;
             // Either merging or a timeout bounds the memory of reliable delivery.
             constexpr double kDeliveryTimeoutS = 10.0;
             const bool merges = weight > 0.0 && isModel && count == 0;

@@ -17,8 +17,8 @@ namespace {
 // Each limit has a value for one worker and one for all workers together.
 constexpr std::int64_t kMaxInstructions = 1'000'000;
 constexpr std::int64_t kMaxRunInstructions = 50'000'000;
-constexpr std::size_t kMaxOwnBytes = 32U << 20U;
-constexpr std::size_t kMaxRunBytes = 128U << 20U;
+constexpr std::size_t kMaxOwnBytes = 16U << 20U;
+constexpr std::size_t kMaxRunBytes = 64U << 20U;
 
 constexpr int kInstructionsPerCheck = 100;
 constexpr int kMaxCallDepth = 200;

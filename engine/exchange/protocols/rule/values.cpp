@@ -463,7 +463,7 @@ std::span<const float> finiteVectorAt(Sandbox& sandbox, int at, const char* user
 void pushVector(Sandbox& sandbox, std::span<const float> values)
 {
     sandbox.spendVectorOperation();
-    std::ranges::copy(values, pushUninitializedVector(sandbox).begin());
+    std::copy_n(values.data(), values.size(), pushUninitializedVector(sandbox).data());
 }
 
 bool isData(lua_State* lua, int at)
