@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/decision_map.h"
 
+#include "engine/learning/nn/table_data.h"
+
 #include <algorithm>
 #include <cmath>
 #include <numeric>
 
 namespace gossip {
 
-bool hasDecisionMaps(const Scenario& scenario)
+bool hasDecisionMaps(const Scenario& scenario, const Dataset* data)
 {
-    return scenario.workload == Workload::training && scenario.dataset.isPoints() &&
+    const bool isPlane =
+        data == nullptr || (isTable(*data) && data->modelInputs().shape.size() == 2 && data->classNames.size() == 2);
+    return scenario.workload == Workload::training && scenario.dataset.isPoints() && isPlane &&
            effectiveWorkerCount(scenario) <= DecisionMap::kMaxWorkers;
 }
 

@@ -22,7 +22,8 @@ struct DecisionMap {
 };
 
 /// Returns true if the runs of \p scenario can draw decision maps: it trains few enough workers on points in a plane.
-bool hasDecisionMaps(const Scenario& scenario);
+/// \param data  What was loaded for it, if that is known. On several PCs, the sites' own data can take its place.
+bool hasDecisionMaps(const Scenario& scenario, const Dataset* data = nullptr);
 
 /// Evaluates \p parameters, those of a network with two inputs and two classes, on a grid of \p side × \p side points.
 /// Where the model's outputs are not finite, the map is undecided.

@@ -126,7 +126,9 @@ Recorder::Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& upd
       m_examples(m_data ? exampleSamples(*m_data->dataset) : std::vector<std::uint32_t>()),
       m_usesValidation(m_data && !m_data->validationOrder.empty()),
       m_maxScoredWorkers(hasDecisionMaps(m_scenario) ? DecisionMap::kMaxWorkers : kMaxScoredWorkers),
-      m_mapSide(drawsDecisionMaps && hasDecisionMaps(m_scenario) ? decisionMapSide(m_scenario) : 0)
+      m_mapSide(drawsDecisionMaps && m_data && hasDecisionMaps(m_scenario, m_data->dataset.get())
+                    ? decisionMapSide(m_scenario)
+                    : 0)
 {}
 
 void Recorder::recordStart()

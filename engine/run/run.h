@@ -45,6 +45,8 @@ struct RunOptions {
     LogLevel logLevel = LogLevel::info;
     /// The few workers whose steps and waits are reported as RunDelta::activities.
     std::vector<int> tracedWorkers = {};
+    /// Whether the records of a run on the playground's points carry decision maps. No result depends on this.
+    bool drawsDecisionMaps = false;
 };
 
 /// Selects one of the models of a run for export or evaluation.

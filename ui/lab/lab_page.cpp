@@ -82,7 +82,11 @@ LabPage::LabPage(LabSession& lab, QWidget* parent)
             [this] { openAndForget(new SettingsSheet(m_lab, this)); });
     connect(m_controls, &LabControls::failed, this, &LabPage::failed);
     connect(&lab, &LabSession::settingsChanged, this, &LabPage::scheduleRefresh);
-    connect(tabs, &RuleTabs::restartRequested, this, &LabPage::restart);
+    connect(tabs, &RuleTabs::restartRequested, this, [this] {
+        if (!m_runBar->isStartBlocked()) {
+            m_lab.restart();
+        }
+    });
     connect(tabs, &RuleTabs::saved, this, [this](const QString& path) { Q_EMIT exported(path, {}); });
     connect(m_map, &MapPanel::failed, this, &LabPage::failed);
     connect(m_exporter, &RunExporter::failed, this, &LabPage::failed);
@@ -145,15 +149,6 @@ void LabPage::addBelowCharts(QWidget* widget)
 void LabPage::showEvent(QShowEvent*)
 {
     refresh();
-}
-
-/// Other people may depend on a run on several PCs, so a shortcut does not end it.
-void LabPage::restart()
-{
-    if (!m_runBar->isStartBlocked() && !m_lab.control().isDistributed()) {
-        m_lab.control().stop();
-        m_lab.startOrPause();
-    }
 }
 
 void LabPage::scheduleRefresh()

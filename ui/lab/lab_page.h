@@ -57,7 +57,6 @@ protected:
 
 private:
     QWidget* makeRunRow();
-    void restart();
     void scheduleRefresh();
     void refresh();
 

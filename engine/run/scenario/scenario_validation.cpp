@@ -78,6 +78,10 @@ Result<void> checkPartitionClasses(const Scenario& s)
         }
     }
     const PartitionKind kind = s.dataset.partition.kind;
+    if (kind == PartitionKind::regions && !s.dataset.isPoints()) {
+        return error(GOSSIP_TEXT("dataset.partition.kind: only the playground’s points (dataset.id \"points\") have "
+                                 "regions; choose another data distribution"));
+    }
     if ((kind != PartitionKind::groups && kind != PartitionKind::sites) || s.workload != Workload::training) {
         return {};
     }

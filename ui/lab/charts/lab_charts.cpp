@@ -2,8 +2,10 @@
 #include "ui/lab/charts/lab_charts.h"
 
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/report/lesson_chart.h"
 #include "engine/run/metrics/primary_metric.h"
 #include "ui/common/display_text.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/chart_contents.h"
 #include "ui/lab/charts/time_chart.h"
@@ -11,8 +13,6 @@
 
 #include <QBoxLayout>
 #include <QLabel>
-
-#include <map>
 
 namespace gossip::ui {
 
@@ -120,25 +120,15 @@ void LabCharts::refresh(std::optional<double> momentS)
 
 void LabCharts::refreshObserved(const ChartContents& contents)
 {
-    using Scale = report::Axis::Scale;
-    struct Course {
-        QString title;
-        Scale scale;
-    };
-    const std::map<std::string, Course> courses = {
-        {"differences_left", {tr("Consensus distance left [%]"), Scale::logarithmic}},
-        {"mean_error", {tr("Error of the workers’ mean [%]"), Scale::linear}},
-        {"steps_done", {tr("Share of all possible steps [%]"), Scale::linear}},
-        {"traffic_share", {tr("Traffic relative to all-reduce [%]"), Scale::linear}}};
-    const bool isShown = courses.contains(m_observedMetric);
+    const std::optional<report::Axis> axis = report::lessonCourseAxis(m_observedMetric);
+    const bool isShown = axis.has_value();
     m_lowerRow->setVisible(!isShown);
     m_observedTitle->setVisible(isShown);
     m_observed->setVisible(isShown);
     if (isShown) {
-        const Course& course = courses.at(m_observedMetric);
-        m_observed->setAccessibleName(course.title);
+        m_observed->setAccessibleName(engineText(axis->title));
         m_observedTitle->setText(titleHtml(*m_observed, std::nullopt, {}));
-        m_observed->setFigure(contents.course(course.scale, m_observedMetric));
+        m_observed->setFigure(contents.course(axis->scale, m_observedMetric));
     }
 }
 

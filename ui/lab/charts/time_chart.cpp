@@ -197,8 +197,9 @@ void TimeChart::drawLineLabels(QPainter& painter) const
     if (m_figure.targetLine) {
         const double y = m_axes.y.position(m_figure.targetLine->at) * pixelsPerPoint();
         painter.setPen(theme().muted);
-        painter.drawText(QRectF(plotRect().left(), y, plotRect().width() - scaled(4.0), row),
-                         Qt::AlignRight | Qt::TextDontClip,
+        // Curves begin far below the target, and their names are at their ends.
+        painter.drawText(QRectF(plotRect().left() + scaled(4.0), y - row, plotRect().width(), row),
+                         Qt::AlignBottom | Qt::TextDontClip,
                          tr("target %1").arg(compactPercentText(m_figure.targetLine->at / 100.0)));
     }
     const std::vector<double> centers = placeLabels(wanted, row, plotRect().top() + row / 3.0, plotRect().bottom());

@@ -102,8 +102,7 @@ void PlaygroundBar::apply(const Settings& settings)
     }
     m_lab.setDocument(*edited);
     if (m_lab.control().isInProgress() || m_lab.control().phase() == RunSession::Phase::loading) {
-        m_lab.control().stop();
-        m_lab.start();
+        m_lab.restart();
     }
 }
 

@@ -132,7 +132,9 @@ std::vector<int> defaultTargets(const Scenario& scenario, const RunStatus& statu
                 return members;
             }
         }
-        std::vector<int> rest(std::size_t(i == 0 && workers > 3 ? workers - worker : 1));
+        // On a curve, only the loss of many workers shows. The playground shows what a single one misses.
+        const bool cutsHalf = i == 0 && workers > 3 && !scenario.dataset.isPoints();
+        std::vector<int> rest(std::size_t(cutsHalf ? workers - worker : 1));
         std::iota(rest.begin(), rest.end(), worker);
         return workers > 1 ? rest : std::vector<int>();
     }

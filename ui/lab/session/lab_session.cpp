@@ -264,6 +264,14 @@ void LabSession::startOrPause()
     m_control.phase() == RunSession::Phase::paused ? m_control.resume() : m_control.pause();
 }
 
+void LabSession::restart()
+{
+    if (!m_control.isDistributed()) {
+        m_control.stop();
+        startOrPause();
+    }
+}
+
 void LabSession::nextExchange()
 {
     if (shownMix() != nullptr) {

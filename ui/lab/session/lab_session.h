@@ -74,6 +74,8 @@ public:
     void setRivalProtocol(const std::string& id);
     /// Starts, pauses or resumes, and ends single stepping.
     void startOrPause();
+    /// Stops the active run and starts another. It does nothing during a run on several PCs, which others depend on.
+    void restart();
     /// Shows the next exchange, for which the run starts or proceeds if necessary.
     void nextExchange();
     /// Returns the exchange at which the run has paused, or null.
