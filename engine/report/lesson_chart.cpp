@@ -34,6 +34,7 @@ std::optional<Axis> lessonCourseAxis(const std::string& metric)
         {lesson::kDifferencesLeft,
          {.title = {GOSSIP_TEXT("Consensus distance left [%]"), {}}, .scale = Axis::Scale::logarithmic}},
         {lesson::kMeanError, {.title = {GOSSIP_TEXT("Error of the workers’ mean [%]"), {}}}},
+        {lesson::kProbability, {.title = {GOSSIP_TEXT("Mean gossip probability p [%]"), {}}}},
         {lesson::kStepsDone, {.title = {GOSSIP_TEXT("Share of all possible steps [%]"), {}}}},
         {lesson::kTrafficShare, {.title = {GOSSIP_TEXT("Traffic relative to all-reduce [%]"), {}}}}};
     return axes.contains(metric) ? std::optional(axes.at(metric)) : std::nullopt;

@@ -54,7 +54,9 @@ Section curvesSection(const Lesson& lesson, const LessonAnswers& answers, const 
     std::set<std::string> metrics;
     for (const LessonStep& step : lesson.steps) {
         if (step.isInAnswerKey()) {
-            metrics.insert(lessonCourseAxis(step.observed) ? step.observed : lesson::kAccuracyMean);
+            // The listing of a rule needs the room that a second chart would take.
+            const bool hasOwnChart = lessonCourseAxis(step.observed) && step.scenario().protocol.script.empty();
+            metrics.insert(hasOwnChart ? step.observed : lesson::kAccuracyMean);
         }
     }
     Section section{{GOSSIP_TEXT("Curves"), {}}, {}};
@@ -95,7 +97,9 @@ Document sheetOf(const Lesson& lesson, const LessonAnswers& answers, const std::
             {GOSSIP_TEXT("Question %1"), {std::to_string(++number)}},
             {Paragraph{Kind::plain,
                        {verbatim(step.scenario().description.at(language)), verbatim(step.question.at(language))}}}};
-        addLessonText(section.blocks, Kind::formula, step.formula.at(language));
+        if (step.solution.empty()) {  // The formula of an exercise describes only the rule that it starts from.
+            addLessonText(section.blocks, Kind::formula, step.formula.at(language));
+        }
         complete(step, section.blocks);
         addSection(sheet.blocks, section);
     }
@@ -105,13 +109,6 @@ Document sheetOf(const Lesson& lesson, const LessonAnswers& answers, const std::
     }
     addSection(sheet.blocks, reading);
     return sheet;
-}
-
-/// Appends \p sentence and the command that runs an exercise with a student's rule.
-void addCheckCommand(Blocks& blocks, const char* sentence, const Lesson& lesson, const LessonStep& step)
-{
-    addParagraph(blocks, Kind::plain, {{sentence, {}}});
-    addLessonText(blocks, Kind::code, "gossiplab-cli run " + lesson.id + "/" + step.id + " --rule FILE.lua");
 }
 
 Paragraph ruledLine(const char* what)
@@ -146,14 +143,17 @@ Document worksheetOf(const Lesson& lesson, const std::string& language)
     Document sheet = sheetOf(lesson, {}, language, [&](const LessonStep& step, Blocks& blocks) {
         addLessonText(blocks, Kind::code, step.scenario().protocol.script);
         if (!step.solution.empty()) {
-            addCheckCommand(blocks,
-                            GOSSIP_TEXT("Start from the rule above. Hand in your rule as a .lua file, and this sheet "
-                                        "with your result and why the rule works. It will be checked with:"),
-                            lesson, step);
+            addParagraph(blocks, Kind::plain,
+                         {{GOSSIP_TEXT("Start from the rule above. Hand in your rule as a .lua file, and this sheet "
+                                       "with your result and why the rule works. It will be checked with:"),
+                           {}}});
+            addLessonText(blocks, Kind::code, "gossiplab-cli run " + lesson.id + "/" + step.id + " --rule FILE.lua");
         }
         if (!step.hasAnswer()) {
-            blocks.insert(blocks.end(), {ruledLine(GOSSIP_TEXT("What you tried")), emptyLine, emptyLine,
-                                         ruledLine(GOSSIP_TEXT("What you found")), emptyLine, emptyLine});
+            for (const char* title : {GOSSIP_TEXT("What you tried"), GOSSIP_TEXT("What you found")}) {
+                blocks.emplace_back(ruledLine(title));
+                blocks.insert(blocks.end(), step.solution.empty() ? 2 : 6, emptyLine);  // An exercise fills a page.
+            }
             return;
         }
         Paragraph boxes{Kind::plain, {{GOSSIP_TEXT("Your prediction:"), {}}}};
@@ -195,9 +195,14 @@ Document answerSheetOf(const Lesson& lesson, const LessonAnswers& answers, const
             blocks.emplace_back(
                 modelAnswerParagraph(fillPlaceholders(step.explanation.at(language), lesson, seeds.front(), observed)));
         } else {
-            addCheckCommand(blocks,
-                            GOSSIP_TEXT("To check a student's file, run this. Add --seed N to try another seed."),
-                            lesson, step);
+            addParagraph(
+                blocks, Kind::plain,
+                {{GOSSIP_TEXT("This command marks a folder of handed-in files, with the seed that the students "
+                              "had. Of a scenario file, only the rule counts."),
+                  {}}});
+            addLessonText(blocks, Kind::code,
+                          "gossiplab-cli compare " + lesson.id + "/" + step.id + " --seeds " +
+                              std::to_string(step.scenario().seed) + " --rule homework/*");
         }
         observed[step.id] = seeds.front().at(step.observed);
     });

@@ -211,6 +211,10 @@
         <source>%1: %2 not reached.</source>
         <translation>%1：%2に到達しませんでした。</translation>
     </message>
+    <message>
+        <source>%1: the mean went from %2 to %3.</source>
+        <translation>%1：平均は%2から%3になりました。</translation>
+    </message>
 </context>
 <context>
     <name>engine</name>
@@ -2449,10 +2453,6 @@
     <message>
         <source>Pairs of workers move their models toward each other, which preserves the global average. The models stay closer than with push gossip at the same rate, but traffic doubles and the initiator waits for the reply.</source>
         <translation>2台のPCが互いのモデルを近づけ、全体の平均を保ちます。同じ頻度の一方向のゴシップよりばらつきは小さくなりますが、通信量は2倍で、要求した側は応答を待ちます。</translation>
-    </message>
-    <message>
-        <source>Moving rate ρ</source>
-        <translation>移動率ρ</translation>
     </message>
     <message>
         <source>How far the two models move toward each other. At 0.5 they meet at their average.</source>
@@ -6668,7 +6668,7 @@
     </message>
     <message>
         <source>Worker %1 cannot send to %2, which is not one of its neighbors(). Ids start at 0.</source>
-        <translation>ID %1のワーカーから%2には送れません。neighbors()に含まれていないためです。IDは0から始まります。</translation>
+        <translation>ID %1のPCから%2には送れません。neighbors()に含まれていないためです。IDは0から始まります。</translation>
     </message>
     <message>
         <source>A rule that has the weight w must send a part of it: send(j, x, w).</source>
@@ -6680,7 +6680,7 @@
     </message>
     <message>
         <source>A worker can send %1 messages per step at most.</source>
-        <translation>1台のワーカーが1ステップに送れるメッセージは%1通までです。</translation>
+        <translation>1台のPCが1ステップに送れるメッセージは%1通までです。</translation>
     </message>
     <message>
         <source>Too many messages are on their way at once. Send less often or to fewer workers.</source>
@@ -6715,68 +6715,12 @@
         <translation>クリッピング付きGoSGD</translation>
     </message>
     <message>
-        <source>Called after each training step. Every worker runs its own copy.</source>
-        <translation>学習の各ステップの後に呼ばれます。ルールはワーカーごとに独立して動きます。</translation>
-    </message>
-    <message>
-        <source>Called before the next step for each message from worker j, with what send was given.</source>
-        <translation>ワーカーjから届いたメッセージごとに、次のステップの前に呼ばれ、sendに渡された値を受け取ります。</translation>
-    </message>
-    <message>
-        <source>This worker&apos;s model, a vector. Assign to x to change it.</source>
-        <translation>このワーカーのモデル（ベクトル）です。xに代入すると変更できます。</translation>
-    </message>
-    <message>
-        <source>Arithmetic on vectors u and v and a number a. 0 * x is zero.</source>
-        <translation>ベクトルu、vと数値aの演算です。0 * xはゼロベクトルです。</translation>
-    </message>
-    <message>
-        <source>The inner product and the length. Single elements cannot be read.</source>
-        <translation>内積と長さです。個々の要素は読み取れません。</translation>
-    </message>
-    <message>
-        <source>Sends a vector and up to two numbers to neighbor j, or back to the sender. Never waits; returns false if the link is busy.</source>
-        <translation>ベクトルと最大2個の数値を、隣接ワーカーjまたは送信元に送ります。待機はせず、回線が混んでいるとfalseを返します。</translation>
-    </message>
-    <message>
-        <source>If the rule sets the weight w at its top, each message carries a weight w_j. Subtract it from w when sending, and add it when receiving. A busy link gives it back.</source>
-        <translation>ルールの先頭で重みwを設定すると、各メッセージが重みw_jを運びます。送信時にwから引き、受信時に足してください。送れなかった重みは自動で戻ります。</translation>
-    </message>
-    <message>
-        <source>One neighbor&apos;s id (false if there is none), or a list of all.</source>
-        <translation>隣接ワーカー1台のID（いなければfalse）と、全隣接ワーカーのリストです。</translation>
-    </message>
-    <message>
         <source>The slider Gossip probability, from 0 to 1.</source>
         <translation>スライダー「ゴシップ確率」の値（0〜1）です。</translation>
     </message>
     <message>
-        <source>This worker&apos;s id (from 0), the number of workers, its completed steps, and the seconds so far.</source>
-        <translation>このワーカーのID（0から）、ワーカー数、完了したステップ数、経過秒数です。</translation>
-    </message>
-    <message>
-        <source>A random number from 0 to 1, or a whole one from 1 to n.</source>
-        <translation>0〜1の乱数と、1〜nの整数の乱数です。</translation>
-    </message>
-    <message>
-        <source>Called before each step, after on_receive.</source>
-        <translation>各ステップの前、on_receiveの後に呼ばれます。</translation>
-    </message>
-    <message>
         <source>Called first, and again after a crash, which resets all variables. Outside functions, x, id, p, step, time and random do not exist yet.</source>
         <translation>最初と、停止からの復旧時に呼ばれます。停止すると変数は初期値に戻ります。x、id、p、step、time、randomは関数の外では使えません。</translation>
-    </message>
-    <message>
-        <source>A variable set at the top lasts from step to step. A local one belongs inside a function.</source>
-        <translation>先頭で設定した変数はステップをまたいで残ります。local変数は関数の中で使います。</translation>
-    </message>
-    <message>
-        <source>A table of numbers, vectors or tables. Lists start at 1; #t is their length; nil is no entry.</source>
-        <translation>数値、ベクトル、テーブルを入れるテーブルです。リストは1から始まり、#tはその長さ、nilは要素がないことを表します。</translation>
-    </message>
-    <message>
-        <source>Conditions use == ~= &lt; &lt;= &gt; &gt;= and or not. % is the remainder.</source>
-        <translation>条件には == ~= &lt; &lt;= &gt; &gt;= and or not を使います。%は余りです。</translation>
     </message>
     <message>
         <source>Counts from 1 to n.</source>
@@ -6785,14 +6729,6 @@
     <message>
         <source>Visits each key and value of a table, in the order of the keys.</source>
         <translation>テーブルのキーと値を、キーの順にたどります。</translation>
-    </message>
-    <message>
-        <source>Also max, abs, floor, exp, log and the rest of Lua&apos;s math.</source>
-        <translation>max、abs、floor、exp、logなど、Luaのmathの関数を使えます。</translation>
-    </message>
-    <message>
-        <source>Shows values, up to 2,000 lines in a run. Nothing else of Lua&apos;s library exists.</source>
-        <translation>値を表示します（1回の実行で2,000行まで）。Luaのほかのライブラリは使えません。</translation>
     </message>
     <message>
         <source>Save the rule as UTF-8 text.</source>
@@ -6908,7 +6844,7 @@
     </message>
     <message>
         <source>Share of all possible steps [%]</source>
-        <translation>可能な全ステップに対する割合 [%]</translation>
+        <translation>ステップの進捗率 [%]</translation>
     </message>
     <message>
         <source>Traffic relative to all-reduce [%]</source>
@@ -6932,11 +6868,7 @@
     </message>
     <message>
         <source>Start from the rule above. Hand in your rule as a .lua file, and this sheet with your result and why the rule works. It will be checked with:</source>
-        <translation>上のルールを元にしてください。ルールの.luaファイルと、結果およびそのルールがうまく働く理由を書いたこの用紙を提出します。次のコマンドで確認します：</translation>
-    </message>
-    <message>
-        <source>To check a student&apos;s file, run this. Add --seed N to try another seed.</source>
-        <translation>提出されたファイルは、次のコマンドで確認します。別のシードで試すには、--seed Nを付けます。</translation>
+        <translation>上のルールを書き換えてください。この用紙に結果とうまく動く理由を書き、ルールの.luaファイルと一緒に提出します。次のコマンドで確認します：</translation>
     </message>
     <message>
         <source>%1: a point is written as [x, y, class], and its class is 0 or 1</source>
@@ -6949,10 +6881,6 @@
     <message>
         <source>Points</source>
         <translation>点</translation>
-    </message>
-    <message>
-        <source>The pattern of the playground’s points. A drawing is kept in dataset.points.drawn, as a list of [x, y, class] with x and y from -1 to 1 and the class 0 or 1.</source>
-        <translation>プレイグラウンドの点の模様です。描いた点は、[x, y, クラス] のリストとして dataset.points.drawn に保存されます。xとyは-1から1、クラスは0または1です。</translation>
     </message>
     <message>
         <source>spiral</source>
@@ -6973,6 +6901,114 @@
     <message>
         <source>dataset.partition.kind: only the playground’s points (dataset.id &quot;points&quot;) have regions; choose another data distribution</source>
         <translation>dataset.partition.kind：区域があるのはプレイグラウンドの点（dataset.id &quot;points&quot;）だけです。別のデータの分け方を選んでください</translation>
+    </message>
+    <message>
+        <source>The model is “x”, in lowercase. Lua tells capital letters from small ones.</source>
+        <translation>モデルは小文字の「x」です。Luaは大文字と小文字を区別します。</translation>
+    </message>
+    <message>
+        <source>This function uses “%1”, which is “local” further up. Remove that word there, because only ordinary variables last from step to step.</source>
+        <translation>この関数は、上で「local」を付けた「%1」を使っています。ステップをまたいで残るのは通常の変数だけなので、その「local」を削除してください。</translation>
+    </message>
+    <message>
+        <source>“send” needs a worker&apos;s id first, but got a missing value (nil). Lists such as neighbors() start at 1.</source>
+        <translation>「send」の最初にはPCのidが必要ですが、値がありません（nil）。neighbors() などのリストは1から始まります。</translation>
+    </message>
+    <message>
+        <source>Called after each training step, on every worker.</source>
+        <translation>各PCで、学習の1ステップごとに呼ばれます。</translation>
+    </message>
+    <message>
+        <source>Called for each message from worker j.</source>
+        <translation>PC jからのメッセージごとに呼ばれます。</translation>
+    </message>
+    <message>
+        <source>This worker&apos;s model, a vector that you can assign to.</source>
+        <translation>このPCのモデル（ベクトル）。代入できます。</translation>
+    </message>
+    <message>
+        <source>Arithmetic on vectors u and v and a number a.</source>
+        <translation>ベクトルu、vと数aの計算です。</translation>
+    </message>
+    <message>
+        <source>The inner product and the length.</source>
+        <translation>内積と長さです。</translation>
+    </message>
+    <message>
+        <source>Sends a vector and up to two numbers; never waits.</source>
+        <translation>ベクトルと数2個までを、待たずに送ります。</translation>
+    </message>
+    <message>
+        <source>One neighbor&apos;s id, or a list of all.</source>
+        <translation>隣のPC1台のid、または全台のリストです。</translation>
+    </message>
+    <message>
+        <source>Own id from 0, worker count, steps done, seconds.</source>
+        <translation>自分のid（0から）、台数、ステップ数、秒数です。</translation>
+    </message>
+    <message>
+        <source>A number from 0 to 1, or a whole one from 1 to n.</source>
+        <translation>0から1の乱数、または1からnの整数の乱数です。</translation>
+    </message>
+    <message>
+        <source>As in Lua, of whose library only math exists.</source>
+        <translation>Luaと同じです。ライブラリはmathだけです。</translation>
+    </message>
+    <message>
+        <source>If the rule sets the weight w at its top, each message carries a weight w_j. To keep the mean, subtract it from w when sending, and add it when receiving.</source>
+        <translation>ルールの先頭で重みwを設定すると、各メッセージに重みw_jが付きます。平均を保つには、送るときにwから引き、受け取るときに足します。</translation>
+    </message>
+    <message>
+        <source>Nothing is sent while earlier messages still fill the link&apos;s bandwidth. The weight then returns to w by itself.</source>
+        <translation>前のメッセージで回線の帯域がふさがっている間は送られません。その場合、重みは自動でwに戻ります。</translation>
+    </message>
+    <message>
+        <source>on_receive may answer its sender. Send a number that tells an answer from a request, or the two will never stop.</source>
+        <translation>on_receiveの中で送信元に返信できます。やり取りが止まらなくならないよう、依頼と返信を区別する数を付けてください。</translation>
+    </message>
+    <message>
+        <source>Called after the messages and before the step. With old = x here, x - old in after_step is the step&apos;s update: the gradient times minus the learning rate.</source>
+        <translation>受信の後、ステップの前に呼ばれます。ここで old = x とすると、after_stepでの x - old がそのステップの更新量（−学習率×勾配）になります。</translation>
+    </message>
+    <message>
+        <source>A variable lasts from step to step. Inside a function, local n = 0 makes one that does not.</source>
+        <translation>変数はステップをまたいで残ります。関数の中で local n = 0 と書いた変数は残りません。</translation>
+    </message>
+    <message>
+        <source>A table, whose lists start at 1 and have the length #t. A stored vector is a copy, and its elements cannot be read.</source>
+        <translation>テーブルです。リストは1から始まり、長さは #t です。保存したベクトルはコピーで、個々の要素は読めません。</translation>
+    </message>
+    <message>
+        <source>Conditions use == ~= &lt; &lt;= &gt; &gt;= and or not. Even 0 counts as true, so write step % 10 == 0 for every tenth step.</source>
+        <translation>条件には == ~= &lt; &lt;= &gt; &gt;= and or not を使います。0も真なので、10ステップごとなら step % 10 == 0 と書きます。</translation>
+    </message>
+    <message>
+        <source>The pattern of the playground’s points.</source>
+        <translation>プレイグラウンドの点の模様です。</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>エラー</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>メッセージ数</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read. Choose a Lua file or a scenario file.</source>
+        <translation>%1を読み込めません。Luaファイルかシナリオファイルを選んでください。</translation>
+    </message>
+    <message>
+        <source>%1 has no rule. A rule is plain text of at most %2 characters.</source>
+        <translation>%1にはルールがありません。ルールは%2文字以内のテキストです。</translation>
+    </message>
+    <message>
+        <source>Mean gossip probability p [%]</source>
+        <translation>ゴシップ確率pの平均 [%]</translation>
+    </message>
+    <message>
+        <source>This command marks a folder of handed-in files, with the seed that the students had. Of a scenario file, only the rule counts.</source>
+        <translation>次のコマンドで、フォルダー内の提出ファイルを受講者と同じシードでまとめて採点できます。シナリオのファイルが提出された場合は、その中のルールだけを使います。</translation>
     </message>
 </context>
 <context>
@@ -7079,10 +7115,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
 </context>
 <context>
     <name>gossip::ui::BlockView</name>
-    <message>
-        <source>%1 Point here to see all warnings.</source>
-        <translation>%1 ここにポインターを合わせると、すべての警告を表示します。</translation>
-    </message>
     <message>
         <source>Table of the results</source>
         <translation>結果の表</translation>
@@ -7418,10 +7450,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>プロトコルと欠落率</translation>
     </message>
     <message>
-        <source>Adds earlier versions of your rule, or rules from files.</source>
-        <translation>自作ルールの以前の版や、ファイルのルールを追加します。</translation>
-    </message>
-    <message>
         <source>Add files…</source>
         <translation>ファイルを追加…</translation>
     </message>
@@ -7440,6 +7468,14 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Other rules (%1 selected)</source>
         <translation>ほかのルール（%1件選択中）</translation>
+    </message>
+    <message>
+        <source>Adds earlier versions of your rule, or rules from files. Of a scenario file, only the rule is taken.</source>
+        <translation>自作ルールの以前の版や、ファイルのルールを追加します。シナリオファイルからはルールだけを読み込みます。</translation>
+    </message>
+    <message>
+        <source>A rule decides for itself how much it sends.</source>
+        <translation>ルールの通信量はルール次第のため、そろえられません。</translation>
     </message>
 </context>
 <context>
@@ -8026,6 +8062,13 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
 </context>
 <context>
+    <name>gossip::ui::FaultText</name>
+    <message>
+        <source>Worker %1</source>
+        <translation>PC %1</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::FetchResultDialog</name>
     <message>
         <source>Open the folder</source>
@@ -8570,10 +8613,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>複数台のPC</translation>
     </message>
     <message>
-        <source>In real time, the workers run side by side on this PC. Simulated time runs as fast as possible, and gives the same result every time.</source>
-        <translation>実時間では、すべてのPCの処理をこのPC上で並行して実行します。シミュレーションは最速で進み、毎回同じ結果になります。</translation>
-    </message>
-    <message>
         <source>Clock</source>
         <translation>時間の基準</translation>
     </message>
@@ -8644,6 +8683,10 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Race against</source>
         <translation>競争相手</translation>
+    </message>
+    <message>
+        <source>In real time, the workers run side by side on this PC. Simulated time gives the same result every time, and runs as fast as possible except in a race or the playground.</source>
+        <translation>実時間では、このPCの中で各ワーカーが同時に動きます。シミュレーションは毎回同じ結果になり、競争とプレイグラウンド以外では最高速で実行します。</translation>
     </message>
 </context>
 <context>
@@ -8805,6 +8848,10 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>You changed the rule, so the explanation may not apply. Click the step’s number to restore it.</source>
         <translation>ルールが変更されたため、解説が当てはまらない場合があります。ステップの番号を押すと元に戻ります。</translation>
+    </message>
+    <message>
+        <source>Last run: %1 (target: %2). Messages: %3. Pairs of sender and receiver: %4 (fewest messages: %5, most: %6).</source>
+        <translation>前回の結果は%1（目標%2）、メッセージは%3通です。送信元と宛先は%4組で、1組あたり最少%5通、最多%6通です。</translation>
     </message>
 </context>
 <context>
@@ -8982,16 +9029,16 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>保存した実行にはモデルの図がありません。「再現」を押すと表示されます。</translation>
     </message>
     <message>
-        <source>Click the worker for its numbers and faults.</source>
-        <translation>カードをクリックすると、数値と障害のメニューが開きます。</translation>
-    </message>
-    <message>
-        <source>%1: dots are a worker’s points, and colors are its answers everywhere.</source>
-        <translation>%1：点は各PCのデータ、色はそのモデルの答えです。</translation>
-    </message>
-    <message>
         <source>Each card shows a worker’s points. After Start, the colors are its answers everywhere.</source>
         <translation>カードは各PCが持つ点です。開始すると、モデルの答えが色で表示されます。</translation>
+    </message>
+    <message>
+        <source>The fault buttons act on this worker. Click it for its numbers.</source>
+        <translation>障害のボタンはこのPCに作用します。クリックで数値を表示します。</translation>
+    </message>
+    <message>
+        <source>%1: colors are each model’s answers. Drag across a chart to look back.</source>
+        <translation>%1：色は各モデルの答えです。グラフをドラッグすると過去に戻れます。</translation>
     </message>
 </context>
 <context>
@@ -9523,8 +9570,8 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>自作ルール 第%1版</translation>
     </message>
     <message>
-        <source>%1 has no rule. A rule is plain text of at most %L2 characters.</source>
-        <translation>%1にはルールがありません。ルールは%L2文字以内のテキストです。</translation>
+        <source>%1, version %2</source>
+        <translation>%1 第%2版</translation>
     </message>
 </context>
 <context>
@@ -10148,12 +10195,8 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>各行が1台のPC、各ブロックが1ステップ、灰色が待ち時間です。最大8台を表示します。</translation>
     </message>
     <message>
-        <source>%1: %2 waiting</source>
-        <translation>%1：待ち時間%2</translation>
-    </message>
-    <message>
-        <source>in the last %1 s</source>
-        <translation>直近%1秒</translation>
+        <source>%1: %2 waiting in the last %3 s</source>
+        <translation>%1：直近%3秒の待ち時間%2</translation>
     </message>
 </context>
 <context>

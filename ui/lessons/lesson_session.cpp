@@ -91,6 +91,7 @@ void LessonSession::recordResult(const LabRunPtr& run)
     current.wasStopped = run->summary->outcome != RunState::finished || !run->firstMetrics();
     if (!current.wasStopped) {
         current.metrics = lessonMetrics(run->scenario, *run->firstMetrics(), *run->summary);
+        current.exchanges = run->summary->exchanges;
         current.hasAddedFaults =
             run->hasStarted() && run->latest().status.faults->all().size() > run->scenario.faults.size();
         current.hasEditedRule = run->scenario.protocol.script != step().scenario().protocol.script;

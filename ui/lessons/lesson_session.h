@@ -16,6 +16,7 @@ namespace gossip::ui {
 struct StepProgress {
     std::optional<int> guess;              ///< The index of an answer or, if the step has no answers, a percentage.
     std::optional<LessonMetrics> metrics;  ///< Of the last run that reached its end.
+    std::vector<ExchangeRow> exchanges;    ///< Who sent how much to whom in that run.
     bool hasAddedFaults = false;           ///< True if the student injected faults into that run.
     bool hasEditedRule = false;            ///< True if that run had another rule than the step.
     std::optional<ScenarioDocument> work;  ///< What the student had set up in an open question on leaving it.

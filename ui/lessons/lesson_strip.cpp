@@ -19,6 +19,7 @@
 #include <QRegularExpression>
 #include <QSlider>
 
+#include <algorithm>
 #include <map>
 
 namespace gossip::ui {
@@ -48,9 +49,11 @@ QStringList setupParagraphs(const Lesson& lesson)
     return paragraphs;
 }
 
-/// Keeps each number on the same line as its unit.
-QString withUnbrokenUnits(QString text)
+/// Translates the unit of measured times, and keeps each number on the same line as its unit.
+QString withLocalUnits(QString text)
 {
+    static const QRegularExpression seconds(QStringLiteral("([0-9]\\.[0-9]) s\\b"));
+    text.replace(seconds, engineText(GOSSIP_TEXT("%1 s")).arg(QStringLiteral("\\1")));
     static const QRegularExpression space(QStringLiteral("(?<=[0-9]) (?=%|m?s\\b)"));
     return text.replace(space, QString(QChar(QChar::Nbsp)));
 }
@@ -160,7 +163,7 @@ void LessonStrip::goToStep(std::size_t index)
 /// The box is not modal, so that the student can use the formula while setting up a run.
 void LessonStrip::showNotes(const QString& title, const QStringList& paragraphs)
 {
-    const QString text = withUnbrokenUnits(paragraphs.join(QStringLiteral("\n\n")));
+    const QString text = withLocalUnits(paragraphs.join(QStringLiteral("\n\n")));
     auto* box = new QMessageBox(QMessageBox::NoIcon, title, text, QMessageBox::Close, this);
     box->setTextFormat(Qt::PlainText);
     box->setAttribute(Qt::WA_DeleteOnClose);
@@ -194,8 +197,8 @@ void LessonStrip::refreshTexts()
     m_text->setFont(uiFont(14));
     m_text->setMinimumHeight(2 * m_text->fontMetrics().lineSpacing());  // The charts keep their size between steps.
     m_text->setText(
-        withUnbrokenUnits(explanation.isEmpty() ? textInCurrentLanguage(m_session.step().question) : explanation));
-    m_verdict->setText(m_session.isRunning() ? QString() : withUnbrokenUnits(verdict()));
+        withLocalUnits(explanation.isEmpty() ? textInCurrentLanguage(m_session.step().question) : explanation));
+    m_verdict->setText(m_session.isRunning() ? QString() : withLocalUnits(verdict()));
 }
 
 void LessonStrip::refreshFormula()
@@ -294,6 +297,17 @@ QString LessonStrip::verdict() const
         return tr("You changed the rule, so the explanation may not apply. Click the step’s number to restore it.");
     }
     const QString value = withLocalPercentSigns(QString::fromStdString(formatLessonValue(step.observed, *measured)));
+    if (!step.solution.empty() && !progress.exchanges.empty()) {
+        const auto [fewest, most] = std::ranges::minmax(progress.exchanges, {}, &ExchangeRow::sent);
+        std::uint64_t messages = 0;
+        for (const ExchangeRow& pair : progress.exchanges) {
+            messages += pair.sent;
+        }
+        return tr("Last run: %1 (target: %2). Messages: %3. Pairs of sender and receiver: %4 (fewest messages: %5, "
+                  "most: %6).")
+            .arg(value, percentText(step.scenario().effectiveTargetAccuracy(), 0), QString::number(messages),
+                 QString::number(progress.exchanges.size()), QString::number(fewest.sent), QString::number(most.sent));
+    }
     if (!step.hasAnswer()) {
         return tr("Measured in the last run: %1").arg(value);
     }

@@ -47,7 +47,8 @@ QString ReportLanguage::text(const gossip::LocalizedText& message) const
         QStringLiteral("(?<=[0-9]) (?=(%|ms|s|min|h|B|kB|MB|GB|TB|Mbit/s)(?![A-Za-z0-9]))"));
     QString result = formatLocalizedText(message, [this](const std::string& text) { return translated(text); });
     if (m_code == QLatin1String("ja")) {
-        result = withJapanesePercentSigns(result);
+        static const QRegularExpression seconds(QStringLiteral("([0-9]\\.[0-9]) s\\b"));
+        result = withJapanesePercentSigns(result).replace(seconds, translated("%1 s").arg(QStringLiteral("\\1")));
     }
     result.replace(unit, QString(QChar::Nbsp));  // Prevent a line break between a number and its unit.
     return noteScript(result);

@@ -31,8 +31,8 @@ constexpr double kMaxMetricValue = 1e6;
 
 using NameList = std::vector<std::string>;
 const NameList kAccuracyMetrics = {lesson::kAccuracy, lesson::kAccuracyMean};
-const NameList kTrainingMetrics = {lesson::kAccuracy, lesson::kAccuracyMean, lesson::kTimeToTarget, lesson::kStepsDone,
-                                   lesson::kTrafficShare};
+const NameList kTrainingMetrics = {lesson::kAccuracy,  lesson::kAccuracyMean, lesson::kTimeToTarget,
+                                   lesson::kStepsDone, lesson::kTrafficShare, lesson::kProbability};
 const NameList kDatalessMetrics = {lesson::kDifferencesLeft, lesson::kMeanError, lesson::kStepsDone,
                                    lesson::kTrafficShare};
 const NameList kControls = {"exchange_rate", "loss", "faults", "links"};

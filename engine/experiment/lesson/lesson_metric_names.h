@@ -14,5 +14,6 @@ inline constexpr const char* kTimeToTarget = "time_to_target";  ///< Seconds unt
 inline constexpr const char* kStepsDone = "steps_done";  ///< Steps made, relative to workers that never wait or fail.
 /// Bytes sent, relative to all-reduce for the same steps.
 inline constexpr const char* kTrafficShare = "traffic_share";
+inline constexpr const char* kProbability = "probability";  ///< The mean of the workers' current gossip probabilities.
 
 }  // namespace gossip::lesson

@@ -23,14 +23,14 @@ MaybeNumber ratio(MaybeNumber part, MaybeNumber whole)
     return part && whole && *whole > 0.0 && std::isfinite(*part / *whole) ? MaybeNumber(*part / *whole) : std::nullopt;
 }
 
-/// Returns the plain mean of the values that the running workers hold, or nullopt if they train a model instead.
-MaybeNumber meanWorkerValue(const Record& record)
+/// Returns the plain mean of \p column over the running workers, or nullopt if none has a value there.
+MaybeNumber meanOfWorkers(const Record& record, MaybeNumber WorkerRow::*column)
 {
     double sum = 0.0;
     int count = 0;
     for (const WorkerRow& worker : record.workers) {
-        if (worker.alive && worker.value) {
-            sum += *worker.value;
+        if (worker.alive && worker.*column) {
+            sum += *(worker.*column);
             ++count;
         }
     }
@@ -39,7 +39,7 @@ MaybeNumber meanWorkerValue(const Record& record)
 
 MaybeNumber meanError(const MetricsRow& first, const Record& last)
 {
-    const MaybeNumber mean = meanWorkerValue(last);
+    const MaybeNumber mean = meanOfWorkers(last, &WorkerRow::value);
     return mean && first.valueMean ? ratio(std::abs(*mean - *first.valueMean), std::abs(*first.valueMean))
                                    : std::nullopt;
 }
@@ -108,6 +108,7 @@ LessonMetrics lessonCourse(const Scenario& scenario, const MetricsRow& first, co
         addIfMeasured(values, lesson::kDifferencesLeft, ratio(now.consensusDistance, first.consensusDistance));
     }
     addIfMeasured(values, lesson::kMeanError, meanError(first, record));
+    addIfMeasured(values, lesson::kProbability, meanOfWorkers(record, &WorkerRow::probability));
     addIfMeasured(values, lesson::kStepsDone, stepsDone(scenario, now));
     addIfMeasured(
         values, lesson::kTrafficShare,
@@ -130,6 +131,10 @@ std::string formatLessonValue(const std::string& metric, double value)
         return formatFixed(value, 1) + " s";
     }
     const double percent = 100.0 * value;
+    if (metric == lesson::kAccuracy || metric == lesson::kAccuracyMean) {
+        // Targets are whole percentages, and a result that misses one must not be rounded up to it.
+        return formatFixed(std::min(percent, std::floor(percent + 1e-9) + 0.9), 1) + " %";
+    }
     return formatFixed(percent, percent < 0.095 ? 2 : percent < 9.95 ? 1 : 0) + " %";
 }
 

@@ -1,5 +1,5 @@
 function after_step()
-  if step % 30 == 0 then
+  if step % 50 == 0 then
     send((id + 1) % workers, x)
   end
 end

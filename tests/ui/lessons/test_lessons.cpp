@@ -24,6 +24,7 @@
 #include <QLineEdit>
 #include <QPainter>
 #include <QPushButton>
+#include <QScopeGuard>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QSlider>
@@ -120,11 +121,11 @@ struct LessonRig {
     }
 
     /// Clicks Start and waits for the end of the run, which goes at full speed.
-    [[nodiscard]] bool runToEnd()
+    [[nodiscard]] bool runToEnd(const QString& start = "Start")
     {
         QSignalSpy ended(&lab, &LabSession::runEnded);
         lab.control().setPace(0.0);
-        click("Start");
+        click(start);
         return ended.wait(user::kPatienceMs);
     }
 
@@ -162,6 +163,10 @@ private Q_SLOTS:
     void aStepCanRaceAnEarlierOne();
     void aLecturerJumpsToAnyStep();
     void anExerciseKeepsTheStudentsRule();
+    void anExerciseShowsWhatIsMarked();
+    void aScoreJustBelowTheTargetIsNotShownAsIt();
+    void secondsAreJapaneseInJapanese();
+    void aLessonLeavesNoRunFolder();
     void onlyTheAnswerKeyHasCurvesAndSolutions();
     void formulasHaveFractionsAndScripts();
 
@@ -530,6 +535,67 @@ void TestLessons::anExerciseKeepsTheStudentsRule()
     }
 }
 
+void TestLessons::anExerciseShowsWhatIsMarked()
+{
+    LessonRig rig;
+    rig.begin("08-rule");
+    rig.session.goToStep(2);
+    const QString even = "Messages: 600. Pairs of sender and receiver: 30 (fewest messages: 20, most: 20).";
+    QVERIFY(rig.runToEnd());
+    QVERIFY(rig.shows("(target: 90 %). Messages: ") && !rig.shows(even));
+    const std::string solution = QByteArray::fromStdString(rig.session.step().solution).simplified().toStdString();
+    QCOMPARE(rig.lab.setField("protocol.script", '"' + solution + '"'), QString());
+    QVERIFY(rig.runToEnd());
+    QVERIFY(rig.shows(even));
+}
+
+void TestLessons::aScoreJustBelowTheTargetIsNotShownAsIt()
+{
+    LessonRig rig;
+    rig.begin("training");
+    rig.session.goToStep(1);
+    QVERIFY(rig.runToEnd());
+    const double score = rig.session.progress().metrics->at("accuracy_mean");
+    QCOMPARE(rig.lab.setField("evaluation.goal", QString::number(score + 0.003).toStdString()), QString());
+    QVERIFY(rig.runToEnd());
+    QTRY_VERIFY(rig.shows(percentText(score, 1).replace(QChar::Nbsp, u' ')));
+}
+
+void TestLessons::secondsAreJapaneseInJapanese()
+{
+    m_language->setChoice("ja");
+    LessonRig rig;
+    rig.begin("06-failures");
+    rig.session.goToStep(1);
+    rig.session.setGuess(0);
+    QVERIFY(rig.runToEnd("開始"));
+    QVERIFY(rig.shows("中央値は4.2秒"));
+    QCOMPARE(ReportLanguage("ja").text(*describeTypicalResult(rig.session.step())).count("秒"), 3);
+}
+
+void TestLessons::aLessonLeavesNoRunFolder()
+{
+    const QTemporaryDir folder;
+    const QByteArray temporary = QDir::tempPath().toUtf8();
+    const QString runs = runsFolder();
+    const QScopeGuard restore([&] {
+        qputenv("TMPDIR", temporary);
+        setRunsFolder(runs);
+    });
+    qputenv("TMPDIR", folder.path().toUtf8());
+    setRunsFolder(folder.path());
+    LessonRig rig;
+    rig.begin("06-failures");
+    rig.session.goToStep(1);  // A race has two runs.
+    rig.session.setGuess(0);
+    QVERIFY(rig.runToEnd());
+    rig.click("Leave lesson");
+    QTRY_COMPARE_WITH_TIMEOUT(QDir(folder.path()).entryList(QDir::Dirs | QDir::NoDotAndDotDot), QStringList(),
+                              user::kPatienceMs);
+    QVERIFY(rig.runToEnd());
+    QVERIFY(!QDir(folder.path()).isEmpty());  // The Lab's own runs are kept again.
+}
+
 void TestLessons::onlyTheAnswerKeyHasCurvesAndSolutions()
 {
     Lesson lesson = *findLesson("08-rule");
@@ -551,7 +617,9 @@ void TestLessons::onlyTheAnswerKeyHasCurvesAndSolutions()
         QCOMPARE(curves, std::vector<std::size_t>{isKey ? 1U : 0U});
         QCOMPARE(text.find(step.solution) != std::string::npos, isKey);
         QCOMPARE(text.find(step.scenario().protocol.script) != std::string::npos, !isKey);
-        QVERIFY(text.find("run 08-rule/attack --rule") != std::string::npos);
+        QVERIFY(text.find(step.formula.at("en")) == std::string::npos);
+        QVERIFY(text.find(isKey ? "compare 08-rule/attack --seeds 9 --rule" : "run 08-rule/attack --rule") !=
+                std::string::npos);
     }
 }
 
@@ -578,3 +646,4 @@ QTEST_MAIN(TestLessons)
 }  // namespace test_lessons
 
 #include "test_lessons.moc"
+#include "ui/report/report_language.h"

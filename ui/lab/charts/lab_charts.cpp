@@ -143,9 +143,14 @@ QString LabCharts::headline(const Record* record) const
     const QString note = record == nullptr || effectiveWorkerCount(scenario) == 1
                              ? QString()
                              : tr("mean of the workers · lowest %1").arg(percentText(lowestLocalScore(row, metric), 0));
+    // A score that misses the target must not be rounded up to it.
+    const std::optional<double> score = scoreOf(row, metric);
+    const double target = scenario.effectiveTargetAccuracy();
+    const bool isJustBelow = score && *score < target - 1e-9 && *score >= target - 0.005;
+    const QString value = isJustBelow ? percentText(std::min(*score, target - 0.001), 1) : percentText(score, 0);
     return QStringLiteral("<b>%1</b>&nbsp; <b style='font-size:%2px; color:%3'>%4</b>&nbsp; %5")
         .arg(metricTitleText(metric), QString::number(Px(26).rounded()), runColorName(m_lab.selected()),
-             record != nullptr ? percentText(scoreOf(row, metric), 0) : QStringLiteral("&nbsp;"), mutedHtml(note));
+             record != nullptr ? value : QStringLiteral("&nbsp;"), mutedHtml(note));
 }
 
 }  // namespace gossip::ui

@@ -22,7 +22,7 @@ public:
             keys.add(probability, probabilityKey());
             keys.add(rho, {.key = "rho",
                            .minimum = 0.01,
-                           .label = GOSSIP_TEXT("Moving rate ρ"),
+                           .label = GOSSIP_TEXT("Moving rate α"),
                            .help = GOSSIP_TEXT(
                                "How far the two models move toward each other. At 0.5 they meet at their average.")});
         }

@@ -27,6 +27,7 @@ private Q_SLOTS:
     void onlyRegularFilesAreRead();
     void placeholdersAreFilled();
     void valuesHaveTheirUnit();
+    void anAccuracyIsNotRoundedUpToATarget();
     void theMeanErrorIsRelativeToTheTrueMean();
     void answersLieBetweenLimits();
     void aRangeOfOneValueIsNotDescribed();
@@ -162,7 +163,7 @@ void TestLesson::errorsAreReportedWithTheirLocation_data()
     row("unknown placeholder", "en.md", "{pairs}", "{couples}", "unknown placeholder {couples}");
     row("a later step", "en.md", "{pairs}", "{crowd}", "unknown placeholder {crowd}");
     row("link", "en.md", "Now each", "[Now](http://x) each", "links and HTML are not supported");
-    row("too long", "ja.md", "各PCが始める交換の回数を2倍の約6回にします。", QByteArray("長").repeated(60).constData(),
+    row("too long", "ja.md", "自分から行う交換の回数を2倍の約6回にします。", QByteArray("長").repeated(60).constData(),
         "is 120 columns wide but must be 1 to 100");
     row("Shift_JIS", "ja.md", "交換の回数", "\x8d\xa1", "ja.md, line 39: this is not plain text");
 }
@@ -219,9 +220,15 @@ void TestLesson::valuesHaveTheirUnit()
     lesson.steps[0].observed = "time_to_target";
     QCOMPARE(fillPlaceholders("{first}, {accuracy}, {mean_error}", lesson, {{"accuracy", 0.871}, {"mean_error", 3e-4}},
                               {{"first", 8.5}}),
-             std::string("8.5 s, 87 %, 0.03 %"));
+             std::string("8.5 s, 87.1 %, 0.03 %"));
     lesson.steps[0].typical = TypicalResult{1.0, 2.0, 3.0};  // It stands in for a step that was skipped.
     QCOMPARE(fillPlaceholders("{first}", lesson, {}, {}), std::string("2.0 s"));
+}
+
+void TestLesson::anAccuracyIsNotRoundedUpToATarget()
+{
+    QCOMPARE(formatLessonValue("accuracy_mean", 0.8996), std::string("89.9 %"));
+    QCOMPARE(formatLessonValue("accuracy_mean", 0.57), std::string("57.0 %"));
 }
 
 void TestLesson::theMeanErrorIsRelativeToTheTrueMean()

@@ -26,6 +26,8 @@ private Q_SLOTS:
     void stepsCompareAsTheirExplanationsClaim_data();
     void stepsCompareAsTheirExplanationsClaim();
     void solutionsPassWhereTheStartingRulesFail();
+    void ignoringOneWorkerDoesNotStopTheAttack();
+    void largeMovesBeatSmallOnesOfTheSamePull();
     void adaptiveExchangeIsSoonerButEndsLower();
 
 private:
@@ -180,13 +182,35 @@ void TestLessonAnswers::stepsCompareAsTheirExplanationsClaim()
 
 void TestLessonAnswers::solutionsPassWhereTheStartingRulesFail()
 {
-    QVERIFY(std::ranges::min(m_answers.at("08-rule/turns")) >= 0.94);
-    for (const std::string exercise : {"budget", "attack"}) {
-        QVERIFY(std::ranges::min(m_answers.at("08-rule/" + exercise)) >= 0.9);
-        for (const LessonMetrics& start : runChanged(8, exercise)) {
-            QVERIFY(start.at("accuracy_mean") < 0.9);
+    for (const LessonStep& step : m_lessons.at(7).steps) {
+        if (step.solution.empty()) {
+            continue;
+        }
+        const double mark = step.scenario().effectiveTargetAccuracy();
+        QVERIFY2(std::min(step.typical->minimum, std::ranges::min(m_answers.at("08-rule/" + step.id))) >= mark + 0.03,
+                 step.id.c_str());
+        if (step.id != "turns") {  // That exercise is marked by its messages.
+            QVERIFY2(runChanged(8, step.id).front().at("accuracy_mean") < mark - 0.03, step.id.c_str());
         }
     }
+}
+
+void TestLessonAnswers::ignoringOneWorkerDoesNotStopTheAttack()
+{
+    const std::string rule = R"(protocol.script="function after_step() send(random_neighbor(), x) end )"
+                             R"(function on_receive(j, y) if j ~= 2 then x = (x + y) / 2 end end")";
+    QVERIFY(runChanged(8, "attack", {rule}).front().at("accuracy_mean") < 0.8);
+}
+
+void TestLessonAnswers::largeMovesBeatSmallOnesOfTheSamePull()
+{
+    const std::vector<LessonMetrics> large =
+        runChanged(7, "penalty", {"protocol.probability=0.02", "protocol.rho=0.5"});
+    double lead = 0.0;
+    for (std::size_t i = 0; i < large.size(); ++i) {
+        lead += large[i].at("accuracy_mean") - m_answers.at("07-settings/penalty")[i];
+    }
+    QVERIFY(lead > 0.0);
 }
 
 void TestLessonAnswers::adaptiveExchangeIsSoonerButEndsLower()
