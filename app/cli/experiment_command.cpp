@@ -10,6 +10,8 @@
 #include "cli/shared_options.h"
 #include "cli/status_line.h"
 #include "engine/core/text/format.h"
+#include "engine/exchange/protocols/rule/rule.h"
+#include "engine/experiment/planning.h"
 #include "engine/run/folder/summary_writer.h"
 #include "engine/run/metrics/primary_metric.h"
 
@@ -79,6 +81,24 @@ std::string defaultExperimentFolder(const ExperimentPlan& plan)
     Scenario named = plan.firstScenario;
     named.name += "-compare";
     return defaultRunFolder(named);
+}
+
+/// Reports every variant whose rule does not compile, and returns true if there is one.
+bool printSyntaxErrors(const ExperimentPlan& plan)
+{
+    bool hasErrors = false;
+    std::set<std::size_t> checked;
+    for (const Trial& run : plan.runs) {
+        if (run.protocol != kRuleId || !checked.insert(run.variant).second) {
+            continue;
+        }
+        if (const Result<void> compiled = checkRuleOf(trialScenario(plan, run)->protocol); !compiled) {
+            hasErrors = true;
+            const LocalizedText name = experiment::variantName(plan, plan.variants[run.variant]);
+            printDiagnostic(name.str() + ": " + compiled.error().str(), kExitBadInput);
+        }
+    }
+    return hasErrors;
 }
 
 /// Lists the runs that this invocation would execute. Returns the exit code.
@@ -164,7 +184,7 @@ Result<int> runExperiment(ExperimentPlan plan, const ExperimentArguments& argume
                           const OutcomePrinter& print)
 {
     if (arguments.dryRun) {
-        return printPlannedRuns(plan, {}, arguments);
+        return printSyntaxErrors(plan) ? kExitBadInput : printPlannedRuns(plan, {}, arguments);
     }
     ExperimentOptions options = arguments.options;
     if (options.resume && options.folder.empty()) {

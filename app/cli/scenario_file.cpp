@@ -6,7 +6,6 @@
 #include "cli/data_notes.h"
 #include "cli/status_line.h"
 #include "datasets/catalog/catalog.h"
-#include "engine/core/system/files.h"
 #include "engine/core/system/process.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/utf8.h"
@@ -132,19 +131,6 @@ Result<std::string> readScenarioText(const std::string& nameOrPath)
     }
     return error("There is no scenario file %1 and no bundled scenario of that name; see gossiplab-cli list scenarios",
                  {nameOrPath});
-}
-
-Result<std::string> readRuleFile(const std::string& path)
-{
-    const std::optional<std::string> text = platform::readFile(path, kMaxTextFileBytes);
-    if (!text) {
-        return error("--rule: cannot read %1; expected a Lua file", {path});
-    }
-    std::string script = scriptFromFile(*text);
-    if (const std::optional<RuleError> mistake = checkRule(script)) {
-        return error("%1: %2", {path, mistake->toError().message});
-    }
-    return script;
 }
 
 Result<ScenarioDocument> readScenario(const std::string& nameOrPath, const Settings& settings,

@@ -19,9 +19,6 @@ Result<std::string> readScenarioText(const std::string& nameOrPath);
 /// Returns the folder that paths inside the scenario are relative to.
 std::string scenarioFolder(const std::string& nameOrPath);
 
-/// Returns the rule in the file \p path. Fails with the file's name and the line if the rule does not compile.
-Result<std::string> readRuleFile(const std::string& path);
-
 /// Tells which values of a scenario a command cannot use.
 using UnusedFinder = std::function<std::vector<UnusedSetting>(const Scenario&)>;
 

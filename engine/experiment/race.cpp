@@ -2,6 +2,7 @@
 #include "engine/experiment/race.h"
 
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/exchange/protocols/rule/rule.h"
 #include "engine/experiment/experiment_plan.h"
 #include "engine/run/scenario/key_labels.h"
 
@@ -23,6 +24,7 @@ Result<std::array<Scenario, 2>> raceScenarios(const ScenarioDocument& scenario, 
     GOSSIP_TRY(plan);
     const Result<Scenario> second = trialScenario(*plan, plan->runs.back());
     GOSSIP_TRY(second);
+    GOSSIP_TRY(checkRuleOf(second->protocol));
     return std::array{plan->firstScenario, *second};
 }
 

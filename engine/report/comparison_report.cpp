@@ -8,6 +8,7 @@
 #include "engine/run/scenario/key_labels.h"
 
 #include <algorithm>
+#include <cmath>
 #include <functional>
 #include <utility>
 
@@ -45,6 +46,9 @@ std::optional<LocalizedText> exchangeRateText(const ComparisonResult& result, co
 VariantCell targetCell(std::string (*format)(const VariantResult&))
 {
     return [format](const VariantResult& variant) {
+        if (variant.hasRuleError) {
+            return LocalizedText{GOSSIP_TEXT("failed"), {}};
+        }
         return variant.runs > 0 ? targetText(variant, verbatim(format(variant))) : verbatim("–");
     };
 }
@@ -208,11 +212,18 @@ Table variantTable(const ComparisonResult& result)
     addColumn({result.isTraining() ? "%1 [%]" : "%1", {measureTitle(result)}}, [&](const VariantResult& variant) {
         const std::optional<Estimate>& measure = result.measureOf(variant);
         const auto format = result.isTraining() ? formatPercentagePoints : formatDistance;
-        return measure ? std::optional(verbatim(formatEstimate(*measure, format))) : std::nullopt;
+        return variant.hasRuleError ? LocalizedText{GOSSIP_TEXT("failed"), {}}
+               : measure            ? std::optional(verbatim(formatEstimate(*measure, format)))
+                                    : std::nullopt;
     });
     addColumn({GOSSIP_TEXT("Share waited"), {}},
               meanCell(&VariantResult::waitedShare, [](double share) { return formatPercent(share, 0); }));
     addColumn({GOSSIP_TEXT("Averaged model"), {}}, meanCell(&VariantResult::averagedScore, formatPercentagePoints));
+    if (std::ranges::count(result.plan.protocols, kRuleId) > 0) {  // A rule decides for itself how often it sends.
+        addColumn({GOSSIP_TEXT("Messages"), {}}, meanCell(&VariantResult::messagesSent, [](double count) {
+                      return formatCount(std::uint64_t(std::round(count)));
+                  }));
+    }
     addColumn({GOSSIP_TEXT("Data sent"), {}}, meanCell(&VariantResult::bytesSent, formatBytes));
     addColumn({GOSSIP_TEXT("Exchange rate"), {}},
               [&](const VariantResult& variant) { return exchangeRateText(result, variant); });

@@ -10,7 +10,6 @@
 #include "engine/exchange/network/active_faults.h"
 #include "engine/exchange/protocols/protocol.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/exchange/protocols/rule/rule.h"
 #include "engine/learning/data/augment.h"
 #include "engine/learning/data/labels.h"
 #include "engine/learning/nn/table_data.h"
@@ -298,7 +297,6 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
                 "This scenario is for several PCs: start it with File ▸ Several PCs… or %1, or choose another clock."),
             {"gossiplab-cli cluster start"});
     }
-    GOSSIP_TRY(checkRuleOf(checked->protocol));
     const NodeShare own = share.value_or(NodeShare());
     if (threads < 0 || threads > kMaxThreads) {
         return error(GOSSIP_TEXT("threads: %1 is out of range; it must be between 0 (one per core) and %2."),

@@ -36,7 +36,7 @@ _gossiplab_cli()
             return
             ;;
         *\ --rule)
-            _filedir lua
+            _filedir '@(lua|json)'
             return
             ;;
         *\ --prices)

@@ -10,6 +10,7 @@
 #include <QBoxLayout>
 #include <QGridLayout>
 #include <QHeaderView>
+#include <QScrollArea>
 #include <QTableWidget>
 #include <QTextDocument>
 
@@ -24,6 +25,7 @@ namespace {
 
 constexpr Px kBlockRowHeight(21);
 constexpr int kMaxRowsOnPage = 9;  // A comparison of three by three values fits without scrolling.
+constexpr int kMaxLinesOnPage = 4;
 
 void fillResultTable(QTableWidget& view, const report::Table& table)
 {
@@ -110,17 +112,25 @@ void BlockView::add(const report::Paragraph& paragraph)
     for (const LocalizedText& sentence : paragraph.sentences) {
         lines << engineText(sentence);
     }
-    const QString text = lines.join(u'\n');
-    const bool isAbridged = m_style == Style::page && paragraph.kind == Kind::warning && lines.size() > 1;
-    auto* label = nextWidget<QLabel>();
+    QLabel* label = nullptr;
+    if (m_style == Style::page && lines.size() > kMaxLinesOnPage) {
+        auto* area = nextWidget<QScrollArea>();
+        if (area->widget() == nullptr) {
+            area->setWidget(new QLabel);
+        }
+        area->setWidgetResizable(true);
+        area->setFixedHeight(kMaxLinesOnPage * kBlockRowHeight.rounded());
+        label = static_cast<QLabel*>(area->widget());
+        label->setAutoFillBackground(false);
+    } else {
+        label = nextWidget<QLabel>();
+    }
     setRole(label, roles.contains(paragraph.kind) ? roles.at(paragraph.kind) : "muted");
     label->setFont(paragraph.kind == Kind::headline ? uiFont(16, true) : uiFont());
     label->setWordWrap(true);
     label->setTextFormat(Qt::PlainText);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    label->setText(isAbridged ? tr("%1 Point here to see all warnings.").arg(lines.front()) : text);
-    label->setToolTip(isAbridged ? Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal) : QString());
-    label->setAccessibleDescription(isAbridged ? text : QString());
+    label->setText(lines.join(u'\n'));
 }
 
 void BlockView::add(const report::MetricGroup& group)

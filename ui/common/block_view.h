@@ -17,7 +17,7 @@ public:
     enum class Style {
         plain,  ///< The view is as high as its blocks.
         panel,  ///< The same, in a frame.
-        page    ///< Charts fill the spare room. To leave them enough, long tables scroll and warnings are abridged.
+        page    ///< Charts fill the spare room. To leave them enough, long tables and paragraphs scroll.
     };
     explicit BlockView(Style style, report::Blocks blocks = {});
 

@@ -20,6 +20,7 @@
 #include <QStandardItemModel>
 
 #include <algorithm>
+#include <utility>
 
 namespace gossip::ui {
 
@@ -100,6 +101,7 @@ QWidget* CompareControls::makeProtocols()
         auto* box = new QCheckBox(protocolText(id));
         box->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);  // A long name must not widen the column.
         box->setToolTip(QStringLiteral("<p>%1</p>").arg(engineText(findProtocol(id)->help)));
+        box->setObjectName(id.c_str());
         box->setChecked(hasProtocol(id));
         connect(box, &QCheckBox::toggled, this, [this, id](bool isChecked) { selectProtocol(id, isChecked); });
         parts << box;
@@ -111,6 +113,7 @@ QWidget* CompareControls::makeProtocols()
         if (!isCommonProtocol(protocol.id)) {
             QAction* action = m_more->menu()->addAction(protocolText(protocol.id));
             action->setCheckable(true);
+            action->setObjectName(protocol.id.c_str());
             action->setChecked(hasProtocol(protocol.id));
             connect(action, &QAction::toggled, this,
                     [this, id = protocol.id](bool isChecked) { selectProtocol(id, isChecked); });
@@ -119,7 +122,8 @@ QWidget* CompareControls::makeProtocols()
     m_rules = new QPushButton;
     setRole(m_rules, "menu");
     m_rules->setMenu(new QMenu(m_rules));
-    m_rules->setToolTip(tr("Adds earlier versions of your rule, or rules from files."));
+    m_rules->setToolTip(
+        tr("Adds earlier versions of your rule, or rules from files. Of a scenario file, only the rule is taken."));
     connect(m_rules->menu(), &QMenu::aboutToShow, this, &CompareControls::fillRules);
     return makeFormGroup(QBoxLayout::TopToBottom, parts << m_rules << m_more);
 }
@@ -168,7 +172,10 @@ QWidget* CompareControls::makeTraffic()
     });
     connect(amounts, &QLineEdit::textChanged, this, [this](const QString& text) { m_form.trafficMb = text; });
     QWidget* row = makeFormGroup(QBoxLayout::LeftToRight, {amounts, makeFormLabel(QStringLiteral("MB"))});
-    QWidget* group = makeFormGroup(QBoxLayout::TopToBottom, {isEqual, row});
+    QLabel* reason = makeFormLabel(tr("A rule decides for itself how much it sends."));
+    reason->setWordWrap(true);
+    m_whyNoTraffic = reason;
+    QWidget* group = makeFormGroup(QBoxLayout::TopToBottom, {isEqual, row, reason});
     group->setToolTip(tr("Sets how often each protocol exchanges models, so that a run sends these amounts."));
     return group;
 }
@@ -212,6 +219,19 @@ void CompareControls::disableUnusedSettings(const Scenario& scenario)
     }
 }
 
+void CompareControls::followLab(const std::vector<std::string>& protocols)
+{
+    if (std::exchange(m_form.labProtocols, protocols) == protocols) {
+        return;
+    }
+    for (QObject* choice : m_protocols->findChildren<QObject*>()) {
+        const std::string id = choice->objectName().toStdString();
+        if (const bool isUsed = !id.empty() && std::ranges::count(protocols, id) > 0; isUsed || id == kRuleId) {
+            choice->setProperty("checked", isUsed);
+        }
+    }
+}
+
 bool CompareControls::hasProtocol(const std::string& id) const
 {
     return std::ranges::count(m_form.protocols, id) > 0;
@@ -229,7 +249,9 @@ void CompareControls::selectProtocol(const std::string& id, bool isSelected)
 void CompareControls::refresh()
 {
     m_protocols->setVisible(m_form.settingCount() == 0);
-    m_traffic->setVisible(m_form.vary == CompareForm::Vary::protocol && !m_form.hasRule());
+    m_traffic->setVisible(m_form.vary == CompareForm::Vary::protocol);
+    m_traffic->setEnabled(!m_form.hasRule());
+    m_whyNoTraffic->setVisible(m_form.hasRule());
     for (std::size_t i = 0; i < m_settings.size(); ++i) {
         m_settings[i]->setVisible(i < m_form.settingCount());
     }

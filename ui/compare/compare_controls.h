@@ -20,6 +20,9 @@ public:
 
     /// Offers only those settings for varying that have an effect on \p scenario.
     void disableUnusedSettings(const Scenario& scenario);
+    /// Selects the Lab's \p protocols when they change, and deselects the rule when the Lab stops using it.
+    /// \param protocols  The Lab's protocol and its rival if one of them is the rule, and otherwise empty.
+    void followLab(const std::vector<std::string>& protocols);
 
 Q_SIGNALS:
     void failed(const QString& message);
@@ -40,6 +43,7 @@ private:
     QPushButton* m_more = nullptr;
     QPushButton* m_rules = nullptr;
     QWidget* m_traffic = nullptr;
+    QWidget* m_whyNoTraffic = nullptr;
     std::array<QWidget*, 2> m_settings = {};
 };
 

@@ -58,7 +58,11 @@ Result<void> addVariedProtocols(const CompareForm& form, ComparisonRequest& requ
         return error(QT_TRANSLATE_NOOP("engine", "Select the protocols to compare."));
     }
     request.protocols = form.protocols;
-    for (const RuleVersion& rule : form.rules) {
+    std::vector<RuleVersion> rules = form.rules;
+    if (std::erase(request.protocols, kRuleId) > 0 && std::ranges::count(rules, form.labRule) == 0) {
+        rules.insert(rules.begin(), form.labRule);
+    }
+    for (const RuleVersion& rule : rules) {
         request.rules.push_back({rule.name().toStdString(), rule.text});
     }
     if (form.vary == CompareForm::Vary::protocolAndLatency) {

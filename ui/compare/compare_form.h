@@ -29,7 +29,9 @@ struct CompareForm {
     Vary vary = Vary::protocol;
     /// The protocols apply if no setting is varied, and the traffic only to Vary::protocol.
     std::vector<std::string> protocols = {"gosgd-rr", "update-gossip", "local-sgd", "allreduce", "isolated"};
-    std::vector<RuleVersion> rules;  ///< They count as further protocols.
+    std::vector<RuleVersion> rules;         ///< They count as further protocols.
+    RuleVersion labRule;                    ///< What the protocol kRuleId stands for.
+    std::vector<std::string> labProtocols;  ///< See CompareControls::followLab().
     bool hasEqualTraffic = false;
     QString trafficMb = QStringLiteral("2, 10, 30");
     std::array<VariedSetting, 2> settings = {variableSettings()[0], variableSettings()[1]};

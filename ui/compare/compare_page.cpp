@@ -81,8 +81,10 @@ QLayout* ComparePage::makeBar()
     m_progress->setAccessibleName(tr("Progress of the comparison"));
     m_activity->setTextFormat(Qt::PlainText);
     connect(m_start, &QPushButton::clicked, this, [this] {
-        const Result<ScenarioDocument> withRule = m_lab.rules().document();
-        m_session.start(m_session.form().hasRule() && withRule ? *withRule : m_lab.document(), m_lab.experiment());
+        if (CompareForm& form = m_session.form(); std::ranges::count(form.protocols, kRuleId) > 0) {
+            form.labRule = m_lab.rules().versionOf(m_lab.rules().text());
+        }
+        m_session.start(m_lab.document(), m_lab.experiment());
     });
     connect(m_stop, &QPushButton::clicked, &m_session, &CompareSession::stop);
     connect(m_export, &QPushButton::clicked, this, &ComparePage::exportResult);
@@ -136,6 +138,8 @@ void ComparePage::showOrigin()
     const Scenario& settings = m_lab.settings();
     m_origin->setText(tr("From the Lab: %1, %2").arg(scenarioTitle(settings), protocolText(settings.protocol.id)));
     m_controls->disableUnusedSettings(settings);
+    m_controls->followLab(m_lab.rules().isUsed() ? std::vector{settings.protocol.id, m_lab.rivalProtocol()}
+                                                 : std::vector<std::string>());
     m_origin->setToolTip(tr("Comparisons use the Lab's settings and scheduled faults, and run in simulated time."));
 }
 

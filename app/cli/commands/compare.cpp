@@ -11,6 +11,7 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/comparison/named_rules.h"
 #include "engine/report/comparison_report.h"
+#include "engine/run/scenario/rule_file.h"
 
 #include <CLI/CLI.hpp>
 
@@ -251,7 +252,8 @@ void addCompareCommand(CLI::App& app, int& exitCode)
         ->allow_extra_args(false);
     command
         ->add_option("--rule", arguments->ruleFiles,
-                     "Your own gossip rules in Lua, each compared like a protocol and named after its file")
+                     "Your own gossip rules, each compared like a protocol and named after its file: Lua files, or "
+                     "scenario files of which only the rule is taken")
         ->type_name("FILE ...");
     command
         ->add_option("--match-traffic", arguments->trafficBudgets,

@@ -13,6 +13,7 @@
 #include "cli/shared_options.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/exchange/protocols/rule/rule.h"
 #include "engine/learning/data/partition.h"
 #include "engine/remote/mpi/rank_run.h"
 #include "engine/run/failure.h"
@@ -20,6 +21,7 @@
 #include "engine/run/folder/summary_writer.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/records.h"
+#include "engine/run/scenario/rule_file.h"
 
 #include <CLI/CLI.hpp>
 
@@ -92,6 +94,9 @@ Result<Settings> allSettings(const RunArguments& arguments)
     if (arguments.ruleFile) {
         const Result<std::string> script = readRuleFile(*arguments.ruleFile);
         GOSSIP_TRY(script);
+        if (const std::optional<RuleError> mistake = checkRule(*script)) {
+            return error("%1: %2", {*arguments.ruleFile, mistake->toError().message});
+        }
         // These come first, so that --set with another protocol is refused and not overruled.
         settings.insert(settings.begin(), {"protocol.id=rule", "protocol.script=" + Json(*script).dump()});
     }
@@ -283,7 +288,9 @@ void addRunCommand(CLI::App& app, int& exitCode)
         const KeyOption& option = kKeyOptions[i];
         run->add_option(option.names, arguments->keyValues[i], option.help)->type_name(option.typeName);
     }
-    run->add_option("--rule", arguments->ruleFile, "Use your own gossip rule, written in Lua, as the protocol")
+    run->add_option(
+           "--rule", arguments->ruleFile,
+           "Use your own gossip rule as the protocol: a Lua file, or a scenario file of which only the rule is taken")
         ->type_name("FILE");
     addSetOption(*run, arguments->settings, "training.batch=64");
     addNumberOption(*run, "--seed", arguments->seed, kSeedRange, "Same as --set seed=N");

@@ -4,7 +4,6 @@
 #include "engine/core/spec/data_path.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/exchange/protocols/rule/rule.h"
 #include "engine/experiment/comparison/named_rules.h"
 #include "engine/experiment/comparison/setting_notes.h"
 #include "engine/experiment/comparison/varied_keys.h"
@@ -514,10 +513,6 @@ private:
         for (const Draft& draft : std::exchange(m_drafts, {})) {
             const Result<Scenario> own = experiment::variantScenario(m_plan.scenario, draft.settings);
             GOSSIP_TRY(own);
-            if (const Result<void> compiled = checkRuleOf(own->protocol); !compiled) {
-                return draft.name.empty() ? compiled
-                                          : error(GOSSIP_TEXT("%1: %2"), {draft.name, compiled.error().message});
-            }
             if (own->workers.measureStep != common().workers.measureStep ||
                 (own->workers.measureStep && draft.settings.size() > 1)) {
                 return error(GOSSIP_TEXT("workers.step_ms: \"measure\" works only if nothing but the protocol is "

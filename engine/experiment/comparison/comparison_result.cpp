@@ -144,6 +144,7 @@ void addVariantWarnings(const VariantRows& rows, VariantResult& result)
     warnIf(GOSSIP_TEXT("%1 gets no verdict: it diverged in %2 of %3 runs."),
            [](const TrialResult& row) { return row.outcome == RunState::failed && row.stoppedBy != "rule"; });
     if (const auto failed = std::ranges::find(rows, "rule", &TrialResult::stoppedBy); failed != rows.end()) {
+        result.hasRuleError = true;
         result.warnings.push_back({GOSSIP_TEXT("%1 gets no verdict. %2"), {result.name, (*failed)->reason}});
     }
     warnIf(GOSSIP_TEXT("%1: the exported model failed to learn in %2 of %3 runs."), &TrialResult::hasNotLearned);
@@ -215,6 +216,8 @@ VariantResult measureVariant(const ExperimentOutcome& outcome, const ChosenTrial
     result.consensusDistance = meanOverSeeds(evidence.distances);
     result.lowestScore = meanOverSeeds(valuesBySeed(rows, &TrialResult::lowestLocalScore), 1.0);
     result.averagedScore = meanOverSeeds(valuesBySeed(rows, &TrialResult::averagedScore), 1.0);
+    result.messagesSent =
+        meanOverSeeds(valuesBySeed(rows, [](const TrialResult& row) { return double(row.messages); }));
     result.bytesSent = meanOverSeeds(valuesBySeed(rows, &TrialResult::bytesSent));
     result.timeS = meanOverSeeds(valuesBySeed(rows, &TrialResult::timeS));
     result.waitedShare = meanOverSeeds(valuesBySeed(rows, &TrialResult::waitedShare), 1.0);

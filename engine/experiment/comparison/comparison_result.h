@@ -18,16 +18,18 @@ namespace gossip {
 /// in the scenario's `evaluation.metric`.
 struct VariantResult {
     Variant variant;
-    LocalizedText name;    ///< Such as "GoSGD, Message loss 10 %". It includes the traffic budget.
-    LocalizedText series;  ///< The name without the traffic budget.
-    Trial firstRun;        ///< With tuning, it has the chosen rates.
-    int runs = 0;          ///< Number of its runs that have ended.
-    int reached = 0;       ///< Number of runs that reached the target accuracy.
+    LocalizedText name;         ///< Such as "GoSGD, Message loss 10 %". It includes the traffic budget.
+    LocalizedText series;       ///< The name without the traffic budget.
+    Trial firstRun;             ///< With tuning, it has the chosen rates.
+    int runs = 0;               ///< Number of its runs that have ended.
+    int reached = 0;            ///< Number of runs that reached the target accuracy.
+    bool hasRuleError = false;  ///< True if its rule failed in any run. A warning gives the line and the message.
 
     std::optional<Estimate> score;          ///< See Summary::score. Its interval covers the seeds and the test samples.
     std::optional<Estimate> lowestScore;    ///< Of the worst worker.
     std::optional<Estimate> averagedScore;  ///< Of the average of the workers' models.
     std::optional<Estimate> consensusDistance;  ///< The mean over the last half of each run.
+    std::optional<Estimate> messagesSent;
     std::optional<Estimate> bytesSent;
     std::optional<Estimate> timeS;
     std::optional<Estimate> waitedShare;

@@ -43,13 +43,14 @@ std::vector<UnusedSetting> SettingNotes::findUnused(const std::vector<Scenario>&
                 users.insert(variants[i].protocol.id);
             }
         }
+        if (users.empty()) {  // It sets no variant apart, and is refused if the user gave it for this comparison.
+            unusedByAll.push_back(unused);
+            continue;
+        }
         for (std::size_t i = 0; i < variants.size(); ++i) {
             if (const std::string& id = variants[i].protocol.id; paths[i].contains(unused.path)) {
                 m_keys[users.contains(id) ? kUnusedByVariant : kUnusedByProtocol][id].insert(unused.path);
             }
-        }
-        if (users.empty()) {
-            unusedByAll.push_back(unused);
         }
     }
     return unusedByAll;

@@ -142,6 +142,18 @@ Json topologySummaryJson(const Scenario& scenario, const Summary& summary)
     return json.output();
 }
 
+/// Lists a text with its arguments, so that it can still be translated after it has been read. The limits on the
+/// nesting and the placeholders keep a hostile file from expanding without end.
+void templateFields(JsonArchive& json, TextArgument& text, int depth)
+{
+    json.field("text", text.text);
+    json.field("translatable", text.isTranslatable);
+    if (depth < 3 && std::ranges::count(text.text, '%') <= 4) {
+        json.optionalField("arguments", text.arguments,
+                           [depth](JsonArchive& entry, TextArgument& each) { templateFields(entry, each, depth + 1); });
+    }
+}
+
 /// Lists what was run and how it ended.
 void outcomeFields(JsonArchive& json, const Scenario& scenario, Summary& summary)
 {
@@ -154,6 +166,7 @@ void outcomeFields(JsonArchive& json, const Scenario& scenario, Summary& summary
     json.derived("seed", scenario.seed);
     json.field("outcome", summary.outcome);
     json.field("stopped_by", summary.stoppedBy);
+    TextArgument reason = summary.reason;
     summary.reason = {summary.reason.str(), {}};
     json.field("reason", summary.reason.text);
     if (summary.outcome == RunState::failed) {
@@ -163,6 +176,9 @@ void outcomeFields(JsonArchive& json, const Scenario& scenario, Summary& summary
     }
     if (summary.failure == FailureKind::rule) {
         json.field("rule_line", summary.ruleLine);
+        json.field("rule_error", reason,
+                   [](JsonArchive& entry, TextArgument& text) { templateFields(entry, text, 0); });
+        summary.reason = reason.text.empty() ? summary.reason : LocalizedText{reason.text, reason.arguments};
     }
     json.field("warnings", summary.warnings, [&](JsonArchive& entry, RunWarning& warning) {
         entry.field("id", warning);

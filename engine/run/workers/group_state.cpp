@@ -4,6 +4,7 @@
 #include "engine/core/rounding.h"
 #include "engine/core/vector_ops.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/exchange/protocols/rule/rule.h"
 #include "engine/exchange/topology/topology_catalog.h"
 #include "engine/run/workers/replica_context.h"
 #include "engine/run/workers/replica_directory.h"
@@ -35,8 +36,8 @@ std::vector<Topology> topologiesOf(const Scenario& scenario)
     return all;
 }
 
-/// Stands in for a protocol whose constructor has failed. The run then starts, and ends as it does after any later
-/// failure: with a summary.
+/// Stands in for a rule that does not compile, or a protocol whose constructor has failed. The run then starts, and
+/// ends as it does after any later failure: with a summary.
 class FailedProtocol final : public Protocol {
 public:
     explicit FailedProtocol(Error why) : m_why(std::move(why)) {}
@@ -83,7 +84,8 @@ GroupState::GroupState(const GroupSetup& setup, GroupDriver& owner)
       m_activeFaults(std::make_shared<const ActiveFaults>(scenario, findProtocol(scenario.protocol.id)->hasServer))
 {
     updateTimeout(*m_activeFaults);
-    std::optional<Error> failure;
+    const Result<void> compiled = checkRuleOf(scenario.protocol);
+    std::optional<Error> failure = compiled ? std::nullopt : std::optional(compiled.error());
     for (int id = 0; id < int(stepsByReplica.size()); ++id) {
         const auto add = [&](FlatArray x, std::unique_ptr<LocalWork> own, std::unique_ptr<Protocol> protocol) {
             replicas.push_back(std::make_unique<Replica>(id, scenario, std::move(x), std::move(own),

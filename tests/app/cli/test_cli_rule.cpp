@@ -30,6 +30,8 @@ void TestCliRule::initTestCase()
     for (const auto& [name, content] :
          {std::pair("alice.lua", "\xEF\xBB\xBF-- By Alice\r\nfunction on_start()\r\n\tprint('hello', id)\r\nend\r\n"),
           {"bob.lua", "-- By Bob\nwhile true do end"},
+          {"carol.JSON", R"json({"schema_version": 1, "protocol": {"id": "rule", "script": "io.open()"}})json"},
+          {"none.json", R"({"schema_version": 1})"},
           {"typo.lua", "n = 0\nn += 1"}}) {
         QFile file(at(name));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) > 0);
@@ -54,7 +56,9 @@ void TestCliRule::badInputIsRefusedBeforeAnythingRuns()
         QVERIFY2(ended.code == 2 && ended.err.contains(words), qPrintable(ended.err));
     };
     refuses({"run", "averaging", "--rule", at("typo.lua")}, "typo.lua: Line 2");
-    refuses({"run", "averaging", "--rule", at("missing.lua")}, "cannot read");
+    refuses({"run", "averaging", "--rule", at("missing.lua")}, "cannot be read");
+    refuses({"run", "averaging", "--rule", at("none.json")}, "has no rule");
+    refuses({"compare", "averaging", "--rule", at("alice.lua"), at("typo.lua")}, "typo: Line 2");
     refuses({"run", "averaging", "--rule", at("alice.lua"), "--set", "protocol.id=gosgd"}, "no effect");
     refuses({"run", "averaging", "--set", "protocol.id=rule", "--set", "protocol.script=n += 1"}, "Line 1");
     refuses({"compare", "averaging", "--protocols", "rule", "--set", "protocol.script=n += 1"}, "Line 1");
@@ -64,16 +68,25 @@ void TestCliRule::badInputIsRefusedBeforeAnythingRuns()
 
 void TestCliRule::rulesAreComparedUnderTheirNamesEvenIfOneFails()
 {
-    const Ended ended = cli({"compare", "averaging", "--protocols", "gosgd", "--rule", at("alice.lua"), at("bob.lua"),
-                             "--seeds", "1", "--set", "stop.steps=80", "-o", at("marks")});
+    const Ended ended =
+        cli({"compare", "averaging", "--rule", at("typo.lua"), at("alice.lua"), at("bob.lua"), at("carol.JSON"),
+             "--protocols", "gosgd", "--seeds", "1", "--set", "stop.steps=80", "-o", at("marks")});
     QVERIFY2(ended.code == 0 && ended.out.contains("bob gets no verdict. Line 2"), qPrintable(ended.out + ended.err));
+    for (const char* words : {"typo gets no verdict. Line 2", "carol gets no verdict. Line 1", "Messages", "failed"}) {
+        QVERIFY2(ended.out.contains(words), qPrintable(ended.out));
+    }
     for (const char* table : {"marks/comparison.csv", "marks/runs.csv"}) {
-        QCOMPARE(contentOf(at(table)).count('\n'), 4);
+        QCOMPARE(contentOf(at(table)).count('\n'), 6);
         QVERIFY(contentOf(at(table)).contains("alice,"));
     }
     const auto report = gossip::report::buildReport(at("marks").toStdString());
     QVERIFY(report);
-    QVERIFY(sentencesOf(report->blocks, ParagraphKind::code).at(1).str().ends_with("  2  while true do end"));
+    QVERIFY(sentencesOf(report->blocks, ParagraphKind::code).at(2).str().ends_with("  2  while true do end"));
+    // Only a text that has kept its template can be translated.
+    QVERIFY(std::ranges::any_of(sentencesOf(report->blocks, ParagraphKind::warning), [](const auto& warning) {
+        return warning.arguments.size() == 2 && warning.arguments[1].text == "Line %1 of the rule: %2" &&
+               warning.arguments[1].arguments.at(1).isTranslatable;
+    }));
 }
 
 QTEST_GUILESS_MAIN(TestCliRule)

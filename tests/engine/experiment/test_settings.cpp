@@ -176,6 +176,13 @@ void TestSettings::aComparisonSaysWhichVariantsIgnoreASetting()
     QCOMPARE(notesOf(planOf(smallComparison(
                  R"("set": ["training.momentum=0.5"], "vary": {"training.optimizer": ["sgd", "adamw"]})"))),
              std::string("Some variants of GoSGD do not use: Momentum.\n"));
+    // These values are left over from earlier choices, and no variant uses them.
+    const auto edited =
+        ScenarioDocument::parse(R"({"schema_version": 1, "clock": "simulated", "dataset": {"id": "points",
+        "points": {"shape": "spiral"}, "partition": {"kind": "labels", "labels_per_worker": 1}}})");
+    const ScenarioDocument back = *edited->with({"dataset.partition.kind=regions"});
+    QVERIFY(!unusedSettings(back.scenario()).empty());
+    QCOMPARE(notesOf(*planComparison({.scenario = back, .protocols = {"gosgd", "easgd"}})), std::string());
 }
 
 void TestSettings::aPlanOfVersion2StillDescribesItsRuns()

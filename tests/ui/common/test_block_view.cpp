@@ -46,11 +46,13 @@ private Q_SLOTS:
         QCOMPARE(user::visibleText(view), QString());
     }
 
-    void onlyAPageAbridgesWarnings()
+    void aPageShowsEveryWarningAndScrollsMany()
     {
-        QCOMPARE(user::visibleText(BlockView(BlockView::Style::plain, {twoWarnings("Second.")})), "First.\nSecond.");
-        QCOMPARE(user::visibleText(BlockView(BlockView::Style::page, {twoWarnings("Second.")})),
-                 "First. Point here to see all warnings.");
+        BlockView view(BlockView::Style::page, {twoWarnings("Second.")});
+        QCOMPARE(user::visibleText(view), "First.\nSecond.");
+        view.setBlocks({report::Paragraph{report::Paragraph::Kind::warning, {30, literalText("Failed.")}}});
+        QCOMPARE(user::visibleText(view).count("Failed."), 30);
+        QVERIFY(view.sizeHint().height() < 150);
     }
 
     void namesAreNeverReadAsHtml()
@@ -59,7 +61,6 @@ private Q_SLOTS:
         const BlockView view(BlockView::Style::page, {tableWith(name), twoWarnings(name)});
         QCOMPARE(shownToolTip(view.findChild<QTableWidget*>()->item(0, 0)->toolTip()), name);
         QCOMPARE(view.findChild<QLabel*>()->textFormat(), Qt::PlainText);
-        QVERIFY(shownToolTip(view.findChild<QLabel*>()->toolTip()).endsWith(name));
     }
 
 private:

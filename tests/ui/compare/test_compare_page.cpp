@@ -92,6 +92,7 @@ private Q_SLOTS:
     void twoSettingsGiveAHeatMapThatFits();
     void equalTrafficIsPlottedAgainstTraffic();
     void theLabsRuleIsComparedWithAnEarlierVersion();
+    void theLabsRuleAndItsRivalAreSelected();
     void aMistakeInTheFormIsExplained();
     void theFormAndTheResultSurviveARebuild();
     void aComparisonCanBeStopped();
@@ -170,7 +171,8 @@ void TestComparePage::theLabsRuleIsComparedWithAnEarlierVersion()
     rig.session.form().protocols = {"gosgd"};
     user::click(*rig.page, "Equal traffic");
     user::click(*rig.page, "Your rule");
-    QVERIFY(!user::findIn<QAbstractButton>(*rig.page, "Equal traffic"));
+    QVERIFY(!user::control<QAbstractButton>(*rig.page, "Equal traffic").isEnabled());
+    QVERIFY(user::visibleText(*rig.page).contains("A rule decides for itself"));
     QMenu* others = user::control<QPushButton>(*rig.page, "Other rules").menu();
     Q_EMIT others->aboutToShow();
     const QList<QAction*> items = others->actions();
@@ -180,6 +182,22 @@ void TestComparePage::theLabsRuleIsComparedWithAnEarlierVersion()
     QCOMPARE(trialScenario(plan, plan.runs.at(1))->protocol.script, "function on_start() n = 2 end");
     QCOMPARE(trialScenario(plan, plan.runs.at(2))->protocol.script, "function on_start() n = 1 end");
     QCOMPARE(rig.table().findItems(earlier.name(), Qt::MatchExactly).size(), 1);
+    QCOMPARE(rig.table().item(1, 0)->text(), rig.lab.rules().versionOf(rig.lab.rules().text()).name());
+}
+
+void TestComparePage::theLabsRuleAndItsRivalAreSelected()
+{
+    Rig rig;
+    const auto isSelected = [&](const char* name) {
+        return user::control<QAbstractButton>(*rig.page, name).isChecked();
+    };
+    rig.lab.setRivalProtocol(kRuleId);
+    QVERIFY(isSelected("Your rule") && isSelected("GoSGD"));
+    user::click(*rig.page, "GoSGD");
+    rig.rebuild();
+    QVERIFY(isSelected("Your rule") && !isSelected("GoSGD"));
+    rig.lab.setRivalProtocol("");
+    QVERIFY(!isSelected("Your rule"));
 }
 
 void TestComparePage::aMistakeInTheFormIsExplained()

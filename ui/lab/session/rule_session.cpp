@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/rule_session.h"
 
-#include "ui/common/engine_text.h"
+#include "engine/run/scenario/rule_file.h"
 #include "ui/common/language.h"
-#include "ui/common/session/scenario_io.h"
 #include "ui/lab/session/lab_session.h"
 
 #include <QDir>
 #include <QFileInfo>
-#include <QJsonArray>
-#include <QJsonDocument>
+#include <QRegularExpression>
 #include <QSettings>
 
 #include <algorithm>
@@ -24,24 +22,17 @@ constexpr auto kRuleVersionsKey = "rule/versions";
 constexpr qsizetype kMaxRuleVersions = 100;
 constexpr qsizetype kMaxRuleFileName = 80;  // With a number, it must fit NamedRule::name.
 
-std::string ruleOf(const ScenarioDocument& document)
-{
-    const Result<ScenarioDocument> selected = document.with({std::string("protocol.id=") + kRuleId});
-    return selected ? selected->scenario().protocol.script : ruleExamples().front().text;
-}
-
-Result<ScenarioDocument> withRule(const ScenarioDocument& document, const std::string& text)
-{
-    const QString script = QString::fromStdString(text.empty() ? "\n" : text);  // A scenario refuses an empty text.
-    const QByteArray list = QJsonDocument(QJsonArray{script}).toJson(QJsonDocument::Compact);
-    return document.with({"protocol_overrides.rule.script=" + list.sliced(1, list.size() - 2).toStdString()});
-}
-
 }  // namespace
 
 QString RuleVersion::name() const
 {
-    return file.isEmpty() ? RuleSession::tr("Your rule, version %1").arg(number) : file;
+    // The first words of the opening comment, unless that is still the one that every rule begins with.
+    static const QRegularExpression title(QStringLiteral(R"(^--\s*(\w[\w -]{0,23})(?:[\s,.:(（、。：]|$))"),
+                                          QRegularExpression::UseUnicodePropertiesOption);
+    const QString own = title.match(QString::fromStdString(text)).captured(1).trimmed();
+    return !file.isEmpty()                    ? file
+           : own.isEmpty() || own == u"GoSGD" ? RuleSession::tr("Your rule, version %1").arg(number)
+                                              : RuleSession::tr("%1, version %2").arg(own).arg(number);
 }
 
 RuleSession::RuleSession(LabSession& lab) : m_lab(lab)
@@ -63,11 +54,6 @@ std::string RuleSession::text() const
 {
     const QString first = QString::fromStdString(textOf(ruleExamples().front()));
     return m_current ? m_current->text : QSettings().value(kRuleDraftKey, first).toString().toStdString();
-}
-
-Result<ScenarioDocument> RuleSession::document() const
-{
-    return withRule(m_lab.document(), text());
 }
 
 Result<void> RuleSession::edit(const std::string& text)
@@ -157,23 +143,9 @@ RuleVersion RuleSession::versionOf(const std::string& text) const
 
 Result<RuleVersion> RuleSession::read(const QString& path)
 {
-    QString problem = tr("%1 has no rule. A rule is plain text of at most %L2 characters.")
-                          .arg(QDir::toNativeSeparators(path))
-                          .arg(kMaxRuleCharacters);
-    if (path.endsWith(u".json", Qt::CaseInsensitive)) {
-        const std::optional<ScenarioDocument> document = readScenario(path, &problem);
-        if (document && (document->scenario().protocol.id == kRuleId || ruleOf(*document) != ruleOf({}))) {
-            return keep(ruleOf(*document), path);
-        }
-    } else if (QFile file(path); QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly)) {
-        constexpr qint64 kMaxBytesPerCharacter =
-            5;  // More than UTF-8 needs, so that a file that is cut off is refused.
-        const std::string text = file.read(kMaxBytesPerCharacter * qint64(kMaxRuleCharacters)).toStdString();
-        if (const Result<ScenarioDocument> document = withRule({}, scriptFromFile(text))) {
-            return keep(ruleOf(*document), path);
-        }
-    }
-    return Error{literalText(problem)};
+    const Result<std::string> text = readRuleFile(QDir::toNativeSeparators(path).toStdString());
+    GOSSIP_TRY(text);
+    return keep(*text, path);
 }
 
 }  // namespace gossip::ui

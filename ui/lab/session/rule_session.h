@@ -20,7 +20,8 @@ struct RuleVersion {
     int number = 0;     ///< Counts from 1, across starts of the program. It is 0 if the text has not been kept.
     QString file = {};  ///< The name of the file that the text came from, if any. No two versions have the same.
 
-    [[nodiscard]] QString name() const;  ///< The file, or else a text such as "Your rule, version 2".
+    /// Returns the file, or else a text such as "Your rule, version 2", which begins as the rule's first comment does.
+    [[nodiscard]] QString name() const;
     bool operator==(const RuleVersion&) const = default;
 };
 
@@ -36,8 +37,6 @@ public:
 
     [[nodiscard]] bool isUsed() const;  ///< True if the Lab's next run or its rival is the rule.
     [[nodiscard]] std::string text() const;
-    /// Returns the Lab's document with text() as the rule, even if the Lab does not use it.
-    [[nodiscard]] Result<ScenarioDocument> document() const;
     /// These change the text of the next run. They fail, and change nothing, if no scenario can hold the text.
     Result<void> edit(const std::string& text);
     Result<void> replace(const RuleVersion& version);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/run_session.h"
 
+#include "engine/exchange/protocols/rule/rule.h"
 #include "engine/remote/node/node_agent.h"
 #include "engine/run/evaluation_interval.h"
 #include "engine/run/failure.h"
@@ -33,6 +34,7 @@ constexpr int kRunPollMs = 33;  // 30 updates a second.
 Result<std::shared_ptr<Run>> startLocalRun(const Scenario& scenario, const DatasetPtr& data, const RunOptions& options,
                                            bool isTemporary)
 {
+    GOSSIP_TRY(checkRuleOf(scenario.protocol));
     Result<std::unique_ptr<Run>> begun = Run::start(scenario, data, options);
     GOSSIP_TRY(begun);
     const QString folder = QString::fromStdString(options.folder);

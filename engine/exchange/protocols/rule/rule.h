@@ -12,9 +12,9 @@
 
 /// The protocol kRuleId, which the user writes in Lua 5.4 as the scenario's `protocol.script`.
 ///
-/// A scenario may hold a text with errors, so that an unfinished rule can be saved and opened. Run::start() and the
-/// planning of a comparison refuse a text that does not compile. Any other error ends the run with FailureKind::rule
-/// and Summary::ruleLine, and Summary::reason begins with the line.
+/// A scenario may hold a text with errors, so that an unfinished rule can be saved and opened. Every error, also one of
+/// syntax, ends the run with FailureKind::rule and Summary::ruleLine, and Summary::reason begins with the line. To
+/// refuse a text that does not compile before a run begins, call checkRuleOf().
 ///
 /// Each call of `print` becomes an Event of EventKind::printed in RunDelta::events, with the worker and the text.
 ///
