@@ -5,6 +5,7 @@
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 
+#include <QCoreApplication>
 #include <QStringList>
 
 namespace gossip::ui {
@@ -28,7 +29,10 @@ QString faultText(const gossip::Fault& fault, const gossip::Scenario& scenario)
     if (info.takes(gossip::FaultField::direction) && fault.workers.empty()) {
         return filledFaultText(text, {workerText(scenario, fault.from), workerText(scenario, fault.to)});
     }
-    return filledFaultText(text, {workerListText(scenario, fault.workers)});
+    const QString names = workerListText(scenario, fault.workers);
+    const bool readsAsCount = fault.workers.size() == 1 && names.front().isDigit();
+    return filledFaultText(
+        text, {readsAsCount ? QCoreApplication::translate("gossip::ui::FaultText", "Worker %1").arg(names) : names});
 }
 
 }  // namespace gossip::ui

@@ -110,8 +110,15 @@ void LabControls::addChoices()
     addRow(LabControl::example, tr("Example"), m_example, Qt::Vertical);
 
     fillProtocols(m_protocol);
-    connect(m_protocol, &QComboBox::activated, this,
-            [this] { set("protocol.id", jsonString(m_protocol->currentData().toString())); });
+    connect(m_protocol, &QComboBox::activated, this, [this] {
+        const std::string earlier = m_lab.settings().protocol.id;
+        const bool isRace = !m_lab.rivalProtocol().empty();
+        set("protocol.id", jsonString(m_protocol->currentData().toString()));
+        if (isRace && earlier != kRuleId && m_lab.settings().protocol.id == kRuleId) {
+            m_lab.setRivalProtocol(
+                earlier);  // A new rule has to show what it gains over the protocol that it replaces.
+        }
+    });
     addRow(LabControl::protocol, tr("Protocol"), m_protocol, Qt::Vertical);
 
     m_rival->addItem(tr("None"), QString());
@@ -130,8 +137,9 @@ void LabControls::addChoices()
     m_clock->addItem(tr("Real time"), QString::fromStdString(clockName(Clock::live)));
     m_clock->addItem(tr("Simulated"), QString::fromStdString(clockName(Clock::simulated)));
     m_clock->setPlaceholderText(tr("Several PCs"));
-    m_clock->setToolTip(tr("In real time, the workers run side by side on this PC. Simulated time runs as fast as "
-                           "possible, and gives the same result every time."));
+    m_clock->setToolTip(
+        tr("In real time, the workers run side by side on this PC. Simulated time gives the same result "
+           "every time, and runs as fast as possible except in a race or the playground."));
     connect(m_clock, &QComboBox::activated, this,
             [this] { set("clock", jsonString(m_clock->currentData().toString())); });
     addRow(LabControl::clock, tr("Clock"), m_clock, Qt::Vertical);
@@ -213,11 +221,8 @@ void LabControls::addFaultButtons()
          {std::pair(LabFault::crash, tr("Crash")), std::pair(LabFault::slowDown, tr("Slow down")),
           std::pair(LabFault::disconnect, tr("Disconnect"))}) {
         auto* button = new QPushButton(text);
-        connect(button, &QPushButton::clicked, this, [this, fault = kind] {
-            if (const LabRunPtr run = m_lab.runInProgress()) {
-                injectFault(m_lab.control(), fault, defaultTargets(run->scenario, run->latest().status, fault));
-            }
-        });
+        connect(button, &QPushButton::clicked, this,
+                [this, fault = kind] { injectFault(m_lab.control(), fault, targetsOf(fault)); });
         grid->addWidget(button, int(kind) / 2, int(kind) % 2);
         m_faultButtons[kind] = button;
     }
@@ -226,6 +231,15 @@ void LabControls::addFaultButtons()
     grid->addWidget(m_restore, 1, 1);
     m_column->addWidget(buttons);
     m_rows[LabControl::faults] = buttons;
+}
+
+std::vector<int> LabControls::targetsOf(LabFault fault) const
+{
+    const LabRunPtr run = m_lab.runInProgress();
+    if (!run || (m_faultTarget && isAffected(run->latest().status, fault, *m_faultTarget))) {
+        return {};
+    }
+    return m_faultTarget ? std::vector{*m_faultTarget} : defaultTargets(run->scenario, run->latest().status, fault);
 }
 
 void LabControls::set(const std::string& key, const std::string& json)
@@ -303,7 +317,7 @@ void LabControls::refreshFromRun()
 {
     const LabRunPtr run = m_lab.runInProgress();
     for (const auto& [fault, button] : m_faultButtons) {
-        button->setEnabled(run && !defaultTargets(run->scenario, run->latest().status, fault).empty());
+        button->setEnabled(!targetsOf(fault).empty());
     }
     m_restore->setEnabled(run && hasFaults(run->latest().status));
     // A replay or a schedule changes the settings by itself. The sliders follow it, and return when the run ends.

@@ -47,6 +47,8 @@ public:
     /// Returns the question that the current example asks, or an empty string.
     [[nodiscard]] QString advice() const;
     void refreshFromRun();  ///< Updates the controls that follow the run in progress.
+    /// Makes the fault buttons act on \p worker, or lets them choose.
+    void setFaultTarget(std::optional<int> worker) { m_faultTarget = worker; }
 
 Q_SIGNALS:
     void allSettingsRequested();
@@ -63,11 +65,13 @@ private:
     static void fillProtocols(QComboBox* box);
     void set(const std::string& key, const std::string& json);
     void refresh();
+    [[nodiscard]] std::vector<int> targetsOf(LabFault fault) const;  ///< Empty if the fault cannot be injected now.
     [[nodiscard]] bool isShown(LabControl control) const { return !m_only || m_only->contains(control); }
 
     LabSession& m_lab;
     std::vector<ScenarioDocument> m_examples;
     std::optional<std::set<LabControl>> m_only;
+    std::optional<int> m_faultTarget;
     QVBoxLayout* m_column;
     std::map<LabControl, QWidget*> m_rows;
     std::map<std::string, ValueSlider*> m_sliders;  ///< By scenario key.

@@ -88,6 +88,7 @@ LabPage::LabPage(LabSession& lab, QWidget* parent)
         }
     });
     connect(tabs, &RuleTabs::saved, this, [this](const QString& path) { Q_EMIT exported(path, {}); });
+    connect(m_map, &MapPanel::enlargedWorkerChanged, this, &LabPage::refresh);
     connect(m_map, &MapPanel::failed, this, &LabPage::failed);
     connect(m_exporter, &RunExporter::failed, this, &LabPage::failed);
     connect(m_exporter, &RunExporter::exported, this, &LabPage::exported);
@@ -163,6 +164,7 @@ void LabPage::refresh()
     const LabRunPtr& run = m_lab.selected();
     const bool isTraining = m_lab.shownScenario().workload == Workload::training;
     m_sidebar->setFixedWidth(kSidebarWidth.rounded());
+    m_controls->setFaultTarget(m_map->enlargedWorker());
     m_controls->refreshFromRun();
     const bool hasRule = m_lab.rules().isUsed();
     // The editor needs room for 80 characters, and the playground's cards for their pictures.

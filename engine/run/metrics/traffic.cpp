@@ -4,6 +4,7 @@
 #include "engine/core/text/format.h"
 #include "engine/exchange/network/compression.h"
 #include "engine/exchange/network/network.h"
+#include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/data/augment.h"
@@ -56,6 +57,14 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
 double allReduceBytes(const Scenario& scenario, int workers, double modelBytes, std::uint64_t steps)
 {
     return 2.0 * (workers - 1.0) * (compressedShare(scenario) * modelBytes / workers + kHeaderBytes) * double(steps);
+}
+
+bool averagesAroundRing(const Scenario& scenario)
+{
+    const auto wanted = scenario.protocol.parameters.find(collectiveKey().key);
+    // The size of the model decides only between the other two algorithms.
+    return wanted != scenario.protocol.parameters.end() &&
+           chosenCollective(Collective(wanted->second), runConstantsOf(scenario, 0)) == Collective::ring;
 }
 
 Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t modelParameters)

@@ -26,6 +26,9 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
 /// \param modelBytes  The size of the model in f32.
 double allReduceBytes(const Scenario& scenario, int workers, double modelBytes, std::uint64_t steps);
 
+/// Returns true if the protocol of \p scenario passes its global averages from each worker to the next.
+bool averagesAroundRing(const Scenario& scenario);
+
 /// Returns the cost of averaging the models of M \p workers exactly, in f32, over the links of \p network. That takes
 /// 2(M−1) transfers of a model, either around a ring or to one worker and back, whichever is faster. Lost messages
 /// are sent again.

@@ -494,7 +494,8 @@ private Q_SLOTS:
         user::click(*m_page, "Start");
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->summary, kPatienceMs);
         QVERIFY(m_lab->selected()->shareWaited() > 0.2);
-        QCOMPARE(user::control<Timeline>(*m_page, "Timeline").accessibleDescription(), "All-reduce SGD: 0 % waiting");
+        QCOMPARE(user::control<Timeline>(*m_page, "Timeline").accessibleDescription().section(" in the last ", 0, 0),
+                 "All-reduce SGD: 0 % waiting");
     }
 
     void anAllReduceIsDrawnWithTheLinksThatItUses()
@@ -567,7 +568,8 @@ private Q_SLOTS:
         for (std::size_t i = 1; i < row.size(); ++i) {
             QVERIFY(std::abs(row[i].timeS - row[i - 1].timeS - (row[i - 1].isWorking ? 0.005 : 0.015)) < 1e-6);
         }
-        QCOMPARE(user::control<Timeline>(*m_page, "Timeline").accessibleDescription(), "All-reduce SGD: 75 % waiting");
+        QCOMPARE(user::control<Timeline>(*m_page, "Timeline").accessibleDescription().section(" in the last ", 0, 0),
+                 "All-reduce SGD: 75 % waiting");
     }
 
     void aRunIsNamedOnlyByWhatTheUserChangedAndSurvivesItsExample()

@@ -11,7 +11,6 @@
 #include "ui/lab/playground/drawing_dialog.h"
 #include "ui/lab/session/lab_session.h"
 
-#include <QMenu>
 #include <QPushButton>
 #include <QSettings>
 #include <QTemporaryDir>
@@ -139,20 +138,25 @@ private Q_SLOTS:
         }
     }
 
-    void aClickEnlargesACardAndAnotherOneOffersItsFaults()
+    void aClickEnlargesACardAndAimsTheFaultButtonsAtIt()
     {
         user::click(*m_page, "Start");
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->runInProgress(), kPatienceMs);
         const QRectF small = map().replicaRect(4);
         QTest::mouseClick(&map(), Qt::LeftButton, {}, small.center().toPoint());
         QVERIFY(map().replicaRect(4).width() > 1.5 * small.width());
-        QTest::mouseClick(&map(), Qt::LeftButton, {}, map().replicaRect(4).center().toPoint());
-        QMenu* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-        menu->actions().back()->trigger();
-        menu->close();
+        user::click(*m_page, "Disconnect");
         QTRY_VERIFY_WITH_TIMEOUT(map().describe(4).front().contains("disconnected"), kPatienceMs);
         user::click(*m_page, "Show all workers");
         QVERIFY(!map().enlargedWorker());
+    }
+
+    void aNewRuleRacesTheProtocolThatItReplaces()
+    {
+        user::choose(*m_page, "Protocol", "Your rule");
+        QCOMPARE(m_lab->rivalProtocol(), std::string("gosgd"));
+        QCOMPARE((RuleVersion{m_lab->rules().text(), 2}.name()), "Your rule, version 2");
+        QCOMPARE((RuleVersion{"-- Token account (Danner 2018)\nn = 0", 3}.name()), "Token account, version 3");
     }
 
     void otherPointsStartTheRunAnew()

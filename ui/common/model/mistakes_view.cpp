@@ -31,8 +31,10 @@ SampleTile mistakeTile(const ConfidentMistake& entry, const Dataset& dataset)
     tile.caption = {className(entry.mistake.truth), QStringLiteral("→ ") + className(entry.mistake.predicted),
                     percentText(entry.probability, 0)};
     if (tile.image.isNull()) {
-        tile.details = QCoreApplication::translate("gossip::ui::MistakesView", "%1: %2")
-                           .arg(rowText(test, sample), cellsText(dataset, test, sample));
+        const QString row = rowText(test, sample);  // The playground's points come from no file.
+        const QString cells = cellsText(dataset, test, sample);
+        tile.details =
+            row.isEmpty() ? cells : QCoreApplication::translate("gossip::ui::MistakesView", "%1: %2").arg(row, cells);
     } else {
         tile.details = test.names.empty() ? tile.caption.join(u' ') : QString::fromStdString(test.names[sample]);
     }

@@ -83,9 +83,9 @@ QString Timeline::titleOf(const LabRun& run) const
             shownS += endS - startS;
         });
     }
-    return tr("%1: %2 waiting")
+    return tr("%1: %2 waiting in the last %3 s")
         .arg(run.stepName.empty() ? protocolText(run.scenario.protocol.id) : RunTexts::shortName(run),
-             percentText(shownS > 0.0 ? waitedS / shownS : 0.0, 0));
+             percentText(shownS > 0.0 ? waitedS / shownS : 0.0, 0), numberText(spanS(), 2));
 }
 
 double Timeline::spanS() const
@@ -105,12 +105,6 @@ void Timeline::paintEvent(QPaintEvent*)
         painter.setFont(uiFont(13, true));
         painter.setPen(curveColor(run->color));
         painter.drawText(title, Qt::AlignVCenter, titleOf(*run));
-        if (run == m_runs.front()) {
-            painter.setFont(uiFont(11));
-            painter.setPen(theme().muted);
-            painter.drawText(title, Qt::AlignVCenter | Qt::AlignRight,
-                             tr("in the last %1 s").arg(numberText(spanS(), 2)));
-        }
         const std::vector<int> workers = timelineWorkers(run->scenario);
         const int pitch = (m_isLarge ? height() : kTimelineRowsHeight.rounded()) / int(workers.size());
         const double nameWidth = Px(m_isLarge ? 80 : 0);

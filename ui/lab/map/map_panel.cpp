@@ -74,14 +74,13 @@ MapPanel::MapPanel(LabSession& lab, QWidget* parent)
     column->addWidget(m_timeline);
     connect(&lab, &LabSession::runsChanged, this, [this] { m_firstLinkEnd.reset(); });
     connect(m_map, &WorkerMap::replicaActivated, this, &MapPanel::activate);
-    connect(m_map, &WorkerMap::enlargedWorkerChanged, this, [this] { refresh(m_momentS); });
+    connect(m_map, &WorkerMap::enlargedWorkerChanged, this, &MapPanel::enlargedWorkerChanged);
     connect(m_allWorkers, &QPushButton::clicked, this, [this] { m_map->setEnlargedWorker({}); });
     connect(playground, &PlaygroundBar::failed, this, &MapPanel::failed);
 }
 
 void MapPanel::refresh(std::optional<double> momentS)
 {
-    m_momentS = momentS;
     m_map->refresh(momentS);
     m_allWorkers->setVisible(m_map->enlargedWorker().has_value());
     m_gap->setText(tr("Spectral gap 1 − |λ₂| = %1").arg(numberText(m_map->gap(), 3)));
@@ -96,6 +95,11 @@ void MapPanel::setLinksEditable(bool isEditable)
 {
     m_areLinksEditable = isEditable;
     refresh({});
+}
+
+std::optional<int> MapPanel::enlargedWorker() const
+{
+    return m_map->enlargedWorker();
 }
 
 bool MapPanel::isEditingLinks() const
@@ -142,9 +146,9 @@ QString MapPanel::playgroundCaption() const
         return tr("A saved run has no pictures of its models. Replay draws them again.");
     }
     if (m_map->enlargedWorker()) {
-        return tr("Click the worker for its numbers and faults.");
+        return tr("The fault buttons act on this worker. Click it for its numbers.");
     }
-    return run ? tr("%1: dots are a worker’s points, and colors are its answers everywhere.")
+    return run ? tr("%1: colors are each model’s answers. Drag across a chart to look back.")
                      .arg(RunTexts::shortName(*run))
                : tr("Each card shows a worker’s points. After Start, the colors are its answers everywhere.");
 }

@@ -24,11 +24,13 @@ public:
     void refresh(std::optional<double> momentS);
     /// If true, clicking two workers between runs adds or removes their link in the settings.
     void setLinksEditable(bool isEditable);
+    [[nodiscard]] std::optional<int> enlargedWorker() const;
     /// Unless it is allowed, the timeline leaves its room to the map from the next refresh() on.
     void allowTimeline(bool isAllowed) { m_allowsTimeline = isAllowed; }
 
 Q_SIGNALS:
     void failed(const QString& message);
+    void enlargedWorkerChanged();
 
 private:
     [[nodiscard]] bool isEditingLinks() const;
@@ -43,7 +45,6 @@ private:
     QLabel* m_gap;
     QLabel* m_caption;
     QPushButton* m_allWorkers;
-    std::optional<double> m_momentS;
     Timeline* m_timeline;
     bool m_areLinksEditable = false;
     bool m_allowsTimeline = true;

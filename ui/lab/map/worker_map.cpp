@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/map/worker_map.h"
 
-#include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/run/metrics/traffic.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/time_chart.h"
 #include "ui/lab/session/lab_session.h"

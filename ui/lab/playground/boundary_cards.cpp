@@ -43,14 +43,14 @@ void paintBoundaryCard(QPainter& painter, const QRect& place, const PlanePicture
     painter.setPen(theme().primary);
     painter.drawText(heading, Qt::AlignRight | Qt::AlignVCenter, card.score);
     const int room = heading.width() - painter.fontMetrics().horizontalAdvance(card.score) - 2;
-    for (const QString& title : {(card.title + u' ' + card.trouble).trimmed(),
-                                 (card.shortTitle + u' ' + card.trouble).trimmed(), card.shortTitle}) {
-        if (title == card.shortTitle || painter.fontMetrics().horizontalAdvance(title) <= room) {
-            painter.setPen(isHealthy ? theme().ink : card.troubleColor);
-            painter.drawText(heading, Qt::AlignVCenter, painter.fontMetrics().elidedText(title, Qt::ElideRight, room));
-            break;
-        }
+    const QFontMetrics metrics = painter.fontMetrics();
+    QString title = metrics.elidedText(card.shortTitle, Qt::ElideRight, room);
+    for (const QString& name : {card.shortTitle, card.title}) {  // The longest text that fits is shown.
+        const QString whole = (name + u' ' + card.trouble).trimmed();
+        title = metrics.horizontalAdvance(whole) <= room ? whole : title;
     }
+    painter.setPen(isHealthy ? theme().ink : card.troubleColor);
+    painter.drawText(heading, Qt::AlignVCenter, title);
 
     const int side = std::min(heading.width(), place.height() - headingHeight - padding);
     painter.setOpacity(card.isDown ? 0.35 : 1.0);

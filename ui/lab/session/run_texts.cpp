@@ -92,7 +92,7 @@ QString RunTexts::markLabel(const Fault& fault, const Scenario& scenario)
     if (fault.kind == FaultKind::partition && fault.groups.size() == 2) {
         const auto& smaller = fault.groups[fault.groups[0].size() < fault.groups[1].size() ? 0 : 1];
         if (smaller.size() == 1) {
-            return tr("%1 disconnected").arg(workerText(scenario, smaller.front()));
+            return tr("%1 disconnected").arg(names(scenario, smaller));
         }
     }
     return faultText(fault, scenario);
@@ -226,6 +226,12 @@ QString RunTexts::standing(const LabRun& run)
     }
     if (!run.summary && standsStill(status)) {
         return tr("%1: every worker is waiting or down.").arg(shortName(run));
+    }
+    if (run.summary && run.stepName.empty() && run.scenario.workload == Workload::averaging) {
+        if (const std::optional<double> mean = run.summary->final.metrics.valueMean; mean && run.curves().trueMean) {
+            return tr("%1: the mean went from %2 to %3.")
+                .arg(shortName(run), fixedText(*run.curves().trueMean, 1), fixedText(*mean, 1));
+        }
     }
     if (const std::optional<Transfer> needed = run.toTarget()) {
         return tr("%1: %2 after %3.").arg(shortName(run), target, evaluationTime(run, needed->seconds));

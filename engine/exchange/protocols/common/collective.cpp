@@ -41,14 +41,6 @@ Collective chosenCollective(Collective wanted, const RunConstants& run)
                                                                               : Collective::sharded;
 }
 
-bool averagesAroundRing(const Scenario& scenario)
-{
-    const auto wanted = scenario.protocol.parameters.find(collectiveKey().key);
-    // The size of the model decides only between the other two algorithms.
-    return wanted != scenario.protocol.parameters.end() &&
-           chosenCollective(Collective(wanted->second), runConstantsOf(scenario, 0)) == Collective::ring;
-}
-
 ExpectedTraffic collectiveTraffic(Collective wanted, const RunConstants& run, double steps)
 {
     const double peers = run.workers - 1;

@@ -26,9 +26,6 @@ OptionKey collectiveKey();
 /// Returns \p wanted, or the algorithm that Collective::fastest stands for in this run.
 Collective chosenCollective(Collective wanted, const RunConstants& run);
 
-/// Returns true if the protocol of \p scenario passes its global averages from each worker to the next.
-bool averagesAroundRing(const Scenario& scenario);
-
 /// Returns the traffic of one average every \p steps steps.
 ExpectedTraffic collectiveTraffic(Collective wanted, const RunConstants& run, double steps);
 

@@ -358,6 +358,8 @@ private:
                 fail(GOSSIP_TEXT("Give the weight w its first value at the top of the rule: w = 1 / workers."));
             }
             m_weight = weightAt(3, name);
+        } else if (isOneOf(name, {"X"})) {  // The rule would run, but never change the model.
+            fail(GOSSIP_TEXT("The model is “x”, in lowercase. Lua tells capital letters from small ones."));
         } else if (isOneOf(name, {"p", "id", "workers", "step", "time"}) || pushVariable(kCodeTable, name)) {
             fail(GOSSIP_TEXT("The name “%1” is already taken and cannot be changed. Choose another one."), {name});
         } else {
@@ -384,7 +386,9 @@ private:
         for (int i = 1; const char* kept = lua_getupvalue(lua(), 3, i); ++i) {
             lua_pop(lua(), 1);
             if (!isOneOf(kept, {"_ENV"})) {
-                fail(GOSSIP_TEXT("Remove the word “local” before “%1”."), {kept});
+                fail(GOSSIP_TEXT("This function uses “%1”, which is “local” further up. Remove that word there, "
+                                 "because only ordinary variables last from step to step."),
+                     {kept});
             }
         }
         if (const std::string hook = scenario::closestKey(name, hookNames()); !hook.empty() && hook != name) {
@@ -443,6 +447,10 @@ private:
     {
         if (lua_isboolean(lua(), 1) && lua_toboolean(lua(), 1) == 0) {
             return std::nullopt;
+        }
+        if (lua_isnoneornil(lua(), 1)) {
+            fail(GOSSIP_TEXT("“send” needs a worker's id first, but got a missing value (nil). Lists such as "
+                             "neighbors() start at 1."));
         }
         const double to = numberAt(*this, 1, "send");
         const Neighbors all = worker.neighbors();

@@ -37,38 +37,38 @@ std::string ruleLabel(const std::string& script)
 const std::vector<RuleReferenceRow>& ruleReference()
 {
     static const std::vector<RuleReferenceRow> rows{
-        {"function after_step()", GOSSIP_TEXT("Called after each training step. Every worker runs its own copy.")},
-        {"function on_receive(j, x_j, ...)",
-         GOSSIP_TEXT("Called before the next step for each message from worker j, with what send was given.")},
-        {"x", GOSSIP_TEXT("This worker's model, a vector. Assign to x to change it.")},
-        {"u + v, u - v, a * v, v / a", GOSSIP_TEXT("Arithmetic on vectors u and v and a number a. 0 * x is zero.")},
-        {"dot(u, v), norm(v)", GOSSIP_TEXT("The inner product and the length. Single elements cannot be read.")},
-        {"send(j, v, a, b)", GOSSIP_TEXT("Sends a vector and up to two numbers to neighbor j, or back to the sender. "
-                                         "Never waits; returns false if the link is busy.")},
-        {"w, send(j, v, w_j, a, b)",
-         GOSSIP_TEXT("If the rule sets the weight w at its top, each message carries a weight w_j. Subtract it from w "
-                     "when sending, and add it when receiving. A busy link gives it back.")},
-        {"random_neighbor(), neighbors()",
-         GOSSIP_TEXT("One neighbor's id (false if there is none), or a list of all.")},
+        {"function after_step()", GOSSIP_TEXT("Called after each training step, on every worker.")},
+        {"function on_receive(j, x_j, ...)", GOSSIP_TEXT("Called for each message from worker j.")},
+        {"x", GOSSIP_TEXT("This worker's model, a vector that you can assign to.")},
+        {"u + v, u - v, a * v, v / a", GOSSIP_TEXT("Arithmetic on vectors u and v and a number a.")},
+        {"dot(u, v), norm(v)", GOSSIP_TEXT("The inner product and the length.")},
+        {"send(j, v, a, b)", GOSSIP_TEXT("Sends a vector and up to two numbers; never waits.")},
+        {"random_neighbor(), neighbors()", GOSSIP_TEXT("One neighbor's id, or a list of all.")},
         {"p", GOSSIP_TEXT("The slider Gossip probability, from 0 to 1.")},
-        {"id, workers, step, time",
-         GOSSIP_TEXT("This worker's id (from 0), the number of workers, its completed steps, and the seconds so far.")},
-        {"random(), random(n)", GOSSIP_TEXT("A random number from 0 to 1, or a whole one from 1 to n.")},
-        {"function before_step()", GOSSIP_TEXT("Called before each step, after on_receive.")},
+        {"id, workers, step, time", GOSSIP_TEXT("Own id from 0, worker count, steps done, seconds.")},
+        {"random(), random(n)", GOSSIP_TEXT("A number from 0 to 1, or a whole one from 1 to n.")},
+        {"print(a, b), math.sqrt(a)", GOSSIP_TEXT("As in Lua, of whose library only math exists.")},
+        {"w, send(j, v, w_j, a, b)",
+         GOSSIP_TEXT("If the rule sets the weight w at its top, each message carries a weight w_j. To keep the mean, "
+                     "subtract it from w when sending, and add it when receiving.")},
+        {"if not send(j, x) then ... end", GOSSIP_TEXT("Nothing is sent while earlier messages still fill the link's "
+                                                       "bandwidth. The weight then returns to w by itself.")},
+        {"send(j, x, 1)", GOSSIP_TEXT("on_receive may answer its sender. Send a number that tells an answer from a "
+                                      "request, or the two will never stop.")},
+        {"function before_step()",
+         GOSSIP_TEXT("Called after the messages and before the step. With old = x here, x - old in after_step is the "
+                     "step's update: the gradient times minus the learning rate.")},
         {"function on_start()", GOSSIP_TEXT("Called first, and again after a crash, which resets all variables. "
                                             "Outside functions, x, id, p, step, time and random do not exist yet.")},
-        {"n = 0, local n = 0",
-         GOSSIP_TEXT("A variable set at the top lasts from step to step. A local one belongs inside a function.")},
-        {"t = {}, t[1] = x, #t",
-         GOSSIP_TEXT("A table of numbers, vectors or tables. Lists start at 1; #t is their length; nil is no entry.")},
-        {"if a ~= b then ... else ... end",
-         GOSSIP_TEXT("Conditions use == ~= < <= > >= and or not. % is the remainder.")},
+        {"n = 0",
+         GOSSIP_TEXT("A variable lasts from step to step. Inside a function, local n = 0 makes one that does not.")},
+        {"t = {}, t[1] = x, #t", GOSSIP_TEXT("A table, whose lists start at 1 and have the length #t. A stored vector "
+                                             "is a copy, and its elements cannot be read.")},
+        {"if a ~= b then ... else ... end", GOSSIP_TEXT("Conditions use == ~= < <= > >= and or not. Even 0 counts as "
+                                                        "true, so write step % 10 == 0 for every tenth step.")},
         {"for i = 1, n do ... end", GOSSIP_TEXT("Counts from 1 to n.")},
         {"for k, v in pairs(t) do ... end",
-         GOSSIP_TEXT("Visits each key and value of a table, in the order of the keys.")},
-        {"math.sqrt(a), math.min(a, b)", GOSSIP_TEXT("Also max, abs, floor, exp, log and the rest of Lua's math.")},
-        {"print(a, b)",
-         GOSSIP_TEXT("Shows values, up to 2,000 lines in a run. Nothing else of Lua's library exists.")}};
+         GOSSIP_TEXT("Visits each key and value of a table, in the order of the keys.")}};
     return rows;
 }
 

@@ -224,15 +224,11 @@ void addSurfaceKeys(const Rows& rows)
 void addPointsKeys(const Rows& rows)
 {
     rows.choice("dataset.points.shape", GOSSIP_MEMBER(dataset.points.shape))
-        .texts(GOSSIP_TEXT("Points"),
-               GOSSIP_TEXT("The pattern of the playground’s points. A drawing is kept in dataset.points.drawn, as a "
-                           "list of [x, y, class] with x and y from -1 to 1 and the class 0 or 1."))
+        .texts(GOSSIP_TEXT("Points"), GOSSIP_TEXT("The pattern of the playground’s points."))
         .labels({{"spiral", GOSSIP_TEXT("spiral")},
                  {"rings", GOSSIP_TEXT("rings")},
                  {"clusters", GOSSIP_TEXT("clusters")},
                  {"drawn", GOSSIP_TEXT("drawn")}})
-        .omittedIf(
-            [](const Scenario& s) { return !s.dataset.isPoints() && s.dataset.points.shape == PointsSpec().shape; })
         .reported(Reported::always);
     rows.value("dataset.points.drawn", GOSSIP_MEMBER(dataset.points.drawn),
                listOf(pointFormat(), kMaxDrawnPoints).omittedIfEmpty())

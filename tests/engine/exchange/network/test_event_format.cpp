@@ -20,7 +20,7 @@ private Q_SLOTS:
         int next = int(EventKind::started);
         for (const std::string name :
              {"started", "paused", "resumed", "finished", "stopped", "stalled", "failed", "rejoined", "diverged",
-              "rejected", "pc-up", "pc-silent", "pc-dead", "pc-cut", "pc-healed"}) {
+              "rejected", "printed", "pc-up", "pc-silent", "pc-dead", "pc-cut", "pc-healed"}) {
             const Event event = parseEvent(0.0, name, "1", "");
             QCOMPARE(int(event.kind), next++);
             QCOMPARE(eventKindName(event), name);

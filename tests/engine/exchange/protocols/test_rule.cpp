@@ -248,6 +248,8 @@ void TestRule::mistakesAreExplainedAtTheirLine_data()
              {"print(math.root(2))", "Look at “root”"},
              {"for j in neighbors() do end", "pairs(t)"},
              {"step = 1", "already taken"},
+             {"X = x / 2", "lowercase"},
+             {"send(neighbors()[0], x)", "start at 1"},
              {"w = 1", "at the top"},
              {"send(id, x)", "not one of its neighbors"},
              {"send(1, x, 1, 2, 3)", "two more numbers"},
@@ -265,7 +267,7 @@ void TestRule::mistakesAreExplainedAtTheirLine_data()
     add("function after_step()\nend\nend", 3, "one too many");
     add("\nfunction on_recieve() end", 2, "Did you mean “on_receive”");
     add("function update() end", 0, "does nothing");
-    add("local n = 0\n" + inHook("n = n + 1"), 2, "Remove the word “local” before “n”");
+    add("local n = 0\n" + inHook("n = n + 1"), 2, "“n”, which is “local” further up");
     add("\nlocal function after_step() end", 2, "Remove the word “local”");
     add("\nstart = x", 2, "on_start");
     add("w = 1\n" + inHook("send(random_neighbor(), x)"), 3, "send(j, x, w)");
@@ -402,7 +404,7 @@ void TestRule::theTextSurvivesAChangeOfProtocolEvenWithErrors()
     QVERIFY(other.scenario().protocol.script.empty());
     const Scenario back = scenarioFrom(other.fileText(), {"protocol.id=rule"});
     QCOMPARE(back.protocol.script, unfinished);
-    QCOMPARE(Run::start(back, stripes(), {}).error().ruleLine, 2);
+    QCOMPARE(startRun(back)->wait().ruleLine, 2);
     QVERIFY(!other.with({"protocol.script=n = 1"}));
 }
 

@@ -131,7 +131,7 @@ void TestScenarioFields::fieldsReadAndSetEveryValueAtTheirBounds()
             : field.path == "model.backbone" ? R"({"model": {"id": "patch-head", "backbone": "dinov2-small"}})"
             : many                           ? R"({"workload": "averaging", "workload_options": {"dimension": 10}})"
                    : R"({"training": {"momentum": 0.5}, "workers": {"count": 2, "groups": {"A": [0, 1]}},
-                                               "dataset": {"partition": {"classes": {"A": [1]}}}})");
+                                               "dataset": {"id": "points", "partition": {"classes": {"A": [1]}}}})");
         for (const std::string& value : values) {
             Scenario scenario = base;
             const Result<void> set = test::setKey(scenario, field.path, value);
