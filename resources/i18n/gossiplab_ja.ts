@@ -8708,8 +8708,8 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>エクスポートできる結果がありません。実行を開始するか、一覧から選んでください。</translation>
     </message>
     <message>
-        <source>Change the rule and start. Ctrl+Enter does the same.</source>
-        <translation>ルールを書き換えて開始してください。Ctrl+Enterでも開始できます。</translation>
+        <source>Change the rule, such as p to p / 4, and start. Ctrl+Enter does the same.</source>
+        <translation>ルールを書き換えて（例：p を p / 4 に）開始します。Ctrl+Enterでも開始できます。</translation>
     </message>
 </context>
 <context>

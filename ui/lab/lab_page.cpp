@@ -172,7 +172,7 @@ void LabPage::refresh()
     m_middle->setStretch(0, mapPercent);
     m_middle->setStretch(1, 100 - mapPercent);
     m_runBar->refresh(hasRule && !m_lab.control().isActive()
-                          ? tr("Change the rule and start. Ctrl+Enter does the same.")
+                          ? tr("Change the rule, such as p to p / 4, and start. Ctrl+Enter does the same.")
                           : m_controls->advice());
     m_map->refresh(m_momentS);
     m_charts->refresh(m_momentS);

@@ -382,6 +382,22 @@ void RunSession::finish()
     if (m_summary->outcome == gossip::RunState::failed) {
         Q_EMIT failed(engineText(m_summary->reason));
     }
+    releaseTemporaryRuns();
+}
+
+void RunSession::setRunsTemporary(bool isOn)
+{
+    m_areRunsTemporary = isOn;
+    releaseTemporaryRuns();
+}
+
+/// The last run of a lesson would otherwise keep its folder until the next start.
+void RunSession::releaseTemporaryRuns()
+{
+    if (m_isFolderTemporary && !m_areRunsTemporary && !isActive()) {
+        m_run.reset();
+        m_rival = {};
+    }
 }
 
 void RunSession::setSummary(gossip::Summary summary)

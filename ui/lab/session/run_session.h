@@ -94,7 +94,7 @@ public:
     /// setting carries over to later runs. Without one, only the playground, which is there to be watched, has a limit.
     void setPace(std::optional<double> timesRealTime);
     /// While this is on, as in the demo and in lessons, new runs get temporary folders, which are deleted with them.
-    void setRunsTemporary(bool isOn) { m_areRunsTemporary = isOn; }
+    void setRunsTemporary(bool isOn);
     /// See Run::setSingleStepping(). It also applies to the next run.
     void setSingleStepping(bool isOn);
 
@@ -163,6 +163,7 @@ private:
     void emitHistory(gossip::RunFiles past, gossip::RunState end);
     void poll();
     void finish();
+    void releaseTemporaryRuns();
     void setSummary(gossip::Summary summary);
     void setFailure(std::optional<RunFailure> failure);
 
@@ -180,7 +181,7 @@ private:
     std::optional<double> m_pace;
     bool m_isSingleStepping = false;
     bool m_areRunsTemporary = false;
-    bool m_isFolderTemporary = false;  ///< For the run that is starting.
+    bool m_isFolderTemporary = false;  ///< For the latest run, or the one that is starting.
     bool m_stopRequested = false;
     bool m_historyPending = false;  ///< True if the history of a resumed run has not been emitted yet.
     QTimer m_timer;
