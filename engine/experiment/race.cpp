@@ -45,7 +45,7 @@ std::vector<LocalizedText> raceNotes(const std::array<Scenario, 2>& racers)
     }
     // A rival with a larger batch could take larger steps, so an equal rate does not show each protocol at its best.
     if (racers[0].dataset.isPoints() && racers[0].training.learningRate == racers[1].training.learningRate) {
-        notes.push_back({GOSSIP_TEXT("Both have the same learning rate."), {}});
+        notes.push_back({GOSSIP_TEXT("Both protocols have the same learning rate."), {}});
     }
     return notes;
 }

@@ -6831,8 +6831,8 @@
         <translation>%1、%2行目：この見出しは使用できません。タイトル（#）の後には### concepts、setup、formula、notationを、各ステップ（##）の後には### formula、ask、explain、answerを記述できます</translation>
     </message>
     <message>
-        <source>Both have the same learning rate.</source>
-        <translation>学習率はどちらも同じです。</translation>
+        <source>Both protocols have the same learning rate.</source>
+        <translation>学習率はどちらの方式も同じです。</translation>
     </message>
     <message>
         <source>Consensus distance left [%]</source>
