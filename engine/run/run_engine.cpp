@@ -301,6 +301,12 @@ void RunEngine::fail(const Error& why)
         // This repeats the exception of a step, which the caller has reported already.
     }
     History history;
+    if (why.kind == FailureKind::rule) {  // Its files must not depend on where the last time slice ended.
+        if (m_scheduler->isCallerDriven()) {
+            m_recorder.flush();
+        }
+        history.exchanges = m_group.network().exchanges();
+    }
     history.final = m_recorder.takeLastRecord();
     history.failure = why;
     history.wallSeconds = m_checkpointer.wallSeconds();
@@ -309,6 +315,7 @@ void RunEngine::fail(const Error& why)
     if (m_folder) {
         (void)writeEvents();
         if (why.kind == FailureKind::rule) {  // It is the run's result, and would happen again if the run were resumed.
+            (void)m_folder->writeExchanges(m_summary.exchanges);
             (void)m_folder->writeSummary(m_setup.scenario, m_summary, m_setup.classNames());
         } else {
             m_folder->logSummary(m_summary);

@@ -207,7 +207,7 @@ void TestRule::printShowsValuesAndIsBounded()
                        1),
              expected);
     const std::vector<std::string> flood = printedBy(
-        smallRule(inHook("local s = '\\27' for i = 1, 9 do s = s .. s end for i = 1, 900 do print(s) end"), 2), 3);
+        smallRule(inHook("local s = '\\27' for i = 1, 9 do s = s .. s end for i = 1, 30 do print(s) end"), 2), 90);
     QCOMPARE(flood.size(), std::size_t(kMaxPrintedLines));
     QCOMPARE(QString::fromStdString(flood.back()), QString(kMaxPrintedCharacters, QChar(0xFFFD)) + QChar(0x2026));
 }
@@ -372,7 +372,9 @@ void TestRule::threadsChangeNeitherResultsNorErrors()
     const Scenario scenario = withRule(scenarioFrom(kTraining), kStatefulRule + failing);
     const CsvFiles alone = filesOf(scenario, 1);
     QVERIFY(alone.at("events.csv").contains("failed"));
-    compare(filesOf(scenario, 4), alone);
+    for (int repetition = 0; repetition < 10; ++repetition) {  // The simulation's time slices end at other places.
+        compare(filesOf(scenario, 4), alone);
+    }
 }
 
 void TestRule::aFailureLeavesASummaryWithItsLine()
