@@ -166,6 +166,7 @@ set_property(TEST test_layers_avx2 test_golden_avx2 test_lesson_answers APPEND P
 
 gossip_add_test(test_start cli ${CMAKE_CURRENT_SOURCE_DIR}/app/test_start.sh)
 gossip_add_test(test_cli_study cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_study.py)
+gossip_add_test(test_prediction_warnings cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_prediction_warnings.py)
 gossip_add_test(test_cli_notebook cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_notebook.py)
 set_property(TEST test_cli_study test_cli_notebook APPEND PROPERTY ENVIRONMENT GOSSIP_CLI=$<TARGET_FILE:gossiplab-cli>)
 
@@ -228,7 +229,7 @@ set(threaded_tests ${command_tests}
     test_file_formats test_model_file test_net test_node_agent test_platform test_run test_run_reader test_user_import
     test_live_protocols test_membership test_pairs test_comparison_runs test_resumed_runs test_byzantine_workers test_runs_under_faults
     test_simulated_clock test_experiment_runs test_failed_training test_transport_limits test_site_policy
-    test_rule test_industrial_images test_model_decision test_backbone test_study test_stopped_runs test_playground)
+    test_rule test_industrial_images test_model_decision test_backbone test_study test_review test_stopped_runs test_playground)
 
 if(GOSSIP_GUI)
     list(APPEND threaded_tests test_background_job test_lab_page test_inspect test_export test_compare_page test_import_page test_study_screen

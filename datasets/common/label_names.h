@@ -21,6 +21,12 @@ inline constexpr const char* kContradictionReason =
     GOSSIP_TEXT("its rows in the list contradict each other; keep only the right one");
 /// The user is asked about masks, so there is no warning about them.
 inline constexpr const char* kMaskReason = GOSSIP_TEXT("it is the mask of another image");
+/// Competitions withhold the classes of their test images, so leaving those out distorts nothing.
+inline constexpr const char* kUnlabeledTestReason = GOSSIP_TEXT("it is a test image that the list gives no class");
+
+/// The names of the classes of data that have only good images, and no name for them.
+inline constexpr const char* kDefaultGoodClass = "OK";
+inline constexpr const char* kDefaultDefectClass = "NG";
 
 /// Removes ASCII, no-break and ideographic whitespace from both ends of UTF-8 text.
 std::string_view trimmed(std::string_view text);

@@ -24,12 +24,14 @@ struct Sample {
     std::string name;
     std::string foundClass = {};  ///< The cleaned class name, before classes are merged.
     std::string site = {};        ///< The cleaned site name. Either all usable samples have one, or none has.
-    std::string part = {};        ///< The samples of one part stay in one split. Empty if it stands alone.
+    std::string part = {};        ///< The samples of one part or lot stay in one split. Empty if it stands alone.
     std::optional<Split> givenSplit = {};
     LocalizedText reason = {};      ///< Why the sample is not used; empty if it is.
     std::uint64_t contentHash = 0;  ///< Equal for duplicates. Images get it when they are decoded.
     std::uint64_t bytes = 0;        ///< The size of the file, or a row's share of its table.
     std::uint64_t cellHash = 0;     ///< Equal for rows with the same inputs, even if they are no duplicates.
+    std::string view = {};          ///< The camera or side that the image shows; empty unless its part has several.
+    std::string viewOf = {};        ///< Equal for the views of one part, which get one verdict. Empty without a view.
 
     // The last step sets the rest.
     int label = -1;  ///< Index into ImportReport::classes, or -1 if the sample is not used.
@@ -37,6 +39,7 @@ struct Sample {
     std::size_t indexInSplit = 0;  ///< Index within its split of the dataset.
 
     [[nodiscard]] bool isUsable() const { return reason.text.empty(); }
+    [[nodiscard]] bool isView() const { return !viewOf.empty(); }
 };
 
 /// One level of the folder hierarchy, and its role.
@@ -48,10 +51,13 @@ struct FolderLevel {
 
 /// One column of a table or list, and its role.
 struct Column {
-    enum class Role { number, category, label, file, site, part, split, unused };
+    /// A product is a category whose values have their own nominal values.
+    enum class Role { number, category, product, label, file, site, part, split, unused };
     std::string name;
     Role role = Role::number;
     LocalizedText reason = {};  ///< Why the column is unused, unless the user has said so.
+
+    [[nodiscard]] bool isInput() const { return role <= Role::product; }
 };
 
 /// How a source is read. It is known even if no dataset can be made with these roles, so that they can be changed.
@@ -106,6 +112,7 @@ struct Manifest {
     std::vector<Sample> samples;
     std::vector<Question> questions = {};
     std::vector<DataWarning> warnings = {};
+    std::string viewPattern = {};  ///< The pattern in use, if paths give the views of a part.
 };
 
 }  // namespace gossip::datasets

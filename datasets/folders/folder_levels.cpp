@@ -71,7 +71,7 @@ FolderLevels::FolderLevels(std::span<const Sample> samples, const std::vector<Fo
         if (i < given.size()) {
             m_levels[i].role = given[i];
             m_levels[i].isSettled = true;
-        } else if (!levelOf(FolderRole::split)) {
+        } else if (!levelOf(FolderRole::split) && !m_levels[i].isSettled) {
             proposeSplit(m_levels[i]);
         }
     }
@@ -94,10 +94,14 @@ FolderLevels::FolderLevels(std::span<const Sample> samples, const std::vector<Fo
 void FolderLevels::survey(std::span<const Sample> samples)
 {
     std::map<std::tuple<std::string_view, std::string_view, std::string_view>, std::size_t> counts;
+    std::set<std::string_view> views;
+    std::set<std::string_view> viewedParts;
     std::size_t total = 0;
     for (const Sample& sample : samples) {
         if (sample.isUsable()) {
             ++counts[{folderPartOf(sample.name), sample.foundClass, sample.site}];
+            views.insert(sample.view);
+            viewedParts.insert(sample.viewOf);
             ++total;
             m_hasClasses |= !sample.foundClass.empty();
             m_hasSites |= !sample.site.empty();
@@ -112,8 +116,16 @@ void FolderLevels::survey(std::span<const Sample> samples)
             const std::string key = classKey(path[i]);
             images[i] += count;
             m_levels[i].names.emplace(path[i]);
-            m_levels[i].repeatsLabels &= key == classKey(foundClass) || key == classKey(site);
+            m_levels[i].repeatsLabels &= key == classKey(foundClass) || key == classKey(site) || views.contains(key);
             m_levels[i].isComplete = 10 * images[i] >= 9 * total;
+        }
+    }
+    for (Level& level : m_levels) {
+        if (constexpr std::size_t kMinParts = 10;
+            viewedParts.size() >= kMinParts && 2 * level.names.size() >= viewedParts.size()) {
+            level.role =
+                FolderRole::part;  // Each part has a folder of its own, whose number may restart in each class.
+            level.isSettled = true;
         }
     }
 }
@@ -139,7 +151,8 @@ std::optional<std::size_t> FolderLevels::proposeClassLevel() const
     std::tuple<bool, bool, bool> bestRank;
     for (std::size_t i = 0; i < m_levels.size(); ++i) {
         const Level& level = m_levels[i];
-        if (level.isSettled || level.repeatsLabels || level.names.size() < 2) {
+        const bool isGoodOnly = meaningOfClassName(*level.names.begin()) == ClassMeaning::good && !m_hasClasses;
+        if (level.isSettled || level.repeatsLabels || (level.names.size() < 2 && !isGoodOnly)) {
             continue;
         }
         const std::tuple rank(hasVerdictName(level.names), level.isComplete, !areUnlikeClasses(level.names));
@@ -157,8 +170,10 @@ void FolderLevels::proposeClass()
         Level& level = m_levels[*best];
         level.role = FolderRole::label;
         level.isSettled = true;
-        level.isInDoubt = areUnlikeClasses(level.names) || (m_inNames.dividesFolders && !hasVerdictName(level.names));
-    } else if (m_inNames.pattern.empty() && !m_levels.empty() && !m_levels.back().isSettled) {
+        level.isInDoubt = (level.names.size() > 1 && areUnlikeClasses(level.names)) ||
+                          (m_inNames.dividesFolders && !hasVerdictName(level.names));
+    } else if (m_inNames.pattern.empty() && !m_levels.empty() && !m_levels.back().isSettled &&
+               !m_levels.back().repeatsLabels) {
         // A single folder is a class if the other PCs of a run have the other classes.
         m_levels.back().role = FolderRole::label;
         m_levels.back().isSettled = true;

@@ -17,7 +17,8 @@ namespace gossip::datasets {
 std::string folderRoleName(FolderRole role);
 
 /// Gives each level of folders a role. The settings give the roles of the outermost levels, and the rest is proposed:
-/// 1. A level with one name, or with names that repeat the classes or sites of a list or pattern, is ignored.
+/// 1. A level with one name, or with names that repeat the classes, sites or views of a list or pattern, is ignored.
+///    A single name such as OK is the class, and folders that each hold the views of one part are parts.
 /// 2. A level with a training folder beside a test or validation folder is the split.
 /// 3. Of the other levels, the class is the one with a name such as OK or NG, or else the innermost that all images
 ///    have and that is not named like sites or lots.
@@ -42,7 +43,7 @@ private:
     struct Level {
         std::set<std::string> names;
         bool isComplete = false;    ///< True if nearly all images lie in a folder of this level.
-        bool repeatsLabels = true;  ///< True if each folder is named like the class or site that its images have.
+        bool repeatsLabels = true;  ///< True if each folder is named like the class, site or view of its images.
         FolderRole role = FolderRole::ignore;
         bool isSettled = false;  ///< True once the role is given or proposed.
         bool isInDoubt = false;

@@ -41,11 +41,10 @@ bool endsWithMaskWord(std::string_view name)
 }
 
 /// Returns evenly spaced paths, because regular expressions are too slow to be tried on a million names.
-std::vector<std::string_view> somePathsOf(ImagePaths paths)
+std::vector<std::string_view> somePathsOf(ImagePaths paths, std::size_t count = 1000)
 {
-    constexpr std::size_t kMaxTried = 1000;
     std::vector<std::string_view> some;
-    for (std::size_t i = 0; i < paths.size(); i += paths.size() / kMaxTried + 1) {
+    for (std::size_t i = 0; i < paths.size(); i += paths.size() / count + 1) {
         some.push_back(paths[i]);
     }
     return some;
@@ -57,6 +56,61 @@ std::string_view fieldOfStem(std::string_view stem, int field)
         stem.remove_prefix(std::min(stem.find_first_of("_. -"), stem.size() - 1) + 1);
     }
     return stem.substr(0, stem.find_first_of("_. -"));
+}
+
+/// Splits a path at slashes and at the usual separators within names.
+std::vector<std::string> fieldsOfPath(std::string path)
+{
+    std::ranges::replace_if(
+        path, [](char c) { return std::string_view("\\_ .#-").find(c) != std::string_view::npos; }, '/');
+    std::vector<std::string> fields;
+    for (const std::string_view field : pathComponents(path)) {
+        fields.insert(fields.end(), field.empty() ? 0 : 1, std::string(field));
+    }
+    return fields;
+}
+
+Result<std::regex> compilePattern(const std::string& pattern, const char* key, std::regex::flag_type flags)
+{
+#ifdef __GLIBCXX__
+    flags |= std::regex_constants::__polynomial;  // Avoids exponential backtracking and deep recursion.
+#endif
+    try {
+        if (std::regex expression(pattern, std::regex::ECMAScript | flags); expression.mark_count() == 1) {
+            return expression;
+        }
+    } catch (const std::regex_error&) {  // Reported below.
+    }
+    return error(GOSSIP_TEXT("%1: \"%2\" is not a regular expression with one group in parentheses; an example is "
+                             "^([^_]+)_, which finds abc in abc_0012.png"),
+                 {std::string(key), pattern});
+}
+
+/// If some file names have a word such as "pass", adds the patterns for the word in its place and for the verdicts that
+/// occur. Defects are rare, so an example of each verdict is added to \p tried.
+void addVerdictPatterns(ImagePaths paths, std::vector<std::string>& patterns, std::vector<std::string_view>& tried)
+{
+    constexpr std::size_t kMaxVerdictBytes = 150;
+    std::set<std::string> seen;
+    std::string verdicts;
+    std::optional<std::size_t> place;
+    for (const std::string_view path : paths) {
+        const std::string_view name = stemOf(path);
+        const std::vector<std::string> words = wordsOfName(name);
+        for (std::size_t k = 0; k < words.size() && verdicts.size() < kMaxVerdictBytes; ++k) {
+            const ClassMeaning meaning =
+                seen.insert(words[k]).second ? meaningOfClassName(words[k]) : ClassMeaning::unknown;
+            if (meaning == ClassMeaning::good || meaning == ClassMeaning::defect) {
+                verdicts.append("|").append(name.substr(toLowerAscii(name).find(words[k]), words[k].size()));
+                tried.push_back(path);
+                place = meaning == ClassMeaning::good ? k : place;
+            }
+        }
+    }
+    if (place) {
+        patterns.push_back("^[^A-Za-z]*(?:[A-Za-z]+[^A-Za-z]+){" + std::to_string(*place) + "}([A-Za-z]+)");
+        patterns.push_back("(?:^|[^A-Za-z])(" + verdicts.substr(1) + ")[^A-Za-z]");
+    }
 }
 
 }  // namespace
@@ -114,40 +168,29 @@ std::vector<std::size_t> findMasks(ImagePaths paths)
 
 Result<std::vector<std::string>> captureInFileNames(ImagePaths paths, const std::string& pattern, const char* key)
 {
-    auto flags = std::regex::ECMAScript | std::regex::optimize;
-#ifdef __GLIBCXX__
-    flags |= std::regex_constants::__polynomial;  // Avoids exponential backtracking and deep recursion.
-#endif
-    const Error invalid =
-        error(GOSSIP_TEXT("%1: \"%2\" is not a regular expression with one group in parentheses; an example is "
-                          "^([^_]+)_, which finds abc in abc_0012.png"),
-              {std::string(key), pattern});
-    try {
-        const std::regex expression(pattern, flags);
-        if (expression.mark_count() != 1) {
-            return invalid;
-        }
-        std::vector<std::string> captured;
-        for (const std::string_view path : paths) {
-            const std::string file(fileNameOf(path));
-            std::smatch match;
-            std::string name = std::regex_search(file, match, expression) ? match[1].str() : "";
-            name.resize(validUtf8Length(name));  // The expression counts bytes, so it can cut a character in two.
-            captured.push_back(std::move(name));
-        }
-        return captured;
-    } catch (const std::regex_error&) {
-        return invalid;
+    const Result<std::regex> expression = compilePattern(pattern, key, std::regex::optimize);
+    GOSSIP_TRY(expression);
+    std::vector<std::string> captured;
+    for (const std::string_view path : paths) {
+        const std::string file(fileNameOf(path));
+        std::smatch match;
+        std::string name = std::regex_search(file, match, *expression) ? match[1].str() : "";
+        name.resize(validUtf8Length(name));  // The expression counts bytes, so it can cut a character in two.
+        captured.push_back(std::move(name));
     }
+    return captured;
 }
 
 ClassPattern proposeClassPattern(ImagePaths paths)
 {
     constexpr std::size_t kMinFilesPerClass = 5;  // On average.
-    const std::vector<std::string_view> tried = somePathsOf(paths);
-    for (const char* pattern : {"^([^0-9]*[^0-9 ._-])[ ._-]*[0-9]",          // pitted_surface_12.jpg
-                                "[0-9][ _-]+([^0-9 ._-][^0-9.]*)[.][^.]+$",  // 0012_dent.png
-                                "[_-]([^0-9._-]+)[_-][0-9_-]+[.][^.]+$"}) {  // 20240105_NG_0012.png
+    std::vector<std::string_view> tried = somePathsOf(paths);
+    std::vector<std::string> patterns{"^([^0-9]*[^0-9 ._-])[ ._-]*[0-9]",          // pitted_surface_12.jpg
+                                      "[0-9][ _-]+([^0-9 ._-][^0-9.]*)[.][^.]+$",  // 0012_dent.png
+                                      "[_-]([^0-9._-]+)[_-][0-9_-]+[.][^.]+$"};    // 20240105_NG_0012.png
+    addVerdictPatterns(paths, patterns, tried);
+    ClassPattern first;
+    for (const std::string& pattern : patterns) {
         const std::vector<std::string> captured = *captureInFileNames(tried, pattern, "");
         std::set<std::string_view> classes;
         std::set<std::string_view> folders;
@@ -162,7 +205,74 @@ ClassPattern proposeClassPattern(ImagePaths paths)
             }
         }
         if (classes.size() > 1 && classes.size() * kMinFilesPerClass <= matched && 2 * matched >= tried.size()) {
-            return {pattern, 2 * pairs.size() >= 3 * folders.size()};
+            const ClassPattern found{pattern, 2 * pairs.size() >= 3 * folders.size()};
+            if (std::ranges::count(classes, ClassMeaning::good, meaningOfClassName) > 0) {
+                return found;
+            }
+            first = first.pattern.empty() ? found : first;
+        }
+    }
+    return first;
+}
+
+Result<std::vector<View>> findViews(ImagePaths paths, const std::string& pattern, std::span<const std::string> classes)
+{
+    const Result<std::regex> expression = compilePattern(pattern, "dataset.import.view_pattern", std::regex::icase);
+    GOSSIP_TRY(expression);
+    std::set<std::string> classFields;
+    for (const std::string& name : classes) {
+        std::ranges::move(fieldsOfPath(foldCaseAndWidth(name)), std::inserter(classFields, classFields.end()));
+    }
+    std::vector<View> views(paths.size());
+    std::vector<std::string> withoutClass(paths.size());
+    std::set<std::pair<std::string, std::string>> seen;
+    std::set<std::string> ambiguous;
+    for (std::size_t i = 0; i < paths.size(); ++i) {
+        const std::string path = foldCaseAndWidth(std::string(folderPartOf(paths[i])).append(stemOf(paths[i])));
+        for (std::sregex_iterator match(path.begin(), path.end(), *expression), end; match != end; ++match) {
+            views[i] = {classKey(match->str(1)),
+                        std::string(path.begin(), (*match)[1].first) + "/" + match->suffix().str()};
+        }
+        for (const std::string& field : fieldsOfPath(views[i].part)) {
+            withoutClass[i] += classFields.contains(field) ? "" : field + "/";
+        }
+        if (!seen.emplace(withoutClass[i], views[i].name).second) {
+            ambiguous.insert(withoutClass[i]);  // The numbers restart in each class.
+        }
+    }
+    for (std::size_t i = 0; i < paths.size(); ++i) {
+        views[i].part = views[i].name.empty()                 ? ""
+                        : ambiguous.contains(withoutClass[i]) ? views[i].part
+                                                              : "/" + withoutClass[i];
+    }
+    return views;
+}
+
+std::string proposeViewPattern(ImagePaths paths)
+{
+    constexpr std::size_t kMinParts = 5;
+    const std::vector<std::string_view> some = somePathsOf(paths, 20);
+    for (const std::string words : {"(?:camera|cam|view|side|face|angle|カメラ|面)[ _-]?(?:[0-9]{1,2}|[a-f])",
+                                    "(?:top|bottom|front|back|rear|left|right|side|upper|lower)[0-9]?",
+                                    "(?:[a-f]面|上|下|左|右|表|裏|前|後|正|背|側|天|底|面)+[0-9]?"}) {
+        // The rest of the file name may differ between the views, as the time of the exposure does.
+        for (const char* rest : {"", "[^/]*"}) {
+            const std::string pattern = "(?:^|[^a-z])(" + words + ")(?![^/_ .#-])" + rest;
+            const std::vector<View> tried = *findViews(some, pattern, {});
+            if (5 * std::ranges::count(tried, "", &View::name) > std::ssize(tried)) {
+                break;
+            }
+            std::map<std::string, std::multiset<std::string>> viewsOfPart;
+            for (const std::vector<View> views = *findViews(paths, pattern, {}); const View& view : views) {
+                viewsOfPart[view.part].insert(view.name);
+            }
+            const auto parts = std::size_t(std::ranges::count_if(viewsOfPart, [](const auto& part) {
+                const auto& names = part.second;
+                return names.size() > 1 && std::ranges::adjacent_find(names) == names.end();
+            }));
+            if (parts >= kMinParts && 4 * parts >= viewsOfPart.size()) {
+                return pattern;
+            }
         }
     }
     return {};

@@ -42,8 +42,23 @@ struct ClassPattern {
     bool dividesFolders = false;  ///< True if the folders usually hold several of these classes.
 };
 
-/// Tries the text before the number in the file names, then the text after it, then the text between two numbers.
+/// Tries the text before the number in the file names, then the text after it, then the text between two numbers, and
+/// then the place of a word such as "pass". A pattern that finds a good class takes precedence.
 ClassPattern proposeClassPattern(ImagePaths paths);
+
+/// What the path of an image says about the part that it shows. Both are empty if it names no view.
+struct View {
+    std::string name;  ///< A classKey().
+    std::string part;  ///< Equal for the views of one part.
+};
+
+/// Returns the view of each path: what the one group of \p pattern captures in its last match, regardless of case and
+/// width. The part is the rest of the path. It leaves out the names of \p classes, because the views of a part may be
+/// labeled one by one, unless the part would then have a view twice. predict.py does the same.
+Result<std::vector<View>> findViews(ImagePaths paths, const std::string& pattern, std::span<const std::string> classes);
+
+/// Returns a pattern for findViews() if nearly all paths name a camera or side, and many differ in nothing else.
+std::string proposeViewPattern(ImagePaths paths);
 
 /// Returns a pattern that groups the copies or views of a part, such as 12_flip.png and 12_cam2.png, or an empty string
 /// if the names show none.

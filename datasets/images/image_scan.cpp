@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
 
+#include "datasets/folders/name_rules.h"
 #include "datasets/images/lists/image_list.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/unicode_normalization.h"
@@ -71,6 +72,21 @@ Result<void> readLists(ImageScan& scan, const std::vector<std::size_t>& tables, 
     });
 }
 
+/// Puts the list of the training images first, or else the longest. Lists that give no classes, such as the form in
+/// which a competition wants its answers, are dropped if there is another.
+void rankLists(std::vector<std::shared_ptr<const ImageList>>& lists)
+{
+    const auto isBlankForm = [](const std::shared_ptr<const ImageList>& list) {
+        return hasWordAmong(stemOf(list->name), "submission/submit/提出") || list->table.columns.size() < 2;
+    };
+    if (!std::ranges::all_of(lists, isBlankForm)) {
+        std::erase_if(lists, isBlankForm);
+    }
+    std::ranges::stable_sort(lists, std::greater(), [](const auto& list) {
+        return std::pair(splitOfFolder(stemOf(list->name)) == Split::training, list->table.rowCount());
+    });
+}
+
 }  // namespace
 
 Result<ImageScan> scanImages(const Source& source, const DatasetSpec& spec)
@@ -90,6 +106,7 @@ Result<ImageScan> scanImages(const Source& source, const DatasetSpec& spec)
     }
     if (!tables.empty()) {
         GOSSIP_TRY(readLists(scan, tables, spec.import.text));
+        rankLists(scan.lists);
     }
     if (scan.isListChosen && scan.lists.empty()) {
         return !tables.empty() ? Error{scan.listProblem}

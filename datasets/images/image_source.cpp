@@ -6,6 +6,7 @@
 #include "datasets/folders/name_rules.h"
 #include "datasets/images/lists/image_list.h"
 #include "datasets/io/file_names.h"
+#include "engine/core/text/class_names.h"
 #include "engine/core/text/string_utils.h"
 
 #include <algorithm>
@@ -60,6 +61,9 @@ private:
     void askAboutLists(bool foldersGiveClasses);
     Result<void> readClassPattern(const std::string& pattern);
     Result<void> readFolders();
+    Result<void> readViews(std::span<const std::string> classes);
+    void insertAddedImages();
+    Result<void> groupViews();
     Result<void> readPartPattern();
     [[nodiscard]] Error noClassesError() const;
     Result<std::vector<std::string>> capture(const std::string& pattern, const char* key) const;
@@ -71,7 +75,8 @@ private:
 
 Result<void> ImageReading::run()
 {
-    for (const ImageFile& file : m_scan.files->files()) {
+    const std::span files = m_scan.files->files();
+    for (const ImageFile& file : files.first(files.size() - m_scan.added.size())) {
         m_paths.push_back(file.name);
         manifest.samples.push_back({.name = file.name, .bytes = file.bytes});
     }
@@ -81,6 +86,9 @@ Result<void> ImageReading::run()
     const Result<void> named = hasPattern      ? readClassPattern(m_options.classPattern)
                                : hasClassLevel ? Result<void>()
                                                : readList();
+    manifest.viewPattern = m_options.viewPattern.empty() ? proposeViewPattern(m_paths) : m_options.viewPattern;
+    manifest.viewPattern = manifest.viewPattern == kNone ? "" : manifest.viewPattern;
+    GOSSIP_TRY(readViews({}));  // The views tell what some folders are, and the folders then tell the classes.
     const Result<void> sorted = readFolders();
     if (int(hasClassLevel) + int(hasPattern) + int(m_scan.isListChosen) > 1) {
         return error(
@@ -92,11 +100,28 @@ Result<void> ImageReading::run()
     if (!m_scan.listProblem.text.empty()) {
         // If nothing else tells the images apart, the table was meant to.
         const auto isAlike = [this](const Sample& each) { return each.foundClass == manifest.samples[0].foundClass; };
-        const bool isNeeded = std::ranges::all_of(manifest.samples, isAlike);
+        const bool isNeeded = std::ranges::all_of(manifest.samples, isAlike) &&
+                              meaningOfClassName(manifest.samples[0].foundClass) != ClassMeaning::good;
         const auto kind = isNeeded ? DataWarning::Kind::unusedSamples : DataWarning::Kind::unusedData;
         manifest.warnings.push_back({kind, isNeeded, m_scan.listProblem});
     }
+    insertAddedImages();
+    GOSSIP_TRY(groupViews());
     return readPartPattern();
+}
+
+/// They have no say in the roles, but their names tell views and parts like those of the others.
+void ImageReading::insertAddedImages()
+{
+    const auto usable = std::ranges::find_if(manifest.samples, &Sample::isUsable);
+    const std::string anySite = usable == manifest.samples.end() ? "" : usable->site;
+    for (Sample sample : m_scan.added) {
+        const ImageFile& file = m_scan.files->files()[m_paths.size()];
+        sample.bytes = file.bytes;
+        sample.site = anySite.empty() || sample.site.empty() ? anySite : sample.site;
+        manifest.samples.insert(manifest.samples.begin() + std::ssize(m_paths), std::move(sample));
+        m_paths.push_back(file.name);
+    }
 }
 
 void ImageReading::leaveOutMasks()
@@ -205,7 +230,11 @@ Result<void> ImageReading::readClassPattern(const std::string& pattern)
 Result<void> ImageReading::readFolders()
 {
     const bool needsClasses = layout.kind != SourceKind::list && m_options.classPattern.empty();
-    const ClassPattern inNames = needsClasses ? proposeClassPattern(m_paths) : ClassPattern();
+    ClassPattern inNames = needsClasses ? proposeClassPattern(m_paths) : ClassPattern();
+    if (!inNames.pattern.empty() && manifest.samples[0].isView() &&
+        classKey(capture(inNames.pattern, "")->front()).starts_with(manifest.samples[0].view)) {
+        inNames = {};  // Words such as "top" and "side" are no classes.
+    }
     const FolderLevels levels(manifest.samples, m_options.levels, inNames);
     layout.levels = levels.describe();
     for (std::size_t i = layout.levels.size(); i < m_options.levels.size(); ++i) {
@@ -229,9 +258,14 @@ Result<void> ImageReading::readFolders()
     if (std::optional<Question> asked = levels.question()) {
         manifest.questions.push_back(std::move(*asked));
     }
+    const bool isUnsorted = needsClasses && layout.classPattern.empty() && !levels.levelOf(FolderRole::label) &&
+                            m_scan.listProblem.text.empty();
     bool hasClasses = false;
     for (Sample& sample : manifest.samples) {
         levels.applyTo(sample);
+        if (isUnsorted && sample.isUsable()) {
+            sample.foundClass = kDefaultGoodClass;  // A factory begins with good parts. The summary says so.
+        }
         hasClasses |= sample.isUsable() && !sample.foundClass.empty();
     }
     // In a set for object detection, all images lie in folders of one name, and each has a file of annotations.
@@ -260,6 +294,46 @@ Error ImageReading::noClassesError() const
                  {m_scan.path});
 }
 
+Result<void> ImageReading::readViews(std::span<const std::string> classes)
+{
+    const auto views =
+        manifest.viewPattern.empty() ? std::vector<View>() : findViews(m_paths, manifest.viewPattern, classes);
+    GOSSIP_TRY(views);
+    for (std::size_t i = 0; i < views->size(); ++i) {
+        manifest.samples[i].view = (*views)[i].name;
+        manifest.samples[i].viewOf = (*views)[i].part;
+    }
+    return {};
+}
+
+/// Finds the parts again, now that the classes and sites are known. No part spans two sites.
+Result<void> ImageReading::groupViews()
+{
+    std::set<std::string> classes;
+    for (const Sample& sample : manifest.samples) {
+        classes.insert(sample.foundClass);
+    }
+    GOSSIP_TRY(readViews(std::vector(classes.begin(), classes.end())));
+    for (Sample& sample : manifest.samples) {
+        sample.viewOf.insert(0, sample.isView() ? sample.site + ":" : "");
+    }
+    if (const auto example = std::ranges::find_if(manifest.samples, &Sample::isView);
+        m_options.viewPattern.empty() && !manifest.viewPattern.empty()) {
+        manifest.questions.push_back(
+            {.kind = Question::Kind::part,
+             .text = {GOSSIP_TEXT("Are these several views of one part?"), {}},
+             .detail = {GOSSIP_TEXT(
+                            "Several images differ only in a name such as \"%1\". They count as one part, which "
+                            "is defective if one of its views is."),
+                        {example->view}},
+             .choices = {{{GOSSIP_TEXT("Judge them together"), {}},
+                          {importTextSetting("view_pattern", manifest.viewPattern)}},
+                         {{GOSSIP_TEXT("Judge each image"), {}}, {importTextSetting("view_pattern", kNone)}}},
+             .isSafe = true});
+    }
+    return {};
+}
+
 Result<void> ImageReading::readPartPattern()
 {
     const bool hasParts = std::ranges::any_of(manifest.samples, [](const Sample& each) { return !each.part.empty(); });
@@ -277,7 +351,7 @@ Result<void> ImageReading::readPartPattern()
         const std::string_view stem = stemOf(m_paths[i]);
         manifest.samples[i].part = (*captured)[i].empty() && parts.contains(stem) ? std::string(stem) : (*captured)[i];
     }
-    if (isOpen) {
+    if (isOpen && std::ranges::none_of(manifest.samples, &Sample::isView)) {
         manifest.questions.push_back(
             {.kind = Question::Kind::part,
              .text = {GOSSIP_TEXT("Do the file names tell which images show the same part?"), {}},
@@ -286,7 +360,7 @@ Result<void> ImageReading::readPartPattern()
                         {std::string(*parts.upper_bound(""))}},
              .choices = {{{GOSSIP_TEXT("Keep them together"), {}}, {importTextSetting("part_pattern", pattern)}},
                          {{GOSSIP_TEXT("They are different parts"), {}}, {importTextSetting("part_pattern", kNone)}}},
-             .isSafe = !known.empty()});
+             .isSafe = true});
     }
     return {};
 }

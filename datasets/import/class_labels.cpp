@@ -47,10 +47,12 @@ Result<ClassMapping> mapFoundClasses(const std::vector<std::string>& found, cons
     return mapping;
 }
 
-/// Excludes the samples whose class is not mapped or has no other sample. Returns the remaining classes in order.
+/// Excludes the samples whose class is not mapped or, without a good class, has no other sample. Returns the remaining
+/// classes in order.
 std::vector<std::string> keepLearnableClasses(ImportReport& report, const ClassMapping& mapping,
-                                              const MergedClasses& merged)
+                                              const DatasetSpec& spec)
 {
+    const MergedClasses& merged = spec.import.classes;
     std::map<std::string, std::vector<std::size_t>> members;
     for (std::size_t i = 0; i < report.samples.size(); ++i) {
         Sample& sample = report.samples[i];
@@ -64,10 +66,13 @@ std::vector<std::string> keepLearnableClasses(ImportReport& report, const ClassM
     for (const auto& each : merged) {
         names.push_back(each.first);
     }
+    // A single defect cannot be learned as a kind, but it counts among the misses like any other.
+    const std::size_t needed =
+        findGoodClass(spec.classes.empty() ? names : spec.classes, spec.import.goodClass) ? 1 : 2;
     DataWarning single{DataWarning::Kind::tooFewSamples, true, {}};
     std::vector<std::string> singleNames;
     for (const std::string& name : names) {
-        if (members[name].size() == 1) {
+        if (members[name].size() == 1 && needed > 1) {
             singleNames.push_back(name);
             single.samples.push_back(members[name].front());
             excludeSample(report.samples[single.samples.back()], GOSSIP_TEXT("it is the only sample of its class"));
@@ -78,8 +83,18 @@ std::vector<std::string> keepLearnableClasses(ImportReport& report, const ClassM
                        {formatNameList(singleNames)}};
         report.warnings.push_back(std::move(single));
     }
-    std::erase_if(names, [&members](const std::string& name) { return members[name].size() < 2; });
+    std::erase_if(names, [&](const std::string& name) { return members[name].size() < needed; });
     return names;
+}
+
+/// Returns true if images have no other class than the good one, and not because the others could not be read.
+bool hasOnlyGoodImages(const ImportReport& report, const std::vector<std::string>& classes, const DatasetSpec& spec)
+{
+    const bool hasLostSamples = std::ranges::any_of(report.warnings, [](const DataWarning& each) {
+        return each.kind == DataWarning::Kind::unusedSamples && each.serious;
+    });
+    return report.layout.kind != SourceKind::table && classes.size() == 1 && spec.classes.empty() &&
+           findGoodClass(classes, spec.import.goodClass) && (report.foundClasses.size() == 1 || !hasLostSamples);
 }
 
 bool suggestsMissingLabel(const std::string& className)
@@ -182,6 +197,24 @@ void excludeSample(Sample& sample, const char* reason)
     sample.reason = {reason, {}};
 }
 
+void takeOnlyClassAsGood(std::span<Sample> samples, const DatasetSpec& spec)
+{
+    std::set<std::string> names;
+    for (const Sample& sample : samples) {
+        names.insert(sample.foundClass);
+    }
+    names.erase("");
+    const bool isOpen = spec.classes.empty() && spec.import.classes.empty() &&
+                        (spec.import.goodClass.empty() || spec.import.goodClass == kDefaultGoodClass);
+    // The name of a kind of defect is known by its negation, as in "no scratch".
+    if (isOpen && names.size() == 1 && meaningOfClassName(*names.begin()) == ClassMeaning::unknown &&
+        meaningOfClassName("no " + *names.begin()) != ClassMeaning::good) {
+        for (Sample& sample : samples) {
+            sample.foundClass = sample.foundClass.empty() ? "" : kDefaultGoodClass;
+        }
+    }
+}
+
 Result<void> assignLabels(ImportReport& report, const DatasetSpec& spec)
 {
     std::set<std::string> found;
@@ -194,7 +227,11 @@ Result<void> assignLabels(ImportReport& report, const DatasetSpec& spec)
     sortNames(report.foundClasses);
     const Result<ClassMapping> mapping = mapFoundClasses(report.foundClasses, spec);
     GOSSIP_TRY(mapping);
-    const std::vector<std::string> kept = keepLearnableClasses(report, *mapping, spec.import.classes);
+    std::vector<std::string> kept = keepLearnableClasses(report, *mapping, spec);
+    if (hasOnlyGoodImages(report, kept, spec)) {
+        kept.emplace_back(kDefaultDefectClass);  // It stays empty, so that the later steps need no special case.
+        sortNames(kept);
+    }
     if (kept.size() > kMaxClasses) {
         return error(GOSSIP_TEXT("%1 has %2 classes, but the limit is %3. Choose other folders or another column as "
                                  "the classes"),

@@ -7,38 +7,12 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <span>
 #include <unordered_map>
 #include <utility>
 #include <vector>
 
 namespace gossip::datasets {
 namespace {
-
-/// With fewer test samples, the metrics of a class are unreliable.
-constexpr std::size_t kMinReliableTestSamples = 30;
-
-/// The numbers of samples below which a class cannot be learned or cannot be measured.
-struct SampleMinimum {
-    std::size_t training;
-    std::size_t test;
-
-    [[nodiscard]] bool isMetBy(const ClassReport& counts) const
-    {
-        return counts.training >= training && counts.test >= test;
-    }
-};
-/// Ten images in each of several classes meet this minimum; they are enough for photographs of steel defects.
-constexpr SampleMinimum kClassMinimum{5, 2};
-/// Applies to all defects together, because finding them is the purpose of the model.
-constexpr SampleMinimum kDefectMinimum{10, 5};
-/// If no good class is known, a class counts as a defect if the largest class is this many times as large.
-constexpr std::size_t kRareClassRatio = 10;
-
-void warnOfFewSamples(ImportReport& report, bool serious, LocalizedText text)
-{
-    report.warnings.push_back({DataWarning::Kind::tooFewSamples, serious, std::move(text)});
-}
 
 void addConflictWarning(ImportReport& report)
 {
@@ -58,88 +32,27 @@ void addConflictWarning(ImportReport& report)
     }
 }
 
-/// Warns if a good class is known and all other classes together are too small. Returns true if it has warned.
-bool addDefectCountWarning(ImportReport& report)
+/// Names the classes of which a study tests so few samples that their results are rough. It is serious unless two
+/// classes have enough.
+void addFewSamplesWarning(ImportReport& report, bool hasGivenTest)
 {
-    ClassReport defects;
-    std::size_t tested = 0;
-    for (const ClassReport& counts : report.classes) {
-        tested += counts.test;
-        if (counts.name != report.goodClass) {
-            defects.training += counts.training;
-            defects.test += counts.test;
-        }
-    }
-    if (report.goodClass.empty() || kDefectMinimum.isMetBy(defects)) {
-        return false;
-    }
-    warnOfFewSamples(
-        report, true,
-        {GOSSIP_TEXT("Too few defects: %1 for training and %2 for testing. With so few, detection cannot be "
-                     "learned or measured reliably, and calling everything good already scores %3 accuracy. "
-                     "Collect more defects, ideally %4 or more each for training and testing"),
-         {formatCount(defects.training), formatCount(defects.test),
-          formatPercent(double(tested - defects.test) / double(tested), 0), std::to_string(kMinReliableTestSamples)}});
-    return true;
-}
-
-/// Lists classes with their numbers of training and test samples: "dent" 4 / 1, "stain" 3 / 1.
-std::string classCountsText(std::span<const ClassReport> classes)
-{
+    constexpr std::size_t kMinTestedSamples = 10;
     constexpr std::size_t kShown = 10;
-    std::string text;
-    for (const ClassReport& counts : classes.first(std::min(classes.size(), kShown))) {
-        text += (text.empty() ? "\"" : ", \"") + counts.name + "\" " + formatCount(counts.training) + " / " +
-                formatCount(counts.test);
-    }
-    return text + (classes.size() > kShown ? ", …" : "");
-}
-
-void addClassWarnings(ImportReport& report, bool hasGivenTest)
-{
-    // Over its five folds, a study tests every sample.
-    const auto tested = [hasGivenTest](const ClassReport& counts) {
-        return counts.test + (hasGivenTest ? 0 : counts.training + counts.validation);
-    };
-    const std::size_t earlierWarnings = report.warnings.size();
-    const bool warnedOfDefects = addDefectCountWarning(report);
-    std::size_t largest = 0;
-    std::size_t testedDefects = 0;
+    std::string list;
+    std::size_t count = 0;
+    std::size_t measurable = 0;
     for (const ClassReport& counts : report.classes) {
-        largest = std::max(largest, counts.training);
-        testedDefects += counts.name == report.goodClass ? 0 : tested(counts);
-    }
-    std::vector<ClassReport> tooFew;
-    std::vector<std::string> few;
-    for (const ClassReport& counts : report.classes) {
-        const bool isRare = report.goodClass.empty() && counts.training * kRareClassRatio <= largest;
-        const bool isOnBothSides = counts.training > 0 && counts.test > 0;
-        const bool isDefect = !report.goodClass.empty() && counts.name != report.goodClass;
-        const bool isOfAnotherSite = counts.training + counts.test == 0;
-        if (isOfAnotherSite || (warnedOfDefects && isDefect && isOnBothSides)) {
-            continue;
-        }
-        if (!(isRare ? kDefectMinimum : kClassMinimum).isMetBy(counts)) {
-            tooFew.push_back(counts);
-        } else if ((isDefect ? testedDefects : tested(counts)) < kMinReliableTestSamples) {
-            few.push_back(counts.name);
+        const std::size_t all = counts.training + counts.validation + counts.test;
+        const std::size_t tested = hasGivenTest ? counts.test : all;  // Five folds test every sample.
+        measurable += tested >= kMinTestedSamples ? 1 : 0;
+        if (all > 0 && tested < kMinTestedSamples && ++count <= kShown) {
+            list += (list.empty() ? "\"" : ", \"") + counts.name + "\" (" + formatCount(tested) + ")";
         }
     }
-    if (!tooFew.empty()) {
-        warnOfFewSamples(
-            report, true,
-            {GOSSIP_TEXT("Classes with too few samples (training / test): %1. They cannot be learned or "
-                         "measured reliably, and accuracy can look high even if they are always missed. "
-                         "Collect more, ideally %2 or more each for training and testing, or merge similar "
-                         "classes"),
-             {classCountsText(tooFew), std::to_string(kMinReliableTestSamples)}});
-    }
-    if (!few.empty() && report.warnings.size() == earlierWarnings) {  // A serious warning of this kind says more.
-        warnOfFewSamples(
-            report, false,
-            {GOSSIP_TEXT(
-                 "Classes with few test samples: %1. With fewer than 30, the results of a class are unreliable"),
-             {formatNameList(few)}});
+    if (count > 0) {
+        const char* text = GOSSIP_TEXT("Only a few samples of %1 can be tested, so the results for them are rough");
+        report.warnings.push_back(
+            {DataWarning::Kind::tooFewSamples, measurable < 2, {text, {list + (count > kShown ? ", …" : "")}}});
     }
 }
 
@@ -152,9 +65,8 @@ void addIdleSiteWarning(ImportReport& report)
         }
     }
     if (!idle.empty()) {
-        warnOfFewSamples(report, true,
-                         {GOSSIP_TEXT("Sites that do not train, because none of their samples is training data: %1"),
-                          {formatNameList(idle)}});
+        const char* text = GOSSIP_TEXT("Sites that do not train, because none of their samples is training data: %1");
+        report.warnings.push_back({DataWarning::Kind::tooFewSamples, true, {text, {formatNameList(idle)}}});
     }
 }
 
@@ -212,7 +124,11 @@ std::vector<DataWarning> joinByKind(std::vector<DataWarning> warnings)
 LocalizedText summarizeReport(const ImportReport& report)
 {
     const std::size_t kinds = report.classes.size() - (report.goodClass.empty() ? 0 : 1);
+    const bool hasDefects = std::ranges::any_of(report.classes, [&report](const ClassReport& each) {
+        return each.name != report.goodClass && each.training + each.validation + each.test > 0;
+    });
     const LocalizedText classes{report.goodClass.empty() ? GOSSIP_TEXT("%1 classes")
+                                : !hasDefects            ? GOSSIP_TEXT("all taken as good parts")
                                 : kinds > 1              ? GOSSIP_TEXT("%1 kinds of defects")
                                                          : GOSSIP_TEXT("good and defective parts"),
                                 {formatCount(kinds)}};
@@ -247,7 +163,7 @@ LocalizedText summarizeReport(const ImportReport& report)
 void finishReport(ImportReport& report, bool hasGivenTest)
 {
     addConflictWarning(report);
-    addClassWarnings(report, hasGivenTest);
+    addFewSamplesWarning(report, hasGivenTest);
     addIdleSiteWarning(report);
     addSiteWarnings(report);
     report.warnings = joinByKind(std::move(report.warnings));
@@ -259,24 +175,28 @@ DataDoubts doubtsAbout(const ImportReport& report, const DatasetSpec& spec)
 {
     DataDoubts doubts;
     for (const Question& question : report.questions) {
-        if (!question.isSafe) {
+        if (question.isSafe) {
+            doubts.assumptions.push_back({GOSSIP_TEXT("The question “%1” is open, so the study assumes “%2”."),
+                                          {question.text, question.choices.front().label}});
+        } else {
             doubts.toFix.push_back({GOSSIP_TEXT("%1 %2"), {question.text, question.detail}});
         }
     }
     for (const DataWarning& warning : report.warnings) {
         using enum DataWarning::Kind;
-        const bool harms = warning.kind == conflict || warning.kind == shrunkImages || warning.kind == changedData ||
-                           (warning.serious && warning.kind != leak && warning.kind != shortcut);
-        if (harms && doubts.likelyCause.text.empty()) {
-            doubts.likelyCause = warning.text;
+        const LocalizedText sentence{GOSSIP_TEXT("%1."), {TextArgument(warning.text)}};
+        if (warning.kind == shortcut || (warning.kind == leak && warning.serious)) {
+            doubts.shortcut = doubts.shortcut.text.empty() ? sentence : doubts.shortcut;
+        } else if (warning.kind == shrunkImages) {
+            doubts.shrinking = sentence;
         }
-        if (warning.serious || warning.kind == shortcut) {
-            doubts.warnings.push_back(warning.text);
+        if (warning.serious || warning.kind == shortcut || warning.kind == tooFewSamples) {
+            doubts.warnings.push_back(sentence);
         }
     }
     if (!spec.import.confirmed.empty()) {
-        doubts.warnings.push_back({GOSSIP_TEXT("These columns were confirmed as legitimate inputs: %1."),
-                                   {formatNameList(spec.import.confirmed)}});
+        doubts.assumptions.push_back({GOSSIP_TEXT("These columns were confirmed as legitimate inputs: %1."),
+                                      {formatNameList(spec.import.confirmed)}});
     }
     return doubts;
 }

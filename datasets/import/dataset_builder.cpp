@@ -6,6 +6,7 @@
 #include "datasets/import/split.h"
 #include "datasets/io/file_names.h"
 #include "engine/core/text/format.h"
+#include "engine/learning/scores/inspection.h"
 
 #include <algorithm>
 #include <map>
@@ -59,7 +60,8 @@ Result<void> checkUsableSamples(ImportReport& report, const std::unordered_set<s
     if (std::ranges::none_of(report.samples, &Sample::isUsable)) {
         return Error{text};
     }
-    byClass[""] = {unusable.size(), report.samples.size()};  // Samples without a class count against the whole.
+    // Samples without a class count against the whole.
+    byClass[""] = {unusable.size() - byReason[kUnlabeledTestReason].size(), report.samples.size()};
     const auto losesATenth = [](const auto& each) { return each.second.first * 10 > each.second.second; };
     const bool isSerious = std::ranges::any_of(byClass, losesATenth) || byReason.contains(kContradictionReason);
     report.warnings.push_back({DataWarning::Kind::unusedSamples, isSerious, text, std::move(unusable)});
@@ -166,6 +168,11 @@ Result<void> checkSamplesRemain(const ImportReport& report)
             return error(GOSSIP_TEXT("Too few classes or samples are left in %1. %2"), {report.source, warning.text});
         }
     }
+    if (report.classes.size() == 1 && report.layout.kind == SourceKind::table &&
+        findGoodClass({report.classes.front().name}, {})) {
+        return error(GOSSIP_TEXT("%1 has only good parts, but a table also needs rows of defective ones"),
+                     {report.source});
+    }
     if (report.classes.size() < 2) {
         return error(GOSSIP_TEXT("%1 has fewer than two classes with at least two samples each. Add samples of "
                                  "another class, or choose other folders or another column as the classes"),
@@ -200,6 +207,7 @@ Dataset collectSamples(ImportReport& report, const PartNumbers& parts)
         sample.indexInSplit = target.count();
         target.labels.push_back(std::uint16_t(sample.label));
         target.names.push_back(sample.name);
+        target.contents.push_back(sample.contentHash);
         target.keys.push_back(report.layout.kind == SourceKind::table ? sample.cellHash : sample.contentHash);
         if (hasParts) {
             target.parts.push_back(parts[i]);
@@ -210,6 +218,30 @@ Dataset collectSamples(ImportReport& report, const PartNumbers& parts)
         }
     }
     return data;
+}
+
+/// Numbers the parts that have several views. A complete part has as many as is usual at the site with the fewest.
+void collectViews(Dataset& data, const ImportReport& report)
+{
+    std::map<std::string_view, std::uint32_t> numbers;
+    std::map<std::string_view, std::map<std::uint32_t, std::set<std::string_view>>> viewsBySite;
+    for (const Sample& sample : report.samples) {
+        if (sample.label >= 0) {
+            const std::string& part = sample.viewOf.empty() ? sample.name : sample.viewOf;
+            const std::uint32_t number = numbers.try_emplace(part, numbers.size()).first->second;
+            samplesIn(data, sample.split).viewOf.push_back(number);
+            viewsBySite[sample.site][number].insert(sample.view);
+        }
+    }
+    std::set<std::size_t> usual;
+    for (const auto& [site, parts] : viewsBySite) {
+        std::vector<std::size_t> counts;
+        std::ranges::transform(parts, std::back_inserter(counts), [](const auto& part) { return part.second.size(); });
+        std::ranges::sort(counts);
+        usual.insert(counts[counts.size() / 2]);
+    }
+    const auto several = usual.upper_bound(1);
+    data.views.count = several == usual.end() ? 1 : int(*several);
 }
 
 }  // namespace
@@ -240,6 +272,10 @@ Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> s
     Dataset data = collectSamples(report, parts);
     data.hasGivenTest = hasGivenTest;
     GOSSIP_TRY(chooseGoodClass(report, spec.import));
+    // Without a good class, no view is the worst, and the views of a part only share a split.
+    if (!report.goodClass.empty() && std::ranges::any_of(report.samples, &Sample::isView)) {
+        collectViews(data, report);
+    }
     appendIfAny(report.warnings, findDividedParts(report.samples, parts));
     if (keepsSimilar == Answer::unanswered && !similar.empty()) {
         appendIfAny(report.questions, askAboutSimilarImages(report.samples, similar));

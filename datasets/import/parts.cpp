@@ -33,6 +33,7 @@ PartNumbers findParts(std::span<const Sample> samples, std::span<const SamplePai
         parents[rootOf(parents, b)] = root;
     };
     std::unordered_map<std::string_view, std::size_t> firstOfPart;
+    std::unordered_map<std::string_view, std::size_t> firstView;
     std::unordered_map<std::uint64_t, std::size_t> firstOfContent;
     for (std::size_t i = 0; i < samples.size(); ++i) {
         if (!samples[i].isUsable()) {
@@ -41,6 +42,9 @@ PartNumbers findParts(std::span<const Sample> samples, std::span<const SamplePai
         join(firstOfContent.try_emplace(samples[i].contentHash, i).first->second, i);
         if (!samples[i].part.empty()) {
             join(firstOfPart.try_emplace(samples[i].part, i).first->second, i);
+        }
+        if (samples[i].isView()) {
+            join(firstView.try_emplace(samples[i].viewOf, i).first->second, i);
         }
     }
     for (const auto& [a, b] : similar) {
@@ -106,8 +110,9 @@ std::optional<Question> askAboutSimilarImages(std::span<const Sample> samples, s
     question.kind = Question::Kind::similarImages;
     question.text.text = GOSSIP_TEXT("Are these several photos of one part?");
     question.detail = {
-        GOSSIP_TEXT("Very similar images: %1. Groups that they form: %2. A part that is in both training "
-                    "and test makes the result look too good."),
+        GOSSIP_TEXT(
+            "%1 images look nearly the same as others (groups: %2). Testing on a part that was trained on makes the "
+            "results look too good."),
         {formatCount(images.size()), formatCount(groups.size())}};
     question.choices.push_back(
         {{GOSSIP_TEXT("Yes, keep them together"), {}}, {"dataset.split.keep_similar_together=yes"}});

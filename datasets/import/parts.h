@@ -17,7 +17,7 @@ using SamplePair = std::pair<std::size_t, std::size_t>;  ///< Two sample indices
 /// One number per sample, which is equal for the samples of one part and less than the number of samples.
 using PartNumbers = std::vector<std::uint32_t>;
 
-/// Joins the usable samples that have the same Sample::part, have the same content, or are a \p similar pair.
+/// Joins the usable samples that have the same Sample::part, Sample::viewOf or content, or are a \p similar pair.
 PartNumbers findParts(std::span<const Sample> samples, std::span<const SamplePair> similar);
 
 /// Returns the warning about parts whose used samples lie in more than one split, if there are any. It is serious

@@ -226,7 +226,11 @@ std::optional<DataWarning> repairGivenSplit(std::span<Sample> samples)
     };
     const bool hasTest = countClassesIn(samples, Split::test) > 0;
     const bool hasValidation = countClassesIn(samples, Split::validation) > 0;
-    if ((hasTest || hasValidation) && countClassesIn(samples, Split::training) < 2) {
+    const auto first = std::ranges::find(samples, Split::training, &Sample::split);
+    const bool hasOtherClass = first == samples.end() || std::ranges::any_of(samples, [first](const Sample& each) {
+                                   return each.isUsable() && each.foundClass != first->foundClass;
+                               });
+    if ((hasTest || hasValidation) && hasOtherClass && countClassesIn(samples, Split::training) < 2) {
         moveAll(Split::validation, Split::training);
         moveAll(Split::test, Split::training);
         const char* text = GOSSIP_TEXT(

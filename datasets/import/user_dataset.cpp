@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/user_dataset.h"
 
+#include "datasets/import/class_labels.h"
 #include "datasets/import/data_warnings.h"
 #include "datasets/import/dataset_builder.h"
 #include "datasets/import/image_warnings.h"
@@ -128,16 +129,21 @@ Result<DataOutline> outlineImages(const ImageScan& scan, const Layout& layout, I
 Result<void> UserSource::scan(const DatasetSpec& spec, const LoadProgress& progress)
 {
     const auto inputsOf = [](const DatasetSpec& each) {
-        return std::tie(each.path, each.import.list, each.import.text);
+        return std::tie(each.path, each.import.list, each.import.text, each.import.corrections);
     };
     if (!(m_images || m_tables) || inputsOf(spec) != inputsOf(m_scannedWith)) {
         *this = UserSource();
         const Result<Source> source = openSource(spec.path, progress);
         GOSSIP_TRY(source);
+        Result<Corrections> corrections =
+            spec.import.corrections.empty() ? Corrections() : readCorrections(spec.import.corrections);
+        GOSSIP_TRY(corrections);
+        m_corrections = std::move(*corrections);
         if (source->holdsImages) {
             Result<ImageScan> images = scanImages(*source, spec);
             GOSSIP_TRY(images);
             m_images = std::move(*images);
+            addNewImages(*m_images, m_corrections);
         } else {
             Result<TableScan> tables = scanTables(*source->tree, spec.import.text);
             GOSSIP_TRY(tables);
@@ -153,7 +159,7 @@ Result<void> UserSource::scan(const DatasetSpec& spec, const LoadProgress& progr
 Result<void> UserSource::decode(const DatasetSpec& spec, const LoadProgress& progress)
 {
     const auto inputsOf = [](const ImportSpec& each) {
-        return std::tie(each.height, each.width, each.color, each.fit, each.range, each.pixelRange);
+        return std::tie(each.height, each.width, each.color, each.crop, each.fit, each.range, each.pixelRange);
     };
     if (m_decoded && inputsOf(spec.import) == inputsOf(m_decodedWith)) {
         return {};
@@ -196,20 +202,37 @@ ImportReport UserSource::reportOf(Manifest manifest, const DatasetSpec& spec) co
     return report;
 }
 
+Result<Dataset> UserSource::buildCorrected(ImportReport& report, std::span<const SamplePair> similar,
+                                           DatasetSpec spec) const
+{
+    const CorrectionCounts counts = applyCorrections(m_corrections, report, spec.import);
+    Result<Dataset> data = buildDataset(report, similar, spec);
+    if (data) {
+        data->doubts.corrections = counts;
+    }
+    return data;
+}
+
 Result<LoadedData> UserSource::readImages(const DatasetSpec& spec, const LoadProgress& progress)
 {
     Result<ImageManifest> found = manifestOf(*m_images, spec.import);
     GOSSIP_TRY(found);
+    if (m_images->listProblem.text.empty()) {  // Otherwise, the list may have been meant to give the classes.
+        takeOnlyClassAsGood(
+            std::span(found->manifest.samples).first(found->files->files().size() - m_images->added.size()), spec);
+    }
+    const std::string viewPattern = found->manifest.viewPattern;
     ImportReport report = reportOf(std::move(found->manifest), spec);
     GOSSIP_TRY(decode(spec, progress));
     applyDecoding(report.samples, *m_decoded);
     GOSSIP_TRY(findSimilar(report.samples, progress));
-    Result<Dataset> data = buildDataset(report, m_similar, spec);
+    Result<Dataset> data = buildCorrected(report, m_similar, spec);
     if (!data) {
         return withAssumptions(data.error(), report);
     }
     copyPixels(*data, *m_decoded, report.samples);
     data->labelColumn = labelSourceOf(m_layout);
+    data->views.pattern = viewPattern;
     report.sizes = countImageSizes(m_decoded->metadata);
     addImageWarnings(report, *found->files, *m_decoded, spec.import);
     finishReport(report, data->hasGivenTest);
@@ -221,7 +244,7 @@ Result<LoadedData> UserSource::readTables(const DatasetSpec& spec)
     Result<Manifest> manifest = manifestOf(*m_tables, spec);
     GOSSIP_TRY(manifest);
     ImportReport report = reportOf(std::move(*manifest), spec);
-    Result<Dataset> data = buildDataset(report, {}, spec);
+    Result<Dataset> data = buildCorrected(report, {}, spec);
     if (!data) {
         return withAssumptions(data.error(), report);
     }

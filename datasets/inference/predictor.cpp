@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/inference/predictor.h"
 
+#include "datasets/folders/name_rules.h"
 #include "datasets/images/decode_pool.h"
 #include "datasets/images/preprocessing.h"
 #include "datasets/io/file_kind.h"
@@ -9,6 +10,7 @@
 #include "datasets/io/text_encoding.h"
 #include "engine/core/mutex.h"
 #include "engine/core/system/atomic_file.h"
+#include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/learning/backbone/heat_map.h"
 
@@ -22,6 +24,7 @@
 #include <iterator>
 #include <map>
 #include <numeric>
+#include <set>
 #include <span>
 #include <system_error>
 #include <utility>
@@ -93,8 +96,9 @@ Result<PreparedRows> prepareImage(const Bytes& content, const ModelFile& model)
 {
     const std::string& known = model.preprocessing();
     LocalizedText warning;
+    std::uint64_t hash = 0;
     Result<Bytes> pixels = applyPreprocessing(known.empty() ? defaultPreprocessing(model.shape()) : known, content,
-                                              &warning, {model.mean(), model.deviation()});
+                                              &warning, {model.mean(), model.deviation()}, &hash);
     GOSSIP_TRY(pixels);
     if (warning.text.empty()) {
         warning = checkBrightness(*pixels, model);
@@ -102,7 +106,8 @@ Result<PreparedRows> prepareImage(const Bytes& content, const ModelFile& model)
     if (warning.text.empty()) {
         warning = checkNotBlank(*pixels, model);
     }
-    return PreparedRows{{std::move(*pixels), {0}}, {0}, {LocalizedText()}, {warning}};
+    return PreparedRows{
+        {.pixels = std::move(*pixels), .labels = {0}, .contents = {hash}}, {0}, {LocalizedText()}, {warning}};
 }
 
 /// Buffers predictions from several threads and releases them in file order.
@@ -135,6 +140,66 @@ private:
     std::size_t m_taken = 0;
 };
 
+/// Holds back the predictions for the views of each part, and releases the worst of them.
+class PartCollector {
+public:
+    explicit PartCollector(const Predictor& predictor) : m_predictor(predictor)
+    {
+        std::vector<std::string_view> paths;
+        for (std::size_t file = 0; file < predictor.fileCount(); ++file) {
+            paths.push_back(predictor.fileName(file));
+        }
+        const ModelFile& model = predictor.model();
+        const auto views = findViews(paths, model.description().views.pattern, model.classNames());
+        m_views = views ? *views : std::vector<View>(paths.size());  // If a list gave the views, there is no pattern.
+        for (const View& view : m_views) {
+            ++m_parts[view.part].remaining;
+        }
+    }
+
+    /// Appends to \p ready a file that has no prediction, and a part that is complete.
+    void add(const SamplePrediction& image, std::vector<SamplePrediction>& ready)
+    {
+        const View& view = m_views[image.file];
+        Part& part = m_parts[view.part];
+        (image.rejection.text.empty() ? part.judged : ready).push_back(image);
+        if (--part.remaining > 0 && !view.part.empty()) {
+            return;
+        }
+        if (const std::vector<SamplePrediction> judged = std::exchange(part.judged, {}); !judged.empty()) {
+            ready.push_back(worstOf(judged));
+        }
+    }
+
+private:
+    struct Part {
+        std::size_t remaining = 0;
+        std::vector<SamplePrediction> judged;
+    };
+
+    [[nodiscard]] SamplePrediction worstOf(const std::vector<SamplePrediction>& judged) const
+    {
+        SamplePrediction worst = std::ranges::max(judged, {}, &SamplePrediction::defectScore);
+        std::set<std::string_view> names;
+        for (const SamplePrediction& each : judged) {
+            names.insert(m_views[each.file].name);
+            if (worst.warning.text.empty() && !each.warning.text.empty()) {
+                worst.warning = {GOSSIP_TEXT("%1: %2"), {m_predictor.fileName(each.file), each.warning}};
+            }
+        }
+        const int expected = m_predictor.model().description().views.count;
+        if (worst.warning.text.empty() && std::ssize(names) < expected) {
+            worst.warning = {GOSSIP_TEXT("A view is missing: the verdict rests on only %1 of the part's %2 views"),
+                             {std::to_string(names.size()), std::to_string(expected)}};
+        }
+        return worst;
+    }
+
+    const Predictor& m_predictor;
+    std::vector<View> m_views;  ///< One entry per file.
+    std::map<std::string, Part> m_parts;
+};
+
 /// Returns the shortest text that parses back to the same value.
 std::string formatShortestFloat(float value)
 {
@@ -147,9 +212,10 @@ std::string formatShortestFloat(float value)
 void decideVerdict(SamplePrediction& prediction, int goodClass, std::optional<double> threshold)
 {
     std::vector<float> candidates = prediction.answer.probabilities;
-    prediction.defectScore = defectScore(candidates, goodClass);
+    prediction.defectScore = defectScore(prediction.answer.logits, goodClass);
     const bool isDefect = threshold ? prediction.defectScore >= *threshold
                                     : std::ranges::max_element(candidates) - candidates.begin() != goodClass;
+    prediction.threshold = threshold;
     prediction.verdict = isDefect ? Verdict::defect : Verdict::good;
     candidates[std::size_t(goodClass)] = -1.0F;
     prediction.answer.label = isDefect ? int(std::ranges::max_element(candidates) - candidates.begin()) : goodClass;
@@ -224,9 +290,11 @@ const std::string& Predictor::fileName(std::size_t file) const
 
 Result<PreparedRows> Predictor::preprocess(const Bytes& content, const std::string& name) const
 {
-    Result<PreparedRows> rows = m_model->isTabular() ? applyTablePreprocessing(m_model->preprocessing(), content, name,
-                                                                               {m_model->mean(), m_model->deviation()})
-                                                     : prepareImage(content, *m_model);
+    const io::TrainedModel& about = m_model->description();
+    const InputStatistics training{m_model->mean(), m_model->deviation(), about.sites, about.site};
+    Result<PreparedRows> rows = m_model->isTabular()
+                                    ? applyTablePreprocessing(about.preprocessing, content, name, training)
+                                    : prepareImage(content, *m_model);
     if (rows && !matchesModelInput(rows->samples, *m_model)) {
         return error(GOSSIP_TEXT("the model's stored preprocessing does not match its input"));
     }
@@ -243,6 +311,7 @@ std::vector<SamplePrediction> Predictor::predict(std::size_t file, const Result<
         SamplePrediction& prediction = predictions[number];
         prediction.file = file;
         prediction.row = prepared->rowNumbers[number];
+        prediction.contentHash = prediction.row == 0 ? prepared->samples.contents.front() : 0;
         if (number == 0) {
             prediction.fileNotes = prepared->notes;
         }
@@ -250,7 +319,8 @@ std::vector<SamplePrediction> Predictor::predict(std::size_t file, const Result<
             prediction.rejection = prepared->rejections[number];
             continue;
         }
-        Prediction answer = m_model->predict(prepared->samples, number);
+        const io::SiteCalibration* site = prepared->sites.empty() ? nullptr : prepared->sites[number];
+        Prediction answer = m_model->predict(prepared->samples, number, site ? &site->scaling : nullptr);
         if (!std::ranges::all_of(answer.probabilities, [](float each) { return std::isfinite(each); })) {
             prediction.rejection = {GOSSIP_TEXT("the model's output is not a number; its training may have diverged"),
                                     {}};
@@ -262,13 +332,14 @@ std::vector<SamplePrediction> Predictor::predict(std::size_t file, const Result<
         }
         prediction.warning = prepared->warnings[number];
         if (m_goodClass >= 0) {
-            decideVerdict(prediction, m_goodClass, m_rule.threshold);
+            const bool followsSite = site && m_rule.threshold == m_model->inspection().threshold;
+            decideVerdict(prediction, m_goodClass, followsSite ? site->threshold : m_rule.threshold);
         }
     }
     return predictions;
 }
 
-void Predictor::run(const Visitor& visitor) const
+void Predictor::runPerFile(const Visitor& visitor) const
 {
     PredictionReorderBuffer finished;
     const auto reject = [&](std::size_t file, const Error& why) {
@@ -311,6 +382,21 @@ void Predictor::run(const Visitor& visitor) const
     deliverReady();
 }
 
+void Predictor::run(const Visitor& visitor) const
+{
+    if (m_model->isTabular() || m_model->description().views.count < 2) {
+        return runPerFile(visitor);
+    }
+    PartCollector parts(*this);
+    runPerFile([&](const std::vector<SamplePrediction>& newest, std::size_t done) {
+        std::vector<SamplePrediction> ready;
+        for (const SamplePrediction& image : newest) {
+            parts.add(image, ready);
+        }
+        return visitor(ready, done);
+    });
+}
+
 Result<LabeledSamples> Predictor::samplesOf(std::size_t file) const
 {
     const File& wanted = m_files[file];
@@ -334,7 +420,7 @@ std::string predictionCsvHeader(const Predictor& predictor)
     for (const std::string& name : predictor.model().classNames()) {
         line += ',' + csvField("p(" + name + ")");
     }
-    return line + ",warning\n";
+    return line + ",warning,score,threshold\n";
 }
 
 std::string predictionCsvLines(const Predictor& predictor, const std::vector<SamplePrediction>& predictions)
@@ -346,7 +432,7 @@ std::string predictionCsvLines(const Predictor& predictor, const std::vector<Sam
         text += csvField(predictor.fileName(prediction.file)) + ',' +
                 (prediction.row == 0 ? "" : std::to_string(prediction.row)) + ',';
         if (!prediction.rejection.text.empty()) {
-            text += ",,," + csvField(prediction.rejection.str()) + std::string(names.size() + 1, ',') + '\n';
+            text += ",,," + csvField(prediction.rejection.str()) + std::string(names.size() + 3, ',') + '\n';
             continue;
         }
         text += csvField(names[label]) + ',' + formatShortestFloat(prediction.answer.probabilities[label]) + ',';
@@ -354,7 +440,13 @@ std::string predictionCsvLines(const Predictor& predictor, const std::vector<Sam
         for (const float probability : prediction.answer.probabilities) {
             text += ',' + formatShortestFloat(probability);
         }
-        text += ',' + csvField(prediction.warning.str()) + '\n';
+        text += ',' + csvField(prediction.warning.str()) + ',';
+        if (prediction.verdict == Verdict::none) {
+            text += ",\n";
+        } else {
+            text += formatShortest(prediction.defectScore) + ',' +
+                    (prediction.threshold ? formatShortest(*prediction.threshold) : "") + '\n';
+        }
     }
     return text;
 }

@@ -28,13 +28,15 @@ struct SamplePrediction {
     LocalizedText warning = {};       ///< Why the prediction may be unreliable; empty if there is no reason.
     Prediction answer = {};           ///< Its label is the most probable of the classes that agree with the verdict.
     Verdict verdict = Verdict::none;  ///< `none` if no good class is known.
-    double defectScore = 0.0;         ///< The model's confidence in a defect, 0–1; valid only with a verdict.
+    double defectScore = 0.0;         ///< The log-odds of a defect; valid only with a verdict.
+    std::optional<double> threshold = {};  ///< The one that has decided. It is that of a row's own site.
     /// Notes about the whole file, such as which sheet is read. Only its first prediction has them.
     std::vector<LocalizedText> fileNotes = {};
     std::vector<std::uint8_t> heatMap = {};  ///< The result of withHeatMap(); empty if the model gives none.
+    std::uint64_t contentHash = 0;           ///< See Sample::contentHash. It is 0 for a row.
 };
 
-/// Sets the defect score, the verdict and the label of \p prediction from its probabilities.
+/// Sets the defect score, the threshold, the verdict and the label of \p prediction from its answer.
 /// \param threshold  See InspectionRule::threshold.
 void decideVerdict(SamplePrediction& prediction, int goodClass, std::optional<double> threshold);
 
@@ -45,7 +47,8 @@ std::string verdictText(const SamplePrediction& prediction);
 /// Threading: add all files from one thread first; after that, any thread may use the object.
 class Predictor {
 public:
-    /// \param rule  If it names no good class, findGoodClass() detects one from the class names.
+    /// \param rule  If it names no good class, findGoodClass() detects one from the class names. A threshold other than
+    /// the model's own applies to the rows of all sites.
     Predictor(ModelFilePtr model, const InspectionRule& rule);
     ~Predictor();
 
@@ -64,6 +67,9 @@ public:
     using Visitor = std::function<bool(const std::vector<SamplePrediction>& newest, std::size_t done)>;
     /// Predicts all files on all cores and reports the results in the order in which the files were added. Memory use
     /// is bounded.
+    void runPerFile(const Visitor& visitor) const;
+    /// Like runPerFile(), but a part with several views gets one prediction: that of its worst view, with the warning
+    /// of any view or of a missing one. It is held back until its last view is done.
     void run(const Visitor& visitor) const;
     /// Returns the model's input for a file: one image, or all rows of a table.
     [[nodiscard]] Result<LabeledSamples> samplesOf(std::size_t file) const;
@@ -88,7 +94,7 @@ private:
 };
 
 /// Format predictions as CSV, one line each: file, table row, class, probability, verdictText(), rejection reason,
-/// the probability of every class, and the warning. The header starts with kByteOrderMark.
+/// the probability of every class, the warning, the score and its threshold. The header starts with kByteOrderMark.
 std::string predictionCsvHeader(const Predictor& predictor);
 std::string predictionCsvLines(const Predictor& predictor, const std::vector<SamplePrediction>& predictions);
 

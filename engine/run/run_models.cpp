@@ -215,11 +215,19 @@ io::TrainedModel RunModels::describe(ModelChoice choice) const
         model.mean[i] = dataset.tableScaling.mean[i];
         model.deviation[i] = dataset.tableScaling.deviation[i];
     }
+    if (const auto& images = dataset.modelInputs().train.patches; !images.empty() && images.front().gaussian) {
+        const data::PatchGaussian& ofFirstSite = *images.front().gaussian;
+        model.mean = ofFirstSite.scaling.mean;
+        model.deviation = ofFirstSite.scaling.deviation;
+        model.whitening = ofFirstSite.whitening;
+        model.heatScale = ofFirstSite.heatScale;
+    }
     model.classNames = dataset.classNames;
     const std::optional<int> good = m_setup.goodClass();
     model.inspection.goodClass =
         good ? dataset.classNames[std::size_t(*good)] : m_setup.scenario.dataset.import.goodClass;
     model.preprocessing = dataset.preprocessing;
+    model.views = dataset.views;
     model.backbone = dataset.backbone;
     if (const Lock lock(m_mutex); m_shared) {
         model.pixelStatistics = dataset.backbone ? m_shared->pixelStatistics : data::Standardization();

@@ -95,18 +95,6 @@ Result<data::WorkerParts> partitionForWorkers(const Scenario& scenario, const Da
     return placed;
 }
 
-/// Some features of a backbone hardly vary. Divided by its own deviation, such a feature could reach huge values
-/// on new images, so each variance is raised by a part of the mean variance.
-void raiseSmallDeviations(std::vector<float>& deviations)
-{
-    constexpr double kShare = 0.25;
-    const double meanVariance =
-        std::inner_product(deviations.begin(), deviations.end(), deviations.begin(), 0.0) / double(deviations.size());
-    for (float& deviation : deviations) {
-        deviation = float(std::sqrt(double(deviation) * double(deviation) + kShare * meanVariance));
-    }
-}
-
 /// Returns the input normalization: the scenario's if specified, else that of the initial model, else the one
 /// agreed between processes, else that measured on this dataset.
 Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Dataset& dataset, const NodeShare& share,
@@ -124,7 +112,7 @@ Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Da
     if (!initial.scaling.mean.empty()) {
         scaling = {initial.scaling.mean, initial.scaling.deviation, scaling.leastContrast};
     } else if (dataset.backbone) {
-        raiseSmallDeviations(scaling.deviation);
+        data::raiseSmallDeviations(scaling.deviation);
     }
     if (!spec.scaling.empty() && spec.scaling.size() != scaling.mean.size()) {
         return error(
@@ -150,6 +138,13 @@ Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario
     GOSSIP_TRY(isTable(*dataset) ? checkTableCompatibility(scenario) : Result<void>());
     const auto classes = int(dataset->classNames.size());
     GOSSIP_TRY(checkGoodClass(scenario.dataset.import.goodClass, dataset->classNames));
+    // The trainings of a study have no names, and on several PCs the other sites may have the defects.
+    if (const auto good = findGoodClass(dataset->classNames, scenario.dataset.import.goodClass);
+        good && !dataset->train.names.empty() && scenario.clock != Clock::distributed && scenario.model.init.empty() &&
+        std::ranges::count(dataset->train.labels, *good) == std::ssize(dataset->train.labels)) {
+        return error(GOSSIP_TEXT("A single run needs defects to train on; add some, or run a study with the pretrained "
+                                 "model, which can learn from good images alone."));
+    }
     Result<data::Standardization> scaling = effectiveScaling(scenario.dataset, *dataset, share, initial);
     GOSSIP_TRY(scaling);
     const auto window = networkInputShape(scenario.training.augment, inputs.shape);

@@ -24,7 +24,7 @@ SplitPredictions splitPredictionsOf(const Evaluation& evaluation, const LabeledS
         const std::uint32_t sample = evaluation.sampleIndices[row];
         answers.predicted[sample] = std::uint16_t(std::ranges::max_element(probabilities) - probabilities.begin());
         if (goodClass) {
-            answers.defectScores[sample] = defectScore(probabilities, *goodClass);
+            answers.defectScores[sample] = defectProbability(probabilities, *goodClass);
         }
     }
     return answers;

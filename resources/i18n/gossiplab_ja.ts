@@ -21,6 +21,37 @@
     </message>
 </context>
 <context>
+    <name>CropDialog</name>
+    <message>
+        <source>Crop the images</source>
+        <translation>画像の切り抜き</translation>
+    </message>
+    <message>
+        <source>Drag a rectangle around the area in which defects can occur. The model sees only this area of every image, and so in more detail. The arrow keys move the rectangle, and with Shift they resize it.</source>
+        <translation>欠陥が発生しうる範囲をドラッグして囲んでください。モデルはすべての画像でこの範囲だけを、より細かく見ます。矢印キーで移動、Shift＋矢印キーで大きさを変更できます。</translation>
+    </message>
+    <message>
+        <source>Crop rectangle</source>
+        <translation>切り抜く範囲</translation>
+    </message>
+    <message>
+        <source>Next image</source>
+        <translation>次の画像</translation>
+    </message>
+    <message>
+        <source>Whole image</source>
+        <translation>画像全体</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>適用</translation>
+    </message>
+</context>
+<context>
     <name>ReplicaPainter</name>
     <message>
         <source>Has all classes</source>
@@ -711,10 +742,6 @@
         <translation>値のない画素（NaNまたは無限大）があります</translation>
     </message>
     <message>
-        <source>The images differ in bit depth: %1. Their brightness is scaled differently, so the network may learn the file format instead of the defect. Save all images with the same bit depth</source>
-        <translation>ビット深度の異なる画像が混在しています：%1。明るさの換算が異なるため、欠陥ではなくファイル形式を学習するおそれがあります。すべて同じビット深度で保存してください</translation>
-    </message>
-    <message>
         <source>Files with further pages, frames or channels that are not used: %1. Only the first image of each file is read. If a defect shows in the others, save those as files of their own</source>
         <translation>使われないページ、フレーム、チャンネルのあるファイル：%1件。各ファイルの最初の画像だけを読み込みます。ほかの部分に欠陥が写っている場合は、別のファイルとして保存してください</translation>
     </message>
@@ -781,14 +808,6 @@
     <message>
         <source>its class is left out</source>
         <translation>クラスが除外されています</translation>
-    </message>
-    <message>
-        <source>Too few defects: %1 for training and %2 for testing. With so few, detection cannot be learned or measured reliably, and calling everything good already scores %3 accuracy. Collect more defects, ideally %4 or more each for training and testing</source>
-        <translation>不良品が少なすぎます（学習用%1件、テスト用%2件）。この数では十分な学習も評価もできず、すべて良品と判定するだけで正解率は%3になります。学習用、テスト用それぞれ%4件以上を目安に、不良品を集めてください</translation>
-    </message>
-    <message>
-        <source>Classes with too few samples (training / test): %1. They cannot be learned or measured reliably, and accuracy can look high even if they are always missed. Collect more, ideally %2 or more each for training and testing, or merge similar classes</source>
-        <translation>データが少なすぎるクラス（学習用/テスト用）：%1。十分な学習も評価もできず、すべて見逃しても正解率は高く見えることがあります。学習用、テスト用それぞれ%2件以上を目安に集めるか、似たクラスをまとめてください</translation>
     </message>
     <message>
         <source>it is larger than %1 bytes</source>
@@ -1693,10 +1712,6 @@
     <message>
         <source>Identical samples in two classes: %1. One of the labels must be wrong</source>
         <translation>同じデータが2つのクラスに入っています：%1件。どちらかのラベルが誤っています</translation>
-    </message>
-    <message>
-        <source>Classes with few test samples: %1. With fewer than 30, the results of a class are unreliable</source>
-        <translation>テストデータの少ないクラス：%1。30件未満では、そのクラスの結果の信頼性が低くなります</translation>
     </message>
     <message>
         <source>a copy of it is in another split</source>
@@ -4263,26 +4278,6 @@
         <translation>%1：&quot;%2&quot;は単価ファイルのキーではありません。使えるキー：%3。</translation>
     </message>
     <message>
-        <source>Brightness alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn the lighting instead of the defect. Capture all classes under the same conditions</source>
-        <translation>明るさだけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなく照明の違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
-    </message>
-    <message>
-        <source>Sharpness alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn the focus instead of the defect. Capture all classes under the same conditions</source>
-        <translation>鮮明さだけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなくピントの違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
-    </message>
-    <message>
-        <source>Image size alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn the camera instead of the defect. Capture all classes under the same conditions</source>
-        <translation>画像サイズだけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなくカメラの違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
-    </message>
-    <message>
-        <source>The file date alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn day-to-day differences instead of the defect. Capture all classes under the same conditions</source>
-        <translation>ファイルの日付だけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなく撮影日による違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
-    </message>
-    <message>
-        <source>Brightness, sharpness, size and date together tell the classes apart: %1 % accuracy, where guessing gives %2 %. The network may learn the lighting and camera instead of the defect. Capture all classes under the same conditions</source>
-        <translation>明るさ、鮮明さ、サイズ、日付だけでクラスを判別できます（正解率%1%、偶然の水準は%2%）。不良ではなく照明やカメラの違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
-    </message>
-    <message>
         <source>Today&apos;s cost assumes %1 %2 per month for inspection, and a miss rate of %3.</source>
         <translation>現在の費用の前提は、月間の検査費%1%2、見逃し率%3です。</translation>
     </message>
@@ -4401,10 +4396,6 @@
     <message>
         <source>%1 and %2 have different versions of the pretrained model %3. Install the same version of Gossip Lab on both, and run %4 there.</source>
         <translation>%1と%2で、事前学習済みモデル%3のバージョンが異なります。両方のPCに同じバージョンのGossip Labをインストールし、%4を実行してください。</translation>
-    </message>
-    <message>
-        <source>Model: %1.</source>
-        <translation>モデル：%1。</translation>
     </message>
     <message>
         <source>model.init: %1 was trained on data that was prepared differently. Set %2 to %3, or remove model.init.</source>
@@ -5079,10 +5070,6 @@
         <translation>同じ部品を複数回撮影した画像ですか？</translation>
     </message>
     <message>
-        <source>Very similar images: %1. Groups that they form: %2. A part that is in both training and test makes the result look too good.</source>
-        <translation>よく似た画像が%1枚（%2グループ）あります。同じ部品が学習とテストの両方に入ると、結果が実際より良く見えます。</translation>
-    </message>
-    <message>
         <source>Yes, keep them together</source>
         <translation>はい、まとめて扱う</translation>
     </message>
@@ -5231,20 +5218,12 @@
         <translation>次の列は、それぞれ単独でクラスをほぼ決定します：%1。クラスが決まった後に記入される列は除外してください</translation>
     </message>
     <message>
-        <source>The column &quot;%1&quot; has %2, which looks like an error code but is used as a number. Leave such cells empty</source>
-        <translation>列「%1」の%2はエラーコードのようですが、数値として使われます。このようなセルは空欄にしてください</translation>
-    </message>
-    <message>
         <source>Empty cells are filled with a typical value: %1 in %2</source>
         <translation>空欄のセルを代表的な値で補完します：%2の%1個</translation>
     </message>
     <message>
         <source>These columns are not used, because they hold identifiers, times, free text or a constant: %1</source>
         <translation>次の列は、識別番号、時刻、自由記述、または一定の値のため使いません：%1</translation>
-    </message>
-    <message>
-        <source>%1: most rows do not have as many cells as row %2. Set the header row (dataset.import.header_row) to the row that names all columns</source>
-        <translation>%1：大半の行でセルの数が%2行目と異なります。すべての列名がある行を見出し行（dataset.import.header_row）に指定してください</translation>
     </message>
     <message>
         <source>%1 has only one column. Save it with commas, semicolons or tabs between the cells</source>
@@ -5395,18 +5374,6 @@
         <translation>このモデルを、現在の検査と並行して1か月試してください。</translation>
     </message>
     <message>
-        <source>%1: %2 points (95 % interval %3 to %4).</source>
-        <translation>%1は%2ポイントです（95%信頼区間：%3～%4）。</translation>
-    </message>
-    <message>
-        <source>Gain of together over alone, on own parts</source>
-        <translation>自拠点の製品での、単独に対する共同の改善幅</translation>
-    </message>
-    <message>
-        <source>Gain of together over alone, on other sites’ parts</source>
-        <translation>他拠点の製品での、単独に対する共同の改善幅</translation>
-    </message>
-    <message>
         <source>Alone</source>
         <translation>単独</translation>
     </message>
@@ -5423,10 +5390,6 @@
         <translation>データを確認・修正してから、もう一度評価してください。</translation>
     </message>
     <message>
-        <source>Check the labels, and collect more and clearer examples of what the models get wrong.</source>
-        <translation>ラベルを確認し、誤判定の多い種類について、特徴がはっきりしたデータを追加してください。</translation>
-    </message>
-    <message>
         <source>This report is abridged. The study’s workbook lists every site and warning.</source>
         <translation>この報告書では一部を省略しています。すべての拠点と注意事項は、Excel出力で確認できます。</translation>
     </message>
@@ -5437,10 +5400,6 @@
     <message>
         <source>The images stay here</source>
         <translation>画像は拠点内に保管</translation>
-    </message>
-    <message>
-        <source>Only models travel</source>
-        <translation>送るのはモデルだけ</translation>
     </message>
     <message>
         <source>Site no. %1</source>
@@ -5919,10 +5878,6 @@
         <translation>model.initのモデルはテストデータを学習済みの可能性があるため、導入評価には使えません。再学習するには、全データで導入評価をやり直してください。</translation>
     </message>
     <message>
-        <source>A study needs a site that can test at least five good parts and one defect. Add samples of other parts.</source>
-        <translation>導入評価には、良品5個と不良1個以上をテストできる拠点が必要です。別の部品のサンプルを追加してください。</translation>
-    </message>
-    <message>
         <source>The data of the sites do not fit what the study has seen so far. If they have changed, start a new study.</source>
         <translation>拠点のデータが、これまでの内容と一致しません。データを変更した場合は、新しい導入評価を始めてください。</translation>
     </message>
@@ -6059,24 +6014,12 @@
         <translation>テストには、指定されたテストデータまたは最新の行の%1件を使いました。学習や調整には使っていません。</translation>
     </message>
     <message>
-        <source>The lines are 95 % intervals from a bootstrap over parts. The file scores.csv has every answer, so that all numbers can be checked.</source>
-        <translation>横線は、部品単位のブートストラップによる95%信頼区間です。すべての判定はscores.csvにあり、数値を検算できます。</translation>
-    </message>
-    <message>
-        <source>At each site, each model is set to reject %1 of the good test samples, or more if these are few. Misses are averaged over 0.5 to 1.5 times that rate, which can read a few points above a plain count.</source>
-        <translation>各モデルは、拠点ごとに良品の%1を不良と判定するよう設定しています。良品が少ない拠点では、これより高くなります。見逃し率はその0.5～1.5倍の範囲の平均のため、単純に数えた値より数ポイント高くなることがあります。</translation>
-    </message>
-    <message>
         <source>The exported model is trained again on all samples.</source>
         <translation>出力するモデルは、全サンプルで学習し直したものです。</translation>
     </message>
     <message>
         <source>The exported model is the first one that was tested, so that its thresholds fit it.</source>
         <translation>判定しきい値が合うように、最初にテストしたモデルをそのまま出力します。</translation>
-    </message>
-    <message>
-        <source>The second chart tests a site’s model on kinds of which it has fewer than five parts, on the parts of the other sites. It promises no saving, because it cannot tell a new kind from another product.</source>
-        <translation>2つ目のグラフは、自拠点に5個未満しかない種類を、他拠点の部品でテストした結果です。不良の種類の違いと製品の違いを区別できないため、費用の削減を約束するものではありません。</translation>
     </message>
     <message>
         <source>A gain counts if its interval lies above 0 and reaches 5 points.</source>
@@ -6093,10 +6036,6 @@
     <message>
         <source>Check the data before you trust this result.</source>
         <translation>この結果を使う前に、データを確認してください。</translation>
-    </message>
-    <message>
-        <source>This may explain the result: %1.</source>
-        <translation>結果の原因として考えられること：%1。</translation>
     </message>
     <message>
         <source>%1 is not scored, because it has fewer than five good parts.</source>
@@ -6235,10 +6174,6 @@
         <translation>%1と%2の一方にだけテストデータの指定があります。全拠点で指定するか、指定をなくしてください。</translation>
     </message>
     <message>
-        <source>%1 has warnings about its data; see the node&apos;s output on that PC</source>
-        <translation>%1のデータに警告があります。そのPCのノードの出力を確認してください</translation>
-    </message>
-    <message>
         <source>How well can a model inspect these parts?</source>
         <translation>この部品をモデルでどこまで検査できるか</translation>
     </message>
@@ -6275,16 +6210,8 @@
         <translation>誤判定の年間費用（現状は検査費込みで%1）</translation>
     </message>
     <message>
-        <source>The miss rate of the headline has an interval of %1 to %2. Independent defective parts or lots: %3.</source>
-        <translation>見出しの見逃し率の信頼区間は%1～%2です。独立した不良品またはロットの数は%3です。</translation>
-    </message>
-    <message>
         <source>%1 to %2</source>
         <translation>%1～%2</translation>
-    </message>
-    <message>
-        <source>Collect more examples of defects, and repeat the study.</source>
-        <translation>不良の例をさらに集めて、導入評価をやり直してください。</translation>
     </message>
     <message>
         <source>%1: robust aggregation was removed after version 2.0; delete this key</source>
@@ -7010,6 +6937,350 @@
         <source>This command marks a folder of handed-in files, with the seed that the students had. Of a scenario file, only the rule counts.</source>
         <translation>次のコマンドで、フォルダー内の提出ファイルを受講者と同じシードでまとめて採点できます。シナリオのファイルが提出された場合は、その中のルールだけを使います。</translation>
     </message>
+    <message>
+        <source>it is a test image that the list gives no class</source>
+        <translation>一覧にクラスの記載がないテスト画像です</translation>
+    </message>
+    <message>
+        <source>Are these several views of one part?</source>
+        <translation>これらは1つの製品を複数の面から撮影した画像ですか？</translation>
+    </message>
+    <message>
+        <source>Several images differ only in a name such as &quot;%1&quot;. They count as one part, which is defective if one of its views is.</source>
+        <translation>「%1」などの名前だけが異なる画像があります。これらを1つの製品として数え、1つの面でも不良であれば不良品とします。</translation>
+    </message>
+    <message>
+        <source>Judge them together</source>
+        <translation>まとめて判定する</translation>
+    </message>
+    <message>
+        <source>Judge each image</source>
+        <translation>画像ごとに判定する</translation>
+    </message>
+    <message>
+        <source>it only tells which images are views of one part</source>
+        <translation>同じ製品の画像をまとめるためだけに使います</translation>
+    </message>
+    <message>
+        <source>Only a few samples of %1 can be tested, so the results for them are rough</source>
+        <translation>%1はテストできるデータが少ないため、その結果は目安です</translation>
+    </message>
+    <message>
+        <source>The question “%1” is open, so the study assumes “%2”.</source>
+        <translation>質問「%1」は未回答のため、「%2」と仮定しています。</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>%1 has only good parts, but a table also needs rows of defective ones</source>
+        <translation>%1には良品しかありません。表データでは、不良品の行も必要です</translation>
+    </message>
+    <message>
+        <source>The images differ in bit depth: %1. Their brightness is scaled differently, so the model may learn the file format instead of the defect. Save all images with the same bit depth</source>
+        <translation>画像のビット深度が異なります：%1。明るさの換算が異なるため、モデルが不良ではなくファイル形式を学習するおそれがあります。すべての画像を同じビット深度で保存してください</translation>
+    </message>
+    <message>
+        <source>%1 images look nearly the same as others (groups: %2). Testing on a part that was trained on makes the results look too good.</source>
+        <translation>%1枚の画像が、ほかの画像とほぼ同じです（%2グループ）。学習に使った部品でテストすると、結果が実際より良く見えます。</translation>
+    </message>
+    <message>
+        <source>Brightness alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may learn the lighting instead of the defect. Capture all classes under the same conditions</source>
+        <translation>明るさだけでクラスを見分けられます（クラス平均正解率%1%、当て推量では%2%）。モデルが不良ではなく照明を学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
+    </message>
+    <message>
+        <source>Sharpness alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may learn the focus instead of the defect. Capture all classes under the same conditions</source>
+        <translation>鮮明さだけでクラスを見分けられます（クラス平均正解率%1%、当て推量では%2%）。モデルが不良ではなくピントを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
+    </message>
+    <message>
+        <source>Image size alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may learn the camera instead of the defect. Capture all classes under the same conditions</source>
+        <translation>画像サイズだけでクラスを見分けられます（クラス平均正解率%1%、当て推量では%2%）。モデルが不良ではなくカメラの違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
+    </message>
+    <message>
+        <source>The file date alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may learn day-to-day differences instead of the defect. Capture all classes under the same conditions</source>
+        <translation>ファイルの日付だけでクラスを見分けられます（クラス平均正解率%1%、当て推量では%2%）。モデルが不良ではなく撮影日による違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
+    </message>
+    <message>
+        <source>Brightness, sharpness, size and date together tell the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may learn the lighting and camera instead of the defect. Capture all classes under the same conditions</source>
+        <translation>明るさ、鮮明さ、サイズ、日付の組み合わせでクラスを見分けられます（クラス平均正解率%1%、当て推量では%2%）。モデルが不良ではなく照明やカメラの違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
+    </message>
+    <message>
+        <source>In the column &quot;%1&quot;, %2 is read as a code for a missing value. If it was measured, list the column in dataset.import.confirmed</source>
+        <translation>列「%1」の%2は、欠損値を表すコードとして扱います。測定値の場合は、この列をdataset.import.confirmedに指定してください</translation>
+    </message>
+    <message>
+        <source>%1: most rows do not have as many cells as row %2. Row %3 is an example: %4. Add any missing name, such as that of a first column with row names, or set the header row (dataset.import.header_row) to the row that names all columns</source>
+        <translation>%1：ほとんどの行で、セルの数が%2行目と異なります。例：%3行目（%4）。行名の列などの見出しが欠けていれば追加するか、すべての列名がある行を見出し行（dataset.import.header_row）に指定してください</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is &quot;%2&quot;, a site for which this model has no settings</source>
+        <translation>「%1」が「%2」ですが、このモデルにはその拠点の設定がありません</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is &quot;%2&quot;, a product whose nominal values are not known here</source>
+        <translation>「%1」が「%2」ですが、その品種の基準値がありません</translation>
+    </message>
+    <message>
+        <source>A study needs a site that can test at least five good parts. Add images of others.</source>
+        <translation>導入評価には、良品を5個以上テストできる拠点が必要です。別の部品の画像を追加してください。</translation>
+    </message>
+    <message>
+        <source>A study needs a site that can test at least five good parts and one defect. Add samples of other parts. Images need no defect if the pretrained model is used.</source>
+        <translation>導入評価には、良品5個以上と不良品1個以上をテストできる拠点が必要です。別の部品のデータを追加してください。画像で学習済みモデルを使う場合は、不良品がなくても構いません。</translation>
+    </message>
+    <message>
+        <source>This study is from an earlier version of Gossip Lab and must be run again, but a model that was exported from it still works with its script.</source>
+        <translation>この導入評価は以前のバージョンのGossip Labで作成されたため、やり直す必要がありますが、書き出し済みのモデルとスクリプトは引き続き使えます。</translation>
+    </message>
+    <message>
+        <source>The most unusual of the good images, and where the model looked</source>
+        <translation>良品のうち特に異常度の高い画像と、モデルが注目した箇所</translation>
+    </message>
+    <message>
+        <source>The model is weak at “%1”: it misses %2 of %3, against %4 of the rest. Look at these in Review, and check that the data show them at all.</source>
+        <translation>モデルは「%1」が苦手です。%3件中%2件を見落とし、その他では%4です。「確認」でこれらを見て、その特徴がデータに表れているか確かめてください。</translation>
+    </message>
+    <message>
+        <source>Look at the misses in Review. If they are absent or misplaced components, this model is weak at them; otherwise add more defects like them.</source>
+        <translation>「確認」で見逃しを見てください。部品の欠品や位置ずれであれば、このモデルの苦手分野です。そうでなければ、同様の不良品を追加してください。</translation>
+    </message>
+    <message>
+        <source>Look at the mistakes in Review, and check that the data show what decides the class.</source>
+        <translation>「確認」で誤判定を見て、クラスを決める要因がデータに含まれているか確かめてください。</translation>
+    </message>
+    <message>
+        <source>A sample is a part with all its views, and has the score of its worst view.</source>
+        <translation>1件は1個の部品の全方向の画像で、スコアはそのうち最も悪いものです。</translation>
+    </message>
+    <message>
+        <source>The file scores.csv has every answer, so that all numbers can be checked.</source>
+        <translation>すべての判定はscores.csvにあり、どの数値も検算できます。</translation>
+    </message>
+    <message>
+        <source>The lines in the charts are 95 % intervals from a bootstrap.</source>
+        <translation>グラフの線は、ブートストラップによる95%信頼区間です。</translation>
+    </message>
+    <message>
+        <source>Balanced accuracy is the mean of the classes’ accuracies.</source>
+        <translation>クラス平均正解率は、クラスごとの正解率の平均です。</translation>
+    </message>
+    <message>
+        <source>The threshold is set to reject %1 of a site’s good test samples, or more if these are few.</source>
+        <translation>判定しきい値は、各拠点のテスト用良品の%1が過検出になるよう設定しています。良品が少ない場合は、これより高くなります。</translation>
+    </message>
+    <message>
+        <source>At that threshold, %1 of %2 defects are missed. The miss rate of %3 (%4 to %5) is steadier than this count, because it is averaged over 0.5 to 1.5 times the false alarms.</source>
+        <translation>このしきい値での見逃しは、不良品%2件中%1件です。見逃し率%3（%4～%5）は、過検出率の0.5～1.5倍の範囲で平均しているため、この件数より安定しています。</translation>
+    </message>
+    <message>
+        <source>The defects come from only %1 independent parts or lots.</source>
+        <translation>これらの不良品は、独立した部品またはロットとしては%1個だけです。</translation>
+    </message>
+    <message>
+        <source>On a site’s own parts, training together gains %1 points over training alone (%2 to %3).</source>
+        <translation>自拠点の部品では、単独に対する共同の効果は%1ポイント（%2～%3）です。</translation>
+    </message>
+    <message>
+        <source>On kinds of which a site has fewer than five parts, it gains %1 points (%2 to %3). These are tested on the other sites’ parts, which cannot tell a new kind from another product.</source>
+        <translation>自拠点に5個未満しかない種類での効果は%1ポイント（%2～%3）です。これは他拠点の部品でテストしているため、未経験の種類の影響と製品の違いの影響は区別できません。</translation>
+    </message>
+    <message>
+        <source>The traffic includes a sum over each site’s good images, from which the shared model learns what is usual.</source>
+        <translation>通信量には、各拠点の良品画像の集計値も含まれます。共同モデルは、そこから正常な状態を学習します。</translation>
+    </message>
+    <message>
+        <source>%1 has no defects, so its misses are unknown.</source>
+        <translation>%1には不良品がないため、その見逃しは不明です。</translation>
+    </message>
+    <message>
+        <source>%1 rejects %2 of the good parts. Its misses are unknown.</source>
+        <translation>%1の過検出は%2です。見逃しは不明です。</translation>
+    </message>
+    <message>
+        <source>%1 missed %3 of %4 defects and rejects %2 of the good parts.</source>
+        <translation>%1の見逃しは不良品%4件中%3件、過検出は%2です。</translation>
+    </message>
+    <message>
+        <source>No defect was tested, so this is a first model, which rejects what looks unusual.</source>
+        <translation>不良品をテストしていないため、普段と違うものを不良と判定する暫定のモデルです。</translation>
+    </message>
+    <message>
+        <source>Check that the most unusual images are really good. To measure the misses, add images of defects in Review, and repeat the study.</source>
+        <translation>特に異常度の高い画像が本当に良品か確かめてください。見逃しを測るには、「確認」で不良品の画像を追加して、導入評価をやり直します。</translation>
+    </message>
+    <message>
+        <source>So few defects cannot measure the misses. Add more in Review, and repeat the study.</source>
+        <translation>不良品が少なすぎて、見逃しを測れません。「確認」で追加して、導入評価をやり直してください。</translation>
+    </message>
+    <message>
+        <source>%1 %2 of %3</source>
+        <translation>%1 %3件中%2件</translation>
+    </message>
+    <message>
+        <source>Missed, by kind:</source>
+        <translation>種類別の見逃し：</translation>
+    </message>
+    <message>
+        <source>Misclassified, by class:</source>
+        <translation>種類別の誤分類：</translation>
+    </message>
+    <message>
+        <source>Test:</source>
+        <translation>テスト：</translation>
+    </message>
+    <message>
+        <source>Rates:</source>
+        <translation>数値の定義：</translation>
+    </message>
+    <message>
+        <source>Gossip:</source>
+        <translation>ゴシップ学習：</translation>
+    </message>
+    <message>
+        <source>Without defects, there is no verdict on training together.</source>
+        <translation>不良品がないため、共同学習の効果は判断できません。</translation>
+    </message>
+    <message>
+        <source>Network:</source>
+        <translation>通信：</translation>
+    </message>
+    <message>
+        <source>Costs:</source>
+        <translation>費用：</translation>
+    </message>
+    <message>
+        <source>Model:</source>
+        <translation>モデル：</translation>
+    </message>
+    <message>
+        <source>Scope:</source>
+        <translation>適用範囲：</translation>
+    </message>
+    <message>
+        <source>Open question:</source>
+        <translation>未回答の質問：</translation>
+    </message>
+    <message>
+        <source>Assumption:</source>
+        <translation>仮定：</translation>
+    </message>
+    <message>
+        <source>Warning:</source>
+        <translation>警告：</translation>
+    </message>
+    <message>
+        <source>model.init: %1 comes from a study. To improve it, repeat the study.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The weights alone are only a part of this model. Export it as ONNX.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The result may look better than it is, because the data of %1 give the class away. See the node&apos;s output on that PC.</source>
+        <translation>%1のデータには不良以外にクラスが分かる手がかりがあるため、結果が実際より良く見えるおそれがあります。そのPCのノードの出力を確認してください。</translation>
+    </message>
+    <message>
+        <source>%1 has warnings about its data; see the node&apos;s output on that PC.</source>
+        <translation>%1のデータに警告があります。そのPCのノードの出力を確認してください。</translation>
+    </message>
+    <message>
+        <source>Models and sums travel</source>
+        <translation>モデルと集計値を送信</translation>
+    </message>
+    <message>
+        <source>%1: %2 is not valid; it must be [left, top, right, bottom] as fractions of the image, such as [0.25, 0, 0.75, 0.5]</source>
+        <translation>%1：%2は無効です。[0.25, 0, 0.75, 0.5]のように、[左, 上, 右, 下]を画像に対する割合で指定してください</translation>
+    </message>
+    <message>
+        <source>View pattern in file names</source>
+        <translation>ファイル名の撮影面パターン</translation>
+    </message>
+    <message>
+        <source>A regular expression whose one capture group finds the view in the path of an image, such as (cam[0-9]), or (none). A part has the score of its worst view.</source>
+        <translation>画像のパスから撮影面を取り出す、キャプチャグループが1つの正規表現です（例：(cam[0-9])）。使わない場合は(none)とします。最もスコアの高い面が製品のスコアになります。</translation>
+    </message>
+    <message>
+        <source>Product column</source>
+        <translation>品種の列</translation>
+    </message>
+    <message>
+        <source>The column that names the product, or (none). In a study, each product has its own nominal values.</source>
+        <translation>品種を表す列、または(none)です。導入評価では、品種ごとに基準値を求めます。</translation>
+    </message>
+    <message>
+        <source>all taken as good parts</source>
+        <translation>すべて良品の扱い</translation>
+    </message>
+    <message>
+        <source>A view is missing: the verdict rests on only %1 of the part&apos;s %2 views</source>
+        <translation>足りない面があります。この判定は、製品の%2面のうち%1面だけに基づいています</translation>
+    </message>
+    <message>
+        <source>A single run needs defects to train on; add some, or run a study with the pretrained model, which can learn from good images alone.</source>
+        <translation>単独の実行には、学習用の不良品が必要です。不良品を追加するか、良品の画像だけで学習できる事前学習済みモデルで導入評価を行ってください。</translation>
+    </message>
+    <message>
+        <source>%1, row %2: a correction needs a sample and one class, and its content must be left as it was written. Repair or delete the row.</source>
+        <translation>%1の%2行目：修正にはサンプルと1つのクラスが必要で、列contentは書き換えられません。この行を直すか削除してください。</translation>
+    </message>
+    <message>
+        <source>Corrections that were not used, because the sample is missing or has changed: %1, such as %2</source>
+        <translation>サンプルが見つからないか変更されたため、使われなかった修正が%1件あります（例：%2）</translation>
+    </message>
+    <message>
+        <source>No files were found that this model can classify.</source>
+        <translation>このモデルで判定できるファイルがありません。</translation>
+    </message>
+    <message>
+        <source>Labels changed: %1.</source>
+        <translation>ラベルの変更は%1件です。</translation>
+    </message>
+    <message>
+        <source>Left out: %1.</source>
+        <translation>除外は%1件です。</translation>
+    </message>
+    <message>
+        <source>New images confirmed: %1.</source>
+        <translation>確定した新しい画像は%1枚です。</translation>
+    </message>
+    <message>
+        <source>Corrections:</source>
+        <translation>修正：</translation>
+    </message>
+    <message>
+        <source>Correcting only the samples that a model got wrong makes it look better than it is. New parts that you confirm in Review give an independent count.</source>
+        <translation>モデルが誤ったサンプルだけを修正すると、結果は実際より良く見えます。「見直し」で新しい製品を確定すると、独立した件数が得られます。</translation>
+    </message>
+    <message>
+        <source>Of %3 defects, it missed %1 before and %2 now.</source>
+        <translation>不良%3件中の見逃しは、前回%1件、今回%2件です。</translation>
+    </message>
+    <message>
+        <source>Of %3 samples, it got %1 wrong before and %2 now.</source>
+        <translation>%3件中の誤りは、前回%1件、今回%2件です。</translation>
+    </message>
+    <message>
+        <source>On the samples of both studies, with the corrected labels:</source>
+        <translation>両方の導入評価に共通するサンプルを、修正後のラベルで比べます。</translation>
+    </message>
+    <message>
+        <source>Of %3 good parts, it rejected %1 before and %2 now.</source>
+        <translation>良品%3件中の過検出は、前回%1件、今回%2件です。</translation>
+    </message>
+    <message>
+        <source>Crop the images to the area that matters, with “Crop…” in step 1 or dataset.import.crop, and repeat the study.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A study needs a site that can test at least five good parts and one defect, and a lot counts as one part. Add other parts or lots. If the lots do not differ, set dataset.import.part_column to (none).</source>
+        <translation>導入評価には、良品5個以上と不良1個以上をテストできる拠点が必要です。1ロットは1個と数えます。別の部品やロットを追加してください。ロット間に差がない場合は、dataset.import.part_columnを(none)にしてください。</translation>
+    </message>
+    <message>
+        <source>Repeat the study in more detail (dataset.import.size=[%1,%2]). If defects occur in one area only, crop the images to it, with “Crop…” in step 1 or dataset.import.crop.</source>
+        <translation>高解像度で再評価してください（dataset.import.size=[%1,%2]）。欠陥の出る場所が限られている場合は、ステップ1の「切り抜き…」またはdataset.import.cropで、その範囲を切り抜いてください。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -7623,12 +7894,16 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>・</translation>
     </message>
     <message>
-        <source>3 Use the model</source>
-        <translation>3 モデルを使う</translation>
-    </message>
-    <message>
         <source>A study is reopened without its data. Open them with “Other data…”.</source>
         <translation>保存済みの導入評価では、データは読み込まれません。「別のデータ…」から開いてください。</translation>
+    </message>
+    <message>
+        <source>3 Review</source>
+        <translation>3 見直し</translation>
+    </message>
+    <message>
+        <source>4 Export</source>
+        <translation>4 エクスポート</translation>
     </message>
 </context>
 <context>
@@ -8412,6 +8687,14 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <source>%1 false alarms</source>
         <translation>過検出%1</translation>
     </message>
+    <message>
+        <source>Crop…</source>
+        <translation>切り抜き…</translation>
+    </message>
+    <message>
+        <source>cropped</source>
+        <translation>切り抜きあり</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::ImportPage</name>
@@ -9101,10 +9384,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>ヒートマップを2つ目の出力に含める</translation>
     </message>
     <message>
-        <source>Choose the site</source>
-        <translation>拠点を選択</translation>
-    </message>
-    <message>
         <source>%1: its own model</source>
         <translation>%1：単独モデル</translation>
     </message>
@@ -9125,16 +9404,24 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>学習したモデル</translation>
     </message>
     <message>
-        <source>At which site will the model be used?</source>
-        <translation>モデルをどの拠点で使いますか？</translation>
+        <source>Enter prices…</source>
+        <translation>単価を入力…</translation>
     </message>
     <message>
-        <source>What you set here changes the trial and the export, but not the result.</source>
-        <translation>ここでの設定は試用と出力に反映されます。結果は変わりません。</translation>
+        <source>Lets you enter your production volume and the cost of errors. The study then shows the cost per year without retraining.</source>
+        <translation>検査数と、誤判定1件あたりの費用を入力します。再学習なしで年間費用を表示します。</translation>
     </message>
     <message>
-        <source>Each site has its own threshold.</source>
-        <translation>判定しきい値は拠点ごとに異なります。</translation>
+        <source>Progress</source>
+        <translation>進捗</translation>
+    </message>
+    <message>
+        <source>The threshold changes the export and the verdicts on new samples, but not the result.</source>
+        <translation>判定しきい値はエクスポートと新しいサンプルの判定に反映されます。導入評価の結果は変わりません。</translation>
+    </message>
+    <message>
+        <source>Exporting…</source>
+        <translation>エクスポート中…</translation>
     </message>
 </context>
 <context>
@@ -9207,6 +9494,13 @@ messages</source>
     <message>
         <source>A study is running. Wait for it to finish, or cancel it.</source>
         <translation>導入評価を実行中です。完了を待つか、中断してください。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::PictureView</name>
+    <message>
+        <source>Large view</source>
+        <translation>拡大表示</translation>
     </message>
 </context>
 <context>
@@ -9564,6 +9858,247 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::ReviewList</name>
+    <message>
+        <source>Samples</source>
+        <translation>サンプル</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ReviewListModel</name>
+    <message>
+        <source>The file has changed</source>
+        <translation>ファイルが変更されています</translation>
+    </message>
+    <message>
+        <source>The file is missing</source>
+        <translation>ファイルがありません</translation>
+    </message>
+    <message>
+        <source>left out</source>
+        <translation>除外</translation>
+    </message>
+    <message>
+        <source>%1 (was %2)</source>
+        <translation>%1（元は%2）</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ReviewScreen</name>
+    <message>
+        <source>Are there defects among the most unusual samples?</source>
+        <translation>特に変わったサンプルの中に、不良はありませんか。</translation>
+    </message>
+    <message>
+        <source>The model has missed nothing in this study.</source>
+        <translation>この導入評価では見逃しがありませんでした。</translation>
+    </message>
+    <message>
+        <source>Is the model wrong, or the label?</source>
+        <translation>誤っているのはモデルですか、ラベルですか。</translation>
+    </message>
+    <message>
+        <source>“%1” is missed most often.</source>
+        <translation>見逃しが最も多いのは「%1」です。</translation>
+    </message>
+    <message>
+        <source>Missed, by kind</source>
+        <translation>種類別の見逃し</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2</source>
+        <translation>%L2件中%L1件</translation>
+    </message>
+    <message>
+        <source>Confirm (C)</source>
+        <translation>確定 (C)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>元に戻す</translation>
+    </message>
+    <message>
+        <source>Repeat the study</source>
+        <translation>導入評価をやり直す</translation>
+    </message>
+    <message>
+        <source>Accepts the model’s answer for the selected images that have no label yet. Ctrl+A selects all.</source>
+        <translation>選択した画像のうちラベルのないものに、モデルの判定を採用します。Ctrl+Aですべて選択できます。</translation>
+    </message>
+    <message>
+        <source>Site</source>
+        <translation>拠点</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>種類</translation>
+    </message>
+    <message>
+        <source>Save as CSV</source>
+        <translation>CSVで保存</translation>
+    </message>
+    <message>
+        <source>Choose a folder…</source>
+        <translation>フォルダーを選択…</translation>
+    </message>
+    <message>
+        <source>Choose files…</source>
+        <translation>ファイルを選択…</translation>
+    </message>
+    <message>
+        <source>Lets the exported model judge them. You can also drop them on this page.</source>
+        <translation>エクスポートするモデルで判定します。このページにドロップすることもできます。</translation>
+    </message>
+    <message>
+        <source>Saves the list that is shown, with the model’s answers and your labels.</source>
+        <translation>表示中の一覧を、モデルの判定とラベルとともに保存します。</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>進捗</translation>
+    </message>
+    <message>
+        <source>Drop new files here to let the exported model judge them.</source>
+        <translation>新しいファイルをここにドロップすると、エクスポートするモデルで判定します。</translation>
+    </message>
+    <message>
+        <source>Only the images that you confirm join the next study.</source>
+        <translation>確定した画像だけが次の導入評価に加わります。</translation>
+    </message>
+    <message>
+        <source>The exported model has judged these:</source>
+        <translation>エクスポートするモデルの判定です。</translation>
+    </message>
+    <message>
+        <source>There are none.</source>
+        <translation>該当するものはありません。</translation>
+    </message>
+    <message>
+        <source>These corrections apply to the next study:</source>
+        <translation>次の導入評価に反映される修正です。</translation>
+    </message>
+    <message>
+        <source>The model was least sure about these:</source>
+        <translation>判定の確信が低い順です。</translation>
+    </message>
+    <message>
+        <source>The most unusual come first:</source>
+        <translation>通常と異なる度合いが大きい順です。</translation>
+    </message>
+    <message>
+        <source>The model was most wrong about these:</source>
+        <translation>判定が大きく外れた順です。</translation>
+    </message>
+    <message>
+        <source>All sites</source>
+        <translation>全拠点</translation>
+    </message>
+    <message>
+        <source>All kinds</source>
+        <translation>すべての種類</translation>
+    </message>
+    <message>
+        <source>Missed</source>
+        <translation>見逃し</translation>
+    </message>
+    <message>
+        <source>Wrong</source>
+        <translation>誤り</translation>
+    </message>
+    <message>
+        <source>False alarms</source>
+        <translation>過検出</translation>
+    </message>
+    <message>
+        <source>Rejected</source>
+        <translation>NG判定</translation>
+    </message>
+    <message>
+        <source>Found</source>
+        <translation>検出した不良</translation>
+    </message>
+    <message>
+        <source>Right</source>
+        <translation>正解</translation>
+    </message>
+    <message>
+        <source>All rows</source>
+        <translation>すべての行</translation>
+    </message>
+    <message>
+        <source>All images</source>
+        <translation>すべての画像</translation>
+    </message>
+    <message>
+        <source>New rows</source>
+        <translation>新しい行</translation>
+    </message>
+    <message>
+        <source>New images</source>
+        <translation>新しい画像</translation>
+    </message>
+    <message>
+        <source>Changed by you</source>
+        <translation>修正済み</translation>
+    </message>
+    <message>
+        <source>Try the model on new samples.</source>
+        <translation>新しいサンプルでモデルを試せます。</translation>
+    </message>
+    <message>
+        <source>Add new rows…</source>
+        <translation>新しい行を追加…</translation>
+    </message>
+    <message>
+        <source>Add new images…</source>
+        <translation>新しい画像を追加…</translation>
+    </message>
+    <message>
+        <source>Your files are not touched.</source>
+        <translation>元のファイルは変更されません。</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. %1</source>
+        <translation>変更できませんでした。%1</translation>
+    </message>
+    <message>
+        <source>From which site are they?</source>
+        <translation>どの拠点のものですか。</translation>
+    </message>
+    <message>
+        <source>Images that the study has already: %L1.</source>
+        <translation>導入評価にすでに含まれている画像が%L1枚あります。</translation>
+    </message>
+    <message>
+        <source> (and %L1 more)</source>
+        <translation>（ほか%L1件）</translation>
+    </message>
+    <message>
+        <source>CSV (*.csv)</source>
+        <translation>CSV (*.csv)</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 defects missed</source>
+        <translation>不良%L2枚中%L1枚を見逃し</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 wrong</source>
+        <translation>%L2枚中%L1枚が誤り</translation>
+    </message>
+    <message>
+        <source>%L1 of %L2 good ones rejected</source>
+        <translation>良品%L2枚中%L1枚を過検出</translation>
+    </message>
+    <message>
+        <source>Confirmed new images: %1</source>
+        <translation>確定した新しい画像：%1</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::RuleSession</name>
     <message>
         <source>Your rule, version %1</source>
@@ -9817,6 +10352,45 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::SamplePanel</name>
+    <message>
+        <source>Heat map (H)</source>
+        <translation>ヒートマップ (H)</translation>
+    </message>
+    <message>
+        <source>It really is:</source>
+        <translation>正しい種類：</translation>
+    </message>
+    <message>
+        <source>Not tested</source>
+        <translation>テスト対象外</translation>
+    </message>
+    <message>
+        <source>Model: %1</source>
+        <translation>モデル：%1</translation>
+    </message>
+    <message>
+        <source>score %1, rejects from %2</source>
+        <translation>スコア%1、%2以上でNG</translation>
+    </message>
+    <message>
+        <source>Other kind…</source>
+        <translation>ほかの種類…</translation>
+    </message>
+    <message>
+        <source>Leave out</source>
+        <translation>除外</translation>
+    </message>
+    <message>
+        <source>Other kind</source>
+        <translation>ほかの種類</translation>
+    </message>
+    <message>
+        <source>Choose a kind, or name a new one:</source>
+        <translation>種類を選ぶか、新しい名前を入力してください。</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::ScenarioIoTr</name>
     <message>
         <source>%1 is not a run folder: it has no scenario.json. Choose the output folder of a run, or a scenario file.</source>
@@ -9984,14 +10558,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>導入評価と同じ設定で、ゴシップ方式の学習をラボで再現します。導入評価の結果は変わりません。</translation>
     </message>
     <message>
-        <source>Repeat with training from scratch</source>
-        <translation>事前学習なしでやり直す</translation>
-    </message>
-    <message>
-        <source>Use the model</source>
-        <translation>モデルを使う</translation>
-    </message>
-    <message>
         <source>Reading the study…</source>
         <translation>導入評価を読み込んでいます…</translation>
     </message>
@@ -10007,6 +10573,22 @@ They are preprocessed like the training data and stay on this PC.</source>
         <source>Every model is tested on parts that it has not seen.</source>
         <translation>どのモデルも、学習していない部品でテストします。</translation>
     </message>
+    <message>
+        <source>Review</source>
+        <translation>見直し</translation>
+    </message>
+    <message>
+        <source>Starts another study that shrinks the images half as much, so that smaller defects stay visible. Its model takes about five times as long per image. This study stays in File ▸ Recent.</source>
+        <translation>画像の縮小を半分に抑えて、導入評価をやり直します。より小さな欠陥が見えるようになりますが、1枚あたりの判定時間は約5倍になります。今回の結果は、「ファイル」メニューの履歴から開けます。</translation>
+    </message>
+    <message>
+        <source>Repeat in more detail</source>
+        <translation>高解像度で再評価</translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation type="unfinished">・</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::StudyView</name>
@@ -10019,20 +10601,12 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>・</translation>
     </message>
     <message>
-        <source>Lets you enter your production volume and the cost of errors. The study then shows the cost per year without retraining.</source>
-        <translation>検査数と、誤判定1件あたりの費用を入力します。再学習なしで年間費用を表示します。</translation>
-    </message>
-    <message>
         <source>Evidence and assumptions</source>
         <translation>根拠と前提</translation>
     </message>
     <message>
         <source>Next step.</source>
         <translation>次のステップ：</translation>
-    </message>
-    <message>
-        <source>Enter prices…</source>
-        <translation>単価を入力…</translation>
     </message>
     <message>
         <source>Results per site, evidence and assumptions</source>
@@ -10124,6 +10698,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Role of %1</source>
         <translation>「%1」の役割</translation>
+    </message>
+    <message>
+        <source>product</source>
+        <translation>品種</translation>
     </message>
 </context>
 <context>

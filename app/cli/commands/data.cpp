@@ -93,7 +93,7 @@ std::string levelsText(const datasets::Layout& layout)
 std::string columnsText(const datasets::Layout& layout)
 {
     // These are in the order of Column::Role.
-    constexpr std::array kRoles{"number", "category", "class", "file", "site", "part", "split", "unused"};
+    constexpr std::array kRoles{"number", "category", "product", "class", "file", "site", "part", "split", "unused"};
     std::array<std::vector<std::string>, kRoles.size()> names;
     for (const auto& [name, role, reason] : layout.columns) {
         names.at(std::size_t(role)).push_back(elided(name) + (reason.text.empty() ? "" : " (" + reason.str() + ")"));
@@ -125,6 +125,13 @@ std::string sitesText(const ImportReport& report)
     return wrapWithPrefix("Sites     ", sites.empty() ? "none in the data" : withCommas(sites));
 }
 
+bool hasOnlyGoodSamples(const ImportReport& report)
+{
+    return std::ranges::all_of(report.classes, [&report](const datasets::ClassReport& each) {
+        return each.name == report.goodClass || each.training + each.validation + each.test == 0;
+    });
+}
+
 std::string proposalText(const UserData& user, const DataArguments& arguments)
 {
     const ImportReport& report = user.import.report;
@@ -148,7 +155,9 @@ std::string proposalText(const UserData& user, const DataArguments& arguments)
     }
     text += "Study     " + datasets::studyDurationText(proposal, data).str() +
             (data.hasGivenTest ? "\n" : ", and tests every sample in five folds\n");
-    if (arguments.scenario.empty()) {
+    if (hasOnlyGoodSamples(report)) {
+        text += "\nTo train: gossiplab-cli study, with the same data and settings, and the pretrained model\n";
+    } else if (arguments.scenario.empty()) {
         text += "\nTo train: repeat this command with --scenario FILE, then gossiplab-cli run FILE\n";
     } else {
         text += "\nTo train: gossiplab-cli run " + arguments.scenario + "\n";
@@ -161,9 +170,11 @@ std::string importReportText(const UserData& user, const DataArguments& argument
     const ImportReport& report = user.import.report;
     const auto used = std::size_t(std::ranges::count_if(report.samples, &datasets::Sample::isUsable));
     return user.import.data->id + ": " + formatCount(used) +
-           (report.layout.kind == SourceKind::table ? " rows in " : " images in ") +
-           formatCount(report.classes.size()) + " classes\n\n" + notesText(report) + classesText(report) +
-           levelsText(report.layout) + columnsText(report.layout) + sitesText(report) + proposalText(user, arguments);
+           (report.layout.kind == SourceKind::table ? " rows" : " images") +
+           (hasOnlyGoodSamples(report) ? ", all taken as good parts"
+                                       : " in " + formatCount(report.classes.size()) + " classes") +
+           "\n\n" + notesText(report) + classesText(report) + levelsText(report.layout) + columnsText(report.layout) +
+           sitesText(report) + proposalText(user, arguments);
 }
 
 std::string importReportJson(const UserData& user)

@@ -42,17 +42,14 @@ struct PredictArguments {
     bool quiet = false;
 };
 
-/// Parses "35%" or "0.35". Throws CLI::ValidationError for anything else.
+/// Throws CLI::ValidationError for anything but a number.
 double parseThresholdOption(const std::string& text)
 {
-    const bool isPercent = text.ends_with('%');
-    const double whole = isPercent ? 100.0 : 1.0;
-    const std::string digits = isPercent ? text.substr(0, text.find_last_not_of(' ', text.size() - 2) + 1) : text;
-    const Result<double> number = readNumber(digits, {0.0, whole, false});
+    const Result<double> number = readNumber(text, {-1000.0, 1000.0, false});
     if (!number) {
-        throw CLI::ValidationError("--threshold", text + " is not allowed; expected 0% to 100%, or 0 to 1");
+        throw CLI::ValidationError("--threshold", text + " is not allowed; expected a score, such as 1.5 or -2");
     }
-    return *number / whole;
+    return *number;
 }
 
 /// Formats predictions in one output format as they arrive.
@@ -81,7 +78,7 @@ std::string sampleLocation(const Predictor& predictor, const SamplePrediction& s
     return sample.row == 0 ? file : file + ", row " + std::to_string(sample.row);
 }
 
-/// Formats lines such as "NG  scratch    97.3 %  parts/0012.png". A doubtful verdict gets a question mark and its
+/// Formats lines such as "NG  scratch  score 3.6  parts/0012.png". A doubtful verdict gets a question mark and its
 /// reason. Unreadable files and rows are reported on stderr only.
 class TextPredictionFormatter : public PredictionFormatter {
 public:
@@ -108,8 +105,9 @@ private:
         const std::string verdict = sample.verdict == Verdict::none ? "" : padded(verdictText(sample), 4);
         const float probability = sample.answer.probabilities[std::size_t(sample.answer.label)];
         // As in the window, a verdict comes with the defect score.
-        const std::string number = verdict.empty() ? padded(formatPercent(double(probability)), 7, true)
-                                                   : "score " + padded(formatPercent(sample.defectScore), 7, true);
+        std::string number = verdict.empty() ? padded(formatPercent(double(probability)), 7, true)
+                                             : "score " + padded(formatScore(sample.defectScore), 5, true);
+        number += sample.threshold ? ", rejects from " + formatScore(*sample.threshold) : "";
         const std::string text = verdict + padded(elided(classNameOf(sample.answer)), nameWidth) + "  " + number +
                                  "  " + sampleLocation(predictor(), sample);
         return text + (isDoubtful ? "  warning: " + sample.warning.str() : "") + "\n";
@@ -175,6 +173,9 @@ private:
         if (sample.verdict != Verdict::none) {
             object["verdict"] = verdictText(sample);
             object["defect_score"] = sample.defectScore;
+        }
+        if (sample.threshold) {
+            object["threshold"] = *sample.threshold;
         }
         object["probabilities"] = sample.answer.probabilities;
         const std::vector<float>& heat = sample.answer.heat;
@@ -300,7 +301,9 @@ Result<int> predictCommand(const PredictArguments& arguments)
     GOSSIP_TRY(arguments.heatMaps.empty() ? Result<void>() : prepareHeatMapFolder(arguments.heatMaps, **model));
     if (const io::TrainedModel& about = (*model)->description();
         about.sites.size() > 1 && arguments.site.empty() && !arguments.quiet) {
-        printDiagnostic("The model is set for the site " + about.site + ". For another, add --site.", kExitDone);
+        printDiagnostic("The model is set for the site " + about.site +
+                            (about.isTable ? ", unless a row names its own" : "") + ". For another, add --site.",
+                        kExitDone);
     }
     if (const std::optional<LocalizedText> warning = partialModelWarning((*model)->missingSites())) {
         printDiagnostic(warning->str(), kExitDone);
@@ -344,7 +347,8 @@ void addPredictCommand(CLI::App& app, int& exitCode)
     predict
         ->add_option_function<std::string>(
             "--threshold", [arguments](const std::string& text) { arguments->threshold = parseThresholdOption(text); },
-            "The defect score at which a part is NG, e.g. 35% or 0.35 (default: that of a study's model; a run's model "
+            "The score (log-odds of a defect) from which a part is NG, e.g. 1.5 (default: that of a study's model; a "
+            "run's model "
             "answers with the most probable class)")
         ->type_name("T");
     predict->add_option("--site", arguments->site, "The site that the files come from (default: as exported)")
@@ -367,7 +371,7 @@ void addPredictCommand(CLI::App& app, int& exitCode)
                     "\n"
                     "Examples:\n"
                     "  gossiplab-cli predict results/p002/model.onnx new-images\n"
-                    "  gossiplab-cli predict model.onnx part-17.jpg --threshold 30% --csv > out.csv");
+                    "  gossiplab-cli predict model.onnx part-17.jpg --threshold 1.5 --csv > out.csv");
     predict->callback([arguments, &exitCode] { exitCode = exitCodeOf(predictCommand(*arguments)); });
 }
 

@@ -34,9 +34,12 @@ std::optional<std::size_t> FileFinder::find(std::string_view cell, std::string_v
 {
     std::string path = foldCaseAndWidth(cell);
     std::ranges::replace(path, '\\', '/');
-    const std::filesystem::path fromList = '/' + foldCaseAndWidth(folderPartOf(list)) + path;
-    if (const auto found = m_endings.find(fromList.lexically_normal().generic_string()); found != m_endings.end()) {
-        return found->second;
+    // The names in train.csv may be those in the folder "train", and recur in "test".
+    for (const std::string& below : {std::string(), std::string(stemOf(list)) + '/'}) {
+        const std::filesystem::path fromList = '/' + foldCaseAndWidth(std::string(folderPartOf(list)) + below) + path;
+        if (const auto found = m_endings.find(fromList.lexically_normal().generic_string()); found != m_endings.end()) {
+            return found->second;
+        }
     }
     // A list made on another PC has other leading folders. The last one dropped must not exist here,
     // or a missing ok/1.png would be taken for ng/1.png.

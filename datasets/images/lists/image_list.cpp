@@ -3,11 +3,13 @@
 
 #include "datasets/common/label_names.h"
 #include "datasets/folders/name_rules.h"
+#include "datasets/io/file_names.h"
 #include "datasets/io/unicode_normalization.h"
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/string_utils.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 #include <string_view>
 #include <tuple>
@@ -85,6 +87,9 @@ ListColumns::ListColumns(const ImageList& list, const ImportSpec& options) : m_l
         }
     }
     proposeByNameAndCells();
+    if (options.viewPattern != kNone) {
+        proposeViews();
+    }
     if (options.labelColumn.empty()) {
         proposeClass();
     }
@@ -110,7 +115,7 @@ std::vector<std::size_t> ListColumns::repeatingColumns(std::size_t minValues, st
     std::vector<std::size_t> found;
     for (std::size_t i = 0; i < m_columns.size(); ++i) {
         if (m_columns[i].role == Role::unused && m_distinct[i] >= minValues && m_distinct[i] <= maxValues &&
-            m_distinct[i] < m_list.table.rowCount()) {
+            m_distinct[i] < m_list.table.rowCount() && m_columns[i].reason.text.empty()) {
             found.push_back(i);
         }
     }
@@ -136,6 +141,29 @@ void ListColumns::proposeByNameAndCells()
                 hasSiteWord(name) && !values.empty() && values.size() <= kMaxListedSites);
         propose(Role::part, m_options.partColumn,
                 hasWordAmong(name, "part/lot/serial/ロット/シリアル") && values.size() >= kMinListedParts);
+    }
+}
+
+void ListColumns::proposeViews()
+{
+    constexpr std::size_t kMaxViews = 16;
+    const CsvTable& table = m_list.table;
+    const std::optional<std::size_t> site = columnOf(Role::site);
+    for (const std::size_t view : repeatingColumns(2, kMaxViews)) {
+        const bool isNamed = hasWordAmong(m_columns[view].name, "camera/cam/view/side/face/angle/カメラ/面/視点");
+        for (std::size_t part = 0; part < m_columns.size() && isNamed && !m_views; ++part) {
+            std::set<std::array<std::string_view, 3>> distinct;
+            for (std::size_t row = 0; row < table.rowCount(); ++row) {
+                distinct.insert({site ? table.cell(row, *site) : "", table.cell(row, part), table.cell(row, view)});
+            }
+            if (distinct.size() == table.rowCount() && 3 * m_distinct[part] <= 2 * table.rowCount()) {
+                m_views = {view, part};
+                m_columns[view].reason = {GOSSIP_TEXT("it only tells which images are views of one part"), {}};
+                m_columns[part].role = columnOf(Role::part) ? m_columns[part].role : Role::part;
+                m_columns[part].reason =
+                    m_columns[part].role == Role::unused ? m_columns[view].reason : LocalizedText();
+            }
+        }
     }
 }
 
@@ -185,6 +213,10 @@ Sample ListColumns::readRow(std::size_t row) const
     };
     Sample sample{std::string(cellOf(Role::file)), cleanName(normalizeNfc(cellOf(Role::label))),
                   cleanName(cellOf(Role::site)), cleanName(cellOf(Role::part)), splitFromName(cellOf(Role::split))};
+    if (m_views) {
+        sample.view = m_list.table.cell(row, m_views->first);
+        sample.viewOf = m_list.table.cell(row, m_views->second);
+    }
     if (LocalizedText problem = m_list.table.problemOf(row); !problem.text.empty()) {
         sample.reason = std::move(problem);
     } else if (sample.foundClass.empty()) {
@@ -233,7 +265,10 @@ Result<void> ListColumns::applyTo(std::vector<Sample>& samples) const
     }
     for (std::size_t i = 0; i < isListed.size(); ++i) {
         if (!isListed[i] && samples[i].isUsable()) {
-            samples[i].reason.text = GOSSIP_TEXT("it is not in the list; add a row for it");
+            samples[i].reason.text =
+                !columnOf(Role::split) && splitOfFolder(folderPartOf(samples[i].name)) == Split::test
+                    ? kUnlabeledTestReason
+                    : GOSSIP_TEXT("it is not in the list; add a row for it");
         }
     }
     return {};

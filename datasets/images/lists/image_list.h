@@ -27,6 +27,7 @@ std::optional<std::size_t> findFileColumn(const ImageList& list);
 /// Gives the columns of a list their roles. The settings come first, and the rest is proposed:
 /// 1. The file is the column that names the most images, and the split is one with cells such as "train" and "test".
 /// 2. The class, the site and the part are the columns with such names.
+///    A column such as "camera" is the view, if another column names the part that has each view once.
 /// 3. Other columns whose values repeat are asked about, unless the only one has to be the class.
 class ListColumns {
 public:
@@ -45,6 +46,7 @@ private:
     [[nodiscard]] std::optional<std::size_t> columnOf(Role role) const;
     [[nodiscard]] std::vector<std::size_t> repeatingColumns(std::size_t minValues, std::size_t maxValues) const;
     void proposeByNameAndCells();
+    void proposeViews();
     void proposeClass();
     void ask(Question question, const char* key, const std::vector<std::size_t>& candidates);
     [[nodiscard]] Sample readRow(std::size_t row) const;
@@ -52,7 +54,8 @@ private:
     const ImageList& m_list;
     const ImportSpec& m_options;
     std::vector<Column> m_columns;
-    std::vector<std::size_t> m_distinct;  ///< The number of distinct values in each column.
+    std::vector<std::size_t> m_distinct;                         ///< The number of distinct values in each column.
+    std::optional<std::pair<std::size_t, std::size_t>> m_views;  ///< The columns of Sample::view and Sample::viewOf.
     std::vector<Question> m_questions;
     Result<void> m_status;  ///< Why the roles cannot be applied, if they cannot.
 };

@@ -57,11 +57,28 @@ inline constexpr std::size_t kMaxCategories = 32;  ///< Per column; less frequen
 /// In a list of ImportSpec::categories, this stands for all values that are not listed.
 inline constexpr const char* kOtherCategories = "*";
 
+/// A rectangle of an upright image, in fractions of its width and height, so that it fits images of any size.
+struct ImageArea {
+    double left = 0.0;
+    double top = 0.0;
+    double right = 1.0;
+    double bottom = 1.0;
+
+    bool operator==(const ImageArea&) const = default;
+    [[nodiscard]] bool isWhole() const { return *this == ImageArea(); }
+    /// Returns true if the rectangle lies within the image and is not empty.
+    [[nodiscard]] bool isValid() const
+    {
+        return 0.0 <= left && left < right && right <= 1.0 && 0.0 <= top && top < bottom && bottom <= 1.0;
+    }
+};
+
 /// How the images or tables of a user dataset are converted to samples. Column, class and file names are UTF-8.
 struct ImportSpec {
     int height = 0;  ///< Sample height in pixels. If height and width are 0, the size is derived from the data.
     int width = 0;
     ImportColor color = ImportColor::automatic;
+    ImageArea crop;                  ///< The part of each image that is used. It is cut out before scaling.
     ImportFit fit = ImportFit::pad;  ///< How images with a different aspect ratio are fitted.
     /// With `automatic`, 10- and 12-bit data in 16-bit files are scaled by the range that the whole dataset uses.
     ImportRange range = ImportRange::automatic;
@@ -73,6 +90,9 @@ struct ImportSpec {
     /// Regular expressions for file names, whose single capture group yields the class or the part. They may be empty.
     std::string classPattern;
     std::string partPattern;
+    /// A regular expression that finds the view in the path of an image. Images whose paths differ only in its last
+    /// match are views of one part. If it is empty, it is proposed. With kNone, every image is judged by itself.
+    std::string viewPattern;
     Answer skipMasks = Answer::unanswered;      ///< Whether the files that are named like masks are left out.
     Answer filesAreSites = Answer::unanswered;  ///< For several tables: whether each file is one site.
     std::string list;  ///< The CSV list of the images, relative to the source. It may be empty or kNone.
@@ -82,6 +102,7 @@ struct ImportSpec {
     std::string siteColumn;
     std::string partColumn;
     std::string splitColumn;
+    std::string productColumn;  ///< For tables: the category whose values have their own nominal values in a study.
     std::vector<std::string> leaveOut;  ///< Table columns that are not used as features.
     /// Table columns that the user has confirmed as legitimate features, although they look like a leak or an ID.
     std::vector<std::string> confirmed;
@@ -99,6 +120,7 @@ struct ImportSpec {
     MergedClasses classes;
     std::vector<std::string> exclude;  ///< Files to skip, relative to the source.
     std::string goodClass;             ///< The defect-free class or kNone. If empty, it is proposed from the names.
+    std::string corrections;           ///< The path of a list of corrected labels; see datasets::Corrections.
 
     [[nodiscard]] bool namesList() const { return !list.empty() && list != kNone; }
 };

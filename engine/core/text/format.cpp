@@ -54,6 +54,11 @@ std::string formatDistance(double distance)
     return formatSignificant(distance, 3);
 }
 
+std::string formatScore(double logOdds)
+{
+    return formatFixed(std::abs(logOdds) < 0.05 ? 0.0 : logOdds, 1);  // This avoids "-0.0".
+}
+
 std::string formatRatio(double ratio)
 {
     const double factor = ratio < 1.0 ? 1.0 / ratio : ratio;

@@ -19,6 +19,7 @@ std::string formatShortest(double value);                 ///< The shortest text
 std::string formatCount(std::uint64_t count);             ///< "26,250"
 std::string formatEstimate(double value);                 ///< With one decimal below ten: "2.4", "13".
 std::string formatDistance(double distance);              ///< A consensus distance, with three significant digits.
+std::string formatScore(double logOdds);                  ///< A defect score or its threshold: "0.8", "-12.5".
 /// Formats a positive ratio: "1/18", "1/3.2", "2.4", "13". A ratio close to one gives "1".
 std::string formatRatio(double ratio);
 

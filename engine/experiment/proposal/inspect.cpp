@@ -59,8 +59,9 @@ Result<void> refuseSettingsOfOtherKind(const DatasetSpec& spec, SourceKind kind)
     }
     if (kind == SourceKind::table) {
         return firstChanged(GOSSIP_TEXT("It applies only to images, and these data are a table."),
-                            {"import.size", "import.color", "import.fit", "import.range", "import.pixel_range",
-                             "import.class_pattern", "import.part_pattern", "import.skip_masks"});
+                            {"import.size", "import.color", "import.crop", "import.fit", "import.range",
+                             "import.pixel_range", "import.class_pattern", "import.part_pattern", "import.view_pattern",
+                             "import.skip_masks"});
     }
     return firstChanged(GOSSIP_TEXT("It applies only to a table, and these data are images."),
                         {"import.missing", "import.leave_out", "import.columns", "import.categories", "import.fill",

@@ -51,6 +51,15 @@ void sortByContent(std::vector<Folds::Member>& members, const std::vector<std::s
     }
 }
 
+std::map<std::size_t, std::vector<Folds::Member>> byProduct(const Dataset& data, const std::vector<Folds::Member>& rows)
+{
+    std::map<std::size_t, std::vector<Folds::Member>> products;
+    for (const Folds::Member& row : rows) {
+        products[(data.*row.split).productOf(row.index)].push_back(row);
+    }
+    return products;
+}
+
 }  // namespace
 
 std::array<double, 2> exactStatistics(std::vector<double> numbers)
@@ -62,7 +71,8 @@ std::array<double, 2> exactStatistics(std::vector<double> numbers)
     return {mean, std::sqrt(std::accumulate(numbers.begin(), numbers.end(), 0.0) / double(numbers.size()))};
 }
 
-Result<Folds> Folds::make(const Scenario& scenario, const DatasetPtr& data, ColumnStatistics statistics)
+Result<Folds> Folds::make(const Scenario& scenario, const DatasetPtr& data, ColumnStatistics statistics,
+                          const KeptFolds& kept)
 {
     Folds folds;
     folds.m_data = data;
@@ -81,8 +91,9 @@ Result<Folds> Folds::make(const Scenario& scenario, const DatasetPtr& data, Colu
         SiteCounts& counts = folds.m_description.sites[i];
         sortByContent(site.members, data->classNames);
         if (!data->hasGivenTest) {
-            folds.assignFolds(site, scenario.dataset.split.seed);
+            folds.assignFolds(site, scenario.dataset.split.seed, kept);
         }
+        folds.labelParts(site);
         folds.describe(site, counts);
         if (std::ranges::count(site.members, 0, &Member::fold) == std::ssize(site.members)) {
             return error(GOSSIP_TEXT("All samples of %1 count as one part, so none can be tested. Add other parts, or "
@@ -93,7 +104,23 @@ Result<Folds> Folds::make(const Scenario& scenario, const DatasetPtr& data, Colu
     if (isTable(*data)) {
         folds.imputeBySite();
     }
+    if (data->backbone && folds.m_description.goodClass) {
+        folds.addGaussians();
+    }
     return folds;
+}
+
+void Folds::addGaussians()
+{
+    std::vector<std::vector<Gaussians::Image>> images;
+    for (const Site& site : m_sites) {
+        images.emplace_back();
+        for (const Member& each : site.members) {
+            images.back().push_back({(m_data->modelInputs().*each.split).patches[each.index], each.fold,
+                                     each.label == m_description.goodClass});
+        }
+    }
+    m_gaussians = std::make_shared<Gaussians>(std::move(images));
 }
 
 /// A test part that belongs to no site goes to one of those that train on its class.
@@ -132,7 +159,7 @@ Result<void> Folds::collectSites(const Scenario& scenario)
 }
 
 /// Deals whole parts, in random order, to the fold that has least of their classes, or else the fewest parts.
-void Folds::assignFolds(Site& site, std::uint64_t seed) const
+void Folds::assignFolds(Site& site, std::uint64_t seed, const KeptFolds& kept) const
 {
     std::vector<double> classSizes(m_description.classes.size());
     std::vector<std::vector<Member*>> parts;
@@ -144,6 +171,20 @@ void Folds::assignFolds(Site& site, std::uint64_t seed) const
     RandomStream random(seed, RandomPurpose::partition, 0);
     std::vector filled(kStudyFolds, std::vector<double>(classSizes.size()));
     std::array<std::pair<double, int>, kStudyFolds> loads{};
+    const auto place = [&](const std::vector<Member*>& part, std::size_t fold) {
+        ++loads[fold].second;
+        for (Member* each : part) {
+            each->fold = int(fold);
+            ++filled[fold][each->label];
+        }
+    };
+    for (const Member& each : site.members) {
+        const auto earlier = kept.empty() ? kept.end() : kept.find((data().*each.split).contents[each.index]);
+        if (earlier != kept.end() && !parts[each.part].empty()) {
+            place(std::exchange(parts[each.part], {}), std::size_t(earlier->second));
+        }
+    }
+    std::erase(parts, std::vector<Member*>());
     for (; !parts.empty(); parts.pop_back()) {
         std::swap(parts.back(), parts[random.below(std::uint32_t(parts.size()))]);
         for (std::size_t fold = 0; fold < loads.size(); ++fold) {
@@ -152,12 +193,21 @@ void Folds::assignFolds(Site& site, std::uint64_t seed) const
                 loads[fold].first += filled[fold][each->label] / std::pow(classSizes[each->label], 2);
             }
         }
-        const auto fold = std::size_t(std::ranges::min_element(loads) - loads.begin());
-        ++loads[fold].second;
-        for (Member* each : parts.back()) {
-            each->fold = int(fold);
-            ++filled[fold][each->label];
-        }
+        place(parts.back(), std::size_t(std::ranges::min_element(loads) - loads.begin()));
+    }
+}
+
+void Folds::labelParts(Site& site) const
+{
+    std::map<std::pair<std::uint64_t, int>, std::uint16_t> labels;  // A given split may divide a part.
+    for (Member& each : site.members) {
+        const std::vector<std::uint32_t>& viewOf = (data().*each.split).viewOf;
+        each.viewOf = viewOf.empty() ? labels.size() : viewOf[each.index];
+        std::uint16_t& label = labels.try_emplace({each.viewOf, each.fold}, each.label).first->second;
+        label = label == m_description.goodClass ? each.label : label;
+    }
+    for (Member& each : site.members) {
+        each.partLabel = labels.at({each.viewOf, each.fold});
     }
 }
 
@@ -166,12 +216,15 @@ void Folds::describe(Site& site, SiteCounts& counts) const
     counts.testSamples = counts.testParts = counts.trainingParts =
         std::vector<std::uint32_t>(m_description.classes.size());
     std::set<std::tuple<std::uint64_t, std::uint16_t, int>> seen;
+    std::map<std::pair<std::uint64_t, int>, std::uint32_t> views;
     std::string contents;
     for (const Member& each : site.members) {
-        const bool isNewPart = seen.emplace(each.part, each.label, each.fold).second;
-        counts.testSamples[each.label] += each.fold >= 0 ? 1 : 0;
-        counts.testParts[each.label] += isNewPart && each.fold >= 0 ? 1 : 0;
-        counts.trainingParts[each.label] += isNewPart && (each.fold < 0 || m_description.folds > 1) ? 1 : 0;
+        const bool isNewPart = seen.emplace(each.part, each.partLabel, each.fold).second;
+        const std::uint32_t view = ++views[{each.viewOf, each.fold}];
+        counts.views = std::max(counts.views, view);
+        counts.testSamples[each.partLabel] += view == 1 && each.fold >= 0 ? 1 : 0;
+        counts.testParts[each.partLabel] += isNewPart && each.fold >= 0 ? 1 : 0;
+        counts.trainingParts[each.partLabel] += isNewPart && (each.fold < 0 || m_description.folds > 1) ? 1 : 0;
         contents +=
             std::to_string(each.key) + " " + m_description.classes[each.label] + " " + std::to_string(each.fold) + "\n";
     }
@@ -180,16 +233,22 @@ void Folds::describe(Site& site, SiteCounts& counts) const
     site.secret = std::stoull(hash.substr(16, 16), nullptr, 16);
 }
 
-/// The import fills a missing number from all sites, which is far off where their nominal values differ.
+/// The import fills a missing number from all sites and products, which is far off where their nominal values differ.
 void Folds::imputeBySite()
 {
     const auto table = std::make_shared<Dataset>(*m_data);
     const std::size_t width = table->shape.size();
+    std::vector<std::vector<Member>> groups;
     for (const Site& site : m_sites) {
+        for (auto& [product, rows] : byProduct(*m_data, site.members)) {
+            groups.push_back(std::move(rows));
+        }
+    }
+    for (const std::vector<Member>& rows : groups) {
         for (std::size_t column = 0; column < width; ++column) {
             std::vector<double> numbers;
             std::vector<float*> missing;
-            for (const Member& row : site.members) {
+            for (const Member& row : rows) {
                 LabeledSamples& split = (*table).*row.split;
                 const std::size_t cell = row.index * width + column;
                 !split.isImputed.empty() && split.isImputed[cell] ? missing.push_back(&split.values[cell])
@@ -227,9 +286,27 @@ data::Standardization Folds::scalingOf(const std::vector<Member>& rows, int fold
     return scaling;
 }
 
-data::Standardization Folds::siteScaling(std::size_t site, int fold) const
+data::SiteScaling Folds::siteScaling(std::size_t site, int fold) const
 {
-    return scalingOf(m_sites[site].members, fold, m_description.goodClass);
+    constexpr std::size_t kMinRowsForDeviation = 20;
+    std::vector<Member> training = m_sites[site].members;
+    std::erase_if(training, [fold](const Member& row) { return row.fold == fold; });
+    data::SiteScaling scaling = scalingOf(training, fold, m_description.goodClass);
+    if (m_data->train.products.empty()) {
+        return scaling;
+    }
+    const auto products = byProduct(*m_data, training);
+    const auto& largest = *std::ranges::max_element(products, {}, [](const auto& each) { return each.second.size(); });
+    const std::vector<float> usual = scalingOf(largest.second, fold, std::nullopt).deviation;
+    for (const auto& [product, rows] : products) {
+        scaling.byProduct.resize(product);
+        auto& deviation = scaling.byProduct.emplace_back(scalingOf(rows, fold, m_description.goodClass)).deviation;
+        // A few rows may lie close together by chance, and all further ones would then look far off.
+        for (std::size_t i = 0; rows.size() < kMinRowsForDeviation && i < usual.size(); ++i) {
+            deviation[i] = std::max(deviation[i], usual[i]);
+        }
+    }
+    return scaling;
 }
 
 void Folds::appendSample(const Member& member, const data::Standardization& scaling, LabeledSamples& samples,
@@ -263,13 +340,14 @@ DatasetPtr Folds::trainingSet(int fold, std::optional<std::size_t> onlySite) con
                 .preprocessing = m_data->preprocessing,
                 .labelColumn = m_data->labelColumn,
                 .has16BitImages = m_data->has16BitImages,
-                .backbone = m_data->backbone};
+                .backbone = m_data->backbone,
+                .views = m_data->views};
     std::vector<std::uint16_t> labels;
     for (std::size_t label = 0; label < m_description.classes.size(); ++label) {
         labels.push_back(std::uint16_t(set.classNames.size()));
         const SiteCounts& own = m_description.sites[onlySite.value_or(0)];
         const bool hasOneClass = std::ranges::count(own.trainingParts, 0U) + 1 == std::ssize(own.trainingParts);
-        if (!onlySite || hasOneClass || own.trainingParts[label] + own.testParts[label] > 0 ||
+        if (!onlySite || hasOneClass || std::ranges::count(m_sites[*onlySite].members, label, &Member::label) > 0 ||
             int(label) == m_description.goodClass) {
             set.classNames.push_back(m_description.classes[label]);
         }
@@ -277,9 +355,14 @@ DatasetPtr Folds::trainingSet(int fold, std::optional<std::size_t> onlySite) con
     Dataset features{m_data->modelInputs().id, m_data->modelInputs().shape, set.classNames, {}, {}};
     std::vector<Member> rows;
     for (std::size_t site = onlySite.value_or(0); site <= onlySite.value_or(m_sites.size() - 1); ++site) {
-        const data::Standardization scaling = siteScaling(site, fold);
+        const data::SiteScaling scaling = siteScaling(site, fold);
         const auto add = [&](const Member& member, LabeledSamples Dataset::*split) {
-            appendSample(member, scaling, set.*split, features.*split);
+            appendSample(member, scaling.of((data().*member.split).productOf(member.index)), set.*split,
+                         features.*split);
+            if (m_gaussians) {
+                PatchFeatures& image = (features.*split).patches.back();
+                image = m_gaussians->judged(site, onlySite ? StudyArm::local : StudyArm::gossip, fold, image);
+            }
             (set.*split).labels.push_back(labels[member.label]);
             (features.*split).labels.push_back(labels[member.label]);
             (set.*split).groups.push_back(std::uint16_t(set.groupNames.size()));

@@ -3,6 +3,7 @@
 
 #include "engine/experiment/study/bootstrap.h"
 #include "engine/experiment/study/folds.h"
+#include "engine/experiment/study/judged_samples.h"
 #include "engine/experiment/study/study_folder.h"
 #include "engine/learning/model_files/model_file.h"
 
@@ -17,12 +18,22 @@ public:
 
     /// Blocks. The other members require that it has succeeded.
     Result<SiteTally> run();
-    [[nodiscard]] std::string csvLines() const;  ///< One line of kScoresFile per sample.
-    /// Returns a few images of each outcome, in an order that does not depend on how well they came out.
+    [[nodiscard]] std::string csvLines() const;  ///< One line of kScoresFile per part, named after its worst view.
+    /// Returns a few images of each outcome, in an order that does not depend on how well they came out. Without
+    /// defects, it returns the most unusual images.
     [[nodiscard]] StudyImages examples() const;
+    /// Appends all samples of the site, which must be of a user dataset, with the answers of Study::mainArm(). Blocks.
+    Result<void> appendJudged(std::vector<JudgedSample>& judged) const;
 
 private:
     [[nodiscard]] Result<ModelFilePtr> load(Training training, std::size_t owner) const;
+    [[nodiscard]] Prediction predict(const ModelFile& model, StudyArm arm, const Folds::Member& sample) const;
+    /// Returns for each part the index in m_tested of its view with the highest of \p outputs.
+    [[nodiscard]] std::vector<std::size_t> worstViews(const Outputs& outputs) const;
+    /// Returns m_outputs with one row per part, which has the score of its worst view.
+    [[nodiscard]] SiteOutputs outputsByPart() const;
+    [[nodiscard]] const Outputs& mainOutputs() const;  ///< Those of Study::mainArm().
+    [[nodiscard]] double mainThreshold() const;        ///< At the study's rate, as the tally has it.
     Result<void> answer(StudyArm arm, std::size_t owner, Outputs& outputs) const;
 
     const Study& m_study;
@@ -37,6 +48,6 @@ private:
 std::string scoresCsvHeader(const Study& study);
 
 /// Returns the images of the page, taking the sites and their classes in turn.
-StudyImages chooseExamples(std::span<const SiteTest> sites);
+StudyImages chooseExamples(const StudyData& data, std::span<const SiteTest> sites);
 
 }  // namespace gossip::study

@@ -32,6 +32,8 @@ struct SiteCounts {
     std::vector<std::uint32_t> testSamples = {};
     std::vector<std::uint32_t> testParts = {};
     std::vector<std::uint32_t> trainingParts = {};  ///< With five folds, these are the test parts.
+    /// The number of views of a complete part. If there are several, a test sample is a part and not an image.
+    std::uint32_t views = 1;
 
     bool operator==(const SiteCounts&) const = default;
 };
@@ -53,6 +55,7 @@ struct StudyData {
     [[nodiscard]] double defects(std::size_t site) const;     ///< Without a good class: all test samples.
     [[nodiscard]] bool hasThreshold(std::size_t site) const;  ///< That takes five good parts, or no good class.
     [[nodiscard]] bool isScored(std::size_t site) const { return hasThreshold(site) && defects(site) > 0; }
+    [[nodiscard]] double scoredDefects() const;  ///< Over all sites. If there are none, the misses are unknown.
     /// Returns the kinds of which \p site has fewer than five parts, while another site can test five.
     [[nodiscard]] std::vector<std::uint16_t> lackedKinds(std::size_t site) const;
     [[nodiscard]] bool lacksConsent() const;  ///< True if a site lacks a kind, and that may not be tested.
@@ -69,7 +72,10 @@ struct OperatingPoint {
 struct SiteCurve {
     std::vector<OperatingPoint> curve;   ///< Empty unless StudyData::hasThreshold().
     std::uint32_t thresholdSamples = 0;  ///< The number of good samples that have set the export's thresholds.
-    data::Standardization scaling;       ///< See io::SiteCalibration.
+    data::SiteScaling scaling;           ///< See io::SiteCalibration.
+    /// The wrong answers at the study's rate by class, as a plain count. Those of the good class are false alarms.
+    std::vector<std::uint32_t> mistakes = {};
+    data::HeatScale heatScale = {};
 };
 
 /// The errors come with 95 % intervals.
@@ -79,7 +85,36 @@ struct StudyArmResult {
     std::vector<SiteCurve> bySite;
 };
 
-enum class StudyVerdict { checkData, notUsable, together, togetherForUnseenKinds, alone, open, singleSite };
+enum class StudyVerdict {
+    checkData,
+    missesUnknown,
+    notUsable,
+    together,
+    togetherForUnseenKinds,
+    alone,
+    open,
+    singleSite
+};
+
+/// The mistakes of a repeated study and of the study before it, on the parts that both have judged and with the
+/// corrected labels. Without a good class, every part counts as a defect and every wrong class as a miss.
+struct RepeatComparison {
+    struct Counts {
+        std::uint32_t defects = 0;
+        std::uint32_t missed = 0;
+        std::uint32_t good = 0;
+        std::uint32_t falseAlarms = 0;
+    };
+    Counts before;
+    Counts after;
+};
+
+/// The plain count of one class's mistakes, over all sites.
+struct KindResult {
+    std::string name;
+    double missed = 0.0;
+    double tested = 0.0;
+};
 
 /// A study as far as it has run.
 struct Study {
@@ -96,6 +131,7 @@ struct Study {
     Estimate ownGain;  ///< The error alone minus the error together.
     std::optional<Estimate> unseenGain;
     StudyVerdict verdict = StudyVerdict::open;
+    std::optional<RepeatComparison> repeat;  ///< Only for a study that repeats another one.
 
     [[nodiscard]] const std::optional<StudyArmResult>& arm(StudyArm which) const { return arms[std::size_t(which)]; }
     [[nodiscard]] bool isComplete() const { return arms.back().has_value(); }
@@ -115,6 +151,8 @@ struct Study {
 
     // These require that the arm has a result.
     [[nodiscard]] OperatingPoint overAllSites(StudyArm which, std::size_t stop) const;
+    /// Returns the tested kinds of defect or, without a good class, the classes. The largest share missed comes first.
+    [[nodiscard]] std::vector<KindResult> missesByKind(StudyArm which) const;
     /// Returns the yearly cost of errors if the prices suffice. It counts one more missed defect than was seen.
     [[nodiscard]] std::optional<double> costAt(StudyArm which, std::size_t stop) const;
     [[nodiscard]] std::size_t cheapestStop(StudyArm which) const;

@@ -6,7 +6,6 @@
 #include "engine/experiment/study/prices.h"
 #include "engine/experiment/study/study_folder.h"
 #include "engine/experiment/study/study_page.h"
-#include "engine/learning/nn/table_data.h"
 #include "engine/run/scenario/parser.h"
 
 #include <array>
@@ -15,8 +14,9 @@ namespace gossip {
 
 template <>
 struct EnumNames<StudyVerdict> {
-    static constexpr std::array<std::pair<StudyVerdict, const char*>, 7> kAll{
+    static constexpr std::array<std::pair<StudyVerdict, const char*>, 8> kAll{
         {{StudyVerdict::checkData, "check-data"},
+         {StudyVerdict::missesUnknown, "misses-unknown"},
          {StudyVerdict::notUsable, "not-usable"},
          {StudyVerdict::together, "together"},
          {StudyVerdict::togetherForUnseenKinds, "together-for-unseen-kinds"},
@@ -29,7 +29,7 @@ namespace {
 
 using io::JsonArchive;
 
-constexpr int kStudySchema = 3;
+constexpr int kStudySchema = 4;
 
 void argumentFields(JsonArchive& json, TextArgument& argument)
 {
@@ -59,12 +59,18 @@ void studyDataFields(JsonArchive& json, StudyData& data)
         entry.field("test_samples", site.testSamples);
         entry.field("test_parts", site.testParts);
         entry.field("training_parts", site.trainingParts);
+        entry.field("views", site.views);
     });
     json.field("source_bytes", data.sourceBytes);
     json.field("to_fix", data.doubts.toFix, localizedTextFields);
     json.field("warnings", data.doubts.warnings, localizedTextFields);
-    json.field("likely_cause", data.doubts.likelyCause, localizedTextFields);
+    json.field("assumptions", data.doubts.assumptions, localizedTextFields);
+    json.field("shortcut", data.doubts.shortcut, localizedTextFields);
+    json.field("shrinking", data.doubts.shrinking, localizedTextFields);
     json.field("is_synthetic", data.doubts.isSynthetic);
+    json.field("labels_changed", data.doubts.corrections.changed);
+    json.field("samples_left_out", data.doubts.corrections.leftOut);
+    json.field("images_added", data.doubts.corrections.added);
 }
 
 void estimateFields(JsonArchive& json, Estimate& estimate)
@@ -75,23 +81,47 @@ void estimateFields(JsonArchive& json, Estimate& estimate)
     json.field("high", estimate.interval->high);
 }
 
+/// \param errorKey  Null if the errors are unknown. They are then left out, so that no script reads them as 0.
 void studyArmFields(JsonArchive& json, StudyArmResult& arm, const char* errorKey)
 {
     const auto testFields = [errorKey](JsonArchive& test, Estimate& value) {
         test.field(errorKey, value, estimateFields);
     };
-    json.field("own", arm.own, testFields);
-    json.field("unseen", arm.unseen, testFields);
+    if (errorKey != nullptr) {
+        json.field("own", arm.own, testFields);
+        json.field("unseen", arm.unseen, testFields);
+    }
     json.field("by_site", arm.bySite, [errorKey](JsonArchive& entry, SiteCurve& site) {
         entry.field("curve", site.curve, [errorKey](JsonArchive& stop, OperatingPoint& point) {
             stop.field("false_alarms", point.falseAlarms);
-            stop.field(errorKey, point.error);
+            if (errorKey != nullptr) {
+                stop.field(errorKey, point.error);
+            }
             stop.field("threshold", point.threshold);
         });
+        entry.field("mistakes", site.mistakes);
         entry.field("threshold_samples", site.thresholdSamples);
         entry.optionalField("mean", site.scaling.mean);
         entry.optionalField("deviation", site.scaling.deviation);
+        entry.field("heat_gain", site.heatScale.gain);
+        entry.field("heat_offset", site.heatScale.offset);
+        entry.optionalField("products", site.scaling.byProduct, [](JsonArchive& product, auto& scaling) {
+            product.field("mean", scaling.mean);
+            product.field("deviation", scaling.deviation);
+        });
     });
+}
+
+void repeatFields(JsonArchive& json, RepeatComparison& repeat)
+{
+    const auto countFields = [](JsonArchive& entry, RepeatComparison::Counts& counts) {
+        entry.field("defects", counts.defects);
+        entry.field("missed", counts.missed);
+        entry.field("good", counts.good);
+        entry.field("false_alarms", counts.falseAlarms);
+    };
+    json.field("before", repeat.before, countFields);
+    json.field("after", repeat.after, countFields);
 }
 
 void studyFields(JsonArchive& json, Study& study)
@@ -99,17 +129,20 @@ void studyFields(JsonArchive& json, Study& study)
     json.field("recommendation", study.verdict);
     json.field("false_alarm_rate", study.falseAlarmRate);
     json.field("data", study.data, studyDataFields);
-    if (study.hasSites()) {
+    const bool hasDefects = study.data.isConsistent() && study.data.scoredDefects() > 0.0;
+    const char* errorKey = !hasDefects ? nullptr : study.data.goodClass ? "missed" : "balanced_error";
+    if (study.hasSites() && hasDefects) {
         json.field("own_gain", study.ownGain, estimateFields);
         json.field("unseen_gain", study.unseenGain, estimateFields);
     }
-    json.field("arms", study, [](JsonArchive& arms, Study& whole) {
+    json.field("arms", study, [errorKey](JsonArchive& arms, Study& whole) {
         for (std::size_t i = 0; i < whole.arms.size(); ++i) {
-            arms.optionalField(kStudyArmIds[i], whole.arms[i], [&whole](JsonArchive& entry, StudyArmResult& arm) {
-                studyArmFields(entry, arm, whole.data.goodClass ? "missed" : "balanced_error");
+            arms.optionalField(kStudyArmIds[i], whole.arms[i], [errorKey](JsonArchive& entry, StudyArmResult& arm) {
+                studyArmFields(entry, arm, errorKey);
             });
         }
     });
+    json.optionalField("repeat", study.repeat, repeatFields);
     json.field("bytes_sent", study.bytesSent);
 }
 
@@ -136,7 +169,8 @@ Result<Study> parseStudyJson(const std::string& text)
     JsonArchive json(input);
     if (const JsonArchive::Input& version = json.input("schema_version");
         version.is_number() && version < kStudySchema) {
-        return retiredFormatError("study.json");
+        return error(GOSSIP_TEXT("This study is from an earlier version of Gossip Lab and must be run again, but a "
+                                 "model that was exported from it still works with its script."));
     }
     Study study;
     studyFields(json, study);

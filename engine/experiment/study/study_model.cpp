@@ -4,6 +4,7 @@
 #include "engine/experiment/study/bootstrap.h"
 #include "engine/experiment/study/study_folder.h"
 #include "engine/learning/model_files/onnx_reader.h"
+#include "engine/experiment/study/study_training.h"
 
 #include <algorithm>
 #include <cmath>
@@ -32,7 +33,7 @@ std::vector<StudyModel> studyModels(const Study& study, const std::string& folde
 double thresholdOf(const Study& study, const StudyModel& model)
 {
     constexpr double kAboveTies = 1e-4;  // Many good rows of a table can have exactly the score of the threshold.
-    return 1.0 / (1.0 + std::exp(-study.arm(model.arm)->bySite[model.site].curve[model.stop].threshold - kAboveTies));
+    return study.arm(model.arm)->bySite[model.site].curve[model.stop].threshold + kAboveTies;
 }
 
 ConfidenceInterval expectedFalseAlarms(const Study& study, const StudyModel& model)
@@ -46,18 +47,19 @@ ConfidenceInterval expectedFalseAlarms(const Study& study, const StudyModel& mod
 
 Result<io::TrainedModel> loadStudyModel(const Study& study, const std::string& folder, const StudyModel& model)
 {
-    const std::string path = study::modelPath(folder, {model.arm, study.exportedFold()}, model.site);
-    Result<io::TrainedModel> trained = io::readModel(path);
+    const study::Training training{model.arm, study.exportedFold()};
+    Result<io::TrainedModel> trained = study::readFoldModel(study, folder, training, model.site);
     GOSSIP_TRY(trained);
-    GOSSIP_TRY(io::embedBackbone(*trained, path));
+    GOSSIP_TRY(io::embedBackbone(*trained, study::modelPath(folder, training, model.site)));
     const StudyData& data = study.data;
-    trained->inspection = {data.goodClass ? data.classes[std::size_t(*data.goodClass)] : kNone, 0.5,
+    trained->inspection = {data.goodClass ? data.classes[std::size_t(*data.goodClass)] : kNone, 0.0,
                            model.stop != study.ownStop()};
+    trained->views.count = int(std::min(std::uint32_t(trained->views.count), data.sites[model.site].views));
     trained->sites.clear();
     for (const StudyModel& each : studyModels(study, folder)) {
         if (each.arm == model.arm && (each.arm != StudyArm::local || each.site == model.site)) {
             trained->sites.push_back({data.sites[each.site].name, thresholdOf(study, {each.arm, each.site, model.stop}),
-                                      study.arm(each.arm)->bySite[each.site].scaling});
+                                      study.arm(each.arm)->bySite[each.site].scaling, study.arm(each.arm)->bySite[each.site].heatScale});
         }
     }
     GOSSIP_TRY(io::selectSite(*trained, data.sites[model.site].name));

@@ -19,7 +19,7 @@ std::vector<StudyModel> studyModels(const Study& study, const std::string& folde
 
 // The rest take one of studyModels(), at any stop.
 
-/// Returns the probability of a defect from which the model rejects.
+/// Returns the defectScore() from which the model rejects.
 double thresholdOf(const Study& study, const StudyModel& model);
 /// Returns the false-alarm rate that the site must expect on new parts, given how few have set the threshold.
 ConfidenceInterval expectedFalseAlarms(const Study& study, const StudyModel& model);

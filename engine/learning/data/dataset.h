@@ -8,6 +8,7 @@
 #include <memory>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace gossip {
@@ -35,6 +36,40 @@ struct Standardization {
     /// a power of two, so that it tells little about any image.
     float leastContrast = 0.0F;
 };
+
+/// The standardization at one site. For a table, its means are the nominal values, and each product has its own.
+struct SiteScaling : Standardization {
+    SiteScaling(Standardization overall = {}) : Standardization(std::move(overall)) {}  // NOLINT(*-explicit-*)
+
+    /// See LabeledSamples::products. The entry is empty or absent for a product that the site has not trained on.
+    std::vector<Standardization> byProduct;
+
+    [[nodiscard]] bool has(std::size_t product) const
+    {
+        return product < byProduct.size() && !byProduct[product].mean.empty();
+    }
+    [[nodiscard]] const Standardization& of(std::size_t product) const
+    {
+        return has(product) ? byProduct[product] : static_cast<const Standardization&>(*this);
+    }
+};
+
+/// Turns the logarithm of a patch's squared distance from the good patches into the log-odds of a defect.
+struct HeatScale {
+    float gain = 1.0F;
+    float offset = 0.0F;
+};
+
+/// The distribution of the good patches at one site; see backbone/patch_gaussian.h.
+struct PatchGaussian {
+    static constexpr float kLeastDistance = 1e-6F;  ///< It is added to each squared distance, whose logarithm is taken.
+
+    Standardization scaling;  ///< Per feature.
+    /// One lower triangular matrix per block of the backbone, features × width in all. It whitens standardized
+    /// features.
+    std::vector<float> whitening;
+    HeatScale heatScale = {};
+};
 }  // namespace data
 
 /// What a backbone makes of one image. The features are normalized to less than ±20, so they are kept as fixed-point
@@ -45,14 +80,36 @@ struct PatchFeatures {
     std::shared_ptr<const char> storage;
     std::span<const float> moments;        ///< Each feature's mean over the patches, and then each one's mean square.
     std::span<const std::int16_t> values;  ///< Patches × features, in multiples of kUnit.
+    /// If it is set, the patch head standardizes with it, and adds its own heat map to `heat`.
+    std::shared_ptr<const data::PatchGaussian> gaussian = {};
+    std::vector<float> heat = {};  ///< Each patch's log-odds of a defect according to `gaussian`.
+};
+
+/// The numbers of samples that the user's corrections concern.
+struct CorrectionCounts {
+    std::uint32_t changed = 0;
+    std::uint32_t leftOut = 0;
+    std::uint32_t added = 0;
+
+    bool operator==(const CorrectionCounts&) const = default;
 };
 
 /// What casts doubt on results from a dataset.
 struct DataDoubts {
-    std::vector<LocalizedText> toFix = {};     ///< Open questions that have no safe answer.
-    std::vector<LocalizedText> warnings = {};  ///< The most harmful first.
-    LocalizedText likelyCause = {};            ///< A warning that could explain a failed model; may be empty.
+    std::vector<LocalizedText> toFix = {};        ///< Open questions that have no safe answer.
+    std::vector<LocalizedText> warnings = {};     ///< The most harmful first.
+    std::vector<LocalizedText> assumptions = {};  ///< The safe answers to open questions, and what the user confirmed.
+    LocalizedText shortcut = {};                  ///< Why the result may look better than it is. It may be empty.
+    LocalizedText shrinking = {};                 ///< Says how much the images are shrunk, if small defects may vanish.
     bool isSynthetic = false;
+    CorrectionCounts corrections = {};  ///< Correcting only a model's mistakes flatters it.
+};
+
+/// How several images, such as those of three cameras, make up one part. The part has the score of its worst view.
+struct ViewRule {
+    /// A regular expression that finds the view in the path of an image. It is empty if only a list names the views.
+    std::string pattern = {};
+    int count = 1;  ///< The number of views that a complete part has.
 };
 
 /// The samples and labels of one split (training, validation or test) of a dataset. One of `pixels`, `values` and
@@ -64,14 +121,23 @@ struct LabeledSamples {
     std::vector<std::uint16_t> groups = {};  ///< N indices into Dataset::groupNames, or empty if there are no groups.
     /// User datasets only: the file or row of each sample, relative to the source.
     std::vector<std::string> names = {};
-    /// N numbers that are equal for the samples of one part, or empty if every sample is a part of its own.
+    /// N numbers that are equal for samples that must share a split or fold, such as those of one part or lot. It is
+    /// empty if every sample stands alone.
     std::vector<std::uint32_t> parts = {};
     /// User datasets only: N hashes of the contents, which depend neither on names nor on other samples.
     std::vector<std::uint64_t> keys = {};
     std::vector<bool> isImputed = {};  ///< For each of `values`, whether it replaces a missing number. May be empty.
     std::vector<PatchFeatures> patches = {};
+    /// For a table with a product column: N indices into the categories of that column. Otherwise it is empty.
+    std::vector<std::uint16_t> products = {};
+    /// User datasets only: N hashes that corrections follow. Unlike `keys`, they tell rows apart that are equal by
+    /// chance.
+    std::vector<std::uint64_t> contents = {};
+    /// N numbers that are equal for the views of one part, which get one verdict. Empty if no part has several views.
+    std::vector<std::uint32_t> viewOf = {};
 
     [[nodiscard]] std::size_t count() const { return labels.size(); }
+    [[nodiscard]] std::size_t productOf(std::size_t index) const { return products.empty() ? 0 : products[index]; }
 };
 
 /// A complete dataset in memory. It is immutable once shared and can then be read from any thread.
@@ -103,6 +169,7 @@ struct Dataset {
     std::shared_ptr<const Dataset> features = {};
     /// For such a table: the statistics of all training rows, followed by those of the first site.
     data::Standardization tableScaling = {};
+    ViewRule views = {};
 
     [[nodiscard]] const Dataset& modelInputs() const { return features ? *features : *this; }
 };

@@ -21,6 +21,7 @@ namespace gossip::io {
 namespace {
 
 using Description = nlohmann::ordered_json;
+using Names = std::vector<std::string>;
 
 constexpr std::size_t kChecksumDigits = 8;  // A model file ends with them; see checksumTrailer().
 
@@ -41,12 +42,17 @@ Description describeImagePreprocessing(const nlohmann::json& stored, const Train
         {"height", shape.height},
         {"width", shape.width},
         {"color", shape.channels == 1 ? "gray" : "rgb"},
+        {"crop", stored.value("crop", std::array{0.0, 0.0, 1.0, 1.0})},
         {"fit", stored.value("fit", "pad")},
         {"range_16_bit", Description::array({level(range[0]), level(range[1])})},
         {"brightness", {{"mean", average(pixels.mean)}, {"deviation", average(pixels.deviation)}}},
+        {"channels", {{"mean", pixels.mean}, {"deviation", pixels.deviation}}},
         {"least_contrast", pixels.leastContrast},
+        {"pixel_types", model.preprocessing.empty() ? Names{"uint8"} : stored.value("pixel_types", Names())},
+        {"missing_pixels", stored.value("missing_pixels", false)},
         {"steps",
          {"Apply the EXIF orientation, and composite transparent pixels over white.",
+          "Cut out crop: left, top, right and bottom are fractions of the width and height, rounded to whole pixels.",
           "Scale to height x width, down by area averaging and up by linear interpolation, and round.",
           "Fit pad keeps the aspect ratio, centers the image and fills the rest with the mean color of its border.",
           "Fit cut keeps the aspect ratio and crops the center. Fit stretch scales each axis on its own.",
@@ -75,6 +81,27 @@ Description describeColumn(const nlohmann::json& stored, const TrainedModel& mod
     return column;
 }
 
+/// Lists the graph's mean and deviation for each site of a study's model, overall and by the index of the product.
+Description describeSiteScaling(const TrainedModel& model)
+{
+    const auto describe = [&model](const data::Standardization& own) {
+        const auto after = [](std::vector<float> both, const std::vector<float>& second) {
+            std::ranges::copy_backward(second, both.end());
+            return both;
+        };
+        return own.mean.size() != model.sampleShape.size() || own.deviation.size() != own.mean.size()
+                   ? Description()
+                   : Description{{kMeanInputName, after(model.mean, own.mean)},
+                                 {kDeviationInputName, after(model.deviation, own.deviation)}};
+    };
+    Description sites = Description::object();
+    for (const SiteCalibration& site : model.sites) {
+        sites[site.name] = {{"overall", describe(site.scaling)}, {"products", Description::array()}};
+        std::ranges::transform(site.scaling.byProduct, std::back_inserter(sites[site.name]["products"]), describe);
+    }
+    return sites;
+}
+
 Description describeTablePreprocessing(const nlohmann::json& stored, const TrainedModel& model)
 {
     Description columns = Description::array();
@@ -89,6 +116,10 @@ Description describeTablePreprocessing(const nlohmann::json& stored, const Train
         {"decimal", stored.value("decimal", ".")},
         {"header_row", std::lround(stored.value("header_row", 1.0))},
         {"columns", std::move(columns)},
+        {"site_column", stored.value("site_column", "")},
+        {"product_column", stored.value("product_column", "")},
+        {"scaling", model.repeatsRows() ? describeSiteScaling(model) : Description::object()},
+        {"takes_scaling", model.takesScaling()},
         {"steps",
          {"Find each column by its name, in the first row or else in header_row. Trim its cells.",
           "A column without categories gives one value: its number, or fill if the cell is empty.",
@@ -98,7 +129,12 @@ Description describeTablePreprocessing(const nlohmann::json& stored, const Train
           "A column with categories gives one value per category, and one more if other is true.",
           "The cell's category gets 1 and the rest get 0. For an empty cell, fill is the index of the 1.",
           "An unlisted category sets the additional value if there is one, and otherwise none.",
-          "Concatenate the values in the order of columns. Do not normalize them: the model does that."}}};
+          "Concatenate the values in the order of columns. Do not normalize them: the model does that.",
+          "A row with a cell in site_column takes that site's entries of scaling and site_score_thresholds.",
+          "Within scaling, take the entry of products at the index of the row's category in product_column, or "
+          "overall.",
+          "The second halves of its mean and deviation replace the columns' mean, deviation and fill, less offset.",
+          "If takes_scaling is true, pass both lists as the inputs mean and deviation. Products require this."}}};
 }
 
 /// Returns null if the model's preprocessing, which may come from an untrusted file, cannot be read.
@@ -127,15 +163,18 @@ std::string describeModel(const TrainedModel& model, std::string_view onnx)
 {
     const std::optional<int> good = findGoodClass(model.classNames, model.inspection.goodClass);
     const std::optional<double>& threshold = model.inspection.threshold;
-    const char* const verdict = threshold ? "NG if the probabilities of all classes other than good_class add up to at "
-                                            "least threshold, and otherwise OK."
+    const auto probabilityOf = [](double score) { return 1.0 / (1.0 + std::exp(-score)); };
+    const char* const verdict = threshold ? "NG if the score, ln(sum of the probabilities of the other classes) - "
+                                            "ln(probability of good_class), is at least score_threshold, and otherwise "
+                                            "OK. threshold is the same limit for that sum, which rounds to 1 early."
                                           : "OK if good_class is the most probable class, and otherwise NG.";
     Description description{{"format", kModelDescriptionFormat},
                             {"schema_version", 1},
                             {"model_checksum", std::string(onnx.substr(onnx.size() - kChecksumDigits))},
                             {"class_names", model.classNames},
                             {"good_class", good ? Description(model.classNames[std::size_t(*good)]) : Description()},
-                            {"threshold", good && threshold ? Description(*threshold) : Description()},
+                            {"threshold", good && threshold ? Description(probabilityOf(*threshold)) : Description()},
+                            {"score_threshold", good && threshold ? Description(*threshold) : Description()},
                             {"verdict", good ? Description(verdict) : Description()},
                             {"input", describeInput(model)},
                             {"outputs", Description::array({kProbabilitiesOutputName})},
@@ -145,8 +184,17 @@ std::string describeModel(const TrainedModel& model, std::string_view onnx)
         description["outputs"].push_back(kHeatMapOutputName);
     }
     for (const SiteCalibration& site : model.sites) {
+        if (!model.whitening.empty() && site.name != model.site) {
+            continue;  // The graph has the good patches of one site, which the thresholds of the others do not fit.
+        }
         description["site"] = model.site;
-        description["site_thresholds"][site.name] = site.threshold;
+        description["site_thresholds"][site.name] = probabilityOf(site.threshold);
+        description["site_score_thresholds"][site.name] = site.threshold;
+    }
+    if (model.views.count > 1) {
+        description["views"] = {{"pattern", model.views.pattern},
+                                {"count", model.views.count},
+                                {"verdict", "A part has the highest score of its views."}};
     }
     if (model.inspection.isSetByHand) {
         description["threshold_set_by_hand"] = true;

@@ -64,13 +64,39 @@ void modelInputFields(JsonArchive& json, TrainedModel& model)
     json.optionalField("least_contrast", model.leastContrast);
 }
 
+/// Models of version 2.0 have only the probability, which cannot tell high thresholds apart.
+void thresholdFields(JsonArchive& json, std::optional<double>& score)
+{
+    std::optional<double> probability = score ? std::optional(1.0 / (1.0 + std::exp(-*score))) : std::nullopt;
+    json.optionalField("threshold", probability);
+    if (json.isReading() && probability) {
+        const double inside = std::clamp(*probability, 1e-300, 1.0 - 1e-16);
+        score = std::log(inside / (1.0 - inside));
+    }
+    json.optionalField("score_threshold", score);
+}
+
+void viewRuleFields(JsonArchive& json, ViewRule& views)
+{
+    constexpr std::size_t kMaxPatternBytes = 1000;
+    json.field("pattern", views.pattern);
+    json.require("pattern", views.pattern.size() <= kMaxPatternBytes);
+    json.field("count", views.count);
+}
+
 void inspectionRuleFields(JsonArchive& json, InspectionRule& rule)
 {
     json.field("good_class", rule.goodClass);
-    json.optionalField("threshold", rule.threshold);
+    thresholdFields(json, rule.threshold);
     if (json.isReading() || rule.isSetByHand) {
         json.optionalField("set_by_hand", rule.isSetByHand);
     }
+}
+
+void heatScaleFields(JsonArchive& json, data::HeatScale& scale)
+{
+    json.field("gain", scale.gain);
+    json.field("offset", scale.offset);
 }
 
 /// Lists the entries of every model whose values are JSON, except for its layers.
@@ -83,6 +109,9 @@ void modelEntries(JsonArchive& json, TrainedModel& model)
     if (json.isReading() || !model.inspection.goodClass.empty()) {
         json.optionalField("inspection", model.inspection, inspectionRuleFields);
     }
+    if (json.isReading() || model.views.count > 1) {
+        json.optionalField("views", model.views, viewRuleFields);
+    }
     json.optionalField("missing_sites", model.missingSites);
     if (json.isReading() && !json.input("missing_sites").is_null()) {
         json.require("missing_sites", hasValidMissingSites(model));
@@ -90,9 +119,21 @@ void modelEntries(JsonArchive& json, TrainedModel& model)
     json.optionalField("trained_images", model.trainedImages);
     json.optionalField("sites", model.sites, [&model](JsonArchive& entry, SiteCalibration& site) {
         entry.field("name", site.name);
-        entry.field("threshold", site.threshold);
+        std::optional threshold = site.threshold;
+        thresholdFields(entry, threshold);
+        site.threshold = *threshold;
         entry.optionalField("mean", site.scaling.mean);
         entry.optionalField("deviation", site.scaling.deviation);
+        entry.optionalField("products", site.scaling.byProduct, [&model](JsonArchive& product, auto& scaling) {
+            product.field("mean", scaling.mean);
+            product.field("deviation", scaling.deviation);
+            product.require("mean", model.repeatsRows() &&
+                                        (scaling.mean.empty() || isValidNormalization(scaling, model.sampleShape)));
+        });
+        if (!model.whitening.empty()) {
+            entry.field("heat_scale", site.heatScale, heatScaleFields);
+            entry.require("mean", isValidNormalization(site.scaling, model.input));
+        }
         entry.require("mean", !model.repeatsRows() || isValidNormalization(site.scaling, model.sampleShape));
     });
     if (!model.sites.empty()) {
@@ -113,6 +154,9 @@ void backboneEntries(JsonArchive& json, TrainedModel& model, Backbone& backbone)
         entry.field("deviation", statistics.deviation);
     });
     json.require("pixel_statistics", isValidNormalization(model.pixelStatistics, model.sampleShape));
+    if (!model.whitening.empty()) {
+        json.field("heat_scale", model.heatScale, heatScaleFields);
+    }
 }
 
 void readLayersEntry(JsonArchive& json, const Metadata& metadata, const char* key, std::vector<LayerSpec>& layers)

@@ -15,16 +15,20 @@ namespace gossip::io {
 
 inline constexpr const char* kImageInputName = "images";
 inline constexpr const char* kTableInputName = "rows";
+inline constexpr const char* kMeanInputName = "mean";
+inline constexpr const char* kDeviationInputName = "deviation";
 inline constexpr const char* kProbabilitiesOutputName = "probabilities";
 inline constexpr const char* kHeatMapOutputName = "heat_map";
 inline constexpr const char* kLogitsTensorName = "logits";  ///< The input of the softmax.
+inline constexpr const char* kWhiteningTensorName = "whitening";
 inline constexpr const char* kBackboneTensorPrefix = "backbone.";
 
 /// What a study's model needs in order to be used at one site.
 struct SiteCalibration {
     std::string name;
-    double threshold = 0.5;              ///< See InspectionRule.
-    data::Standardization scaling = {};  ///< For a table: of the second copy of each row.
+    double threshold = 0.0;              ///< See InspectionRule.
+    data::SiteScaling scaling = {};      ///< Of the second copy of a table's row, or of the site's Gaussian.
+    data::HeatScale heatScale = {};
 };
 
 /// A trained model with everything that is needed to use it outside Gossip Lab.
@@ -42,6 +46,7 @@ struct TrainedModel {
     std::string provenance;     ///< The result of provenanceJson().
     std::string preprocessing;  ///< Dataset::preprocessing. Empty unless the model was trained on a user dataset.
     InspectionRule inspection;  ///< Its good class is empty if there is no rule.
+    ViewRule views;
     /// For a partial model of a run on several PCs: the PCs that its final averaging did not include.
     std::vector<std::string> missingSites;
     /// If it is set, `layers` are the head, `input` is features × rows × columns, and `mean` and `deviation` are per
@@ -50,6 +55,9 @@ struct TrainedModel {
     /// Unless it is empty, the model's file holds only the head, and this is the value for loadBackbone(). Of a
     /// backbone that was read from such a file, only the name and the checksum are known.
     std::string backboneSource;
+    /// Unless it is empty, it forms a data::PatchGaussian with `mean`, `deviation` and `heatScale`.
+    std::vector<float> whitening;
+    data::HeatScale heatScale;
     /// With a backbone: the statistics of the training images per channel. They reveal a change of lighting.
     data::Standardization pixelStatistics;
     /// The result of trainedImages(), by which a run that continues this model recognizes test images that it has seen.
@@ -61,6 +69,10 @@ struct TrainedModel {
 
     /// Returns true if the first layer reads each row twice; see Dataset::features.
     [[nodiscard]] bool repeatsRows() const { return isTable && input.size() == 2 * sampleShape.size(); }
+    [[nodiscard]] bool hasProducts() const;  ///< True if the nominal values of a row depend on its product.
+    /// Returns true if the ONNX graph takes `mean` and `deviation` as inputs, so that they can differ between rows.
+    /// With products they are required, and otherwise they default to those of `site`.
+    [[nodiscard]] bool takesScaling() const { return repeatsRows() && (sites.size() > 1 || hasProducts()); }
 };
 
 /// Gives \p model the threshold and the scaling of one of its sites. The error lists them.

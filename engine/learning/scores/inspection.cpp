@@ -24,7 +24,18 @@ std::optional<int> findGoodClass(const std::vector<std::string>& classNames, con
     return std::ranges::count(meanings, wanted) == 1 ? std::optional(index) : std::nullopt;
 }
 
-double defectScore(std::span<const float> probabilities, int goodClass)
+double defectScore(std::span<const float> logits, int goodClass)
+{
+    double defect = -HUGE_VAL;
+    for (std::size_t k = 0; k < logits.size(); ++k) {
+        if (const auto logit = double(logits[k]); int(k) != goodClass) {
+            defect = std::max(defect, logit) + std::log1p(std::exp(-std::abs(defect - logit)));
+        }
+    }
+    return defect - double(logits[std::size_t(goodClass)]);
+}
+
+double defectProbability(std::span<const float> probabilities, int goodClass)
 {
     double sum = 0.0;  // Summed instead of computed as 1 − p, which would round to 0 for confidently good pieces.
     for (std::size_t k = 0; k < probabilities.size(); ++k) {

@@ -11,7 +11,7 @@
 #include <vector>
 
 /// Visual inspection on a production line. One class is good and all others are defects. A miss is a defect that
-/// passes, and a false alarm is a good piece that is rejected. Rates and scores range from 0 to 1.
+/// passes, and a false alarm is a good piece that is rejected. Rates range from 0 to 1.
 namespace gossip {
 
 /// The decision rule that accompanies an inspection model.
@@ -28,10 +28,15 @@ struct InspectionRule {
 /// no-anomaly do. Returns nullopt unless there is exactly one such class.
 std::optional<int> findGoodClass(const std::vector<std::string>& classNames, const std::string& named);
 
-/// Returns the model's confidence that a piece is defective: the sum of the probabilities of all other classes than the
-/// good one. Returns 1 if the sum is not finite, so that the piece is inspected manually.
+/// Returns the sum of the probabilities of all other classes than the good one. Returns 1 if the sum is not finite, so
+/// that the piece is inspected manually.
 /// \param probabilities  One value per class.
-double defectScore(std::span<const float> probabilities, int goodClass);
+double defectProbability(std::span<const float> probabilities, int goodClass);
+
+/// Returns the score that the user sees and that thresholds apply to: the log-odds of a defect of any kind. Unlike a
+/// probability, it does not saturate.
+/// \param logits  One value per class.
+double defectScore(std::span<const float> logits, int goodClass);
 
 /// A number of occurrences out of a total.
 struct Proportion {

@@ -15,7 +15,7 @@ namespace gossip {
 struct SplitPredictions {
     std::vector<std::uint16_t> labels;  ///< The true classes.
     std::vector<std::uint16_t> predicted;
-    std::vector<double> defectScores;  ///< See defectScore(). Empty if the data have no good class.
+    std::vector<double> defectScores;  ///< See defectProbability(). Empty if the data have no good class.
 };
 
 struct ModelPredictions {

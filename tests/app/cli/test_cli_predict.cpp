@@ -202,7 +202,7 @@ void TestCliPredict::verdictsFollowTheThreshold()
     const Ended without = cli({"predict", m_model, "pictures", "--threshold", "0.5"});
     QCOMPARE(without.code, 2);
     QVERIFY(bool(gossip::test::copyWithRule(modelCopy.toStdString(), modelCopy.toStdString(),
-                                            InspectionRule{stripes()->classNames[1], 0.3})));
+                                            InspectionRule{stripes()->classNames[1], -0.8})));
     const auto count = [&](const QStringList& more, const char* verdict) {
         return linesOf(cli(QStringList{"predict", modelCopy, "pictures", "--quiet"} + more))
             .filter(QLatin1String(verdict))
@@ -212,16 +212,18 @@ void TestCliPredict::verdictsFollowTheThreshold()
     QVERIFY(asStored > 0);
     QVERIFY(asStored < kImages);
     QCOMPARE(count({}, "OK  "), kImages - asStored);
-    QCOMPARE(count({"--threshold", "0.3"}, "NG  "), asStored);
-    QCOMPARE(count({"--threshold", "30%"}, "NG  "), asStored);
-    QCOMPARE(count({"--threshold", "0"}, "NG  "), kImages);
-    const Ended json = cli({"predict", modelCopy, "pictures", "--json", "--threshold", "90 %"});
+    QCOMPARE(count({"--threshold", "-0.8"}, "NG  "), asStored);
+    QCOMPARE(count({}, ", rejects from -0.8 "), kImages);
+    QCOMPARE(cli({"predict", modelCopy, "pictures", "--threshold", "30%"}).code, 2);
+    QCOMPARE(count({"--threshold", "-1000"}, "NG  "), kImages);
+    const Ended json = cli({"predict", modelCopy, "pictures", "--json", "--threshold", "0.9"});
     const QJsonObject document = QJsonDocument::fromJson(json.out.toUtf8()).object();
     QCOMPARE(document.value("threshold").toDouble(), 0.9);
     for (const auto& each : document.value("answers").toArray()) {
         const double score = each.toObject().value("defect_score").toDouble();
         QCOMPARE(each.toObject().value("verdict").toString(), score >= 0.9 ? QString("NG") : QString("OK"));
-        QVERIFY(std::abs(score + each.toObject().value("probabilities").toArray()[1].toDouble() - 1.0) < 1e-5);
+        const double good = each.toObject().value("probabilities").toArray()[1].toDouble();
+        QVERIFY(std::abs(1.0 / (1.0 + std::exp(score)) - good) < 1e-5);
     }
 }
 

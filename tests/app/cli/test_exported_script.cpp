@@ -104,8 +104,7 @@ void compareWithPredict(const QString& model, const QString& files, qsizetype co
     for (const QString& name : expected.keys()) {
         const Answer ours = expected[name];
         const Answer theirs = actual[name];
-        // The script knows fewer reasons to doubt an image, so it may lack the question mark.
-        equal += ours.className == theirs.className && ours.verdict.left(2) == theirs.verdict.left(2) ? 1 : 0;
+        equal += ours.className == theirs.className && ours.verdict == theirs.verdict ? 1 : 0;
         QCOMPARE(theirs.probabilities.size(), ours.probabilities.size());
         for (std::size_t k = 0; k < ours.probabilities.size(); ++k) {
             // Decoders and rounding may change single pixels by one level.
@@ -151,6 +150,7 @@ void TestExportedScript::imagesGetTheAnswersOfPredict_data()
     QTest::newRow("gray, pad") << QStringList{"dataset.import.color=gray", "dataset.import.fit=pad"};
     QTest::newRow("color, pad") << QStringList{"dataset.import.color=rgb", "dataset.import.fit=pad"};
     QTest::newRow("gray, stretch") << QStringList{"dataset.import.color=gray", "dataset.import.fit=stretch"};
+    QTest::newRow("crop rectangle") << QStringList{"dataset.import.crop=[0.13,0,0.97,0.81]"};
     QTest::newRow("color, cut, crop") << QStringList{"dataset.import.color=rgb", "dataset.import.fit=cut",
                                                      "training.augment.crop=16"};
 }
@@ -169,7 +169,7 @@ void TestExportedScript::imagesGetTheAnswersOfPredict()
     const Ended trained = train(folder, settings + QStringList{"dataset.path=training", "dataset.import.size=[18,24]"});
     QVERIFY2(trained.code == 0, qPrintable(trained.err));
     QVERIFY(bool(gossip::test::copyWithRule((folder + "/model.onnx").toStdString(),
-                                            (folder + "/model.onnx").toStdString(), InspectionRule{"good", 0.1})));
+                                            (folder + "/model.onnx").toStdString(), InspectionRule{"good", -2.2})));
     const QString model = folder + " 1.onnx";
     QCOMPARE(cli({"export", folder, model}).code, 0);
 
@@ -282,10 +282,7 @@ void TestExportedScript::tableRowsGetTheAnswersOfPredict()
     QCOMPARE(answers["rows.csv2"].verdict, QString("OK"));
     QCOMPARE(answers["rows.csv3"].verdict, QString("NG"));
     QVERIFY(answers["rows.csv8"].verdict.endsWith('?'));
-    QCOMPARE(answersOf(python({"table/model.onnx.py", "rows.csv", "--threshold", "0"}))["rows.csv2"].verdict,
-             QString("NG"));
-
-    QCOMPARE(answersOf(python({"table/model.onnx.py", "rows.csv", "--threshold", "0%"}))["rows.csv2"].verdict,
+    QCOMPARE(answersOf(python({"table/model.onnx.py", "rows.csv", "--threshold", "-1000"}))["rows.csv2"].verdict,
              QString("NG"));
 
     // Both refuse the same rows.
@@ -326,6 +323,13 @@ void TestExportedScript::problemsAreReported()
     QCOMPARE(skipped.code, 1);
     QVERIFY2(skipped.err.contains("damaged.png"), qPrintable(skipped.err));
     QCOMPARE(answersOf(skipped).keys(), QStringList{"whole.pgm"});
+
+    io::TrainedModel partial = *io::readModel("first/model.onnx");
+    partial.missingSites = {"nagoya", "osaka"};
+    QVERIFY(bool(io::writeModel(partial, "partial.onnx")));
+    const QString warning = python({"partial.onnx.py", "whole.pgm"}).err.trimmed();
+    QVERIFY2(warning.startsWith("Partial model"), qPrintable(warning));
+    QVERIFY(cli({"predict", "partial.onnx", "whole.pgm"}).err.simplified().contains(warning));
 
     write("second/model.onnx.json", test::contentOf(QStringLiteral("first/model.onnx.json")));
     const Ended mixed = python({"first/model.onnx.py", "whole.pgm", "--model", "second/model.onnx"});

@@ -95,6 +95,11 @@ class InFolder(unittest.TestCase):
             point = shared["by_site"][site]["curve"][ours["stops"].index(ours["false_alarm_rate"])]
             self.assertAlmostEqual(point["threshold"], threshold, 9)
             self.assertAlmostEqual(point["false_alarms"], page["false_alarms"][site], 9)
+            classes, good = ours["data"]["classes"], ours["data"]["good_class"]
+            _, scores, labels, sites, *_ = study_oracle.read(pathlib.Path(folder))
+            wrong = np.bincount(labels[(sites == site) & ((scores > threshold) == (labels == 0))], minlength=len(classes)).tolist()
+            wrong.insert(good, wrong.pop(0))  # The oracle puts the good class first.
+            self.assertEqual(shared["by_site"][site]["mistakes"], wrong)
         return page
 
     def predict_both_ways(self, files, *options):
@@ -159,12 +164,61 @@ class Tables(InFolder):
             net.setInput(np.float32([row[1:4] for row in new]))
             np.testing.assert_allclose(net.forward()[:, 0], [float(row["p(good)"]) for row in switched], atol=5e-3)
 
+    def test_each_row_is_judged_by_the_nominal_values_of_its_site_and_product(self):
+        def shafts(seed):
+            """Only B makes the product 50, and C seldom makes 35."""
+            made = ("A", 20, 300), ("A", 35, 300), ("B", 20, 300), ("B", 50, 300), ("C", 20, 300), ("C", 35, 300 if seed else 9)
+            return [[site, size, *row[1:]] for site, size, count in made
+                    for row in parts("A", count, size + "ABC".index(site) / 10, 6, seed=f"{seed}{site}{size}")]
+
+        header, rows, new = ["工場", "Artikel", "w", "h", "d", "result"], shafts(0), shafts(1)
+        for row in rows[::50]:
+            row[3] = -9999
+        write_csv("t.csv", rows, header)
+        self.assertLess(study("t.csv", "r", "--set=stop.steps=900")["arms"]["centralized"]["own"]["missed"]["mean"], 0.05)
+        run(CLI, "export", "r", "m.onnx", "--model=together", "--site=A")
+        write_csv("new.csv", new, header)
+        rejected = np.char.startswith(self.predict_both_ways("new.csv"), "NG").reshape(6, 300)
+        for found, good in zip(rejected, np.array([row[-1] == "good" for row in new]).reshape(6, 300)):
+            self.assertTrue(found[good].mean() < 0.2 and found[~good].mean() > 0.9, (found[good].mean(), found[~good].mean()))
+
+        write_csv("odd.csv", [["D", 20, 20, 20, 20], ["", 20, 20, 20, 20], ["A", 50, 50, 50, 50], ["A", 7, 7, 7, 7], ["B", 50, "", 50.1, 50.1]], header[:-1])
+        self.assertEqual(self.predict_both_ways("odd.csv")[-1], "OK?")
+        for command in (CLI, "predict", "m.onnx", "--csv"), (sys.executable, "m.onnx.py"):
+            for row, words in zip(rows_of(run(*command, "odd.csv")), ("a site", "a site", "a product", "a product", "is missing")):
+                self.assertIn(words, row["warning"])
+
+    def test_a_few_bad_lots_promise_nothing(self):
+        draw = random.Random(1)
+        write_csv("t.csv", [[2601 + lot, f"{draw.gauss(0, 1):.3f}", "NG" if lot in (2, 5) and draw.random() < 0.95 else "OK"]
+                            for lot in range(8) for _ in range(60)], ["ロットNo", "w", "result"])
+        self.assertGreater(study("t.csv", "r")["arms"]["centralized"]["own"]["missed"]["mean"], 0.5)
+        self.assertEqual(len({(row["part"], row["fold"]) for row in rows_of(pathlib.Path("r/scores.csv").read_text())}), 8)
+        write_csv("three.csv", [[i % 3, *row[1:]] for i, row in enumerate(parts("A"))], ["lot", "w", "h", "d", "result"])
+        self.assertIn("a lot counts as one part", run(CLI, "study", "three.csv", "-o", "three", code=2))
+
     def test_noise_and_leaks_get_no_verdict(self):
         rows = [row for site in "ABC" for row in parts(site, shift=0)]
         write_csv("noise.csv", rows)
         self.assertEqual(study("noise.csv", "r")["recommendation"], "not-usable")
         write_csv("leak.csv", [[*row[:3], "OK" if row[4] == "good" else "NG", row[4]] for row in rows], ["site", "w", "h", "judged", "defect"])
         self.assertEqual(study("leak.csv", "leak")["recommendation"], "check-data")
+
+    def test_a_study_is_repeated_with_a_list_of_corrections(self):
+        write_csv("t.csv", parts("A"))
+        study("t.csv", "first", "--false-alarms=10%")
+        self.assertIn("has no corrections.csv", run(CLI, "study", "first", "--repeat", code=2))
+        before = {row["sample"]: row for row in rows_of(pathlib.Path("first/scores.csv").read_text())}
+        wrong, gone = [name for name, row in before.items() if row["class"] == "good"][:2]
+        write_csv("first/corrections.csv", [[wrong, "wide"], [gone, "(none)"]], ["sample", "class"])
+        os.rename("first", "moved")
+        second = study("moved", "second", "--repeat")
+        after = {row["sample"]: row for row in rows_of(pathlib.Path("second/scores.csv").read_text())}
+        self.assertEqual({name: row["fold"] for name, row in after.items()}, {name: row["fold"] for name, row in before.items() if name != gone})
+        self.assertEqual((after[wrong]["class"], second["false_alarm_rate"]), ("wide", 0.1))
+        self.assertEqual(second["repeat"]["after"]["defects"], sum(row["class"] == "wide" for row in after.values()))
+        os.rename("second", "moved-too")
+        self.assertEqual(study("moved-too", "third", "--repeat")["repeat"]["before"], second["repeat"]["after"])
 
     def test_rows_in_time_order_make_one_fold(self):
         write_csv("t.csv", parts("A") + parts("B"))
@@ -196,6 +250,45 @@ class Tables(InFolder):
 
 
 class Images(InFolder):
+    def test_a_part_has_the_score_of_its_worst_view(self):
+        """One of three cameras sees the defect. At site B, only that image is labeled as one."""
+        draw = np.random.default_rng(1)
+        for site, number, camera in ((site, number, camera) for site in "AB" for number in range(45) for camera in range(3)):
+            is_bad = number < 15
+            shows = is_bad and camera == number % 3
+            path = pathlib.Path("data", site, "NG" if shows or (is_bad and site == "A") else "OK", f"SN{number:02}_cam{camera + 1}.png")
+            path.parent.mkdir(parents=True, exist_ok=True)
+            pixels = draw.normal(120, 12, (16, 16))
+            pixels[6:10, 6:10] -= 90 * shows
+            Image.fromarray(pixels.clip(0, 255).astype(np.uint8)).save(path)
+        result = study("data", "r", "--set=model.id=softmax", "--set=stop.steps=200", "--set=dataset.import.levels=[site,class]",
+                       "--set=dataset.import.size=[16,16]", "--set=training.learning_rate=0.01")
+        self.assertEqual([(site["test_samples"], site["views"]) for site in result["data"]["sites"]], [([15, 30], 3)] * 2)
+        missed = study_oracle.study(*study_oracle.read(pathlib.Path("r")))["own"]["together"]["mean"]
+        self.assertAlmostEqual(result["arms"]["gossip"]["own"]["missed"]["mean"], missed, 9)
+        self.assertLess(missed, 0.1)
+        worst = {f"SN{number:02}_cam{number % 3 + 1}.png" for number in range(15)}
+        scores = rows_of(pathlib.Path("r/scores.csv").read_text())
+        self.assertEqual({pathlib.Path(row["sample"]).name for row in scores if row["class"] == "NG"}, worst)
+        run(CLI, "export", "r", "m.onnx", "--model=together", "--site=B")
+        for command in (CLI, "predict", "m.onnx", "--csv"), (sys.executable, "m.onnx.py"):
+            rows = rows_of(run(*command, "data/B"))
+            self.assertEqual((len(rows), {row["warning"] for row in rows}), (45, {""}))
+            self.assertLessEqual(worst, {pathlib.Path(row["file"]).name for row in rows if row["verdict"] == "NG"})
+
+    def test_good_images_alone_are_imported_and_a_refusal_says_what_is_needed(self):
+        for folder in "named/OK", "plain", "unnamed/images", "sites/A/OK", "sites/B/OK", "split/train/OK", "split/test/OK", "bad/scratch":
+            write_images(folder, 12)
+        for folder in "named", "plain", "unnamed", "sites", "split":
+            text = run(CLI, "data", folder, "--scenario", f"{folder}.json")
+            self.assertIn("all taken as good parts", text)
+            self.assertNotIn("two classes", text)
+        self.assertIn("fewer than two classes", run(CLI, "data", "bad", code=2))
+        self.assertIn("pretrained model", run(CLI, "run", "plain.json", "-o", "run", code=2))
+        self.assertIn("pretrained model", run(CLI, "study", "plain", "-o", "r", "--set=model.id=softmax", code=2))
+        write_csv("t.csv", [row for row in parts("A") if row[-1] == "good"])
+        self.assertIn("needs rows of defective", run(CLI, "data", "t.csv", code=2))
+
     @unittest.skipUnless(WEIGHTS.exists() or "CI" in os.environ, "the pretrained weights are not installed")
     def test_the_heat_map_lies_on_the_defect(self):
         write_images("data/良品", 40)

@@ -66,7 +66,7 @@ Result<Reading> readingOf(const QString& layout, const std::vector<std::string>&
     return Reading{datasets::layoutOf(*scan, scenario->dataset.import), found->manifest};
 }
 
-/// Returns "roles | classes | sites | number of parts | number left out".
+/// Returns "roles | classes | sites | number of parts | number left out", and the number of parts with views.
 QString summaryOf(const Reading& reading)
 {
     QStringList roles;
@@ -76,12 +76,14 @@ QString summaryOf(const Reading& reading)
     std::set<QString> classes;
     std::set<QString> sites;
     std::set<std::string> parts{""};
+    std::set<std::string> viewed{""};
     int unused = 0;
     for (const datasets::Sample& sample : reading.manifest.samples) {
         if (sample.isUsable()) {
             classes.insert(QString::fromStdString(sample.foundClass));
             sites.insert(QString::fromStdString(sample.site));
             parts.insert(sample.part);
+            viewed.insert(sample.viewOf);
         } else {
             ++unused;
         }
@@ -91,7 +93,7 @@ QString summaryOf(const Reading& reading)
     };
     const QStringList fields{roles.join(u','), joined(classes), joined(sites), QString::number(parts.size() - 1),
                              QString::number(unused)};
-    return fields.join(u'|');
+    return fields.join(u'|') + (viewed.size() > 1 ? QString("|%1 viewed").arg(viewed.size() - 1) : QString());
 }
 
 }  // namespace
@@ -151,8 +153,33 @@ void TestFolderLayouts::answersLeadToTheReading_data()
     row("copies", copies, {"Keep them together"}, "class|NG,OK||12|0");
     row("no copies", copies, {"They are different parts"}, "class|NG,OK||0|0");
     const QString views = "OK/x_a#_top.png OK/x_a#_side.png NG/x_b#_top.png NG/x_b#_side.png";
-    row("views", views, {"Keep them together"}, "class|NG,OK||12|0");
-    row("no views", views, {"They are different parts"}, "class|NG,OK||0|0");
+    const QString together = "Judge them together";
+    row("views", views, {together}, "class|NG,OK||12|0|12 viewed");
+    row("no views", views, {"Judge each image", "They are different parts"}, "class|NG,OK||0|0");
+    row("views that are labeled one by one", "OK/a#_cam1.png OK/a#_cam2.png OK/b#_cam1.png NG/b#_cam2.png", {together},
+        "class|NG,OK||12|0|12 viewed");
+    row("views whose numbers restart", "OK/#-Cam1.png OK/#-Cam2.png NG/#-Cam1.png NG/#-Cam2.png", {together},
+        "class|NG,OK||6|0|12 viewed");
+    row("a folder per camera", "cam1/OK/a#.png cam2/OK/a#.png cam1/NG/b#.png cam2/OK/b#.png", {together},
+        "ignore,class|NG,OK||0|0|12 viewed");
+    row("a folder per part", "OK/a#/上面.png OK/a#/左側面.png NG/b#/上面.png NG/b#/左側面.png", {together},
+        "class,part|NG,OK||12|0|12 viewed");
+    row("views with their times",
+        "OK/a#_カメラ１_10#1.png OK/a#_カメラ２_10#2.png NG/b#_カメラ１_1.png NG/b#_カメラ２_2.png", {together},
+        "class|NG,OK||12|0|12 viewed");
+    row("views are no classes", "a#_top.png a#_side.png", {together}, "|OK||0|0|6 viewed");
+    row("cameras that see different parts", "OK/a#_cam1.png NG/b#_cam2.png", {"Keep them together"},
+        "class|NG,OK||12|0");
+    row("exposures only share a fold", "OK/tile1#_0.png OK/tile1#_1.png NG/tile2#_0.png NG/tile2#_1.png",
+        {"Keep them together"}, "class|NG,OK||12|0");
+    row("good images only", "OK", {}, "class|OK||0|0");
+    row("a plain folder", "#.png", {}, "|OK||0|0");
+    row("sites with good images only", "A/良品 B/良品", {"They are sites"}, "site,class|良品|A,B|0|0");
+    row("a verdict within the name", "Job@1#@pass@Img0.png Job@2#@fail@Img0.png", {"Use the file names"},
+        "|fail,pass||0|0");
+    row("kinds within the name", "A1#Good1.png B2#Dent1.png", {"Use the file names"}, "|Dent,Good||0|0");
+    row("a verdict in varying places", "ab1#(合格)x1.png ab1d2#(不合格)x1.png", {"Use the file names"},
+        "|不合格,合格||0|0");
     row("overlays", "OK/1#.png NG/1#.png NG/2#.png NG/1#_result.png NG/2#_result.png", {"Keep them together"},
         "class|NG,OK||12|0");
     row("counters that restart", "a/a_1#.png a/a_2#.png b/b_1#.png b/b_2#.png", {}, "class|a,b||0|0");
@@ -171,6 +198,11 @@ void TestFolderLayouts::answersLeadToTheReading_data()
     row("no site column", flat + "file,x,label|a#.png,A,OK|b#.png,B,NG", {"No such column"}, "ignore|NG,OK||0|0");
     row("two lists", flat + "file,label|a#.png,OK m.csv=file,label|a#.png,x|b#.png,y", {"Use m.csv"},
         "ignore|x,y||0|0");
+    row("a list beside the form for answers",
+        "train/1#.png train/2#.png test/1#.png train.csv=id,label|1#,0|2#,1 sample_submission.csv=id,label|1#,0", {},
+        "ignore|0,1||0|6");
+    row("views in a list", flat + "file,sn,camera,label|a#.png,S#,1,OK|b#.png,S#,2,NG", {},
+        "ignore|NG,OK||6|0|6 viewed");
 }
 
 void TestFolderLayouts::answersLeadToTheReading()
@@ -232,13 +264,13 @@ void TestFolderLayouts::otherLayoutsAreRefused_data()
     const auto row = [](const char* name, const QString& layout, const QString& setting, const QString& words) {
         QTest::newRow(name) << layout << "dataset.import." + setting << words;
     };
-    row("no folders", "#.png", "fit=pad", "into a folder of its own");
     row("object detection", "images/train2017 images/val2017 labels/train2017/#.txt", "fit=pad", "object detection");
     row("a list of other files", "#.png l.csv=file,label|x#.png,OK", "fit=pad", "l.csv is not used as a list");
     row("a chosen list of other files", "#.png l.csv=file,label|x#.png,OK", "list=l.csv", "exactly as the files");
     row("names that are no classes", "a_#.png b_#.png", "class_pattern=(none)", "into a folder of its own");
     row("a missing list", "OK NG", "list=l.csv", "has no list l.csv");
     row("a missing column", "#.png l.csv=file,label|#.png,OK", "site_column=plant", "has no column \"plant\"");
+    row("a view pattern without a group", "OK NG", "view_pattern=cam", "one group");
     row("a level that is not there", "OK NG", "levels=[class,site]", "level 2");
     row("a pattern that finds nothing", "OK NG", "class_pattern=^(x)", "matches no file name");
 }

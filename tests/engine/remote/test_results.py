@@ -100,13 +100,13 @@ class Results(unittest.TestCase):
         with Cluster("ABC", nodes=False) as c:
             start_sites(c)
             self.assertIn("""--set 'dataset.classes=["OK","dent","scratch","stain"]'""", c.start(OWN, "dataset.classes=[]", code=2))
-            # With so much smoothing, good parts are most probably good, but a threshold of 50 % would reject them.
+            # With so much smoothing, good parts are most probably good, but a threshold of 0 would reject them.
             c.start(OWN, "training.label_smoothing=0.8", "training.learning_rate=0.002")
             folder = result_of(c, "A")
             def rejected(*options):
                 verdicts = c.call("predict", str(folder / "model.onnx"), "a/OK", *options).splitlines()
                 return sum(line.startswith("NG  ") for line in verdicts)
-            self.assertGreater(rejected("--threshold=50%"), 20)
+            self.assertGreater(rejected("--threshold=0"), 20)
             self.assertEqual(rejected(), 0)
             self.assertEqual(rows(folder / "sites.csv")[0]["false_alarms"], "0")
 

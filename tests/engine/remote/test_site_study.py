@@ -1,20 +1,24 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests the study on several PCs against the study of the same data on one. Usage: test_site_study.py [Class[.test]]"""
 import json
+import os
 import random
 import shutil
 import subprocess
 import unittest
+import unittest.mock
 
 import lan
 from lan import Cluster, until
 from test_own_data import options_in, write_table
+from test_results import PRETRAINED
 
 SIDE = 16
 DEFECTS = {"A": ("scratch", 2), "B": ("scratch", 7), "C": ("dent", 12)}  # The class and the first of its striped rows.
 SETTINGS = [f"--set={each}" for each in (
     "model.id=softmax", "stop.steps=300", "training.learning_rate=0.01", f"dataset.import.size=[{SIDE},{SIDE}]",
     "training.augment.flip=false", "training.augment.flip_vertical=false", "training.augment.shift=0")]
+GAUSSIAN = "mean", "deviation", "heat_gain", "heat_offset"
 JOIN = "--join=plant.net/owner.member"
 
 
@@ -66,6 +70,19 @@ def finished_runs(c):
 
 
 class SiteStudy(unittest.TestCase):
+    def test_each_site_counts_parts_by_its_own_views(self):
+        with Cluster("ABC", nodes=False) as c:
+            start_sites(c, consenting="ABC")
+            for folder in c.folder.glob("all/B/*"):
+                for number, path in enumerate(sorted(folder.iterdir())):
+                    path.rename(folder / f"{folder.name}{number // 2}_cam{number % 2}.pgm")
+            study = json.loads(c.call("study", "all/A", JOIN, *c.finding(), *SETTINGS, "--out=sites", "--json"))
+            self.assertEqual([(sum(site["test_samples"]), site["views"]) for site in study["data"]["sites"]], [(200, 1), (100, 2), (200, 1)])
+            own = next(c.folder.glob("B/studies/*"))
+            self.assertEqual(len(lan.rows(own / "scores.csv")), 100)
+            c.call("export", str(own), "b.onnx", "--model=together", "--site=B")
+            self.assertEqual(c.call("predict", "b.onnx", "all/B/good", "--csv").count("_cam"), 50)
+
     def test_it_agrees_with_one_pc_and_the_data_stay(self):
         with Cluster("ABC", lines=lan.HAS_NAMESPACES, nodes=False) as c:
             images = start_sites(c, consenting="ABC")
@@ -97,6 +114,23 @@ class SiteStudy(unittest.TestCase):
             for site in "ABC":
                 seen = b"".join([wire, led, *(contents(c.folder / other) for other in "ABC" if other != site)])
                 self.assertFalse(any(pixels[:32] in seen for pixels in images[site][::5]), site)
+
+    @unittest.skipUnless("CI" in os.environ or any(PRETRAINED.glob("*/models/dinov2-small.safetensors")), "the pretrained weights are not installed")
+    def test_the_sites_pool_the_covariance_of_their_good_patches(self):
+        with Cluster("ABC", nodes=False) as c, unittest.mock.patch.dict(
+                os.environ, XDG_CACHE_HOME=str(c.folder / "cache"), XDG_DATA_DIRS=str(PRETRAINED)):
+            start_sites(c, consenting="ABC")
+            several = json.loads(c.call("study", "all/A", JOIN, *c.finding(), "--out=sites", "--json"))
+            one = json.loads(c.call("study", "all", "--out=one", "--json"))
+            for arm in "local", "gossip", "centralized":
+                for here, there in zip(*(study["arms"][arm]["by_site"] for study in (several, one))):
+                    self.assertEqual([here[key] for key in GAUSSIAN], [there[key] for key in GAUSSIAN], arm)
+                here, there = (study["arms"][arm]["own"]["missed"] for study in (several, one))
+                self.assertLessEqual(max(here["low"], there["low"]), min(here["high"], there["high"]), (arm, here, there))
+            self.assertNotEqual(*(several["arms"][arm]["by_site"][0]["deviation"] for arm in ("local", "gossip")))
+            self.assertGreater(several["bytes_sent"][0], 2 * 3 * 887_040)
+            c.call("export", "sites", "together.onnx", "--model=together", "--site=C")
+            self.assertGreater(c.call("predict", "together.onnx", "all/C/dent", "--csv").count(",NG"), 90)
 
     def test_it_resumes_and_keeps_lone_models_without_consent(self):
         with Cluster("ABC", lines=lan.HAS_NAMESPACES, nodes=False) as c:
@@ -140,17 +174,34 @@ class SiteStudy(unittest.TestCase):
         with Cluster("AB", nodes=False) as c:
             for site in "AB":
                 write_table(c.folder / f"{site}.csv", ["ohm", "volt", "result"], ["m1"], lambda r: r.gauss(700, 20))
-                c.node(site, f"--data={site}.csv")
+                (c.folder / f"{site}-fixed.csv").write_text("sample,class\nrow 2,(none)\n" + "row 3,OK\n" * (site == "B"))
+                c.node(site, f"--data={site}.csv", f"--corrections={site}-fixed.csv")
             wait_for_nodes(c)
             command = "study", "A.csv", JOIN, *c.finding(), "--set=stop.steps=150", "--out=sites", "--json"
             listed = options_in(c.call(*command, code=1))  # The class names are cells, so the user must list them.
             study = json.loads(c.call(*command, *(f"--set={each}" for each in listed)))
             self.assertTrue(study["is_complete"] and study["data"]["is_table"])
+            self.assertEqual((study["data"]["labels_changed"], study["data"]["samples_left_out"]), (1, 2))
             self.assertLess(study["arms"]["gossip"]["own"]["missed"]["mean"], 0.1)  # The classes are 10 deviations apart.
             c.call("export", "sites", "together.onnx", "--model=together", "--site=B")
             self.assertGreater(c.call("predict", "together.onnx", "B.csv", "--csv").count("\n"), 200)
             led = contents(c.folder / "sites")
+            self.assertNotIn(b"fixed.csv", led)
             self.assertFalse([row for row in lan.rows(c.folder / "B.csv") if row["volt"].encode() in led])
+
+    def test_each_pc_tells_the_nominal_values_of_its_products(self):
+        with Cluster("AB", nodes=False) as c:
+            for site, sizes in ("A", (20, 35)), ("B", (50, 50)):
+                chance = random.Random(site)
+                rows = [f"T{sizes[i % 2]},{chance.gauss(sizes[i % 2] + 0.1 * (i % 5 == 0), 0.02):.4f},{'OK' if i % 5 else 'NG'}" for i in range(300)]
+                (c.folder / f"{site}.csv").write_text("\n".join(["Teil,size,result", *rows]))
+                c.node(site, f"--data={site}.csv")
+            wait_for_nodes(c)
+            study = json.loads(c.call("study", "A.csv", JOIN, *c.finding(), "--set=stop.steps=150", "--out=sites", "--json",
+                                      '--set=dataset.classes=["NG","OK"]', '--set=dataset.import.categories={"Teil":["T20","T35","T50"]}'))
+            self.assertLess(study["arms"]["gossip"]["own"]["missed"]["mean"], 0.1)
+            means = [[round(each["mean"][-1]) for each in site["products"] if each["mean"]] for site in study["arms"]["gossip"]["by_site"]]
+            self.assertEqual(means, [[20, 35], [50]])
 
     @unittest.skipUnless(lan.HAS_NAMESPACES, "no right to make network namespaces")
     def test_it_warns_of_a_link_that_is_too_slow(self):

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/model/prediction_panel.h"
 
+#include "engine/core/text/format.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
@@ -24,17 +25,6 @@
 namespace gossip::ui {
 
 namespace {
-
-QStringList droppedLocalPaths(const QMimeData& dropped)
-{
-    QStringList paths;
-    for (const QUrl& url : dropped.urls()) {
-        if (url.isLocalFile()) {
-            paths << url.toLocalFile();
-        }
-    }
-    return paths;
-}
 
 SampleTile predictionTile(const Classification::Sample& sample, const Classification& result)
 {
@@ -63,7 +53,7 @@ SampleTile predictionTile(const Classification::Sample& sample, const Classifica
         return tile;
     }
     tile.caption << QString::fromStdString(datasets::verdictText(prediction))
-                 << PredictionPanel::tr("score %1").arg(percentText(prediction.defectScore));
+                 << PredictionPanel::tr("score %1").arg(QString::fromStdString(formatScore(prediction.defectScore)));
     if (prediction.verdict == datasets::Verdict::defect) {
         tile.caption << name;
     }
@@ -83,13 +73,13 @@ QString predictionCountsText(const Classification& result)
             counts << predictionCountText(name, count);
         }
     };
-    if (result.defectScores.empty()) {
+    if (result.goodCount + result.defectCount == 0) {
         for (std::size_t label = 0; label < result.classNames.size(); ++label) {
             add(classText(result.classNames[label], result.classNames), result.countByClass[label]);
         }
     } else {
-        counts << predictionCountText(QStringLiteral("OK"), result.defectScores.size() - result.defectCount())
-               << predictionCountText(QStringLiteral("NG"), result.defectCount());
+        counts << predictionCountText(QStringLiteral("OK"), result.goodCount)
+               << predictionCountText(QStringLiteral("NG"), result.defectCount);
     }
     add(PredictionPanel::tr("unreadable"), result.unreadable);
     add(PredictionPanel::tr("with a warning"), result.doubtful);
@@ -97,6 +87,17 @@ QString predictionCountsText(const Classification& result)
 }
 
 }  // namespace
+
+QStringList droppedLocalPaths(const QMimeData& dropped)
+{
+    QStringList paths;
+    for (const QUrl& url : dropped.urls()) {
+        if (url.isLocalFile()) {
+            paths << url.toLocalFile();
+        }
+    }
+    return paths;
+}
 
 PredictionPanel::PredictionPanel(ModelLoader loadModel, QWidget* parent)
     : QFrame(parent),
@@ -135,31 +136,6 @@ PredictionPanel::PredictionPanel(ModelLoader loadModel, QWidget* parent)
     connect(&m_job, &BackgroundJob::busyChanged, m_cancel, &QWidget::setVisible);
 }
 
-void PredictionPanel::setModel(ModelLoader loadModel)
-{
-    m_loadModel = std::move(loadModel);
-    classify(m_paths);
-}
-
-void PredictionPanel::setThreshold(double threshold)
-{
-    const std::size_t before = m_result.defectCount();
-    m_threshold = threshold;
-    m_result.setThreshold(threshold);
-    if (m_result.defectCount() != before) {
-        showClassification();
-    }
-}
-
-void PredictionPanel::clear()
-{
-    m_job.requestStop();
-    m_paths.clear();
-    m_result = {};
-    m_grid->setTiles({});
-    showStatus({}, "");
-}
-
 void PredictionPanel::dragEnterEvent(QDragEnterEvent* event)
 {
     event->setAccepted(!droppedLocalPaths(*event->mimeData()).isEmpty());
@@ -177,7 +153,6 @@ void PredictionPanel::classify(const QStringList& paths)
     if (paths.isEmpty()) {
         return;
     }
-    m_paths = paths;
     m_result = {};
     m_grid->setTiles({});
     m_progress->setValue(0);
@@ -194,9 +169,6 @@ void PredictionPanel::classify(const QStringList& paths)
             return [this, result, stop] {
                 if (!stop.stop_requested()) {
                     m_result = result;
-                    if (m_threshold) {
-                        m_result.setThreshold(*m_threshold);
-                    }
                     showClassification();
                 }
             };

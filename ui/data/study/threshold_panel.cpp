@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/study/threshold_panel.h"
 
+#include "engine/core/text/format.h"
 #include "engine/experiment/study/study_page.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
@@ -100,8 +101,8 @@ void ThresholdPanel::refreshSlider()
     m_slider->setValue(int(model.stop));
     m_slider->setAccessibleDescription(rate);
     m_threshold->setFont(uiFont(14, true));
-    m_threshold->setText(
-        tr("Reject %1 of the good parts (score from %2)").arg(rate, percentText(thresholdOf(study, model))));
+    m_threshold->setText(tr("Reject %1 of the good parts (score from %2)")
+                             .arg(rate, QString::fromStdString(formatScore(thresholdOf(study, model)))));
     m_cheapest->setText(engineText(cheapestRateText(study, model.arm)));
     m_reset->setEnabled(model.stop != study.ownStop());
 }

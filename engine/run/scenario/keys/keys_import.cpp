@@ -96,6 +96,19 @@ Result<std::vector<double>> readPixelRange(const Json& json, const std::string& 
                  {path, formatForError(json)});
 }
 
+Result<ImageArea> readCrop(const Json& json, const std::string& path)
+{
+    if (const Result<std::vector<double>> edges = listOf(numberIn<double>(0.0, 1.0), 4).read(json, path);
+        edges && edges->size() == 4) {
+        if (const ImageArea crop{(*edges)[0], (*edges)[1], (*edges)[2], (*edges)[3]}; crop.isValid()) {
+            return crop;
+        }
+    }
+    return error(GOSSIP_TEXT("%1: %2 is not valid; it must be [left, top, right, bottom] as fractions of the image, "
+                             "such as [0.25, 0, 0.75, 0.5]"),
+                 {path, formatForError(json)});
+}
+
 Result<void> requireFewCategories(const std::vector<std::string>& names, const std::string& path)
 {
     const std::size_t count = names.size() - std::size_t(std::ranges::count(names, kOtherCategories));
@@ -131,6 +144,9 @@ void addImageKeys(const Rows& rows)
                    "Whether your images are loaded in grayscale or color. auto uses color if any image has color."))
         .labels(
             {{"auto", GOSSIP_TEXT("auto-detect")}, {"gray", GOSSIP_TEXT("grayscale")}, {"rgb", GOSSIP_TEXT("color")}});
+    const auto writeCrop = [](const ImageArea& crop) { return Json{crop.left, crop.top, crop.right, crop.bottom}; };
+    rows.value("dataset.import.crop", GOSSIP_MEMBER(dataset.import.crop),
+               ValueFormat<ImageArea>{readCrop, writeCrop}.omittedAt({}));
     rows.choice("dataset.import.fit", GOSSIP_MEMBER(dataset.import.fit))
         .texts(GOSSIP_TEXT("Resize mode"), GOSSIP_TEXT("How images with a different aspect ratio are resized: padded "
                                                        "(pad), stretched (stretch) or cropped (cut)."))
@@ -159,6 +175,10 @@ void addRoleKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Part pattern in file names"),
                GOSSIP_TEXT(
                    "A regular expression whose one capture group finds the part in a file name, such as ^([^_]+)_."));
+    rows.text("dataset.import.view_pattern", GOSSIP_MEMBER(dataset.import.viewPattern), 0, kMaxColumnNameLength)
+        .texts(GOSSIP_TEXT("View pattern in file names"),
+               GOSSIP_TEXT("A regular expression whose one capture group finds the view in the path of an image, such "
+                           "as (cam[0-9]), or (none). A part has the score of its worst view."));
     rows.text("dataset.import.file_column", GOSSIP_MEMBER(dataset.import.fileColumn), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("File column"),
                GOSSIP_TEXT("The column of an image list that holds the file names. Leave it empty to detect it."));
@@ -172,6 +192,11 @@ void addRoleKeys(const Rows& rows)
         .texts(GOSSIP_TEXT("Part column"),
                GOSSIP_TEXT(
                    "The column that names the part or lot, or (none). The samples of one part stay in one split."));
+    rows.text("dataset.import.product_column", GOSSIP_MEMBER(dataset.import.productColumn), 0, kMaxColumnNameLength)
+        .texts(
+            GOSSIP_TEXT("Product column"),
+            GOSSIP_TEXT(
+                "The column that names the product, or (none). In a study, each product has its own nominal values."));
     rows.text("dataset.import.split_column", GOSSIP_MEMBER(dataset.import.splitColumn), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("Split column"),
                GOSSIP_TEXT("The column that marks each row as train, validation or test, or (none)."));
@@ -190,6 +215,8 @@ void addRoleKeys(const Rows& rows)
         .labels(answerLabels());
     rows.value("dataset.import.classes", GOSSIP_MEMBER(dataset.import.classes), mergedClassesFormat());
     rows.names("dataset.import.exclude", GOSSIP_MEMBER(dataset.import.exclude), importNamesFormat());
+    rows.value("dataset.import.corrections", GOSSIP_MEMBER(dataset.import.corrections),
+               textOf(0, 4096).omittedIfEmpty());
 }
 
 void addFeatureKeys(const Rows& rows)

@@ -111,6 +111,7 @@ private Q_SLOTS:
     void predictionsMatchThoseOfTheRun();
     void theModelOfARunHasAGoodClassButNoThreshold();
     void anotherThresholdLeavesTheRestAlone();
+    void highThresholdsAndThoseOfVersion2AreRead();
     void theDescriptionStatesTheContract();
     void aTablesDescriptionListsItsColumns();
     void unrelatedFilesAreNotReplaced();
@@ -250,6 +251,15 @@ void TestModelFile::anotherThresholdLeavesTheRestAlone()
     QVERIFY(!ModelFile::convert(file() + "x", file()));
 }
 
+void TestModelFile::highThresholdsAndThoseOfVersion2AreRead()
+{
+    TrainedModel model = linearModel();
+    model.inspection.threshold = 60.5;
+    QCOMPARE(*fromOnnx(bytesOf(model), "m.onnx")->inspection.threshold, 60.5);
+    const auto change = [](auto& proto) { entryOf(proto, "inspection") = R"({"good_class":"good","threshold":0.75})"; };
+    QCOMPARE(*fromOnnx(changed(bytesOf(model), change, true), "m.onnx")->inspection.threshold, std::log(3.0));
+}
+
 void TestModelFile::theDescriptionStatesTheContract()
 {
     TrainedModel model = linearModel();
@@ -257,7 +267,7 @@ void TestModelFile::theDescriptionStatesTheContract()
     QVERIFY(bool(io::writeModel(model, file())));
     nlohmann::json json = description();
     QVERIFY(json["class_names"] == nlohmann::json(model.classNames));
-    QVERIFY(json["good_class"] == "good" && json["threshold"] == 0.1);
+    QVERIFY(json["good_class"] == "good" && json["score_threshold"] == 0.1);
     QCOMPARE(json["input"].dump(), std::string(R"({"name":"images","shape":["N",2,9,6],"type":"float32"})"));
     QCOMPARE(json["outputs"].dump(), std::string(R"(["probabilities"])"));
     QVERIFY(json["preprocessing"]["fit"] == "cut");
@@ -268,7 +278,8 @@ void TestModelFile::theDescriptionStatesTheContract()
     QCOMPARE(contentOf(file() + ".py"), script);
 
     QVERIFY(bool(gossip::test::copyWithRule(file(), file(), InspectionRule{"きず", 0.75})));
-    QVERIFY(description()["good_class"] == "きず" && description()["threshold"] == 0.75);
+    QVERIFY(description()["good_class"] == "きず" && description()["score_threshold"] == 0.75);
+    QVERIFY(std::abs(description()["threshold"].get<double>() - 0.679179) < 1e-6);
 
     model.classNames[0] = "\xFF";
     model.preprocessing = std::string(100000, '[') + std::string(100000, ']');

@@ -70,11 +70,13 @@ void TestInspection::theGoodClassIsFoundByItsName()
 void TestInspection::aPieceIsAsDefectiveAsAllOtherClassesTogether()
 {
     const std::vector<float> even{0.25F, 0.5F, 0.25F};
-    QCOMPARE(defectScore(even, 1), 0.5);
+    QCOMPARE(defectProbability(even, 1), 0.5);
     const std::vector<float> sure{1e-9F, 1.0F, 2e-9F};
-    QVERIFY(isNear(defectScore(sure, 1), 3e-9, 1e-15));  // 1 − p would be 0
+    QVERIFY(isNear(defectProbability(sure, 1), 3e-9, 1e-15));  // 1 − p would be 0
     const std::vector<float> broken{NAN, NAN, NAN};
-    QCOMPARE(defectScore(broken, 1), 1.0);
+    QCOMPARE(defectProbability(broken, 1), 1.0);
+    const std::vector logits{30.0F, -30.0F, 30.0F};
+    QVERIFY(isNear(defectScore(logits, 1), 60.0 + std::log(2.0), 1e-12));
 }
 
 void TestInspection::missesAndFalseAlarmsFollowFromTheConfusionMatrix()
