@@ -3,13 +3,16 @@
 
 #include "datasets/common/label_names.h"
 #include "datasets/tables/column_summary.h"
+#include "datasets/tables/table_preprocessing.h"
 #include "engine/core/text/string_utils.h"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <functional>
+#include <set>
 #include <utility>
 
 namespace gossip::datasets {
@@ -29,6 +32,7 @@ constexpr auto kRoleSettings =
     std::to_array<RoleSetting>({{"split_column", &ImportSpec::splitColumn, Column::Role::split},
                                 {"site_column", &ImportSpec::siteColumn, Column::Role::site},
                                 {"part_column", &ImportSpec::partColumn, Column::Role::part},
+                                {"product_column", &ImportSpec::productColumn, Column::Role::product},
                                 {"label_column", &ImportSpec::labelColumn, Column::Role::label}});
 
 /// Implements chooseColumnRoles(). Each object can be used once.
@@ -51,6 +55,8 @@ public:
         proposeLabel();
         // Rows without a class, such as units and footers, must not decide what a column holds.
         summarize(m_roles.find(Role::label));
+        propose(m_options.partColumn, Role::part, [this](std::size_t column) { return isLot(column); });
+        proposeProduct();
         proposePart();
         for (std::size_t column = 0; column < m_cells.size(); ++column) {
             finish(column);
@@ -76,6 +82,11 @@ private:
         return std::ranges::any_of(m_options.categories,
                                    [&](const auto& each) { return each.first == nameOf(column); });
     }
+    [[nodiscard]] bool names(std::size_t column, ColumnWord word) const;
+    [[nodiscard]] bool holdsNames(std::size_t column) const;
+    [[nodiscard]] bool isLot(std::size_t column) const;
+    [[nodiscard]] bool mayBePart(std::size_t column) const;
+    [[nodiscard]] double separation(std::size_t column) const;
     [[nodiscard]] bool isTime(std::size_t column) const;
     [[nodiscard]] LocalizedText reasonToSkip(std::size_t column) const;
 
@@ -92,12 +103,14 @@ private:
     void proposeSplit();
     void proposeSite();
     void proposeLabel();
+    void proposeProduct();
     void proposePart();
     void finish(std::size_t column);
     void offerSiteColumns();
 
     const TableRows& m_rows;
     const ImportSpec& m_options;
+    std::vector<std::size_t> m_used;  ///< The rows that are summarized.
     std::vector<CellSummary> m_cells;
     std::vector<std::size_t> m_open;  ///< The columns that the rules may still give a role.
     ColumnRoles m_roles;
@@ -105,16 +118,16 @@ private:
 
 void RoleChooser::summarize(std::optional<std::size_t> label)
 {
-    std::vector<std::size_t> used;
+    m_used.clear();
     for (std::size_t row = 0; row < m_rows.count(); ++row) {
         if (m_rows.problemOf(row).text.empty() && !(label && isBlank(m_rows.cell(row, *label)))) {
-            used.push_back(row);
+            m_used.push_back(row);
         }
     }
-    if (m_cells.empty() || used.size() < m_rows.count()) {
+    if (m_cells.empty() || m_used.size() < m_rows.count()) {
         m_cells.clear();
         for (std::size_t column = 0; column < m_rows.columns().size(); ++column) {
-            m_cells.push_back(summarizeCells(m_rows, used, column));
+            m_cells.push_back(summarizeCells(m_rows, m_used, column));
         }
     }
 }
@@ -124,8 +137,8 @@ void RoleChooser::applySettings()
     for (std::size_t column = 0; column < m_cells.size(); ++column) {
         if (isIn(m_options.leaveOut, column)) {
             assign(column, Role::unused);
-        } else if (isIn(m_options.columns, column) || isIn(m_options.confirmed, column) ||
-                   hasListedCategories(column)) {
+        } else if (isIn(m_options.columns, column) || hasListedCategories(column) ||
+                   (isIn(m_options.confirmed, column) && !isLot(column))) {
             assign(column, Role::number);
         }
         for (const RoleSetting& setting : kRoleSettings) {
@@ -205,17 +218,109 @@ void RoleChooser::proposeLabel()
     m_roles.questions.insert(m_roles.questions.begin(), std::move(question));
 }
 
-void RoleChooser::proposePart()
+/// Recognizes "machine", "machine no" and "molding machine", but no numbers such as "time in machine".
+bool RoleChooser::names(std::size_t column, ColumnWord word) const
+{
+    const WordMatch found = match(column, word);
+    const bool isCoded =
+        std::max(match(column, ColumnWord::identifier), match(column, ColumnWord::code)) >= WordMatch::last;
+    return found == WordMatch::whole || (found != WordMatch::none && isCoded) ||
+           (found == WordMatch::last && !m_cells[column].isNumeric());
+}
+
+bool RoleChooser::holdsNames(std::size_t column) const
+{
+    constexpr std::array kWords{ColumnWord::product, ColumnWord::kind, ColumnWord::identifier};
+    const bool isCode =
+        match(column, ColumnWord::code) >= WordMatch::last && m_cells[column].distinct <= kMaxCategories;
+    const bool isNamed =
+        isCode || isLot(column) || std::ranges::any_of(kWords, [&](ColumnWord word) { return names(column, word); });
+    return !m_cells[column].isNumeric() || (isNamed && !m_cells[column].hasFractions);
+}
+
+bool RoleChooser::isLot(std::size_t column) const
+{
+    const CellSummary& cells = m_cells[column];
+    return (names(column, ColumnWord::lot) || match(column, ColumnWord::lot) == WordMatch::last) &&
+           !names(column, ColumnWord::kind) && cells.distinct > 1 && cells.hasRepeats() && !cells.hasFractions;
+}
+
+bool RoleChooser::mayBePart(std::size_t column) const
 {
     constexpr std::size_t kMinParts = 10;
-    const auto part = propose(m_options.partColumn, Role::part, [this](std::size_t column) {
+    constexpr std::size_t kMinRuns = 5;
+    const CellSummary& cells = m_cells[column];
+    const bool isNamed =
+        std::max(match(column, ColumnWord::part), match(column, ColumnWord::identifier)) >= WordMatch::last;
+    const bool hasManyValues = cells.isFreeText() && cells.distinct > kMaxCategories && !cells.isDate();
+    // A name that never returns tells nothing about new rows.
+    const bool neverReturns = cells.runs == cells.distinct && cells.runs >= kMinRuns && holdsNames(column) &&
+                              !cells.isDate() && match(column, ColumnWord::label) == WordMatch::none;
+    return (neverReturns || ((isNamed || hasManyValues) && cells.distinct >= kMinParts)) && cells.hasRepeats() &&
+           !cells.hasFractions && !names(column, ColumnWord::kind);
+}
+
+/// Returns the largest share of a measurement's variance within the sites that the column explains. It is 0 if the
+/// values come with one class each, as those of a part or of a kind of defect do.
+double RoleChooser::separation(std::size_t column) const
+{
+    std::set<std::array<std::string_view, 2>> pairs;
+    for (const std::size_t row : m_used) {
+        pairs.insert({m_rows.cell(row, column), m_rows.cell(row, m_roles.find(Role::label).value_or(column))});
+    }
+    const std::size_t values = m_cells[column].distinct;
+    const std::vector site(m_roles.find(Role::site) ? 1 : 0, m_roles.find(Role::site).value_or(0));
+    std::vector both = site;
+    both.push_back(column);
+    double best = 0.0;
+    for (std::size_t other = 0; other < m_cells.size() && 4 * pairs.size() > 5 * values; ++other) {
+        if (m_roles.columns[other].role == Role::number && m_cells[other].distinct > 2 * values && !holdsNames(other) &&
+            reasonToSkip(other).text.empty()) {
+            best = std::fmax(best, 1.0 - varianceWithin(m_rows, m_used, other, both) /
+                                             varianceWithin(m_rows, m_used, other, site));
+        }
+    }
+    return best;
+}
+
+void RoleChooser::proposeProduct()
+{
+    constexpr std::size_t kMaxUnnamedCodes = 12;
+    int trials = 8;  // Each takes a pass over the table.
+    std::pair best{0.0, std::size_t{0}};
+    for (std::size_t column = 0; column < m_cells.size() && m_options.productColumn.empty(); ++column) {
         const CellSummary& cells = m_cells[column];
-        const bool isNamed =
-            std::max(match(column, ColumnWord::part), match(column, ColumnWord::identifier)) >= WordMatch::last;
-        const bool hasManyValues = cells.isFreeText() && cells.distinct > kMaxCategories && !cells.isDate();
-        return (isNamed || hasManyValues) && cells.distinct >= kMinParts && cells.hasRepeats() && !cells.hasFractions;
-    });
-    if (part) {
+        // Several PCs share listed columns, and must come to the same roles whatever their rows are.
+        const bool fits = m_options.columns.empty()
+                              ? cells.distinct > 1 && cells.distinct <= kMaxProducts &&
+                                    4 * cells.distinct <= cells.filled && 10 * cells.filled >= 9 * m_used.size() &&
+                                    !isTime(column) && !isLot(column)
+                              : hasListedCategories(column);
+        if (!fits || m_roles.columns[column].role != Role::number) {
+            continue;
+        }
+        if (names(column, ColumnWord::product)) {
+            best = std::max(best, {m_options.columns.empty() ? double(cells.distinct) : 1.0, column});
+        } else if (m_options.columns.empty() && best.first < 1.0 &&
+                   (holdsNames(column) || cells.distinct <= kMaxUnnamedCodes) && trials-- > 0) {
+            const double share = separation(column);
+            const double needed = holdsNames(column) && !mayBePart(column) ? 1.0 / 3.0 : 0.9;
+            best = share < needed ? best : std::max(best, {share, column});
+        }
+    }
+    if (best.first > 0.0) {
+        m_roles.columns[best.second].role = Role::product;  // It stays open, because it could also name the site.
+    }
+}
+
+void RoleChooser::proposePart()
+{
+    if (!m_roles.find(Role::part)) {
+        propose(m_options.partColumn, Role::part, [this](std::size_t column) {
+            return m_roles.columns[column].role == Role::number && mayBePart(column);
+        });
+    }
+    if (const auto part = m_roles.find(Role::part); part && m_options.partColumn.empty()) {
         m_roles.questions.push_back(
             {Question::Kind::part,
              {GOSSIP_TEXT("Does the column \"%1\" name the part or lot?"), {nameOf(*part)}},
@@ -223,7 +328,8 @@ void RoleChooser::proposePart()
                   "Its values repeat. The rows of one part must stay in one split, or the test result is too good."),
               {}},
              {{{GOSSIP_TEXT("Yes"), {}}, {tableSetting("part_column", nameOf(*part))}},
-              {{GOSSIP_TEXT("No"), {}}, {tableSetting("part_column", kNone)}}}});
+              {{GOSSIP_TEXT("No"), {}}, {tableSetting("part_column", kNone)}}},
+             true});
     }
 }
 
@@ -238,8 +344,10 @@ bool RoleChooser::isTime(std::size_t column) const
 LocalizedText RoleChooser::reasonToSkip(std::size_t column) const
 {
     const CellSummary& cells = m_cells[column];
-    const bool isSerial =
-        match(column, ColumnWord::identifier) >= WordMatch::last && !cells.hasRepeats() && !cells.hasFractions;
+    const bool hasManyValues =
+        !cells.hasRepeats() || (cells.distinct > kMaxCategories && !names(column, ColumnWord::kind));
+    const bool isNumbered = match(column, ColumnWord::identifier) >= WordMatch::last || names(column, ColumnWord::lot);
+    const bool isSerial = (isNumbered && hasManyValues && !cells.hasFractions) || isLot(column);
     // A column with one value and blanks, such as a check mark, still tells the rows apart.
     const bool isConstant =
         cells.distinct == 0 ||
@@ -273,12 +381,13 @@ void RoleChooser::finish(std::size_t column)
         chosen.role = Role::unused;
         return;
     }
-    if (std::ranges::count(m_open, column) > 0) {
+    if (std::ranges::count(m_open, column) > 0 && !isIn(m_options.confirmed, column)) {
         chosen.reason = reasonToSkip(column);
     }
     if (!chosen.reason.text.empty()) {
         chosen.role = Role::unused;
-    } else if (hasListedCategories(column) || (cells.filled > 0 && !cells.isNumeric())) {
+    } else if (hasListedCategories(column) ||
+               (cells.filled > 0 && (m_options.columns.empty() ? holdsNames(column) : !cells.isNumeric()))) {
         chosen.role = Role::category;
     }
 }
@@ -292,8 +401,9 @@ void RoleChooser::offerSiteColumns()
     question.isSafe = true;
     for (const std::size_t column : m_open) {
         const std::size_t values = m_cells[column].distinct;
-        if (m_roles.columns[column].role == Role::category && values > 1 && values <= kMaxSites &&
-            question.choices.size() <= kMaxChoices) {
+        const Role role = m_roles.columns[column].role;
+        if ((role == Role::category || (role == Role::product && !names(column, ColumnWord::product))) && values > 1 &&
+            values <= kMaxSites && question.choices.size() <= kMaxChoices) {
             question.choices.push_back({{"%1", {nameOf(column)}}, {tableSetting("site_column", nameOf(column))}});
         }
     }
@@ -339,7 +449,7 @@ std::vector<std::size_t> ColumnRoles::features(const ImportSpec& options) const
 {
     std::vector<std::size_t> indices;
     for (std::size_t column = 0; column < columns.size(); ++column) {
-        if (columns[column].role == Column::Role::number || columns[column].role == Column::Role::category) {
+        if (columns[column].isInput()) {
             indices.push_back(column);
         }
     }

@@ -3,6 +3,7 @@
 
 #include "datasets/common/label_names.h"
 #include "datasets/io/ascii.h"
+#include "datasets/tables/table_preprocessing.h"
 #include "engine/core/text/class_names.h"
 
 #include <algorithm>
@@ -13,6 +14,7 @@
 #include <numeric>
 #include <string>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 namespace gossip::datasets {
@@ -30,8 +32,15 @@ const std::vector<std::string>& usualColumnWords(ColumnWord word)
         {ColumnWord::site, {"site", "plant", "factory", "工場", "拠点"}},
         {ColumnWord::split, {"split", "subset", "分割"}},
         {ColumnWord::part,
-         {"part", "piece", "workpiece", "sample", "specimen", "lot", "batch", "wafer", "board", "patient", "ロット",
-          "ワーク", "個体", "部品", "試料"}},
+         {"part", "piece", "workpiece", "sample", "specimen", "wafer", "board", "patient", "ワーク", "個体", "部品",
+          "試料"}},
+        {ColumnWord::lot, {"lot", "lotno", "lotid", "batch", "ロット", "バッチ"}},
+        {ColumnWord::product,
+         {"product", "article", "sku", "製品", "品番", "品種", "品名", "品目", "機種", "型番", "型式"}},
+        {ColumnWord::kind,
+         {"machine", "line", "station", "cavity", "mold", "operator", "supplier", "type",       "model",    "item",
+          "recipe",  "号機", "機械",    "設備",   "装置", "ライン",   "金型",     "キャビティ", "スロット", "作業者"}},
+        {ColumnWord::code, {"code", "name", "number", "type", "コード", "名"}},
         {ColumnWord::identifier, {"id", "no", "nr", "serial", "serial number", "sn", "番号", "連番", "シリアル"}},
         {ColumnWord::time, {"time", "t", "date", "datetime", "timestamp", "elapsed", "日時", "日付", "時刻", "時間"}}};
     return kWords.at(word);
@@ -136,12 +145,14 @@ CellSummary summarizeCells(const TableRows& rows, std::span<const std::size_t> u
     CellSummary summary;
     std::unordered_map<std::string_view, std::size_t> counts;
     double previous = std::nan("");
+    std::string_view previousCell;
     for (const std::size_t row : used) {
         const std::string_view cell = rows.cell(row, column);
         if (isBlank(cell)) {
             continue;
         }
         ++summary.filled;
+        summary.runs += std::exchange(previousCell, cell) == cell ? 0U : 1U;
         const bool isNew = ++counts[cell] == 1;
         if (const std::optional<double> number = rows.number(row, column)) {
             ++summary.numbers;
@@ -166,6 +177,28 @@ CellSummary summarizeCells(const TableRows& rows, std::span<const std::size_t> u
     sizes.resize(kMaxCategories);
     summary.inCategories = std::accumulate(sizes.begin(), sizes.end(), std::size_t{0});
     return summary;
+}
+
+double varianceWithin(const TableRows& rows, std::span<const std::size_t> used, std::size_t column,
+                      const std::vector<std::size_t>& groupColumns)
+{
+    constexpr double kMinDegreesOfFreedom = 30.0;
+    std::unordered_map<std::string, std::array<double, 2>> groups;
+    double squares = 0.0;
+    double freedom = 0.0;
+    for (const std::size_t row : used) {
+        if (const std::optional<double> number = rows.number(row, column); number && !isErrorCode(*number)) {
+            std::string key;
+            for (const std::size_t each : groupColumns) {
+                key.append(rows.cell(row, each)).push_back('\n');
+            }
+            auto& [count, mean] = groups[key];  // This is Welford's update.
+            freedom += ++count > 1.0 ? 1.0 : 0.0;
+            squares += std::pow(*number - mean, 2) * (count - 1.0) / count;
+            mean += (*number - mean) / count;
+        }
+    }
+    return freedom < kMinDegreesOfFreedom ? std::nan("") : squares / freedom;
 }
 
 }  // namespace gossip::datasets

@@ -10,7 +10,8 @@
 /// Describes a column by its name and by its cells, for the rules in column_roles.h.
 namespace gossip::datasets {
 
-enum class ColumnWord { label, site, split, part, identifier, time };
+/// `kind` is anything else that a column names, such as a machine, and `code` is a word such as "code" or "name".
+enum class ColumnWord { label, site, split, part, lot, product, kind, identifier, code, time };
 /// How a name contains one of the usual words for a role, from the weakest evidence to the strongest.
 enum class WordMatch { none, inside, last, whole };
 
@@ -29,6 +30,7 @@ struct CellSummary {
     std::size_t splitNames = 0;  ///< Counted only if the column has few values.
     std::size_t rises = 0;       ///< The numbers that are greater than the one before.
     std::size_t risesByOne = 0;
+    std::size_t runs = 0;  ///< The stretches of equal cells.
     bool hasFractions = false;
 
     /// Returns true if most cells are plain numbers, or if the column has many amounts and little else.
@@ -42,5 +44,10 @@ struct CellSummary {
 
 /// \param used  The rows to look at, in ascending order.
 CellSummary summarizeCells(const TableRows& rows, std::span<const std::size_t> used, std::size_t column);
+
+/// Returns the variance of the numbers in \p column among the rows that agree in all \p groupColumns, or NaN if there
+/// are too few such rows to tell. Error codes are skipped.
+double varianceWithin(const TableRows& rows, std::span<const std::size_t> used, std::size_t column,
+                      const std::vector<std::size_t>& groupColumns);
 
 }  // namespace gossip::datasets

@@ -165,14 +165,14 @@ void askAboutLeaks(Manifest& manifest, const TargetLeakage& leakage, const Impor
 }
 
 /// Returns the rows whose number is a usual error code and lies far outside the range of all other numbers.
-std::vector<std::size_t> rowsWithErrorCodes(const TableRows& rows, std::span<const std::size_t> used,
-                                            std::size_t column)
+std::vector<std::size_t> rowsWithErrorCodes(const TableRows& rows, std::size_t column)
 {
     std::vector<std::size_t> found;
     double low = std::numeric_limits<double>::infinity();
     double high = -low;
-    for (const std::size_t row : used) {
-        if (const std::optional<double> number = rows.number(row, column); number && isErrorCode(*number)) {
+    for (std::size_t row = 0; row < rows.count(); ++row) {
+        const std::optional<double> number = rows.problemOf(row).text.empty() ? rows.number(row, column) : std::nullopt;
+        if (number && isErrorCode(*number)) {
             found.push_back(row);
         } else if (number) {
             low = std::min(low, *number);
@@ -180,23 +180,9 @@ std::vector<std::size_t> rowsWithErrorCodes(const TableRows& rows, std::span<con
         }
     }
     std::erase_if(found, [&](std::size_t row) {
-        return low > high || std::abs(*rows.number(row, column) - (low + high) / 2.0) <= 2.0 * (high - low);
+        return low >= high || std::abs(*rows.number(row, column) - (low + high) / 2.0) <= 2.0 * (high - low);
     });
     return found;
-}
-
-void warnAboutErrorCodes(Manifest& manifest, const TableRows& rows, std::span<const std::size_t> used,
-                         std::size_t column)
-{
-    const std::vector<std::size_t> found = rowsWithErrorCodes(rows, used, column);
-    if (!found.empty()) {
-        manifest.warnings.push_back({DataWarning::Kind::changedData,
-                                     true,
-                                     {GOSSIP_TEXT("The column \"%1\" has %2, which looks like an error code but is "
-                                                  "used as a number. Leave such cells empty"),
-                                      {rows.columns()[column], std::string(rows.cell(found.front(), column))}},
-                                     found});
-    }
 }
 
 void warnAboutFilledCells(Manifest& manifest, const TableRows& rows, const ColumnRoles& roles,
@@ -242,6 +228,28 @@ void warnAboutUnusedColumns(Manifest& manifest, const ColumnRoles& roles)
 
 }  // namespace
 
+std::vector<DataWarning> blankErrorCodes(TableRows& rows, const ColumnRoles& roles, const ImportSpec& options)
+{
+    std::vector<DataWarning> warnings;
+    for (const std::size_t column : roles.features(options)) {
+        const auto& [name, role, reason] = roles.columns[column];
+        const bool isChecked = role == Column::Role::number && std::ranges::count(options.confirmed, name) == 0;
+        const std::vector<std::size_t> found =
+            isChecked ? rowsWithErrorCodes(rows, column) : std::vector<std::size_t>();
+        if (!found.empty()) {
+            const LocalizedText text{
+                GOSSIP_TEXT("In the column \"%1\", %2 is read as a code for a missing value. If it "
+                            "was measured, list the column in dataset.import.confirmed"),
+                {name, std::string(rows.cell(found.front(), column))}};
+            warnings.push_back({DataWarning::Kind::changedData, false, text, found});
+        }
+        for (const std::size_t row : found) {
+            rows.blank(row, column);
+        }
+    }
+    return warnings;
+}
+
 Result<void> checkTableCells(const TableRows& rows, const ColumnRoles& roles, const Manifest& manifest)
 {
     const std::vector<std::size_t> used = usableRowsOf(manifest);
@@ -269,12 +277,6 @@ void reviewTable(Manifest& manifest, const TableRows& rows, const ColumnRoles& r
         askAboutTimeOrder(manifest, roles, used);
     }
     askAboutLeaks(manifest, findTargetLeakage(rows, roles, spec.import, manifest.samples), spec.import);
-    for (const std::size_t column : roles.features(spec.import)) {
-        if (roles.columns[column].role == Column::Role::number &&
-            std::ranges::count(spec.import.confirmed, rows.columns()[column]) == 0) {
-            warnAboutErrorCodes(manifest, rows, used, column);
-        }
-    }
     warnAboutFilledCells(manifest, rows, roles, spec.import);
     warnAboutUnusedColumns(manifest, roles);
 }

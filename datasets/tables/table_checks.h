@@ -6,6 +6,9 @@
 /// Checks the rows of a table once the roles are known. The manifest has one sample per row.
 namespace gossip::datasets {
 
+/// Empties the cells of unconfirmed numeric columns that hold a code such as -9999, and returns a warning per column.
+std::vector<DataWarning> blankErrorCodes(TableRows& rows, const ColumnRoles& roles, const ImportSpec& options);
+
 /// Fails with the row and a remedy if no row is usable, if the header is missing, if the class column holds
 /// quantities, or if a numeric column has a cell that is neither blank nor a plain number.
 Result<void> checkTableCells(const TableRows& rows, const ColumnRoles& roles, const Manifest& manifest);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/column_roles.h"
+#include "datasets/tables/table_checks.h"
 #include "datasets/tables/table_preprocessing.h"
 #include "datasets/tables/table_source.h"
 #include "datasets/tables/target_leakage.h"
@@ -53,7 +54,7 @@ void fitNumbers(FeatureColumn& feature, std::vector<double> numbers, const Impor
 }
 
 /// Returns the most frequent values first, in the form of ImportSpec::categories.
-std::vector<std::string> frequentCategories(const std::map<std::string, std::size_t>& counts)
+std::vector<std::string> frequentCategories(const std::map<std::string, std::size_t>& counts, std::size_t limit)
 {
     std::vector<std::string> names;
     for (const auto& [name, count] : counts) {
@@ -61,18 +62,18 @@ std::vector<std::string> frequentCategories(const std::map<std::string, std::siz
     }
     std::ranges::stable_sort(names, std::greater<>(), [&counts](const std::string& name) { return counts.at(name); });
     // A column that is empty in the training rows gets the empty string as its only category.
-    names.resize(std::clamp<std::size_t>(names.size(), 1, kMaxCategories));
+    names.resize(std::clamp<std::size_t>(names.size(), 1, limit));
     return names;
 }
 
-Result<void> fitCategories(FeatureColumn& feature, const std::map<std::string, std::size_t>& counts,
+Result<void> fitCategories(FeatureColumn& feature, const std::map<std::string, std::size_t>& counts, std::size_t limit,
                            const ImportSpec& options)
 {
     const auto listed =
         std::ranges::find_if(options.categories, [&](const auto& each) { return each.first == feature.name; });
     const bool isListed = listed != options.categories.end();
     std::vector<std::string>& names = feature.categories;
-    names = isListed ? listed->second : frequentCategories(counts);
+    names = isListed ? listed->second : frequentCategories(counts, limit);
     feature.hasOthers = isListed ? std::erase(names, kOtherCategories) > 0 : counts.size() > names.size();
     const std::string usual = names.front();
     std::ranges::sort(names);
@@ -98,15 +99,16 @@ Result<FeatureColumn> fitFeature(const TableRows& rows, std::span<const std::siz
     std::vector<double> numbers;
     std::map<std::string, std::size_t> counts;
     for (const std::size_t row : training) {
-        if (role == Column::Role::category) {
+        if (role != Column::Role::number) {
             ++counts[std::string(rows.cell(row, column))];
         } else if (const std::optional<double> number = rows.number(row, column)) {
             numbers.push_back(*number);
         }
     }
-    if (role == Column::Role::category) {
+    if (role != Column::Role::number) {
         counts.erase("");
-        GOSSIP_TRY(fitCategories(feature, counts, options));
+        GOSSIP_TRY(
+            fitCategories(feature, counts, role == Column::Role::product ? kMaxProducts : kMaxCategories, options));
     } else {
         fitNumbers(feature, std::move(numbers), options);
     }
@@ -118,9 +120,10 @@ Result<FeatureColumn> fitFeature(const TableRows& rows, std::span<const std::siz
 Result<void> encodeTable(Dataset& data, const TableScan& scan, const DatasetSpec& spec, std::span<const Sample> samples)
 {
     const ImportSpec& options = spec.import;
-    const TableRows rows(scan, options);
+    TableRows rows(scan, options);
     const ColumnRoles roles = chooseColumnRoles(rows, options);
     GOSSIP_TRY(checkColumnRoles(rows, roles, options));
+    blankErrorCodes(rows, roles, options);
     const std::vector<std::size_t> features = roles.features(options);
     const std::vector<std::size_t> training = rowsInSplit(samples, Split::training);
 
@@ -129,8 +132,17 @@ Result<void> encodeTable(Dataset& data, const TableScan& scan, const DatasetSpec
     const TextFormat& format = isShared ? options.text : rows.firstFile().table.format;
     const TargetLeakage leakage = isShared ? TargetLeakage() : findTargetLeakage(rows, roles, options, samples);
     TablePreprocessing encoding{{}, format.decimal == "," ? "," : ".", format.headerRow};
+    if (const auto site = roles.find(Column::Role::site); site && (!isShared || !options.siteColumn.empty())) {
+        encoding.siteColumn = rows.columns()[*site];
+    }
+    const std::optional<std::size_t> product = roles.find(Column::Role::product);
+    encoding.productColumn = product ? rows.columns()[*product] : "";
+    // A study trains on the test rows too, and a rare product must keep its name there.
+    std::vector<std::size_t> withTest = rowsInSplit(samples, Split::test);
+    withTest.insert(withTest.end(), training.begin(), training.end());
     for (const std::size_t column : features) {
-        Result<FeatureColumn> feature = fitFeature(rows, training, column, roles.columns[column].role, options);
+        Result<FeatureColumn> feature =
+            fitFeature(rows, column == product ? withTest : training, column, roles.columns[column].role, options);
         GOSSIP_TRY(feature);
         feature->isPartOfLabel = leakage.suspects.size() > 1 && std::ranges::count(leakage.suspects, feature->name) > 0;
         encoding.columns.push_back(std::move(*feature));
@@ -146,6 +158,9 @@ Result<void> encodeTable(Dataset& data, const TableScan& scan, const DatasetSpec
                     feature.read(rows.cell(row, features[i]), rows.tableOf(row).format.decimal);
                 feature.encode(value, set->values);
                 set->isImputed.resize(set->values.size(), feature.categories.empty() && !value);
+                if (features[i] == product) {
+                    set->products.push_back(std::uint16_t(value.value_or(feature.usual)));
+                }
             }
         }
     }

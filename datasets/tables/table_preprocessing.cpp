@@ -49,7 +49,7 @@ FeatureColumn featureColumnFromJson(const Json& document)
 
 bool isValidFeatureColumn(const FeatureColumn& column)
 {
-    return column.categories.size() <= kMaxCategories && std::ranges::is_sorted(column.categories) &&
+    return column.categories.size() <= kMaxProducts && std::ranges::is_sorted(column.categories) &&
            std::abs(column.usual) + std::abs(column.offset) <= double(std::numeric_limits<float>::max()) / 2.0 &&
            (column.categories.empty() || (column.usual >= 0.0 && column.usual < double(column.width())));
 }
@@ -99,6 +99,12 @@ std::string toJson(const TablePreprocessing& preprocessing)
     for (const FeatureColumn& column : preprocessing.columns) {
         document["columns"].push_back(featureColumnToJson(column));
     }
+    for (const auto& [key, name] : {std::pair("site_column", preprocessing.siteColumn),
+                                    std::pair("product_column", preprocessing.productColumn)}) {
+        if (!name.empty()) {
+            document[key] = name;
+        }
+    }
     return document.dump();
 }
 
@@ -110,6 +116,8 @@ Result<TablePreprocessing> parseTablePreprocessing(std::string_view json)
         const Json document = Json::parse(json.substr(0, kMaxJsonBytes));
         if (document.at("kind") == "table") {
             preprocessing.decimal = document.value("decimal", ".") == "," ? "," : ".";
+            preprocessing.siteColumn = document.value("site_column", "");
+            preprocessing.productColumn = document.value("product_column", "");
             if (document.contains("header_row")) {
                 preprocessing.headerRow =
                     int(std::min<std::uint64_t>(jsonUnsigned(document["header_row"]), kMaxCsvRows));

@@ -12,6 +12,8 @@
 
 namespace gossip::datasets {
 
+inline constexpr std::size_t kMaxProducts = 256;  ///< Takes the place of kMaxCategories for the product column.
+
 /// Returns true if a cell of a number or a category has no value. In a category, a marker such as "-" is a value.
 bool isMissingCell(std::string_view cell, Column::Role role);
 
@@ -44,11 +46,14 @@ struct FeatureColumn {
 ///      "columns": [{"name": "Torque", "usual": 40.1},
 ///                  {"name": "Type", "categories": ["H", "L", "M"], "others": false, "usual": 1}]}
 ///
-/// Where they apply, a column also has "offset" and "part_of_label".
+/// Where they apply, a column also has "offset" and "part_of_label", and the table "site_column" and
+/// "product_column".
 struct TablePreprocessing {
     std::vector<FeatureColumn> columns;
-    std::string decimal = ".";  ///< Applies to a new file only if its own decimal sign is in doubt.
-    int headerRow = 1;          ///< Applies to a new file only if its first row does not name the columns.
+    std::string decimal = ".";       ///< Applies to a new file only if its own decimal sign is in doubt.
+    int headerRow = 1;               ///< Applies to a new file only if its first row does not name the columns.
+    std::string siteColumn = {};     ///< Empty if there is none. A new file need not have it.
+    std::string productColumn = {};  ///< One of `columns`, or empty.
 
     [[nodiscard]] std::size_t width() const;  ///< Number of values per sample.
 };

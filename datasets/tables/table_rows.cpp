@@ -48,13 +48,19 @@ Result<void> checkRowsFitHeader(const TableFile& file)
         return error(GOSSIP_TEXT("%1 has no rows below its header"), {file.name});
     }
     std::size_t misfits = 0;
+    std::size_t misfit = 0;
     for (std::size_t row = 0; row < table.rowCount(); ++row) {
-        misfits += table.problemOf(row).text.empty() ? 0U : 1U;
+        if (!table.problemOf(row).text.empty() && misfits++ == 0) {
+            misfit = row;
+        }
     }
     if (2 * misfits > table.rowCount()) {
-        return error(GOSSIP_TEXT("%1: most rows do not have as many cells as row %2. Set the header row "
-                                 "(dataset.import.header_row) to the row that names all columns"),
-                     {file.name, std::to_string(table.format.headerRow)});
+        return error(
+            GOSSIP_TEXT("%1: most rows do not have as many cells as row %2. Row %3 is an example: %4. Add any missing "
+                        "name, such as that of a first column with row names, or set the header row "
+                        "(dataset.import.header_row) to the row that names all columns"),
+            {file.name, std::to_string(table.format.headerRow), std::to_string(table.rowNumber(misfit)),
+             table.problemOf(misfit)});
     }
     if (table.columns.size() < 2) {
         return error(GOSSIP_TEXT("%1 has only one column. Save it with commas, semicolons or tabs between the cells"),
@@ -120,7 +126,8 @@ std::string TableRows::nameOf(std::size_t row) const
 std::string_view TableRows::cell(std::size_t row, std::size_t column) const
 {
     const std::optional<std::size_t> place = m_places[fileOf(row)][column];
-    return place ? tableOf(row).cell(m_rows[row].inFile, *place) : std::string_view();
+    return place && !m_blanked.contains({row, column}) ? tableOf(row).cell(m_rows[row].inFile, *place)
+                                                       : std::string_view();
 }
 
 std::optional<double> TableRows::number(std::size_t row, std::size_t column) const

@@ -5,9 +5,11 @@
 
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace gossip::datasets {
@@ -35,6 +37,8 @@ public:
     /// or a statistic. The text is empty for all other rows.
     [[nodiscard]] const LocalizedText& problemOf(std::size_t row) const { return m_rows[row].problem; }
 
+    void blank(std::size_t row, std::size_t column) { m_blanked.emplace(row, column); }  ///< Makes a cell empty.
+
     /// Fails with a remedy if a file has no rows, if most of its rows do not fit its header, or if the columns differ.
     [[nodiscard]] Result<void> checkHeaders() const;
 
@@ -49,6 +53,7 @@ private:
     std::vector<const TableFile*> m_files;
     std::vector<std::vector<std::optional<std::size_t>>> m_places;  ///< For each file, where it has each column.
     std::vector<Row> m_rows;
+    std::set<std::pair<std::size_t, std::size_t>> m_blanked;
 };
 
 }  // namespace gossip::datasets

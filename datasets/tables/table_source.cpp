@@ -107,8 +107,9 @@ Result<void> readRoleCells(Sample& sample, const TableRows& rows, std::size_t ro
     return {};
 }
 
-/// Hashes the features of each row, and leaves out incomplete rows if the settings say so. Where the features allow few
-/// combinations, equal rows are no sign of duplicates, and each row gets a hash of its own.
+/// Hashes the features of each row, and leaves out incomplete rows if the settings say so or the product is missing.
+/// Where the features allow few combinations, equal rows are no sign of duplicates, and each row gets a hash of its
+/// own.
 void readFeatureCells(std::vector<Sample>& samples, const TableRows& rows, const ColumnRoles& roles,
                       const ImportSpec& options)
 {
@@ -129,7 +130,8 @@ void readFeatureCells(std::vector<Sample>& samples, const TableRows& rows, const
             }
             if (!isMissingCell(cell, roles.columns[column].role)) {
                 combinations[row] *= double(values.size());
-            } else if (options.missing == MissingValues::drop && samples[row].isUsable()) {
+            } else if (samples[row].isUsable() && (options.missing == MissingValues::drop ||
+                                                   roles.columns[column].role == Column::Role::product)) {
                 samples[row].reason = {GOSSIP_TEXT("\"%1\" is missing"), {rows.columns()[column]}};
             }
         }
@@ -181,11 +183,11 @@ Layout layoutOf(const TableScan& scan, const ImportSpec& options)
 
 Result<Manifest> manifestOf(const TableScan& scan, const DatasetSpec& spec)
 {
-    const TableRows rows(scan, spec.import);
+    TableRows rows(scan, spec.import);
     GOSSIP_TRY(rows.checkHeaders());
     const ColumnRoles roles = chooseColumnRoles(rows, spec.import);
     GOSSIP_TRY(checkColumnRoles(rows, roles, spec.import));
-    Manifest manifest{{}, roles.questions};
+    Manifest manifest{{}, roles.questions, blankErrorCodes(rows, roles, spec.import)};
     std::vector<TableOrigin> origins = originsOf(rows.files());
     settleFileSites(origins, rows, roles.find(Column::Role::site) ? Answer::no : spec.import.filesAreSites, manifest);
     for (std::size_t row = 0; row < rows.count(); ++row) {
@@ -219,9 +221,11 @@ Result<DataOutline> outlineTable(const TableScan& scan, const DatasetSpec& spec)
     DataOutline outline{.labelColumn = rows.columns()[*roles.find(Column::Role::label)]};
     std::size_t valuesPerRow = 2 * roles.columns.size();
     for (const Column& column : roles.columns) {
-        if (column.role == Column::Role::number || column.role == Column::Role::category) {
+        if (column.isInput()) {
             outline.inputColumns.push_back(column.name);
-            valuesPerRow += column.role == Column::Role::number ? 1 : kMaxCategories + 1;
+            valuesPerRow += column.role == Column::Role::number    ? 1
+                            : column.role == Column::Role::product ? kMaxProducts
+                                                                   : kMaxCategories + 1;
         } else if (column.role != Column::Role::label && column.role != Column::Role::unused) {
             outline.groupingColumns.push_back(column.name);
         }

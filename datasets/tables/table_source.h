@@ -42,9 +42,10 @@ Layout layoutOf(const TableScan& scan, const ImportSpec& options);
 /// usable row.
 Result<Manifest> manifestOf(const TableScan& scan, const DatasetSpec& spec);
 
-/// Sets the shape, the values, `preprocessing`, `labelColumn` and `isImputed` of \p data. The values of each split are
-/// in the order of Sample::indexInSplit. Fill values and categories that \p spec does not give are fitted to the
-/// training rows only. Fails if a training row has a category that is not among those listed for its column.
+/// Sets the shape, the values, `preprocessing`, `labelColumn`, `isImputed` and `products` of \p data. The values of
+/// each split are in the order of Sample::indexInSplit. Fill values and categories that \p spec does not give are
+/// fitted to the training rows only. Fails if a training row has a category that is not among those listed for its
+/// column.
 /// \param samples  Those of manifestOf(), after the split.
 Result<void> encodeTable(Dataset& data, const TableScan& scan, const DatasetSpec& spec,
                          std::span<const Sample> samples);

@@ -49,6 +49,11 @@ Result<CsvTable> readForPrediction(const TablePreprocessing& encoding, std::span
     return table;
 }
 
+LocalizedText cellText(const char* text, std::string_view column, std::string_view cell)
+{
+    return {text, {truncateForDisplay(column, kMaxQuotedCharacters), truncateForDisplay(cell, kMaxQuotedCharacters)}};
+}
+
 struct CellProblem {
     const char* text = nullptr;  ///< It takes the column and the cell as arguments. It is null if there is no problem.
     bool isRejection = false;
@@ -79,6 +84,39 @@ CellProblem findCellProblem(const FeatureColumn& column, std::string_view cell, 
                                : CellProblem{GOSSIP_TEXT("\"%1\" is \"%2\", which is far outside the training range")};
 }
 
+/// Appends the site and the product of a row to \p rows, warns if either is unknown, and returns their statistics.
+InputStatistics findNominalValues(const TablePreprocessing& encoding, const CsvTable& table, std::size_t row,
+                                  const io::SiteCalibration* site, std::span<const io::SiteCalibration> sites,
+                                  PreparedRows& rows)
+{
+    const auto warn = [&](const char* text, std::size_t place) {
+        if (rows.warnings.back().text.empty()) {
+            rows.warnings.back() = cellText(text, table.columns[place], table.cell(row, place));
+        }
+    };
+    if (const std::optional<std::size_t> place = table.columnNamed(encoding.siteColumn); place && !site->name.empty()) {
+        const auto named = std::ranges::find(sites, table.cell(row, *place), &io::SiteCalibration::name);
+        if (named == sites.end()) {
+            warn(GOSSIP_TEXT("\"%1\" is \"%2\", a site for which this model has no settings"), *place);
+        } else {
+            site = &*named;
+        }
+    }
+    std::uint16_t product = 0;
+    if (const auto column = std::ranges::find(encoding.columns, encoding.productColumn, &FeatureColumn::name);
+        column != encoding.columns.end() && !column->categories.empty()) {
+        const std::size_t place = *table.columnNamed(column->name);
+        const std::optional<double> value = column->read(table.cell(row, place), {});
+        product = std::uint16_t(value.value_or(column->usual));
+        if (!value || !site->scaling.has(product)) {
+            warn(GOSSIP_TEXT("\"%1\" is \"%2\", a product whose nominal values are not known here"), place);
+        }
+    }
+    rows.sites.push_back(site);
+    rows.samples.products.push_back(product);
+    return {site->scaling.of(product).mean, site->scaling.of(product).deviation};
+}
+
 }  // namespace
 
 Result<PreparedRows> applyTablePreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> bytes,
@@ -97,25 +135,30 @@ Result<PreparedRows> applyTablePreprocessing(std::string_view preprocessing, std
     if (table->sheets.size() > 1) {
         rows.notes.push_back({GOSSIP_TEXT("Only the sheet \"%1\" is read"), {table->format.sheet}});
     }
+    const auto site = std::ranges::find(training.sites, training.site, &io::SiteCalibration::name);
     rows.samples.labels.assign(table->rowCount(), 0);
     for (std::size_t row = 0; row < table->rowCount(); ++row) {
         rows.rowNumbers.push_back(table->rowNumber(row));
         rows.rejections.push_back(table->problemOf(row));
         rows.warnings.emplace_back();
+        const InputStatistics usual = site == training.sites.end()
+                                          ? training
+                                          : findNominalValues(*encoding, *table, row, &*site, training.sites, rows);
         const std::size_t start = rows.samples.values.size();
         for (std::size_t i = 0; i < places->size(); ++i) {
             const FeatureColumn& column = encoding->columns[i];
             const std::string_view cell = table->cell(row, (*places)[i]);
             const std::optional<double> value = column.read(cell, table->format.decimal);
-            const CellProblem problem =
-                findCellProblem(column, cell, value, training, rows.samples.values.size() - start);
+            const std::size_t input = rows.samples.values.size() - start;
+            const CellProblem problem = findCellProblem(column, cell, value, usual, input);
             LocalizedText& first = problem.isRejection ? rows.rejections.back() : rows.warnings.back();
             if (problem.text != nullptr && first.text.empty()) {
-                first = {problem.text,
-                         {truncateForDisplay(column.name, kMaxQuotedCharacters),
-                          truncateForDisplay(cell, kMaxQuotedCharacters)}};
+                first = cellText(problem.text, column.name, cell);
             }
             column.encode(value, rows.samples.values);
+            if (!value && column.categories.empty() && !rows.sites.empty() && input < usual.mean.size()) {
+                rows.samples.values.back() = usual.mean[input];
+            }
         }
     }
     return rows;

@@ -3,6 +3,7 @@
 
 #include "engine/core/result.h"
 #include "engine/learning/data/dataset.h"
+#include "engine/learning/model_files/onnx_writer.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -20,6 +21,9 @@ namespace gossip::datasets {
 struct InputStatistics {
     std::span<const float> mean = {};
     std::span<const float> deviation = {};
+    /// A study's model has them for each site and product instead.
+    std::span<const io::SiteCalibration> sites = {};
+    std::string_view site = {};  ///< The one of `sites` for rows that name none.
 };
 
 /// Table rows encoded for prediction. Each list but the notes has one entry per row.
@@ -29,12 +33,13 @@ struct PreparedRows {
     std::vector<LocalizedText> rejections;  ///< Why the row must get no prediction; empty if it may get one.
     std::vector<LocalizedText> warnings;    ///< Why its prediction may be unreliable; empty if there is no reason.
     std::vector<LocalizedText> notes = {};  ///< About the whole file, such as which of its sheets is read.
+    std::vector<const io::SiteCalibration*> sites = {};  ///< Into InputStatistics::sites; empty if that is.
 };
 
 /// Encodes the rows of another table exactly like the training data, one sample per row and in order. The format is
 /// proposed anew, as by readCsv(), and columns are matched by name. A row is rejected if it has the wrong number of
-/// cells, text in a numeric column or an error code. A missing value, an unknown category or a number far out of range
-/// gives a warning. Fails if the file cannot be read or lacks a column.
+/// cells, text in a numeric column or an error code. A missing value, an unknown site, product or category, or a number
+/// far out of range gives a warning. Fails if the file cannot be read or lacks a column.
 /// \param preprocessing  See Dataset::preprocessing; untrusted.
 /// \param source  Name of the table in error messages.
 /// \param training  Without it, ranges are not checked.

@@ -5062,10 +5062,6 @@
         <translation>画像を%1から%2ピクセルに縮小するため、約%3ピクセルより小さい欠陥は消えるおそれがあります。欠陥がそれほど小さい場合は、画像サイズを大きくするか、必要な範囲に切り抜いてください</translation>
     </message>
     <message>
-        <source>Parts or groups of very similar images on both sides of the split: %1, such as %2 and %3. The test result will be too good. Test with other parts than those that are trained on</source>
-        <translation>学習用とテスト用に分かれている部品や類似画像のグループが%1件あります（例：%2と%3）。テスト結果が実際より良く出ます。学習に使っていない部品でテストしてください</translation>
-    </message>
-    <message>
         <source>Are these several photos of one part?</source>
         <translation>同じ部品を複数回撮影した画像ですか？</translation>
     </message>
@@ -6016,10 +6012,6 @@
     <message>
         <source>The exported model is trained again on all samples.</source>
         <translation>出力するモデルは、全サンプルで学習し直したものです。</translation>
-    </message>
-    <message>
-        <source>The exported model is the first one that was tested, so that its thresholds fit it.</source>
-        <translation>判定しきい値が合うように、最初にテストしたモデルをそのまま出力します。</translation>
     </message>
     <message>
         <source>A gain counts if its interval lies above 0 and reaches 5 points.</source>
@@ -6986,26 +6978,6 @@
         <translation>%1枚の画像が、ほかの画像とほぼ同じです（%2グループ）。学習に使った部品でテストすると、結果が実際より良く見えます。</translation>
     </message>
     <message>
-        <source>Brightness alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may learn the lighting instead of the defect. Capture all classes under the same conditions</source>
-        <translation>明るさだけでクラスを見分けられます（クラス平均正解率%1%、当て推量では%2%）。モデルが不良ではなく照明を学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
-    </message>
-    <message>
-        <source>Sharpness alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may learn the focus instead of the defect. Capture all classes under the same conditions</source>
-        <translation>鮮明さだけでクラスを見分けられます（クラス平均正解率%1%、当て推量では%2%）。モデルが不良ではなくピントを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
-    </message>
-    <message>
-        <source>Image size alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may learn the camera instead of the defect. Capture all classes under the same conditions</source>
-        <translation>画像サイズだけでクラスを見分けられます（クラス平均正解率%1%、当て推量では%2%）。モデルが不良ではなくカメラの違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
-    </message>
-    <message>
-        <source>The file date alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may learn day-to-day differences instead of the defect. Capture all classes under the same conditions</source>
-        <translation>ファイルの日付だけでクラスを見分けられます（クラス平均正解率%1%、当て推量では%2%）。モデルが不良ではなく撮影日による違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
-    </message>
-    <message>
-        <source>Brightness, sharpness, size and date together tell the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may learn the lighting and camera instead of the defect. Capture all classes under the same conditions</source>
-        <translation>明るさ、鮮明さ、サイズ、日付の組み合わせでクラスを見分けられます（クラス平均正解率%1%、当て推量では%2%）。モデルが不良ではなく照明やカメラの違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影してください</translation>
-    </message>
-    <message>
         <source>In the column &quot;%1&quot;, %2 is read as a code for a missing value. If it was measured, list the column in dataset.import.confirmed</source>
         <translation>列「%1」の%2は、欠損値を表すコードとして扱います。測定値の場合は、この列をdataset.import.confirmedに指定してください</translation>
     </message>
@@ -7039,15 +7011,11 @@
     </message>
     <message>
         <source>The model is weak at “%1”: it misses %2 of %3, against %4 of the rest. Look at these in Review, and check that the data show them at all.</source>
-        <translation>モデルは「%1」が苦手です。%3件中%2件を見落とし、その他では%4です。「確認」でこれらを見て、その特徴がデータに表れているか確かめてください。</translation>
-    </message>
-    <message>
-        <source>Look at the misses in Review. If they are absent or misplaced components, this model is weak at them; otherwise add more defects like them.</source>
-        <translation>「確認」で見逃しを見てください。部品の欠品や位置ずれであれば、このモデルの苦手分野です。そうでなければ、同様の不良品を追加してください。</translation>
+        <translation>モデルは「%1」が苦手です。%3件中%2件を見落とし、その他では%4です。「見直し」でこれらを見て、その特徴がデータに表れているか確かめてください。</translation>
     </message>
     <message>
         <source>Look at the mistakes in Review, and check that the data show what decides the class.</source>
-        <translation>「確認」で誤判定を見て、クラスを決める要因がデータに含まれているか確かめてください。</translation>
+        <translation>「見直し」で誤判定を見て、クラスを決める要因がデータに含まれているか確かめてください。</translation>
     </message>
     <message>
         <source>A sample is a part with all its views, and has the score of its worst view.</source>
@@ -7074,8 +7042,8 @@
         <translation>このしきい値での見逃しは、不良品%2件中%1件です。見逃し率%3（%4～%5）は、過検出率の0.5～1.5倍の範囲で平均しているため、この件数より安定しています。</translation>
     </message>
     <message>
-        <source>The defects come from only %1 independent parts or lots.</source>
-        <translation>これらの不良品は、独立した部品またはロットとしては%1個だけです。</translation>
+        <source>The defects come from at most %1 independent parts or lots.</source>
+        <translation>これらの不良品は、独立した部品またはロットとしては多くても%1個です。</translation>
     </message>
     <message>
         <source>On a site’s own parts, training together gains %1 points over training alone (%2 to %3).</source>
@@ -7107,15 +7075,11 @@
     </message>
     <message>
         <source>Check that the most unusual images are really good. To measure the misses, add images of defects in Review, and repeat the study.</source>
-        <translation>特に異常度の高い画像が本当に良品か確かめてください。見逃しを測るには、「確認」で不良品の画像を追加して、導入評価をやり直します。</translation>
+        <translation>特に異常度の高い画像が本当に良品か確かめてください。見逃しを測るには、「見直し」で不良品の画像を追加して、導入評価をやり直します。</translation>
     </message>
     <message>
         <source>So few defects cannot measure the misses. Add more in Review, and repeat the study.</source>
-        <translation>不良品が少なすぎて、見逃しを測れません。「確認」で追加して、導入評価をやり直してください。</translation>
-    </message>
-    <message>
-        <source>%1 %2 of %3</source>
-        <translation>%1 %3件中%2件</translation>
+        <translation>不良品が少なすぎて、見逃しを測れません。「見直し」で追加して、導入評価をやり直してください。</translation>
     </message>
     <message>
         <source>Missed, by kind:</source>
@@ -7246,32 +7210,8 @@
         <translation>確定した新しい画像は%1枚です。</translation>
     </message>
     <message>
-        <source>Corrections:</source>
-        <translation>修正：</translation>
-    </message>
-    <message>
-        <source>Correcting only the samples that a model got wrong makes it look better than it is. New parts that you confirm in Review give an independent count.</source>
-        <translation>モデルが誤ったサンプルだけを修正すると、結果は実際より良く見えます。「見直し」で新しい製品を確定すると、独立した件数が得られます。</translation>
-    </message>
-    <message>
-        <source>Of %3 defects, it missed %1 before and %2 now.</source>
-        <translation>不良%3件中の見逃しは、前回%1件、今回%2件です。</translation>
-    </message>
-    <message>
-        <source>Of %3 samples, it got %1 wrong before and %2 now.</source>
-        <translation>%3件中の誤りは、前回%1件、今回%2件です。</translation>
-    </message>
-    <message>
-        <source>On the samples of both studies, with the corrected labels:</source>
-        <translation>両方の導入評価に共通するサンプルを、修正後のラベルで比べます。</translation>
-    </message>
-    <message>
-        <source>Of %3 good parts, it rejected %1 before and %2 now.</source>
-        <translation>良品%3件中の過検出は、前回%1件、今回%2件です。</translation>
-    </message>
-    <message>
         <source>Crop the images to the area that matters, with “Crop…” in step 1 or dataset.import.crop, and repeat the study.</source>
-        <translation type="unfinished"></translation>
+        <translation>ステップ1の「切り抜き…」かdataset.import.cropで画像を必要な範囲に切り抜いて、導入評価をやり直してください。</translation>
     </message>
     <message>
         <source>A study needs a site that can test at least five good parts and one defect, and a lot counts as one part. Add other parts or lots. If the lots do not differ, set dataset.import.part_column to (none).</source>
@@ -7280,6 +7220,66 @@
     <message>
         <source>Repeat the study in more detail (dataset.import.size=[%1,%2]). If defects occur in one area only, crop the images to it, with “Crop…” in step 1 or dataset.import.crop.</source>
         <translation>高解像度で再評価してください（dataset.import.size=[%1,%2]）。欠陥の出る場所が限られている場合は、ステップ1の「切り抜き…」またはdataset.import.cropで、その範囲を切り抜いてください。</translation>
+    </message>
+    <message>
+        <source>Of %3 defects, the model missed %1 before and %2 now.</source>
+        <translation>不良%3件中の見逃しは、前回%1件、今回%2件です。</translation>
+    </message>
+    <message>
+        <source>Of %3 samples, the model got %1 wrong before and %2 now.</source>
+        <translation>%3件中の誤りは、前回%1件、今回%2件です。</translation>
+    </message>
+    <message>
+        <source>The same samples were counted in both studies, with the corrected labels.</source>
+        <translation>両方の導入評価に共通するサンプルを、修正後のラベルで比べます。</translation>
+    </message>
+    <message>
+        <source>Of %3 good parts, the model rejected %1 before and %2 now.</source>
+        <translation>良品%3件中の過検出は、前回%1件、今回%2件です。</translation>
+    </message>
+    <message>
+        <source>Parts or groups of very similar images on both sides of the split: %1, such as %2 and %3. The test result may be too good. Test with other parts than those that are trained on</source>
+        <translation>学習用とテスト用に分かれている部品や類似画像のグループが%1件あります（例：%2と%3）。テスト結果が実際より良く出るおそれがあります。学習に使っていない部品でテストしてください</translation>
+    </message>
+    <message>
+        <source>Look at the misses in Review, and add more defects like them. If they are absent or misplaced components, that will help little: this model is weak at those.</source>
+        <translation>「見直し」で見逃しを見て、同様の不良品を追加してください。ただし、欠品や位置ずれはこのモデルの苦手分野で、追加しても効果は限られます。</translation>
+    </message>
+    <message>
+        <source>This model weighs each column by itself. If combinations of columns matter, repeat the study with a neural network.</source>
+        <translation>このモデルは各列を個別に評価します。列の組み合わせが重要な場合は、ニューラルネットワークでやり直してください。</translation>
+    </message>
+    <message>
+        <source>“%1” %2 of %3</source>
+        <translation>「%1」%3件中%2件</translation>
+    </message>
+    <message>
+        <source>The exported model is one that was tested, so that its thresholds fit it.</source>
+        <translation>判定しきい値が合うように、テストしたモデルをそのまま出力します。</translation>
+    </message>
+    <message>
+        <source>The images are cropped, and the model sees no defect outside that area.</source>
+        <translation>画像を切り抜いているため、範囲外の欠陥は検出できません。</translation>
+    </message>
+    <message>
+        <source>Brightness alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may learn the lighting instead of the defect. Check that all classes were captured under the same conditions</source>
+        <translation>明るさだけでクラスを見分けられます（クラス平均正解率%1%、当て推量では%2%）。モデルが不良ではなく照明を学習するおそれがあります。すべてのクラスを同じ条件で撮影したか確認してください</translation>
+    </message>
+    <message>
+        <source>Sharpness alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may learn the focus instead of the defect. Check that all classes were captured under the same conditions</source>
+        <translation>鮮明さだけでクラスを見分けられます（クラス平均正解率%1%、当て推量では%2%）。モデルが不良ではなくピントを学習するおそれがあります。すべてのクラスを同じ条件で撮影したか確認してください</translation>
+    </message>
+    <message>
+        <source>Image size alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may learn the camera instead of the defect. Check that all classes were captured under the same conditions</source>
+        <translation>画像サイズだけでクラスを見分けられます（クラス平均正解率%1%、当て推量では%2%）。モデルが不良ではなくカメラの違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影したか確認してください</translation>
+    </message>
+    <message>
+        <source>The file date alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may learn day-to-day differences instead of the defect. Check that all classes were captured under the same conditions</source>
+        <translation>ファイルの日付だけでクラスを見分けられます（クラス平均正解率%1%、当て推量では%2%）。モデルが不良ではなく撮影日による違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影したか確認してください</translation>
+    </message>
+    <message>
+        <source>Simple properties such as brightness and sharpness tell the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may learn the lighting and camera instead of the defect. Check that all classes were captured under the same conditions</source>
+        <translation>明るさや鮮明さなどの単純な特徴でクラスを見分けられます（クラス平均正解率%1%、当て推量では%2%）。モデルが不良ではなく照明やカメラの違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影したか確認してください</translation>
     </message>
 </context>
 <context>
@@ -9880,7 +9880,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>%1 (was %2)</source>
-        <translation>%1（元は%2）</translation>
+        <translation>%2→%1</translation>
     </message>
 </context>
 <context>
@@ -10587,7 +10587,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source> · </source>
-        <translation type="unfinished">・</translation>
+        <translation>・</translation>
     </message>
 </context>
 <context>

@@ -83,7 +83,7 @@ public:
                 scores.push_back(m_outputs[i]);
             }
         }
-        SiteCurve site{{}, std::uint32_t(scores.size()), {}};
+        SiteCurve site{{}, std::uint32_t(scores.size()), {}, countMistakes(study)};
         for (const double rate : study.stops()) {
             std::vector<double> sums(scoredClasses(study.data) * kSumsPerClass);
             addTo(sums.data(), 0, std::vector(m_site.parts.size(), 1.0), rate);
@@ -99,6 +99,22 @@ public:
     }
 
 private:
+    [[nodiscard]] std::vector<std::uint32_t> countMistakes(const Study& study) const
+    {
+        std::vector<double> goodScores;
+        for (const std::size_t i : m_good) {
+            goodScores.push_back(m_outputs[i]);
+        }
+        const double threshold = thresholdFor(study.falseAlarmRate, goodScores);
+        std::vector<std::uint32_t> mistakes(study.data.classes.size());
+        for (std::size_t i = 0; i < m_outputs.size(); ++i) {
+            const std::uint16_t label = m_site.labels[i];
+            mistakes[label] += study.data.goodClass ? (m_outputs[i] > threshold) == (label == study.data.goodClass)
+                                                    : m_outputs[i] != label;
+        }
+        return mistakes;
+    }
+
     const SiteOutputs& m_site;
     const Outputs& m_outputs;
     std::vector<std::size_t> m_tested;
@@ -201,6 +217,9 @@ StudyVerdict verdictOf(const Study& study, const ConfidenceInterval& lenient)
     if (!data.doubts.toFix.empty()) {
         return StudyVerdict::checkData;
     }
+    if (data.scoredDefects() == 0.0) {
+        return StudyVerdict::missesUnknown;
+    }
     if (data.goodClass ? lenient.low > kUsableLimit : 1.0 - lenient.high <= 1.0 / double(data.classes.size())) {
         return StudyVerdict::notUsable;
     }
@@ -223,7 +242,9 @@ void SiteTally::serialize(Archive& archive)
 {
     archive(own.values, own.parts, lenient.values, lenient.parts, unseen.values, unseen.parts);
     for (SiteCurve& arm : arms) {
-        archive(arm.thresholdSamples, arm.scaling.mean, arm.scaling.deviation);
+        archive(arm.thresholdSamples, arm.scaling.mean, arm.scaling.deviation, arm.heatScale.gain, arm.heatScale.offset,
+                arm.mistakes);
+        archive.sequence(arm.scaling.byProduct, [&archive](auto& each) { archive(each.mean, each.deviation); });
         archive.sequence(arm.curve, [&archive](OperatingPoint& point) {
             archive.bounded(point.falseAlarms, 0.0, 1.0);
             archive.bounded(point.error, 0.0, 1.0);
@@ -282,8 +303,12 @@ SiteTally tallySite(const Study& study, std::size_t site, const SiteOutputs& out
 
 bool conclude(Study& study, const std::vector<SiteTally>& tallies)
 {
-    const auto own = summarizeSites(study.data, tallies, &SiteTally::own);
-    const auto lenient = study.data.goodClass ? summarizeSites(study.data, tallies, &SiteTally::lenient) : own;
+    std::array<Estimate, kSumsPerClass> unknown;
+    unknown.fill({1, 0.0, ConfidenceInterval{0.0, 1.0}});
+    const bool hasDefects = study.data.scoredDefects() > 0.0;
+    const auto own = hasDefects ? summarizeSites(study.data, tallies, &SiteTally::own) : unknown;
+    const auto lenient =
+        hasDefects && study.data.goodClass ? summarizeSites(study.data, tallies, &SiteTally::lenient) : own;
     const auto unseen = summarizeSites(study.data, tallies, &SiteTally::unseen);
     if (!own || !lenient) {
         return false;

@@ -55,15 +55,24 @@ Result<Study> newStudy(const StudyOptions& options)
     return study;
 }
 
-Result<void> checkSomeSiteIsScored(const StudyData& data)
+/// Only the model with heat maps can learn from good samples alone.
+Result<void> checkSomeSiteIsTested(const Study& study)
 {
-    for (std::size_t site = 0; site < data.sites.size(); ++site) {
-        if (data.isScored(site)) {
+    for (std::size_t site = 0; site < study.data.sites.size(); ++site) {
+        if (study.hasHeatMaps() ? study.data.hasThreshold(site) : study.data.isScored(site)) {
             return {};
         }
     }
-    return error(GOSSIP_TEXT(
-        "A study needs a site that can test at least five good parts and one defect. Add samples of other parts."));
+    if (study.data.isTable) {
+        return error(
+            GOSSIP_TEXT("A study needs a site that can test at least five good parts and one defect, and a lot "
+                        "counts as one part. Add other parts or lots. If the lots do not differ, set "
+                        "dataset.import.part_column to (none)."));
+    }
+    return error(study.hasHeatMaps()
+                     ? GOSSIP_TEXT("A study needs a site that can test at least five good parts. Add images of others.")
+                     : GOSSIP_TEXT("A study needs a site that can test at least five good parts and one defect. Add "
+                                   "samples of other parts. Images need no defect if the pretrained model is used."));
 }
 
 /// \param save  Is called after each training.
@@ -97,6 +106,17 @@ Result<void> trainRemaining(Sites& sites, Study& study, const StudyOptions& opti
     return outcome;
 }
 
+/// With their Gaussians, the models that are never exported would take most of the folder.
+void removeTestedModels(const Study& study, const std::string& folder)
+{
+    for (const Training training : trainingsOf(study)) {
+        for (std::size_t site = 0; training.fold != study.exportedFold() && site < study.data.sites.size(); ++site) {
+            std::error_code ignored;
+            std::filesystem::remove(modelPath(folder, training, site), ignored);
+        }
+    }
+}
+
 }  // namespace
 
 Result<Study> drive(Sites& sites, const StudyOptions& options)
@@ -120,17 +140,19 @@ try {
         data->isOnSeveralPcs != study->data.isOnSeveralPcs) {
         return changedDataError();
     }
-    GOSSIP_TRY(checkSomeSiteIsScored(*data));
+    GOSSIP_TRY(checkSomeSiteIsTested(*study));
     GOSSIP_TRY(trainRemaining(sites, *study, options, save));
     const Result<std::vector<SiteTally>> tallies = sites.test(*study);
     GOSSIP_TRY(tallies);
     if (!conclude(*study, *tallies)) {
         return changedDataError();
     }
+    GOSSIP_TRY(sites.keepForReview(*study));
     if (const StudyImages images = sites.examples(); !images.empty()) {
         GOSSIP_TRY(platform::writeFileAtomically(options.folder + kImagesFile, toBytes(images)));
     }
     GOSSIP_TRY(save());
+    removeTestedModels(*study, options.folder);
     return study;
 } catch (const std::exception&) {
     return errorOfCurrentException();

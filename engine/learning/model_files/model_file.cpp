@@ -3,6 +3,7 @@
 
 #include "engine/core/aligned.h"
 #include "engine/core/mutex.h"
+#include "engine/learning/backbone/patch_gaussian.h"
 #include "engine/learning/data/batches.h"
 #include "engine/learning/model_files/model_export.h"
 #include "engine/learning/model_files/onnx_reader.h"
@@ -60,13 +61,14 @@ struct ModelFile::Impl {
     }
 
     io::TrainedModel model;  ///< Its parameters have been moved to `parameters`.
-    data::Standardization statistics;
+    data::SiteScaling statistics;
     std::optional<FeatureExtractor> extractor;
     std::shared_ptr<const nn::Net> net;
     data::BatchGatherer gather;
     FlatArray parameters;
     Mutex mutex;
     std::vector<std::unique_ptr<nn::ExecutionSlot>> idleSlots GOSSIP_GUARDED_BY(mutex);
+    std::shared_ptr<const data::PatchGaussian> gaussian = {};
 };
 
 ModelFile::ModelFile(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
@@ -87,12 +89,25 @@ Result<ModelFilePtr> ModelFile::compile(io::TrainedModel model)
     GOSSIP_TRY(net);
     FlatArray parameters((*net)->flatSize());
     (*net)->importPlain(std::exchange(model.parameters, {}), parameters);
+    data::Standardization scaling{model.mean, model.deviation};
+    for (std::size_t i = model.sampleShape.size(); model.repeatsRows() && i < scaling.mean.size(); ++i) {
+        scaling.mean[i] = 0.0F;  // predict() standardizes the second copy of a row.
+        scaling.deviation[i] = 1.0F;
+    }
     const data::BatchGatherer gather(model.backbone || model.repeatsRows() ? model.input : model.sampleShape,
-                                     model.input, {model.mean, model.deviation});
+                                     model.input, scaling);
     std::unique_ptr<Impl> impl(
         new Impl{model, io::sampleStatistics(model), {}, *net, gather, std::move(parameters), {}, {}});
+    if (const auto own = std::ranges::find(model.sites, model.site, &io::SiteCalibration::name);
+        own != model.sites.end()) {
+        impl->statistics.byProduct = own->scaling.byProduct;
+    }
     if (model.backbone && model.backboneSource.empty()) {
         impl->extractor.emplace(model.backbone, model.sampleShape);
+    }
+    if (!model.whitening.empty()) {
+        impl->gaussian = std::make_shared<const data::PatchGaussian>(
+            data::PatchGaussian{{model.mean, model.deviation}, model.whitening, model.heatScale});
     }
     return ModelFilePtr(new ModelFile(std::move(impl)));
 }
@@ -141,15 +156,25 @@ const std::vector<std::string>& ModelFile::missingSites() const
     return m_impl->model.missingSites;
 }
 
-Prediction ModelFile::predict(const LabeledSamples& samples, std::size_t index) const
+Prediction ModelFile::predict(const LabeledSamples& samples, std::size_t index, const data::SiteScaling* site) const
 {
     const std::size_t size = shape().size();
     LabeledSamples inputs;
-    if (m_impl->extractor && samples.patches.empty()) {
-        inputs.patches = {m_impl->extractor->extract(std::span(samples.pixels).subspan(index * size, size))};
+    if (m_impl->model.backbone) {
+        PatchFeatures image = samples.patches.empty()
+                                  ? m_impl->extractor->extract(std::span(samples.pixels).subspan(index * size, size))
+                                  : samples.patches[index];
+        // A study tests a head with the Gaussian of the tested site.
+        if (m_impl->gaussian && !image.gaussian) {
+            image = withGaussian(image, m_impl->gaussian, logDistances(*m_impl->gaussian, image));
+        }
+        inputs.patches = {std::move(image)};
     } else if (m_impl->model.repeatsRows()) {
-        for (std::size_t i = 0; i < 2 * size; ++i) {
-            inputs.values.push_back(samples.values[index * size + i % size]);
+        const data::Standardization& nominal = (site ? *site : m_impl->statistics).of(samples.productOf(index));
+        const float* row = &samples.values[index * size];
+        inputs.values.assign(row, row + size);
+        for (std::size_t i = 0; i < size; ++i) {
+            inputs.values.push_back((row[i] - nominal.mean[i]) / nominal.deviation[i]);
         }
     } else {
         return m_impl->infer(samples, index);

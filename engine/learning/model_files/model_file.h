@@ -55,7 +55,9 @@ public:
 
     /// Classifies the sample at \p index.
     /// \param samples  Must have the shape shape(). Labels are not needed.
-    [[nodiscard]] Prediction predict(const LabeledSamples& samples, std::size_t index) const;
+    /// \param site  For a study's model of a table: the scaling of the row's site, if that is not the model's site.
+    [[nodiscard]] Prediction predict(const LabeledSamples& samples, std::size_t index,
+                                     const data::SiteScaling* site = nullptr) const;
 
 private:
     struct Impl;

@@ -152,10 +152,18 @@ void GraphBuilder::addNormalization(std::span<const float> mean, std::span<const
 {
     const auto channels = std::int64_t(mean.size());
     const Dims perChannel = m_flat ? Dims{1, channels} : Dims{1, channels, 1, 1};
-    addInitializer(m_prefix + "pixel_mean", perChannel, mean);
-    addInitializer(m_prefix + "pixel_deviation", perChannel, deviation);
-    addNode("Sub", {m_prefix + "pixel_mean"});
-    addNode("Div", {m_prefix + "pixel_deviation"});
+    const auto apply = [&](const char* type, const std::string& key, std::span<const float> values) {
+        const std::string name = m_model.isTable ? key : m_prefix + "pixel_" + key;
+        if (m_model.takesScaling()) {
+            declareFloatTensor(*m_graph.add_input(), name.c_str(), {channels});
+        }
+        if (!m_model.hasProducts()) {
+            addInitializer(name, perChannel, values);
+        }
+        addNode(type, {name});
+    };
+    apply("Sub", kMeanInputName, mean);
+    apply("Div", kDeviationInputName, deviation);
 }
 
 void GraphBuilder::flattenOnce()
@@ -342,6 +350,11 @@ Result<void> GraphBuilder::build()
     return {};
 }
 
+bool TrainedModel::hasProducts() const
+{
+    return std::ranges::any_of(sites, [](const SiteCalibration& each) { return !each.scaling.byProduct.empty(); });
+}
+
 bool hasParameters(const TrainedModel& model, const std::vector<nn::ParameterShape>& expected)
 {
     return std::ranges::equal(model.dims, expected, {}, {}, &nn::ParameterShape::dims) &&
@@ -356,6 +369,12 @@ bool hasConsistentInput(const TrainedModel& model)
         return false;
     }
     if (bool(model.backbone) != (std::ranges::count(model.layers, LayerKind::patchHead, &LayerSpec::kind) > 0)) {
+        return false;
+    }
+    const auto features = std::size_t(input.channels);
+    const std::size_t blocks = Backbone::kTaps.size();
+    if (!model.whitening.empty() && (!model.backbone || model.layers.back().goodUnit == 0 || features % blocks != 0 ||
+                                     model.whitening.size() != features * features / blocks)) {
         return false;
     }
     if (!model.backbone) {
@@ -378,12 +397,15 @@ data::Standardization sampleStatistics(const TrainedModel& model)
 
 Result<void> selectSite(TrainedModel& model, const std::string& site)
 {
-    const std::size_t columns = model.repeatsRows() ? model.sampleShape.size() : 0;
+    const std::size_t columns = model.repeatsRows()        ? model.sampleShape.size()
+                                : !model.whitening.empty() ? model.mean.size()
+                                                           : 0;
     std::vector<std::string> names;
     for (const SiteCalibration& each : model.sites) {
         if (each.name == site && each.scaling.mean.size() == columns && each.scaling.deviation.size() == columns) {
             std::ranges::copy_backward(each.scaling.mean, model.mean.end());
             std::ranges::copy_backward(each.scaling.deviation, model.deviation.end());
+            model.heatScale = each.heatScale;
             model.inspection.threshold = each.threshold;
             model.site = site;
             return {};

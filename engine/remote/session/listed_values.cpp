@@ -37,7 +37,8 @@ std::string listOptions(const DatasetSpec& from, const DatasetSpec& to)
     before.dataset = from;
     after.dataset = to;
     std::vector<std::string> settings;
-    for (const std::string key : {"dataset.classes", "dataset.import.columns", "dataset.import.categories"}) {
+    for (const std::string key :
+         {"dataset.classes", "dataset.import.columns", "dataset.import.categories", "dataset.import.product_column"}) {
         if (const std::string value = fieldValue(after, key); value != fieldValue(before, key)) {
             settings.push_back(key + "=" + value);
         }
@@ -65,6 +66,9 @@ DatasetSpec withColumnsOf(DatasetSpec spec, const Dataset& data)
             std::erase_if(columns, [](const TableColumn& column) { return column.isPartOfLabel; });
         }
         std::ranges::transform(columns, std::back_inserter(spec.import.columns), &TableColumn::name);
+        if (!data.train.products.empty()) {
+            spec.import.productColumn = nlohmann::json::parse(data.preprocessing).at("product_column");
+        }
     }
     return spec;
 }

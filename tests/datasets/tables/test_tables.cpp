@@ -99,6 +99,20 @@ private Q_SLOTS:
         row("when", Role::unused, [](int i) { return "2026-03-01 10:" + text(i); });
         row("工場", Role::site, [](int i) { return text(i % 3); });
         row("LotNo", Role::part, [](int i) { return text(i / 5); });
+        for (const char* name : {"lot no", "ロット番号", "Batch", "製造ロット"}) {
+            row(name, Role::part, [](int i) { return text(2601 + i % 3); });
+        }
+        row("lot", Role::unused, [](int i) { return text(7 * i); });
+        row("charge", Role::part, [](int i) { return "C" + text(i / 25); });
+        for (const char* name : {"product", "Product ID", "品番", "製品コード"}) {
+            row(name, Role::product, [](int i) { return text(1000 + i % 40); });
+        }
+        for (const char* name : {"Machine", "machine no", "号機", "スロット番号", "error code"}) {
+            row(name, Role::category, [](int i) { return text(1 + i % 13); });
+        }
+        for (const char* name : {"lot size", "time in machine", "製品重量", "setting"}) {
+            row(name, Role::number, [](int i) { return text(10 + i / 25); });
+        }
         row("usage", Role::split, [](int i) { return QByteArray(i < 150 ? "train" : "test"); });
     }
 
@@ -109,6 +123,35 @@ private Q_SLOTS:
         const Column column = layoutOf(test::scanOfTables({{"a.csv", csv}}), ImportSpec()).columns.at(0);
         QCOMPARE(int(column.role), role);
         QCOMPARE(column.reason.text.empty(), column.role != Role::unused);
+    }
+
+    void aProductIsKnownByItsNominalValuesWhateverItIsCalled()
+    {
+        const auto roleOf = [](const QByteArray& name, const Cell& cell, const Cell& verdict, int step) {
+            const QByteArray csv = table(name + ",size,result", [&](int i) {
+                return cell(i) + ',' + text(i % 3 * step + i * 37 % 101) + ',' + verdict(i);
+            });
+            return layoutOf(test::scanOfTables({{"a.csv", csv}}), ImportSpec()).columns.at(0).role;
+        };
+        const Cell code = [](int i) { return text(4711 + i % 3); };
+        const Cell word = [](int i) { return "K" + text(i % 3); };
+        const Cell mixed = [](int i) { return QByteArray(i % 7 == 0 ? "NG" : "OK"); };
+        QCOMPARE(roleOf("Artikel", code, mixed, 1000), Role::product);
+        QCOMPARE(roleOf("Type", word, mixed, 50), Role::product);
+        QCOMPARE(roleOf("Type", word, mixed, 0), Role::category);
+        QCOMPARE(roleOf("speed", code, mixed, 50), Role::number);
+        QCOMPARE(roleOf("lot", code, mixed, 1000), Role::part);
+        QCOMPARE(roleOf(
+                     "remark", word, [](int i) { return QByteArray(i % 3 == 0 ? "OK" : "NG"); }, 1000),
+                 Role::category);
+    }
+
+    void aLotThatIsKnownBeforeTheClassIsStillALot()
+    {
+        const auto manifest = manifestFor(with("lot no", [](int i) { return "L" + text(i % 8); }),
+                                          {R"(dataset.import.confirmed=["lot no"])"});
+        QCOMPARE(manifest->samples[9].part, std::string("L1"));
+        QVERIFY(std::ranges::all_of(manifest->questions, &Question::isSafe));
     }
 
     void everyChoiceClosesItsQuestion_data()
@@ -178,6 +221,8 @@ private Q_SLOTS:
         QTest::newRow("units") << with("x", [](int i) { return text(i) + ".5 mm"; }) << "row 2: \"0.5 mm\"";
         QTest::newRow("preamble") << QByteArray("Title\n" + plain()) << "header_row";
         QTest::newRow("padded preamble") << QByteArray("Title,\n" + plain()) << "row 2 has no numbers";
+        QTest::newRow("row names") << with("", text).mid(1)
+                                   << "3 cells, but the table has 2 columns. Add any missing name";
         QTest::newRow("no header") << plain().mid(11) << "row 1 holds data";
         QTest::newRow("quantity") << table("x,result", [](int i) { return text(i % 7) + ',' + text(i) + ".5"; })
                                   << "not quantities";
@@ -211,11 +256,18 @@ private Q_SLOTS:
         QCOMPARE(manifest->samples[1].site, std::string("Osaka"));
     }
 
-    void anErrorCodeIsSerious()
+    void aCodeForAMissingValueIsAnEmptyCell()
     {
-        const auto manifest = manifestFor(with("x", [](int i) { return text(i == 3 ? -9999 : i % 7); }));
-        QVERIFY(manifest->warnings.at(0).serious);
-        QCOMPARE(manifest->warnings[0].samples, std::vector<std::size_t>{3});
+        const auto withCell = [](const QByteArray& cell) {
+            return with("x", [&cell](int i) { return i % 20 == 3 ? cell : text(i % 7); });
+        };
+        for (const char* code : {"-9999", "9999", "-999", "999.9", "65535"}) {
+            QCOMPARE(test::trainingSetFromTable(withCell(code)).train.values,
+                     test::trainingSetFromTable(withCell("")).train.values);
+            QCOMPARE(manifestFor(withCell(code))->warnings.at(0).samples.size(), std::size_t(10));
+        }
+        QVERIFY(manifestFor(withCell("9999"), {R"(dataset.import.confirmed=["x"])"})->warnings.empty());
+        QVERIFY(manifestFor(withCell("9999").replace("x,", "machine,"))->warnings.empty());
     }
 
     void filesAreSitesOrSplits()

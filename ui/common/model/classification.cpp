@@ -23,9 +23,8 @@ void addPrediction(const datasets::SamplePrediction& prediction, const std::stri
     } else {
         ++result.unreadable;
     }
-    if (prediction.verdict != datasets::Verdict::none) {
-        result.defectScores.push_back(prediction.defectScore);
-    }
+    result.goodCount += prediction.verdict == datasets::Verdict::good ? 1U : 0U;
+    result.defectCount += prediction.verdict == datasets::Verdict::defect ? 1U : 0U;
     result.doubtful += prediction.warning.text.empty() ? 0U : 1U;
     if (result.notes.size() < kMaxFileNotes) {
         result.notes.insert(result.notes.end(), prediction.fileNotes.begin(), prediction.fileNotes.end());
@@ -37,25 +36,6 @@ void addPrediction(const datasets::SamplePrediction& prediction, const std::stri
 
 }  // namespace
 
-void Classification::setThreshold(double threshold)
-{
-    rule.threshold = threshold;
-    for (Sample& sample : firstSamples) {
-        if (sample.prediction.verdict != datasets::Verdict::none) {
-            datasets::decideVerdict(sample.prediction, *findGoodClass(classNames, rule.goodClass), threshold);
-        }
-    }
-}
-
-std::size_t Classification::defectCount() const
-{
-    if (rule.threshold) {
-        return std::size_t(std::ranges::count_if(defectScores, [&](double score) { return score >= *rule.threshold; }));
-    }
-    const std::optional<int> good = findGoodClass(classNames, rule.goodClass);
-    return good ? defectScores.size() - countByClass[std::size_t(*good)] : 0;
-}
-
 Classification classifyFiles(const ModelFilePtr& model, const QStringList& paths,
                              const std::function<bool(double share)>& progress)
 {
@@ -64,7 +44,6 @@ Classification classifyFiles(const ModelFilePtr& model, const QStringList& paths
         predictor.add(path.toStdString(), [&progress](double) { return progress(0.0); });
     }
     Classification result;
-    result.rule = predictor.rule();
     result.classNames = model->classNames();
     result.countByClass.resize(result.classNames.size());
     if (const std::optional<LocalizedText> warning = partialModelWarning(model->missingSites())) {

@@ -23,15 +23,11 @@ struct Classification {
     std::vector<std::string> classNames;
     std::vector<std::size_t> countByClass;
     std::size_t total = 0;
-    InspectionRule rule;               ///< Its good class is empty if the model has none.
-    std::vector<double> defectScores;  ///< One per readable sample. Empty without a good class.
+    std::size_t goodCount = 0;  ///< Without a good class, both counts are 0.
+    std::size_t defectCount = 0;
     std::size_t unreadable = 0;
     std::size_t doubtful = 0;          ///< Predictions with a warning.
     std::vector<LocalizedText> notes;  ///< About the model, and about what was skipped in the first tables.
-
-    /// Decides all samples again, as datasets::Predictor does at \p threshold.
-    void setThreshold(double threshold);
-    [[nodiscard]] std::size_t defectCount() const;
 };
 
 /// Classifies files, folders and archives with the inspection rule that the model carries. Blocks; may be called from

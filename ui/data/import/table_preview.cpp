@@ -31,11 +31,9 @@ constexpr Px kPreviewColumnWidth(150);
 
 /// The roles that only one column can have, each with the setting that names that column.
 constexpr std::pair<ColumnRole, std::string ImportSpec::*> kSingleColumnRoles[] = {
-    {ColumnRole::label, &ImportSpec::labelColumn},
-    {ColumnRole::file, &ImportSpec::fileColumn},
-    {ColumnRole::site, &ImportSpec::siteColumn},
-    {ColumnRole::part, &ImportSpec::partColumn},
-    {ColumnRole::split, &ImportSpec::splitColumn}};
+    {ColumnRole::label, &ImportSpec::labelColumn},     {ColumnRole::file, &ImportSpec::fileColumn},
+    {ColumnRole::site, &ImportSpec::siteColumn},       {ColumnRole::part, &ImportSpec::partColumn},
+    {ColumnRole::product, &ImportSpec::productColumn}, {ColumnRole::split, &ImportSpec::splitColumn}};
 
 }  // namespace
 
@@ -209,6 +207,9 @@ void TablePreview::showRole(int index, const datasets::Column& column)
     }
     box->addItem(tr("class"), int(ColumnRole::label));
     box->addItem(tr("site"), int(ColumnRole::site));
+    if (m_session.layout().kind == datasets::SourceKind::table) {
+        box->addItem(tr("product"), int(ColumnRole::product));
+    }
     box->addItem(tr("part or lot"), int(ColumnRole::part));
     box->addItem(tr("training or test"), int(ColumnRole::split));
     box->addItem(tr("not used"), int(ColumnRole::unused));

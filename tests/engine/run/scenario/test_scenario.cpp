@@ -79,7 +79,7 @@ void TestScenario::anEmptyScenarioHasEveryDefaultOfTheFormat()
                     "partition": {"kind": "iid", "alpha": 0.5, "shards_per_worker": 2, "labels_per_worker": 2, "exponent": 1,
                                   "classes": {}}, "label_noise": 0,
                     "import": {"color": "auto", "fit": "pad", "range": "auto", "class_pattern": "", "part_pattern": "",
-                               "file_column": "", "label_column": "", "site_column": "", "part_column": "", "split_column": "",
+                               "file_column": "", "label_column": "", "site_column": "", "part_column": "", "product_column": "", "split_column": "",
                                "good_class": "", "skip_masks": "ask", "files_are_sites": "ask", "classes": {}, "exclude": [],
                                "leave_out": [], "missing": "fill", "encoding": "auto", "separator": "auto", "decimal": "auto",
                                "header_row": 1, "sheet": ""},
