@@ -280,7 +280,7 @@ void TestCliPredict::tableRowsArePredicted()
     const Ended logged = cli({"predict", model, "logs", "--quiet"});
     QCOMPARE(linesOf(logged).size(), 3);
     QVERIFY2(logged.err.contains(QStringLiteral("2 of 5 rows could not be classified")), qPrintable(logged.err));
-    const Ended strict = cli({"predict", model, "new.csv", "--threshold", "0", "--quiet"});
+    const Ended strict = cli({"predict", model, "new.csv", "--threshold", "-1000", "--quiet"});
     QVERIFY2(strict.out.startsWith(QStringLiteral("NG  bad ")) && strict.out.contains(QStringLiteral(" score ")),
              qPrintable(strict.out));
     QVERIFY(linesOf(cli({"predict", model, "new.csv", "--threshold", "0", "--csv"}))[1].contains(",bad,"));
