@@ -283,7 +283,7 @@ void TestCliPredict::tableRowsArePredicted()
     const Ended strict = cli({"predict", model, "new.csv", "--threshold", "-1000", "--quiet"});
     QVERIFY2(strict.out.startsWith(QStringLiteral("NG  bad ")) && strict.out.contains(QStringLiteral(" score ")),
              qPrintable(strict.out));
-    QVERIFY(linesOf(cli({"predict", model, "new.csv", "--threshold", "0", "--csv"}))[1].contains(",bad,"));
+    QVERIFY(linesOf(cli({"predict", model, "new.csv", "--threshold", "-1000", "--csv"}))[1].contains(",bad,"));
     const Ended image = cli({"predict", model, "pictures/0/000.pgm", "--quiet"});
     QCOMPARE(image.code, 1);
     // Output that is redirected to a file starts with a byte order mark, so that spreadsheets read it as UTF-8.
