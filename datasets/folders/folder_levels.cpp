@@ -186,6 +186,11 @@ bool FolderLevels::offersClasses() const
     return level && m_levels[*level].names.size() > 1;
 }
 
+bool FolderLevels::namesVerdicts() const
+{
+    return std::ranges::any_of(m_levels, hasVerdictName, &Level::names);
+}
+
 std::optional<std::size_t> FolderLevels::levelOf(FolderRole role) const
 {
     const auto found = std::ranges::find(m_levels, role, &Level::role);

@@ -34,6 +34,8 @@ public:
     [[nodiscard]] std::optional<std::size_t> levelOf(FolderRole role) const;
     /// Returns true if a level would be the class, were the classes not given otherwise.
     [[nodiscard]] bool offersClasses() const;
+    /// Returns true if a folder of any role has a name such as OK or NG.
+    [[nodiscard]] bool namesVerdicts() const;
     /// Sets the class, site, part and split that the folders give, or the reason if a folder for them is missing.
     void applyTo(Sample& sample) const;
     /// Returns the question about the outermost level whose role is in doubt. Its answer leaves further ones open.

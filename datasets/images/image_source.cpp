@@ -259,7 +259,7 @@ Result<void> ImageReading::readFolders()
         manifest.questions.push_back(std::move(*asked));
     }
     const bool isUnsorted = needsClasses && layout.classPattern.empty() && !levels.levelOf(FolderRole::label) &&
-                            m_scan.listProblem.text.empty();
+                            !levels.namesVerdicts() && m_scan.listProblem.text.empty();
     bool hasClasses = false;
     for (Sample& sample : manifest.samples) {
         levels.applyTo(sample);

@@ -3,8 +3,8 @@
 
 #include "engine/experiment/study/bootstrap.h"
 #include "engine/experiment/study/study_folder.h"
-#include "engine/learning/model_files/onnx_reader.h"
 #include "engine/experiment/study/study_training.h"
+#include "engine/learning/model_files/onnx_reader.h"
 
 #include <algorithm>
 #include <cmath>
@@ -59,7 +59,8 @@ Result<io::TrainedModel> loadStudyModel(const Study& study, const std::string& f
     for (const StudyModel& each : studyModels(study, folder)) {
         if (each.arm == model.arm && (each.arm != StudyArm::local || each.site == model.site)) {
             trained->sites.push_back({data.sites[each.site].name, thresholdOf(study, {each.arm, each.site, model.stop}),
-                                      study.arm(each.arm)->bySite[each.site].scaling, study.arm(each.arm)->bySite[each.site].heatScale});
+                                      study.arm(each.arm)->bySite[each.site].scaling,
+                                      study.arm(each.arm)->bySite[each.site].heatScale});
         }
     }
     GOSSIP_TRY(io::selectSite(*trained, data.sites[model.site].name));

@@ -171,7 +171,7 @@ void TestCli::badInputIsOneSentenceAndExitTwo_data()
     QTest::newRow("seeds with dots") << withSeeds("1..3") << "--seeds: 1..3 is not allowed; expected seeds or ranges";
     QTest::newRow("seeds backwards") << withSeeds("3-1") << "--seeds: 3-1 is not allowed";
     QTest::newRow("endless seeds") << withSeeds("1-9007199254740991") << "use at most 100 seeds";
-    for (const char* threshold : {"nan", "inf", "0,5", "-1", "1e300", "1x", "0x1", " 1"}) {
+    for (const char* threshold : {"nan", "inf", "0,5", "35%", "1e300", "1x", "0x1", " 1"}) {
         QTest::addRow("threshold %s", threshold) << QStringList{"predict", "m.onnx", ".", "--threshold", threshold}
                                                  << QStringLiteral("--threshold: %1 is not allowed").arg(threshold);
     }

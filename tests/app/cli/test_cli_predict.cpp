@@ -307,8 +307,8 @@ void TestCliPredict::invalidModelOrEmptyInputIsRejected()
     QVERIFY(refused({"none.onnx", "pictures"}, "none.onnx"));
     QVERIFY(refused({m_model}, "FILES is required"));
     QVERIFY(refused({m_model, "pictures", "--json", "--csv"}, "--json"));
-    QVERIFY(refused({m_model, "pictures", "--threshold", "2"}, "0 to 1"));
-    QVERIFY(refused({m_model, "pictures", "--threshold", "101%"}, "0% to 100%"));
+    QVERIFY(refused({m_model, "pictures", "--threshold", "nan"}, "expected a score"));
+    QVERIFY(refused({m_model, "pictures", "--threshold", "35%"}, "expected a score"));
     QVERIFY(QDir().mkpath(QStringLiteral("empty/er")));
     QVERIFY(refused({m_model, "empty"}, "empty contains no files"));
 }

@@ -168,7 +168,8 @@ void TestModelFile::aPartialModelKeepsItsMark()
     const auto again = *io::onnxFiles(*fromOnnx(partial[0].bytes, "m.onnx"), "m.onnx");
     for (std::size_t i = 0; i < partial.size(); ++i) {
         QVERIFY(again[i].bytes == partial[i].bytes);
-        QCOMPARE(whole[i].bytes.find("missing_sites"), std::string::npos);
+        const bool isScript = whole[i].bytes.starts_with("# SPDX");  // It is the same for every model.
+        QVERIFY(isScript || whole[i].bytes.find("missing_sites") == std::string::npos);
     }
     write(file() + ".source", partial[0].bytes);
     QVERIFY(bool(ModelFile::convert(file() + ".source", file())));
@@ -305,7 +306,7 @@ void TestModelFile::aTablesDescriptionListsItsColumns()
     QCOMPARE(json["input"].dump(), std::string(R"({"name":"rows","shape":["N",4],"type":"float32"})"));
     json["preprocessing"].erase("steps");
     const auto expected = nlohmann::json::parse(R"({"kind": "table",
-        "decimal": ",", "header_row": 3,
+        "decimal": ",", "header_row": 3, "site_column": "", "product_column": "", "scaling": {}, "takes_scaling": false,
         "columns": [{"name": "Torque", "fill": 40.1, "offset": 0.0, "mean": 1.0, "deviation": 1.0},
                     {"name": "Type", "categories": ["H", "L"], "other": true, "fill": 1}]})");
     QCOMPARE(json["preprocessing"].dump(), expected.dump());
