@@ -56,9 +56,15 @@ std::string sentenceList(const std::string& prefix, const std::vector<LocalizedT
 std::string studyText(const Study& study, const std::string& folder)
 {
     const StudyPage page = studyPage(study);
+    std::vector<LocalizedText> evidence;
+    for (const auto& [title, text] : page.evidence) {
+        evidence.push_back({"%1 %2", {title, text}});
+    }
     return titleText(study.scenario) + "\n\n" + sentenceList("", {page.warning, page.headline, page.explanation}) +
-           (page.charts.empty() ? "" : studyChartsText(page)) + (page.sites.empty() ? "" : studySitesText(page)) +
-           sentenceList("Next step: ", {page.nextStep}) + sentenceList("  - ", page.evidence) +
+           (page.charts.empty() ? "" : studyChartsText(page)) +
+           sentenceList(page.kinds.title.str() + " ", {page.kinds.text}) +
+           (page.sites.empty() ? "" : studySitesText(page)) + sentenceList("Next step: ", {page.nextStep}) +
+           sentenceList("  - ", evidence) +
            (study.isComplete() ? "For a report: gossiplab-cli export " + folder + " report.pdf"
                                : "To continue: gossiplab-cli study " + folder + " --resume" +
                                      (study.data.isOnSeveralPcs ? " --join NAME.member" : "")) +

@@ -11,8 +11,7 @@ namespace gossip::datasets {
 void finishReport(ImportReport& report, bool hasGivenTest);
 
 /// Returns what casts doubt on a study of the data. The open questions that are not safe must be fixed. The warnings
-/// are the serious ones, any sign that a model could score well without looking at the defects, and the confirmed
-/// columns.
+/// are the serious ones, those of few samples, and any sign that a model could score well without seeing the defects.
 DataDoubts doubtsAbout(const ImportReport& report, const DatasetSpec& spec);
 
 }  // namespace gossip::datasets

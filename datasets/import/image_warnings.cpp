@@ -72,10 +72,11 @@ void addMixedTypeWarning(ImportReport& report, const DecodedImages& images, cons
         report, images, [usual](const PixelProperties& properties) { return properties.type != usual; });
     // A range that the user has chosen may make the types match, whereas a measured one hardly ever does.
     const bool isChosen = options.range == ImportRange::full || !options.pixelRange.empty();
+    const bool isSerious = isChosen ? others.marksAClass() : others.highestShare >= kNotableShare;
     report.warnings.push_back(
-        {DataWarning::Kind::shortcut,
-         isChosen ? others.marksAClass() : others.highestShare >= kNotableShare,
-         {GOSSIP_TEXT("The images differ in bit depth: %1. Their brightness is scaled differently, so the network may "
+        {isSerious ? DataWarning::Kind::shortcut : DataWarning::Kind::changedData,
+         isSerious,
+         {GOSSIP_TEXT("The images differ in bit depth: %1. Their brightness is scaled differently, so the model may "
                       "learn the file format instead of the defect. Save all images with the same bit depth"),
           {list}},
          std::move(others.samples)});

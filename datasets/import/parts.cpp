@@ -81,7 +81,7 @@ std::optional<DataWarning> findDividedParts(std::span<const Sample> samples, con
     const LocalizedText text{
         GOSSIP_TEXT(
             "Parts or groups of very similar images on both sides of the split: %1, such as %2 and %3. The test "
-            "result will be too good. Test with other parts than those that are trained on"),
+            "result may be too good. Test with other parts than those that are trained on"),
         {formatCount(divided.size()), samples[pairs[0]].name, samples[pairs[1]].name}};
     const auto tested = double(std::ranges::count(samples, Split::test, &Sample::split));
     return DataWarning{DataWarning::Kind::leak, leaked > kSeriousShare * tested, text, std::move(pairs)};

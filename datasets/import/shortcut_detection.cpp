@@ -28,22 +28,25 @@ struct Trait {
     std::size_t count;
 };
 constexpr std::array<Trait, 5> kTraits{{
-    {GOSSIP_TEXT("Brightness alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may "
-                 "learn the lighting instead of the defect. Capture all classes under the same conditions"),
-     0, 1},
-    {GOSSIP_TEXT("Sharpness alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may "
-                 "learn the focus instead of the defect. Capture all classes under the same conditions"),
-     1, 1},
-    {GOSSIP_TEXT("Image size alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network may "
-                 "learn the camera instead of the defect. Capture all classes under the same conditions"),
-     2, 2},
     {GOSSIP_TEXT(
-         "The file date alone tells the classes apart: %1 % accuracy, where guessing gives %2 %. The network "
-         "may learn day-to-day differences instead of the defect. Capture all classes under the same conditions"),
-     4, 1},
-    {GOSSIP_TEXT("Brightness, sharpness, size and date together tell the classes apart: %1 % accuracy, where guessing "
-                 "gives %2 %. The network may learn the lighting and camera instead of the defect. Capture all classes "
+         "Brightness alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may "
+         "learn the lighting instead of the defect. Check that all classes were captured under the same conditions"),
+     0, 1},
+    {GOSSIP_TEXT(
+         "Sharpness alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may "
+         "learn the focus instead of the defect. Check that all classes were captured under the same conditions"),
+     1, 1},
+    {GOSSIP_TEXT(
+         "Image size alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may "
+         "learn the camera instead of the defect. Check that all classes were captured under the same conditions"),
+     2, 2},
+    {GOSSIP_TEXT("The file date alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The "
+                 "model may learn day-to-day differences instead of the defect. Check that all classes were captured "
                  "under the same conditions"),
+     4, 1},
+    {GOSSIP_TEXT("Simple properties such as brightness and sharpness tell the classes apart: %1 % balanced accuracy, "
+                 "where guessing gives %2 %. The model may learn the lighting and camera instead of the defect. Check "
+                 "that all classes were captured under the same conditions"),
      0, kTraitFeatureCount},
 }};
 

@@ -16,9 +16,9 @@ namespace gossip::report {
 
 namespace {
 
-// These limits keep the report within four pages. Lengths are in characters.
+// These limits keep the report within five pages. Lengths are in characters.
 constexpr std::size_t kMaxStudySiteRows = 12;
-constexpr std::size_t kMaxStudyEvidence = 22;
+constexpr std::size_t kMaxStudyEvidence = 14;
 constexpr std::size_t kMaxStudyArgumentLength = 40;
 constexpr std::size_t kMaxStudyTitleLength = 80;
 
@@ -40,15 +40,18 @@ StudyPage abridgedPage(const Study& study)
     if (page.sites.size() > kMaxStudySiteRows || page.evidence.size() > kMaxStudyEvidence) {
         page.evidence.resize(std::min(page.evidence.size(), kMaxStudyEvidence));
         page.evidence.push_back(
-            {GOSSIP_TEXT("This report is abridged. The study’s workbook lists every site and warning."), {}});
+            {{GOSSIP_TEXT("Scope:"), {}},
+             {GOSSIP_TEXT("This report is abridged. The study’s workbook lists every site and warning."), {}}});
     }
     page.sites.resize(std::min(page.sites.size(), kMaxStudySiteRows));
     for (std::vector<LocalizedText>& row : page.sites) {
         shortenNames(row.front().arguments);
     }
     shortenNames(page.warning.arguments);
-    for (LocalizedText& sentence : page.evidence) {
-        shortenNames(sentence.arguments);
+    shortenNames(page.kinds.text.arguments);
+    shortenNames(page.nextStep.arguments);
+    for (StudyPage::Topic& topic : page.evidence) {
+        shortenNames(topic.text.arguments);
     }
     return page;
 }
@@ -72,7 +75,7 @@ Section gossipExplanation(const StudyData& data)
 {
     GossipDrawing drawing{{},
                           {data.isTable ? GOSSIP_TEXT("The rows stay here") : GOSSIP_TEXT("The images stay here"), {}},
-                          {GOSSIP_TEXT("Only models travel"), {}}};
+                          {GOSSIP_TEXT("Models and sums travel"), {}}};
     const bool hasNames = data.sites.size() == drawing.sites.size();
     for (std::size_t i = 0; i < drawing.sites.size(); ++i) {
         drawing.sites[i] = hasNames ? verbatim(data.sites[i].name)
@@ -138,8 +141,8 @@ Document buildStudyReport(const Study& study, StudyImages images, const StudyRep
         addSection(document.blocks, gossipExplanation(study.data));
     }
     Section evidence{{GOSSIP_TEXT("Evidence and assumptions"), {}}, {}};
-    for (const LocalizedText& sentence : document.studyPage->evidence) {
-        evidence.blocks.emplace_back(Paragraph{Paragraph::Kind::listItem, {sentence}});
+    for (const auto& [title, text] : document.studyPage->evidence) {
+        evidence.blocks.emplace_back(Paragraph{Paragraph::Kind::listItem, {title, text}});
     }
     addSection(document.blocks, evidence);
     return document;

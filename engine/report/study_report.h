@@ -7,7 +7,7 @@
 namespace gossip::report {
 
 /// Builds the report for management: the study's page, an explanation of gossip, and the evidence. Whatever the data,
-/// it fits on four pages. It reads no files.
+/// it fits on five pages. It reads no files.
 Document buildStudyReport(const Study& study, StudyImages images, const StudyReportOptions& options);
 
 /// Reads a study. If \p prices state more than a currency, they first replace those in the folder, so that the folder

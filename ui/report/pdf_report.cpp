@@ -87,20 +87,17 @@ private:
         addText(m_language.text(page.headline), {.size = 17.0, .isBold = true, .leading = 1.35, .isBalanced = true},
                 20.0);
         addText(m_language.text(page.explanation), {.size = 10.5, .color = QStringLiteral("muted")}, 8.0);
-        std::ranges::move(layoutStudyPanels(page, m_document.studyImages, kPageContentWidth, m_language),
-                          std::back_inserter(m_items));
+        std::ranges::move(layoutStudyPanels(page, kPageContentWidth, m_language), std::back_inserter(m_items));
+        addText(m_language.text(std::vector{page.kinds.title, page.kinds.text}),
+                {.boldPrefixLength = int(m_language.text(page.kinds.title).size())}, 8.0);
         if (!page.nextStep.text.empty()) {
             const LocalizedText heading{QT_TRANSLATE_NOOP("engine", "Next step."), {}};
             addFramed(m_language.text(std::vector{heading, page.nextStep}),
                       {.size = 11.0, .boldPrefixLength = int(m_language.text(heading).size())},
                       QStringLiteral("primary"));
         }
-        // An empty item fills the rest of the page, so that the next section begins on a new one.
-        double rest = kPageContentHeight - 1.0;
-        for (const LayoutItem& item : m_items) {
-            rest -= item.gap + item.height;
-        }
-        m_items.push_back({.height = std::max(0.0, rest), .draw = [](const QRectF&, Canvas&) {}});
+        std::ranges::move(layoutStudyImages(page, m_document.studyImages, kPageContentWidth, m_language),
+                          std::back_inserter(m_items));
     }
 
     void addTitle()

@@ -59,8 +59,7 @@ void drawModelArrow(const QLineF& line, Canvas& canvas)
 
 }  // namespace
 
-std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, const StudyImages& images, double width,
-                                          const ReportLanguage& language)
+std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, double width, const ReportLanguage& language)
 {
     std::vector<StudyPanel> panels;
     for (const StudyPage::Chart& chart : page.charts) {
@@ -83,18 +82,45 @@ std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, const StudyImag
         };
         items.push_back({.height = kPanelHeight, .gap = 20.0, .draw = draw});
     }
-    if (!images.empty()) {
-        const auto draw = [&](const QRectF& rect, Canvas& canvas) {
-            canvas.painter().save();
-            canvas.painter().scale(kUnitsPerPoint, kUnitsPerPoint);
-            canvas.painter().translate(rect.topLeft());
-            paintStudyImages(canvas.painter(), rect.width(), images, page, {language.textFunction(), kPanelTextSize});
-            canvas.painter().restore();
+    return items;
+}
+
+std::vector<LayoutItem> layoutStudyImages(const StudyPage& page, const StudyImages& images, double width,
+                                          const ReportLanguage& language)
+{
+    constexpr double kGap = 10.0;
+    constexpr double kTitleHeight = 18.0;
+    constexpr double kStripHeight = 70.0;
+    std::vector<LayoutItem> items;
+    for (std::size_t i = 0, column = 0; i < images.size(); ++i, ++column) {
+        const StudyImage& example = images[i];
+        QImage image = planarImage(example.pixels, example.shape);
+        image = image.height() > 3 * image.width() ? image.transformed(QTransform().rotate(-90.0)) : image;
+        const bool isStrip = image.width() > 3 * image.height();
+        const double room = isStrip ? width : (width - 2.0 * kGap) / 3.0;
+        const QSizeF size = QSizeF(image.size()).scaled(room, isStrip ? kStripHeight : room, Qt::KeepAspectRatio);
+        if (i == 0 || example.outcome != images[i - 1].outcome) {
+            const auto drawTitle = [title = language.text(page.imageTitles[std::size_t(example.outcome)])](
+                                       const QRectF& rect, Canvas& canvas) {
+                canvas.drawText(rect.bottomLeft(), title, {.size = 10.5, .isBold = true});
+            };
+            items.push_back({.height = kTitleHeight, .gap = kGap, .keepWithNext = true, .draw = drawTitle});
+            column = 0;
+        }
+        column = isStrip ? 0 : column % 3;
+        if (column == 0) {
+            items.push_back({.height = size.height() + 24.0, .gap = 7.0, .draw = [](const QRectF&, Canvas&) {}});
+        }
+        items.back().draw = [=, &example, drawOthers = items.back().draw](const QRectF& rect, Canvas& canvas) {
+            drawOthers(rect, canvas);
+            const QRectF place(rect.topLeft() + QPointF(double(column) * (room + kGap), 0.0), size);
+            canvas.painter().drawImage(QRectF(kUnitsPerPoint * place.topLeft(), kUnitsPerPoint * size), image);
+            canvas.drawText(place.bottomLeft() + QPointF(0.0, 11.0),
+                            elideToWidth(QString::fromStdString(example.caption), 8.5, room), {8.5});
+            canvas.drawText(place.bottomLeft() + QPointF(0.0, 21.0),
+                            elideToWidth(QString::fromStdString(example.fileName), 7.5, room),
+                            {7.5, QStringLiteral("muted")});
         };
-        items.push_back(
-            {.height = studyImagePlaces(images, width, kPanelTextSize).front().bottom() + 2.0 * kPanelTextSize,
-             .gap = 8.0,
-             .draw = draw});
     }
     return items;
 }

@@ -9,8 +9,11 @@
 /// Lays out the graphics of a study's report. The items refer to the arguments, which must outlive them.
 namespace gossip::ui {
 
-/// Lays out the charts and the facts of a study's page, two in a row, and then its images.
-std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, const StudyImages& images, double width,
+/// Lays out the charts and the facts of a study's page, two in a row.
+std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, double width, const ReportLanguage& language);
+
+/// Lays out the images with their file names, three in a row. A strip lies across the whole width.
+std::vector<LayoutItem> layoutStudyImages(const StudyPage& page, const StudyImages& images, double width,
                                           const ReportLanguage& language);
 
 LayoutItem layoutGossipDrawing(const report::GossipDrawing& drawing, const ReportLanguage& language);

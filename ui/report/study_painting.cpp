@@ -61,12 +61,12 @@ QImage planarImage(const std::vector<std::uint8_t>& pixels, const ImageShape& sh
 
 std::vector<QRectF> studyImagePlaces(const StudyImages& images, double width, double textSize)
 {
-    const double pitch = width / 8.3;  // There are at most eight images, and two gaps between their groups.
+    const double pitch = width / 9.3;  // There are at most nine images, and two gaps between their groups.
     std::vector<QRectF> places;
     double left = 0.0;
     for (const StudyImage& image : images) {
         // Each group has room for its title, however few images it has.
-        left = std::max(left, pitch * std::array{0.0, 4.15, 6.3}[std::size_t(image.outcome)]);
+        left = std::max(left, pitch * std::array{0.0, 3.15, 6.3}[std::size_t(image.outcome)]);
         places.emplace_back(
             QPointF(left, 1.9 * textSize),
             QSizeF(image.shape.width, image.shape.height).scaled(0.96 * pitch, 1.2 * pitch, Qt::KeepAspectRatio));
@@ -92,7 +92,7 @@ void paintStudyImages(QPainter& painter, double width, const StudyImages& images
                             {.size = 1.1 * size, .isBold = true});
         }
         canvas.drawText(places[i].bottomLeft() + QPointF(0.0, 1.3 * size),
-                        elideToWidth(QString::fromStdString(images[i].caption), 0.95 * size, width / 8.5),
+                        elideToWidth(QString::fromStdString(images[i].caption), 0.95 * size, width / 9.5),
                         {0.95 * size, QStringLiteral("muted")});
         painter.restore();
     }

@@ -34,6 +34,15 @@ bool StudyData::hasThreshold(std::size_t site) const
     return !goodClass ? defects(site) > 0 : sites[site].testParts[std::size_t(*goodClass)] >= kStudyFolds;
 }
 
+double StudyData::scoredDefects() const
+{
+    double sum = 0.0;
+    for (std::size_t site = 0; site < sites.size(); ++site) {
+        sum += hasThreshold(site) ? defects(site) : 0.0;
+    }
+    return sum;
+}
+
 std::vector<std::uint16_t> StudyData::lackedKinds(std::size_t site) const
 {
     std::vector<std::uint16_t> kinds;
@@ -69,7 +78,11 @@ bool Study::isConsistent() const
                                          bool(arm(which)->unseen) == bool(unseenGain)
                                    : !arm(which));
         for (std::size_t site = 0; fits && isExpected && site < data.sites.size(); ++site) {
-            fits = arm(which)->bySite[site].curve.size() == (data.hasThreshold(site) ? stops().size() : 0);
+            const SiteCurve& result = arm(which)->bySite[site];
+            fits = data.hasThreshold(site)
+                       ? result.curve.size() == stops().size() &&
+                             std::ranges::equal(result.mistakes, data.sites[site].testSamples, std::less_equal())
+                       : result.curve.empty();
         }
     }
     return fits;
@@ -121,15 +134,30 @@ OperatingPoint Study::overAllSites(StudyArm which, std::size_t stop) const
     return {sum.falseAlarms / std::max(good, 1.0), sum.error / std::max(defects, 1.0)};
 }
 
+std::vector<KindResult> Study::missesByKind(StudyArm which) const
+{
+    std::vector<KindResult> kinds;
+    for (std::size_t label = 0; label < data.classes.size(); ++label) {
+        KindResult kind{data.classes[label]};
+        for (std::size_t site = 0; site < data.sites.size(); ++site) {
+            if (data.hasThreshold(site) && int(label) != data.goodClass) {
+                kind.missed += arm(which)->bySite[site].mistakes[label];
+                kind.tested += data.sites[site].testSamples[label];
+            }
+        }
+        kinds.insert(kinds.end(), kind.tested > 0.0 ? 1 : 0, kind);
+    }
+    std::ranges::stable_sort(kinds, std::greater(), [](const KindResult& kind) { return kind.missed / kind.tested; });
+    return kinds;
+}
+
 std::optional<double> Study::costAt(StudyArm which, std::size_t stop) const
 {
-    double defects = 0.0;
-    for (std::size_t site = 0; site < data.sites.size(); ++site) {
-        defects += data.isScored(site) ? data.defects(site) : 0.0;
-    }
+    const double defects = data.scoredDefects();
     const OperatingPoint point = overAllSites(which, stop);
-    return data.goodClass ? yearlyCost(prices, (point.error * defects + 1.0) / (defects + 1.0), point.falseAlarms)
-                          : std::nullopt;
+    return data.goodClass && defects > 0.0
+               ? yearlyCost(prices, (point.error * defects + 1.0) / (defects + 1.0), point.falseAlarms)
+               : std::nullopt;
 }
 
 std::size_t Study::cheapestStop(StudyArm which) const

@@ -65,7 +65,7 @@ void StudyImage::serialize(Archive& archive)
     archive.bounded(shape.channels, 3, 3);
     archive.bounded(shape.height, 1, kMaxSide);
     archive.bounded(shape.width, 1, kMaxSide);
-    archive(caption, pixels);
+    archive(caption, pixels, fileName);
     archive.require(pixels.size() == shape.size());
 }
 

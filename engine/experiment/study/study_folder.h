@@ -9,7 +9,7 @@ namespace gossip {
 
 // The files of a study's folder, which are untrusted. All functions block.
 
-bool isStudyFolder(const std::string& folder);  ///< Also true for a study of version 1.0, which readStudy() refuses.
+bool isStudyFolder(const std::string& folder);  ///< Also true for an older study, which readStudy() refuses.
 /// Reads a study, which may be incomplete. It needs no data.
 Result<Study> readStudy(const std::string& folder);
 /// Stores \p prices in a study's folder, and returns the study at these prices.
@@ -21,12 +21,14 @@ Result<Study> parseStudyJson(const std::string& text);
 
 /// A test image with the out-of-fold answer of Study::mainArm().
 struct StudyImage {
-    /// Without a good class, an image is found if its class is right, and otherwise missed.
+    /// Without a good class, an image is found if its class is right, and otherwise missed. Without defects,
+    /// the most unusual images count as found.
     enum class Outcome { found, missed, falseAlarm };
     Outcome outcome = Outcome::found;
     std::string caption;  ///< Its class and its site.
     ImageShape shape;
     std::vector<std::uint8_t> pixels;  ///< Planar RGB, with the heat map if the model has rejected it.
+    std::string fileName = {};
 
     void serialize(Archive& archive);
 };

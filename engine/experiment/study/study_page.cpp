@@ -159,8 +159,18 @@ StudyPage studyPage(const Study& study)
     }
     page.warning = wording::warning(study);
     page.headline = wording::headline(study);
-    page.explanation = wording::explanation(study);
+    page.explanation = wording::withCorrections(wording::explanation(study), study);
     page.mainArm = study.mainArm();
+    page.factsTitle.text = GOSSIP_TEXT("What it takes");
+    page.facts = studyFacts(study);
+    page.nextStep = wording::nextStep(study);
+    page.evidence = wording::evidence(study);
+    page.imageTitles[2].text = GOSSIP_TEXT("False alarms");
+    if (study.data.scoredDefects() == 0.0) {
+        page.imageTitles[0].text = GOSSIP_TEXT("The most unusual of the good images, and where the model looked");
+        return page;
+    }
+    page.kinds = wording::missesByKind(study);
     page.charts = {studyChart(study, true)};
     if (study.unseenGain) {
         page.charts.push_back(studyChart(study, false));
@@ -172,18 +182,13 @@ StudyPage studyPage(const Study& study)
         }
     }
     page.charts.front().axisMax = page.charts.back().axisMax = longest;
-    page.factsTitle.text = GOSSIP_TEXT("What it takes");
-    page.facts = studyFacts(study);
     page.imageTitles[0].text = study.hasHeatMaps()    ? GOSSIP_TEXT("Found, and where the model looked")
                                : study.data.goodClass ? GOSSIP_TEXT("Found")
                                                       : GOSSIP_TEXT("Classified correctly");
     page.imageTitles[1].text = study.data.goodClass ? GOSSIP_TEXT("Missed") : GOSSIP_TEXT("Misclassified");
-    page.imageTitles[2].text = GOSSIP_TEXT("False alarms");
-    page.nextStep = wording::nextStep(study);
     if (study.hasSites()) {
         page.sites = studySiteTable(study);
     }
-    page.evidence = wording::evidence(study);
     return page;
 }
 

@@ -26,18 +26,23 @@ struct StudyPage {
         LocalizedText value;  ///< Such as "1.0 MB".
         LocalizedText meaning;
     };
+    struct Topic {
+        LocalizedText title;  ///< Such as "Costs:". It begins the paragraph in bold.
+        LocalizedText text;
+    };
 
     LocalizedText warning;                ///< What must be known before the result is read.
     LocalizedText headline;               ///< How good the model is.
     LocalizedText explanation;            ///< The verdict.
     StudyArm mainArm = StudyArm::gossip;  ///< The bar to emphasize.
-    std::vector<Chart> charts;            ///< Own kinds and, if they were tested, unseen kinds.
+    std::vector<Chart> charts;            ///< Own kinds and, if tested, unseen kinds. Empty without defects.
+    Topic kinds;                          ///< The misses of each kind.
     LocalizedText factsTitle;
     std::vector<Fact> facts;
     std::array<LocalizedText, 3> imageTitles;  ///< By StudyImage::Outcome.
     LocalizedText nextStep;
-    std::vector<std::vector<LocalizedText>> sites;  ///< A table with its header. Empty for a single site.
-    std::vector<LocalizedText> evidence;            ///< One short paragraph each.
+    std::vector<std::vector<LocalizedText>> sites;  ///< A table with its header. Empty without sites or charts.
+    std::vector<Topic> evidence;
 };
 
 StudyPage studyPage(const Study& study);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/study/study.h"
+#include "engine/experiment/study/study_page.h"
 
 namespace gossip::wording {
 
@@ -18,7 +18,10 @@ std::string shownPercent(const Study& study, double error);
 LocalizedText warning(const Study& study);
 LocalizedText headline(const Study& study);
 LocalizedText explanation(const Study& study);
+/// Appends how many samples were corrected, and how the study compares with the one that it repeats.
+LocalizedText withCorrections(const LocalizedText& verdict, const Study& study);
 LocalizedText nextStep(const Study& study);
-std::vector<LocalizedText> evidence(const Study& study);
+StudyPage::Topic missesByKind(const Study& study);
+std::vector<StudyPage::Topic> evidence(const Study& study);
 
 }  // namespace gossip::wording

@@ -75,6 +75,7 @@ void writeStudyPageSheet(StudySheetWriter sheet, const StudyPage& page)
         sheet.addRow({chart.caption});
         sheet.addRow({});
     }
+    sheet.addRow({page.kinds.title, page.kinds.text});
     for (const StudyPage::Fact& fact : page.facts) {
         sheet.addRow({fact.value, fact.meaning});
     }
@@ -83,13 +84,14 @@ void writeStudyPageSheet(StudySheetWriter sheet, const StudyPage& page)
         sheet.addRow(row, &row == &page.sites.front());
     }
     sheet.addRow({});
-    for (const LocalizedText& sentence : page.evidence) {
-        sheet.addRow({sentence});
+    for (const auto& [title, text] : page.evidence) {
+        sheet.addRow({title, text});
     }
 }
 
-void writeSampleCountsSheet(StudySheetWriter sheet, const StudyData& data)
+void writeSampleCountsSheet(StudySheetWriter sheet, const Study& study)
 {
+    const StudyData& data = study.data;
     std::vector<LocalizedText> header{LocalizedText{GOSSIP_TEXT("Class"), {}}};
     for (const std::string& name : data.classes) {
         header.push_back({"%1", {name}});
@@ -99,6 +101,12 @@ void writeSampleCountsSheet(StudySheetWriter sheet, const StudyData& data)
         sheet.addRow({LocalizedText{site.name.empty() ? GOSSIP_TEXT("Test data") : "%1", {site.name}}}, false,
                      std::vector<double>(site.testSamples.begin(), site.testSamples.end()));
     }
+    sheet.addRow({});
+    sheet.addRow({header.front(), {GOSSIP_TEXT("Missed"), {}}, {GOSSIP_TEXT("Test data"), {}}}, true);
+    for (const KindResult& kind :
+         study.isComplete() ? study.missesByKind(study.mainArm()) : std::vector<KindResult>()) {
+        sheet.addRow({LocalizedText{"%1", {kind.name}}}, false, {kind.missed, kind.tested});
+    }
 }
 
 }  // namespace
@@ -106,7 +114,7 @@ void writeSampleCountsSheet(StudySheetWriter sheet, const StudyData& data)
 void writeStudySheets(lxw_workbook* book, const Study& study, const TextTranslator& translate)
 {
     writeStudyPageSheet({book, GOSSIP_TEXT("Study result"), translate}, studyPage(study));
-    writeSampleCountsSheet({book, GOSSIP_TEXT("Sample counts"), translate}, study.data);
+    writeSampleCountsSheet({book, GOSSIP_TEXT("Sample counts"), translate}, study);
 }
 
 }  // namespace gossip::io

@@ -127,7 +127,7 @@ void TestCliData::smallAndFewDefectsAreReportedBeforeTraining()
              m_folder->filePath(QStringLiteral("run")), set, QStringLiteral("stop.steps=4")});
     QVERIFY2(trained.code == 0, qPrintable(trained.err));
     for (const QString& output : {shown.out, trained.err}) {
-        QVERIFY2(output.contains(QStringLiteral("Too few ")), qPrintable(output));
+        QVERIFY2(output.contains(QStringLiteral("Only a few samples")), qPrintable(output));
     }
     QVERIFY2(shown.out.simplified().contains("1130 × 460"), qPrintable(shown.out));
     const test::Ended enlarged = run({QStringLiteral("data"), data, set, larger});
@@ -226,7 +226,7 @@ void TestCliData::theBackboneIsOfferedUnlessTheModelIsSet()
     const test::Ended study =
         run({"study", m_data, "-o", folder, "--seeds", "1", "--set", own, "--set", "stop.steps=40"});
     QVERIFY2(study.out.simplified().contains("Model: " + name), qPrintable(study.out + study.err));
-    QVERIFY2(study.err.contains("--set stop.steps=40 --set model.id=compact-cnn"), qPrintable(study.err));
+    QVERIFY2(!study.err.contains("--set model.id"), qPrintable(study.err));
 
     const QString earlier = m_folder->filePath("earlier");
     const QString scenario = m_folder->filePath("earlier.json");

@@ -169,7 +169,7 @@ class Tables(InFolder):
             """Only B makes the product 50, and C seldom makes 35."""
             made = ("A", 20, 300), ("A", 35, 300), ("B", 20, 300), ("B", 50, 300), ("C", 20, 300), ("C", 35, 300 if seed else 9)
             return [[site, size, *row[1:]] for site, size, count in made
-                    for row in parts("A", count, size + "ABC".index(site) / 10, 6, seed=f"{seed}{site}{size}")]
+                    for row in parts(site, count, size + "ABC".index(site) / 10, 6, seed=f"{seed}{site}{size}")]
 
         header, rows, new = ["工場", "Artikel", "w", "h", "d", "result"], shafts(0), shafts(1)
         for row in rows[::50]:

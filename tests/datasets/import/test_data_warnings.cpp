@@ -44,11 +44,12 @@ class TestDataWarnings : public QObject {
 
 private Q_SLOTS:
     void init();
-    void tooFewSamplesAreASeriousWarning_data();
-    void tooFewSamplesAreASeriousWarning();
+    void classesWithFewTestSamplesAreNamed_data();
+    void classesWithFewTestSamplesAreNamed();
     void strongShrinkingIsASeriousWarning();
     void manyWarningsOfOneKindDisplaceNoOther();
     void defectsAreTestedTogether();
+    void aSingleDefectIsKeptAndFiveFoldsTestAll();
     void aNestedArchiveIsNamed();
     void unlabeledSamplesNeverBecomeAClassUnasked();
     void sitesWithoutACommonClassAreSerious();
@@ -79,23 +80,19 @@ void TestDataWarnings::init()
     qputenv("XDG_CACHE_HOME", m_folder->filePath(QStringLiteral("cache")).toUtf8());
 }
 
-void TestDataWarnings::tooFewSamplesAreASeriousWarning_data()
+void TestDataWarnings::classesWithFewTestSamplesAreNamed_data()
 {
     QTest::addColumn<QByteArray>("classes");
     QTest::addColumn<QString>("expected");  // The beginning of the text.
     const auto row = [](const char* name, const char* classes, const char* expected) {
         QTest::newRow(name) << QByteArray(classes) << QString::fromUtf8(expected);
     };
-    row("five defects", "good=300 dent=5", "! Too few defects: 4 for training and 1 for testing.");
-    row("defects count together", "good=50 dent=5 pit=10", "! Too few defects: 12 for training and 3 for testing.");
-    row("one scarce defect", "good=150 dent=5 pit=50",
-        R"(! Classes with too few samples (training / test): "dent" 4 / 1.)");
-    row("a rare class", "a=150 b=10", R"(! Classes with too few samples (training / test): "b" 8 / 2.)");
-    row("ten per class", "a=10 b=10 c=10", R"(- Classes with few test samples: "a", "b", "c".)");
-    row("enough defects", "good=150 dent=25", R"(- Classes with few test samples: "dent".)");
+    row("five defects", "good=300 dent=5", R"x(! Only a few samples of "dent" (1) can)x");
+    row("one scarce kind", "good=150 dent=5 pit=50", R"x(- Only a few samples of "dent" (1) can)x");
+    row("no good class", "a=150 b=10", R"x(! Only a few samples of "b" (2) can)x");
 }
 
-void TestDataWarnings::tooFewSamplesAreASeriousWarning()
+void TestDataWarnings::classesWithFewTestSamplesAreNamed()
 {
     QFETCH(QByteArray, classes);
     QFETCH(QString, expected);
@@ -118,6 +115,7 @@ void TestDataWarnings::strongShrinkingIsASeriousWarning()
                  text.contains("about 18 pixels"),
              qPrintable(text));
     QCOMPARE(textsOf(inspected({"dataset.import.size=[120,288]"}).report, Kind::shrunkImages), QString());
+    QCOMPARE(textsOf(inspected({"dataset.import.crop=[0.65,0.2,0.8,0.5]"}).report, Kind::shrunkImages), QString());
 }
 
 void TestDataWarnings::manyWarningsOfOneKindDisplaceNoOther()
@@ -137,11 +135,14 @@ void TestDataWarnings::manyWarningsOfOneKindDisplaceNoOther()
     QVERIFY(doubtsAbout(report, {}).toFix.empty());
     report.questions.resize(2);
     report.questions.back().isSafe = true;
+    report.questions.back().choices = {{{"Keep them together", {}}, {}}};
     DatasetSpec spec;
     spec.import.confirmed = {"torque"};
     const DataDoubts doubts = doubtsAbout(report, spec);
     QCOMPARE(doubts.toFix.size(), std::size_t(1));
-    QVERIFY(doubts.warnings.back().str().find("torque") != std::string::npos);
+    QCOMPARE(doubts.shortcut.str(), std::string("The lamp."));
+    QVERIFY(doubts.assumptions.front().str().ends_with("assumes “Keep them together”."));
+    QVERIFY(doubts.assumptions.back().str().find("torque") != std::string::npos);
 }
 
 void TestDataWarnings::unlabeledSamplesNeverBecomeAClassUnasked()
@@ -170,6 +171,16 @@ void TestDataWarnings::defectsAreTestedTogether()
     report.goodClass = "good";
     finishReport(report, true);
     QVERIFY(report.warnings.empty());
+}
+
+void TestDataWarnings::aSingleDefectIsKeptAndFiveFoldsTestAll()
+{
+    user_files::write(path(), user_files::images("good", 30, 1) + user_files::images("dent", 10, 2) +
+                                  user_files::images("burn", 3, 3) + user_files::images("crack", 1, 4));
+    const ImportReport report = inspected().report;
+    QVERIFY(std::ranges::all_of(report.samples, &Sample::isUsable));
+    const QString text = textsOf(report, Kind::tooFewSamples);
+    QVERIFY2(text.startsWith("- Only a few samples of \"burn\" (3), \"crack\" (1) can"), qPrintable(text));
 }
 
 void TestDataWarnings::aNestedArchiveIsNamed()

@@ -173,7 +173,7 @@ void TestImageLeakage::exposuresOfOnePartStayTogether()
     QCOMPARE(dividedParts(import.report), 0);
     QVERIFY(import.data->validation.count() > 0);
     QVERIFY(similarityOf(import.report)
-                .startsWith(QString("Very similar images: %1. Groups that they form: %2.")
+                .startsWith(QString("%1 images look nearly the same as others (groups: %2).")
                                 .arg(repeated * exposures)
                                 .arg(repeated)));
     const Question& question = import.report.questions.back();
@@ -204,7 +204,7 @@ void TestImageLeakage::slightlyRotatedCopiesAreFound()
     }
     const QString text = similarityOf(inspected().report);
     // Only some angles are tried, so the search misses about one pair in twenty-five.
-    QVERIFY2(text.contains(QRegularExpression("form: (38|39|40)")), qPrintable(text));
+    QVERIFY2(text.contains(QRegularExpression("groups: (38|39|40)")), qPrintable(text));
 }
 
 void TestImageLeakage::augmentedCopies()
@@ -232,7 +232,8 @@ void TestImageLeakage::alteredCopiesAreFound()
         add(QString("%1/b%2.jpg").arg(part % 4 / 2).arg(part), copy, part);  // Half of them are in the other class.
     }
     const ImportReport report = inspected().report;
-    QVERIFY2(similarityOf(report).contains("112. Groups that they form: 56."), qPrintable(similarityOf(report)));
+    QVERIFY2(similarityOf(report).contains("112 images look nearly the same as others (groups: 56)"),
+             qPrintable(similarityOf(report)));
     QCOMPARE(dividedParts(report), 0);
 }
 
@@ -285,7 +286,7 @@ void TestImageLeakage::aClassOfOnePartIsNotTested()
     }
     const ImportReport report = inspected().report;
     QCOMPARE(dividedParts(report), 0);
-    QVERIFY(textsOf(report, Kind::tooFewSamples).contains(R"("rust" 8 / 0)"));
+    QVERIFY(textsOf(report, Kind::tooFewSamples).contains("\"rust\" (8)"));
 }
 
 void TestImageLeakage::lotsStayTogetherByDefault()

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/catalog.h"
+#include "engine/experiment/study/more_detail.h"
 #include "engine/experiment/study/study_driver.h"
 #include "engine/experiment/study/study_page.h"
+#include "engine/learning/backbone/backbone.h"
+#include "engine/learning/backbone/heat_map.h"
 #include "engine/run/scenario/parser.h"
 #include "tests/support/sample_studies.h"
 
@@ -35,12 +38,98 @@ private Q_SLOTS:
         }
     }
 
-    void aWarningLeadsOnlyAFailedModel()
+    void aShortcutLeadsAndShrinkingOnlyIfDefectsAreMissed()
     {
-        for (const double missed : {0.1, 0.8}) {
+        for (const double missed : {0.02, 0.4}) {
             Study study = sampleStudy({.alone = missed, .together = missed});
-            study.data.doubts.likelyCause.text = "The images were shrunk";
-            QCOMPARE(studyPage(study).warning.str().ends_with("shrunk."), missed > 0.5);
+            study.data.doubts.shortcut.text = "The lamp.";
+            study.data.doubts.shrinking.text = "Shrunk.";
+            const StudyPage page = studyPage(study);
+            QCOMPARE(page.warning.str(), std::string(missed > 0.1 ? "The lamp. Shrunk." : "The lamp."));
+            QCOMPARE(page.nextStep.str().find("Crop") != std::string::npos, missed > 0.1);
+        }
+    }
+
+    void moreDetailIsOfferedOnlyWhereItMayHelp()
+    {
+        const auto offered = [](double missed, const char* shrinking, int height, int width) {
+            Study study = sampleStudy({.alone = missed, .together = missed});
+            study.scenario.model.backbone = "dinov2-small";
+            study.scenario.dataset.import.height = height;
+            study.scenario.dataset.import.width = width;
+            study.data.doubts.shrinking.text = shrinking;
+            const ImportSpec size = inMoreDetail(study).value_or(Scenario()).dataset.import;
+            return std::pair(size.height, size.width);
+        };
+        QCOMPARE(offered(0.4, "Shrunk.", 196, 266), std::pair(392, 532));
+        QCOMPARE(offered(0.4, "Shrunk.", 56, 896), std::pair(112, 1022));
+        QCOMPARE(offered(0.4, "Shrunk.", 392, 532), std::pair(0, 0));
+        QCOMPARE(offered(0.4, "", 196, 266), std::pair(0, 0));
+        QCOMPARE(offered(0.0, "Shrunk.", 196, 266), std::pair(0, 0));
+    }
+
+    void missesAreCountedByKindAndTheAdviceNamesTheLimit()
+    {
+        Study study = sampleStudy({.together = 0.2});
+        study.prices = {};
+        study.scenario.model.backbone = "any";
+        QCOMPARE(studyPage(study).kinds.text.str(), std::string("“dent” 20 of 100 · “crack” 20 of 100"));
+        QVERIFY(studyPage(study).nextStep.str().find("absent or misplaced") != std::string::npos);
+        study.arms[std::size_t(StudyArm::gossip)]->bySite[1].mistakes[2] = 60;
+        QCOMPARE(studyPage(study).kinds.text.str(), std::string("“crack” 60 of 100 · “dent” 20 of 100"));
+        QVERIFY(studyPage(study).nextStep.str().find("“crack”: it misses 60 of 100, against 20") != std::string::npos);
+    }
+
+    void aFewDefectsAreCountedAndNoneGiveNoMissRate()
+    {
+        for (const std::uint32_t defects : {0U, 1U, 5U}) {
+            Study study;
+            study.prices = samplePrices();
+            study.data.classes = {"good", "dent"};
+            study.data.goodClass = 0;
+            std::vector<study::SiteTally> tallies;
+            for (const std::uint32_t count : {defects, 0U}) {
+                const std::vector counts{99U, count};
+                study.data.sites.push_back({study.data.sites.empty() ? "A" : "B", {}, counts, counts, counts});
+            }
+            for (std::size_t site = 0; site < 2; ++site) {
+                study::SiteOutputs outputs;
+                for (std::uint32_t i = 0; i < 99 + study.data.sites[site].testSamples[1]; ++i) {
+                    outputs.labels.push_back(i < 99 ? 0 : 1);
+                    outputs.parts.push_back(i);
+                    outputs.folds.push_back(0);
+                    outputs.gossip.push_back(i);
+                }
+                outputs.centralized = outputs.gossip;
+                outputs.alone.assign(2, outputs.gossip);
+                tallies.push_back(tallySite(study, site, outputs, site));
+            }
+            QVERIFY(conclude(study, tallies));
+            const std::string json = studyJson(study);
+            QCOMPARE(json.find("\"missed\"") != std::string::npos, defects > 0);
+            QCOMPARE(study.costAt(StudyArm::gossip, 0).has_value(), defects > 0);
+            const StudyPage page = studyPage(*parseStudyJson(json));
+            const std::string said = defects > 0 ? "missed 0 of " + std::to_string(defects) : "misses are unknown";
+            QVERIFY2(page.headline.str().find(said) != std::string::npos, page.headline.str().c_str());
+            QVERIFY(page.nextStep.str().ends_with("in Review, and repeat the study."));
+            QCOMPARE(page.warning.str().starts_with("B has no defects"), defects > 0);
+            QCOMPARE(page.charts.empty(), defects == 0);
+        }
+    }
+
+    void theMarkShowsOnAnyColorAndLeavesTheDefectUncovered()
+    {
+        const ImageShape shape{3, 112, 112};
+        const auto [rows, columns] = patchGrid(shape.height, shape.width);
+        std::vector<float> heat(std::size_t(rows * columns));
+        heat[std::size_t(rows / 2 * columns + columns / 2)] = 10.0F;
+        for (const int level : {0, 128, 255}) {
+            const std::vector<std::uint8_t> marked =
+                withHeatMap(std::vector(shape.size(), std::uint8_t(level)), shape, heat);
+            const std::span red = std::span(marked).first(112 * 112);
+            QVERIFY(std::ranges::count(red, 0) > 10 && std::ranges::count(red, 255) > 10);
+            const int center = 56 + 56 / rows;
+            QCOMPARE(int(red[std::size_t(center * 112 + center)]), level);
         }
     }
 
@@ -48,6 +137,8 @@ private Q_SLOTS:
     {
         QVERIFY(!sampleStudy({}, [](auto& site) { site.own.values.pop_back(); }).isComplete());
         QVERIFY(!sampleStudy({}, [](auto& site) { site.own.values[0] = 1e6; }).isComplete());
+        QVERIFY(!sampleStudy({}, [](auto& site) { site.arms[1].mistakes[1] = 101; }).isComplete());
+        QVERIFY(!sampleStudy({}, [](auto& site) { site.arms[1].mistakes.pop_back(); }).isComplete());
         QVERIFY(!sampleStudy({}, [](auto& site) { site.lenient.parts = 0; }).isComplete());
         QVERIFY(!sampleStudy({}, [](auto& site) { site.arms[1].curve.pop_back(); }).isComplete());
     }

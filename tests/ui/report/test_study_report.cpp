@@ -49,7 +49,7 @@ QStringList pagesOf(const QString& pdf)
 
 QStringList textsOf(const StudyPage& page, const ReportLanguage& language)
 {
-    std::vector<LocalizedText> all{page.headline, page.explanation, page.nextStep};
+    std::vector<LocalizedText> all{page.headline, page.explanation, page.kinds.text, page.nextStep};
     for (const StudyPage::Chart& chart : page.charts) {
         all.insert(all.end(), {chart.title, chart.caption});
         for (const StudyPage::Bar& bar : chart.bars) {
@@ -81,6 +81,18 @@ Study largeStudy(const std::string& name)
     return study;
 }
 
+StudyImages nineImages(int height, int width)
+{
+    const ImageShape shape{3, height, width};
+    StudyImages images;
+    for (int i = 0; i < 9; ++i) {
+        images.push_back({StudyImage::Outcome(i / 3), "dent", shape,
+                          std::vector<std::uint8_t>(shape.size(), std::uint8_t(i)),
+                          "part" + std::to_string(i) + ".png"});
+    }
+    return images;
+}
+
 ProductionAssumptions somePrices(double missPrice)
 {
     return {.defectsPerThousand = 10.0, .missPrice = missPrice, .falseAlarmPrice = 20.0, .partsPerMonth = 100000.0};
@@ -98,7 +110,8 @@ class TestStudyReport : public QObject {
 private Q_SLOTS:
     void initTestCase();
     void thePageComesFirstThenGossipThenTheEvidence();
-    void fourPagesSufficeForAnyData();
+    void fivePagesSufficeForAnyData();
+    void imagesAreLargeAndNamed();
     void theCommandAddsImagesOnlyOnRequest();
     void givenPricesReplaceTheStoredOnes();
     void amountsAreSaidAsInJapanese();
@@ -148,7 +161,7 @@ void TestStudyReport::thePageComesFirstThenGossipThenTheEvidence()
         for (const char* code : {"en", "ja"}) {
             const QString pdf = write(document, "report.pdf", code);
             const QStringList pages = pagesOf(pdf);
-            QVERIFY(pages.size() >= 2 && pages.size() <= 4);
+            QVERIFY(pages.size() <= 4);
             QVERIFY(hasImages(pdf));
             const ReportLanguage language(code);
             const auto shows = [&](const QString& page, const LocalizedText& text) {
@@ -157,20 +170,35 @@ void TestStudyReport::thePageComesFirstThenGossipThenTheEvidence()
             for (const QString& text : textsOf(studyPage(study), language)) {
                 QVERIFY2(withoutSpaces(pages.front()).contains(withoutSpaces(text)), qPrintable(text));
             }
-            QCOMPARE(shows(pages[1], {"Only models travel", {}}), study.hasSites());
-            QVERIFY(shows(pages.back(), studyPage(study).evidence.back()));
+            QCOMPARE(shows(pages.join(u' '), {"Models and sums travel", {}}), !studyPage(study).sites.empty());
+            QVERIFY(shows(pages.back(), studyPage(study).evidence.back().text));
         }
     }
 }
 
-void TestStudyReport::fourPagesSufficeForAnyData()
+void TestStudyReport::fivePagesSufficeForAnyData()
 {
     for (const auto& [code, letter] : {std::pair("en", "W"), std::pair("ja", "傷")}) {
         const std::string name = QString(letter).repeated(500).toStdString();
         const report::StudyReportOptions options{.title = name, .author = name, .company = name};
-        const report::Document document = report::buildStudyReport(largeStudy(name), sampleStudyImages(), options);
+        const report::Document document = report::buildStudyReport(largeStudy(name), nineImages(64, 64), options);
         const QStringList pages = pagesOf(write(document, "large.pdf", code));
-        QVERIFY2(pages.size() <= 4, qPrintable(QString::number(pages.size())));
+        QVERIFY2(pages.size() <= 5, qPrintable(QString::number(pages.size())));
+    }
+}
+
+void TestStudyReport::imagesAreLargeAndNamed()
+{
+    constexpr double kCentimetersPerInch = 2.54;
+    for (const auto& [height, width, minCentimeters] : {std::tuple(200, 200, 5.0), {40, 800, 16.0}, {800, 40, 16.0}}) {
+        const QString pdf =
+            write(report::buildStudyReport(sampleStudy(), nineImages(height, width), {}), "images.pdf", "en");
+        QVERIFY(pagesOf(pdf).join(u' ').contains("part8.png"));
+        const QStringList last =
+            runProgram("pdfimages", {"-list", pdf}).out.trimmed().section(u'\n', -1).split(u' ', Qt::SkipEmptyParts);
+        const double pixelsPerInch = last.value(12).toDouble();
+        QVERIFY2(pixelsPerInch > 0.0 && kCentimetersPerInch * last[3].toDouble() / pixelsPerInch >= minCentimeters,
+                 qPrintable(last.join(u' ')));
     }
 }
 

@@ -3,14 +3,12 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
-#include "ui/common/sample_image.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/report/study_painting.h"
 
 #include <QBoxLayout>
 #include <QGridLayout>
-#include <QMouseEvent>
 #include <QPainter>
 #include <QPushButton>
 
@@ -50,7 +48,7 @@ StudyPaintStyle windowStudyStyle()
             .isDark = theme().dark};
 }
 
-/// The example images. A click enlarges one.
+/// The example images.
 class StudyImageRow : public StudyGraphic {
 public:
     /// The arguments must outlive the widget.
@@ -59,9 +57,7 @@ public:
               paintStudyImages(painter, area.width(), images, page, windowStudyStyle());
           }),
           m_images(images)
-    {
-        setCursor(Qt::PointingHandCursor);
-    }
+    {}
 
     [[nodiscard]] bool hasHeightForWidth() const override { return true; }
     [[nodiscard]] int heightForWidth(int available) const override
@@ -69,17 +65,6 @@ public:
         return m_images.empty() ? 0
                                 : int(studyImagePlaces(m_images, available, kStudyChartTextSize).front().bottom() +
                                       2.5 * kStudyChartTextSize);
-    }
-
-protected:
-    void mouseReleaseEvent(QMouseEvent* click) override
-    {
-        const std::vector<QRectF> places = studyImagePlaces(m_images, width(), kStudyChartTextSize);
-        for (std::size_t i = 0; i < places.size(); ++i) {
-            if (places[i].contains(click->position())) {
-                showEnlarged(planarImage(m_images[i].pixels, m_images[i].shape), this);
-            }
-        }
     }
 
 private:
@@ -99,6 +84,14 @@ QString studyBarsText(const StudyPage::Chart& chart)
         bars << StudyView::tr("%1: %2").arg(engineText(bar.label), engineText(bar.text));
     }
     return bars.join(StudyView::tr(" · "));
+}
+
+QString studyTopicHtml(const StudyPage::Topic& topic)
+{
+    return topic.text.text.empty()
+               ? QString()
+               : QStringLiteral("<p style='margin:4px 0'><b>%1</b> %2</p>")
+                     .arg(engineText(topic.title).toHtmlEscaped(), engineText(topic.text).toHtmlEscaped());
 }
 
 QString studySitesHtml(const StudyPage& page)
@@ -135,20 +128,17 @@ StudyView::StudyView()
       m_explanation(makePlainLabel({}, "muted")),
       m_warning(makePlainLabel({}, "warning")),
       m_grid(new QGridLayout),
-      m_prices(new QPushButton(tr("Enter prices…"), this)),
       m_factsTitle(makePlainLabel({})),
       m_facts(makePlainLabel({}, "muted")),
+      m_kinds(makePlainLabel({})),
       m_imageRow(new StudyImageRow(m_images, m_page)),
       m_nextStep(makePlainLabel({})),
       m_fold(new QPushButton),
       m_evidence(makePlainLabel({}))
 {
-    setRole(m_prices, "link");
     setRole(m_fold, "link");
-    m_prices->setToolTip(tr("Lets you enter your production volume and the cost of errors. The study then shows the "
-                            "cost per year without retraining."));
     m_fold->setStyleSheet(QStringLiteral("padding-left: 0"));
-    for (QLabel* label : {m_facts, m_nextStep, m_evidence}) {
+    for (QLabel* label : {m_facts, m_kinds, m_nextStep, m_evidence}) {
         label->setTextFormat(Qt::RichText);
     }
     auto* column = new QVBoxLayout(this);
@@ -158,6 +148,7 @@ StudyView::StudyView()
     column->addWidget(m_headline);
     column->addWidget(m_explanation);
     column->addLayout(m_grid);
+    column->addWidget(m_kinds);
     column->addWidget(m_imageRow);
     column->addWidget(m_nextStep);
     column->addWidget(m_fold, 0, Qt::AlignLeft);
@@ -168,16 +159,13 @@ StudyView::StudyView()
     for (std::size_t index = 0; index < m_charts.size(); ++index) {
         m_charts[index] = makeChartColumn(index);
     }
-    m_prices->setStyleSheet(m_fold->styleSheet());
     auto* facts = new QVBoxLayout;
     facts->addWidget(m_factsTitle);
     facts->addWidget(m_facts);
-    facts->addWidget(m_prices, 1, Qt::AlignLeft | Qt::AlignTop);
     facts->addStretch();
     m_grid->addLayout(facts, 0, 2, kBarsRow + 2, 1);
     m_grid->setRowStretch(kBarsRow + 1, 1);
     m_grid->setColumnStretch(2, 1);
-    connect(m_prices, &QPushButton::clicked, this, &StudyView::pricesRequested);
     connect(m_fold, &QPushButton::clicked, this, [this] {
         m_showsEvidence = !m_showsEvidence;
         refreshEvidence();
@@ -189,7 +177,8 @@ StudyView::StudyView()
 StudyView::ChartColumn StudyView::makeChartColumn(std::size_t index)
 {
     const auto paintBars = [this, index](QPainter& painter, const QRectF& area) {
-        paintStudyChart(painter, area, m_page.charts[index], m_page.mainArm, windowStudyStyle());
+        paintStudyChart(painter, {0.0, 0.0, area.width(), kStudyChartHeight * kStudyChartTextSize},
+                        m_page.charts[index], m_page.mainArm, windowStudyStyle());
     };
     const ChartColumn made{makePlainLabel({}), makePlainLabel({}, "muted"), new StudyGraphic(paintBars)};
     m_grid->addWidget(made.title, kChartTitleRow, int(index));
@@ -216,11 +205,6 @@ void StudyView::setQuestion(const QString& headline, const QString& explanation,
     showStudyText(m_explanation, explanation);
 }
 
-void StudyView::setOffersPrices(bool offers)
-{
-    m_prices->setVisible(offers);
-}
-
 void StudyView::refresh()
 {
     m_headline->setFont(uiFont(26, true));
@@ -229,6 +213,9 @@ void StudyView::refresh()
     m_factsTitle->setFont(uiFont(15, true));
     showStudyText(m_factsTitle, engineText(m_page.factsTitle));
     showStudyText(m_facts, studyFactsHtml(m_page));
+    m_kinds->setFont(uiFont(14));
+    m_kinds->setContentsMargins(0, 0, 0, 8);
+    showStudyText(m_kinds, studyTopicHtml(m_page.kinds));
     m_imageRow->setAccessibleName(engineText(m_page.imageTitles.front()));
     m_imageRow->setVisible(!m_images.empty());
     m_imageRow->updateGeometry();
@@ -249,7 +236,8 @@ void StudyView::refreshCharts()
         showStudyText(column.caption, engineText(chart.caption));
         column.bars->setAccessibleName(engineText(chart.title));
         column.bars->setAccessibleDescription(studyBarsText(chart));
-        column.bars->setFixedHeight(int(kStudyChartHeight * kStudyChartTextSize));
+        column.bars->setFixedHeight(int(kStudyChartHeight * kStudyChartTextSize) * int(chart.bars.size()) /
+                                    int(kStudyArms.size()));
         column.bars->setVisible(!chart.bars.empty());
         m_grid->setColumnStretch(int(index), chart.bars.empty() ? 0 : 1);
     }
@@ -260,8 +248,8 @@ void StudyView::refreshEvidence()
     m_fold->setAccessibleName(m_page.sites.empty() ? tr("Evidence and assumptions")
                                                    : tr("Results per site, evidence and assumptions"));
     QString html = studySitesHtml(m_page);
-    for (const LocalizedText& paragraph : m_page.evidence) {
-        html += QStringLiteral("<p style='margin:4px 0'>%1</p>").arg(engineText(paragraph).toHtmlEscaped());
+    for (const StudyPage::Topic& topic : m_page.evidence) {
+        html += studyTopicHtml(topic);
     }
     m_fold->setText((m_showsEvidence ? QStringLiteral("▾ ") : QStringLiteral("▸ ")) + m_fold->accessibleName());
     m_fold->setVisible(!html.isEmpty());

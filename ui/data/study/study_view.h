@@ -23,10 +23,6 @@ public:
     void setPage(const StudyPage& page, const StudyImages& images);
     /// Shows only two sentences and some of the data, for the time before the result.
     void setQuestion(const QString& headline, const QString& explanation, const StudyImages& images = {});
-    void setOffersPrices(bool offers);
-
-Q_SIGNALS:
-    void pricesRequested();
 
 private:
     struct ChartColumn {
@@ -48,9 +44,9 @@ private:
     QLabel* m_warning;
     QGridLayout* m_grid;
     std::array<ChartColumn, 2> m_charts{};
-    QPushButton* m_prices;
     QLabel* m_factsTitle;
     QLabel* m_facts;
+    QLabel* m_kinds;
     QWidget* m_imageRow;
     QLabel* m_nextStep;
     QPushButton* m_fold;
