@@ -59,8 +59,8 @@ Result<std::vector<std::string>> withSettingsOfInitialModel(const std::vector<st
     if (const std::optional<Scenario> earlier = scenarioOfModel(absolutePath(asked->model.init, "."))) {
         const std::string layersKey = earlier->model.layers.empty() ? "model.id" : "model.layers";
         all.push_back(layersKey + "=" + fieldValue(*earlier, layersKey));
-        for (const std::string key :
-             {"model.backbone", "dataset.import.size", "dataset.import.color", "dataset.import.fit"}) {
+        for (const std::string key : {"model.backbone", "dataset.import.size", "dataset.import.color",
+                                      "dataset.import.crop", "dataset.import.fit"}) {
             if (const std::string value = fieldValue(*earlier, key); value != fieldValue(Scenario(), key)) {
                 all.push_back(key + "=" + value);
             }
@@ -73,14 +73,14 @@ Result<std::vector<std::string>> withSettingsOfInitialModel(const std::vector<st
 /// Shows the progress of a dataset inspection and, once it can be estimated, the remaining time.
 class ImportProgressPrinter {
 public:
-    explicit ImportProgressPrinter(bool quiet) : m_status(quiet) {}
+    ImportProgressPrinter(const char* activity, bool quiet) : m_activity(activity), m_status(quiet) {}
     ~ImportProgressPrinter() { m_status.clear(); }
 
     bool operator()(double share)
     {
         constexpr double kMinShareForEstimate = 0.05;
         const std::chrono::duration<double> took = std::chrono::steady_clock::now() - m_began;
-        std::string line = "Checking the data";
+        std::string line = m_activity;
         if (share > 0.0) {
             line += ": " + formatPercent(share);
         }
@@ -92,14 +92,15 @@ public:
     }
 
 private:
+    const char* m_activity;
     StatusLine m_status;
     std::chrono::steady_clock::time_point m_began = std::chrono::steady_clock::now();
 };
 
-Result<datasets::ImportResult> inspectWithProgress(const Scenario& scenario, datasets::ValidationPolicy policy,
-                                                   bool quiet)
+Result<datasets::ImportResult> inspectWithProgress(const char* activity, const Scenario& scenario,
+                                                   datasets::ValidationPolicy policy, bool quiet)
 {
-    ImportProgressPrinter progress(quiet);
+    ImportProgressPrinter progress(activity, quiet);
     return datasets::inspectDataset(scenario, std::ref(progress), policy);
 }
 
@@ -132,7 +133,8 @@ Result<UserData> inspectUserData(const std::string& path, const Settings& settin
     GOSSIP_TRY(scenario);
     scenario->dataset.path = path;
     makePathsAbsolute(*scenario, ".");
-    Result<datasets::ImportResult> import = inspectWithProgress(*scenario, validationPolicyFor(settings), quiet);
+    Result<datasets::ImportResult> import =
+        inspectWithProgress("Checking the data", *scenario, validationPolicyFor(settings), quiet);
     GOSSIP_TRY(import);
     Settings ofModel;
     std::ranges::copy_if(*allSettings, std::back_inserter(ofModel), isModelSetting);
@@ -147,7 +149,7 @@ Result<UserData> inspectUserData(const std::string& path, const Settings& settin
             })) {
             requested.dataset.import.fit = scenario->dataset.import.fit;
         }
-        import = inspectWithProgress(requested, datasets::ValidationPolicy::fromScenario, quiet);
+        import = inspectWithProgress("Scaling the images", requested, datasets::ValidationPolicy::fromScenario, quiet);
         GOSSIP_TRY(import);
     }
     Scenario& proposal = import->report.proposal;

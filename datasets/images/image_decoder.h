@@ -36,6 +36,8 @@ public:
     /// Returns the number of bytes that decode() needs, at most kMaxMemory.
     [[nodiscard]] virtual std::uint64_t requiredMemory() const = 0;
 
+    /// Keeps a large photograph from being downscaled while decoding. This changes requiredMemory().
+    virtual Result<void> keepFullSize() { return {}; }
     virtual Result<void> decode() = 0;
 
     /// Returns the size of the decoded pixels, which is smaller than size() for large photographs that are downscaled

@@ -128,7 +128,8 @@ public:
     }
 
     /// Reads the header.
-    Result<void> open();
+    Result<void> open(bool mayDownscale);
+    Result<void> keepFullSize() override { return open(false); }
     [[nodiscard]] ImageSize size() const override { return m_size; }
     [[nodiscard]] std::uint64_t requiredMemory() const override { return m_memory; }
     Result<void> decode() override;
@@ -150,7 +151,7 @@ private:
     QImage m_image;
 };
 
-Result<void> QtImageDecoder::open()
+Result<void> QtImageDecoder::open(bool mayDownscale)
 {
     QtSilence silence;
     QBuffer buffer(&m_file);
@@ -172,8 +173,9 @@ Result<void> QtImageDecoder::open()
     const auto bits =
         std::uint64_t(format == QImage::Format_Invalid ? 32 : QImage::toPixelFormat(format).bitsPerPixel());
     m_memory = pixels * bits / 8;
+    m_scaled = {};
     if (m_kind == ImageFileFormat::jpeg) {
-        if (const QSize decoded = decodedSizeOf(size); decoded != size) {
+        if (const QSize decoded = decodedSizeOf(size); mayDownscale && decoded != size) {
             m_scaled = decoded;
             m_memory = m_memory * std::uint64_t(decoded.width()) * std::uint64_t(decoded.height()) / pixels;
         }
@@ -265,7 +267,7 @@ Result<std::unique_ptr<ImageDecoder>> openWithQt(ImageFileFormat kind, Bytes fil
                      {qtFormatName(kind)});
     }
     auto image = std::make_unique<QtImageDecoder>(kind, file);
-    GOSSIP_TRY(image->open());
+    GOSSIP_TRY(image->open(true));
     return std::unique_ptr<ImageDecoder>(std::move(image));
 }
 

@@ -35,6 +35,12 @@ double lumaOf(double red, double green, double blue, PixelType type)
     return green + 0.299 * (red - green) + 0.114 * (blue - green);
 }
 
+/// Returns true if the three planes of a row are equal.
+bool isGrayRow(Planes row)
+{
+    return std::equal(row.begin() + std::ssize(row) / 3, row.end(), row.begin());  // Compares each with the next.
+}
+
 /// Hashes values, as 16-bit numbers if they are such, which leaves a quarter of the bytes to hash.
 void hashPixelValues(FastHash& hash, Planes values, PixelType type, std::vector<std::uint16_t>& buffer)
 {
@@ -158,6 +164,32 @@ std::pair<PixelRange, PixelRange> sourceRanges(ImageSize image, ImageSize sample
     return {middle(height, sample.height), middle(width, sample.width)};
 }
 
+Result<ProcessedImage> decodeAndProcess(std::span<const std::uint8_t> file, ImageSize size, ImportFit fit,
+                                        const ImageArea& crop, bool keepsFullSize)
+{
+    static MemoryBudget budget(ImageDecoder::kMaxMemory);
+    MemoryReservation share(budget);
+    try {
+        // The size of a gzipped image is unknown until it is decompressed, so reserve the whole budget.
+        const bool isPacked = detectImageFormat(file) == ImageFileFormat::gzip;
+        if (isPacked) {
+            share.acquire(ImageDecoder::kMaxMemory);
+        }
+        const Result<std::unique_ptr<ImageDecoder>> image = ImageDecoder::open(file);
+        GOSSIP_TRY(image);
+        if (keepsFullSize) {
+            GOSSIP_TRY((*image)->keepFullSize());
+        }
+        if (!isPacked) {
+            share.acquire((*image)->requiredMemory());
+        }
+        const Result<void> decoded = (*image)->decode();
+        return decoded ? Result<ProcessedImage>(processImage(**image, size, fit, crop)) : decoded.error();
+    } catch (const std::bad_alloc&) {
+        return error(GOSSIP_TEXT("There is not enough memory for this image"));
+    }
+}
+
 }  // namespace
 
 ImagePlacement placementFor(ImageSize image, ImageSize sample, ImportFit fit)
@@ -174,14 +206,39 @@ ImagePlacement placementFor(ImageSize image, ImageSize sample, ImportFit fit)
     return {(sample.height - size.height) / 2, (sample.width - size.width) / 2, size};
 }
 
-ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit fit)
+ImagePlacement croppedPixels(ImageSize image, const ImageArea& crop)
+{
+    const auto edge = [](double share, int length) { return int(std::floor(share * length + 0.5)); };
+    const int top = std::min(edge(crop.top, image.height), image.height - 1);
+    const int left = std::min(edge(crop.left, image.width), image.width - 1);
+    return {top,
+            left,
+            {std::max(1, edge(crop.bottom, image.height) - top), std::max(1, edge(crop.right, image.width) - left)}};
+}
+
+ImageArea sampleArea(ImageSize original, const ImagePreprocessing& preprocessing)
+{
+    const ImageSize sample{preprocessing.shape.height, preprocessing.shape.width};
+    const ImagePlacement used = croppedPixels(original, preprocessing.crop);
+    const ImagePlacement frame = placementFor(used.size, sample, preprocessing.fit);
+    const auto [rows, columns] = sourceRanges(used.size, sample, preprocessing.fit);
+    const double stepX = (columns.to - columns.from) / frame.size.width;
+    const double stepY = (rows.to - rows.from) / frame.size.height;
+    const double left = used.left + columns.from - frame.left * stepX;
+    const double top = used.top + rows.from - frame.top * stepY;
+    return {left / original.width, top / original.height, (left + sample.width * stepX) / original.width,
+            (top + sample.height * stepY) / original.height};
+}
+
+ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit fit, const ImageArea& crop)
 {
     const ImageSize decoded = image.decodedSize();
-    const auto width = std::size_t(decoded.width);
-    const ImagePlacement frame = placementFor(decoded, size, fit);
-    const auto [rows, columns] = sourceRanges(decoded, size, fit);
-    ImageScaler scaled({rows, decoded.height, frame.size.height}, {columns, decoded.width, frame.size.width}, 3);
-    SharpnessAccumulator sharpness(decoded.width);
+    const auto [top, left, used] = croppedPixels(decoded, crop);
+    const auto width = std::size_t(used.width);
+    const ImagePlacement frame = placementFor(used, size, fit);
+    const auto [rows, columns] = sourceRanges(used, size, fit);
+    ImageScaler scaled({rows, used.height, frame.size.height}, {columns, used.width, frame.size.width}, 3);
+    SharpnessAccumulator sharpness(used.width);
     FastHash content;
     content.add(std::uint64_t(decoded.height) << 32U | std::uint64_t(decoded.width));
     const PixelType type = image.properties().type;
@@ -191,28 +248,36 @@ ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit
 
     ProcessedImage result;
     bool isAllGray = true;
-    std::vector<double> planes(3 * width);
+    std::vector<double> row(3 * std::size_t(decoded.width));
+    std::vector<double> planes(3 * width);  // The part of the row within the crop.
     const float full = type == PixelType::uint8 ? 255.0F : 1.0F;
     for (int y = 0; y < decoded.height; ++y) {
-        image.readRow(y, planes);
+        image.readRow(y, row);
+        // A gray image hashes the same with 1 or 3 channels.
+        hashPixelValues(content, Planes(row).first(isGrayRow(row) ? row.size() / 3 : row.size()), type, hashed);
+        if (y < top || y >= top + used.height) {
+            continue;
+        }
+        for (std::size_t which = 0; which < 3; ++which) {
+            std::copy_n(&row[which * row.size() / 3 + std::size_t(left)], width, &planes[which * width]);
+        }
         const auto plane = [&](std::size_t which) { return Planes(planes).subspan(which * width, width); };
-        const bool isGray = std::equal(planes.begin(), planes.end() - std::ptrdiff_t(width),
-                                       planes.begin() + std::ptrdiff_t(width));  // Compares each plane with the next.
+        const bool isGray = isGrayRow(planes);
         isAllGray = isAllGray && isGray;
         if (type != PixelType::uint8) {
             extremes.addRow(planes);
         }
-        // A gray image hashes the same with 1 or 3 channels.
-        hashPixelValues(content, isGray ? plane(0) : Planes(planes), type, hashed);
         const std::span<float> shares = sharpness.nextRow();
         for (std::size_t x = 0; x < width; ++x) {
             shares[x] = float(isGray ? planes[x] : lumaOf(plane(0)[x], plane(1)[x], plane(2)[x], type)) / full;
         }
         sharpness.add();
-        scaled.addRow(y, planes);
+        scaled.addRow(y - top, planes);
     }
-    result.metadata.height = image.size().height;
-    result.metadata.width = image.size().width;
+    const ImageSize original = croppedPixels(image.size(), crop).size;
+    result.metadata.height = original.height;
+    result.metadata.width = original.width;
+    result.isDownscaledByDecoder = decoded != image.size();
     result.metadata.contentHash = content.value();
     result.metadata.brightness = float(sharpness.brightness());
     result.metadata.sharpness = float(sharpness.variance());
@@ -223,26 +288,18 @@ ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit
     return result;
 }
 
-Result<ProcessedImage> processImage(std::span<const std::uint8_t> file, ImageSize size, ImportFit fit)
+Result<ProcessedImage> processImage(std::span<const std::uint8_t> file, ImageSize size, ImportFit fit,
+                                    const ImageArea& crop)
 {
-    static MemoryBudget budget(ImageDecoder::kMaxMemory);
-    MemoryReservation share(budget);
-    try {
-        // The size of a gzipped image is unknown until it is decompressed, so reserve the whole budget.
-        const bool isPacked = detectImageFormat(file) == ImageFileFormat::gzip;
-        if (isPacked) {
-            share.acquire(ImageDecoder::kMaxMemory);
-        }
-        const Result<std::unique_ptr<ImageDecoder>> image = ImageDecoder::open(file);
-        GOSSIP_TRY(image);
-        if (!isPacked) {
-            share.acquire((*image)->requiredMemory());
-        }
-        const Result<void> decoded = (*image)->decode();
-        return decoded ? Result<ProcessedImage>(processImage(**image, size, fit)) : decoded.error();
-    } catch (const std::bad_alloc&) {
-        return error(GOSSIP_TEXT("There is not enough memory for this image"));
+    Result<ProcessedImage> image = decodeAndProcess(file, size, fit, crop, false);
+    if (!image || !image->isDownscaledByDecoder || crop.isWhole()) {
+        return image;
     }
+    // A crop needs all its pixels, but the hash identifies the image and must be the same with any crop.
+    Result<ProcessedImage> detailed = decodeAndProcess(file, size, fit, crop, true);
+    GOSSIP_TRY(detailed);
+    detailed->metadata.contentHash = image->metadata.contentHash;
+    return detailed;
 }
 
 void writeSample(const ScaledImage& scaled, const ImagePreprocessing& preprocessing, std::span<std::uint8_t> sample)

@@ -26,6 +26,7 @@ struct ImagePreprocessing {
     PixelLevels levels;             ///< The values that are mapped to 0 and 255 in images of more than 8 bits.
     std::set<PixelType> types;      ///< Those of the training images; empty if they are not known.
     bool hasMissingPixels = false;  ///< True if a training image is known to have such pixels.
+    ImageArea crop = {};
 };
 
 std::string toJson(const ImagePreprocessing& preprocessing);
@@ -41,6 +42,13 @@ struct ImagePlacement {
 
 ImagePlacement placementFor(ImageSize image, ImageSize sample, ImportFit fit);
 
+/// Returns the whole pixels of an \p image that \p crop selects, at least one.
+ImagePlacement croppedPixels(ImageSize image, const ImageArea& crop);
+
+/// Returns the rectangle of an upright \p original that its sample covers, and thus its heat map. Padding makes it
+/// reach beyond the crop, so clip what is drawn to ImagePreprocessing::crop.
+ImageArea sampleArea(ImageSize original, const ImagePreprocessing& preprocessing);
+
 /// An image scaled to the sample size that still has the bit depth of its file.
 struct ScaledImage {
     PixelType type = PixelType::uint8;
@@ -55,16 +63,18 @@ struct ProcessedImage {
     ScaledImage scaled;
     /// Only for images of more than 8 bits, whose brightness and sharpness are still in the units of the file.
     PixelExtremes extremes;
+    bool isDownscaledByDecoder = false;
 };
 
-/// Scales an image and computes its metadata in one pass.
+/// Crops and scales an image and computes its metadata in one pass.
 /// \param image  An image that has already been decoded.
 /// \param size  The sample size.
-ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit fit);
+ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit fit, const ImageArea& crop = {});
 
 /// Decodes and processes a file. All threads share a budget of ImageDecoder::kMaxMemory, so this may block until enough
 /// memory is free.
-Result<ProcessedImage> processImage(std::span<const std::uint8_t> file, ImageSize size, ImportFit fit);
+Result<ProcessedImage> processImage(std::span<const std::uint8_t> file, ImageSize size, ImportFit fit,
+                                    const ImageArea& crop = {});
 
 /// Writes the 8-bit sample, C × H × W. A color image is converted to luma if \p preprocessing has one channel.
 void writeSample(const ScaledImage& scaled, const ImagePreprocessing& preprocessing, std::span<std::uint8_t> sample);

@@ -101,7 +101,7 @@ Result<ImageSize> chooseSampleSize(const ImageFiles& files, const ImportSpec& op
     std::vector<ImageSize> sizes;
     const Result<void> visited = files.visit(some, [&](std::size_t /*number*/, const ImageContent& content) {
         if (const auto image = content ? ImageDecoder::open(*content) : content.error(); image) {
-            sizes.push_back((*image)->size());
+            sizes.push_back(croppedPixels((*image)->size(), options.crop).size);
         }
         return true;
     });
@@ -142,6 +142,7 @@ SampleCollector::SampleCollector(std::size_t files, ImageSize size, const Import
     if (!options.pixelRange.empty()) {
         m_preprocessing.levels = {options.pixelRange.front(), options.pixelRange.back()};
     }
+    m_preprocessing.crop = options.crop;
     m_preprocessing.fit = options.fit;
     m_preprocessing.shape = {options.color == ImportColor::rgb ? 3 : 1, size.height, size.width};
     m_images.metadata.resize(files);
@@ -255,7 +256,7 @@ Result<DecodedImages> decodeAllImages(const ImageFiles& files, const ImportSpec&
     SampleCollector samples(count, *size, options);
     ProgressThrottle throttle(progress, count);
     DecodePool pool([&](std::size_t number, const std::vector<std::uint8_t>& content) {
-        if (Result<ProcessedImage> processed = processImage(content, *size, options.fit); processed) {
+        if (Result<ProcessedImage> processed = processImage(content, *size, options.fit, options.crop); processed) {
             samples.add(number, std::move(*processed));
         } else {
             samples.reject(number, processed.error());
@@ -289,6 +290,9 @@ std::uint64_t imageCacheKey(const ImageFiles& files, const ImportSpec& options, 
     }
     for (const double level : options.pixelRange) {
         hash.add(std::bit_cast<std::uint64_t>(level));
+    }
+    for (const double edge : {options.crop.left, options.crop.top, options.crop.right, options.crop.bottom}) {
+        hash.add(std::bit_cast<std::uint64_t>(edge));
     }
     for (const ImageFile& file : files.files()) {
         addText(file.name);
@@ -345,13 +349,15 @@ Result<DecodedImages> decodeImages(const ImageFiles& files, const std::string& s
     const Result<std::string> reader = imageDecoderVersion();
     GOSSIP_TRY(reader);
     const std::uint64_t key = imageCacheKey(files, options, *reader);
-    if (std::optional<DecodedImages> kept = readImageCache(source, key, files.files().size())) {
+    // A source has two entries, because it is read at the automatic size before the size for a backbone is known.
+    const std::string entry = options.height == 0 ? source : source + "/sized";
+    if (std::optional<DecodedImages> kept = readImageCache(entry, key, files.files().size())) {
         return std::move(*kept);
     }
     bool allRead = true;
     Result<DecodedImages> images = decodeAllImages(files, options, progress, allRead);
     if (images && allRead) {
-        if (const Result<void> written = writeImageCache(source, key, *images); !written) {
+        if (const Result<void> written = writeImageCache(entry, key, *images); !written) {
             images->cacheWarning = written.error().message;
         }
     }

@@ -13,10 +13,10 @@ namespace gossip::datasets {
 /// Properties of one image file, computed while decoding it.
 struct ImageMetadata {
     LocalizedText rejection = {};  ///< Why the file cannot be used; empty if it can.
-    int height = 0;                ///< In pixels, after orientation and before scaling.
+    int height = 0;                ///< In pixels, after orientation and cropping, and before scaling.
     int width = 0;
-    /// Hash of the upright decoded pixels and their size. It has 64 bits because with 32, every third dataset of 60,000
-    /// images would contain a false duplicate.
+    /// Hash of all upright decoded pixels and their size, whatever the crop. It has 64 bits because with 32, every
+    /// third dataset of 60,000 images would contain a false duplicate.
     std::uint64_t contentHash = 0;
     float brightness = 0.0F;  ///< Mean brightness, 0–1.
     float sharpness = 0.0F;   ///< Variance of the Laplacian of the brightness (0–1).

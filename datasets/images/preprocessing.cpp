@@ -45,6 +45,9 @@ nlohmann::json imagePreprocessingToJson(const ImagePreprocessing& settings)
     if (settings.hasMissingPixels) {
         document["missing_pixels"] = true;
     }
+    if (const ImageArea& crop = settings.crop; !crop.isWhole()) {
+        document["crop"] = {crop.left, crop.top, crop.right, crop.bottom};
+    }
     return document;
 }
 
@@ -52,7 +55,8 @@ bool isValidImagePreprocessing(const ImagePreprocessing& settings)
 {
     const auto isSide = [](int pixels) { return pixels > 0 && pixels <= kMaxSampleSide; };
     return isSide(settings.shape.height) && isSide(settings.shape.width) && settings.levels.black >= -kMaxPixelValue &&
-           settings.levels.black < settings.levels.white && settings.levels.white <= kMaxPixelValue;
+           settings.levels.black < settings.levels.white && settings.levels.white <= kMaxPixelValue &&
+           settings.crop.isValid();
 }
 
 /// Throws if a field is missing or has the wrong type.
@@ -74,6 +78,8 @@ ImagePreprocessing imagePreprocessingFromJson(const nlohmann::json& document)
         }
     }
     settings.hasMissingPixels = document.value("missing_pixels", false);
+    const auto [left, top, right, bottom] = document.value("crop", std::array{0.0, 0.0, 1.0, 1.0});
+    settings.crop = {left, top, right, bottom};
     return settings;
 }
 
@@ -219,15 +225,19 @@ Result<ImagePreprocessing> parseImagePreprocessing(std::string_view text)
 }
 
 Result<std::vector<std::uint8_t>> applyPreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> file,
-                                                     LocalizedText* warning, const TrainingBrightness& usual)
+                                                     LocalizedText* warning, const TrainingBrightness& usual,
+                                                     std::uint64_t* contentHash)
 {
     const Result<ImagePreprocessing> settings = parseImagePreprocessing(preprocessing);
     GOSSIP_TRY(settings);
     const Result<ProcessedImage> processed =
-        processImage(file, {settings->shape.height, settings->shape.width}, settings->fit);
+        processImage(file, {settings->shape.height, settings->shape.width}, settings->fit, settings->crop);
     GOSSIP_TRY(processed);
     std::vector<std::uint8_t> sample(settings->shape.size());
     writeSample(processed->scaled, *settings, sample);
+    if (contentHash != nullptr) {
+        *contentHash = processed->metadata.contentHash;
+    }
     if (warning != nullptr) {
         *warning = describeUnfamiliarImage(*processed, *settings);
         if (warning->text.empty()) {

@@ -49,7 +49,7 @@ ImageSize RasterDecoder::size() const
 
 Result<void> RasterDecoder::setLayout(RasterLayout layout, double scratchBytes)
 {
-    constexpr double kRowBytesPerPixel = 64.0;  // The buffers of processImage(), which matter for extreme shapes.
+    constexpr double kRowBytesPerPixel = 88.0;  // The buffers of processImage(), which matter for extreme shapes.
     constexpr double kMaxCountedBytes = 1e18;
     m_layout = std::move(layout);
     if (m_layout.number == RasterLayout::Number::unsignedInteger && m_layout.bits <= 16) {

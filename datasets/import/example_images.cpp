@@ -9,14 +9,16 @@ namespace gossip::datasets {
 namespace {
 
 /// \param preprocessing  Gives the value range of images of more than 8 bits.
-ExampleImage decodeExample(std::span<const std::uint8_t> file, ImagePreprocessing preprocessing, int side)
+ExampleImage decodeExample(std::span<const std::uint8_t> file, ImagePreprocessing preprocessing, int side,
+                           const ImageArea& crop)
 {
     const Result<std::unique_ptr<ImageDecoder>> decoder = ImageDecoder::open(file);
     if (!decoder) {
         return {};
     }
-    const ImageSize size = placementFor((*decoder)->size(), {side, side}, ImportFit::pad).size;
-    const Result<ProcessedImage> image = processImage(file, size, ImportFit::stretch);
+    const ImageSize size =
+        placementFor(croppedPixels((*decoder)->size(), crop).size, {side, side}, ImportFit::pad).size;
+    const Result<ProcessedImage> image = processImage(file, size, ImportFit::stretch, crop);
     if (!image) {
         return {};
     }
@@ -28,7 +30,8 @@ ExampleImage decodeExample(std::span<const std::uint8_t> file, ImagePreprocessin
 
 }  // namespace
 
-std::vector<ExampleImage> readExamples(const ImportResult& result, std::span<const std::size_t> samples, int side)
+std::vector<ExampleImage> readExamples(const ImportResult& result, std::span<const std::size_t> samples, int side,
+                                       const ImageArea& crop)
 {
     std::vector<ExampleImage> examples(samples.size());
     const Result<ImagePreprocessing> preprocessing = parseImagePreprocessing(result.data->preprocessing);
@@ -42,7 +45,7 @@ std::vector<ExampleImage> readExamples(const ImportResult& result, std::span<con
     std::map<std::size_t, ExampleImage> decoded;
     // If the source can no longer be read, the remaining examples stay empty.
     static_cast<void>(result.files->visit(wanted, [&](std::size_t number, Result<std::vector<std::uint8_t>> content) {
-        decoded[number] = content ? decodeExample(*content, *preprocessing, side) : ExampleImage();
+        decoded[number] = content ? decodeExample(*content, *preprocessing, side, crop) : ExampleImage();
         return true;
     }));
     std::ranges::transform(samples, examples.begin(), [&decoded](std::size_t i) { return decoded[i]; });

@@ -54,6 +54,7 @@ LocalizedText studyDurationText(const Scenario& scenario, const Dataset& data);
 /// Reads one image for each of \p samples from its original file, scaled so that its longer side has \p side pixels.
 /// Threading: blocks, so do not call it on the GUI thread.
 /// \param samples  Indices into ImportReport::samples, in any order.
-std::vector<ExampleImage> readExamples(const ImportResult& result, std::span<const std::size_t> samples, int side);
+std::vector<ExampleImage> readExamples(const ImportResult& result, std::span<const std::size_t> samples, int side,
+                                       const ImageArea& crop = {});
 
 }  // namespace gossip::datasets

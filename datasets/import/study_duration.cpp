@@ -34,8 +34,11 @@ double estimateStudyCpuSeconds(const Scenario& scenario, const Dataset& data)
         return steps * pixels * kCnnSecondsPerStepAndPixel;
     }
     const auto images = double(data.train.count() + data.validation.count() + data.test.count());
-    const auto [rows, columns] = patchGrid(data.shape.height, data.shape.width);
-    return rows * columns * (images * kBackboneSecondsPerPatch + steps * kHeadSecondsPerStepAndPatch);
+    const ImportSpec& import = scenario.dataset.import;  // A repeat in more detail has another size than the data.
+    const auto [rows, columns] =
+        import.height > 0 ? patchGrid(import.height, import.width) : patchGrid(data.shape.height, data.shape.width);
+    const double attention = 0.85 + 0.15 * rows * columns / 256.0;  // Its share grows with the number of patches.
+    return rows * columns * (images * attention * kBackboneSecondsPerPatch + steps * kHeadSecondsPerStepAndPatch);
 }
 
 LocalizedText studyDurationText(const Scenario& scenario, const Dataset& data)

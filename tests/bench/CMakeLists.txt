@@ -20,6 +20,10 @@ endif()
 # No test runs the remaining programs, so they are built only on request.
 add_custom_target(benchmarks)
 
+add_executable(model_time EXCLUDE_FROM_ALL model_time.cpp)
+add_dependencies(benchmarks model_time)
+target_link_libraries(model_time PRIVATE gossip_engine)
+
 # The first three need a display. The last one takes the screenshots of the manual.
 if(GOSSIP_GUI)
     foreach(name window_latency stop_latency start_up screenshots)

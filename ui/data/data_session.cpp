@@ -2,6 +2,7 @@
 #include "ui/data/data_session.h"
 
 #include "engine/experiment/proposal/inspect.h"
+#include "engine/experiment/study/more_detail.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/session/dataset_loader.h"
@@ -18,7 +19,7 @@ DataSession::DataSession(DatasetLoader& loader, QObject* parent)
       m_import(kDefaultBackbone),
       m_study(loader)
 {
-    connect(&m_import, &ImportSession::changed, this, &DataSession::onDataChanged);
+    connect(&m_import, &ImportSession::changed, &m_study, &StudySession::close);
     connect(&m_study, &StudySession::pcsRequested, this, &DataSession::offerToResumeOnPcs);
 }
 
@@ -34,7 +35,7 @@ DataSession::Step DataSession::firstStep() const
 
 DataSession::Step DataSession::lastStep() const
 {
-    return m_study.isEmpty() ? Step::check : m_study.models().empty() ? Step::result : Step::use;
+    return m_study.isEmpty() ? Step::check : m_study.models().empty() ? Step::result : Step::exporting;
 }
 
 void DataSession::setStep(Step next)
@@ -51,7 +52,6 @@ bool DataSession::openData(const QString& path, const QStringList& folders)
     if (m_study.isActive()) {
         return false;
     }
-    m_startsFromScratchWhenReady = false;
     m_import.openPath(path, folders);
     return true;
 }
@@ -77,6 +77,17 @@ void DataSession::startStudy()
     setStep(Step::result);
 }
 
+void DataSession::repeatWithCorrections()
+{
+    m_study.start(m_study.study()->scenario, m_study.study()->falseAlarmRate);
+    setStep(Step::result);
+}
+
+void DataSession::repeatInMoreDetail()
+{
+    m_study.start(*inMoreDetail(*m_study.study()), m_study.study()->falseAlarmRate);
+}
+
 void DataSession::offerStudyOnPcs()
 {
     const auto start = [this](const std::shared_ptr<NodeAgent>& agent, const Scenario& scenario) {
@@ -94,30 +105,16 @@ void DataSession::offerToResumeOnPcs()
     Q_EMIT pcsRequested({m_study.study()->scenario, nullptr, resume});
 }
 
-bool DataSession::canRepeatFromScratch() const
+bool DataSession::canRepeatWithNetwork() const
 {
     return m_study.hasResults() && !m_study.isActive() && m_import.isReady() && !m_study.study()->data.isOnSeveralPcs &&
-           m_study.study()->isLinear();
+           m_study.study()->data.isTable && m_study.study()->isLinear();
 }
 
-void DataSession::repeatFromScratch()
+void DataSession::repeatWithNetwork()
 {
-    m_startsFromScratchWhenReady = true;
-    if (m_study.study()->data.isTable) {
-        (void)m_import.choose("model.id", R"("mlp")");  // Every table allows it.
-    } else {
-        m_import.setBackbone({});
-    }
-}
-
-void DataSession::onDataChanged()
-{
-    m_study.close();
-    // The backbone is back if the user has canceled the reading of the images.
-    if (!m_import.isInspecting() && std::exchange(m_startsFromScratchWhenReady, false) && m_import.canStart() &&
-        m_import.requested().model.backbone.empty()) {
-        startStudy();
-    }
+    (void)m_import.choose("model.id", R"("mlp")");  // Every table allows it.
+    startStudy();
 }
 
 }  // namespace gossip::ui

@@ -18,7 +18,7 @@ namespace gossip::ui {
 class DataSession : public QObject {
     Q_OBJECT
 public:
-    enum class Step { check, result, use };
+    enum class Step { check, result, review, exporting };
 
     /// \param loader  Must outlive the session.
     explicit DataSession(DatasetLoader& loader, QObject* parent = nullptr);
@@ -39,23 +39,23 @@ public:
 
     void startStudy();       ///< The checked data must be ready, and no study may be active.
     void offerStudyOnPcs();  ///< Emits pcsRequested() for the checked data, which must be ready.
-    /// Returns true if the study has used the proposed linear model and its data are still open.
-    [[nodiscard]] bool canRepeatFromScratch() const;
-    void repeatFromScratch();
+    /// Returns true if the study of a table has used the proposed linear model and the table is still open.
+    [[nodiscard]] bool canRepeatWithNetwork() const;
+    void repeatWithNetwork();
+    void repeatInMoreDetail();     ///< inMoreDetail() must offer it.
+    void repeatWithCorrections();  ///< The study's review must have some. It works without the checked data.
 
 Q_SIGNALS:
     void stepChanged();
     void pcsRequested(const gossip::ui::StudyOffer& offer);  ///< Asks to let the user connect the PCs of a study.
 
 private:
-    void onDataChanged();
     void offerToResumeOnPcs();
 
     ImportSession m_import;
     StudySession m_study;
     ModelChoice m_model{m_study};
     Step m_step = Step::check;
-    bool m_startsFromScratchWhenReady = false;
 };
 
 }  // namespace gossip::ui

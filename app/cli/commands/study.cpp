@@ -13,6 +13,7 @@
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/experiment/experiment.h"
+#include "engine/experiment/study/judged_samples.h"
 #include "engine/experiment/study/study_driver.h"
 #include "engine/experiment/study/study_training.h"
 #include "engine/remote/node/node_agent.h"
@@ -44,6 +45,7 @@ struct StudyArguments {
     ProductionAssumptions prices;
     int threads = 0;
     bool resume = false;
+    bool repeat = false;
     bool json = false;
     bool quiet = false;
     NodeAgentOptions cluster;  ///< Its member file is empty for a study on this PC.
@@ -85,14 +87,13 @@ Result<ScenarioDocument> proposeAfterQuestions(StudyArguments& arguments, const 
 int printStudy(const Study& study, const std::string& folder, const StudyArguments& arguments)
 {
     const int printed = printOutput(arguments.json ? studyJson(study) : studyText(study, folder));
-    if (study.isLinear() && namesUserData(arguments.path) && !arguments.quiet && !study.data.isOnSeveralPcs) {
+    if (study.data.isTable && study.isLinear() && namesUserData(arguments.path) && !arguments.quiet &&
+        !study.data.isOnSeveralPcs) {
         std::vector<std::string> settings = arguments.settings;
         std::erase_if(settings, isModelSetting);
-        settings.emplace_back(study.data.isTable ? "model.id=mlp" : "model.id=compact-cnn");
-        const std::string offer = study.data.isTable ? "A neural network can also learn how columns interact"
-                                                     : "Training from scratch takes longer, but is sometimes better";
-        printDiagnostic(offer + ": gossiplab-cli study " + shellQuoted(arguments.path) + " " +
-                            formatSetOptions(settings),
+        settings.emplace_back("model.id=mlp");
+        printDiagnostic("A neural network can also learn how columns interact: gossiplab-cli study " +
+                            shellQuoted(arguments.path) + " " + formatSetOptions(settings),
                         kExitDone);
     }
     return printed;
@@ -135,7 +136,21 @@ Result<int> studyCommand(const CLI::App& command, StudyArguments arguments)
                          .falseAlarmRate = arguments.falseAlarmRate.value_or(kDefaultFalseAlarmRate),
                          .prices = arguments.prices};
     FolderReservation reservation;
-    if (isStudyFolder(arguments.path)) {
+    if (arguments.repeat) {
+        GOSSIP_TRY(refuseOptions(command, {"--set", "--seed", "--resume", "--join"}, "does not go with --repeat"));
+        const Result<Study> earlier = readStudy(arguments.path);
+        GOSSIP_TRY(earlier);
+        options.scenario = withCorrectionsOf(earlier->scenario, *earlier, arguments.path);
+        if (std::error_code unreadable;
+            !std::filesystem::exists(options.scenario->dataset.import.corrections, unreadable)) {
+            return error(
+                "%1 has no corrections.csv. Correct labels in the window's Review, or write that list with the "
+                "columns sample and class",
+                {arguments.path});
+        }
+        options.falseAlarmRate = arguments.falseAlarmRate.value_or(earlier->falseAlarmRate);
+        options.prices = arguments.prices.isBlank() ? earlier->prices : arguments.prices;
+    } else if (isStudyFolder(arguments.path)) {
         GOSSIP_TRY(refuseOptions(command, {"--set", "--seed", "--false-alarms", "--out"},
                                  "cannot change an existing study; start a new one from the data"));
         if (!arguments.resume) {
@@ -169,11 +184,13 @@ Result<int> studyCommand(const CLI::App& command, StudyArguments arguments)
                                                       ? proposeAfterQuestions(arguments, findUnused)
                                                       : readScenario(arguments.path, arguments.settings, findUnused);
         GOSSIP_TRY(document);
-        Scenario scenario = document->scenario();
-        scenario.seed = arguments.seed.value_or(scenario.seed);
-        options.scenario = scenario;
-        scenario.name += "-study";
-        options.folder = options.folder.empty() ? reservation.reserve(defaultRunFolder(scenario)) : options.folder;
+        options.scenario = document->scenario();
+        options.scenario->seed = arguments.seed.value_or(options.scenario->seed);
+    }
+    if (options.folder.empty()) {
+        Scenario named = *options.scenario;
+        named.name += "-study";
+        options.folder = reservation.reserve(defaultRunFolder(named));
     }
     const Result<Study> study = runWithProgress(command, options, arguments);
     if (study) {
@@ -201,6 +218,7 @@ constexpr const char* kStudyHelp =
 Examples:
   gossiplab-cli study our-images -o results/study
   gossiplab-cli study results/study --prices prices.json
+  gossiplab-cli study results/study --repeat -o results/corrected
   gossiplab-cli export results/study report.pdf
   gossiplab-cli export results/study model.onnx --site Osaka
   gossiplab-cli study our-images --join sites.net/owner.member
@@ -224,6 +242,8 @@ void addStudyCommand(CLI::App& app, int& exitCode)
     addPricesOption(*study, arguments->prices);
     addOutOption(*study, arguments->folder, "Output folder (default: runs/<name>-study-<time>)");
     study->add_flag("--resume", arguments->resume, "Continue the study in the folder PATH");
+    study->add_flag("--repeat", arguments->repeat,
+                    "Start a new study with the settings, folds and corrections.csv of the study in the folder PATH");
     addThreadsOption(*study, arguments->threads, "Number of training threads");
     study->add_flag("--json", arguments->json, "Print the results as JSON");
     addQuietFlag(*study, arguments->quiet);

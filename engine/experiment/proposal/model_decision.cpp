@@ -46,14 +46,19 @@ Scenario requestModel(Scenario asked, const ImportReport& report, const std::str
     return asked;
 }
 
+bool isBackboneInstalled(const std::string& backbone)
+{
+    const PretrainedBackbone* pretrained = findPretrainedBackbone(backbone);
+    std::error_code unreadable;
+    return std::filesystem::exists(pretrained != nullptr ? installedPath(*pretrained) : backbone, unreadable);
+}
+
 ModelDecision decideModel(const ImportReport& report, const std::string& backbone)
 {
     if (!holdsUserImages(report)) {
         return {};
     }
-    const PretrainedBackbone* pretrained = findPretrainedBackbone(backbone);
-    if (std::error_code unreadable;
-        std::filesystem::exists(pretrained != nullptr ? installedPath(*pretrained) : backbone, unreadable)) {
+    if (isBackboneInstalled(backbone)) {
         return {.backbone = backbone};
     }
     return {.reason = {GOSSIP_TEXT("The pretrained model usually misses far fewer defects, and shows where it looked."),

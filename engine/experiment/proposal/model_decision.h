@@ -25,6 +25,8 @@ ImportSpec suggestedImageSize(const ImportReport& report, const std::string& bac
 /// \param report  The result of inspecting \p asked.
 Scenario requestModel(Scenario asked, const ImportReport& report, const std::string& backbone);
 
+bool isBackboneInstalled(const std::string& backbone);
+
 /// Chooses \p backbone if it is installed and the data are a user's images. It trains nothing and returns at once.
 ModelDecision decideModel(const ImportReport& report, const std::string& backbone);
 

@@ -76,12 +76,11 @@ public:
     [[nodiscard]] PatchFeatures featuresIn(std::shared_ptr<const char> storage) const;
 
 private:
-    [[nodiscard]] std::vector<float> patchPixels(std::span<const std::uint8_t> image) const;
+    class Network;
 
-    BackbonePtr m_backbone;
     ImageShape m_images;
     ImageShape m_features;
-    std::vector<float> m_positions;
+    std::shared_ptr<Network> m_network;
 };
 
 /// Sets Dataset::backbone and Dataset::features, whose id is the backbone's checksum. The features are computed on all

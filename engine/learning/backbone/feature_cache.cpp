@@ -6,7 +6,6 @@
 #include "engine/core/system/atomic_file.h"
 #include "engine/core/system/files.h"
 #include "engine/core/system/standard_folders.h"
-#include "engine/core/version.h"
 #include "engine/learning/backbone/pretrained.h"
 
 #include <algorithm>
@@ -16,9 +15,13 @@ namespace gossip {
 
 namespace fs = std::filesystem;
 
+/// Change this when FeatureExtractor computes or stores something else, and only then: every user's images then pass
+/// through the backbone again. test_backbone compares the features with golden values, which reveals such a change.
+constexpr const char* kFeatureFormat = "features-1";
+
 FeatureCache::FeatureCache(const BackbonePtr& backbone, const ImageShape& images)
     : m_extractor(backbone, images),
-      m_settings(std::string(programVersion()) + " " + backbone->checksum + " " + std::to_string(images.height) + " " +
+      m_settings(std::string(kFeatureFormat) + " " + backbone->checksum + " " + std::to_string(images.height) + " " +
                  std::to_string(images.width) + "\n")
 {
     if (const Result<fs::path> caches = cacheFolder()) {

@@ -4,123 +4,161 @@
 #include "engine/learning/nn/net.h"
 #include "engine/learning/nn/onednn.h"
 
+#include <algorithm>
 #include <array>
 #include <cmath>
 #include <memory>
-#include <numeric>
+#include <mutex>
 #include <span>
 
 namespace gossip {
 
 namespace {
 
+constexpr dnnl::prop_kind kInference = dnnl::prop_kind::forward_inference;
+
+nn::Layout matrixLayout(int rows, int columns, dnnl::memory::format_tag order = dnnl::memory::format_tag::ab)
+{
+    return {{rows, columns}, nn::Type::f32, order};
+}
+
+/// A linear layer whose weights are copied to the layout that oneDNN multiplies fastest.
+class PackedLayer {
+public:
+    /// What happens to the product, in the same pass over the memory.
+    enum class Output { stored, added, activated };
+
+    PackedLayer(const Backbone::Dense& layer, int rows, Output output, const dnnl::engine& engine)
+    {
+        using Order = dnnl::memory::format_tag;
+        dnnl::post_ops operations;
+        if (output == Output::added) {
+            operations.append_sum();
+        } else if (output == Output::activated) {
+            nn::appendActivation(operations, dnnl::algorithm::eltwise_gelu_erf);
+        }
+        dnnl::primitive_attr attributes;
+        attributes.set_post_ops(operations);
+        m_biases = {{{layer.outputs}, nn::Type::f32, Order::a}, engine, const_cast<float*>(layer.biases.data())};
+        m_product =
+            nn::describe<dnnl::inner_product_forward>(engine, attributes, kInference, matrixLayout(rows, layer.inputs),
+                                                      matrixLayout(layer.outputs, layer.inputs, Order::any),
+                                                      m_biases.get_desc(), matrixLayout(rows, layer.outputs));
+        m_weights = {m_product.weights_desc(), engine};
+        dnnl::memory plain(matrixLayout(layer.outputs, layer.inputs, Order::ba), engine,
+                           const_cast<float*>(layer.weights.data()));
+        dnnl::stream stream(engine);
+        dnnl::reorder(plain, m_weights).execute(stream, plain, m_weights);
+        stream.wait();
+    }
+
+    /// Each call has its own primitive, whose scratchpad belongs to the calling thread. oneDNN caches the code.
+    void apply(float* in, float* out, dnnl::stream& stream) const
+    {
+        dnnl::inner_product_forward(m_product).execute(
+            stream, {{DNNL_ARG_SRC, {m_product.src_desc(), stream.get_engine(), in}},
+                     {DNNL_ARG_WEIGHTS, m_weights},
+                     {DNNL_ARG_BIAS, m_biases},
+                     {DNNL_ARG_DST, {m_product.dst_desc(), stream.get_engine(), out}}});
+        stream.wait();
+    }
+
+private:
+    dnnl::inner_product_forward::primitive_desc m_product;
+    dnnl::memory m_weights;
+    dnnl::memory m_biases;
+};
+
 /// The activations of one image on its way through the blocks. All matrices have one row per token.
 class Transformer {
 public:
-    Transformer(std::vector<float> positions, int width)
-        : m_width(width),
+    Transformer(const std::vector<float>& positions, int width, const dnnl::engine& engine)
+        : m_stream(engine),
+          m_width(width),
           m_count(int(positions.size()) / width),
-          m_tokens(std::move(positions)),
-          m_normalized(m_tokens.size())
-    {}
-
-    void embed(const Backbone::Dense& layer, const std::vector<float>& pixels)
+          m_tokens(newMatrix(width))
     {
-        addProduct(layer, pixels, std::span(m_tokens).subspan(std::size_t(m_width)));
+        std::ranges::copy(positions, m_tokens);
     }
 
-    void runBlock(std::span<const Backbone::Dense> layers)
+    void embed(const PackedLayer& layer, std::vector<float> pixels)
+    {
+        layer.apply(pixels.data(), m_tokens + m_width, m_stream);
+    }
+
+    void runBlock(std::span<const PackedLayer> layers)
     {
         normalize();
         for (const auto role : {Backbone::query, Backbone::key, Backbone::value}) {
-            m_attention[role].assign(m_tokens.size(), 0.0F);
-            addProduct(layers[role], m_normalized, m_attention[role]);
+            layers[role].apply(m_normalized, m_attention[role], m_stream);
         }
-        auto& [queries, keys, values] = m_attention;
-        m_hidden.resize(std::size_t(m_count * m_count));
+        const auto [queries, keys, values] = m_attention;
+        const nn::Layout scores = matrixLayout(m_count, m_count);
         for (int first = 0; first < m_width; first += Backbone::kHeadWidth) {
-            dnnl::sgemm('N', 'T', m_count, m_count, Backbone::kHeadWidth, 1.0F, queries.data() + first, m_width,
-                        keys.data() + first, m_width, 0.0F, m_hidden.data(), m_count);
-            activate<dnnl::softmax_forward>(dnnl::algorithm::softmax_accurate, 1);
+            dnnl::sgemm('N', 'T', m_count, m_count, Backbone::kHeadWidth, 1.0F, queries + first, m_width, keys + first,
+                        m_width, 0.0F, m_hidden, m_count);
+            run<dnnl::softmax_forward>(m_hidden, m_hidden, scores, dnnl::algorithm::softmax_accurate, scores, scores,
+                                       1);
             // The head's output replaces its queries.
-            dnnl::sgemm('N', 'N', m_count, Backbone::kHeadWidth, m_count, 1.0F, m_hidden.data(), m_count,
-                        values.data() + first, m_width, 0.0F, queries.data() + first, m_width);
+            dnnl::sgemm('N', 'N', m_count, Backbone::kHeadWidth, m_count, 1.0F, m_hidden, m_count, values + first,
+                        m_width, 0.0F, queries + first, m_width);
         }
-        addProduct(layers[Backbone::projection], queries, m_tokens);
-
-        m_hidden.assign(4 * m_tokens.size(), 0.0F);
-        addProduct(layers[Backbone::expansion], normalize(), m_hidden);
-        activate<dnnl::eltwise_forward>(dnnl::algorithm::eltwise_gelu_erf);
-        addProduct(layers[Backbone::contraction], m_hidden, m_tokens);
+        layers[Backbone::projection].apply(queries, m_tokens, m_stream);
+        layers[Backbone::expansion].apply(normalize(), m_hidden, m_stream);
+        layers[Backbone::contraction].apply(m_hidden, m_tokens, m_stream);
     }
 
     /// Returns the tokens with a mean of 0 and a variance of 1 each.
-    const std::vector<float>& normalize()
+    float* normalize()
     {
-        for (auto in = m_tokens.begin(), out = m_normalized.begin(); in != m_tokens.end();
-             in += m_width, out += m_width) {
-            const float mean = std::reduce(in, in + m_width) / float(m_width);
-            std::transform(in, in + m_width, out, [mean](float value) { return value - mean; });
-            const float variance = std::transform_reduce(out, out + m_width, out, 0.0F) / float(m_width);
-            const float scale = 1.0F / std::sqrt(variance + Backbone::kEpsilon);
-            std::transform(out, out + m_width, out, [scale](float value) { return value * scale; });
-        }
+        const nn::Layout tokens = matrixLayout(m_count, m_width);
+        run<dnnl::layer_normalization_forward>(m_tokens, m_normalized, tokens, tokens, tokens, Backbone::kEpsilon,
+                                               dnnl::normalization_flags::none);
         return m_normalized;
     }
 
 private:
-    static void addProduct(const Backbone::Dense& layer, std::span<const float> in, std::span<float> out)
+    /// oneDNN aligns the memory to cache lines, which a vector does not.
+    float* newMatrix(int columns)
     {
-        dnnl::sgemm('N', 'N', std::ssize(out) / layer.outputs, layer.outputs, layer.inputs, 1.0F, in.data(),
-                    layer.inputs, layer.weights.data(), layer.outputs, 1.0F, out.data(), layer.outputs);
-        for (auto row = out.begin(); row != out.end(); row += layer.outputs) {
-            std::transform(layer.biases.begin(), layer.biases.end(), row, row, std::plus());
-        }
+        return static_cast<float*>(
+            m_memory.emplace_back(matrixLayout(m_count, columns), m_stream.get_engine()).get_data_handle());
     }
 
-    /// Applies a primitive to m_hidden in place. oneDNN caches the primitives that it has compiled.
     template <class Primitive>
-    void activate(dnnl::algorithm algorithm, auto... axis)
+    void run(float* in, float* out, const nn::Layout& layout, const auto&... settings)
     {
-        const nn::Layout layout({m_count, std::ssize(m_hidden) / m_count}, nn::Type::f32, dnnl::memory::format_tag::ab);
-        const dnnl::memory hidden(layout, m_engine, m_hidden.data());
-        Primitive(nn::describe<Primitive>(m_engine, {}, dnnl::prop_kind::forward_inference, algorithm, layout, layout,
-                                          axis...))
-            .execute(m_stream, {{DNNL_ARG_SRC, hidden}, {DNNL_ARG_DST, hidden}});
+        const dnnl::engine engine = m_stream.get_engine();
+        Primitive(nn::describe<Primitive>(engine, {}, kInference, settings...))
+            .execute(m_stream, {{DNNL_ARG_SRC, {layout, engine, in}}, {DNNL_ARG_DST, {layout, engine, out}}});
         m_stream.wait();
     }
 
-    dnnl::engine m_engine{dnnl::engine::kind::cpu, 0};
-    dnnl::stream m_stream{m_engine};
+    dnnl::stream m_stream;
     int m_width;
     int m_count;
-    std::vector<float> m_tokens;
-    std::vector<float> m_normalized;
-    std::array<std::vector<float>, 3> m_attention;
-    std::vector<float> m_hidden;
+    std::vector<dnnl::memory> m_memory;  ///< Owns the matrices below.
+    float* m_tokens;
+    float* m_normalized = newMatrix(m_width);
+    std::array<float*, 3> m_attention{newMatrix(m_width), newMatrix(m_width), newMatrix(m_width)};
+    float* m_hidden = newMatrix(std::max(4 * m_width, m_count));
 };
 
-}  // namespace
-
-FeatureExtractor::FeatureExtractor(BackbonePtr backbone, const ImageShape& images)
-    : m_backbone(std::move(backbone)),
-      m_images(images),
-      m_features(m_backbone->featureShape(images)),
-      m_positions(m_backbone->positions(images))
-{}
-
 /// Returns the standardized pixels, by patch, channel, row and column.
-std::vector<float> FeatureExtractor::patchPixels(std::span<const std::uint8_t> image) const
+std::vector<float> patchPixels(std::span<const std::uint8_t> image, const ImageShape& shape, const ImageShape& grid)
 {
     constexpr int kSide = Backbone::kPatchSide;
-    const ImageShape resized{3, kSide * m_features.height, kSide * m_features.width};
+    const ImageShape resized{shape.channels, kSide * grid.height, kSide * grid.width};
     std::vector<float> pixels;
-    for (int patch = 0; patch < m_features.height * m_features.width; ++patch) {
+    pixels.reserve(3 * resized.size() / std::size_t(shape.channels));
+    for (int patch = 0; patch < grid.height * grid.width; ++patch) {
         for (std::size_t channel = 0; channel < 3; ++channel) {
-            const std::uint8_t* plane = &image[m_images.channels == 1 ? 0 : channel * image.size() / 3];
+            const std::uint8_t* plane = &image[shape.channels == 1 ? 0 : channel * image.size() / 3];
             for (int i = 0; i < kSide * kSide; ++i) {
-                const float pixel = resizedPixel(plane, m_images, resized, patch / m_features.width * kSide + i / kSide,
-                                                 patch % m_features.width * kSide + i % kSide);
+                const int y = patch / grid.width * kSide + i / kSide;
+                const int x = patch % grid.width * kSide + i % kSide;
+                const float pixel =
+                    shape == resized ? plane[y * shape.width + x] : resizedPixel(plane, shape, resized, y, x);
                 pixels.push_back((pixel - kBackboneMean[channel]) / kBackboneDeviation[channel]);
             }
         }
@@ -128,24 +166,66 @@ std::vector<float> FeatureExtractor::patchPixels(std::span<const std::uint8_t> i
     return pixels;
 }
 
+}  // namespace
+
+/// The backbone as it is prepared for one shape of images.
+class FeatureExtractor::Network {
+public:
+    Network(BackbonePtr source, const ImageShape& images)
+        : backbone(std::move(source)),
+          positions(backbone->positions(images))
+    {}
+
+    /// Packs the weights on first use, because a study whose features are all cached needs no copy of them.
+    std::span<const PackedLayer> layers()
+    {
+        std::call_once(m_isPacked, [this] {
+            using enum PackedLayer::Output;
+            constexpr std::array kOutputOfRole{stored, stored, stored, added, activated, added};
+            const std::vector<Backbone::Dense> plain = backbone->layers();
+            const int tokens = int(positions.size()) / backbone->grid.channels;
+            std::vector<PackedLayer> packed{{plain.front(), tokens - 1, added, engine}};
+            for (std::size_t i = 1; i < plain.size(); ++i) {
+                packed.emplace_back(plain[i], tokens, kOutputOfRole[(i - 1) % Backbone::roleCount], engine);
+            }
+            m_layers = std::move(packed);
+        });
+        return m_layers;
+    }
+
+    const BackbonePtr backbone;
+    const std::vector<float> positions;
+    const dnnl::engine engine{dnnl::engine::kind::cpu, 0};
+
+private:
+    std::once_flag m_isPacked;
+    std::vector<PackedLayer> m_layers;
+};
+
+FeatureExtractor::FeatureExtractor(BackbonePtr backbone, const ImageShape& images)
+    : m_images(images),
+      m_features(backbone->featureShape(images)),
+      m_network(std::make_shared<Network>(std::move(backbone), images))
+{}
+
 PatchFeatures FeatureExtractor::extract(std::span<const std::uint8_t> image) const
 {
     nn::useOneThread();
-    const auto width = std::size_t(m_backbone->grid.channels);
+    const auto width = std::size_t(m_network->backbone->grid.channels);
     const auto features = std::size_t(m_features.channels);
     const std::size_t patches = m_features.size() / features;
     const std::shared_ptr<char> storage(new char[storageBytes()](), std::default_delete<char[]>());
     auto* moments = reinterpret_cast<float*>(storage.get());
     auto* values = reinterpret_cast<std::int16_t*>(moments + 2 * features);
 
-    const std::vector<Backbone::Dense> layers = m_backbone->layers();
-    Transformer transformer(m_positions, int(width));
-    transformer.embed(layers.front(), patchPixels(image));
+    const std::span<const PackedLayer> layers = m_network->layers();
+    Transformer transformer(m_network->positions, int(width), m_network->engine);
+    transformer.embed(layers.front(), patchPixels(image, m_images, m_features));
     for (std::size_t tap = 0, block = 0; tap < Backbone::kTaps.size(); ++tap) {
         for (; int(block) < Backbone::kTaps[tap]; ++block) {
-            transformer.runBlock(std::span(layers).subspan(1 + block * Backbone::roleCount));
+            transformer.runBlock(layers.subspan(1 + block * Backbone::roleCount));
         }
-        const float* value = transformer.normalize().data() + width;  // The class token is not used.
+        const float* value = transformer.normalize() + width;  // The class token is not used.
         for (std::size_t patch = 0; patch < patches; ++patch) {
             for (std::size_t i = tap * width; i < (tap + 1) * width; ++i, ++value) {
                 values[patch * features + i] = std::int16_t(std::lrint(*value / PatchFeatures::kUnit));

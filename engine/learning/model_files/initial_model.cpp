@@ -97,6 +97,9 @@ Error needsSetting(const std::string& path, const char* key, const std::string& 
 
 Result<void> checkSameBackbone(const TrainedModel& model, const Dataset& dataset, const std::string& path)
 {
+    if (!model.whitening.empty()) {
+        return error(GOSSIP_TEXT("model.init: %1 comes from a study. To improve it, repeat the study."), {path});
+    }
     if (!model.backbone && dataset.backbone) {
         return error(GOSSIP_TEXT("model.init: %1 was trained without a backbone. Remove model.backbone or model.init."),
                      {path});
@@ -145,6 +148,12 @@ Result<void> checkSameImages(const nlohmann::json& then, const nlohmann::json& n
     }
     if (then.at("fit") != now.at("fit")) {
         return needsSetting(path, "dataset.import.fit", then.at("fit").get<std::string>());
+    }
+    const auto cropOf = [](const nlohmann::json& settings) {
+        return settings.value("crop", nlohmann::json{0, 0, 1, 1});
+    };
+    if (cropOf(then) != cropOf(now)) {
+        return needsSetting(path, "dataset.import.crop", cropOf(then).dump());
     }
     const auto usesRange = [](const nlohmann::json& settings) {
         return !settings.contains("pixel_types") || settings.at("pixel_types") != nlohmann::json::array({"uint8"});

@@ -22,7 +22,7 @@ dnnl::primitive_attr attributes(bool relu = false)
     attr.set_scratchpad_mode(dnnl::scratchpad_mode::user);
     if (relu) {
         dnnl::post_ops post;
-        appendRelu(post);
+        appendActivation(post, dnnl::algorithm::eltwise_relu);
         attr.set_post_ops(post);
     }
     return attr;

@@ -23,9 +23,9 @@ inline Dims dimsOf(const Layout& layout)
     return layout.get_dims();
 }
 
-inline void appendRelu(dnnl::post_ops& operations)
+inline void appendActivation(dnnl::post_ops& operations, dnnl::algorithm algorithm)
 {
-    operations.append_eltwise(dnnl::algorithm::eltwise_relu, 0.0F, 0.0F);
+    operations.append_eltwise(algorithm, 0.0F, 0.0F);
 }
 
 /// describe() and describeBackward() return an empty descriptor if oneDNN has no implementation.
@@ -52,9 +52,9 @@ inline Dims dimsOf(const Layout& layout)
     return layout.dims();
 }
 
-inline void appendRelu(dnnl::post_ops& operations)
+inline void appendActivation(dnnl::post_ops& operations, dnnl::algorithm algorithm)
 {
-    operations.append_eltwise(1.0F, dnnl::algorithm::eltwise_relu, 0.0F, 0.0F);
+    operations.append_eltwise(1.0F, algorithm, 0.0F, 0.0F);
 }
 
 /// Builds the operation descriptor that oneDNN 2.x needs from 3.x-style arguments.
@@ -90,6 +90,14 @@ template <>
 struct Operation<dnnl::softmax_forward> : dnnl::softmax_forward::desc {
     Operation(dnnl::prop_kind kind, dnnl::algorithm, const Layout& src, const Layout& /*dst*/, int axis)
         : desc(kind, src, axis)
+    {}
+};
+
+template <>
+struct Operation<dnnl::layer_normalization_forward> : dnnl::layer_normalization_forward::desc {
+    Operation(dnnl::prop_kind kind, const Layout& src, const Layout& /*dst*/, float epsilon,
+              dnnl::normalization_flags flags)
+        : desc(kind, src, epsilon, flags)
     {}
 };
 

@@ -16,6 +16,7 @@ namespace test_image_decoding {
 
 using namespace gossip;
 using images::bytesOf;
+using images::withExifOrientation;
 using images::written;
 
 using Sample = std::vector<std::uint8_t>;
@@ -81,20 +82,6 @@ bool isNear(const Sample& sample, const Sample& wanted, int tolerance)
 {
     return sample.size() == wanted.size() && std::equal(sample.begin(), sample.end(), wanted.begin(),
                                                         [&](int a, int b) { return std::abs(a - b) <= tolerance; });
-}
-
-/// Adds an EXIF orientation to a JPEG file.
-QByteArray withExifOrientation(const QByteArray& jpeg, char orientation)
-{
-    QByteArray exif = QByteArray("\xFF\xE1\0\x22"
-                                 "Exif\0\0"
-                                 "II*\0\x08\0\0\0"
-                                 "\x01\0"
-                                 "\x12\x01\x03\0\x01\0\0\0o\0\0\0"
-                                 "\0\0\0\0",
-                                 36);
-    exif[exif.indexOf('o')] = orientation;
-    return jpeg.left(2) + exif + jpeg.mid(2);
 }
 
 /// Builds one PNG chunk.
@@ -294,7 +281,7 @@ void TestImageDecoding::unreadableImagesGiveOneError_data()
     const QByteArray header = QByteArray("\0\0\xEA\x60\0\0\xEA\x60\x08\x02\0\0\0", 13);
     QTest::newRow("png, giant") << written(image, "png").left(8) + chunk("IHDR", header) +
                                        chunk("IDAT", qCompress("x").mid(4)) + chunk("IEND", {})
-                                << "Its 60000 × 60000 pixels would take 10303 MB of memory, but the limit is 1024 MB; "
+                                << "Its 60000 × 60000 pixels would take 10304 MB of memory, but the limit is 1024 MB; "
                                    "make it smaller or cut it into tiles";
     // A progressive JPEG is held in memory at full size, even if it is scaled down.
     QByteArray progressive = written(image, "jpeg");

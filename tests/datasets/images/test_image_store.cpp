@@ -363,7 +363,8 @@ void TestImageStore::anyChangeInvalidatesTheCache()
     const int reads = files.reads();
     decoded(files, importOptions);
     QVERIFY(files.reads() > reads);
-    QVERIFY(!cacheFilePath().isEmpty());  // The new cache file has replaced the old one.
+    // The new cache file has replaced the old one, but a given size has a file of its own.
+    QCOMPARE(cache().entryList({QStringLiteral("*.images")}, QDir::Files).size(), importOptions.height > 0 ? 2 : 1);
 }
 
 void TestImageStore::aDamagedCacheIsRebuilt()

@@ -42,6 +42,20 @@ inline QImage colourful(int width, int height, int seed = 0)
     return image;
 }
 
+/// Adds an EXIF orientation to a JPEG file.
+inline QByteArray withExifOrientation(const QByteArray& jpeg, char orientation)
+{
+    QByteArray exif = QByteArray("\xFF\xE1\0\x22"
+                                 "Exif\0\0"
+                                 "II*\0\x08\0\0\0"
+                                 "\x01\0"
+                                 "\x12\x01\x03\0\x01\0\0\0o\0\0\0"
+                                 "\0\0\0\0",
+                                 36);
+    exif[exif.indexOf('o')] = orientation;
+    return jpeg.left(2) + exif + jpeg.mid(2);
+}
+
 /// An image source whose files are held in memory.
 class MemoryFiles final : public datasets::ImageFiles {
 public:

@@ -234,6 +234,7 @@ private Q_SLOTS:
         train("images", prepared(nlohmann::json::object()));
         QVERIFY(modelAtStart("images", prepared({{"pixel_types", {"uint8"}}, {"range", {0, 65535}}})));
         VERIFY_REFUSED(modelAtStart("images", prepared({{"range", {0, 900}}})), "pixel_range to [0.0,4095.0]");
+        VERIFY_REFUSED(modelAtStart("images", prepared({{"crop", {0, 0, 0.5, 1}}})), "crop to [0,0,1,1]");
         VERIFY_REFUSED(modelAtStart("images", prepared({{"fit", "pad"}})), "dataset.import.fit to cut");
         VERIFY_REFUSED(modelAtStart("images", prepared({{"colour", "rgb"}})), "dataset.import.color to gray");
         VERIFY_REFUSED(modelAtStart("images", prepared({{"width", 16}})), "dataset.import.size to [12,12]");

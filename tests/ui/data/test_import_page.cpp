@@ -14,6 +14,7 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QScrollArea>
+#include <QSignalSpy>
 #include <QSpinBox>
 
 namespace test_import_page {
@@ -203,6 +204,55 @@ private Q_SLOTS:
         import.setBackbone({});
         QTRY_VERIFY(import.isReady());
         QVERIFY(import.scenario().model.backbone.empty());
+    }
+
+    void withABackboneThereIsOneResultAndOneProgress()
+    {
+        user_files::write(m_folder->filePath("parts"), siteImages());
+        ImportSession import(test::writeRandomBackbone(m_folder->filePath("weights.safetensors").toStdString()));
+        import.openPath(m_folder->filePath("parts"));
+        const QSignalSpy results(&import, &ImportSession::inspected);
+        std::vector<int> percents;
+        connect(&import, &ImportSession::progressed, [&percents](int percent) { percents.push_back(percent); });
+        QTRY_VERIFY(import.isReady());
+        QCOMPARE(results.size(), 1);
+        QVERIFY(percents.size() > 1 && std::ranges::is_sorted(percents));
+    }
+
+    void aCropIsDraggedMovedByKeysAndRemoved()
+    {
+        user_files::write(m_folder->filePath("parts"),
+                          user_files::wideImages("good", 3, false) + user_files::wideImages("pit", 2, true));
+        ImportSession import(test::writeRandomBackbone(m_folder->filePath("weights.safetensors").toStdString()));
+        ImportPage page(import);
+        page.resize(1366, 768);
+        page.show();
+        import.openPath(m_folder->filePath("parts"));
+        QTRY_VERIFY(import.isReady());
+        const ImageShape uncropped = import.found()->data->shape;
+
+        user::click(page, "Crop…");
+        QWidget& view = user::control<QWidget>(*page.findChild<QDialog*>(), "Crop rectangle");
+        const QImage empty = view.grab().toImage();
+        QTRY_VERIFY(view.grab().toImage() != empty);
+        QTest::mousePress(&view, Qt::LeftButton, {}, {view.width() / 10, view.height() / 2});
+        QTest::mouseMove(&view, {-20, -20});
+        QTest::mouseRelease(&view, Qt::LeftButton, {}, {-20, -20});
+        QTest::keyClick(&view, Qt::Key_Right);
+        QTest::keyClick(&view, Qt::Key_Up, Qt::ShiftModifier);
+        user::click(*view.window(), "Apply");
+        QTRY_VERIFY(import.isReady() && page.findChild<QDialog*>() == nullptr);
+        const ImageArea crop = import.scenario().dataset.import.crop;
+        QVERIFY(crop.left == 0.01 && crop.top == 0.0 && std::abs(crop.right - 0.11) < 0.01 &&
+                std::abs(crop.bottom - 0.49) < 0.01);
+        QCOMPARE(import.found()->data->shape.width, import.found()->report.sizes.front().width);  // At full size.
+        QVERIFY(!import.scenario().model.backbone.empty());
+
+        user::click(page, "Crop…");
+        user::click(*page.findChild<QDialog*>(), "Whole image");
+        user::click(*page.findChild<QDialog*>(), "Apply");
+        QTRY_VERIFY(import.isReady());
+        QVERIFY(import.scenario().dataset.import.crop.isWhole() && import.found()->data->shape == uncropped);
     }
 
     void cancelingTheFirstReadingClosesTheData()

@@ -18,9 +18,16 @@ constexpr int kExampleReadSide = 160;  // In pixels; enough for screens with twi
 constexpr int kExampleGap = 4;
 constexpr double kExampleRadius = 4.0;
 
-QImage readExampleImage(const datasets::ImportResult& import, std::size_t sample)
+const ImageArea& cropOf(const datasets::ImportResult& import)
 {
-    std::vector<datasets::ExampleImage> read = datasets::readExamples(import, {&sample, 1}, kExampleReadSide);
+    return import.report.proposal.dataset.import.crop;
+}
+
+}  // namespace
+
+QImage readExampleImage(const datasets::ImportResult& import, std::size_t sample, int side, const ImageArea& crop)
+{
+    std::vector<datasets::ExampleImage> read = datasets::readExamples(import, {&sample, 1}, side, crop);
     if (read.empty()) {
         return {};
     }
@@ -28,8 +35,6 @@ QImage readExampleImage(const datasets::ImportResult& import, std::size_t sample
     one.pixels = std::move(read.front().pixels);
     return sampleImage(one, read.front().shape, 0);
 }
-
-}  // namespace
 
 ExampleImages::ExampleImages(QObject* parent) : QObject(parent)
 {
@@ -39,15 +44,12 @@ ExampleImages::ExampleImages(QObject* parent) : QObject(parent)
 
 void ExampleImages::setImport(ImportPtr import)
 {
+    if (m_import && (!import || cropOf(*import) != cropOf(*m_import))) {
+        m_job.requestStop();
+        m_images.clear();
+    }
     m_import = std::move(import);
     m_wanted.clear();  // The indices belong to the earlier result.
-}
-
-void ExampleImages::clear()
-{
-    m_job.requestStop();
-    m_images.clear();
-    setImport(nullptr);
 }
 
 QImage ExampleImages::image(std::size_t sample)
@@ -79,7 +81,7 @@ void ExampleImages::readWanted()
                 break;
             }
             const std::string& name = import->report.samples[sample].name;
-            m_job.post([this, stop, name, read = readExampleImage(*import, sample)] {
+            m_job.post([this, stop, name, read = readExampleImage(*import, sample, kExampleReadSide, cropOf(*import))] {
                 if (!stop.stop_requested()) {
                     m_images[name] = read;
                     Q_EMIT loaded();

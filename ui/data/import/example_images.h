@@ -18,7 +18,11 @@ namespace gossip::ui {
 
 using ImportPtr = std::shared_ptr<const datasets::ImportResult>;
 
-/// Reads small copies of the user's images when they are first shown, and keeps them while the source stays open.
+/// Reads the area \p crop of a sample's file, with \p side pixels on its longer side. The image is null on failure.
+/// Threading: blocks, so do not call it on the GUI thread.
+QImage readExampleImage(const datasets::ImportResult& import, std::size_t sample, int side, const ImageArea& crop);
+
+/// Reads small copies of the cropped images when they are first shown, and keeps them while the source stays open.
 ///
 /// Threading: lives on the GUI thread and reads the files on a background thread.
 class ExampleImages : public QObject {
@@ -26,8 +30,7 @@ class ExampleImages : public QObject {
 public:
     explicit ExampleImages(QObject* parent = nullptr);
 
-    void setImport(ImportPtr import);  ///< Sets another result for the same source.
-    void clear();
+    void setImport(ImportPtr import);  ///< Sets another result for the same source, or null to close the source.
     /// Returns the image of a sample, or a null image until loaded() or if the file cannot be read.
     [[nodiscard]] QImage image(std::size_t sample);
 

@@ -8,6 +8,7 @@
 #include "ui/common/model/plain_label.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
+#include "ui/data/import/crop_dialog.h"
 #include "ui/data/import/import_session.h"
 #include "ui/data/import/training_dialog.h"
 
@@ -28,6 +29,7 @@ ImportFooter::ImportFooter(ImportSession& session, QWidget* parent)
       m_session(session),
       m_training(makePlainLabel({}, "muted")),
       m_change(new QPushButton(tr("Change…"))),
+      m_crop(new QPushButton(tr("Crop…"))),
       m_download(new QPushButton(tr("Get the pretrained model…"))),
       m_undo(new QPushButton(tr("Undo"))),
       m_status(new QLabel),
@@ -39,7 +41,7 @@ ImportFooter::ImportFooter(ImportSession& session, QWidget* parent)
     setRole(this, "bottomRow");
     setRole(m_status, "muted");
     setRole(m_download, "primary");
-    for (QPushButton* link : {m_change, m_undo, m_cancel, m_severalPcs}) {
+    for (QPushButton* link : {m_change, m_crop, m_undo, m_cancel, m_severalPcs}) {
         setRole(link, "link");
     }
     m_download->setToolTip(tr("The pretrained model usually misses far fewer defects, and shows where it looked."));
@@ -54,6 +56,7 @@ ImportFooter::ImportFooter(ImportSession& session, QWidget* parent)
     row->setSpacing(8);
     row->addWidget(m_training, 100);  // It wraps only if the row is full; see refresh().
     row->addWidget(m_change);
+    row->addWidget(m_crop);
     row->addWidget(m_download);
     row->addStretch(1);
     for (QWidget* part :
@@ -66,6 +69,7 @@ ImportFooter::ImportFooter(ImportSession& session, QWidget* parent)
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         dialog->open();
     });
+    connect(m_crop, &QPushButton::clicked, this, [this] { openCropDialog(m_session, this); });
     connect(m_download, &QPushButton::clicked, this, &ImportFooter::offerBackbone);
     connect(m_undo, &QPushButton::clicked, &session, &ImportSession::undo);
     connect(m_cancel, &QPushButton::clicked, &session, &ImportSession::cancel);
@@ -85,6 +89,8 @@ void ImportFooter::refresh()
     m_training->setMaximumWidth(QFontMetrics(uiFont()).horizontalAdvance(m_training->text()) + 4);
     m_change->setVisible(isFound);
     m_change->setEnabled(!isInspecting);
+    m_crop->setVisible(isFound && m_session.found()->files);
+    m_crop->setEnabled(m_session.isReady());
     m_download->setVisible(m_session.offersBackbone());
     setRole(m_start, m_session.offersBackbone() ? "" : "primary");
     m_undo->setVisible(m_session.canUndo() && !isInspecting);
@@ -124,6 +130,9 @@ QString ImportFooter::trainingText() const
                              : tr("%1 held out for testing").arg(percentText(double(dataset.test.count()) / total, 0))};
     if (!m_session.found()->report.goodClass.empty()) {
         parts << tr("%1 false alarms").arg(compactPercentText(m_session.falseAlarmRate()));
+    }
+    if (!scenario.dataset.import.crop.isWhole()) {
+        parts << tr("cropped");
     }
     return parts.join(tr(" · "));
 }

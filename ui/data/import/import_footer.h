@@ -31,6 +31,7 @@ private:
     ImportSession& m_session;
     QLabel* m_training;
     QPushButton* m_change;
+    QPushButton* m_crop;
     QPushButton* m_download;
     QPushButton* m_undo;
     QLabel* m_status;

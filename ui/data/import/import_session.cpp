@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <optional>
 #include <utility>
 
 namespace gossip::ui {
@@ -20,6 +21,7 @@ ImportSession::ImportSession(std::string backbone, QObject* parent) : QObject(pa
 void ImportSession::openPath(const QString& path, const QStringList& folders)
 {
     Settings settings;
+    settings.pendingBackbone = m_backbone;
     DatasetSpec& dataset = settings.requested.dataset;
     dataset.path = QFileInfo(path).absoluteFilePath().toStdString();
     for (const QString& folder : folders) {
@@ -84,6 +86,17 @@ void ImportSession::setImport(const ImportSpec& import)
     change(std::move(next));
 }
 
+void ImportSession::setCrop(const ImageArea& crop)
+{
+    Settings next = m_settings;
+    if (!requested().model.backbone.empty()) {
+        next.pendingBackbone = requested().model.backbone;
+        next.requested = datasets::requestModel(requested(), m_found->report, {});
+    }
+    next.requested.dataset.import.crop = crop;
+    change(std::move(next));
+}
+
 Result<void> ImportSession::assign(const std::vector<std::string>& assignments)
 {
     Scenario plain = requested();
@@ -107,7 +120,7 @@ void ImportSession::setBackbone(const std::string& backbone)
     Settings next = m_settings;
     next.requested = datasets::requestModel(requested(), m_found->report, backbone);
     next.choices.erase("model.id");
-    next.isModelChosen = true;
+    next.pendingBackbone.clear();
     change(std::move(next));
 }
 
@@ -128,7 +141,7 @@ void ImportSession::reset(Settings settings)
     m_found.reset();
     m_layout = {};
     m_failure.clear();
-    m_examples.clear();
+    m_examples.setImport(nullptr);
     m_isInspecting = false;
     Q_EMIT inspected();
     requestInspection();
@@ -157,23 +170,39 @@ void ImportSession::startInspection()
     if (isEmpty()) {
         return;
     }
-    const auto inspect = [this, importer = m_importer,
-                          asked = requested()](const std::stop_token& stop) -> BackgroundJob::Completion {
+    const auto inspect = [this, importer = m_importer, asked = requested(), pending = m_settings.pendingBackbone](
+                             const std::stop_token& stop) -> BackgroundJob::Completion {
         std::atomic<int> reported = 0;
-        const auto reportProgress = [&](double share) {
+        const datasets::LoadProgress reportProgress = [&](double share) {
             if (const int percent = int(100.0 * share); reported.exchange(percent) != percent) {
                 m_job.post([this, percent] { Q_EMIT progressed(percent); });
             }
             return !stop.stop_requested();
         };
-        const auto outcome = std::make_shared<Result<datasets::ImportResult>>(
-            importer->inspect(asked, reportProgress, datasets::ValidationPolicy::proposed));
-        return [this, stop, outcome, shown = importer->layout()] {
+        const auto read = [&](const Scenario& scenario, double from, double to) {
+            return importer->inspect(scenario, datasets::progressSubrange(reportProgress, from, to),
+                                     datasets::ValidationPolicy::proposed);
+        };
+        // The image size for a backbone depends on the report, so images are read twice. The first result is not shown,
+        // because its warnings are about a size that will not be used.
+        const bool maySwitch = datasets::isBackboneInstalled(pending);
+        const auto outcome = std::make_shared<Result<datasets::ImportResult>>(read(asked, 0.0, maySwitch ? 0.5 : 1.0));
+        std::optional<Scenario> switched;
+        if (*outcome && !datasets::decideModel((*outcome)->report, pending).backbone.empty()) {
+            switched = datasets::requestModel(asked, (*outcome)->report, pending);
+            **outcome = {};  // Two copies may not fit into memory.
+            *outcome = read(*switched, 0.5, 1.0);
+        }
+        return [this, stop, outcome, switched, shown = importer->layout()] {
             if (stop.stop_requested()) {
                 startInspection();
-            } else {
-                finish(std::move(*outcome), shown);
+                return;
             }
+            if (switched) {
+                m_settings.requested = *switched;
+                m_settings.pendingBackbone.clear();
+            }
+            finish(std::move(*outcome), shown);
         };
     };
     if (const QString threadError = m_job.startCancelable(inspect); !threadError.isEmpty()) {
@@ -194,15 +223,7 @@ void ImportSession::finish(Result<datasets::ImportResult> outcome, const dataset
         m_examples.setImport(m_found);
     }
     Q_EMIT inspected();
-    // The image size for a backbone depends on the report, so the images are scaled again while the user reads it.
-    if (isReady() && !m_settings.isModelChosen &&
-        !datasets::decideModel(m_found->report, m_backbone).backbone.empty()) {
-        m_settings.requested = datasets::requestModel(requested(), m_found->report, m_backbone);
-        m_settings.isModelChosen = true;
-        requestInspection();
-    } else {
-        Q_EMIT changed();
-    }
+    Q_EMIT changed();
 }
 
 }  // namespace gossip::ui

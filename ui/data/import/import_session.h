@@ -59,6 +59,8 @@ public:
     [[nodiscard]] double falseAlarmRate() const { return m_falseAlarmRate; }
     void setFalseAlarmRate(double rate);
     void setImport(const ImportSpec& import);
+    /// An image size that was proposed is proposed anew. There must be a found().
+    void setCrop(const ImageArea& crop);
     /// Applies assignments to keys of `dataset` as `--set` does. On error, nothing changes.
     Result<void> assign(const std::vector<std::string>& assignments);
     /// Switches the whole recipe to \p backbone, or to training from scratch if it is empty. There must be a found().
@@ -75,7 +77,7 @@ private:
     struct Settings {
         Scenario requested;
         std::map<std::string, std::string> choices;  ///< Maps a scenario key to its value as JSON.
-        bool isModelChosen = false;
+        std::string pendingBackbone;  ///< The next inspection switches to it if it is installed and finds images.
     };
     void reset(Settings settings);
     void change(Settings next);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/study/study_screen.h"
 
+#include "engine/experiment/study/more_detail.h"
 #include "engine/report/report.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
-#include "ui/common/prices/price_dialog.h"
 #include "ui/common/report_dialog.h"
 #include "ui/data/data_session.h"
 #include "ui/data/study/step_layout.h"
@@ -43,11 +43,15 @@ StudyScreen::StudyScreen(DataSession& session, QWidget* parent)
       m_failure(makePlainLabel({}, "error")),
       m_view(new StudyView),
       m_watch(new QPushButton(tr("Watch it train"))),
-      m_repeat(new QPushButton),
-      m_use(new QPushButton(tr("Use the model"))),
+      m_repeat(new QPushButton(tr("Repeat with a neural network"))),
+      m_detail(new QPushButton),
+      m_review(new QPushButton(tr("Review"))),
       m_report(new QPushButton(tr("Make a report")))
 {
     setRole(m_repeat, "link");
+    m_detail->setToolTip(
+        tr("Starts another study that shrinks the images half as much, so that smaller defects stay visible. Its model "
+           "takes about five times as long per image. This study stays in File ▸ Recent."));
     setRole(m_report, "primary");
     m_watch->setToolTip(
         tr("Repeats the gossip training in the Lab with the study's settings. The study's results do not change."));
@@ -60,14 +64,15 @@ StudyScreen::StudyScreen(DataSession& session, QWidget* parent)
     parts.body->addStretch(1);
     parts.footer->addWidget(m_watch);
     parts.footer->addWidget(m_repeat);
+    parts.footer->addWidget(m_detail);
     parts.footer->addWidget(new StudyProgress(session.study()), 1);
-    parts.footer->addWidget(m_use);
+    parts.footer->addWidget(m_review);
     parts.footer->addWidget(m_report);
 
-    connect(m_view, &StudyView::pricesRequested, this, &StudyScreen::askForPrices);
     connect(m_watch, &QPushButton::clicked, this, &StudyScreen::trainingRequested);
-    connect(m_repeat, &QPushButton::clicked, &session, &DataSession::repeatFromScratch);
-    connect(m_use, &QPushButton::clicked, this, [this] { m_session.setStep(DataSession::Step::use); });
+    connect(m_repeat, &QPushButton::clicked, &session, &DataSession::repeatWithNetwork);
+    connect(m_detail, &QPushButton::clicked, &session, &DataSession::repeatInMoreDetail);
+    connect(m_review, &QPushButton::clicked, this, [this] { m_session.setStep(DataSession::Step::review); });
     connect(m_report, &QPushButton::clicked, this, &StudyScreen::askForReport);
     connect(&session.study(), &StudySession::changed, this, &StudyScreen::refresh);
     refresh();
@@ -88,24 +93,21 @@ void StudyScreen::refresh()
     } else {
         m_view->setQuestion(shown.isReading() ? tr("Reading the study…") : QString(), {});
     }
-    m_view->setOffersPrices(hasResults && shown.study()->data.goodClass);
     m_failure->setText(shown.failure());
     m_failure->setVisible(!shown.failure().isEmpty());
     m_watch->setVisible(!isOnPcs);  // The Lab has the data of one site only.
     m_watch->setEnabled(hasResults && !shown.isActive());
-    m_repeat->setText(hasResults && shown.study()->data.isTable ? tr("Repeat with a neural network")
-                                                                : tr("Repeat with training from scratch"));
-    m_repeat->setVisible(m_session.canRepeatFromScratch());
-    m_use->setEnabled(m_session.lastStep() == DataSession::Step::use);
+    m_repeat->setVisible(m_session.canRepeatWithNetwork());
+    const std::optional<Scenario> detailed =
+        hasResults && !shown.isActive() ? inMoreDetail(*shown.study()) : std::nullopt;
+    m_detail->setVisible(detailed.has_value());
+    m_detail->setText(tr("Repeat in more detail"));
+    if (const ImportPtr& found = m_session.importSession().found(); detailed && found) {
+        m_detail->setText(m_detail->text() + tr(" · ") +
+                          engineText(datasets::studyDurationText(*detailed, *found->data)));
+    }
+    m_review->setEnabled(m_session.lastStep() >= DataSession::Step::review);
     m_report->setEnabled(hasResults);
-}
-
-void StudyScreen::askForPrices()
-{
-    auto* dialog = new PriceDialog(m_session.study().study()->prices, this);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &PriceDialog::entered, &m_session.study(), &StudySession::setPrices);
-    dialog->open();
 }
 
 void StudyScreen::askForReport()

@@ -25,7 +25,6 @@ Q_SIGNALS:
 
 private:
     void refresh();
-    void askForPrices();
     void askForReport();
 
     DataSession& m_session;
@@ -33,7 +32,8 @@ private:
     StudyView* m_view;
     QPushButton* m_watch;
     QPushButton* m_repeat;
-    QPushButton* m_use;
+    QPushButton* m_detail;
+    QPushButton* m_review;
     QPushButton* m_report;
 };
 

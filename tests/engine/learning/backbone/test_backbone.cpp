@@ -17,6 +17,7 @@
 #include <filesystem>
 #include <fstream>
 #include <memory>
+#include <thread>
 
 namespace test_backbone {
 
@@ -104,6 +105,7 @@ private Q_SLOTS:
         QCOMPARE((*wrapped)->parameters, m_backbone->parameters);
     }
 
+    /// If the golden values must change, so must kFeatureFormat in feature_cache.cpp.
     void featuresMatchPyTorch()
     {
         if (pretrainedWeights().empty()) {
@@ -158,6 +160,31 @@ private Q_SLOTS:
         QVERIFY(featuresBy(other) != first);
         other.checksum = m_backbone->checksum;  // Only the cache can now give the first features.
         QVERIFY(featuresBy(other) == first);
+    }
+
+    void cachedFeaturesOutliveTheProgramVersion()
+    {
+        const std::vector<std::uint8_t> image(16 * 16, 'x');
+        (void)FeatureCache(m_backbone, {1, 16, 16}).featuresOf(image);
+        const std::string key = "features-1 " + m_backbone->checksum + " 16 16\n" + std::string(image.size(), 'x');
+        QCOMPARE(cacheFiles().at(0).filename().string(), weightsChecksum(key));
+    }
+
+    void threadsThatShareAnExtractorGetTheSameBytes()
+    {
+        const ImageShape shape{3, 40, 56};
+        const FeatureExtractor shared(m_backbone, shape);
+        std::array<PatchFeatures, 4> results;
+        {
+            std::vector<std::jthread> threads;
+            for (PatchFeatures& result : results) {
+                threads.emplace_back([&] { result = shared.extract(patternImage(shape)); });
+            }
+        }
+        const PatchFeatures alone = FeatureExtractor(m_backbone, shape).extract(patternImage(shape));
+        for (const PatchFeatures& result : results) {
+            QVERIFY(std::ranges::equal(result.values, alone.values));
+        }
     }
 
     /// The heat map's row is checked on "good or not" alone, and the other rows on the whole loss.

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/data/import/crop_dialog.h"
+
+#include "ui/common/model/plain_label.h"
+#include "ui/common/theme/theme.h"
+#include "ui/data/import/import_session.h"
+
+#include <QBoxLayout>
+#include <QCoreApplication>
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QKeyEvent>
+#include <QPainter>
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+
+/// The rectangle is edited in whole steps of this fraction of the image, which keeps the setting short.
+constexpr int kCropSteps = 1000;
+constexpr int kCropKeyStep = 10;  // It is also the shortest side.
+constexpr QRect kUncropped(0, 0, kCropSteps, kCropSteps);
+constexpr int kCropImageSide = 1024;  // In pixels.
+constexpr Px kCropDialogWidth(960);
+constexpr Px kCropDialogHeight(640);
+
+class CropView : public QWidget {
+public:
+    CropView(ImportPtr import, const ImageArea& crop)
+        : m_import(std::move(import)),
+          m_crop(
+              QRectF(kCropSteps * QPointF(crop.left, crop.top), kCropSteps * QPointF(crop.right, crop.bottom)).toRect())
+    {
+        setFocusPolicy(Qt::StrongFocus);
+        setCursor(Qt::CrossCursor);
+        showNextImage();
+    }
+
+    [[nodiscard]] ImageArea crop() const
+    {
+        const QRectF area = m_crop;
+        return {area.left() / kCropSteps, area.top() / kCropSteps, area.right() / kCropSteps,
+                area.bottom() / kCropSteps};
+    }
+
+    /// Ignores a rectangle that is too small, so that a stray click changes nothing.
+    void setCrop(const QRect& crop)
+    {
+        if (const QRect inside = crop & kUncropped; std::min(inside.width(), inside.height()) >= kCropKeyStep) {
+            m_crop = inside;
+            update();
+        }
+    }
+
+    void showNextImage()
+    {
+        const std::vector<datasets::Sample>& samples = m_import->report.samples;
+        while (samples[m_next % samples.size()].label < 0) {
+            ++m_next;
+        }
+        m_job.startCancelable([this, sample = m_next++ % samples.size()](const std::stop_token&) {
+            return [this, read = readExampleImage(*m_import, sample, kCropImageSide, {})] {
+                m_image = read;
+                update();
+            };
+        });
+    }
+
+protected:
+    void paintEvent(QPaintEvent*) override
+    {
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::SmoothPixmapTransform);
+        painter.setTransform(stepsToPixels());
+        painter.drawImage(kUncropped, m_image);
+        for (const QRect& unused : QRegion(kUncropped).subtracted(m_crop)) {
+            painter.fillRect(unused, QColor(0, 0, 0, 150));
+        }
+        painter.resetTransform();
+        // Two colors keep the outline visible on any image.
+        for (const QPen& pen : {QPen(Qt::white, 4), QPen(theme().primary, 2)}) {
+            painter.setPen(pen);
+            painter.drawRect(stepsToPixels().mapRect(m_crop));
+        }
+    }
+
+    void mousePressEvent(QMouseEvent* event) override { m_anchor = stepsToPixels().inverted().map(event->position()); }
+
+    void mouseMoveEvent(QMouseEvent* event) override
+    {
+        setCrop(QRectF(m_anchor, stepsToPixels().inverted().map(event->position())).normalized().toRect());
+    }
+
+    void keyPressEvent(QKeyEvent* event) override
+    {
+        const auto along = [event](Qt::Key less, Qt::Key more) {
+            return event->key() == more ? kCropKeyStep : event->key() == less ? -kCropKeyStep : 0;
+        };
+        const QPoint step(along(Qt::Key_Left, Qt::Key_Right), along(Qt::Key_Up, Qt::Key_Down));
+        event->setAccepted(!step.isNull());
+        if (event->modifiers().testFlag(Qt::ShiftModifier)) {
+            setCrop(m_crop.adjusted(0, 0, step.x(), step.y()));
+        } else {
+            setCrop({QPoint(std::clamp(m_crop.x() + step.x(), 0, kCropSteps - m_crop.width()),
+                            std::clamp(m_crop.y() + step.y(), 0, kCropSteps - m_crop.height())),
+                     m_crop.size()});
+        }
+    }
+
+private:
+    [[nodiscard]] QTransform stepsToPixels() const
+    {
+        const QSizeF shown = m_image.size().scaled(size().shrunkBy({2, 2, 2, 2}), Qt::KeepAspectRatio);
+        return QTransform::fromTranslate((width() - shown.width()) / 2, (height() - shown.height()) / 2)
+            .scale(shown.width() / kCropSteps, shown.height() / kCropSteps);
+    }
+
+    ImportPtr m_import;
+    QRect m_crop;
+    QPointF m_anchor;
+    QImage m_image;
+    std::size_t m_next = 0;
+    BackgroundJob m_job;  // Declared last, so that its task ends before the other members are destroyed.
+};
+
+class CropDialog : public QDialog {
+    Q_DECLARE_TR_FUNCTIONS(CropDialog)
+public:
+    CropDialog(ImportSession& session, QWidget* parent) : QDialog(parent)
+    {
+        setWindowTitle(tr("Crop the images"));
+        setAttribute(Qt::WA_DeleteOnClose);
+        const QString help = tr("Drag a rectangle around the area in which defects can occur. The model sees only this "
+                                "area of every image, and so in more detail. The arrow keys move the rectangle, and "
+                                "with Shift they resize it.");
+        auto* view = new CropView(session.found(), session.requested().dataset.import.crop);
+        view->setAccessibleName(tr("Crop rectangle"));
+        view->setAccessibleDescription(help);
+        auto* buttons = new QDialogButtonBox;
+        connect(buttons->addButton(tr("Next image"), QDialogButtonBox::ResetRole), &QPushButton::clicked, view,
+                &CropView::showNextImage);
+        connect(buttons->addButton(tr("Whole image"), QDialogButtonBox::ResetRole), &QPushButton::clicked, view,
+                [view] { view->setCrop(kUncropped); });
+        connect(buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole), &QPushButton::clicked, this,
+                &QDialog::reject);
+        QPushButton* apply = buttons->addButton(tr("Apply"), QDialogButtonBox::AcceptRole);
+        connect(apply, &QPushButton::clicked, this, [this, view, &session] {
+            session.setCrop(view->crop());
+            accept();
+        });
+        auto* column = new QVBoxLayout(this);
+        column->addWidget(makePlainLabel(help));
+        column->addWidget(view, 1);
+        column->addWidget(buttons);
+        resize(QSize(kCropDialogWidth.rounded(), kCropDialogHeight.rounded()).boundedTo(parent->window()->size()));
+        apply->setDefault(true);
+        view->setFocus();
+        connect(&session, &ImportSession::inspected, this, &QDialog::reject);  // Other data may have been opened.
+    }
+};
+
+}  // namespace
+
+void openCropDialog(ImportSession& session, QWidget* parent)
+{
+    (new CropDialog(session, parent))->open();
+}
+
+}  // namespace gossip::ui
