@@ -7135,11 +7135,11 @@
     </message>
     <message>
         <source>model.init: %1 comes from a study. To improve it, repeat the study.</source>
-        <translation type="unfinished"></translation>
+        <translation>model.init：%1は導入評価で作ったモデルです。改良するには、導入評価をやり直してください。</translation>
     </message>
     <message>
         <source>The weights alone are only a part of this model. Export it as ONNX.</source>
-        <translation type="unfinished"></translation>
+        <translation>重みだけでは、このモデルの一部にしかなりません。ONNXでエクスポートしてください。</translation>
     </message>
     <message>
         <source>The result may look better than it is, because the data of %1 give the class away. See the node&apos;s output on that PC.</source>

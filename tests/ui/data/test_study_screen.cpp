@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests the steps "Result" and "Use the model" in the window, on a tiny dataset.
+// Tests the steps "Result", "Review" and "Export" in the window, on a tiny dataset.
 #include "datasets/inference/predictor.h"
+#include "engine/experiment/review/review.h"
 #include "engine/experiment/study/study_page.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/node_thread.h"
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/model/prediction_panel.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/report_dialog.h"
+#include "ui/data/review/picture_view.h"
+#include "ui/data/review/review_list.h"
+#include "ui/data/review/review_screen.h"
 #include "ui/data/study/study_view.h"
 #include "ui/lab/cluster/cluster_dialog.h"
 
@@ -17,7 +20,6 @@
 #include <QFileDialog>
 #include <QImage>
 #include <QLineEdit>
-#include <QListWidget>
 #include <QMessageBox>
 #include <QRegularExpression>
 #include <QScopeGuard>
@@ -98,10 +100,13 @@ private Q_SLOTS:
     void nothingBelongsToOtherData();
     void aThresholdSetByHandSurvivesARestart();
     void theTrialAndTheExportDecideAlike();
+    void keysCorrectLabelsAndAReopenedStudyIsRepeated();
+    void tenThousandImagesAreReadOnlyWhereTheyAreSeen();
     void watchingTrainsTheGossipArm();
     void aStudyRunsOnSeveralPcs();
     void theOtherVerdictsAreShown_data();
     void theOtherVerdictsAreShown();
+    void shrunkImagesCanBeRepeatedInMoreDetail();
 
 private:
     [[nodiscard]] MainWindow& window() { return *m_rig.window; }
@@ -122,6 +127,7 @@ private:
     [[nodiscard]] QString copyOfStudy(const QString& name) const;
     void enterPrices();
     void useTheModel();
+    [[nodiscard]] QStringList newImages() const;
     void dropOnTrial(const QStringList& files);
     [[nodiscard]] QString exportTo(const QString& folder);
 
@@ -193,6 +199,7 @@ QString TestStudyScreen::copyOfStudy(const QString& name) const
 
 void TestStudyScreen::enterPrices()
 {
+    click("4 Export");
     click("Enter prices…");
     const std::map<QString, QString> typed = {{"Parts per month", "10000"},
                                               {"Defect rate", "1"},
@@ -203,30 +210,47 @@ void TestStudyScreen::enterPrices()
     }
     click("Apply");
     QTRY_VERIFY_WITH_TIMEOUT(!session().isReading(), kPatienceMs);
+    click("2 Result");
     processPendingEvents();
 }
 
 void TestStudyScreen::useTheModel()
 {
-    click("Use the model");
-    QVERIFY(!user::control<QPushButton>(window(), "Export the model").isEnabled());
+    click("4 Export");
+    QVERIFY(user::control<QPushButton>(window(), "Export the model").isEnabled());
     user::choose(window(), "Model", "B: the shared model");
+}
+
+/// Returns mirrored images of site B, which the study does not have.
+QStringList TestStudyScreen::newImages() const
+{
+    QStringList files;
+    for (int i = 0; i < 30; ++i) {
+        files << m_folder.filePath(QStringLiteral("new%1.png").arg(i));
+        QImage(QStringLiteral("%1/B/%2/%3.png").arg(images(), QLatin1String(i < 3 ? "scratch" : "good")).arg(i))
+            .mirrored(i >= 3, i < 3)
+            .save(files.back());
+    }
+    return files;
 }
 
 void TestStudyScreen::dropOnTrial(const QStringList& files)
 {
+    click("3 Review");
+    click("All images");
+    user::choose(window(), "Site", "B");
     QList<QUrl> urls;
     for (const QString& file : files) {
         urls << QUrl::fromLocalFile(file);
     }
     QMimeData dropped;
     dropped.setUrls(urls);
-    auto* panel = window().findChild<PredictionPanel*>();
+    auto* panel = window().findChild<ReviewScreen*>();
     QDragEnterEvent enter(panel->rect().center(), Qt::CopyAction, &dropped, Qt::LeftButton, {});
     QCoreApplication::sendEvent(panel, &enter);
     QDropEvent drop(panel->rect().center(), Qt::CopyAction, &dropped, Qt::LeftButton, {});
     QCoreApplication::sendEvent(panel, &drop);
-    QTRY_VERIFY_WITH_TIMEOUT(shows("NG: "), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(shows("Only the images that you confirm"), kPatienceMs);
 }
 
 /// Exports through the File menu into a new \p folder, and returns the path of the model.
@@ -238,6 +262,7 @@ QString TestStudyScreen::exportTo(const QString& folder)
     connect(&save, &QTimer::timeout, [&] {
         if (auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget())) {
             save.stop();
+            QVERIFY(dialog->selectedFiles().value(0).endsWith("-B.onnx"));
             dialog->findChild<QLineEdit*>("fileNameEdit")->setText(target.filePath("model.onnx"));
             static_cast<QDialog*>(dialog)->accept();
         }
@@ -262,7 +287,7 @@ void TestStudyScreen::aDroppedFolderBecomesAResult()
     m_study = session().folder();
     m_text = resultText();
     QVERIFY(session().study()->isComplete());
-    for (const char* name : {"Cancel", "Resume", "Repeat with training from scratch"}) {
+    for (const char* name : {"Cancel", "Resume", "Repeat with a neural network"}) {
         QVERIFY2(user::findIn<QPushButton>(window(), name) == nullptr, name);
     }
 
@@ -274,9 +299,9 @@ void TestStudyScreen::aDroppedFolderBecomesAResult()
         QVERIFY(m_text.contains(engineText(chart.title)) && m_text.contains(engineText(chart.caption)));
     }
     QVERIFY(shows("parts · 3 sites"));
-    QVERIFY(!shows(engineText(page.evidence.front())));
+    QVERIFY(!shows(engineText(page.evidence.front().text)));
     click("Results per site, evidence and assumptions");
-    QVERIFY(shows(engineText(page.evidence.front())));
+    QVERIFY(shows(engineText(page.evidence.front().text)));
     click("Make a report");
     QVERIFY(window().findChild<ReportDialog*>()->isVisible());
 }
@@ -399,23 +424,24 @@ void TestStudyScreen::pricesThatCannotBeSavedAreNotShown()
     QVERIFY(QDir(copy).mkpath("prices.json/occupied"));
     enterPrices();
     QCOMPARE(resultText(), m_text);
+    click("4 Export");
     QVERIFY(shows("prices.json"));
 }
 
 void TestStudyScreen::nothingBelongsToOtherData()
 {
     openStudy(copyOfStudy("one"));
+    dropOnTrial(newImages());
     useTheModel();
-    dropOnTrial({images() + "/A/good/0.png"});
     auto& slider = user::control<QSlider>(window(), "False alarms");
     slider.setValue(slider.value() == 0 ? slider.maximum() : 0);
     QVERIFY(canReset());
     openStudy(copyOfStudy("another"));
     useTheModel();
-    QVERIFY(!canReset() && !shows("NG: "));
+    QVERIFY(!canReset() && session().review()->count({ReviewFilter::List::newSamples}) == 0);
 
     dropFiles(window(), {images() + "/A"});
-    for (const char* step : {"2 Result", "3 Use the model"}) {
+    for (const char* step : {"2 Result", "3 Review", "4 Export"}) {
         QVERIFY2(!user::control<QPushButton>(window(), step).isEnabled(), step);
     }
     QVERIFY(user::control<QPushButton>(window(), "1 Check the data").isEnabled());
@@ -430,7 +456,7 @@ void TestStudyScreen::aThresholdSetByHandSurvivesARestart()
     const auto reopen = [&] {
         m_rig.restart();
         openStudy(folder);
-        click("Use the model");
+        click("4 Export");
     };
     const int studied = slider().value();
     const int byHand = studied == 1 ? 2 : 1;
@@ -449,31 +475,18 @@ void TestStudyScreen::theTrialAndTheExportDecideAlike()
 {
     openStudy(copyOfStudy("exported"));
     useTheModel();
-    const DatasetPtr dataset = *datasets::load(session().study()->scenario.dataset);
-    QStringList files;
-    for (const std::string& name : dataset->test.names) {
-        if (QString::fromStdString(name).startsWith("B/")) {
-            files << QDir(images()).filePath(QString::fromStdString(name));
-        }
-    }
-    dropOnTrial(files);
-
+    const QStringList files = newImages();
     const auto compareDecisions = [&](const QString& folder) {
+        dropOnTrial(files);
+        click("4 Export");
         const QStringList decisions = decisionsOf(exportTo(folder), files);
-        const auto& tiles = user::control<QListWidget>(window(), "Predictions");
-        QVERIFY(tiles.count() > 0);
-        for (int i = 0; i < tiles.count(); ++i) {
-            QCOMPARE(tiles.item(i)->text().left(2), decisions[i]);
-            QCOMPARE(tiles.item(i)->font().bold(), decisions[i] == "NG");
-            QVERIFY(tiles.item(i)->text().endsWith(files[i].right(5)));
+        const Review& review = *session().review();
+        QCOMPARE(review.count({ReviewFilter::List::newSamples, "", "B"}), std::size_t(files.size()));
+        for (const std::size_t i : review.list({ReviewFilter::List::newSamples})) {
+            QCOMPARE(review.sample(i).answer == "good" ? "OK" : "NG",
+                     decisions[files.indexOf(QString::fromStdString(review.sample(i).source))]);
         }
-        QVERIFY(shows(QString("OK: %1 · NG: %2").arg(decisions.count("OK")).arg(decisions.count("NG"))));
     };
-    auto& grid = user::control<QListWidget>(window(), "Predictions");
-    QTest::mouseClick(grid.viewport(), Qt::LeftButton, {}, grid.visualItemRect(grid.item(0)).center());
-    QVERIFY(QApplication::activePopupWidget() != nullptr && QApplication::activePopupWidget()->height() > 400);
-    QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Escape);
-    QVERIFY(QApplication::activePopupWidget() == nullptr);
     compareDecisions("as-studied");
     QVERIFY(!canReset());
 
@@ -486,6 +499,74 @@ void TestStudyScreen::theTrialAndTheExportDecideAlike()
     click("Reset");
     QCOMPARE(slider.value(), studied);
     QVERIFY(!canReset());
+}
+
+void TestStudyScreen::keysCorrectLabelsAndAReopenedStudyIsRepeated()
+{
+    const QString folder = copyOfStudy("corrected");
+    openStudy(folder);
+    click("Review");
+    click("All images");
+    QVERIFY(!user::control<QPushButton>(window(), "Repeat the study").isEnabled());
+    window().activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(&window()));
+    QTRY_VERIFY(user::findIn<QPushButton>(window(), "Leave out") != nullptr);
+    auto* list = window().findChild<ReviewList*>();
+    QTest::keyClick(list, Qt::Key_0);
+    QTest::keyClick(list, Qt::Key_Right);
+    QTest::keyClick(list, list->currentIndex().data().toString().startsWith("good") ? Qt::Key_2 : Qt::Key_1);
+    QVERIFY2(list->currentIndex().data().toString().contains("(was "), qPrintable(user::visibleText(window())));
+    QTest::keyClick(list, Qt::Key_Right);
+    QTest::keyClick(list, Qt::Key_0);
+    QVERIFY(shows("Labels changed: 1. Left out: 2."));
+    click("Undo");
+    dropOnTrial(newImages());
+    QTest::keyClick(list, Qt::Key_A, Qt::ControlModifier);
+    QTest::keyClick(list, Qt::Key_C);
+    QVERIFY(shows("Confirmed new images: 0 of"));
+    m_rig.language().setChoice("ja");
+    processPendingEvents();
+    QCOMPARE(clippedTexts(&window()), QStringList());
+    m_rig.language().setChoice("en");
+
+    m_rig.restart();
+    openStudy(folder);
+    click("Review");
+    click("Repeat the study");
+    QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
+    const QString counts = "Labels changed: 1. Left out: 1. New images confirmed: 30.";
+    QVERIFY2(resultText().contains(counts) && resultText().contains("counted in both studies"),
+             qPrintable(resultText()));
+
+    dropImages();  // Changing a setting in step 1 does not lose them.
+    click("Start the study");
+    QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
+    QVERIFY(resultText().contains(counts));
+}
+
+void TestStudyScreen::tenThousandImagesAreReadOnlyWhereTheyAreSeen()
+{
+    const QString folder = copyOfStudy("large");
+    const std::string file = folder.toStdString() + study::kJudgedFile;
+    JudgedSamples judged = study::readJudgedSamples(file);
+    for (std::uint64_t i = 0; judged.samples.size() < 10'000; ++i) {
+        judged.samples.push_back({.name = "gone/" + std::to_string(i), .content = i + 1, .part = ~i, .label = "good"});
+    }
+    user_files::write(folder, {{study::kJudgedFile, QByteArray::fromStdString(toBytes(judged))}});
+    openStudy(folder);
+    click("Review");
+    auto* list = window().findChild<ReviewList*>();
+    int read = 0;
+    const QObject counter;
+    connect(qobject_cast<ReviewListModel*>(list->model()), &ReviewListModel::thumbnailRead, &counter,
+            [&read] { ++read; });
+    click("All images");
+    QCOMPARE(list->model()->rowCount(), 10'000);
+    QTest::keyClick(list, Qt::Key_End);
+    QTRY_COMPARE_WITH_TIMEOUT(window().findChild<PictureView*>()->accessibleDescription(), "The file is missing",
+                              kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(read > 5, kPatienceMs);
+    QVERIFY(read < 200);
 }
 
 void TestStudyScreen::aStudyRunsOnSeveralPcs()
@@ -577,8 +658,31 @@ void TestStudyScreen::theOtherVerdictsAreShown()
     QCOMPARE(clippedTexts(&window()), QStringList());
 }
 
+void TestStudyScreen::shrunkImagesCanBeRepeatedInMoreDetail()
+{
+    const QTemporaryDir folder;
+    std::mt19937 random(1);
+    for (int i = 0; i < 30; ++i) {  // Nothing tells the classes apart, so defects are missed.
+        QByteArray pixels(100 * 100, 0);
+        std::ranges::generate(pixels, [&random] { return char(random()); });
+        const QByteArray name = (i < 20 ? "parts/good/" : "parts/pit/") + QByteArray::number(i) + ".pgm";
+        user_files::write(folder.path(), {{name, "P5 100 100 255\n" + pixels}});
+    }
+    ImportSession& import = yourData().importSession();
+    dropFiles(window(), {folder.filePath("parts")});
+    QVERIFY(import.assign({"dataset.import.size=[16,16]"}));
+    QTRY_VERIFY_WITH_TIMEOUT(import.isReady(), kPatienceMs);
+    import.setBackbone(test::writeRandomBackbone(folder.filePath("weights.safetensors").toStdString()));
+    QTRY_VERIFY_WITH_TIMEOUT(import.isReady(), kPatienceMs);
+    yourData().startStudy();
+    QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
+    click("Repeat in more detail · Takes less than a minute");
+    QTRY_VERIFY_WITH_TIMEOUT(isAtRest() && session().study()->scenario.dataset.import.width == 32, kPatienceMs);
+}
+
 QTEST_MAIN(TestStudyScreen)
 
 }  // namespace test_study_screen
 
 #include "test_study_screen.moc"
+#include "tests/support/random_backbone.h"
