@@ -36,7 +36,7 @@ gossip_ui_module(lab/session
     MODULES ${shared})
 gossip_ui_module(lab lab/charts lab/cluster lab/demo lab/inspect lab/map lab/playground lab/rule lab/settings
     MODULES ${shared} gossip_ui_lab_session)
-gossip_ui_module(data data/import data/study
+gossip_ui_module(data data/import data/review data/study
     MODULES ${shared})
 gossip_ui_module(compare
     MODULES ${shared} gossip_ui_lab_session)

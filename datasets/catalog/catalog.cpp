@@ -379,7 +379,9 @@ try {
     Result<LoadedData> loaded = loadAnyDataset(spec, source, progress);
     GOSSIP_TRY(loaded);
     loaded->data.id = spec.path.empty() ? spec.id : datasetName(spec);
+    const CorrectionCounts corrections = loaded->data.doubts.corrections;
     loaded->data.doubts = doubtsAbout(loaded->report, spec);
+    loaded->data.doubts.corrections = corrections;
     loaded->data.doubts.isSynthetic = isSynthetic(spec);
     if (progress && !progress(1.0)) {
         return loadCancelled();

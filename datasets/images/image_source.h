@@ -23,6 +23,7 @@ struct ImageScan {
     std::vector<std::shared_ptr<const ImageList>> lists;  ///< The chosen list, or else the tables that name images.
     bool isListChosen = false;                            ///< True if the path or the settings name the list.
     LocalizedText listProblem = {};  ///< Why a table of the source is not a list; empty if all are.
+    std::vector<Sample> added = {};  ///< Images from elsewhere, with their classes and sites. Their files come last.
 };
 
 /// Reads the lists, if there are any, but no image. Of \p spec, only the path, the list and the text format matter.

@@ -5,6 +5,7 @@
 #include "datasets/common/load_progress.h"
 #include "datasets/images/image_source.h"
 #include "datasets/images/image_store.h"
+#include "datasets/import/corrections.h"
 #include "datasets/import/parts.h"
 #include "datasets/tables/table_source.h"
 #include "engine/learning/data/data_outline.h"
@@ -43,10 +44,12 @@ private:
     Result<void> findSimilar(const std::vector<Sample>& samples, const LoadProgress& progress);
     Result<LoadedData> readImages(const DatasetSpec& spec, const LoadProgress& progress);
     Result<LoadedData> readTables(const DatasetSpec& spec);
+    Result<Dataset> buildCorrected(ImportReport& report, std::span<const SamplePair> similar, DatasetSpec spec) const;
     [[nodiscard]] ImportReport reportOf(Manifest manifest, const DatasetSpec& spec) const;
 
     Layout m_layout;
     DatasetSpec m_scannedWith;
+    Corrections m_corrections;
     std::optional<ImageScan> m_images;
     std::optional<TableScan> m_tables;
     std::optional<DataWarning> m_unusedFiles;

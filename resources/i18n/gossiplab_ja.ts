@@ -7905,6 +7905,10 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <source>4 Export</source>
         <translation>4 エクスポート</translation>
     </message>
+    <message>
+        <source>%1 parts</source>
+        <translation>製品%1個</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::DemoPage</name>
@@ -9888,10 +9892,6 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Are there defects among the most unusual samples?</source>
         <translation>特に変わったサンプルの中に、不良はありませんか。</translation>
-    </message>
-    <message>
-        <source>The model has missed nothing in this study.</source>
-        <translation>この導入評価では見逃しがありませんでした。</translation>
     </message>
     <message>
         <source>Is the model wrong, or the label?</source>

@@ -11,7 +11,6 @@
 #include "ui/common/bundled_files.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/model/prediction_panel.h"
 #include "ui/common/sample_image.h"
 #include "ui/compare/compare_controls.h"
 #include "ui/compare/compare_page.h"
@@ -25,9 +24,7 @@
 #include "ui/shell/window_sessions.h"
 
 #include <QDir>
-#include <QDropEvent>
 #include <QElapsedTimer>
-#include <QMimeData>
 #include <QPainter>
 #include <QSignalSpy>
 #include <QSpinBox>
@@ -133,12 +130,10 @@ std::vector<QPixmap> playDemo(MainWindow& window)
     return frames;
 }
 
-/// Writes the demo's training images as site/class/number.png, and a few test images into \p newImages. Each site has
-/// good parts and every third kind of defect.
-void writeImages(const QDir& sites, const QStringList& siteNames, const QDir& newImages)
+/// Writes the demo's training images as site/class/number.png. Each site has good parts and every third kind of defect.
+void writeImages(const QDir& sites, const QStringList& siteNames)
 {
     constexpr std::size_t kMaxImages = 360;
-    constexpr std::size_t kNewImages = 20;
     gossip::DatasetSpec spec = labExamples().front().scenario().dataset;
     spec.surface = {.sites = 1, .noise = 0.03};
     const gossip::DatasetPtr dataset = *gossip::datasets::load(spec);
@@ -160,27 +155,13 @@ void writeImages(const QDir& sites, const QStringList& siteNames, const QDir& ne
         write(dataset->train, i,
               QDir(sites.filePath(site + u'/' + classText(dataset->classNames[label], dataset->classNames))));
     }
-    for (std::size_t i = 0; i < kNewImages; ++i) {
-        write(dataset->test, i, newImages);
-    }
-}
-
-void dropOn(QWidget& target, const QString& path)
-{
-    QMimeData files;
-    files.setUrls({QUrl::fromLocalFile(path)});
-    QDragEnterEvent enter(target.rect().center(), Qt::CopyAction, &files, Qt::LeftButton, {});
-    QCoreApplication::sendEvent(&target, &enter);
-    QDropEvent drop(target.rect().center(), Qt::CopyAction, &files, Qt::LeftButton, {});
-    QCoreApplication::sendEvent(&target, &drop);
 }
 
 void captureYourData(MainWindow& window, bool isJapanese)
 {
     const QString parts = QDir::home().filePath(QStringLiteral("steel-parts"));
-    const QString newImages = QDir::home().filePath(QStringLiteral("new"));
     const QString siteNames = isJapanese ? QStringLiteral("大阪,名古屋,福岡") : QStringLiteral("Osaka,Nagoya,Fukuoka");
-    writeImages(QDir(parts), siteNames.split(u','), QDir(newImages));
+    writeImages(QDir(parts), siteNames.split(u','));
     DataSession& yourData = window.sessions().yourData;
     StudySession& study = yourData.study();
     window.open(parts);
@@ -198,12 +179,9 @@ void captureYourData(MainWindow& window, bool isJapanese)
     waitUntil([&] { return !study.isReading() && !study.models().empty(); });
     capture(window, QStringLiteral("result"));
 
-    yourData.setStep(DataSession::Step::use);
-    yourData.modelChoice().choose(0);
-    auto* trial = window.findChild<PredictionPanel*>();
-    dropOn(*trial, newImages);
-    waitUntil([&] { return user::visibleText(*trial).contains(u"NG"); });
-    capture(window, QStringLiteral("use"));
+    yourData.setStep(DataSession::Step::review);
+    QTest::qWait(10 * kSettleMs);  // The images are read in the background.
+    capture(window, QStringLiteral("review"));
 }
 
 /// The demo fills the screen, so the screen itself must have the size of the screenshot.

@@ -32,7 +32,7 @@ for name in "$@"; do
         record_animation
     else
         "$program" "$name"
-        for view in lab demo data result use compare lesson; do
+        for view in lab demo data result review compare lesson; do
             convert "$view.png" +dither -colors 256 -strip "PNG8:$root/resources/manual/$name/$view.png"
         done
     fi

@@ -6,6 +6,7 @@
 #include "ui/common/theme/theme.h"
 #include "ui/data/data_session.h"
 #include "ui/data/import/import_page.h"
+#include "ui/data/review/review_screen.h"
 #include "ui/data/study/model_screen.h"
 #include "ui/data/study/study_screen.h"
 
@@ -37,11 +38,13 @@ DataPage::DataPage(DataSession& session, QWidget* parent)
       m_screens(new QStackedWidget(this)),
       m_check(new ImportPage(session.importSession(), m_screens)),
       m_study(new StudyScreen(session, m_screens)),
+      m_review(new ReviewScreen(session, m_screens)),
       m_model(new ModelScreen(session.study(), session.modelChoice(), m_screens))
 {
     setRole(this, "sheet");
     m_screens->addWidget(m_check);
     m_screens->addWidget(m_study);
+    m_screens->addWidget(m_review);
     m_screens->addWidget(m_model);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
@@ -57,6 +60,8 @@ DataPage::DataPage(DataSession& session, QWidget* parent)
             [this] { Q_EMIT trainingRequested(m_session.study().study()->scenario); });
     connect(m_model, &ModelScreen::clusterRequested, this,
             [this] { Q_EMIT clusterRequested(m_session.study().study()->scenario); });
+    connect(m_review, &ReviewScreen::exported, this, &DataPage::exported);
+    connect(m_review, &ReviewScreen::failed, this, &DataPage::failed);
     connect(m_model, &ModelScreen::exported, this, &DataPage::exported);
     connect(m_model, &ModelScreen::failed, this, &DataPage::failed);
     connect(m_steps, &QButtonGroup::idClicked, this, [this](int step) { m_session.setStep(DataSession::Step(step)); });
@@ -71,7 +76,7 @@ QLayout* DataPage::makeStepRow()
     auto* row = new QHBoxLayout;
     row->setContentsMargins(40, 10, 40, 6);
     row->setSpacing(6);
-    for (const QString& title : {tr("1 Check the data"), tr("2 Result"), tr("3 Use the model")}) {
+    for (const QString& title : {tr("1 Check the data"), tr("2 Result"), tr("3 Review"), tr("4 Export")}) {
         auto* step = new QPushButton(title);
         setRole(step, "step");
         step->setCheckable(true);
@@ -142,11 +147,11 @@ QString DataPage::sourceText() const
     const bool isOfPcs = study && study->data.isOnSeveralPcs && m_session.step() != DataSession::Step::check;
     const QString name = isOfPcs ? scenarioTitle(study->scenario) : QFileInfo(QDir::cleanPath(sourcePath())).fileName();
     QStringList parts(fontMetrics().elidedText(name, Qt::ElideMiddle, kMaxSourceNameWidth.rounded()));
-    const auto addCounts = [&parts](std::size_t sites, qulonglong samples, bool isTable) {
+    const auto addCounts = [&parts](std::size_t sites, qulonglong samples, const QString& unit) {
         if (sites > 1) {
             parts << tr("%1 sites").arg(sites);
         }
-        parts << (isTable ? tr("%1 rows") : tr("%1 images")).arg(QLocale().toString(samples));
+        parts << unit.arg(QLocale().toString(samples));
     };
     qulonglong used = 0;
     if (!isOfPcs && import.found() && import.failure().isEmpty()) {
@@ -154,12 +159,16 @@ QString DataPage::sourceText() const
         for (const datasets::ClassReport& each : report.classes) {
             used += each.training + each.validation + each.test;
         }
-        addCounts(report.sites.size(), used, report.layout.kind == datasets::SourceKind::table);
+        addCounts(report.sites.size(), used,
+                  report.layout.kind == datasets::SourceKind::table ? tr("%1 rows") : tr("%1 images"));
     } else if (study) {
         for (const SiteCounts& site : study->data.sites) {
             used = std::accumulate(site.testSamples.begin(), site.testSamples.end(), used);
         }
-        addCounts(study->data.sites.size(), used, study->data.isTable);
+        addCounts(study->data.sites.size(), used,
+                  study->data.isTable                   ? tr("%1 rows")
+                  : study->data.sites.front().views > 1 ? tr("%1 parts")
+                                                        : tr("%1 images"));
     }
     return parts.join(tr(" · "));
 }

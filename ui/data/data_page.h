@@ -17,10 +17,11 @@ namespace gossip::ui {
 class DataSession;
 class ImportPage;
 class ModelScreen;
+class ReviewScreen;
 class StudyScreen;
 
-/// The page "Your data". Below a row of steps, it shows the check of the data, the result of their study, or
-/// the model.
+/// The page "Your data". Below a row of steps, it shows the check of the data, the result of their study, its
+/// review, or the export.
 class DataPage : public QFrame {
     Q_OBJECT
 public:
@@ -50,6 +51,7 @@ private:
     QStackedWidget* m_screens;
     ImportPage* m_check;
     StudyScreen* m_study;
+    ReviewScreen* m_review;
     ModelScreen* m_model;
 };
 

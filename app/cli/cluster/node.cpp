@@ -7,6 +7,7 @@
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
 #include "datasets/catalog/catalog.h"
+#include "engine/core/spec/data_path.h"
 #include "engine/remote/node/node_agent.h"
 
 #include <CLI/CLI.hpp>
@@ -22,6 +23,7 @@ namespace {
 struct NodeArguments {
     NodeAgentOptions agent;
     std::string data;
+    std::string corrections;
     std::string folder;
     int threads = 0;
     bool resume = false;
@@ -31,6 +33,7 @@ Result<int> nodeCommand(const NodeArguments& arguments)
 {
     NodeAgentOptions options = arguments.agent;
     NodeOptions node{.dataPath = arguments.data.empty() ? "" : std::filesystem::absolute(arguments.data).string(),
+                     .corrections = absolutePath(arguments.corrections, "."),
                      .folder = arguments.folder,
                      .threads = arguments.threads,
                      .resume = arguments.resume,
@@ -71,6 +74,10 @@ void addNodeCommand(CLI::App& cluster, int& exitCode)
     node.add_option("--data", arguments->data,
                     "This PC's images or table, for scenarios with a dataset.path; the data is never sent")
         ->type_name("PATH");
+    node.add_option("--corrections", arguments->corrections,
+                    "The corrections.csv of a study of this PC's data; only the number of corrections is sent")
+        ->type_name("FILE")
+        ->check(CLI::ExistingFile);
     addNumberOption(node, "--port", arguments->agent.port, {0, 65535},
                     "TCP port to listen on, or 0 for any free port (default: " + port + ")");
     addOutOption(node, arguments->folder, "Folder for this node's runs and audit.jsonl (default: runs/node-<name>)");

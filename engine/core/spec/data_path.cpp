@@ -35,7 +35,8 @@ bool holdsPath(std::string_view key, const std::string& value)
 
 std::vector<std::pair<std::string, std::string*>> pathsOf(Scenario& scenario)
 {
-    const std::array members{&scenario.dataset.path, &scenario.model.init, &scenario.model.backbone};
+    const std::array members{&scenario.dataset.path, &scenario.dataset.import.corrections, &scenario.model.init,
+                             &scenario.model.backbone};
     std::vector<std::pair<std::string, std::string*>> paths;
     for (std::size_t i = 0; i < members.size(); ++i) {
         if (holdsPath(kPathKeys[i], *members[i])) {

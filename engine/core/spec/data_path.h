@@ -13,7 +13,7 @@
 namespace gossip {
 
 /// The keys that can hold a path.
-inline constexpr std::array kPathKeys{"dataset.path", "model.init", "model.backbone"};
+inline constexpr std::array kPathKeys{"dataset.path", "dataset.import.corrections", "model.init", "model.backbone"};
 
 /// Returns true if \p value of one of kPathKeys is a path, and not empty or the id of a pretrained backbone.
 bool holdsPath(std::string_view key, const std::string& value);

@@ -41,6 +41,8 @@ public:
     virtual Result<double> train(const Study& study, Training training) = 0;
     virtual Result<std::vector<SiteTally>> test(const Study& study) = 0;
     virtual StudyImages examples() { return {}; }  ///< Is called when the study of test() has its verdict.
+    /// Is called then too. It stores what Review shows, and sets Study::repeat.
+    virtual Result<void> keepForReview(Study&) { return {}; }
 };
 
 /// Takes \p sites through the trainings that are left, and writes the folder.

@@ -101,8 +101,9 @@ struct StartOptions {
 
 /// Settings for NodeAgent::serve().
 struct NodeOptions {
-    std::string dataPath;  ///< Path of this PC's user dataset.
-    std::string folder;    ///< Parent folder of the run folders.
+    std::string dataPath;          ///< Path of this PC's user dataset.
+    std::string corrections = {};  ///< This PC's own ImportSpec::corrections, which no other PC can set.
+    std::string folder;            ///< Parent folder of the run folders.
     int threads = 0;
     bool resume = false;  ///< Whether to resume the node's last unfinished run.
     std::function<Result<DatasetPtr>(const Scenario&)> load;

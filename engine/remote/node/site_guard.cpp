@@ -74,6 +74,7 @@ Result<DataOutline> SiteGuard::outline(const CommandLog& runLog, DatasetSpec spe
         return DataOutline();
     }
     spec.path = runLog.run.usesUserDataset ? m_options.dataPath : "";
+    spec.import.corrections = m_options.corrections;
     return m_options.outline(spec);
 }
 

@@ -344,6 +344,7 @@ Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<st
     }
     scenario.dataset.path.clear();
     scenario.dataset.import.exclude.clear();
+    scenario.dataset.import.corrections.clear();
     Groups& hosts = scenario.nodes.hosts;
     if (hosts.empty()) {
         hosts = assignWorkersToPcs(scenario, pcs);

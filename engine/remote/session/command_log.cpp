@@ -24,11 +24,13 @@ Result<std::shared_ptr<CommandLog>> CommandLog::create(std::uint64_t id, RunMani
     Result<Scenario> scenario = parseScenario(runManifest.scenario);
     GOSSIP_TRY(scenario);
     // A dataset path is refused: it would let another PC make this one read any folder. So are excluded files and
-    // a list, with which it could probe for their names or single out samples, and a backbone's path.
+    // a list, with which it could probe for their names or single out samples, and the paths of corrections
+    // and of a backbone.
     const std::string& backbone = scenario->model.backbone;
     if (id == 0 || scenario->clock != Clock::distributed || scenario->nodes.hosts.empty() ||
         !scenario->dataset.path.empty() || !scenario->dataset.import.exclude.empty() ||
-        scenario->dataset.import.namesList() || !(backbone.empty() || findPretrainedBackbone(backbone))) {
+        !scenario->dataset.import.corrections.empty() || scenario->dataset.import.namesList() ||
+        !(backbone.empty() || findPretrainedBackbone(backbone))) {
         return error(GOSSIP_TEXT("This run is not set up for several PCs."));
     }
     SharedRun run{id, std::move(*scenario), runManifest.usesUserDataset};

@@ -189,7 +189,7 @@ Result<void> checkKeepsSources(const std::string& output, const std::string& fol
         GOSSIP_TRY(platform::checkKeepsInput(output, input));
     }
     for (const char* own : {"metrics.csv", "events.csv", "workers.csv", "exchanges.csv", "predictions.csv",
-                            "comparison.csv", "model.onnx", "best.onnx", "models", "runs"}) {
+                            "comparison.csv", "corrections.csv", "model.onnx", "best.onnx", "models", "runs"}) {
         GOSSIP_TRY(platform::checkKeepsInput(output, folder + "/" + own));
     }
     return {};

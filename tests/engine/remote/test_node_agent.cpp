@@ -465,9 +465,10 @@ private Q_SLOTS:
         const DatasetPtr data = images(64, 256);
         const NodeThread a(site.file("A"), {}, data);
         const auto owner = site.owner({a.address});
-        QVERIFY(owner->start(endless({"workload=training", "nodes.min_peers=1", "dataset.path=/secret-of-the-owner",
-                                      R"(dataset.import.exclude=["secret-1"])"}),
-                             kAlways));
+        QVERIFY(
+            owner->start(endless({"workload=training", "nodes.min_peers=1", "dataset.path=/secret-of-the-owner",
+                                  R"(dataset.import.exclude=["secret-1"])", "dataset.import.corrections=/secret-2"}),
+                         kAlways));
         for (const std::optional<int> port : {std::optional(0), std::optional<int>()}) {
             Insider insider(site.file("B"), a, port);
             QVERIFY(insider.until([&] {

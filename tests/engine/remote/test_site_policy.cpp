@@ -136,7 +136,8 @@ private Q_SLOTS:
         const nlohmann::json honest = nlohmann::json::parse(toJson(training()));
         QVERIFY(CommandLog::create(1, {1, honest.dump()}));
         for (const char* change : {R"({"dataset": {"import": {"exclude": ["OK/1.png"]}}})",
-                                   R"({"dataset": {"import": {"list": "labels.csv"}}})", R"({"name": "a\u001bc"})",
+                                   R"({"dataset": {"import": {"list": "labels.csv"}}})",
+                                   R"({"dataset": {"import": {"corrections": "a.csv"}}})", R"({"name": "a\u001bc"})",
                                    R"({"name": "../../escape"})", R"({"workers": {"count": 100000}})"}) {
             nlohmann::json scenario = honest;
             scenario.merge_patch(nlohmann::json::parse(change));

@@ -9,15 +9,17 @@
 #include <QStringList>
 
 #include <functional>
-#include <optional>
 
 class QLabel;
+class QMimeData;
 class QProgressBar;
 class QPushButton;
 
 namespace gossip::ui {
 
 class SampleGrid;
+
+QStringList droppedLocalPaths(const QMimeData& dropped);
 
 /// A place to drop new images or tables. It shows the class that a model predicts for each, and the counts.
 class PredictionPanel : public QFrame {
@@ -27,12 +29,6 @@ public:
     using ModelLoader = std::function<Result<ModelFilePtr>()>;
 
     explicit PredictionPanel(ModelLoader loadModel, QWidget* parent = nullptr);
-
-    /// Classifies the files of the latest drop again with another model.
-    void setModel(ModelLoader loadModel);
-    /// Decides between OK and NG at \p threshold instead of the model's own. The files are not read again.
-    void setThreshold(double threshold);
-    void clear();  ///< Forgets the dropped files.
 
 protected:
     void dragEnterEvent(QDragEnterEvent* event) override;
@@ -44,8 +40,6 @@ private:
     void showStatus(const QString& text, const char* role);
 
     ModelLoader m_loadModel;
-    QStringList m_paths;
-    std::optional<double> m_threshold;
     Classification m_result;
     QProgressBar* m_progress;
     QPushButton* m_cancel;

@@ -39,7 +39,7 @@ QString ModelChoice::filePath() const
 int ModelChoice::index() const
 {
     const std::size_t count = m_session.models().size();
-    return count == 1 ? 0 : std::size_t(m_index) < count ? m_index : -1;
+    return count == 0 ? -1 : std::size_t(m_index) < count ? m_index : 0;
 }
 
 std::optional<StudyModel> ModelChoice::model() const

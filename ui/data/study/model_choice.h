@@ -21,7 +21,8 @@ public:
     /// \param session  Must outlive this object.
     explicit ModelChoice(const StudySession& session);
 
-    /// Returns one of StudySession::models(), at any stop. With several sites, it is unset until the user chooses.
+    /// Returns one of StudySession::models(), at any stop. It is the first until the user chooses, and unset if there
+    /// is none.
     [[nodiscard]] std::optional<StudyModel> model() const;
     [[nodiscard]] int index() const;  ///< Of model() in StudySession::models(), or -1.
     void choose(int index);

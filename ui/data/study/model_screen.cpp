@@ -4,7 +4,7 @@
 #include "engine/learning/model_files/model_export.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
-#include "ui/common/model/prediction_panel.h"
+#include "ui/common/prices/price_dialog.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/study/model_choice.h"
@@ -15,18 +15,22 @@
 #include <QComboBox>
 #include <QDir>
 #include <QFileInfo>
+#include <QProgressBar>
 #include <QPushButton>
+#include <QRegularExpression>
 
 namespace gossip::ui {
 
-ModelScreen::ModelScreen(const StudySession& session, ModelChoice& choice, QWidget* parent)
+ModelScreen::ModelScreen(StudySession& session, ModelChoice& choice, QWidget* parent)
     : QWidget(parent),
       m_session(session),
       m_choice(choice),
       m_headline(makePlainLabel({})),
       m_explanation(makePlainLabel({}, "muted")),
       m_picker(new QComboBox),
-      m_trial(new PredictionPanel({})),
+      m_prices(new QPushButton(tr("Enter prices…"))),
+      m_failure(makePlainLabel({}, "error")),
+      m_progress(new QProgressBar),
       m_cluster(new QPushButton(tr("Train on several PCs…"))),
       m_heatMap(new QCheckBox(tr("With the heat map as a second output"))),
       m_export(new QPushButton(tr("Export the model")))
@@ -34,24 +38,30 @@ ModelScreen::ModelScreen(const StudySession& session, ModelChoice& choice, QWidg
     setRole(m_export, "primary");
     m_export->setToolTip(tr("Saves this model as ONNX, with this threshold and a Python script that runs it."));
     m_picker->setAccessibleName(tr("Model"));
-    m_picker->setPlaceholderText(tr("Choose the site"));
+    m_prices->setToolTip(tr("Lets you enter your production volume and the cost of errors. The study then shows the "
+                            "cost per year without retraining."));
+    m_progress->setAccessibleName(tr("Progress"));
+    m_progress->setRange(0, 0);
     m_picker->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     const StepLayout parts = layOutStep(this);
     parts.body->addWidget(m_headline);
     parts.body->addWidget(m_explanation);
     parts.body->addWidget(m_picker, 0, Qt::AlignLeft);
     parts.body->addWidget(new ThresholdPanel(session, choice));
-    parts.body->addWidget(m_trial);
+    parts.body->addWidget(m_prices, 0, Qt::AlignLeft);
+    parts.body->addWidget(m_failure);
     parts.body->addStretch(1);
     parts.footer->addWidget(m_cluster);
     parts.footer->addStretch();
+    parts.footer->addWidget(m_progress);
     parts.footer->addWidget(m_heatMap);
     parts.footer->addWidget(m_export);
 
     connect(m_picker, &QComboBox::activated, &choice, &ModelChoice::choose);
     connect(m_cluster, &QPushButton::clicked, this, &ModelScreen::clusterRequested);
     connect(m_export, &QPushButton::clicked, this, &ModelScreen::askForPathAndExport);
-    connect(&session, &StudySession::replaced, m_trial, &PredictionPanel::clear);
+    connect(m_prices, &QPushButton::clicked, this, &ModelScreen::askForPrices);
+    connect(&m_exporting, &BackgroundJob::busyChanged, this, &ModelScreen::refresh);
     connect(&choice, &ModelChoice::changed, this, &ModelScreen::refresh);
     connect(&choice, &ModelChoice::failed, this, &ModelScreen::failed);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ModelScreen::refresh);
@@ -73,16 +83,19 @@ void ModelScreen::refresh()
 {
     const std::optional<StudyModel> model = m_choice.model();
     m_headline->setFont(uiFont(26, true));
-    m_headline->setText(model ? modelName(*model) : tr("At which site will the model be used?"));
+    m_headline->setText(model ? modelName(*model) : QString());
     m_explanation->setFont(uiFont(15));
-    m_explanation->setText(model ? tr("What you set here changes the trial and the export, but not the result.")
-                                 : tr("Each site has its own threshold."));
-    m_explanation->setVisible(!model || m_session.study()->data.goodClass);
+    const bool hasThreshold = model && m_session.study()->data.goodClass;
+    m_explanation->setText(tr("The threshold changes the export and the verdicts on new samples, but not the result."));
+    m_explanation->setVisible(hasThreshold);
+    m_prices->setVisible(hasThreshold && m_session.study()->data.scoredDefects() > 0.0);
+    m_failure->setText(m_session.failure());
+    m_progress->setVisible(m_exporting.isBusy());
     m_heatMap->setVisible(model && m_session.study()->hasHeatMaps());
     m_cluster->setEnabled(!m_session.isActive());
-    m_export->setEnabled(model.has_value());
+    m_export->setText(m_exporting.isBusy() ? tr("Exporting…") : tr("Export the model"));
+    m_export->setEnabled(model && !m_exporting.isBusy());
     refreshPicker();
-    refreshTrial();
 }
 
 void ModelScreen::refreshPicker()
@@ -96,29 +109,21 @@ void ModelScreen::refreshPicker()
     m_picker->setVisible(models.size() > 1);
 }
 
-void ModelScreen::refreshTrial()
+void ModelScreen::askForPrices()
 {
-    const std::optional<StudyModel> model = m_choice.model();
-    m_trial->setVisible(model.has_value());
-    if (!model) {
-        m_triedModel.clear();
-        return;
-    }
-    if (m_triedModel != modelName(*model)) {
-        m_triedModel = modelName(*model);
-        m_trial->setModel([study = *m_session.study(), folder = m_session.folder().toStdString(), tried = *model] {
-            const Result<io::TrainedModel> loaded = loadStudyModel(study, folder, tried);
-            return loaded ? ModelFile::compile(*loaded) : loaded.error();
-        });
-    }
-    m_trial->setThreshold(thresholdOf(*m_session.study(), *model));
+    auto* dialog = new PriceDialog(m_session.study()->prices, this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &PriceDialog::entered, &m_session, &StudySession::setPrices);
+    dialog->open();
 }
 
 void ModelScreen::askForPathAndExport()
 {
     const Study study = *m_session.study();
     const StudyModel model = *m_choice.model();
-    const QString name = QFileInfo(m_session.folder()).fileName() + QLatin1String(".onnx");
+    QString site = study.hasSites() ? u'-' + QString::fromStdString(study.data.sites[model.site].name) : QString();
+    site.replace(QRegularExpression(QStringLiteral("[/\\\\:*?\"<>|]")), QStringLiteral("_"));
+    const QString name = QFileInfo(m_session.folder()).fileName() + site + QLatin1String(".onnx");
     const QString path =
         askWhereToSave(this, tr("Export the model"), QDir::home().filePath(name), tr("ONNX model (*.onnx)"));
     if (path.isEmpty()) {

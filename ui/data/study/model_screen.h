@@ -8,6 +8,7 @@
 class QCheckBox;
 class QComboBox;
 class QLabel;
+class QProgressBar;
 class QPushButton;
 
 namespace gossip {
@@ -17,15 +18,14 @@ struct StudyModel;
 namespace gossip::ui {
 
 class ModelChoice;
-class PredictionPanel;
 class StudySession;
 
-/// The step "Use the model": its threshold, a trial on new samples, and the export.
+/// The step "Export": the choice of the model, its threshold, the prices, and the file.
 class ModelScreen : public QWidget {
     Q_OBJECT
 public:
     /// \p session and \p choice must outlive the screen.
-    ModelScreen(const StudySession& session, ModelChoice& choice, QWidget* parent = nullptr);
+    ModelScreen(StudySession& session, ModelChoice& choice, QWidget* parent = nullptr);
 
     [[nodiscard]] QPushButton* exportButton() const { return m_export; }
 
@@ -37,17 +37,18 @@ Q_SIGNALS:
 private:
     void refresh();
     void refreshPicker();
-    void refreshTrial();
+    void askForPrices();
     void askForPathAndExport();
     [[nodiscard]] QString modelName(const StudyModel& model) const;
 
-    const StudySession& m_session;
+    StudySession& m_session;
     ModelChoice& m_choice;
     QLabel* m_headline;
     QLabel* m_explanation;
     QComboBox* m_picker;
-    PredictionPanel* m_trial;
-    QString m_triedModel;  ///< The name of the model that m_trial has.
+    QPushButton* m_prices;
+    QLabel* m_failure;
+    QProgressBar* m_progress;
     QPushButton* m_cluster;
     QCheckBox* m_heatMap;
     QPushButton* m_export;

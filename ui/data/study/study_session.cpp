@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/study/study_session.h"
 
+#include "engine/experiment/review/review.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/runs_folder.h"
@@ -15,9 +16,17 @@ namespace gossip::ui {
 
 StudySession::StudySession(DatasetLoader& loader, QObject* parent) : QObject(parent), m_loader(loader) {}
 
-void StudySession::start(const Scenario& scenario, double falseAlarmRate, const std::shared_ptr<NodeAgent>& agent)
+void StudySession::start(Scenario scenario, double falseAlarmRate, const std::shared_ptr<NodeAgent>& agent)
 {
     close();
+    const auto labelsOf = [](const DatasetSpec& data) {
+        return std::tie(data.path, data.import.list, data.import.levels, data.import.classPattern,
+                        data.import.labelColumn);
+    };
+    if (!agent && m_corrected && labelsOf(m_corrected->scenario.dataset) == labelsOf(scenario.dataset) &&
+        QFileInfo::exists(QString::fromStdString(m_correctedFolder))) {
+        scenario = withCorrectionsOf(scenario, *m_corrected, m_correctedFolder);
+    }
     Scenario named = scenario;
     named.name = agent ? agent->status().name : scenario.name;  // The folder names the report.
     m_folder = reserveRunFolder(m_reservation, named, "study-");
@@ -72,9 +81,13 @@ BackgroundJob::Completion StudySession::readFolder(const QString& path, const Re
     if (const Result<Study> read = outcome ? outcome : readStudy(path.toStdString())) {
         contents = {*read, readStudyImages(path.toStdString()), studyModels(*read, path.toStdString())};
     }
-    return [this, path, contents, outcome] {
+    if (!contents.models.empty()) {
+        contents.review = std::make_shared<Review>(*contents.study, path.toStdString());
+    }
+    return [this, path, contents, outcome]() mutable {
         if (path == m_folder) {
             m_reservation.release();
+            contents.review = review() && contents.review ? review() : contents.review;  // New prices do not end it.
             m_contents = contents;
             m_folder = contents.study ? path : QString();
             m_failure = outcome ? QString() : engineText(outcome.error());
@@ -94,6 +107,11 @@ void StudySession::open(const QString& folder)
 
 void StudySession::close()
 {
+    if (review() && review()->canRepeat() && review()->hasCorrections()) {
+        m_corrected = study();
+        m_correctedFolder = m_folder.toStdString();
+        m_pricesByDataPath[study()->scenario.dataset.path] = study()->prices;
+    }
     m_folder.clear();
     m_failure.clear();
     m_contents = {};

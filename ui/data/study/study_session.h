@@ -17,6 +17,10 @@
 #include <memory>
 #include <optional>
 
+namespace gossip {
+class Review;
+}
+
 namespace gossip::ui {
 
 class DatasetLoader;
@@ -43,6 +47,7 @@ public:
     [[nodiscard]] const StudyImages& images() const { return m_contents.images; }
     /// See studyModels().
     [[nodiscard]] const std::vector<StudyModel>& models() const { return m_contents.models; }
+    [[nodiscard]] const std::shared_ptr<Review>& review() const { return m_contents.review; }  ///< Null without models.
     [[nodiscard]] bool hasResults() const { return study() && study()->isComplete(); }
     [[nodiscard]] const QString& folder() const { return m_folder; }
     [[nodiscard]] const QString& failure() const { return m_failure; }  ///< Empty unless something went wrong.
@@ -53,9 +58,10 @@ public:
     [[nodiscard]] bool canResume() const { return !isActive() && study() && !hasResults(); }
 
     /// The next three replace the study, which must not be active.
-    /// A study starts with the prices that were entered for the previous study of the same data.
+    /// A study starts with the prices that were entered for the previous study of the same data. On this PC, it also
+    /// takes over the corrections of the latest study that had any, if it reads the same labels.
     /// \param agent  Null for a study on this PC.
-    void start(const Scenario& scenario, double falseAlarmRate, const std::shared_ptr<NodeAgent>& agent = {});
+    void start(Scenario scenario, double falseAlarmRate, const std::shared_ptr<NodeAgent>& agent = {});
     void open(const QString& folder);  ///< Needs neither the data nor permission to write.
     void close();
 
@@ -76,6 +82,7 @@ private:
         std::optional<Study> study;
         StudyImages images;
         std::vector<StudyModel> models;
+        std::shared_ptr<Review> review = {};
     };
     void run(StudyOptions options, const std::shared_ptr<NodeAgent>& agent);
     void setProgress(Progress::Stage stage, double share);
@@ -86,6 +93,8 @@ private:
     QString m_failure;
     Contents m_contents;
     std::map<std::string, ProductionAssumptions> m_pricesByDataPath;
+    std::optional<Study> m_corrected;  ///< The latest study that was closed with corrections.
+    std::string m_correctedFolder;
     Progress m_progress;
     QElapsedTimer m_stageClock;
     double m_firstShare = 0.0;  ///< Where m_stageClock started.

@@ -207,6 +207,7 @@ RunSession::launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& option
             gossip::Scenario agreed = run.scenario;
             agreed.dataset.path = m_scenario.dataset.path;
             agreed.dataset.import.exclude = m_scenario.dataset.import.exclude;
+            agreed.dataset.import.corrections = m_scenario.dataset.import.corrections;
             const auto loaded = m_datasetLoader.load(agreed, [&](double) { return isWanted(); });
             GOSSIP_TRY(loaded);
             dataset = *loaded;

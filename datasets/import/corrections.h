@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/common/import_report.h"
+#include "datasets/images/image_source.h"
+#include "datasets/io/located_files.h"
+#include "engine/learning/data/dataset.h"
+
+#include <map>
+
+/// The labels that a user has corrected. They are kept in one CSV list, so that the user's files stay as they are.
+namespace gossip::datasets {
+
+struct Correction {
+    FileLocation location;  ///< The name of the sample. Only a new image, which is not among the data, has a source.
+    std::string label;      ///< The true class, or kNone if the sample is left out.
+    std::string was = {};   ///< The class in the data; empty if it is not known.
+    std::string site = {};  ///< Of a new image.
+};
+
+/// A correction belongs to a Sample::contentHash, so it follows a file that is renamed or copied, and never applies to
+/// another image that takes its name. Only a row that a user has written without the hash has 0 and a name instead.
+using CorrectionKey = std::pair<std::uint64_t, std::string>;
+using Corrections = std::map<CorrectionKey, Correction>;
+
+/// Reads an untrusted list. A single invalid row fails it, because skipping the row would lose a correction. Blocks.
+Result<Corrections> readCorrections(const std::string& path);
+/// Writes atomically. Blocks.
+Result<void> writeCorrections(const Corrections& corrections, const std::string& path);
+/// Returns null if the sample has no correction.
+const Corrections::value_type* findCorrection(const Corrections& corrections, std::uint64_t content,
+                                              const std::string& name);
+
+/// Appends the confirmed new images to \p scan.
+void addNewImages(ImageScan& scan, const Corrections& corrections);
+/// Changes the found classes of the samples, which must have their hashes, and warns of corrections that fit none.
+/// \param options  Receives the samples to exclude and, if classes are merged, the new kinds.
+CorrectionCounts applyCorrections(const Corrections& corrections, ImportReport& report, ImportSpec& options);
+
+}  // namespace gossip::datasets

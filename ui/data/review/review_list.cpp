@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/data/review/review_list.h"
+
+#include "ui/common/model/table_row.h"
+#include "ui/common/sample_image.h"
+#include "ui/common/theme/theme.h"
+
+#include <QPainter>
+#include <QTimer>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr int kReviewThumbnailSide = 200;  // In pixels.
+
+}  // namespace
+
+void ReviewListModel::setReview(std::shared_ptr<const Review> review, std::shared_ptr<const ReviewImages> images)
+{
+    setSamples({});
+    m_reading.requestStop();
+    m_review = std::move(review);
+    m_images = std::move(images);
+    m_thumbnails.clear();
+}
+
+void ReviewListModel::setSamples(std::vector<std::size_t> samples)
+{
+    beginResetModel();
+    m_samples = std::move(samples);
+    m_wanted.clear();
+    endResetModel();
+}
+
+QString ReviewListModel::nameOf(std::size_t sample) const
+{
+    const JudgedSample& judged = m_review->sample(sample);
+    return !m_images
+               ? rowText({.pixels = {}, .labels = {}, .names = {judged.name}}, 0)
+               : QString::fromStdString(judged.source.empty() ? judged.name : m_review->locationOf(sample).path());
+}
+
+QString ReviewListModel::markOf(ReviewImages::Picture::State state)
+{
+    return state == ReviewImages::Picture::State::changed ? tr("The file has changed") : tr("The file is missing");
+}
+
+QString ReviewListModel::captionOf(std::size_t sample) const
+{
+    const JudgedSample& judged = m_review->sample(sample);
+    const datasets::Correction* correction = m_review->correctionOf(sample);
+    const QString label =
+        m_review->labelOf(sample) == kNone ? tr("left out") : QString::fromStdString(m_review->labelOf(sample));
+    if (correction != nullptr && !correction->was.empty() && correction->was != correction->label) {
+        return tr("%1 (was %2)").arg(label, QString::fromStdString(correction->was));
+    }
+    return (label.isEmpty() ? QString::fromStdString(judged.answer) + u'?' : label) +
+           (judged.site.empty() ? QString() : QStringLiteral(" · ") + QString::fromStdString(judged.site));
+}
+
+QVariant ReviewListModel::data(const QModelIndex& index, int role) const
+{
+    const std::size_t sample = m_samples[std::size_t(index.row())];
+    const datasets::Correction* correction = m_review->correctionOf(sample);
+    const bool isChanged = correction != nullptr && correction->was != correction->label;
+    if (role == Qt::DecorationRole && m_images) {
+        if (const QIcon* thumbnail = m_thumbnails.object(sample)) {
+            return *thumbnail;
+        }
+        std::erase(m_wanted, sample);
+        m_wanted.push_back(sample);
+        QTimer::singleShot(0, this, [this] { const_cast<ReviewListModel*>(this)->readWanted(); });
+        QPixmap blank(kReviewThumbnailSide, kReviewThumbnailSide);
+        blank.fill(theme().background);
+        return QIcon(blank);
+    }
+    return role == Qt::DisplayRole ? (m_images ? QString() : nameOf(sample) + QStringLiteral(" · ")) + captionOf(sample)
+           : role == Qt::FontRole  ? uiFont(13, isChanged)
+           : role == Qt::ForegroundRole ? (isChanged ? theme().primary : theme().muted)
+                                        : QVariant();
+}
+
+/// Only the latest requests are read, because the user has scrolled past the others. A view asks again for what it
+/// still shows.
+void ReviewListModel::readWanted()
+{
+    constexpr std::ptrdiff_t kBatch = 24;
+    std::erase_if(m_wanted, [this](std::size_t sample) { return m_thumbnails.contains(sample); });
+    if (m_reading.isBusy() || m_wanted.empty()) {
+        return;
+    }
+    const std::vector batch(m_wanted.end() - std::min(kBatch, std::ssize(m_wanted)), m_wanted.end());
+    m_wanted.clear();
+    m_reading.startCancelable([this, batch, images = m_images](const std::stop_token& stop) {
+        images->read(batch, kReviewThumbnailSide, [&](std::size_t sample, const ReviewImages::Picture& picture) {
+            m_reading.post([this, stop, sample, picture] { stop.stop_requested() ? void() : keep(sample, picture); });
+            return !stop.stop_requested();
+        });
+        return [this] { Q_EMIT thumbnailRead(); };
+    });
+}
+
+void ReviewListModel::keep(std::size_t sample, const ReviewImages::Picture& picture)
+{
+    QPixmap tile(kReviewThumbnailSide, kReviewThumbnailSide);
+    tile.fill(theme().background);
+    QPainter painter(&tile);
+    if (picture.state == ReviewImages::Picture::State::present) {
+        const QImage image = sampleImage({picture.pixels, {}}, picture.shape, 0)
+                                 .scaled(tile.size(), Qt::KeepAspectRatio, Qt::SmoothTransformation);
+        painter.drawImage((tile.width() - image.width()) / 2, (tile.height() - image.height()) / 2, image);
+    } else {
+        painter.setPen(theme().muted);
+        painter.setFont(unscaledFont(22));
+        painter.drawText(tile.rect(), Qt::AlignCenter | Qt::TextWordWrap, markOf(picture.state));
+    }
+    painter.end();
+    auto* icon = new QIcon(tile);
+    icon->addPixmap(tile, QIcon::Selected);  // Otherwise the selection would tint it.
+    m_thumbnails.insert(sample, icon);
+    Q_EMIT thumbnailRead();
+}
+
+ReviewList::ReviewList(ReviewListModel* samples)
+{
+    setModel(samples);
+    setAccessibleName(tr("Samples"));
+    setUniformItemSizes(true);
+    setSelectionMode(ExtendedSelection);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);
+    connect(samples, &ReviewListModel::thumbnailRead, viewport(), qOverload<>(&QWidget::update));
+}
+
+void ReviewList::setShowsImages(bool shows)
+{
+    setViewMode(shows ? IconMode : ListMode);
+    setMovement(Static);
+    setResizeMode(Adjust);
+    fitTiles();
+}
+
+void ReviewList::resizeEvent(QResizeEvent* event)
+{
+    QListView::resizeEvent(event);
+    fitTiles();
+}
+
+void ReviewList::fitTiles()
+{
+    const int available = viewport()->width() - 2;
+    const int side = std::min(available / std::max(1, available / Px(120).rounded()), kReviewThumbnailSide);
+    setIconSize(QSize(side, side) - QSize(12, 12));
+    setGridSize(viewMode() == IconMode ? QSize(side, side + Px(26).rounded()) : QSize());
+}
+
+}  // namespace gossip::ui
