@@ -21,7 +21,7 @@ struct ClassReport {
     std::vector<std::size_t> bySite = {};  ///< Over all splits; one entry per site.
 };
 
-/// The number of images that have one original size, in pixels.
+/// The number of images that have one size, in pixels.
 struct SizeReport {
     int height = 0;
     int width = 0;
@@ -39,7 +39,7 @@ struct ImportReport {
     std::vector<ClassReport> classes;       ///< After merging.
     std::string goodClass;                  ///< The defect-free class; empty if there is none.
     std::vector<std::string> sites;         ///< Empty if the data name none.
-    std::vector<SizeReport> sizes;          ///< Original image sizes, most frequent first.
+    std::vector<SizeReport> sizes;          ///< Image sizes after cropping and before scaling, most frequent first.
     std::vector<Sample> samples;
     std::vector<Question> questions;  ///< Those that are open; the ones that block come first.
     /// At most one per kind, the most harmful first. No more than kMaxShownWarnings are shown at once.

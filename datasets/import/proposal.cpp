@@ -194,18 +194,24 @@ Scenario proposeScenario(const Scenario& base, const ImportReport& report, const
 
 Scenario proposeWithBackbone(Scenario fromScratch, const ImportReport& report)
 {
-    constexpr std::size_t kStepsPerWorker = 500;
     constexpr std::size_t kPushesPerWorker = 50;
+    constexpr std::size_t kManyDefects = 500;
     Scenario scenario = std::move(fromScratch);
     if (scenario.dataset.import.height == 0 && !report.samples.empty()) {
         proposeBackboneImageSize(scenario.dataset.import, report);
     }
     scenario.model = {.id = kPatchHead, .layers = {}, .backbone = kDefaultBackbone};
     scenario.training.augment = {};
-    // The head has more inputs than most users have images, so it needs small steps and strong regularization.
-    scenario.training.learningRate = 0.005;
-    scenario.training.weightDecay = 0.05;
-    setBudget(scenario, kStepsPerWorker, kPushesPerWorker);
+    std::size_t defects = 0;
+    for (const ClassReport& each : report.classes) {
+        defects += each.name == report.goodClass ? 0 : each.training + each.validation + each.test;
+    }
+    // The head has more inputs than most users have images, so it needs small steps and strong regularization. The
+    // weight decay pulls it toward the heat map of the Gaussian, which hundreds of defects should overrule.
+    const bool trustsGaussian = !report.goodClass.empty() && defects < kManyDefects;
+    scenario.training.learningRate = trustsGaussian ? 0.01 : 0.005;
+    scenario.training.weightDecay = trustsGaussian ? 0.3 : 0.05;
+    setBudget(scenario, trustsGaussian ? 150 : 500, kPushesPerWorker);
     return scenario;
 }
 

@@ -7,7 +7,7 @@ gossip_add_module(gossip_nn nn nn/layers nn/kernels HOT
     LIBRARIES gossip::dnnl)
 gossip_add_module(gossip_backbone backbone HOT
     MODULES gossip_nn
-    LIBRARIES CURL::libcurl gossip::sodium)
+    LIBRARIES CURL::libcurl Eigen3::Eigen gossip::sodium)
 gossip_add_module(gossip_model_files model_files
     MODULES gossip_backbone
     LIBRARIES gossip::onnx)

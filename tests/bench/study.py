@@ -26,7 +26,7 @@ CLI, SOURCE = (pathlib.Path(sys.argv[i]).resolve() for i in (1, 3))
 
 
 def call(*arguments):
-    return subprocess.run([CLI, *arguments, "-q"], check=True, capture_output=True, text=True).stdout
+    return subprocess.run([CLI, *arguments], check=True, capture_output=True, text=True).stdout
 
 
 def answers(study, site, *files):

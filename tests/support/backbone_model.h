@@ -39,6 +39,17 @@ inline io::TrainedModel modelWithBackbone(const std::string& file, const ImageSh
     return model;
 }
 
+/// Gives the model of modelWithBackbone() a random Gaussian.
+inline void addRandomGaussian(io::TrainedModel& model)
+{
+    RandomStream random(5, RandomPurpose::init, 0);
+    const std::size_t width = model.mean.size() / 3;
+    for (std::size_t i = 0; i < model.mean.size() * width; ++i) {
+        model.whitening.push_back(i % width <= i / width % width ? float(0.2 * random.normal()) : 0.0F);
+    }
+    model.heatScale = {3.0F, -14.0F};
+}
+
 inline LabeledSamples randomImages(const ImageShape& shape, std::size_t count)
 {
     RandomStream random(4, RandomPurpose::noise, 0);
@@ -66,11 +77,26 @@ inline std::vector<double> logitsOf(const io::TrainedModel& model, std::span<con
         }
         return score;
     };
+    const auto gaussianHeatOf = [&](std::size_t patch) {
+        const std::size_t width = features / 3;
+        double distance = 0.0;
+        for (std::size_t row = 0; row < model.whitening.size() / width; ++row) {
+            double whitened = 0.0;
+            for (std::size_t i = row - row % width; i <= row; ++i) {
+                whitened += double(model.whitening[row * width + i % width]) *
+                            (image.values[patch * features + i] / 1600.0 - double(model.mean[i])) /
+                            double(model.deviation[i]);
+            }
+            distance += whitened * whitened;
+        }
+        return distance > 0.0 ? double(model.heatScale.gain) * std::log(distance) + double(model.heatScale.offset)
+                              : 0.0;
+    };
     double odds = 0.0;
     double dent = 0.0;
     double scratch = 0.0;
     for (std::size_t patch = 0; patch < patches; ++patch) {
-        const double own = std::exp(scoreOf(0, patch));
+        const double own = std::exp(scoreOf(0, patch) + gaussianHeatOf(patch));
         odds += own;
         dent += own * scoreOf(1, patch);
         scratch += own * scoreOf(2, patch);

@@ -295,12 +295,18 @@ data::SiteScaling Folds::siteScaling(std::size_t site, int fold) const
     if (m_data->train.products.empty()) {
         return scaling;
     }
-    const auto products = byProduct(*m_data, training);
+    auto products = byProduct(*m_data, training);
+    // A product's own deviation is the only scale that its rows have, so a site's defects must not widen it.
+    for (auto& [product, rows] : products) {
+        if (std::ranges::count(rows, m_description.goodClass.value_or(-1), &Member::label) >= kStudyFolds) {
+            std::erase_if(rows, [this](const Member& row) { return row.label != m_description.goodClass; });
+        }
+    }
     const auto& largest = *std::ranges::max_element(products, {}, [](const auto& each) { return each.second.size(); });
     const std::vector<float> usual = scalingOf(largest.second, fold, std::nullopt).deviation;
     for (const auto& [product, rows] : products) {
         scaling.byProduct.resize(product);
-        auto& deviation = scaling.byProduct.emplace_back(scalingOf(rows, fold, m_description.goodClass)).deviation;
+        auto& deviation = scaling.byProduct.emplace_back(scalingOf(rows, fold, std::nullopt)).deviation;
         // A few rows may lie close together by chance, and all further ones would then look far off.
         for (std::size_t i = 0; rows.size() < kMinRowsForDeviation && i < usual.size(); ++i) {
             deviation[i] = std::max(deviation[i], usual[i]);

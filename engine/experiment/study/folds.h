@@ -52,8 +52,8 @@ public:
     /// Returns the data of one training. kAllData has the test set of fold 0, because a run needs one.
     /// \param onlySite  If set, the samples and the classes are those of this site.
     [[nodiscard]] DatasetPtr trainingSet(int fold, std::optional<std::size_t> onlySite = {}) const;
-    /// For a table, returns the mean of the site's good training rows, and the deviation of all its training rows,
-    /// overall and for each product.
+    /// For a table, returns the mean of the site's good training rows, and the deviation of all its training rows.
+    /// For each product, both are those of its good rows.
     [[nodiscard]] data::SiteScaling siteScaling(std::size_t site, int fold) const;
 
 private:

@@ -2,6 +2,7 @@
 #include "engine/experiment/study/study_training.h"
 
 #include "engine/run/run.h"
+#include "engine/learning/model_files/onnx_reader.h"
 
 #include <algorithm>
 #include <chrono>
@@ -148,6 +149,34 @@ Scenario armScenario(Scenario scenario, StudyArm arm, bool hasSites)
         single.stop.steps = scenario.stop.steps / std::uint64_t(batches);
     }
     return single;
+}
+
+bool hasSomethingToLearn(const Study& study, StudyArm arm, std::size_t site)
+{
+    const StudyData& data = study.data;
+    std::uint64_t defects = 0;
+    for (std::size_t each = 0; each < data.sites.size(); ++each) {
+        for (std::size_t label = 0; label < data.classes.size(); ++label) {
+            const bool counts = int(label) != data.goodClass && (arm != StudyArm::local || each == site);
+            defects += counts ? data.sites[each].trainingParts[label] : 0;
+        }
+    }
+    return defects > 0 || !study.hasHeatMaps();
+}
+
+Result<io::TrainedModel> readFoldModel(const Study& study, const std::string& folder, Training training,
+                                       std::size_t site)
+{
+    Result<io::TrainedModel> model = io::readModel(modelPath(folder, training, site));
+    if (model && !hasSomethingToLearn(study, training.arm, site)) {
+        std::ranges::fill(model->parameters, 0.0F);
+    }
+    return model;
+}
+
+double poolingBytes(std::size_t bytesOfSum, std::size_t sites)
+{
+    return sites > 1 ? 2.0 * double(sites * bytesOfSum) : 0.0;
 }
 
 Result<TrainedArm> train(const Scenario& scenario, const DatasetPtr& data, int threads,

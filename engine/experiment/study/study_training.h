@@ -29,6 +29,17 @@ double bytesSentBy(const Study& study, StudyArm arm);
 /// \param scenario  The study's scenario.
 Scenario armScenario(Scenario scenario, StudyArm arm, bool hasSites = true);
 
+/// Returns false for a head that corrects a Gaussian, if no site of its training has a defect. It then counts as zero,
+/// and the model is a plain anomaly detector.
+/// \param site  Matters only for StudyArm::local.
+bool hasSomethingToLearn(const Study& study, StudyArm arm, std::size_t site);
+/// Reads a model from the study's \p folder, without its backbone.
+Result<io::TrainedModel> readFoldModel(const Study& study, const std::string& folder, Training training,
+                                       std::size_t site);
+
+/// Returns the traffic of pooling one covariance: each site sends its sum, and receives that of all.
+double poolingBytes(std::size_t bytesOfSum, std::size_t sites);
+
 struct TrainedArm {
     io::TrainedModel model;
     double bytesSent = 0.0;  ///< Including the final averaging.

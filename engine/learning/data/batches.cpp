@@ -5,6 +5,7 @@
 #include <array>
 #include <cassert>
 #include <cmath>
+#include <numeric>
 #include <utility>
 
 namespace gossip::data {
@@ -113,6 +114,16 @@ double contrastOf(std::span<const std::uint8_t> image, const ImageShape& shape)
         variance += double(squares) / double(area) - std::pow(double(sum) / double(area), 2);
     }
     return std::sqrt(std::max(0.0, variance) / shape.channels);
+}
+
+void raiseSmallDeviations(std::vector<float>& deviations)
+{
+    constexpr double kShare = 0.25;
+    const double meanVariance =
+        std::inner_product(deviations.begin(), deviations.end(), deviations.begin(), 0.0) / double(deviations.size());
+    for (float& deviation : deviations) {
+        deviation = float(std::sqrt(double(deviation) * double(deviation) + kShare * meanVariance));
+    }
 }
 
 Standardization computeStandardization(const LabeledSamples& images, const ImageShape& shape)

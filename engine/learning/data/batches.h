@@ -43,6 +43,9 @@ double contrastOf(std::span<const std::uint8_t> image, const ImageShape& shape);
 /// Computes the mean and standard deviation of each channel or table column. Binary columns (one-hot categories, flags)
 /// are left unscaled, because a rare 1 would become a huge value.
 Standardization computeStandardization(const LabeledSamples& images, const ImageShape& shape);
+/// Some features of a backbone hardly vary. Divided by its own deviation, such a feature could reach huge values on new
+/// images, so each variance is raised by a quarter of the mean variance.
+void raiseSmallDeviations(std::vector<float>& deviations);
 
 /// Produces an endless sequence of one worker's sample indices. The worker's part is reshuffled for each pass (Philox,
 /// purpose shuffle), and a batch may span two passes.

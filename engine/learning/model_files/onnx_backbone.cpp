@@ -132,11 +132,30 @@ void GraphBuilder::addBackbone()
     addReshape({kKeepBatch, features, rows, columns});
 }
 
+/// Reads the standardized features, and continues with the Gaussian's heat map, N × 1 × rows × columns.
+void GraphBuilder::addGaussian()
+{
+    const std::int64_t features = m_model.input.channels;
+    const auto blocks = std::int64_t(Backbone::kTaps.size());
+    addInitializer(kWhiteningTensorName, {features, features / blocks, 1, 1}, m_model.whitening);
+    onnx::NodeProto& whitening = addNode("Conv", {kWhiteningTensorName});
+    addAttribute(whitening, "kernel_shape", {1, 1});
+    addAttribute(whitening, "group", blocks);
+    addWithConstant("Pow", {2.0F});
+    addAttribute(addWithConstant("Conv", std::vector(std::size_t(features), 1.0F), {1, features, 1, 1}), "kernel_shape",
+                 {1, 1});
+    addWithConstant("Add", {data::PatchGaussian::kLeastDistance});
+    addNode("Log");
+    addWithConstant("Mul", {m_model.heatScale.gain});
+    addWithConstant("Add", {m_model.heatScale.offset});
+}
+
 /// With the shares p of the patches, the logarithm of their mean odds is Σ p · heat − Σ p · log p − log(patches).
 /// Unlike the odds themselves, that cannot overflow.
 void GraphBuilder::addPatchHead(const LayerSpec& head, std::span<const std::string> parameters)
 {
     const int patches = m_model.input.height * m_model.input.width;
+    const std::string standardized = m_current;
     addWithConstant("Mul", {1.0F / nn::kPatchBiasInput});
     addAttribute(addNode("Conv", {parameters.begin(), parameters.end()}), "kernel_shape", {1, 1});
     const std::string scores = addWithConstant("Mul", {nn::kPatchBiasInput}).output(0);
@@ -158,6 +177,11 @@ void GraphBuilder::addPatchHead(const LayerSpec& head, std::span<const std::stri
         return shares;
     };
     addSlice(head.goodUnit - 1, head.goodUnit);
+    if (!m_model.whitening.empty()) {
+        const std::string correction = std::exchange(m_current, standardized);
+        addGaussian();
+        addNode("Add", {correction});
+    }
     if (m_model.outputsHeatMap) {
         m_graph.mutable_node()->rbegin()->set_output(0, m_current = kHeatMapOutputName);
         declareFloatTensor(*m_graph.add_output(), kHeatMapOutputName, {1, m_model.input.height, m_model.input.width});

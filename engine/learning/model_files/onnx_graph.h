@@ -35,6 +35,7 @@ private:
     void addBackbone();
     void addTransformerBlock(std::size_t firstLayer, std::int64_t tokens);
     void addDense(std::size_t layer);
+    void addGaussian();
     void addPatchHead(const LayerSpec& head, std::span<const std::string> parameters);
     void addHinges();
     void addInstanceNorm(std::int64_t channels, float epsilon);

@@ -130,6 +130,8 @@ void readGraphParameters(std::string_view graph, TrainedModel& model, std::vecto
             model.dims.push_back(std::move(tensor.dims));
         } else if (tensor.name.starts_with(backboneLayer)) {
             appendFloats(tensor.floats, backbone);
+        } else if (tensor.name == kWhiteningTensorName) {
+            appendFloats(tensor.floats, model.whitening);
         }
     }
 }
@@ -210,7 +212,7 @@ Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source)
                      {source, invalidEntry});
     }
     const auto isFinite = [](float value) { return std::isfinite(value); };
-    if (!std::ranges::all_of(model.parameters, isFinite) ||
+    if (!std::ranges::all_of(model.parameters, isFinite) || !std::ranges::all_of(model.whitening, isFinite) ||
         (model.backbone && !std::ranges::all_of(model.backbone->parameters, isFinite))) {
         return error(GOSSIP_TEXT("The model %1 diverged during training and cannot make predictions. Retrain it with a "
                                  "lower learning rate."),

@@ -20,6 +20,9 @@ constexpr std::size_t kAlignment = 8;  // In bytes. Readers that map the file ex
 
 Result<std::string> toSafetensors(const TrainedModel& model)
 {
+    if (!model.whitening.empty()) {
+        return error(GOSSIP_TEXT("The weights alone are only a part of this model. Export it as ONNX."));
+    }
     const auto shapes = nn::layerShapes(model.layers, model.input);
     GOSSIP_TRY(shapes);
     nlohmann::ordered_json header;

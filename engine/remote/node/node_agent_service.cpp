@@ -164,6 +164,7 @@ Scenario NodeService::localScenario(const CommandLog& commandLog) const
 {
     Scenario scenario = commandLog.run.scenario;
     scenario.dataset.path = commandLog.run.usesUserDataset ? m_options.dataPath : "";
+    scenario.dataset.import.corrections = commandLog.run.usesUserDataset ? m_options.corrections : "";
     return scenario;
 }
 
@@ -198,7 +199,7 @@ Result<DatasetProfile> NodeService::prepare(const CommandLog& commandLog)
         m_dataset = *loaded;
         if (const auto fold = commandLog.manifest.studyFold;
             fold && *fold <= kAllData && m_dataset && commandLog.run.usesUserDataset) {
-            Result<study::Folds> folds = m_tester.divide(commandLog.run.scenario, m_dataset);
+            Result<study::Folds> folds = m_tester.divide(commandLog, m_dataset);
             GOSSIP_TRY(folds);
             m_folds = std::make_shared<const study::Folds>(std::move(*folds));
             m_dataset = m_folds->trainingSet(*fold);

@@ -15,6 +15,17 @@
 
 namespace gossip::remote {
 
+namespace {
+
+constexpr std::size_t kMaxStudyBytes = 1'000'000;  // Of a study.json without results, and of a CovarianceSum.
+
+std::string covariancePath(const std::string& folder, int fold)
+{
+    return folder + "/models/covariance" + std::to_string(fold + 1) + ".bin";
+}
+
+}  // namespace
+
 SiteTester::SiteTester(NodeAgent::Impl& agent, const NodeOptions& options)
     : m_agent(agent),
       m_options(options),
@@ -23,7 +34,7 @@ SiteTester::SiteTester(NodeAgent::Impl& agent, const NodeOptions& options)
 
 void SiteTester::answer(const StudyExchange::Call& question)
 {
-    constexpr std::array kNames{"study-describe", "study-train", "study-keep", "study-test"};
+    constexpr std::array kNames{"study-describe", "study-sum", "study-pool", "study-train", "study-keep", "study-test"};
     Result<std::string> reply = replyTo(question);
     AuditRecord line{question.peer.name, question.peer.host, kNames[std::size_t(question.request.question)],
                      reply ? "accepted" : "refused"};
@@ -36,7 +47,7 @@ void SiteTester::answer(const StudyExchange::Call& question)
     }
 }
 
-Result<study::Folds> SiteTester::divide(Scenario scenario, const DatasetPtr& data) const
+Result<study::Folds> SiteTester::divide(const CommandLog& log, const DatasetPtr& data) const
 {
     if (!data->doubts.toFix.empty()) {
         // A question that has arguments names folders or columns, which stay here.
@@ -47,11 +58,21 @@ Result<study::Folds> SiteTester::divide(Scenario scenario, const DatasetPtr& dat
                 "%1 has an open question about its data. The node's output on that PC says how to answer it. %2"),
             {m_name, question.arguments.empty() ? question : TextArgument("")});
     }
+    Scenario scenario = log.run.scenario;
     scenario.dataset.partition = {};
-    return local(study::Folds::make(scenario, data, [](std::vector<double> numbers) {
+    Result<study::Folds> folds = local(study::Folds::make(scenario, data, [](std::vector<double> numbers) {
         const ColumnSummary told = summarizeColumn(std::move(numbers));
         return std::array{told.mean, told.deviation};
     }));
+    // The first run of a study precedes the pooling, and is repeated after it.
+    for (int fold = 0; folds && folds->gaussians() && fold <= kAllData; ++fold) {
+        if (const auto bytes = platform::readFile(covariancePath(studyFolder(log, *folds), fold), kMaxStudyBytes)) {
+            if (!folds->gaussians()->setPooled(fold, fromBytes<CovarianceSum>(*bytes).value_or(CovarianceSum()))) {
+                return study::changedDataError();
+            }
+        }
+    }
+    return folds;
 }
 
 Result<std::string> SiteTester::replyTo(const StudyExchange::Call& question)
@@ -72,7 +93,10 @@ Result<std::string> SiteTester::replyTo(const StudyExchange::Call& question)
     }
     const StudyQuestion kind = question.request.question;
     const std::string body = question.body ? *question.body : "";
+    const auto fold = int(std::min<std::uint32_t>(question.request.fold, kAllData));
     return kind == StudyQuestion::describe     ? describe()
+           : kind == StudyQuestion::sum        ? sum(fold)
+           : kind == StudyQuestion::pool       ? pool(fold, body)
            : kind == StudyQuestion::trainAlone ? trainAlone()
            : kind == StudyQuestion::keep       ? keep(question.request.host, body)
                                                : test(body);
@@ -86,13 +110,14 @@ Study SiteTester::ownStudy() const
     own.data.isOnSeveralPcs = true;
     own.data.sharesLoneModels = m_options.policy.sharesLoneModel;
     own.data.sites.front().name = m_name;
-    own.data.doubts = {};
+    // The doubts name files and columns, which stay here. Only a shortcut and the counts of corrections are told.
+    own.data.doubts = {.shortcut = {own.data.doubts.shortcut.text.empty() ? "" : "shortcut", {}},
+                       .corrections = own.data.doubts.corrections};
     return own;
 }
 
 Result<std::string> SiteTester::describe()
 {
-    constexpr std::size_t kMaxStudyBytes = 1'000'000;
     const Scenario& scenario = m_last->log->run.scenario;
     const std::string path = modelPath(isGossip(scenario.protocol.id) ? StudyArm::gossip : StudyArm::centralized, 0);
     const Result<io::TrainedModel> model = local(io::readModel(m_last->folder + "/model.onnx"));
@@ -103,6 +128,19 @@ Result<std::string> SiteTester::describe()
     m_agent.studies().allowBodyBytes(onnx->size() + kMaxStudyBytes);
     return toBytes(RunDescription{studyJson(ownStudy()), !m_last->folds->description().doubts.warnings.empty(),
                                   m_last->losesMessages, m_last->bytesSent, m_last->sharesFinalModel ? *onnx : ""});
+}
+
+Result<std::string> SiteTester::sum(int fold) const
+{
+    const auto& gaussians = m_last->folds->gaussians();
+    return toBytes(gaussians ? gaussians->sum(fold) : CovarianceSum());
+}
+
+/// divide() checks the sum when it reads it.
+Result<std::string> SiteTester::pool(int fold, const std::string& sum) const
+{
+    GOSSIP_TRY(local(platform::writeFileAtomically(covariancePath(studyFolder(), fold), sum)));
+    return std::string();
 }
 
 Result<std::string> SiteTester::trainAlone()
@@ -163,19 +201,19 @@ Result<std::string> SiteTester::test(const std::string& json) const
         site.testSamples = site.name == m_name ? site.testSamples : std::vector<std::uint32_t>(own.data.classes.size());
         site.testParts = site.name == m_name ? site.testParts : site.testSamples;
     }
-    conclude(own, tallies);  // Without defects here, there is no result.
+    conclude(own, tallies);  // With too few good parts here, there is no result.
     GOSSIP_TRY(local(platform::writeFileAtomically(studyFolder() + study::kImagesFile,
-                                                   toBytes(study::chooseExamples({&tested, 1})))));
+                                                   toBytes(study::chooseExamples(own.data, {&tested, 1})))));
     GOSSIP_TRY(local(study::writeStudy(own, studyFolder())));
     m_options.notify({GOSSIP_TEXT("This site's result, scores and models are in %1."), {studyFolder()}});
     return toBytes(*tally);
 }
 
 /// Other data, and another member's study of the same name, get another folder.
-std::string SiteTester::studyFolder() const
+std::string SiteTester::studyFolder(const CommandLog& log, const study::Folds& folds) const
 {
-    const std::vector identity{m_last->log->manifest.issuer, m_last->log->run.scenario.name,
-                               m_last->folds->description().sites.front().fingerprint};
+    const std::vector identity{log.manifest.issuer, log.run.scenario.name,
+                               folds.description().sites.front().fingerprint};
     return m_options.folder + "/studies/" + weightsChecksum(toBytes(identity)).substr(0, 16);
 }
 

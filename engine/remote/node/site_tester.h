@@ -36,7 +36,7 @@ public:
     SiteTester(NodeAgent::Impl& agent, const NodeOptions& options);
 
     /// Divides the site's data into folds. Fails, with an error that can be sent, while they raise an open question.
-    [[nodiscard]] Result<study::Folds> divide(Scenario scenario, const DatasetPtr& data) const;
+    [[nodiscard]] Result<study::Folds> divide(const CommandLog& log, const DatasetPtr& data) const;
     void setLastRun(std::optional<LastRun> run) { m_last = std::move(run); }
     [[nodiscard]] bool hasLastRun() const { return m_last.has_value(); }
     /// Replies to a request, and records that in the audit log. It blocks while it trains or tests.
@@ -46,13 +46,16 @@ private:
     /// These return the body of the reply, or an error that can be sent to other PCs.
     Result<std::string> replyTo(const StudyExchange::Call& question);
     Result<std::string> describe();
+    Result<std::string> sum(int fold) const;
+    Result<std::string> pool(int fold, const std::string& sum) const;
     Result<std::string> trainAlone();
     Result<std::string> keep(std::uint32_t owner, const std::string& onnx) const;
     Result<std::string> test(const std::string& json) const;
 
     [[nodiscard]] Study ownStudy() const;
     [[nodiscard]] std::size_t ownHost() const { return std::size_t(*m_last->log->findHost(m_name)); }
-    [[nodiscard]] std::string studyFolder() const;
+    [[nodiscard]] std::string studyFolder(const CommandLog& log, const study::Folds& folds) const;
+    [[nodiscard]] std::string studyFolder() const { return studyFolder(*m_last->log, *m_last->folds); }
     [[nodiscard]] std::string modelPath(StudyArm arm, std::size_t site) const;
     /// Returns \p outcome, or localError() if it is a failure.
     template <class T>

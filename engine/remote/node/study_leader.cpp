@@ -66,6 +66,7 @@ private:
 
     Result<void> chooseSites(Scenario& scenario) const;
     Result<StudyData> runTogether(study::Training training, const DatasetPtr& localData = {});
+    Result<void> poolCovariances(const StudyData& data);
     Result<void> trainAlone(const Study& study, int fold);
     Result<void> keepForExport(study::Training training, std::size_t site, const std::string& onnx) const;
     void stopOwnRun();
@@ -84,6 +85,7 @@ private:
     NodeAgent::Impl::CommandLogPtr m_run;  ///< The run that this object has started last. The rest describe it.
     study::Training m_training;
     std::vector<RunDescription> m_descriptions;
+    double m_poolingBytes = 0.0;  ///< For one fold.
 };
 
 void StudyLeader::stopOwnRun()
@@ -137,7 +139,33 @@ Result<StudyData> StudyLeader::open(Scenario& scenario)
     m_scenario.dataset = m_run->run.scenario.dataset;  // The run has settled the classes and the preprocessing.
     m_scenario.dataset.path = scenario.dataset.path;
     scenario = m_scenario;
+    if (data->goodClass && !scenario.model.backbone.empty()) {
+        GOSSIP_TRY(poolCovariances(*data));
+        return runTogether({StudyArm::gossip, 0});  // In the first run, each site had only its own covariance.
+    }
     return data;
+}
+
+Result<void> StudyLeader::poolCovariances(const StudyData& data)
+{
+    for (int fold = 0; fold < (data.folds > 1 ? kAllData + 1 : 1); ++fold) {
+        const Result<std::vector<std::string>> sums =
+            askAll(StudyQuestion::sum, [fold](std::size_t, Call& call) { call.request.fold = std::uint32_t(fold); });
+        GOSSIP_TRY(sums);
+        CovarianceSum pooled;
+        for (const std::string& bytes : *sums) {
+            if (const auto sum = fromBytes<CovarianceSum>(bytes); !sum || !pooled.add(*sum)) {
+                return study::changedDataError();
+            }
+        }
+        const auto body = std::make_shared<const std::string>(toBytes(pooled));
+        GOSSIP_TRY(askAll(StudyQuestion::pool, [&body, fold](std::size_t, Call& call) {
+            call.request.fold = std::uint32_t(fold);
+            call.body = body;
+        }));
+        m_poolingBytes = study::poolingBytes(pooled.triangles.size() * sizeof(float), siteCount());
+    }
+    return {};
 }
 
 Result<StudyData> StudyLeader::runTogether(study::Training training, const DatasetPtr& localData)
@@ -174,14 +202,21 @@ Result<StudyData> StudyLeader::runTogether(study::Training training, const Datas
         all.isTable = own->data.isTable;
         all.sharesLoneModels = all.sharesLoneModels && own->data.sharesLoneModels;
         all.sourceBytes += own->data.sourceBytes;
+        all.doubts.corrections.changed += own->data.doubts.corrections.changed;
+        all.doubts.corrections.leftOut += own->data.doubts.corrections.leftOut;
+        all.doubts.corrections.added += own->data.doubts.corrections.added;
         all.sites.push_back(own->data.sites.front());
         if (told.losesMessages) {
             all.doubts.warnings.push_back(lostMessagesWarning(siteName(site)));
         }
+        if (!own->data.doubts.shortcut.text.empty()) {
+            all.doubts.shortcut = {GOSSIP_TEXT("The result may look better than it is, because the data of %1 give the "
+                                               "class away. See the node's output on that PC."),
+                                   {siteName(site)}};
+        }
         if (told.hasWarnings) {
-            all.doubts.likelyCause = {GOSSIP_TEXT("%1 has warnings about its data; see the node's output on that PC"),
-                                      {siteName(site)}};
-            all.doubts.warnings.push_back(all.doubts.likelyCause);
+            all.doubts.warnings.push_back(
+                {GOSSIP_TEXT("%1 has warnings about its data; see the node's output on that PC."), {siteName(site)}});
         }
     }
     GOSSIP_TRY(keepForExport(training, 0, m_descriptions.front().model));
@@ -197,7 +232,7 @@ Result<double> StudyLeader::train(const Study& study, study::Training training)
         GOSSIP_TRY(data->sites == study.data.sites ? Result<void>() : study::changedDataError());
     }
     GOSSIP_TRY(isAlone ? trainAlone(study, training.fold) : Result<void>());
-    double bytes = 0.0;
+    double bytes = isAlone ? 0.0 : m_poolingBytes;
     for (const RunDescription& site : m_descriptions) {
         bytes += isAlone ? 0.0 : double(site.bytesSent);
     }

@@ -69,7 +69,7 @@ static void serialize(Archive& a, CommonModel& v) { a(v.contributors); }
 static void serialize(Archive& a, ResultRequest& v) { a(v.wantsModel); }
 static void serialize(Archive& a, ResultReply& v) { a(v.serial, v.sites, v.modelBytes, v.modelHash); }
 static void serialize(Archive& a, StudyQuestion& v) { a.enumeration(v, StudyQuestion::test); }
-static void serialize(Archive& a, StudyRequest& v) { a(v.id, v.question, v.host); }
+static void serialize(Archive& a, StudyRequest& v) { a(v.id, v.question, v.host, v.fold); }
 static void serialize(Archive& a, StudyReply& v) { a(v.id, v.problem); }
 static void serialize(Archive& a, StatusReport& v) { a(v.phase, v.timeS, v.logDigest, v.stampS, v.echoS,
     v.unreachableHosts, v.replicas, v.cut, v.steps, v.balance, v.details, v.final); }

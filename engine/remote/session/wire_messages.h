@@ -249,6 +249,8 @@ struct ResultReply {
 
 enum class StudyQuestion : std::uint8_t {
     describe,    ///< The node keeps the run's model for the test. The reply waits for that, and holds a RunDescription.
+    sum,         ///< The reply holds the CovarianceSum of the node's good patches for StudyRequest::fold.
+    pool,        ///< The body holds that of all sites, which the node keeps for the runs on that fold.
     trainAlone,  ///< The node trains a model by itself on the run's fold. The reply holds it if the policy allows.
     keep,        ///< The body holds the lone model of another site, which the node keeps for the test.
     test  ///< The body holds study.json. The node tests all models that it has kept, and replies with a SiteTally.
@@ -257,6 +259,7 @@ struct StudyRequest {
     std::uint64_t id = 0;
     StudyQuestion question = StudyQuestion::describe;
     std::uint32_t host = 0;  ///< The index in `nodes.hosts` of the PC whose model is to be kept.
+    std::uint32_t fold = 0;
 };
 struct StudyReply {
     std::uint64_t id = 0;

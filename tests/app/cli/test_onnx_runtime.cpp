@@ -267,6 +267,9 @@ void TestOnnxRuntime::backboneAndHeadAreOneGraph()
     }
     const ImageShape shape{channels, height, width};
     io::TrainedModel model = test::modelWithBackbone(weights, shape);
+    if (channels == 3) {
+        test::addRandomGaussian(model);
+    }
     const LabeledSamples images = test::randomImages(shape, 2);
     const std::vector<float> pixels(images.pixels.begin(), images.pixels.end());
     QVERIFY(save(folder.filePath("images"), reinterpret_cast<const char*>(pixels.data()), 4 * pixels.size()));

@@ -25,7 +25,7 @@ GOSSIP_KERNEL void scorePatches(const std::int16_t* values, std::span<const floa
                 sums[lane] += float(values[lane]) * weights[i + lane];
             }
         }
-        score += std::reduce(sums, sums + kLanes);
+        score += PatchFeatures::kUnit * std::reduce(sums, sums + kLanes);
     }
 }
 
@@ -74,7 +74,7 @@ public:
             frame.loss = 0.0;
         }
         for (std::size_t n = 0; n < frame.samples.size(); ++n) {
-            const float defect = pool(frame, frame.patches[frame.samples[n]].values.data(), heat, pooled);
+            const float defect = pool(frame, frame.patches[frame.samples[n]], heat, pooled);
             const std::span logits(frame.at(m_memory) + n * m_classes, m_classes);
             for (std::size_t k = 0; k < m_classes; ++k) {
                 logits[k] = k == m_good ? -HUGE_VALF
@@ -95,25 +95,29 @@ public:
 private:
     /// Fills \p heat, and \p pooled with the standardized features, weighted by the odds of their patches.
     /// \return The log-odds of a defect.
-    float pool(const Frame& frame, const std::int16_t* values, std::span<float> heat, std::span<float> pooled) const
+    float pool(const Frame& frame, const PatchFeatures& image, std::span<float> heat, std::span<float> pooled) const
     {
-        const data::Standardization& scaling = *frame.scaling;
-        std::ranges::fill(heat, 0.0F);
-        if (m_good < m_classes) {
-            const std::span<float> scaledWeights = pooled;
-            float offset = kPatchBiasInput * frame.at(m_biases)[m_good];
+        const data::Standardization& scaling = image.gaussian ? image.gaussian->scaling : *frame.scaling;
+        if (m_good >= m_classes) {
+            // All patches count equally, and their mean is known.
             for (std::size_t i = 0; i < m_features; ++i) {
-                const float weight = frame.at(m_weights)[m_good * m_features + i] / scaling.deviation[i];
-                scaledWeights[i] = weight * PatchFeatures::kUnit;
-                offset -= weight * scaling.mean[i];
+                pooled[i] = (image.moments[i] - scaling.mean[i]) / scaling.deviation[i];
             }
-            std::ranges::fill(heat, offset);
-            vectorized<scorePatches>()(values, scaledWeights, heat);
+            return 0.0F;
         }
+        const std::span<float> scaledWeights = pooled;
+        const float* weights = frame.at(m_weights) + m_good * m_features;
+        std::ranges::transform(std::span(weights, m_features), scaling.deviation, scaledWeights.begin(), std::divides());
+        const float offset = kPatchBiasInput * frame.at(m_biases)[m_good] -
+                             std::transform_reduce(scaledWeights.begin(), scaledWeights.end(), scaling.mean.begin(), 0.0F);
+        for (std::size_t patch = 0; patch < m_patches; ++patch) {
+            heat[patch] = offset + (image.gaussian ? image.heat[patch] : 0.0F);
+        }
+        vectorized<scorePatches>()(image.values.data(), scaledWeights, heat);
         const float total = logSumOfExponentials(heat);
         std::ranges::fill(pooled, 0.0F);
         for (std::size_t patch = 0; patch < m_patches; ++patch) {
-            vectorized<addPatch>()(values + patch * m_features, std::exp(heat[patch] - total), pooled);
+            vectorized<addPatch>()(&image.values[patch * m_features], std::exp(heat[patch] - total), pooled);
         }
         for (std::size_t i = 0; i < m_features; ++i) {
             pooled[i] = (pooled[i] * PatchFeatures::kUnit - scaling.mean[i]) / scaling.deviation[i];

@@ -76,6 +76,22 @@ private Q_SLOTS:
         }
     }
 
+    void aGaussianIsPartOfTheFileAndCannotBeLeftBehind()
+    {
+        const LabeledSamples image = test::randomImages(kImages, 1);
+        const std::vector<double> plain = test::logitsOf(m_model, image.pixels);
+        test::addRandomGaussian(m_model);
+        const std::vector<double> logits = test::logitsOf(m_model, image.pixels);
+        QVERIFY(std::abs(logits[0] - plain[0]) > 0.1);
+        QVERIFY(io::writeModel(m_model, path("model.onnx")));
+        const std::vector<float> found = (*ModelFile::read(path("model.onnx")))->predict(image, 0).logits;
+        QVERIFY(std::abs(double(found[0] - found[1]) - (logits[0] - logits[1])) < 1e-4);
+
+        QVERIFY(!ModelFile::convert(path("model.onnx"), path("head.safetensors")));
+        m_model.whitening.pop_back();
+        QVERIFY(!io::toOnnx(m_model));
+    }
+
     void brightnessIsJudgedByPixelsAndNotByFeatures()
     {
         const ModelFilePtr model = *ModelFile::read(path("model.onnx"));
