@@ -144,6 +144,9 @@ CorrectionCounts applyCorrections(const Corrections& corrections, ImportReport& 
     }
     std::vector<std::string> unused;
     for (const auto& [key, each] : corrections) {
+        if (!each.location.source.empty() && each.isChange() && (each.label == kNone || applied.contains(key))) {
+            ++(each.label == kNone ? counts.leftOut : counts.changed);
+        }
         if (!applied.contains(key) && each.label != kNone) {
             unused.push_back(each.location.name.empty() ? each.location.source : each.location.name);
         }

@@ -14,8 +14,11 @@ namespace gossip::datasets {
 struct Correction {
     FileLocation location;  ///< The name of the sample. Only a new image, which is not among the data, has a source.
     std::string label;      ///< The true class, or kNone if the sample is left out.
-    std::string was = {};   ///< The class in the data; empty if it is not known.
+    std::string was = {};   ///< The class with which it was first studied; empty if it is not known.
     std::string site = {};  ///< Of a new image.
+
+    /// Returns false if it confirms a label, or gives a new image its first.
+    [[nodiscard]] bool isChange() const { return label != was && (location.source.empty() || !was.empty()); }
 };
 
 /// A correction belongs to a Sample::contentHash, so it follows a file that is renamed or copied, and never applies to

@@ -176,7 +176,7 @@ DataDoubts doubtsAbout(const ImportReport& report, const DatasetSpec& spec)
     DataDoubts doubts;
     for (const Question& question : report.questions) {
         if (question.isSafe) {
-            doubts.assumptions.push_back({GOSSIP_TEXT("The question “%1” is open, so the study assumes “%2”."),
+            doubts.assumptions.push_back({GOSSIP_TEXT("The study takes “%2” as the answer to “%1”"),
                                           {question.text, question.choices.front().label}});
         } else {
             doubts.toFix.push_back({GOSSIP_TEXT("%1 %2"), {question.text, question.detail}});

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/inference/predictor.h"
 
-#include "datasets/folders/name_rules.h"
 #include "datasets/images/decode_pool.h"
 #include "datasets/images/preprocessing.h"
 #include "datasets/io/file_kind.h"
@@ -143,15 +142,8 @@ private:
 /// Holds back the predictions for the views of each part, and releases the worst of them.
 class PartCollector {
 public:
-    explicit PartCollector(const Predictor& predictor) : m_predictor(predictor)
+    explicit PartCollector(const Predictor& predictor) : m_predictor(predictor), m_views(predictor.views())
     {
-        std::vector<std::string_view> paths;
-        for (std::size_t file = 0; file < predictor.fileCount(); ++file) {
-            paths.push_back(predictor.fileName(file));
-        }
-        const ModelFile& model = predictor.model();
-        const auto views = findViews(paths, model.description().views.pattern, model.classNames());
-        m_views = views ? *views : std::vector<View>(paths.size());  // If a list gave the views, there is no pattern.
         for (const View& view : m_views) {
             ++m_parts[view.part].remaining;
         }
@@ -380,6 +372,15 @@ void Predictor::runPerFile(const Visitor& visitor) const
     }
     pool.finish();
     deliverReady();
+}
+
+std::vector<View> Predictor::views() const
+{
+    const ViewRule& rule = m_model->description().views;
+    std::vector<std::string_view> paths(m_files.size());
+    std::ranges::transform(m_files, paths.begin(), [](const File& file) { return std::string_view(file.name); });
+    const auto found = findViews(paths, rule.count > 1 ? rule.pattern : "", m_model->classNames());
+    return found ? *found : std::vector<View>(paths.size());  // If a list gave the views, there is no pattern.
 }
 
 void Predictor::run(const Visitor& visitor) const

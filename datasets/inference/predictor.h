@@ -2,6 +2,7 @@
 #pragma once
 
 #include "datasets/common/load_progress.h"
+#include "datasets/folders/name_rules.h"
 #include "datasets/tables/table_values.h"
 #include "engine/core/result.h"
 #include "engine/learning/data/dataset.h"
@@ -62,6 +63,8 @@ public:
     [[nodiscard]] const InspectionRule& rule() const { return m_rule; }
     [[nodiscard]] std::size_t fileCount() const { return m_files.size(); }
     [[nodiscard]] const std::string& fileName(std::size_t file) const;  ///< Includes the path.
+    [[nodiscard]] std::vector<View>
+    views() const;  ///< One for each file. It is empty if the file is no view of a part.
 
     /// Receives the new predictions and the number of finished files. It returns false to stop.
     using Visitor = std::function<bool(const std::vector<SamplePrediction>& newest, std::size_t done)>;

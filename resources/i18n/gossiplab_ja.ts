@@ -6958,10 +6958,6 @@
         <translation>%1はテストできるデータが少ないため、その結果は目安です</translation>
     </message>
     <message>
-        <source>The question “%1” is open, so the study assumes “%2”.</source>
-        <translation>質問「%1」は未回答のため、「%2」と仮定しています。</translation>
-    </message>
-    <message>
         <source>%1.</source>
         <translation>%1。</translation>
     </message>
@@ -7087,7 +7083,7 @@
     </message>
     <message>
         <source>Misclassified, by class:</source>
-        <translation>種類別の誤分類：</translation>
+        <translation>種類別の誤判定：</translation>
     </message>
     <message>
         <source>Test:</source>
@@ -7280,6 +7276,10 @@
     <message>
         <source>Simple properties such as brightness and sharpness tell the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may learn the lighting and camera instead of the defect. Check that all classes were captured under the same conditions</source>
         <translation>明るさや鮮明さなどの単純な特徴でクラスを見分けられます（クラス平均正解率%1%、当て推量では%2%）。モデルが不良ではなく照明やカメラの違いを学習するおそれがあります。すべてのクラスを同じ条件で撮影したか確認してください</translation>
+    </message>
+    <message>
+        <source>The study takes “%2” as the answer to “%1”</source>
+        <translation>「%1」への答えを「%2」として評価しています。</translation>
     </message>
 </context>
 <context>
@@ -10096,6 +10096,18 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Confirmed new images: %1</source>
         <translation>確定した新しい画像：%1</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>フォルダー</translation>
+    </message>
+    <message>
+        <source>To label a whole folder, choose it, press Ctrl+A, and then the key of its kind.</source>
+        <translation>フォルダーごとラベルを付けるには、フォルダーを選び、Ctrl+Aに続けて種類のキーを押します。</translation>
+    </message>
+    <message>
+        <source>All folders</source>
+        <translation>すべてのフォルダー</translation>
     </message>
 </context>
 <context>

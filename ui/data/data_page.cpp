@@ -143,8 +143,10 @@ QString DataPage::sourceText() const
 {
     const ImportSession& import = m_session.importSession();
     const std::optional<Study>& study = m_session.study().study();
-    // The result of a study on several PCs is about more than this PC's data.
-    const bool isOfPcs = study && study->data.isOnSeveralPcs && m_session.step() != DataSession::Step::check;
+    // The result of a study on several PCs, or with corrections, is about other samples than step 1.
+    const bool showsStudy = study && m_session.step() != DataSession::Step::check;
+    const bool isOfPcs = showsStudy && study->data.isOnSeveralPcs;
+    const bool isCorrected = showsStudy && study->data.doubts.corrections != CorrectionCounts();
     const QString name = isOfPcs ? scenarioTitle(study->scenario) : QFileInfo(QDir::cleanPath(sourcePath())).fileName();
     QStringList parts(fontMetrics().elidedText(name, Qt::ElideMiddle, kMaxSourceNameWidth.rounded()));
     const auto addCounts = [&parts](std::size_t sites, qulonglong samples, const QString& unit) {
@@ -154,7 +156,7 @@ QString DataPage::sourceText() const
         parts << unit.arg(QLocale().toString(samples));
     };
     qulonglong used = 0;
-    if (!isOfPcs && import.found() && import.failure().isEmpty()) {
+    if (!isOfPcs && !isCorrected && import.found() && import.failure().isEmpty()) {
         const datasets::ImportReport& report = import.found()->report;
         for (const datasets::ClassReport& each : report.classes) {
             used += each.training + each.validation + each.test;

@@ -91,6 +91,24 @@ std::vector<std::string> Review::classes() const
     return names;
 }
 
+/// The last two levels suffice to tell them apart, as in "B/crack".
+std::string Review::folderOf(std::size_t index) const
+{
+    const std::filesystem::path folder = std::filesystem::path(locationOf(index).path()).parent_path();
+    return (folder.parent_path().filename() / folder.filename()).generic_string();
+}
+
+std::vector<std::string> Review::newFolders() const
+{
+    std::set<std::string> folders;
+    for (std::size_t i = m_studied; i < m_judged.samples.size(); ++i) {
+        if (isNew(i)) {
+            folders.insert(folderOf(i));
+        }
+    }
+    return {folders.begin(), folders.end()};
+}
+
 bool Review::matches(std::size_t index, const ReviewFilter& filter) const
 {
     using enum ReviewFilter::List;
@@ -100,11 +118,13 @@ bool Review::matches(std::size_t index, const ReviewFilter& filter) const
         return false;
     }
     if (filter.list == changed) {
-        return correctionOf(index) != nullptr && labelOf(index) != correctionOf(index)->was;
+        const datasets::Correction* correction = correctionOf(index);
+        const bool isOnlyNamed = index >= m_studied && !isNew(index);
+        return correction != nullptr && (correction->isChange() || isOnlyNamed);
     }
     constexpr std::array kOutcomes{PartOutcome::Kind::missed, PartOutcome::Kind::falseAlarm, PartOutcome::Kind::found};
     return filter.list == newSamples
-               ? isNew(index)
+               ? isNew(index) && (filter.folder.empty() || folderOf(index) == filter.folder)
                : index < m_studied &&
                      (filter.list == all || m_outcomes[index].kind == kOutcomes[std::size_t(filter.list)]);
 }
@@ -137,9 +157,8 @@ CorrectionCounts Review::correctionCounts() const
 {
     CorrectionCounts counts;
     for (const auto& [key, each] : m_corrections) {
-        const bool isAdded = !each.location.source.empty();
-        counts.leftOut += each.label == kNone && !isAdded ? 1 : 0;
-        (isAdded ? counts.added : counts.changed) += each.label != kNone && each.label != each.was ? 1 : 0;
+        counts.added += !each.location.source.empty() && each.label != kNone ? 1 : 0;
+        (each.label == kNone ? counts.leftOut : counts.changed) += each.isChange() ? 1 : 0;
     }
     return counts;
 }
@@ -149,7 +168,9 @@ RepeatComparison::Counts Review::trial() const
     std::vector<JudgedSample> confirmed;
     for (std::size_t i = m_studied; i < m_judged.samples.size(); ++i) {
         if (labelOf(i) != kNone) {
-            confirmed.push_back({.name = {}, .part = i, .label = labelOf(i), .answer = sample(i).answer});
+            const JudgedSample& each = sample(i);
+            confirmed.push_back(
+                {.name = {}, .part = each.part, .label = labelOf(i), .answer = each.answer, .score = each.score});
         }
     }
     return countMistakes(confirmed, goodClassOf(m_data));
@@ -205,6 +226,7 @@ Result<void> Review::correct(std::span<const std::size_t> indices, const std::st
                      : !label.empty()     ? label
                      : labelOf(i).empty() ? each.answer
                                           : labelOf(i);
+        next.was = next.was.empty() ? each.label : next.was;  // A new image has one once it has been studied.
         if (next.label != labelOf(i)) {
             if (old != nullptr && each.source.empty()) {  // The row may have been written by hand, without the hash.
                 edits.emplace_back(datasets::CorrectionKey(0, each.name), std::nullopt);
@@ -234,6 +256,7 @@ Result<std::size_t> Review::addNew(JudgedSamples added)
     for (std::size_t i = 0; i < m_judged.samples.size(); ++i) {
         places.emplace(sample(i).content, i);
     }
+    m_history.clear();  // A user would expect to undo the addition, and not a label that is out of sight.
     std::size_t studied = 0;
     Edits moves;
     for (JudgedSample& each : added.samples) {

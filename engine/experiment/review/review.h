@@ -6,12 +6,13 @@
 
 namespace gossip {
 
-/// Selects samples. An empty kind or site stands for all.
+/// Selects samples. An empty kind, site or folder stands for all.
 struct ReviewFilter {
     enum class List { missed, falseAlarms, found, all, newSamples, changed };
     List list = List::all;
     std::string kind = {};
     std::string site = {};
+    std::string folder = {};  ///< One of Review::newFolders(). It applies only to the new samples.
 };
 
 /// The samples of a complete study and the new images that its model has judged, with the user's corrections. An
@@ -36,13 +37,15 @@ public:
     [[nodiscard]] const std::string& labelOf(std::size_t index) const;
     /// Returns the good class, the study's other classes, and the kinds that the user has named.
     [[nodiscard]] std::vector<std::string> classes() const;
+    /// Returns the folders that hold new samples. A user who has sorted them can then label a folder at once.
+    [[nodiscard]] std::vector<std::string> newFolders() const;
 
     /// Returns the indices of the samples, with the worst mistakes first. New samples are ordered by their score.
     [[nodiscard]] std::vector<std::size_t> list(const ReviewFilter& filter) const;
     /// Returns the length of that list. An outcome is counted in parts, as in the study's result.
     [[nodiscard]] std::size_t count(const ReviewFilter& filter) const;
     [[nodiscard]] CorrectionCounts correctionCounts() const;
-    /// Returns the exported model's mistakes on the new images that have been confirmed.
+    /// Returns the exported model's mistakes on the new images that have been confirmed, counted in parts.
     [[nodiscard]] RepeatComparison::Counts trial() const;
     [[nodiscard]] std::string csv(std::span<const std::size_t> indices) const;
 
@@ -50,7 +53,7 @@ public:
     /// that have no label yet.
     Result<void> correct(std::span<const std::size_t> indices, const std::string& label);
     [[nodiscard]] bool canUndo() const { return !m_history.empty(); }
-    Result<void> undo();  ///< Takes back the latest correct(), of which there must be one.
+    Result<void> undo();  ///< Takes back the latest correct() since addNew(), of which there must be one.
     /// Adds the result of judgeFiles(), except for the study's own images. An image that is known is judged anew.
     /// They are shown even if they cannot be stored, because nothing of the user's is lost with them.
     /// \return The number of images that were left off.
@@ -60,6 +63,7 @@ private:
     using Edits = std::vector<std::pair<datasets::CorrectionKey, std::optional<datasets::Correction>>>;
     Result<Edits> store(const Edits& edits);
     [[nodiscard]] bool isNew(std::size_t index) const { return index >= m_studied && !sample(index).answer.empty(); }
+    [[nodiscard]] std::string folderOf(std::size_t index) const;
     [[nodiscard]] bool matches(std::size_t index, const ReviewFilter& filter) const;
 
     StudyData m_data;

@@ -28,21 +28,21 @@ ReviewImages::Picture decodePicture(std::span<const std::uint8_t> file, std::uin
     return {ReviewImages::Picture::State::present, preprocessing.shape, std::move(pixels)};
 }
 
-}  // namespace
-
-Result<JudgedFiles> judgeFiles(const Study& study, const std::string& folder, const StudyModel& model,
-                               const std::vector<std::string>& paths, const datasets::LoadProgress& progress)
+/// Appends the answers to \p result.
+Result<void> judgeBatch(const Study& study, const std::string& folder, const NewFiles& batch,
+                        const datasets::LoadProgress& progress, JudgedFiles& result)
 {
-    Result<io::TrainedModel> loaded = loadStudyModel(study, folder, model);
+    Result<io::TrainedModel> loaded = loadStudyModel(study, folder, batch.model);
     const Result<ModelFilePtr> compiled = loaded ? ModelFile::compile(std::move(*loaded)) : loaded.error();
     GOSSIP_TRY(compiled);
     datasets::Predictor predictor(*compiled, (*compiled)->inspection());
     std::vector<std::string> sources;
-    for (const std::string& path : paths) {
+    for (const std::string& path : batch.paths) {
         predictor.add(path, [&progress](double) { return progress(0.0); });
         sources.resize(predictor.fileCount(), path);
     }
-    JudgedFiles result{{(*compiled)->preprocessing(), {}}, {}};
+    const std::vector<datasets::View> views = predictor.views();
+    result.judged.preprocessing = (*compiled)->preprocessing();
     const auto collect = [&](const datasets::SamplePrediction& each) {
         const std::string& path = predictor.fileName(each.file);
         std::ranges::copy(each.fileNotes, std::back_inserter(result.problems));
@@ -52,13 +52,16 @@ Result<JudgedFiles> judgeFiles(const Study& study, const std::string& folder, co
         const auto label = std::size_t(each.answer.label);
         const bool isScored = each.verdict != datasets::Verdict::none;
         const std::string name = std::filesystem::path(path).lexically_relative(sources[each.file]).generic_string();
+        const std::uint64_t content = each.row > 0 ? std::hash<std::string>()(path) + each.row : each.contentHash;
+        const std::string& part = views[each.file].part;
         result.judged.samples.push_back(
             {.name = each.row > 0  ? "row " + std::to_string(each.row)
                      : name == "." ? ""
                                    : name,
              .source = each.row > 0 ? path : sources[each.file],
-             .content = each.row > 0 ? std::hash<std::string>()(path) + each.row : each.contentHash,
-             .site = each.row > 0 ? "" : study.data.sites[model.site].name,  // A row may name another site.
+             .content = content,
+             .site = each.row > 0 ? "" : study.data.sites[batch.model.site].name,  // A row may name another site.
+             .part = part.empty() ? content : std::hash<std::string>()(part),
              .answer = (*compiled)->classNames()[label],
              .score = isScored ? each.defectScore : double(each.answer.probabilities[label]),
              .threshold = isScored ? each.threshold.value_or(0.0) : 0.0,
@@ -69,7 +72,46 @@ Result<JudgedFiles> judgeFiles(const Study& study, const std::string& folder, co
         std::ranges::for_each(newest, collect);
         return progress(double(done) / double(predictor.fileCount()));
     });
-    if (predictor.fileCount() == 0) {
+    return {};
+}
+
+}  // namespace
+
+std::map<std::string, std::vector<std::string>> sortBySite(const std::vector<std::string>& paths,
+                                                           const std::vector<std::string>& sites)
+{
+    namespace fs = std::filesystem;
+    const auto isSite = [&sites](const fs::path& path) {
+        return std::ranges::count(sites, path.filename().string()) > 0;
+    };
+    std::map<std::string, std::vector<std::string>> sorted;
+    for (const fs::path path : paths) {
+        std::vector<fs::path> entries;
+        std::error_code failure;
+        for (fs::directory_iterator next(path, failure); next != fs::directory_iterator(); next.increment(failure)) {
+            entries.push_back(next->path());
+        }
+        if (entries.empty() || !std::ranges::all_of(entries, isSite)) {
+            entries = {path};
+        }
+        for (const fs::path& entry : entries) {
+            const std::array levels{entry, entry.parent_path(), entry.parent_path().parent_path()};
+            const auto site = std::ranges::find_if(levels, isSite);
+            sorted[site == levels.end() ? "" : site->filename().string()].push_back(entry.string());
+        }
+    }
+    return sorted;
+}
+
+Result<JudgedFiles> judgeFiles(const Study& study, const std::string& folder, const std::vector<NewFiles>& batches,
+                               const datasets::LoadProgress& progress)
+{
+    JudgedFiles result;
+    for (std::size_t i = 0; i < batches.size(); ++i) {
+        const auto ofBatch = [&](double share) { return progress((double(i) + share) / double(batches.size())); };
+        GOSSIP_TRY(ofBatch(0.0) ? judgeBatch(study, folder, batches[i], ofBatch, result) : Result<void>());
+    }
+    if (result.judged.samples.empty() && result.problems.empty() && progress(1.0)) {
         return error(GOSSIP_TEXT("No files were found that this model can classify."));
     }
     return result;

@@ -6,6 +6,7 @@
 #include "engine/experiment/study/study_model.h"
 
 #include <future>
+#include <map>
 
 /// The parts of a review that read the user's files. They block, and any thread may call them.
 namespace gossip {
@@ -15,9 +16,20 @@ struct JudgedFiles {
     std::vector<LocalizedText> problems;  ///< One for each file or row that cannot be judged, and for each note.
 };
 
-/// Judges files, folders and archives exactly as the exported \p model does.
-Result<JudgedFiles> judgeFiles(const Study& study, const std::string& folder, const StudyModel& model,
-                               const std::vector<std::string>& paths, const datasets::LoadProgress& progress);
+/// Sorts \p paths by the site that a folder among their last three names, or each of their subfolders, is named after.
+/// The others are listed under an empty name.
+std::map<std::string, std::vector<std::string>> sortBySite(const std::vector<std::string>& paths,
+                                                           const std::vector<std::string>& sites);
+
+/// Files, folders and archives, and the model of their site.
+struct NewFiles {
+    StudyModel model;
+    std::vector<std::string> paths;
+};
+
+/// Judges the files exactly as the exported models do.
+Result<JudgedFiles> judgeFiles(const Study& study, const std::string& folder, const std::vector<NewFiles>& batches,
+                               const datasets::LoadProgress& progress);
 
 /// The original images of the samples that a review had when this object was made. Copies share the list of files,
 /// which is made on the first read.

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <filesystem>
 #include <map>
 #include <span>
 #include <utility>
@@ -24,6 +25,12 @@ double outputOf(const Prediction& answer, const std::vector<std::string>& classe
     }
     const auto good = std::ranges::find(classes, data.classes[std::size_t(*data.goodClass)]);
     return good == classes.end() ? std::nan("") : defectScore(answer.logits, int(good - classes.begin()));
+}
+
+/// An added image is named by its whole path, of which a report needs only the end.
+std::string shownName(const std::filesystem::path& name)
+{
+    return (name.is_absolute() ? name.parent_path().filename() / name.filename() : name).generic_string();
 }
 
 /// A sample whose score is above its threshold gets the most probable kind of defect.
@@ -286,7 +293,7 @@ StudyImages SiteTest::examples() const
              withHeatMap(
                  std::span((set.*sample.split).pixels).subspan(sample.index * set.shape.size(), set.shape.size()),
                  set.shape, heat),
-             names.empty() ? "" : names[sample.index]});
+             names.empty() ? "" : shownName(names[sample.index])});
     }
     return images;
 }

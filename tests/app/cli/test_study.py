@@ -142,7 +142,9 @@ class Tables(InFolder):
         write_csv("2.csv", (own + parts("B", 900, 25) + parts("C", 500, 30))[::-1])
         write_csv("3.csv", (own + parts("B"))[::-1])
         first, others, reversed_rows = (study(f"{n}.csv", f"r{n}", f"--threads={n}")["arms"] for n in (1, 2, 3))
-        self.assertEqual(first["local"]["by_site"][0], others["local"]["by_site"][0])
+        with_third_kind = others["local"]["by_site"][0]
+        self.assertEqual(with_third_kind["mistakes"].pop(0), 0)  # Only C has "deep".
+        self.assertEqual(first["local"]["by_site"][0], with_third_kind)
         self.assertEqual(first, reversed_rows)
 
     def test_the_export_keeps_its_promise_at_each_site(self):
@@ -329,7 +331,7 @@ class Images(InFolder):
             write_images(f"text/{split}/images", 6)
             write_images(f"columns/{split}", 6)
             write_csv(f"columns/{split}/_classes.csv", [[f"{n:03}.png", n % 2, 1 - n % 2] for n in range(6)], ["filename", "OK", "dent"])
-        self.assertRegex(" ".join(run(CLI, "data", "text", code=2).split()), "Taken as classes: .?images")
+        self.assertIn("all taken as good parts", run(CLI, "data", "text"))
         for image in pathlib.Path("text").rglob("*.png"):
             image.with_suffix(".txt").write_text("0 0.5 0.5 0.1 0.1")
         write_images("boxes", 6)

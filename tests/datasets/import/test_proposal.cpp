@@ -118,17 +118,17 @@ void TestProposal::theDurationIsNearTheMeasuredOne()
         return ratio > 0.7 && ratio < 1.3;
     };
     scenario.model.backbone = "dinov2-small";
-    scenario.stop.steps = 1500;
+    scenario.stop.steps = 450;
     data.hasGivenTest = false;
-    data.train.labels.resize(1002);
-    data.shape = {1, 200, 200};
-    QVERIFY(isNear(229.0));
+    data.groupNames = {"A", "B", "C"};
+    data.train.labels.resize(663);
+    data.shape = {1, 252, 210};
+    QVERIFY(isNear(257.0));
 
     scenario.model = {};
     scenario.model.id = "piecewise-linear";
     scenario.stop.steps = 3000;
-    data.groupNames = {"A", "B", "C"};
-    data.train.values.resize(1002);
+    data.train.values.resize(663);
     QVERIFY(isNear(1.7));
     QCOMPARE(datasets::studyDurationText(scenario, data).str(), std::string("Takes less than a minute"));
     scenario.stop.steps *= 1000;

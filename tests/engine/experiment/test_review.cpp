@@ -130,7 +130,7 @@ class TestReview : public QObject {
     {
         const StudyModel model{m_study.mainArm(), site, m_study.ownStop()};
         const JudgedFiles files =
-            orAbort(judgeFiles(m_study, m_folder, model, {path(name)}, [](double) { return true; }));
+            orAbort(judgeFiles(m_study, m_folder, {{model, {path(name)}}}, [](double) { return true; }));
         return orAbort(review.addNew(files.judged));
     }
 
@@ -228,6 +228,50 @@ private Q_SLOTS:
             return each.str().find("has changed: 1, such as A/good/3.pgm") != std::string::npos;
         }));
         QCOMPARE(repeat().count({List::changed}), std::size_t(4));  // The unused correction is kept for its image.
+    }
+
+    void sortedNewImagesAreLabeledByFolderAndALaterChangeIsCounted()
+    {
+        Review review = study(twoSites());
+        user_files::write(m_root->filePath("new"),
+                          user_files::images("A/dent", 2, 8, kDefect) + user_files::images("B/chip", 3, 9, kDefect));
+        using Sorted = std::map<std::string, std::vector<std::string>>;
+        QCOMPARE(
+            sortBySite({path("new"), path("new/B/chip/0.pgm"), path("other")}, {"A", "B"}),
+            (Sorted{{"", {path("other")}}, {"A", {path("new/A")}}, {"B", {path("new/B"), path("new/B/chip/0.pgm")}}}));
+        addNew(review, "new/B", 1);
+        QVERIFY(review.correct(review.list({List::newSamples}), "chip"));
+        addNew(review, "new/A", 0);
+        QVERIFY(!review.canUndo());
+        QCOMPARE(review.newFolders(), (std::vector<std::string>{"A/dent", "B/chip"}));
+        QVERIFY(review.correct(review.list({.list = List::newSamples, .folder = "A/dent"}), "dent"));
+        QCOMPARE(review.labelOf(indexOf(review, "chip/0.pgm")), "chip");
+
+        Review next = repeat();
+        QVERIFY(relabel(next, "chip/0.pgm", "good") && relabel(next, "chip/1.pgm", kNone));
+        QCOMPARE(next.count({List::changed}), std::size_t(2));
+        DataDoubts doubts;
+        importedLabels(&doubts);
+        QCOMPARE(doubts.corrections, (CorrectionCounts{1, 1, 4}));
+        QCOMPARE(next.correctionCounts(), doubts.corrections);
+    }
+
+    void theTrialCountsPartsAndNotTheirViews()
+    {
+        // Only the first camera sees the defect.
+        const auto part = [](const QByteArray& name, int number, int brightness) {
+            return user_files::Files{{name + "_cam1.pgm", user_files::image(2 * number, brightness)},
+                                     {name + "_cam2.pgm", user_files::image(2 * number + 1, kGood)}};
+        };
+        user_files::Files files;
+        for (int i = 0; i < 30; ++i) {
+            files = files + part((i < 10 ? "crack/SN" : "good/SN") + QByteArray::number(i), i, i < 10 ? kDefect : kGood);
+        }
+        Review review = study(files);
+        user_files::write(m_root->path(), part("new/SN40", 40, kDefect));
+        addNew(review, "new", 0);
+        QVERIFY(review.correct(review.list({List::newSamples}), "crack"));
+        QCOMPARE((std::array{review.trial().defects, review.trial().missed}), (std::array{1U, 0U}));
     }
 
     void onlyConfirmedNewImagesJoinTheStudyAtTheirSite()

@@ -32,7 +32,7 @@ SampleTile mistakeTile(const ConfidentMistake& entry, const Dataset& dataset)
                     percentText(entry.probability, 0)};
     if (tile.image.isNull()) {
         const QString row = rowText(test, sample);  // The playground's points come from no file.
-        const QString cells = cellsText(dataset, test, sample);
+        const QString cells = cellTexts(dataset, test, sample).join(QLatin1String(", "));
         tile.details =
             row.isEmpty() ? cells : QCoreApplication::translate("gossip::ui::MistakesView", "%1: %2").arg(row, cells);
     } else {

@@ -38,7 +38,7 @@ QString rowText(const gossip::LabeledSamples& split, std::size_t number)
                : name;
 }
 
-QString cellsText(const gossip::Dataset& data, const gossip::LabeledSamples& split, std::size_t number)
+QStringList cellTexts(const gossip::Dataset& data, const gossip::LabeledSamples& split, std::size_t number)
 {
     const auto preprocessing = datasets::parseTablePreprocessing(data.preprocessing);
     if (!preprocessing || split.values.size() < (number + 1) * preprocessing->width()) {
@@ -47,10 +47,10 @@ QString cellsText(const gossip::Dataset& data, const gossip::LabeledSamples& spl
     const float* values = split.values.data() + number * preprocessing->width();
     QStringList cells;
     for (const datasets::FeatureColumn& column : preprocessing->columns) {
-        cells << QString::fromStdString(column.name) + QLatin1Char(' ') + cellText(column, values);
+        cells << QString::fromStdString(column.name) + QLatin1String(": ") + cellText(column, values);
         values += column.width();
     }
-    return cells.join(QLatin1String(", "));
+    return cells;
 }
 
 }  // namespace gossip::ui

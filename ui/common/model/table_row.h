@@ -3,7 +3,7 @@
 
 #include "engine/learning/data/dataset.h"
 
-#include <QString>
+#include <QStringList>
 
 #include <cstddef>
 
@@ -14,7 +14,7 @@ namespace gossip::ui {
 /// Returns a label such as "Row 17", numbered as in a spreadsheet.
 QString rowText(const gossip::LabeledSamples& split, std::size_t number);
 
-/// Returns the row's features as the model receives them, such as "Type L, Torque 40.1".
-QString cellsText(const gossip::Dataset& data, const gossip::LabeledSamples& split, std::size_t number);
+/// Returns the row's features as the model receives them, such as "Torque: 40.1".
+QStringList cellTexts(const gossip::Dataset& data, const gossip::LabeledSamples& split, std::size_t number);
 
 }  // namespace gossip::ui

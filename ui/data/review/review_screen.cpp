@@ -35,7 +35,7 @@ QString reviewHeadline(const Study& study)
     const auto worst = std::ranges::max_element(kinds, {}, &KindResult::missed);
     const auto isAsBad = [&worst](const KindResult& each) { return each.missed == worst->missed; };
     return kinds.empty() ? ReviewScreen::tr("Are there defects among the most unusual samples?")
-           : kinds.size() == 1 || std::ranges::count_if(kinds, isAsBad) > 1
+           : kinds.size() == 1 || worst != kinds.begin() || std::ranges::count_if(kinds, isAsBad) > 1
                ? ReviewScreen::tr("Is the model wrong, or the label?")
                : ReviewScreen::tr("“%1” is missed most often.").arg(QString::fromStdString(worst->name));
 }
@@ -101,6 +101,7 @@ ReviewScreen::ReviewScreen(DataSession& session, QWidget* parent)
       m_problem(makePlainLabel({}, "warning")),
       m_site(new QComboBox),
       m_kind(new QComboBox),
+      m_folder(new QComboBox),
       m_lists(new QButtonGroup(this)),
       m_missesByKind(new QLabel),
       m_caption(makePlainLabel({}, "muted")),
@@ -128,7 +129,11 @@ ReviewScreen::ReviewScreen(DataSession& session, QWidget* parent)
     columns->addWidget(makeFilters(), 0, 0, 2, 1);
     auto* above = new QHBoxLayout;
     above->addWidget(m_caption, 1);
+    above->addWidget(m_folder);
     above->addWidget(m_confirm);
+    m_folder->setAccessibleName(tr("Folder"));
+    m_folder->setToolTip(tr("To label a whole folder, choose it, press Ctrl+A, and then the key of its kind."));
+    connect(m_folder, &QComboBox::activated, this, &ReviewScreen::showList);
     columns->addLayout(above, 0, 1);
     columns->addWidget(m_list, 1, 1);
     columns->addWidget(m_panel, 0, 2, 2, 1);
@@ -219,7 +224,7 @@ const Study& ReviewScreen::study() const
 ReviewFilter ReviewScreen::filter() const
 {
     return {ReviewListKind(m_lists->checkedId()), m_kind->currentData().toString().toStdString(),
-            m_site->currentData().toString().toStdString()};
+            m_site->currentData().toString().toStdString(), m_folder->currentData().toString().toStdString()};
 }
 
 std::optional<std::size_t> ReviewScreen::currentSample() const
@@ -238,6 +243,7 @@ void ReviewScreen::onStudyChanged()
     m_samples->setReview({}, {});
     m_site->clear();
     m_kind->clear();
+    m_folder->clear();
     if (m_review) {
         const bool hasMisses = m_review->count({ReviewListKind::missed}) > 0;
         using enum ReviewFilter::List;
@@ -315,6 +321,8 @@ void ReviewScreen::refresh()
     std::ranges::transform(studied.sites, std::back_inserter(sites), &SiteCounts::name);
     offerInFilter(m_site, tr("All sites"), sites);
     offerInFilter(m_kind, tr("All kinds"), m_review->classes());
+    offerInFilter(m_folder, tr("All folders"),
+                  filter().list == ReviewListKind::newSamples ? m_review->newFolders() : std::vector<std::string>());
     const bool hasDefects = studied.scoredDefects() > 0.0;
     const QStringList titles{!hasDefects         ? QString()
                              : studied.goodClass ? tr("Missed")
@@ -395,27 +403,40 @@ void ReviewScreen::judge(const QStringList& paths)
         return;
     }
     const StudyModel exported = *m_session.modelChoice().model();
-    QMap<QString, StudyModel> bySite;
+    std::map<std::string, StudyModel> models;
+    std::vector<std::string> sites;
+    QStringList names;
     for (const StudyModel& each : m_session.study().models()) {
         if (each.arm == exported.arm) {
-            bySite[QString::fromStdString(study().data.sites[each.site].name)] = {each.arm, each.site, exported.stop};
-        }
-    }
-    QString site = bySite.size() == 1 ? bySite.firstKey() : m_site->currentData().toString();
-    if (bool isAccepted = true; !bySite.contains(site)) {
-        site = QInputDialog::getItem(this, m_add->text(), tr("From which site are they?"), bySite.keys(), 0, false,
-                                     &isAccepted);
-        if (!isAccepted) {
-            return;
+            sites.push_back(study().data.sites[each.site].name);
+            names << QString::fromStdString(sites.back());
+            models[sites.back()] = {each.arm, each.site, exported.stop};
         }
     }
     std::vector<std::string> files;
     std::ranges::transform(paths, std::back_inserter(files), &QString::toStdString);
+    const auto bySite = sortBySite(files, sites);
+    if (bySite.contains("")) {
+        bool isAccepted = true;
+        const int filtered = std::max(0, int(names.indexOf(m_site->currentData().toString())));
+        const QString site = names.size() == 1
+                                 ? names.front()
+                                 : QInputDialog::getItem(this, tr("Site"), tr("From which site are they?"), names,
+                                                         filtered, false, &isAccepted);
+        if (!isAccepted) {
+            return;
+        }
+        models[""] = models[site.toStdString()];
+    }
+    std::vector<NewFiles> batches;
+    for (const auto& [site, own] : bySite) {
+        batches.push_back({models[site], own});
+    }
     m_progress->setValue(0);
     m_problem->setText(
-        m_judging.startCancelable([this, files, studied = study(), model = bySite[site], review = m_review,
+        m_judging.startCancelable([this, batches, studied = study(), review = m_review,
                                    folder = m_session.study().folder().toStdString()](const std::stop_token& stop) {
-            const Result<JudgedFiles> judged = judgeFiles(studied, folder, model, files, [this, &stop](double share) {
+            const Result<JudgedFiles> judged = judgeFiles(studied, folder, batches, [this, &stop](double share) {
                 m_judging.post([this, share] { m_progress->setValue(int(100.0 * share)); });
                 return !stop.stop_requested();
             });
@@ -441,6 +462,7 @@ void ReviewScreen::showJudged(const Result<JudgedFiles>& files)
     m_lists->button(int(ReviewListKind::newSamples))->setChecked(true);
     m_site->setCurrentIndex(0);
     m_kind->setCurrentIndex(0);
+    m_folder->setCurrentIndex(0);
     rereadFiles();
 }
 

@@ -64,6 +64,7 @@ private:
     QLabel* m_problem;
     QComboBox* m_site;
     QComboBox* m_kind;
+    QComboBox* m_folder;
     QButtonGroup* m_lists;
     QLabel* m_missesByKind;
     QLabel* m_caption;

@@ -63,7 +63,7 @@ void SamplePanel::showSample(const Study& study, const Review& review,
         Dataset table;
         table.preprocessing = review.judged().preprocessing;
         table.train.values = judged.values;
-        m_picture->showText(cellsText(table, table.train, 0).replace(QLatin1String(", "), QLatin1String("\n")));
+        m_picture->showText(cellTexts(table, table.train, 0).join(u'\n'));
     }
     const QString kind = QString::fromStdString(judged.answer).toHtmlEscaped();
     const QString answer = judged.answer.empty()                      ? tr("Not tested")
