@@ -9000,6 +9000,13 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
 </context>
 <context>
+    <name>gossip::ui::LargeView</name>
+    <message>
+        <source>Large view</source>
+        <translation>拡大表示</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::LayoutDiagram</name>
     <message>
         <source>Expected layouts</source>
@@ -9498,13 +9505,6 @@ messages</source>
     <message>
         <source>A study is running. Wait for it to finish, or cancel it.</source>
         <translation>導入評価を実行中です。完了を待つか、中断してください。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::PictureView</name>
-    <message>
-        <source>Large view</source>
-        <translation>拡大表示</translation>
     </message>
 </context>
 <context>

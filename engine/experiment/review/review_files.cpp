@@ -12,20 +12,20 @@ namespace gossip {
 namespace {
 
 /// \param preprocessing  Gives the value range of images of more than 8 bits.
-ReviewImages::Picture decodePicture(std::span<const std::uint8_t> file, std::uint64_t content,
-                                    datasets::ImagePreprocessing preprocessing, int side)
+ReviewImages::Original decodeOriginal(std::span<const std::uint8_t> file, std::uint64_t content,
+                                      datasets::ImagePreprocessing preprocessing, int side)
 {
     const auto header = datasets::ImageDecoder::open(file);
     datasets::ImageSize size = header ? (*header)->size() : datasets::ImageSize{1, 1};
     size = std::max(size.height, size.width) > side ? placementFor(size, {side, side}, ImportFit::pad).size : size;
     const Result<datasets::ProcessedImage> image = processImage(file, size, ImportFit::stretch);
     if (!image || image->metadata.contentHash != content) {
-        return {ReviewImages::Picture::State::changed};
+        return {ReviewImages::Original::State::changed};
     }
     preprocessing.shape = {image->scaled.channels, size.height, size.width};
     std::vector<std::uint8_t> pixels(preprocessing.shape.size());
     writeSample(image->scaled, preprocessing, pixels);
-    return {ReviewImages::Picture::State::present, preprocessing.shape, std::move(pixels)};
+    return {ReviewImages::Original::State::present, preprocessing.shape, std::move(pixels)};
 }
 
 /// Appends the answers to \p result.
@@ -128,14 +128,14 @@ ReviewImages::ReviewImages(const Review& review) : m_preprocessing(review.judged
 }
 
 void ReviewImages::read(std::vector<std::size_t> indices, int side,
-                        const std::function<bool(std::size_t, Picture)>& receive) const
+                        const std::function<bool(std::size_t, Original)>& receive) const
 {
     const Result<datasets::ImagePreprocessing> preprocessing = datasets::parseImagePreprocessing(m_preprocessing);
     std::ranges::sort(indices);
     static_cast<void>(m_files.get()->visit(indices, [&](std::size_t i, const Result<std::vector<std::uint8_t>>& file) {
-        return receive(i, file ? decodePicture(*file, m_contents[i],
-                                               preprocessing ? *preprocessing : datasets::ImagePreprocessing(), side)
-                               : Picture());
+        return receive(i, file ? decodeOriginal(*file, m_contents[i],
+                                                preprocessing ? *preprocessing : datasets::ImagePreprocessing(), side)
+                               : Original());
     }));
 }
 

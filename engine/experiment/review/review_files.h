@@ -37,7 +37,7 @@ class ReviewImages {
 public:
     explicit ReviewImages(const Review& review);
 
-    struct Picture {
+    struct Original {
         enum class State { present, missing, changed };
         State state = State::missing;
         ImageShape shape = {};
@@ -46,7 +46,7 @@ public:
     /// Calls \p receive once for each of \p indices, in any order, until it returns false.
     /// \param side  Larger images are scaled down until their longer side has this many pixels.
     void read(std::vector<std::size_t> indices, int side,
-              const std::function<bool(std::size_t index, Picture picture)>& receive) const;
+              const std::function<bool(std::size_t index, Original original)>& receive) const;
 
 private:
     std::shared_future<std::shared_ptr<const datasets::ImageFiles>> m_files;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/study/study.h"
 #include "engine/experiment/study/gaussians.h"
+#include "engine/experiment/study/study.h"
 
 #include <array>
 #include <map>
@@ -23,10 +23,10 @@ public:
         LabeledSamples Dataset::*split;
         std::uint32_t index = 0;
         std::uint16_t label = 0;
-        std::uint64_t key = 0;     ///< See LabeledSamples::keys.
-        std::uint64_t part = 0;    ///< Counted from 0 within the site.
-        int fold = -1;             ///< The fold that tests it, or -1 if it is only trained on.
-        std::uint64_t viewOf = 0;  ///< Equal for the views of one part, and otherwise unique.
+        std::uint64_t key = 0;        ///< See LabeledSamples::keys.
+        std::uint64_t part = 0;       ///< Counted from 0 within the site.
+        int fold = -1;                ///< The fold that tests it, or -1 if it is only trained on.
+        std::uint64_t viewOf = 0;     ///< Equal for the views of one part, and otherwise unique.
         std::uint16_t partLabel = 0;  ///< The class in the test: a part is defective if one of its views is.
     };
     struct Site {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/experiment/study/study_training.h"
 
-#include "engine/run/run.h"
 #include "engine/learning/model_files/onnx_reader.h"
+#include "engine/run/run.h"
 
 #include <algorithm>
 #include <chrono>

@@ -26,8 +26,8 @@ inline constexpr const char* kBackboneTensorPrefix = "backbone.";
 /// What a study's model needs in order to be used at one site.
 struct SiteCalibration {
     std::string name;
-    double threshold = 0.0;              ///< See InspectionRule.
-    data::SiteScaling scaling = {};      ///< Of the second copy of a table's row, or of the site's Gaussian.
+    double threshold = 0.0;          ///< See InspectionRule.
+    data::SiteScaling scaling = {};  ///< Of the second copy of a table's row, or of the site's Gaussian.
     data::HeatScale heatScale = {};
 };
 

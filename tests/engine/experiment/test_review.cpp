@@ -14,7 +14,7 @@ namespace test_review {
 
 using namespace gossip;
 using List = ReviewFilter::List;
-using State = ReviewImages::Picture::State;
+using State = ReviewImages::Original::State;
 namespace fs = std::filesystem;
 
 namespace {
@@ -60,8 +60,8 @@ State stateOf(const Review& review, const std::string& name)
 {
     std::optional<State> state;
     ReviewImages(review).read({indexOf(review, name)}, 100,
-                              [&state](std::size_t, const ReviewImages::Picture& picture) {
-                                  state = picture.state;
+                              [&state](std::size_t, const ReviewImages::Original& original) {
+                                  state = original.state;
                                   return true;
                               });
     return state.value();
@@ -265,7 +265,8 @@ private Q_SLOTS:
         };
         user_files::Files files;
         for (int i = 0; i < 30; ++i) {
-            files = files + part((i < 10 ? "crack/SN" : "good/SN") + QByteArray::number(i), i, i < 10 ? kDefect : kGood);
+            files =
+                files + part((i < 10 ? "crack/SN" : "good/SN") + QByteArray::number(i), i, i < 10 ? kDefect : kGood);
         }
         Review review = study(files);
         user_files::write(m_root->path(), part("new/SN40", 40, kDefect));

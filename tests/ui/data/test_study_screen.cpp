@@ -10,7 +10,7 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/report_dialog.h"
-#include "ui/data/review/picture_view.h"
+#include "ui/data/review/large_view.h"
 #include "ui/data/review/review_list.h"
 #include "ui/data/review/review_screen.h"
 #include "ui/data/study/study_view.h"
@@ -563,7 +563,7 @@ void TestStudyScreen::tenThousandImagesAreReadOnlyWhereTheyAreSeen()
     click("All images");
     QCOMPARE(list->model()->rowCount(), 10'000);
     QTest::keyClick(list, Qt::Key_End);
-    QTRY_COMPARE_WITH_TIMEOUT(window().findChild<PictureView*>()->accessibleDescription(), "The file is missing",
+    QTRY_COMPARE_WITH_TIMEOUT(window().findChild<LargeView*>()->accessibleDescription(), "The file is missing",
                               kPatienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(read > 5, kPatienceMs);
     QVERIFY(read < 200);

@@ -41,9 +41,9 @@ QString ReviewListModel::nameOf(std::size_t sample) const
                : QString::fromStdString(judged.source.empty() ? judged.name : m_review->locationOf(sample).path());
 }
 
-QString ReviewListModel::markOf(ReviewImages::Picture::State state)
+QString ReviewListModel::markOf(ReviewImages::Original::State state)
 {
-    return state == ReviewImages::Picture::State::changed ? tr("The file has changed") : tr("The file is missing");
+    return state == ReviewImages::Original::State::changed ? tr("The file has changed") : tr("The file is missing");
 }
 
 QString ReviewListModel::captionOf(std::size_t sample) const
@@ -93,27 +93,27 @@ void ReviewListModel::readWanted()
     const std::vector batch(m_wanted.end() - std::min(kBatch, std::ssize(m_wanted)), m_wanted.end());
     m_wanted.clear();
     m_reading.startCancelable([this, batch, images = m_images](const std::stop_token& stop) {
-        images->read(batch, kReviewThumbnailSide, [&](std::size_t sample, const ReviewImages::Picture& picture) {
-            m_reading.post([this, stop, sample, picture] { stop.stop_requested() ? void() : keep(sample, picture); });
+        images->read(batch, kReviewThumbnailSide, [&](std::size_t sample, const ReviewImages::Original& original) {
+            m_reading.post([this, stop, sample, original] { stop.stop_requested() ? void() : keep(sample, original); });
             return !stop.stop_requested();
         });
         return [this] { Q_EMIT thumbnailRead(); };
     });
 }
 
-void ReviewListModel::keep(std::size_t sample, const ReviewImages::Picture& picture)
+void ReviewListModel::keep(std::size_t sample, const ReviewImages::Original& original)
 {
     QPixmap tile(kReviewThumbnailSide, kReviewThumbnailSide);
     tile.fill(theme().background);
     QPainter painter(&tile);
-    if (picture.state == ReviewImages::Picture::State::present) {
-        const QImage image = sampleImage({picture.pixels, {}}, picture.shape, 0)
+    if (original.state == ReviewImages::Original::State::present) {
+        const QImage image = sampleImage({original.pixels, {}}, original.shape, 0)
                                  .scaled(tile.size(), Qt::KeepAspectRatio, Qt::SmoothTransformation);
         painter.drawImage((tile.width() - image.width()) / 2, (tile.height() - image.height()) / 2, image);
     } else {
         painter.setPen(theme().muted);
         painter.setFont(unscaledFont(22));
-        painter.drawText(tile.rect(), Qt::AlignCenter | Qt::TextWordWrap, markOf(picture.state));
+        painter.drawText(tile.rect(), Qt::AlignCenter | Qt::TextWordWrap, markOf(original.state));
     }
     painter.end();
     auto* icon = new QIcon(tile);

@@ -29,7 +29,7 @@ public:
 
     /// Returns the path of an image or the name of a row.
     [[nodiscard]] QString nameOf(std::size_t sample) const;
-    [[nodiscard]] static QString markOf(ReviewImages::Picture::State state);
+    [[nodiscard]] static QString markOf(ReviewImages::Original::State state);
 
 Q_SIGNALS:
     void thumbnailRead();
@@ -37,7 +37,7 @@ Q_SIGNALS:
 private:
     [[nodiscard]] QString captionOf(std::size_t sample) const;
     void readWanted();
-    void keep(std::size_t sample, const ReviewImages::Picture& picture);
+    void keep(std::size_t sample, const ReviewImages::Original& original);
 
     std::shared_ptr<const Review> m_review;
     std::shared_ptr<const ReviewImages> m_images;

@@ -8,7 +8,7 @@
 #include "ui/common/model/table_row.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/data/review/picture_view.h"
+#include "ui/data/review/large_view.h"
 
 #include <QCheckBox>
 #include <QGridLayout>
@@ -20,7 +20,7 @@ namespace gossip::ui {
 SamplePanel::SamplePanel()
     : m_name(makePlainLabel({}, "muted")),
       m_heatMap(new QCheckBox(tr("Heat map (H)"))),
-      m_picture(new PictureView),
+      m_view(new LargeView),
       m_answer(new QLabel),
       m_warning(makePlainLabel({}, "warning")),
       m_labels(new QWidget),
@@ -42,11 +42,11 @@ SamplePanel::SamplePanel()
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
     column->addLayout(top);
-    column->addWidget(m_picture, 1);
+    column->addWidget(m_view, 1);
     column->addWidget(m_answer);
     column->addWidget(m_warning);
     column->addWidget(m_labels);
-    connect(m_heatMap, &QCheckBox::toggled, m_picture, &PictureView::setShowsHeatMap);
+    connect(m_heatMap, &QCheckBox::toggled, m_view, &LargeView::setShowsHeatMap);
 }
 
 void SamplePanel::showSample(const Study& study, const Review& review,
@@ -58,12 +58,12 @@ void SamplePanel::showSample(const Study& study, const Review& review,
     m_name->setToolTip(name.toHtmlEscaped());
     m_heatMap->setVisible(study.hasHeatMaps());
     if (images) {
-        m_picture->showSample(review, images, sample);
+        m_view->showSample(review, images, sample);
     } else {
         Dataset table;
         table.preprocessing = review.judged().preprocessing;
         table.train.values = judged.values;
-        m_picture->showText(cellTexts(table, table.train, 0).join(u'\n'));
+        m_view->showText(cellTexts(table, table.train, 0).join(u'\n'));
     }
     const QString kind = QString::fromStdString(judged.answer).toHtmlEscaped();
     const QString answer = judged.answer.empty()                      ? tr("Not tested")

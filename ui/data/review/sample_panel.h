@@ -12,7 +12,7 @@ class QPushButton;
 
 namespace gossip::ui {
 
-class PictureView;
+class LargeView;
 
 /// The current sample of a review: its large view, the model's answer, and a button and a key for each class.
 class SamplePanel : public QWidget {
@@ -35,7 +35,7 @@ private:
 
     QLabel* m_name;
     QCheckBox* m_heatMap;
-    PictureView* m_picture;
+    LargeView* m_view;
     QLabel* m_answer;
     QLabel* m_warning;
     QWidget* m_labels;

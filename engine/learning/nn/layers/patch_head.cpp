@@ -107,9 +107,11 @@ private:
         }
         const std::span<float> scaledWeights = pooled;
         const float* weights = frame.at(m_weights) + m_good * m_features;
-        std::ranges::transform(std::span(weights, m_features), scaling.deviation, scaledWeights.begin(), std::divides());
-        const float offset = kPatchBiasInput * frame.at(m_biases)[m_good] -
-                             std::transform_reduce(scaledWeights.begin(), scaledWeights.end(), scaling.mean.begin(), 0.0F);
+        std::ranges::transform(std::span(weights, m_features), scaling.deviation, scaledWeights.begin(),
+                               std::divides());
+        const float offset =
+            kPatchBiasInput * frame.at(m_biases)[m_good] -
+            std::transform_reduce(scaledWeights.begin(), scaledWeights.end(), scaling.mean.begin(), 0.0F);
         for (std::size_t patch = 0; patch < m_patches; ++patch) {
             heat[patch] = offset + (image.gaussian ? image.heat[patch] : 0.0F);
         }

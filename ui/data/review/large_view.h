@@ -11,10 +11,10 @@ namespace gossip::ui {
 /// Shows one image of a review in its original shape and colors, with its heat map. The wheel zooms, and dragging
 /// moves the image.
 /// Threading: GUI thread only. The image is read in the background.
-class PictureView : public QGraphicsView {
+class LargeView : public QGraphicsView {
     Q_OBJECT
 public:
-    PictureView();
+    LargeView();
 
     void showSample(const Review& review, const std::shared_ptr<const ReviewImages>& images, std::size_t sample);
     void showText(const QString& text);  ///< In place of an image.
@@ -26,7 +26,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    void showPicture(const QImage& image, const std::vector<float>& heat, const std::string& preprocessing);
+    void showImage(const QImage& image, const std::vector<float>& heat, const std::string& preprocessing);
     void setZoom(double zoom);
 
     QGraphicsPixmapItem* m_image;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/data/review/picture_view.h"
+#include "ui/data/review/large_view.h"
 
 #include "datasets/images/image_sample.h"
 #include "engine/learning/backbone/heat_map.h"
@@ -12,7 +12,7 @@
 
 namespace gossip::ui {
 
-PictureView::PictureView() : m_image(new QGraphicsPixmapItem), m_heatMap(new QGraphicsPixmapItem(m_image))
+LargeView::LargeView() : m_image(new QGraphicsPixmapItem), m_heatMap(new QGraphicsPixmapItem(m_image))
 {
     setScene(new QGraphicsScene(this));
     scene()->addItem(m_image);
@@ -28,29 +28,28 @@ PictureView::PictureView() : m_image(new QGraphicsPixmapItem), m_heatMap(new QGr
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
 }
 
-void PictureView::showSample(const Review& review, const std::shared_ptr<const ReviewImages>& images,
-                             std::size_t sample)
+void LargeView::showSample(const Review& review, const std::shared_ptr<const ReviewImages>& images, std::size_t sample)
 {
     constexpr int kMaxSide = 2560;  // In pixels. Scaling an image takes 84 bytes for each.
     showText({});                   // A key must never label an image other than the one that is shown.
     m_reading.startCancelable([this, images, sample, heat = review.sample(sample).heat,
                                preprocessing = review.judged().preprocessing](const std::stop_token& stop) {
-        ReviewImages::Picture read;
+        ReviewImages::Original read;
         images->read(stop.stop_requested() ? std::vector<std::size_t>() : std::vector{sample}, kMaxSide,
-                     [&read](std::size_t, ReviewImages::Picture picture) {
-                         read = std::move(picture);
+                     [&read](std::size_t, ReviewImages::Original original) {
+                         read = std::move(original);
                          return true;
                      });
         const QImage image = sampleImage({std::move(read.pixels), {}}, read.shape, 0);
         return [this, stop, image, heat, preprocessing, state = read.state] {
             if (!stop.stop_requested()) {
-                image.isNull() ? showText(ReviewListModel::markOf(state)) : showPicture(image, heat, preprocessing);
+                image.isNull() ? showText(ReviewListModel::markOf(state)) : showImage(image, heat, preprocessing);
             }
         };
     });
 }
 
-void PictureView::showText(const QString& text)
+void LargeView::showText(const QString& text)
 {
     m_reading.requestStop();
     m_image->setPixmap({});
@@ -59,7 +58,7 @@ void PictureView::showText(const QString& text)
     viewport()->update();
 }
 
-void PictureView::showPicture(const QImage& image, const std::vector<float>& heat, const std::string& preprocessing)
+void LargeView::showImage(const QImage& image, const std::vector<float>& heat, const std::string& preprocessing)
 {
     m_image->setPixmap(QPixmap::fromImage(image));
     setSceneRect(image.rect());
@@ -78,12 +77,12 @@ void PictureView::showPicture(const QImage& image, const std::vector<float>& hea
                                                   (bottom - top) * image.height() / size.height()));
 }
 
-void PictureView::setShowsHeatMap(bool shows)
+void LargeView::setShowsHeatMap(bool shows)
 {
     m_heatMap->setVisible(shows);
 }
 
-void PictureView::setZoom(double zoom)
+void LargeView::setZoom(double zoom)
 {
     constexpr double kMaxZoom = 40.0;
     m_zoom = std::clamp(zoom, 1.0, kMaxZoom);
@@ -92,19 +91,19 @@ void PictureView::setZoom(double zoom)
     setTransform(QTransform::fromScale(scale, scale));
 }
 
-void PictureView::resizeEvent(QResizeEvent* event)
+void LargeView::resizeEvent(QResizeEvent* event)
 {
     QGraphicsView::resizeEvent(event);
     setZoom(m_zoom);
 }
 
-void PictureView::wheelEvent(QWheelEvent* event)
+void LargeView::wheelEvent(QWheelEvent* event)
 {
     constexpr double kAnglePerDoubling = 360.0;  // Three notches.
     setZoom(m_zoom * std::exp2(event->angleDelta().y() / kAnglePerDoubling));
 }
 
-void PictureView::paintEvent(QPaintEvent* event)
+void LargeView::paintEvent(QPaintEvent* event)
 {
     QGraphicsView::paintEvent(event);
     QPainter painter(viewport());
