@@ -141,7 +141,7 @@ void TestDataWarnings::manyWarningsOfOneKindDisplaceNoOther()
     const DataDoubts doubts = doubtsAbout(report, spec);
     QCOMPARE(doubts.toFix.size(), std::size_t(1));
     QCOMPARE(doubts.shortcut.str(), std::string("The lamp."));
-    QVERIFY(doubts.assumptions.front().str().ends_with("assumes “Keep them together”."));
+    QVERIFY(doubts.assumptions.front().str().starts_with("The study takes “Keep them together”"));
     QVERIFY(doubts.assumptions.back().str().find("torque") != std::string::npos);
 }
 

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <deque>
 #include <fstream>
+#include <future>
 #include <nlohmann/json.hpp>
 
 namespace test_gaussians {
@@ -95,6 +96,23 @@ private Q_SLOTS:
         QCOMPARE(gaussians.sum(kFold).triangles, Gaussians({sites[0]}).sum(kFold).triangles);
         for (const StudyArm arm : kStudyArms) {
             QVERIFY(std::isfinite(gaussians.judged(1, arm, kFold, sites[1][kFold].features).heat.front()));
+        }
+    }
+
+    void concurrentTrainingsGetWhatOneThreadComputes()
+    {
+        const std::vector sites{imagesOf(0), imagesOf(1)};
+        const Gaussians shared(sites);
+        const auto heatOf = [&sites](const Gaussians& gaussians, StudyArm arm) {
+            return gaussians.judged(1, arm, kFold, sites[1][kFold].features).heat;
+        };
+        std::vector<std::future<std::vector<float>>> heat;
+        for (const StudyArm arm : kStudyArms) {
+            heat.push_back(std::async(std::launch::async, heatOf, std::cref(shared), arm));
+        }
+        const Gaussians single(sites);
+        for (const StudyArm arm : kStudyArms) {
+            QCOMPARE(heat[std::size_t(arm)].get(), heatOf(single, arm));
         }
     }
 

@@ -19,6 +19,7 @@
 #include <QDir>
 #include <QFileDialog>
 #include <QImage>
+#include <QInputDialog>
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QRegularExpression>
@@ -250,6 +251,13 @@ void TestStudyScreen::dropOnTrial(const QStringList& files)
     QCoreApplication::sendEvent(panel, &enter);
     QDropEvent drop(panel->rect().center(), Qt::CopyAction, &dropped, Qt::LeftButton, {});
     QCoreApplication::sendEvent(panel, &drop);
+    QTimer answer;  // The question about their site proposes the one that is shown.
+    answer.callOnTimeout([] {
+        if (auto* question = qobject_cast<QInputDialog*>(QApplication::activeModalWidget())) {
+            question->accept();
+        }
+    });
+    answer.start(10);
     QTRY_VERIFY_WITH_TIMEOUT(shows("Only the images that you confirm"), kPatienceMs);
 }
 
@@ -521,6 +529,8 @@ void TestStudyScreen::keysCorrectLabelsAndAReopenedStudyIsRepeated()
     QVERIFY(shows("Labels changed: 1. Left out: 2."));
     click("Undo");
     dropOnTrial(newImages());
+    window().activateWindow();  // Without a window manager, the question does not give the focus back.
+    QVERIFY(QTest::qWaitForWindowActive(&window()));
     QTest::keyClick(list, Qt::Key_A, Qt::ControlModifier);
     QTest::keyClick(list, Qt::Key_C);
     QVERIFY(shows("Confirmed new images: 0 of"));
