@@ -65,7 +65,6 @@ struct Table {
     std::vector<Column> columns;
     std::vector<Row> rows;
     LocalizedText note = {};
-    bool endsWithTotal = false;  ///< True if the last row sums up the others.
 
     [[nodiscard]] std::vector<LocalizedText> header() const;  ///< Returns the titles of the columns.
 };

@@ -10,7 +10,6 @@
 #include "engine/report/sections.h"
 #include "engine/report/sites_result.h"
 #include "engine/report/study_report.h"
-#include "engine/run/evaluation_interval.h"
 #include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/metrics/derived_metrics.h"
@@ -88,9 +87,6 @@ std::vector<LocalizedText> warningsOf(const RunReportData& run)
     }
     for (const RunWarning warning : run.summary.warnings) {
         warnings.push_back(describeWarning(warning, run.scenario(), run.summary));
-    }
-    if (const auto late = lateRecordingNote(run.scenario(), run.files.records.front().metrics.timeS)) {
-        warnings.push_back(*late);
     }
     if (!run.files.summary) {
         warnings.push_back(

@@ -6,7 +6,6 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/report_format.h"
 #include "engine/run/evaluation_interval.h"
-#include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/learning_check.h"
 #include "engine/run/metrics/primary_metric.h"
@@ -56,12 +55,8 @@ void addRunScore(const Scenario& scenario, const Summary& summary, RankedMetrics
     if (!score) {
         return;
     }
-    const TextArgument metric = translatable(metricName(score->metric));
     const std::string value = formatPercent(score->value);
-    LocalizedText name{metricTitle(score->metric), {}};
-    if (singlePcTestNote(scenario)) {
-        name = {GOSSIP_TEXT("This PC's data, %1"), {metric}};
-    }
+    const LocalizedText name{metricTitle(score->metric), {}};
     metrics.key.push_back({name, verbatim(value), score->interval ? intervalNote(*score->interval) : LocalizedText()});
     if (score->otherValue && formatPercent(*score->otherValue) != value) {
         metrics.details.push_back(namedValue(metricTitle(score->otherMetric()),

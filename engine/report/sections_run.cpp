@@ -8,7 +8,6 @@
 #include "engine/report/dash_pattern.h"
 #include "engine/report/report_format.h"
 #include "engine/report/sections.h"
-#include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/outage_tracker.h"
 #include "engine/run/metrics/primary_metric.h"
@@ -116,57 +115,6 @@ HeatMap confusionFigure(const Summary& summary, bool isBuiltIn)
     return matrix;
 }
 
-/// The top of a run report.
-struct RunAnswer {
-    std::vector<LocalizedText> sentences;
-    MetricGroup metrics;
-};
-
-/// Returns what the sites found on their own test data, or nullopt if none of them tested on its own data.
-std::optional<RunAnswer> answerOfSites(const RunReportData& run)
-{
-    if (!run.clusterResult || !run.clusterResult->usesUserDataset) {
-        return std::nullopt;
-    }
-    std::vector<SiteMetrics> sites = siteMetrics(*run.clusterResult);
-    const SiteMetrics total = sites.back();
-    sites.pop_back();
-    std::erase_if(sites, [](const SiteMetrics& site) { return site.testSamples == 0; });
-    if (sites.empty()) {
-        return std::nullopt;
-    }
-    const auto score = [&run](const SiteMetrics& site) {
-        return (run.metric() == Metric::balancedAccuracy ? site.balancedAccuracy : site.accuracy).value_or(0.0);
-    };
-    const SiteMetrics& lowest = *std::ranges::min_element(sites, {}, score);
-    const std::string coverage = formatCount(sites.size()) + " / " + formatCount(run.clusterResult->sites.size());
-    RunAnswer answer;
-    answer.sentences.push_back(
-        {run.clusterResult->isOfSeparateModels
-             ? GOSSIP_TEXT(
-                   "Each site tested its own model (%1 sites): the %2 is %3 overall and lowest at \"%4\", with %5.")
-             : GOSSIP_TEXT(
-                   "On the sites' own test data (%1 sites), the %2 is %3 overall and lowest at \"%4\", with %5."),
-         {coverage, translatable(metricName(run.metric())), formatPercent(score(total)), lowest.site,
-          formatPercent(score(lowest))}});
-    answer.metrics.items = {{{metricTitle(run.metric()), {}},
-                             percentOrDash(score(total)),
-                             {GOSSIP_TEXT("on the test data of %1 sites"), {coverage}}},
-                            {{GOSSIP_TEXT("Lowest site"), {}}, percentOrDash(score(lowest)), verbatim(lowest.site)}};
-    return answer;
-}
-
-RunAnswer answerOfThisPc(const RunReportData& run)
-{
-    RunAnswer answer{{}, std::get<MetricGroup>(runMetrics(run.scenario(), run.summary).front())};
-    answer.metrics.items.resize(std::min(answer.metrics.items.size(), kMaxKeyMetrics));
-    if (const auto note = singlePcTestNote(run.scenario())) {
-        answer.sentences.push_back(*note);
-    }
-    answer.sentences.push_back(runHeadline(run.scenario(), run.summary));
-    return answer;
-}
-
 /// Puts all metrics into one table, which the other blocks follow.
 Blocks withMetricsAsTable(const Blocks& blocks)
 {
@@ -190,15 +138,6 @@ Blocks withMetricsAsTable(const Blocks& blocks)
     return result;
 }
 
-/// Puts singlePcTestNote() at the top of a section with test results, if it applies to the run.
-Section withSinglePcNote(Section section, const RunReportData& run)
-{
-    if (const auto note = singlePcTestNote(run.scenario())) {
-        section.blocks.insert(section.blocks.begin(), Paragraph{Paragraph::Kind::plain, {*note}});
-    }
-    return section;
-}
-
 }  // namespace
 
 Result<RunReportData> readRun(const std::string& folder)
@@ -218,18 +157,18 @@ Result<RunReportData> readRun(const std::string& folder)
 
 Blocks runAnswer(const RunReportData& run)
 {
-    const RunAnswer answer = answerOfSites(run).value_or(answerOfThisPc(run));
-    return {Paragraph{Paragraph::Kind::headline, answer.sentences}, answer.metrics};
+    MetricGroup metrics = std::get<MetricGroup>(runMetrics(run.scenario(), run.summary).front());
+    metrics.items.resize(std::min(metrics.items.size(), kMaxKeyMetrics));
+    return {Paragraph{Paragraph::Kind::headline, {runHeadline(run.scenario(), run.summary)}}, metrics};
 }
 
 Section summarySection(const RunReportData& run)
 {
     Blocks metrics = runMetrics(run.scenario(), run.summary);
-    if (!answerOfSites(run)) {  // The key metrics already stand in large type above this section.
-        std::vector<MetricGroup::Item>& key = std::get<MetricGroup>(metrics.front()).items;
-        key.erase(key.begin(), key.begin() + std::ptrdiff_t(std::min(key.size(), kMaxKeyMetrics)));
-    }
-    return withSinglePcNote({{GOSSIP_TEXT("Summary"), {}}, withMetricsAsTable(metrics)}, run);
+    // The key metrics already stand in large type above this section.
+    std::vector<MetricGroup::Item>& key = std::get<MetricGroup>(metrics.front()).items;
+    key.erase(key.begin(), key.begin() + std::ptrdiff_t(std::min(key.size(), kMaxKeyMetrics)));
+    return {{GOSSIP_TEXT("Summary"), {}}, withMetricsAsTable(metrics)};
 }
 
 Section curvesSection(const RunReportData& run)
@@ -255,10 +194,9 @@ Section classesSection(const RunReportData& run)
         return {};
     }
     const bool isBuiltIn = datasets::areBuiltInClasses(run.files.classNames);
-    return withSinglePcNote({{GOSSIP_TEXT("The exported model, by class"), {}},
-                             {classTable(run.summary.classes, isBuiltIn, kMaxClassRows),
-                              FigureRow{{confusionFigure(run.summary, isBuiltIn)}}}},
-                            run);
+    return {{GOSSIP_TEXT("The exported model, by class"), {}},
+            {classTable(run.summary.classes, isBuiltIn, kMaxClassRows),
+             FigureRow{{confusionFigure(run.summary, isBuiltIn)}}}};
 }
 
 }  // namespace gossip::report

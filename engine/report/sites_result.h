@@ -7,7 +7,7 @@
 /// The result of a run on several PCs, for the window, the terminal, the report and the workbook.
 namespace gossip::report {
 
-/// Returns a table with one row per entry of siteMetrics(), and says which sites and classes were not tested.
+/// Returns a table with one row per entry of siteMetrics().
 Section sitesSection(const ClusterResult& result);
 
 /// Returns sitesSection(), after an alert if the model is partial.

@@ -52,14 +52,4 @@ double evaluationIntervalS(const Scenario& scenario, const MetricsRow& latest, d
     return roundedDownInterval(std::max({seconds, scenario.workers.stepMs * 1e-3, kShortestIntervalS}));
 }
 
-std::optional<LocalizedText> lateRecordingNote(const Scenario& scenario, double firstS)
-{
-    if (scenario.clock != Clock::distributed || firstS <= evaluationIntervalS(scenario, {}, 0.0)) {
-        return std::nullopt;
-    }
-    return LocalizedText{GOSSIP_TEXT("Recording began %1 s into the run: the target accuracy may have been reached "
-                                     "earlier, and traffic from PCs that failed before then is not counted."),
-                         {std::to_string(std::llround(std::ceil(firstS)))}};
-}
-
 }  // namespace gossip

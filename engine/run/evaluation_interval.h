@@ -20,8 +20,4 @@ inline constexpr double kFixedEvaluationIntervalS = 2.0;
 /// for those who watch them, as long as that is a small share of the work.
 double evaluationIntervalS(const Scenario& scenario, const MetricsRow& latest, double lastCostS);
 
-/// Returns a warning if the recording of a distributed run, whose first row is at \p firstS seconds, began after the
-/// run did. Otherwise returns nullopt.
-std::optional<LocalizedText> lateRecordingNote(const Scenario& scenario, double firstS);
-
 }  // namespace gossip

@@ -125,7 +125,7 @@ Recorder::Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& upd
       m_target(setup.scenario),
       m_examples(m_data ? exampleSamples(*m_data->dataset) : std::vector<std::uint32_t>()),
       m_usesValidation(m_data && !m_data->validationOrder.empty()),
-      m_maxScoredWorkers(hasDecisionMaps(m_scenario) ? DecisionMap::kMaxWorkers : kMaxScoredWorkers),
+      m_maxScoredWorkers(hasDecisionMaps(m_scenario) || isDistributed() ? DecisionMap::kMaxWorkers : kMaxScoredWorkers),
       m_mapSide(drawsDecisionMaps && m_data && hasDecisionMaps(m_scenario, m_data->dataset.get())
                     ? decisionMapSide(m_scenario)
                     : 0)

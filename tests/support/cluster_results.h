@@ -17,7 +17,6 @@ inline ClusterResult threeSites()
     return {.scenarioName = "ours",
             .classNames = {"scratch", "good", "dent", "stain"},
             .goodClass = 1,
-            .usesUserDataset = true,
             .sites = {{"tokyo", true, {{10, 9, 1}, {80, 76, 76}, {10, 5, 3}, {}}},
                       {"osaka", true, {{40, 10, 30}, {60, 60, 60}, {}, {}}},
                       {"nagoya", false, {}}}};
@@ -37,7 +36,7 @@ inline void writeClusterResult(const ClusterResult& result, const std::string& f
     }
 }
 
-/// Writes a folder like that of an observer of a run on each site's own data, but without sites.json.
+/// Writes a folder like that of the leader of a run on several PCs, but without sites.json.
 inline void writeObserverFolder(const std::string& folder)
 {
     const Scenario scenario = scenarioFrom(R"({"schema_version": 1, "name": "ours", "dataset": {"id": "stripes"},
@@ -47,7 +46,6 @@ inline void writeObserverFolder(const std::string& folder)
     std::filesystem::remove_all(folder + "/checkpoint");
     Scenario distributed = scenario;
     distributed.clock = Clock::distributed;
-    distributed.dataset.path = "/images";
     writeTestFile(folder + "/scenario.json", toJson(distributed));
 }
 

@@ -53,9 +53,6 @@ void fillResultTable(QTableWidget& view, const report::Table& table)
         for (std::size_t row = 0; row < table.rows.size(); ++row) {
             view.setItem(int(row), int(column), makeItem(table.rows[row].cells[column]));
         }
-        if (table.endsWithTotal) {
-            view.item(view.rowCount() - 1, int(column))->setFont(uiFont(13, true));
-        }
     }
     view.horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
 }

@@ -5,6 +5,7 @@
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/key_labels.h"
+#include "ui/common/cluster/pc_session.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/theme/role.h"
@@ -256,6 +257,13 @@ void LabControls::showOnly(std::optional<std::set<LabControl>> controls)
     refresh();
 }
 
+bool LabControls::isShown(LabControl control) const
+{
+    using enum LabControl;
+    const bool isSimulated = std::set{rival, clock, loss, latency, bandwidth}.contains(control);
+    return m_only ? m_only->contains(control) : !isSimulated || m_lab.place() != LabPlace::leading;
+}
+
 QString LabControls::advice() const
 {
     const int index = m_only ? -1 : m_example->currentIndex();
@@ -272,9 +280,6 @@ void LabControls::refresh()
     m_rival->setCurrentIndex(isRace ? m_rival->findData(QString::fromStdString(m_lab.rivalProtocol())) : 0);
     m_clock->setCurrentIndex(
         m_clock->findData(QString::fromStdString(clockName(isRace ? Clock::simulated : next.clock))));
-    const QSignalBlocker blocker(m_workers);
-    m_workers->setRange(1, std::max(kMaxLabWorkers, next.workers.count));
-    m_workers->setValue(next.workers.count);
 
     for (const auto& [control, row] : m_rows) {
         row->setVisible(isShown(control));
@@ -315,6 +320,13 @@ void LabControls::refresh()
 
 void LabControls::refreshFromRun()
 {
+    const int workers = m_lab.settings().workers.count;
+    const int fewest = m_lab.place() == LabPlace::leading ? int(m_lab.pcs().connectedNames().size()) : 1;
+    if (const QSignalBlocker blocker(m_workers);
+        m_workers->minimum() != fewest || m_workers->value() != std::max(fewest, workers)) {
+        m_workers->setRange(fewest, std::max(kMaxLabWorkers, workers));
+        m_workers->setValue(workers);
+    }
     const LabRunPtr run = m_lab.runInProgress();
     for (const auto& [fault, button] : m_faultButtons) {
         button->setEnabled(!targetsOf(fault).empty());

@@ -66,7 +66,7 @@ private:
     void set(const std::string& key, const std::string& json);
     void refresh();
     [[nodiscard]] std::vector<int> targetsOf(LabFault fault) const;  ///< Empty if the fault cannot be injected now.
-    [[nodiscard]] bool isShown(LabControl control) const { return !m_only || m_only->contains(control); }
+    [[nodiscard]] bool isShown(LabControl control) const;
 
     LabSession& m_lab;
     std::vector<ScenarioDocument> m_examples;

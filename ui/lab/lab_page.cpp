@@ -3,12 +3,14 @@
 
 #include "engine/experiment/lesson/lesson_metric_names.h"
 #include "engine/run/decision_map.h"
+#include "ui/common/display_text.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/lab_charts.h"
 #include "ui/lab/inspect/inspect_dialog.h"
 #include "ui/lab/map/map_panel.h"
+#include "ui/lab/pc_bar.h"
 #include "ui/lab/rule/rule_tabs.h"
 #include "ui/lab/run_bar.h"
 #include "ui/lab/run_list.h"
@@ -40,6 +42,7 @@ LabPage::LabPage(LabSession& lab, QWidget* parent)
       m_lab(lab),
       m_controls(new LabControls(lab)),
       m_sidebar(scrollable(m_controls)),
+      m_pcBar(new PcBar(lab)),
       m_runBar(new RunBar(lab)),
       m_map(new MapPanel(lab)),
       m_charts(new LabCharts(lab)),
@@ -62,6 +65,7 @@ LabPage::LabPage(LabSession& lab, QWidget* parent)
     m_column = new QVBoxLayout(sheet);
     m_column->setContentsMargins(20, 10, 20, 6);
     m_column->setSpacing(8);
+    m_column->addWidget(m_pcBar);
     m_column->addWidget(m_runBar);
     m_column->addLayout(m_middle, 1);
     m_column->addWidget(makeRunRow());
@@ -70,6 +74,7 @@ LabPage::LabPage(LabSession& lab, QWidget* parent)
     m_refreshTimer.setInterval(kLabRefreshMs);
     connect(&m_refreshTimer, &QTimer::timeout, this, &LabPage::refresh);
     connect(&lab, &LabSession::updated, this, &LabPage::scheduleRefresh);
+    connect(&lab, &LabSession::pcsChanged, this, &LabPage::scheduleRefresh);
     connect(&lab, &LabSession::runsChanged, this, &LabPage::refresh);
     connect(&lab.control(), &RunSession::phaseChanged, this, &LabPage::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &LabPage::refresh);
@@ -128,7 +133,7 @@ void LabPage::exportRun(RunExporter::Kind kind)
 void LabPage::setLessonView(const std::optional<LessonView>& view)
 {
     m_controls->showOnly(view ? std::optional(view->controls) : std::nullopt);
-    m_sidebar->setVisible(!view || !view->controls.empty());
+    m_hasSidebar = !view || !view->controls.empty();
     m_runRow->setVisible(!view);
     m_map->setLinksEditable(view && view->areLinksEditable);
     m_map->allowTimeline(!view || view->observed == lesson::kStepsDone);  // Only such a step is about waiting.
@@ -163,7 +168,10 @@ void LabPage::refresh()
 {
     const LabRunPtr& run = m_lab.selected();
     const bool isTraining = m_lab.shownScenario().workload == Workload::training;
+    const bool isFollowing = m_lab.place() == LabPlace::following;
+    m_sidebar->setVisible(m_hasSidebar && !isFollowing);
     m_sidebar->setFixedWidth(kSidebarWidth.rounded());
+    m_pcBar->refresh();
     m_controls->setFaultTarget(m_map->enlargedWorker());
     m_controls->refreshFromRun();
     const bool hasRule = m_lab.rules().isUsed();
@@ -171,7 +179,8 @@ void LabPage::refresh()
     const int mapPercent = hasRule || hasDecisionMaps(m_lab.shownScenario()) ? 58 : 42;
     m_middle->setStretch(0, mapPercent);
     m_middle->setStretch(1, 100 - mapPercent);
-    m_runBar->refresh(hasRule && !m_lab.control().isActive()
+    m_runBar->refresh(isFollowing ? scenarioDescription(m_lab.shownScenario())
+                      : hasRule && !m_lab.control().isActive()
                           ? tr("Change the rule, such as p to p / 4, and start. Ctrl+Enter does the same.")
                           : m_controls->advice());
     m_map->refresh(m_momentS);

@@ -21,6 +21,7 @@ namespace gossip::ui {
 class LabCharts;
 class LabSession;
 class MapPanel;
+class PcBar;
 class RunBar;
 class RunList;
 
@@ -63,6 +64,7 @@ private:
     LabSession& m_lab;
     LabControls* m_controls;
     QScrollArea* m_sidebar;
+    PcBar* m_pcBar;
     RunBar* m_runBar;
     MapPanel* m_map;
     LabCharts* m_charts;
@@ -74,6 +76,7 @@ private:
     QPushButton* m_inspect = nullptr;
     QPushButton* m_exportModel = nullptr;
     QPushButton* m_exportCsv = nullptr;
+    bool m_hasSidebar = true;
     std::optional<double> m_momentS;  ///< The time that the user points at on a chart.
     QTimer m_refreshTimer;
 };

@@ -77,8 +77,11 @@ void RunBar::refresh(const QString& advice)
     setFixedHeight(Px(40).rounded());  // The sentence may take two lines.
     m_start->setMinimumWidth(Px(124).rounded());
     m_stop->setFixedHeight(m_start->sizeHint().height());
-    m_start->setEnabled(m_lab.control().isInProgress() || m_startBlocker.isEmpty());
-    m_stop->setEnabled(m_lab.control().isInProgress() || phase == RunPhase::loading);
+    const bool canControl = m_lab.place() != LabPlace::following;
+    m_start->setEnabled(canControl && (m_lab.control().isInProgress() || m_startBlocker.isEmpty()));
+    m_stop->setEnabled(canControl && (m_lab.control().isInProgress() || phase == RunPhase::loading));
+    m_start->setVisible(canControl);
+    m_stop->setVisible(canControl);
     m_exchange->setFixedHeight(m_stop->height());
     m_exchange->setEnabled(m_start->isEnabled());
     m_exchange->setVisible(m_lab.isInLesson() &&

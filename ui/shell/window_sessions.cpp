@@ -8,6 +8,8 @@ namespace gossip::ui {
 WindowSessions::WindowSessions()
 {
     lab.restoreSettings();
+    lab.setPcs(pcs);
+    QObject::connect(&lab, &LabSession::leaderRunBegan, &lessons, &LessonSession::end);
     QObject::connect(&lab, &LabSession::settingsChanged, &lessons, [this] {
         if (!lessons.isActive()) {
             lab.saveSettings();

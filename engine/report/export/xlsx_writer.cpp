@@ -9,7 +9,6 @@
 #include "engine/experiment/study/study_folder.h"
 #include "engine/report/export/study_sheets.h"
 #include "engine/report/sites_result.h"
-#include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/folder/csv_builder.h"
 #include "engine/run/folder/csv_reader.h"
 #include "engine/run/folder/run_files.h"
@@ -115,7 +114,7 @@ std::optional<RunScore> readFinalScore(const fs::path& folder)
 }
 
 /// Writes the run's result above the charts.
-void writeScore(lxw_workbook* book, lxw_worksheet* page, const RunScore& score, bool isOfThisPc, lxw_format* heading)
+void writeScore(lxw_workbook* book, lxw_worksheet* page, const RunScore& score, lxw_format* heading)
 {
     constexpr double kWidth = 24.0;
     lxw_format* percent = workbook_add_format(book);
@@ -124,9 +123,6 @@ void writeScore(lxw_workbook* book, lxw_worksheet* page, const RunScore& score, 
     worksheet_write_string(page, 0, 0, metricTitle(score.metric), heading);
     worksheet_write_number(page, 0, 1, score.value, percent);
     worksheet_write_string(page, 0, 2, "mean of the local models", nullptr);
-    if (isOfThisPc) {
-        worksheet_write_string(page, 0, 5, "on this PC's test data only", heading);
-    }
     if (score.interval) {
         worksheet_write_string(page, 1, 0, "95 % confidence interval", nullptr);
         worksheet_write_number(page, 1, 1, score.interval->low, percent);
@@ -256,7 +252,7 @@ Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>
     const bool isRun = study == nullptr && tables.front().stem() == "metrics";
     lxw_worksheet* page = isRun ? workbook_add_worksheet(book, "charts") : nullptr;
     if (const std::optional<RunScore> score = isRun ? readFinalScore(tables.front().parent_path()) : std::nullopt) {
-        writeScore(book, page, *score, scenario != nullptr && singlePcTestNote(*scenario), heading);
+        writeScore(book, page, *score, heading);
     }
     std::vector<LocalizedText> notes;
     for (const fs::path& table : tables) {

@@ -68,7 +68,6 @@ void clusterResultFields(io::JsonArchive& json, ClusterResult& result)
                  result.classNames.size() <= kMaxSitesClasses && std::ranges::all_of(result.classNames, isPrintable));
     json.field("good_class", result.goodClass);
     json.require("good_class", result.goodClass < int(result.classNames.size()));
-    json.field("user_dataset", result.usesUserDataset);
     json.field("separate_models", result.isOfSeparateModels);
     json.field("sites", result.sites, siteFields);
     json.require("sites", !result.sites.empty() && result.sites.size() <= std::size_t(kMaxMembers));
@@ -101,7 +100,7 @@ std::string sitesCsv(const ClusterResult& result)
     }
     csv.field("untested_classes").endLine();
     for (const SiteMetrics& row : siteMetrics(result)) {
-        csv.field(row.site.empty() ? "all sites" : printableName(row.site));
+        csv.field(printableName(row.site));
         csv.field(int(row.contributed)).field(row.testSamples).field(row.accuracy).field(row.balancedAccuracy);
         if (result.goodClass) {
             for (const std::optional<Proportion>& errors : {row.errors.misses, row.errors.falseAlarms}) {
@@ -205,18 +204,8 @@ std::optional<ClusterResult> readClusterResult(const std::string& folder)
 std::vector<SiteMetrics> siteMetrics(const ClusterResult& result)
 {
     std::vector<SiteMetrics> rows;
-    SiteResult total{{}, true, std::vector<ClassCounts>(result.classNames.size())};
     for (const SiteResult& site : result.sites) {
         rows.push_back(metricsOfSite(site, result));
-        total.contributed = total.contributed && site.contributed;
-        for (std::size_t i = 0; i < std::min(site.counts.size(), total.counts.size()); ++i) {
-            for (const auto& key : kClassCountKeys) {
-                total.counts[i].*key.second += site.counts[i].*key.second;
-            }
-        }
-    }
-    if (result.usesUserDataset) {
-        rows.push_back(metricsOfSite(total, result));
     }
     return rows;
 }

@@ -31,8 +31,6 @@ struct ClusterResult {
     std::string scenarioName;
     std::vector<std::string> classNames;
     std::optional<int> goodClass;  ///< Index in `classNames`.
-    /// False if all PCs tested on the same test set, so that their counts must not be added up.
-    bool usesUserDataset = false;
     /// True if the protocol does not communicate. There is no common model then, and each PC tested its own.
     bool isOfSeparateModels = false;
     std::vector<SiteResult> sites;  ///< Every PC that was to take part, in the order of `nodes.hosts`.
@@ -48,15 +46,15 @@ inline constexpr const char* kClusterResultFile = "sites.json";
 /// Returns the names and contents of the files that hold \p result in a run folder: sites.json and sites.csv.
 /// Very long names are shortened, and control characters in names are replaced.
 std::vector<std::pair<std::string, std::string>> clusterResultFiles(const ClusterResult& result);
-/// Parses the contents of sites.json, which may come from another PC. Fails if they are inconsistent.
+/// Parses the untrusted contents of sites.json. Fails if they are inconsistent.
 Result<ClusterResult> parseClusterResult(std::string_view json);
 /// Reads sites.json from a folder. Returns nullopt if there is none or it is damaged.
 std::optional<ClusterResult> readClusterResult(const std::string& folder);
 
-/// The metrics that follow from the counts of one site, or of all sites together: one row of sites.csv.
+/// The metrics that follow from the counts of one site: one row of sites.csv.
 struct SiteMetrics {
-    std::string site;          ///< Empty for all sites together.
-    bool contributed = false;  ///< For all sites together: true if every site did.
+    std::string site;
+    bool contributed = false;
     std::uint64_t testSamples = 0;
     std::optional<double> accuracy;          ///< Unset without test samples.
     std::optional<double> balancedAccuracy;  ///< The mean recall of the classes that were tested.
@@ -64,7 +62,7 @@ struct SiteMetrics {
     std::vector<std::string> untestedClasses;
 };
 
-/// Returns one entry per site and, for a user dataset, a last one for all sites together.
+/// Returns one entry per site. All sites test on the same samples.
 /// \param result  Must be consistent, as those of parseClusterResult() are.
 std::vector<SiteMetrics> siteMetrics(const ClusterResult& result);
 

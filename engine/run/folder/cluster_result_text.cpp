@@ -31,18 +31,6 @@ std::optional<LocalizedText> partialModelWarning(const ClusterResult& result)
     return partialModelWarning(missing);
 }
 
-std::optional<LocalizedText> singlePcTestNote(const Scenario& resolved)
-{
-    if (resolved.clock != Clock::distributed || resolved.workload != Workload::training ||
-        resolved.dataset.path.empty()) {
-        return std::nullopt;
-    }
-    return LocalizedText{
-        GOSSIP_TEXT(
-            "The test results below were measured only on this PC's test data; other sites may get different results."),
-        {}};
-}
-
 std::vector<LocalizedText> describeNodeModel(const std::string& folder)
 {
     const std::string model = (std::filesystem::path(folder) / "model.onnx").string();

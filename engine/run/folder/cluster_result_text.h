@@ -2,7 +2,6 @@
 #pragma once
 
 #include "engine/core/result.h"
-#include "engine/core/spec/scenario.h"
 #include "engine/run/folder/cluster_result.h"
 
 #include <optional>
@@ -16,10 +15,6 @@ namespace gossip {
 std::optional<LocalizedText> partialModelWarning(const std::vector<std::string>& missingSites);
 /// Returns the same warning for a result, which also knows whether the missing sites have tested the model.
 std::optional<LocalizedText> partialModelWarning(const ClusterResult& result);
-
-/// Returns the note that must precede the test results of a run on each site's own data, because the summary and
-/// the metrics of such a run cover only one PC's test data. Returns nullopt for other runs.
-std::optional<LocalizedText> singlePcTestNote(const Scenario& resolved);
 
 /// Tells the user of a node, after its run has ended, which model the run folder \p folder holds and where.
 std::vector<LocalizedText> describeNodeModel(const std::string& folder);

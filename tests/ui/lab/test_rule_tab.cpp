@@ -194,12 +194,6 @@ private Q_SLOTS:
         }
         QCOMPARE(runNames(), QStringList({"ann.lua", "bo.json", QDir(m_files.path()).dirName() + "/ann.lua (3)"}));
     }
-
-    void otherPcsRefuseARule()
-    {
-        chooseMenuItem(window(), {"File", "Several PCs…"});
-        QVERIFY(user::visibleText(window()).contains("runs on one PC only"));
-    }
 };
 
 QTEST_MAIN(TestRuleTab)

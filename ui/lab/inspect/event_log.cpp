@@ -67,9 +67,9 @@ QString loggedEventKindText(const Event& event)
     case EventKind::pcDead:
         return EventLog::tr("PC unreachable for a long time; it can still rejoin");
     case EventKind::pcCut:
-        return EventLog::tr("Some PCs cannot reach each other");
+        return EventLog::tr("A direct link between PCs was lost");
     case EventKind::pcHealed:
-        return EventLog::tr("All responding PCs can reach each other");
+        return EventLog::tr("The lost links between PCs work again");
     case EventKind::paused:
         return EventLog::tr("Paused");
     case EventKind::resumed:

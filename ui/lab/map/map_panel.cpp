@@ -146,7 +146,9 @@ QString MapPanel::playgroundCaption() const
         return tr("A saved run has no pictures of its models. Replay draws them again.");
     }
     if (m_map->enlargedWorker()) {
-        return tr("The fault buttons act on this worker. Click it for its numbers.");
+        return m_lab.place() == LabPlace::following
+                   ? QString()
+                   : tr("The fault buttons act on this worker. Click it for its numbers.");
     }
     return run ? tr("%1: colors are each model’s answers. Drag across a chart to look back.")
                      .arg(RunTexts::shortName(*run))
@@ -172,7 +174,7 @@ void MapPanel::showReplicaMenu(int replica)
     menu->setAttribute(Qt::WA_DeleteOnClose);
     addMenuHeading(*menu, m_map->describe(replica).join(u'\n'));
     menu->addSeparator();
-    const LabRunPtr run = m_lab.runInProgress();
+    const LabRunPtr run = m_lab.place() == LabPlace::following ? nullptr : m_lab.runInProgress();
     for (const auto& [kind, begin, end] : {std::tuple(LabFault::crash, tr("Crash"), tr("Restart")),
                                            std::tuple(LabFault::slowDown, tr("Slow down"), tr("Restore the speed")),
                                            std::tuple(LabFault::disconnect, tr("Disconnect"), tr("Reconnect"))}) {

@@ -3,6 +3,7 @@
 
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/traffic.h"
+#include "ui/common/cluster/pc_session.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/time_chart.h"
 #include "ui/lab/session/lab_session.h"
@@ -174,14 +175,30 @@ void WorkerMap::paintEvent(QPaintEvent*)
     painter.drawPixmap(0, 0, m_replicaLayer);
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(theme().primary, 2.0));
-    for (const std::optional<int> replica :
-         {mix != nullptr ? mix->worker : m_marked, hasFocus() ? std::optional(m_keyboardReplica) : std::nullopt}) {
-        if (replica) {
-            const QRectF ring = replicaRect(*replica).adjusted(-3.0, -3.0, 3.0, 3.0);
+    const std::optional<int> marked = mix != nullptr ? mix->worker : m_marked;
+    for (int replica = 0; replica < int(m_layout.replicas.size()); ++replica) {
+        const PcStatus* pc = pcOf(replica);
+        if (replica == marked || (hasFocus() && replica == m_keyboardReplica) ||
+            (pc != nullptr && pc->name == m_lab.pcs().self)) {
+            const QRectF ring = replicaRect(replica).adjusted(-3.0, -3.0, 3.0, 3.0);
             const double rounding = ring.width() / (hasCards() ? 14.0 : 2.0);
             painter.drawRoundedRect(ring, rounding, rounding);
         }
     }
+}
+
+/// Returns the real PC that holds \p replica, or null.
+const PcStatus* WorkerMap::pcOf(int replica) const
+{
+    const Scenario& scenario = m_lab.shownScenario();
+    for (const auto& [name, held] : scenario.nodes.hosts) {
+        if (m_lab.place() != LabPlace::thisPc &&
+            std::ranges::count(held, replica == scenario.workers.count ? kServerReplica : replica) > 0) {
+            const auto found = std::ranges::find(m_lab.pcs().pcs, name, &PcStatus::name);
+            return found == m_lab.pcs().pcs.end() ? nullptr : &*found;
+        }
+    }
+    return nullptr;
 }
 
 void WorkerMap::paintReplicas()
@@ -214,7 +231,10 @@ void WorkerMap::paintLinks(QPainter& painter) const
     const double latencyMs = (shown != nullptr ? shown->status.network : scenario.network).latencyMs;
     const bool isSlow = scenario.workers.stepMs > 0.0 && latencyMs > scenario.workers.stepMs;
     for (const auto& [a, b] : m_links) {
-        const bool isCut = shown != nullptr && !shown->status.faults->canDeliver(a, b);
+        const PcStatus* first = pcOf(a);
+        const PcStatus* second = pcOf(b);
+        const bool isCut = (shown != nullptr && !shown->status.faults->canDeliver(a, b)) ||
+                           (first && second && std::ranges::count(first->unreachable, second->name) > 0);
         const bool isIdle = shown != nullptr && (shown->status.faults->isDown(a) || shown->status.faults->isDown(b));
         QColor color = isCut ? theme().cut : isSlow ? theme().slow : theme().dark ? theme().muted : theme().border;
         color.setAlphaF(isIdle ? 0.15F : 0.5F);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/exchange/topology/topology.h"
+#include "engine/remote/session/pc_status.h"
 #include "ui/lab/map/message_animator.h"
 #include "ui/lab/map/replica_painter.h"
 
@@ -65,6 +66,7 @@ private:
     void paintLinks(QPainter& painter) const;
     void paintDots(QPainter& painter) const;
     void paintReplicas();
+    [[nodiscard]] const PcStatus* pcOf(int replica) const;
     [[nodiscard]] std::array<QRect, 2> enlargedPlaces() const;
     [[nodiscard]] const LabMoment* moment() const;
     [[nodiscard]] std::optional<int> replicaAt(const QPointF& position) const;

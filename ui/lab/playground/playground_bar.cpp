@@ -76,7 +76,8 @@ void PlaygroundBar::refresh()
         chip->setEnabled(whyNot.isEmpty());
         chip->setToolTip(whyNot);
     }
-    setVisible(m_lab.settings().workload == Workload::training && dataset.isPoints() && !m_lab.isInLesson());
+    setVisible(m_lab.settings().workload == Workload::training && dataset.isPoints() && !m_lab.isInLesson() &&
+               m_lab.place() != LabPlace::following);
 }
 
 void PlaygroundBar::draw()

@@ -48,6 +48,10 @@ void LabRun::add(const RunUpdate& update)
     }
     m_latest.status = update.status;
     for (const Record& record : update.delta.records) {
+        if (scenario.workload != Workload::training && record.metrics.workersAlive > 0 &&
+            std::ranges::none_of(record.workers, [](const WorkerRow& row) { return row.value.has_value(); })) {
+            continue;  // The other PCs have not answered in time, which must not blank the map.
+        }
         addMeasurements(record);
         m_target.add(record);
         m_latest.measured = std::make_shared<const Record>(record);

@@ -6,6 +6,7 @@
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/parser.h"
+#include "ui/common/cluster/pc_session.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/scenario_form.h"
 #include "ui/common/runs_folder.h"
@@ -115,6 +116,7 @@ void LabSession::load(const ScenarioDocument& experiment)
     m_isReplaying = false;
     m_runs.clear();
     m_lessonStep = 0;
+    m_place = m_place == LabPlace::following ? LabPlace::thisPc : m_place;
     m_experiment = experiment;
     setDocument(experiment);
 }
@@ -131,7 +133,7 @@ void LabSession::loadLessonStep(int step, const std::vector<LessonStep>& steps)
 void LabSession::openFolder(const QString& folder)
 {
     keepRunFolder(folder);
-    m_control.leave();
+    returnToThisPc();
     whenIdle([this, folder] { m_control.open(folder); });
 }
 
@@ -219,8 +221,74 @@ void LabSession::adjustDocument(const ScenarioDocument& document)
     Q_EMIT settingsChanged();
 }
 
+void LabSession::setPcs(const PcSession& pcs)
+{
+    m_pcs = &pcs;
+    connect(m_pcs, &PcSession::changed, this, &LabSession::onPcsChanged);
+}
+
+const NodeStatus& LabSession::pcs() const
+{
+    return m_pcs->status();
+}
+
+void LabSession::setPlace(LabPlace place)
+{
+    m_nextAction = {};
+    m_control.leave();
+    m_control.setSingleStepping(false);
+    if (m_place != place && (m_place == LabPlace::following || place == LabPlace::following)) {
+        m_active.reset();  // The leader's runs and this PC's own belong to different experiments.
+        m_activeRival.reset();
+        m_runs.clear();
+        m_selected.reset();
+    }
+    m_place = place;
+    Q_EMIT settingsChanged();
+    Q_EMIT runsChanged();
+}
+
+void LabSession::startOnPcs()
+{
+    if (pcs().isLeader) {
+        setPlace(LabPlace::leading);
+        start();
+    }
+}
+
+void LabSession::returnToThisPc()
+{
+    setPlace(LabPlace::thisPc);
+}
+
+void LabSession::onPcsChanged()
+{
+    const std::shared_ptr<Node>& node = m_pcs->node();
+    if (m_place != LabPlace::thisPc && (!node || pcs().isLeader != (m_place == LabPlace::leading))) {
+        returnToThisPc();  // The user has left the other PCs.
+    }
+    const std::optional<JoinedRun> joined = node && !pcs().isLeader ? node->joinedRun() : std::nullopt;
+    if (joined && std::exchange(m_followedRun, joined->id) != joined->id) {
+        Q_EMIT leaderRunBegan();
+        setPlace(LabPlace::following);
+        whenIdle([this, run = *joined] {
+            std::erase_if(m_runs,
+                          [&run](const LabRunPtr& old) { return old->scenario.name != run.run->scenario().name; });
+            m_changedKeys.clear();
+            m_isReplaying = false;
+            m_control.follow(run, m_pcs->node());
+        });
+    }
+    if (m_place != LabPlace::thisPc) {
+        Q_EMIT pcsChanged();
+    }
+}
+
 void LabSession::start()
 {
+    if (m_place == LabPlace::following) {
+        returnToThisPc();
+    }
     if (m_control.releaseEndingRuns()) {
         m_mixes.clear();
         awaitEnd(m_control.engineRun(), std::exchange(m_active, {}));
@@ -233,6 +301,9 @@ void LabSession::start()
         whenIdle([this] {
             m_changedKeys = keysChangedByUser(settings(), m_experiment);
             m_isReplaying = false;
+            if (place() == LabPlace::leading) {
+                return m_control.startOnPcs(m_document, m_pcs->node());
+            }
             if (rivalStep() > 0) {
                 const std::array both = {settings(), m_steps[std::size_t(rivalStep() - 1)].scenario()};
                 return m_control.startRace(settings(), [both](const DatasetPtr&) { return both; });
@@ -266,7 +337,7 @@ void LabSession::startOrPause()
 
 void LabSession::restart()
 {
-    if (!m_control.isDistributed()) {
+    if (m_place != LabPlace::following) {
         m_control.stop();
         startOrPause();
     }
@@ -296,7 +367,7 @@ void LabSession::setRivalProtocol(const std::string& id)
 
 bool LabSession::canReplay() const
 {
-    return !m_control.isActive() && m_selected && m_selected->hasStarted() &&
+    return !m_control.isActive() && place() == LabPlace::thisPc && m_selected && m_selected->hasStarted() &&
            m_selected->scenario.clock != Clock::distributed;
 }
 
@@ -406,6 +477,9 @@ void LabSession::onEnded()
     m_mixes.clear();
     if (const std::shared_ptr<LabRun> run = std::exchange(m_active, {})) {
         run->summary = *m_control.summary();
+        if (const auto& last = run->latest().measured; last && m_place == LabPlace::following) {
+            run->summary->final = *last;  // A member's own summary covers only its workers, unlike the picture.
+        }
         if (const std::shared_ptr<LabRun> rival = std::exchange(m_activeRival, {})) {
             rival->summary = rival->engine->wait();  // It has ended, so this does not block.
         }

@@ -12,7 +12,16 @@
 #include <string>
 #include <vector>
 
+namespace gossip {
+struct NodeStatus;
+}
+
 namespace gossip::ui {
+
+class PcSession;
+
+/// Where the Lab runs. A PC that is `following` shows its leader's run, and cannot change it.
+enum class LabPlace { thisPc, leading, following };
 
 /// The state of the Lab: one experiment, with the settings of its next run and its last few runs. It outlives the
 /// widgets that show it.
@@ -69,12 +78,12 @@ public:
     /// Returns the protocol that start() races against, or an empty string.
     [[nodiscard]] std::string rivalProtocol() const
     {
-        return m_rivalProtocol == settings().protocol.id ? "" : m_rivalProtocol;
+        return m_rivalProtocol == settings().protocol.id || place() == LabPlace::leading ? "" : m_rivalProtocol;
     }
     void setRivalProtocol(const std::string& id);
     /// Starts, pauses or resumes, and ends single stepping.
     void startOrPause();
-    /// Stops the active run and starts another. It does nothing during a run on several PCs, which others depend on.
+    /// Stops the active run and starts another. It does nothing on a PC that follows its leader.
     void restart();
     /// Shows the next exchange, for which the run starts or proceeds if necessary.
     void nextExchange();
@@ -89,6 +98,14 @@ public:
     [[nodiscard]] RunSession& control() { return m_control; }
     [[nodiscard]] const RunSession& control() const { return m_control; }
     [[nodiscard]] DatasetLoader& datasetLoader() const { return m_loader; }
+
+    /// Lets the Lab run on the PCs of \p pcs, and follow the runs of their leader. \p pcs must outlive the session.
+    void setPcs(const PcSession& pcs);
+    [[nodiscard]] const NodeStatus& pcs() const;  ///< Only after setPcs().
+    [[nodiscard]] LabPlace place() const { return isInLesson() ? LabPlace::thisPc : m_place; }
+    /// For the leader: ends the active run, and starts this and all later ones on the connected PCs.
+    void startOnPcs();
+    void returnToThisPc();  ///< Ends this PC's part in the active run.
 
     [[nodiscard]] const std::vector<LabRunPtr>& runs() const { return m_runs; }  ///< The newest is last.
     /// Returns the run that is shown, inspected and exported. It is null while the settings are shown instead.
@@ -108,8 +125,12 @@ Q_SIGNALS:
     /// The newest run has received \p update. Emitted at most 30 times a second.
     void updated(const gossip::RunUpdate& update);
     void runEnded(const gossip::ui::LabRunPtr& run);  ///< Only for the newest run of this experiment.
+    void pcsChanged();      ///< Is emitted several times a second while the Lab is on several PCs.
+    void leaderRunBegan();  ///< The Lab is about to follow it. A lesson must end at once.
 
 private:
+    void setPlace(LabPlace place);
+    void onPcsChanged();
     void onStarted();
     std::shared_ptr<LabRun> addRun(int step, const Scenario& scenario, const QString& folder,
                                    std::shared_ptr<Run> engine);
@@ -122,6 +143,9 @@ private:
 
     DatasetLoader& m_loader;
     RunSession m_control;
+    const PcSession* m_pcs = nullptr;
+    LabPlace m_place = LabPlace::thisPc;
+    std::optional<std::uint64_t> m_followedRun;
     ScenarioDocument m_experiment;
     ScenarioDocument m_document;
     RuleSession m_rules{*this};

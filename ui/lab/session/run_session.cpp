@@ -2,8 +2,7 @@
 #include "ui/lab/session/run_session.h"
 
 #include "engine/exchange/protocols/rule/rule.h"
-#include "engine/remote/node/node_agent.h"
-#include "engine/run/evaluation_interval.h"
+#include "engine/remote/node/node.h"
 #include "engine/run/failure.h"
 #include "engine/run/folder/summary_json.h"
 #include "engine/run/metrics/learning_check.h"
@@ -31,11 +30,8 @@ constexpr int kRunPollMs = 33;  // 30 updates a second.
 
 /// The destructor of a run waits for its last evaluation and its files, so the GUI thread must never call it.
 /// \param isTemporary  Whether the folder is deleted with the run. Otherwise it becomes one of the unsaved runs.
-Result<std::shared_ptr<Run>> startLocalRun(const Scenario& scenario, const DatasetPtr& data, const RunOptions& options,
-                                           bool isTemporary)
+Result<std::shared_ptr<Run>> adoptRun(Result<std::unique_ptr<Run>> begun, const RunOptions& options, bool isTemporary)
 {
-    GOSSIP_TRY(checkRuleOf(scenario.protocol));
-    Result<std::unique_ptr<Run>> begun = Run::start(scenario, data, options);
     GOSSIP_TRY(begun);
     const QString folder = QString::fromStdString(options.folder);
     if (!isTemporary && !options.resume) {
@@ -62,6 +58,13 @@ Result<std::shared_ptr<Run>> startLocalRun(const Scenario& scenario, const Datas
             destroy();
         }
     });
+}
+
+Result<std::shared_ptr<Run>> startLocalRun(const Scenario& scenario, const DatasetPtr& data, const RunOptions& options,
+                                           bool isTemporary)
+{
+    GOSSIP_TRY(checkRuleOf(scenario.protocol));
+    return adoptRun(Run::start(scenario, data, options), options, isTemporary);
 }
 
 }  // namespace
@@ -97,7 +100,8 @@ void RunSession::setPhase(Phase next)
     if (next != m_phase) {
         m_phase = next;
         if (!isActive()) {
-            m_agent.reset();
+            m_writer.reset();
+            m_reader.reset();
         }
         Q_EMIT phaseChanged(next);
     }
@@ -124,12 +128,30 @@ void RunSession::resumeFromCheckpoint(const QString& folder, const gossip::Scena
     begin(scenario, folder, true);
 }
 
-void RunSession::attachDistributed(std::shared_ptr<gossip::NodeAgent> agent, const gossip::Scenario& scenario,
-                                   std::optional<gossip::StartOptions> startOptions)
+void RunSession::startOnPcs(const ScenarioDocument& document, const std::shared_ptr<Node>& leader)
 {
-    m_agent = std::move(agent);
-    m_startOptions = std::move(startOptions);
-    start(scenario);
+    const std::vector<std::string> pcs = leader->status().connectedNames();
+    const Result<Scenario> scenario = withWorkerPerPc(document, pcs);
+    if (pcs.size() < 2 || !scenario) {
+        setFailure({});
+        Q_EMIT failed(scenario ? tr("No other PC is connected. Wait for them, or use this PC alone.")
+                               : engineText(scenario.error()));
+        return;
+    }
+    m_node = leader;
+    m_writer.emplace();
+    start(*scenario);
+}
+
+void RunSession::follow(const JoinedRun& joined, const std::shared_ptr<Node>& member)
+{
+    m_node = member;
+    m_reader.emplace(joined.run->scenario());
+    m_folder = QString::fromStdString(joined.folder);
+    m_stopRequested = m_isFolderTemporary = m_historyPending = false;
+    m_lastFrameDeadline = {};
+    setFailure({});
+    onPrepared({joined.run, joined.dataset, {}, {}});
 }
 
 void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, bool resume, const RacePlanner& plan)
@@ -142,7 +164,7 @@ void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, 
     m_folder = folder;
     gossip::RunOptions options{QDir::toNativeSeparators(folder).toStdString(), 0, true, resume};
     options.pace = pace();
-    options.writesCheckpoints = !m_isFolderTemporary;
+    options.writesCheckpoints = !m_isFolderTemporary && !m_writer;
     options.horizonS = m_isSingleStepping ? 0.0 : options.horizonS;  // The first exchange must not be missed.
     options.tracedWorkers = timelineWorkers(scenario);
     options.drawsDecisionMaps = true;
@@ -194,28 +216,18 @@ BackgroundJob::Completion RunSession::prepare(const std::stop_token& stop, const
     return [this, result = std::move(prepared)]() mutable { onPrepared(std::move(result)); };
 }
 
-gossip::Result<std::shared_ptr<gossip::Run>>
-RunSession::launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& options, const std::stop_token& stop)
+Result<std::shared_ptr<Run>> RunSession::launch(const DatasetPtr& dataset, const RunOptions& options,
+                                                const std::stop_token& stop)
 {
-    if (!m_agent) {
+    if (!m_writer) {
         return startLocalRun(m_scenario, dataset, options, m_isFolderTemporary);
     }
-    if (m_startOptions) {
-        const auto isWanted = [&stop] { return !stop.stop_requested(); };
-        GOSSIP_TRY(m_agent->start(m_scenario, isWanted, *m_startOptions));
-        if (const gossip::SharedRun run = *m_agent->status().run; run.usesUserDataset) {
-            gossip::Scenario agreed = run.scenario;
-            agreed.dataset.path = m_scenario.dataset.path;
-            agreed.dataset.import.exclude = m_scenario.dataset.import.exclude;
-            agreed.dataset.import.corrections = m_scenario.dataset.import.corrections;
-            const auto loaded = m_datasetLoader.load(agreed, [&](double) { return isWanted(); });
-            GOSSIP_TRY(loaded);
-            dataset = *loaded;
-        }
+    const std::shared_ptr<Node> leader = m_node.lock();
+    if (!leader) {
+        return error(GOSSIP_TEXT("This PC no longer leads other PCs."));
     }
-    Result<std::unique_ptr<Run>> observed = m_agent->observe(dataset, m_scenario.dataset.path, options);
-    GOSSIP_TRY(observed);
-    return std::shared_ptr<Run>(std::move(*observed));
+    return adoptRun(leader->startRun(m_scenario, dataset, options, [&stop] { return !stop.stop_requested(); }), options,
+                    m_isFolderTemporary);
 }
 
 Result<void> RunSession::launchRace(const RacePlanner& plan, RunOptions options, PreparedRun& prepared) const
@@ -248,6 +260,9 @@ void RunSession::onPrepared(PreparedRun prepared)
 {
     if (m_stopRequested || prepared.error) {
         const gossip::Scenario wanted = m_scenario;
+        if (prepared.run) {
+            prepared.run->requestStop();  // Other PCs would go on.
+        }
         restorePreviousRun();
         if (!m_stopRequested && prepared.error->kind != gossip::FailureKind::other) {
             setFailure(RunFailure{prepared.error->kind,
@@ -330,9 +345,9 @@ void RunSession::emitHistory(gossip::RunFiles past, gossip::RunState end)
     }
 }
 
-void RunSession::poll()
+/// \return True if this was the last update.
+bool RunSession::drainRuns()
 {
-    const bool isFirst = !m_latest.status.faults;
     // This is checked before draining, so that no update can follow the final drain.
     const bool over = m_run->hasEnded() && (!m_race || m_rival.run->hasEnded());
     m_run->drain(m_latest);
@@ -340,6 +355,43 @@ void RunSession::poll()
         m_rival.run->drain(m_rival.latest);
         m_race->advance({&m_latest.status, &m_rival.latest.status});
     }
+    if (const std::shared_ptr<Node> leader = m_writer ? m_node.lock() : nullptr) {
+        if (std::optional<std::string> frame = m_writer->add(m_latest)) {
+            leader->showToMembers(std::move(*frame));
+        }
+    }
+    return over;
+}
+
+/// \return True if this was the last update.
+bool RunSession::drainLeadersView()
+{
+    constexpr int kLastFrameMs = 3000;  // The leader tests the models of all PCs, so it ends a little later.
+    if (const std::shared_ptr<Node> member = m_node.lock()) {
+        for (const std::string& frame : member->takeShown()) {
+            m_reader->add(frame);
+        }
+    }
+    const bool hasEnded = m_run->hasEnded();
+    if (!hasEnded) {
+        m_lastFrameDeadline.setRemainingTime(m_stopRequested ? 0 : kLastFrameMs);
+    }
+    const RunState shown = m_latest.status.state;
+    const bool hasLastFrame = shown == RunState::finished || shown == RunState::stopped;
+    const bool over = hasEnded && (hasLastFrame || m_lastFrameDeadline.hasExpired());
+    if (over && !hasLastFrame) {
+        m_reader->add(m_run->wait().final);
+    }
+    m_reader->drain(m_latest);
+    if (hasEnded || m_stopRequested) {
+        m_latest.status.state = std::max(m_latest.status.state, RunState::stopping);
+    }
+    return over;
+}
+
+void RunSession::poll()
+{
+    const bool over = m_reader ? drainLeadersView() : drainRuns();
     if (std::exchange(m_historyPending, false)) {
         gossip::RunUpdate now = std::exchange(m_latest, {});
         gossip::RunFiles past;
@@ -348,9 +400,6 @@ void RunSession::poll()
         past.events = std::exchange(now.delta.events, {});
         emitHistory(std::move(past), gossip::RunState::running);
         m_latest = std::move(now);
-    }
-    if (const auto late = isFirst ? gossip::lateRecordingNote(m_scenario, m_latest.status.timeS) : std::nullopt) {
-        Q_EMIT failed(engineText(*late));
     }
     const auto isAny = [this](RunState state) {
         return m_latest.status.state == state || (m_race && m_rival.latest.status.state == state);
@@ -444,32 +493,23 @@ void RunSession::setSingleStepping(bool isOn)
     }
 }
 
-bool RunSession::checkCanCommand()
-{
-    const bool observerOnly = isInProgress() && m_agent && !m_agent->status().roles.controller;
-    if (observerOnly) {
-        Q_EMIT failed(tr("This member file only allows observing. The run was not changed."));
-    }
-    return isInProgress() && !observerOnly;
-}
-
 void RunSession::pause()
 {
-    if (m_phase == Phase::running && checkCanCommand()) {
+    if (m_phase == Phase::running) {
         submit([](Run& run, const RunStatus&) { run.pause(); });
     }
 }
 
 void RunSession::resume()
 {
-    if (m_phase == Phase::paused && checkCanCommand()) {
+    if (m_phase == Phase::paused) {
         submit([](Run& run, const RunStatus&) { run.resume(); });
     }
 }
 
 void RunSession::stop()
 {
-    if (isInProgress()) {
+    if (isInProgress() && !m_reader) {
         end(&Run::requestStop);
     } else {
         leave();
@@ -482,8 +522,9 @@ void RunSession::leave()
         m_stopRequested = true;
         m_preparation.requestStop();
         setPhase(Phase::stopping);
-    } else if (isInProgress()) {
-        end(&Run::leave);
+    } else if (isInProgress() || m_reader) {
+        m_stopRequested = true;
+        end(m_writer ? &Run::requestStop : &Run::leave);
     }
 }
 
@@ -499,7 +540,7 @@ void RunSession::end(void (Run::*request)())
 
 bool RunSession::releaseEndingRuns()
 {
-    if (m_phase != Phase::stopping || !m_timer.isActive() || m_agent) {
+    if (m_phase != Phase::stopping || !m_timer.isActive() || isDistributed()) {
         return false;
     }
     m_timer.stop();
@@ -510,14 +551,14 @@ bool RunSession::releaseEndingRuns()
 
 void RunSession::post(const gossip::Fault& command)
 {
-    if (checkCanCommand()) {
+    if (isInProgress()) {
         submit([command](Run& run, const RunStatus&) { run.post(command); });
     }
 }
 
 void RunSession::endFaults(const std::function<bool(const Fault&)>& shouldEnd)
 {
-    if (checkCanCommand()) {
+    if (isInProgress()) {
         submit([shouldEnd](Run& run, const RunStatus& status) {
             std::vector<std::uint64_t> ids;  // The two runs of a race number their faults differently.
             for (const FaultInstance& each : status.faults->active()) {
@@ -532,7 +573,9 @@ void RunSession::endFaults(const std::function<bool(const Fault&)>& shouldEnd)
 
 void RunSession::submit(const Race::Action& action)
 {
-    m_race ? m_race->submit(action) : action(*m_run, m_latest.status);
+    if (!m_reader) {  // Only the leader commands a run on several PCs.
+        m_race ? m_race->submit(action) : action(*m_run, m_latest.status);
+    }
 }
 
 }  // namespace gossip::ui

@@ -5,7 +5,7 @@
 #include "engine/core/spec/scenario.h"
 #include "engine/experiment/race.h"
 #include "engine/learning/data/dataset.h"
-#include "engine/remote/node/node_agent.h"
+#include "engine/remote/session/run_view.h"
 #include "engine/run/failure.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/folder/summary_writer.h"
@@ -13,6 +13,7 @@
 #include "engine/run/run.h"
 #include "ui/common/background_job.h"
 
+#include <QDeadlineTimer>
 #include <QObject>
 #include <QString>
 #include <QTimer>
@@ -24,6 +25,11 @@
 #include <utility>
 #include <variant>
 #include <vector>
+
+namespace gossip {
+class Node;
+struct JoinedRun;
+}  // namespace gossip
 
 namespace gossip::ui {
 
@@ -65,8 +71,8 @@ public:
     [[nodiscard]] bool isActive() const { return m_phase != Phase::idle && m_phase != Phase::ended; }
     /// Returns true if the run is running or paused, and therefore accepts commands.
     [[nodiscard]] bool isInProgress() const { return m_phase == Phase::running || m_phase == Phase::paused; }
-    /// True if the active run spans several nodes.
-    [[nodiscard]] bool isDistributed() const { return isActive() && m_agent != nullptr; }
+    /// True if the active run spans several PCs.
+    [[nodiscard]] bool isDistributed() const { return isActive() && (m_writer || m_reader); }
 
     // The following accessors refer to the current or last run.
     [[nodiscard]] const gossip::Scenario& scenario() const { return m_scenario; }
@@ -98,7 +104,7 @@ public:
     /// See Run::setSingleStepping(). It also applies to the next run.
     void setSingleStepping(bool isOn);
 
-    /// Loads the data if necessary and starts a run. This and the next three functions must not be called while a run
+    /// Loads the data if necessary and starts a run. This and the next five functions must not be called while a run
     /// is active.
     void start(const gossip::Scenario& scenario);
     /// Makes the scenarios of a race once the data are loaded. It is called on a background thread.
@@ -107,11 +113,10 @@ public:
     void startRace(const gossip::Scenario& scenario, const RacePlanner& plan);
     /// Resumes the run in \p folder from its latest checkpoint. Its earlier history is emitted first.
     void resumeFromCheckpoint(const QString& folder, const gossip::Scenario& scenario);
-    /// Observes a distributed run.
-    /// \param startOptions  If set, the run is first started on the nodes. Otherwise \p scenario is that of the
-    /// existing run.
-    void attachDistributed(std::shared_ptr<gossip::NodeAgent> agent, const gossip::Scenario& scenario,
-                           std::optional<gossip::StartOptions> startOptions);
+    /// Starts \p document on the PCs that \p leader leads, and sends them the picture.
+    void startOnPcs(const ScenarioDocument& document, const std::shared_ptr<Node>& leader);
+    /// Shows the leader's picture of a run in which \p member trains. The summary and the models are the member's own.
+    void follow(const JoinedRun& joined, const std::shared_ptr<Node>& member);
     /// Loads and displays the run in \p folder. Emits failed() if it cannot be read.
     void open(const QString& folder);
     /// Becomes idle at once if runs on this PC are only being evaluated and saved, which they go on doing. No further
@@ -129,7 +134,7 @@ public Q_SLOTS:
     void pause();
     void resume();
     void stop();
-    void leave();  ///< Like stop(), but the other nodes of a distributed run continue.
+    void leave();  ///< Like stop(), but a member of a run on several PCs stops only its own workers.
 
 Q_SIGNALS:
     void phaseChanged(gossip::ui::RunSession::Phase phase);
@@ -150,10 +155,8 @@ private:
     void end(void (Run::*request)());
     /// Enters the loading phase and runs \p work on the preparation thread.
     void load(const BackgroundJob::CancelableWork& work);
-    [[nodiscard]] bool checkCanCommand();
-    /// Replaces \p dataset if the nodes of a new distributed run agree on another preprocessing.
-    gossip::Result<std::shared_ptr<gossip::Run>> launch(gossip::DatasetPtr& dataset, const gossip::RunOptions& options,
-                                                        const std::stop_token& stop);
+    Result<std::shared_ptr<Run>> launch(const DatasetPtr& dataset, const RunOptions& options,
+                                        const std::stop_token& stop);
     void restorePreviousRun();
     BackgroundJob::Completion prepare(const std::stop_token& stop, const gossip::RunOptions& options,
                                       const RacePlanner& plan, const QString& rivalFolder);
@@ -162,6 +165,8 @@ private:
     void showRunFiles(gossip::RunFiles files);
     void emitHistory(gossip::RunFiles past, gossip::RunState end);
     void poll();
+    [[nodiscard]] bool drainRuns();
+    [[nodiscard]] bool drainLeadersView();
     void finish();
     void releaseTemporaryRuns();
     void setSummary(gossip::Summary summary);
@@ -185,8 +190,10 @@ private:
     bool m_stopRequested = false;
     bool m_historyPending = false;  ///< True if the history of a resumed run has not been emitted yet.
     QTimer m_timer;
-    std::shared_ptr<gossip::NodeAgent> m_agent;          ///< Set while a distributed run is active.
-    std::optional<gossip::StartOptions> m_startOptions;  ///< Set if this window starts that run.
+    std::weak_ptr<Node> m_node;
+    std::optional<RunViewWriter> m_writer;  ///< Set while this PC leads a run.
+    std::optional<RunViewReader> m_reader;  ///< Set while it follows one.
+    QDeadlineTimer m_lastFrameDeadline;
     std::shared_ptr<gossip::Run> m_run;
     gossip::FolderReservation m_rivalReservation;
     Rival m_rival;

@@ -176,6 +176,9 @@ QString RunTexts::evaluationTime(const LabRun& run, double timeS)
 QString RunTexts::name(const LabRun& run)
 {
     QStringList found = {run.rule ? run.rule->name() : protocolName(run.scenario.protocol.id)};
+    if (run.scenario.clock == Clock::distributed) {
+        found << tr("on %1 PCs").arg(run.scenario.nodes.hosts.size());
+    }
     if (run.isReplay) {
         found << tr("replayed");
     }

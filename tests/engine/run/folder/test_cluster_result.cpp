@@ -46,24 +46,22 @@ QStringList csvOf(const ClusterResult& result)
 class TestClusterResult : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void theTableHasARowPerSiteAndTheirSum()
+    void theTableHasARowPerSite()
     {
         const std::vector<SiteMetrics> rows = siteMetrics(threeSites());
         QCOMPARE(*rows.at(0).balancedAccuracy, (0.9 + 0.95 + 0.5) / 3);
-        QCOMPARE(*rows.at(3).balancedAccuracy, (19.0 / 50 + 136.0 / 140 + 0.5) / 3);
         const QStringList csv = csvOf(threeSites());
-        QCOMPARE(csv.size(), 5);
+        QCOMPARE(csv.size(), 4);
         QCOMPARE(csv[0], "site,contributed,test_samples,test_accuracy,balanced_accuracy,defects,missed_defects,"
                          "good_samples,false_alarms,untested_classes");
         QCOMPARE(csv[2], "osaka,1,100,0.7,0.625,40,30,60,0,dent;stain");
         QCOMPARE(csv[3], "nagoya,0,0,,,0,,0,,scratch;good;dent;stain");
-        QVERIFY(csv[4].startsWith("all sites,0,200,0.8,") && csv[4].endsWith(",60,34,140,4,stain"));
         QVERIFY(contentOf(GOSSIP_SOURCE_DIR "/resources/docs/files.md").contains(csv[0].toUtf8().replace(",", ", ")));
     }
 
     void aSharedTestSetIsNotAddedUp()
     {
-        const ClusterResult result{"", {"0"}, {}, false, false, {{"A", true, {{4, 3}}}, {"B", true, {{4, 3}}}}};
+        const ClusterResult result{"", {"0"}, {}, false, {{"A", true, {{4, 3}}}, {"B", true, {{4, 3}}}}};
         QCOMPARE(csvOf(result),
                  QStringList({"site,contributed,test_samples,test_accuracy,balanced_accuracy,untested_classes",
                               "A,1,4,0.75,0.75,", "B,1,4,0.75,0.75,"}));
@@ -72,7 +70,7 @@ private Q_SLOTS:
 
     void resultsSurviveARoundTripUpToTheLargest()
     {
-        ClusterResult largest{"", std::vector(1000, std::string(200, '[')), 0, false, false, {}};
+        ClusterResult largest{"", std::vector(1000, std::string(200, '[')), 0, false, {}};
         for (int i = 0; i < kMaxMembers; ++i) {
             largest.sites.push_back(
                 {std::to_string(i), true, std::vector(1000, ClassCounts{1'000'000'000, 500'000'000, 500'000'000})});
@@ -85,7 +83,7 @@ private Q_SLOTS:
 
     void namesCannotBecomeFormulasOrControlCodes()
     {
-        const ClusterResult result{"", {"=1+1", "@x\x1b[2J", "\xff"}, {}, false, false, {{"+cmd", true, {}}}};
+        const ClusterResult result{"", {"=1+1", "@x\x1b[2J", "\xff"}, {}, false, {{"+cmd", true, {}}}};
         QCOMPARE(csvOf(result).at(1), "'+cmd,1,0,,,'=1+1;'@x\uFFFD[2J;?");
         QVERIFY(bool(parseClusterResult(jsonOf(result))));
     }
@@ -102,7 +100,7 @@ private Q_SLOTS:
                                                                 {"/good_class", 4},
                                                                 {"/good_class", -1},
                                                                 {"/good_class", nullptr},
-                                                                {"/user_dataset", 1},
+                                                                {"/separate_models", 1},
                                                                 {"/sites", Json::array()},
                                                                 {"/sites/0", 1},
                                                                 {"/sites/0/name", ""},
@@ -132,11 +130,6 @@ private Q_SLOTS:
                     .contains("did not include \"nagoya\", and it is untested there"));
         QCOMPARE(joined(firstBlock<report::Table>(blocks)->rows.at(1).cells), "osaka|100|70.0 %|62.5 %|30 / 40|0 / 60");
         QCOMPARE(joined(firstBlock<report::Table>(blocks)->rows.at(2).cells), "nagoya (not included)|0|–|–|–|–");
-        QVERIFY(joined(firstBlock<report::Table>(blocks)->rows.at(3).cells).startsWith("Sites that tested|200|80.0 %"));
-        for (const char* part : {"No site tested these classes: \"stain\".", "not tested at \"osaka\": \"dent\".",
-                                 "no test result from \"nagoya\""}) {
-            QVERIFY2(joined(sentencesOf(blocks, ParagraphKind::plain)).contains(part), part);
-        }
     }
 
     void separateModelsAreNeitherCommonNorPartial()
@@ -164,28 +157,15 @@ private Q_SLOTS:
         QVERIFY(joined(describeNodeModel(folder)).startsWith("The averaged model is in "));
     }
 
-    void noHeadlinePresentsOnePcAsTheCluster()
+    void reportsAndExportsWarnOfAPartialModel()
     {
         const QTemporaryDir dir;
         const std::string folder = dir.filePath("run").toStdString();
         writeObserverFolder(folder);
-        const Result<report::Document> old = report::buildReport(folder);
-        QVERIFY2(bool(old), old ? "" : old.error().str().c_str());
-        QVERIFY(joined({answerOf(*old).front()}).contains("only on this PC's test data"));
-        QCOMPARE(joined({keyMetricsOf(*old).front().name}), "This PC's data, accuracy");
-
         writeClusterResult(threeSites(), folder);
         const report::Document document = *report::buildReport(folder);
         QVERIFY(joined(warningsOf(document)).startsWith("Partial model"));
-        QCOMPARE(joined({answerOf(document).front()}),
-                 "On the sites' own test data (2 / 3 sites), the accuracy is 80.0 % "
-                 "overall and lowest at \"osaka\", with 70.0 %.");
-        QVERIFY(joined(firstBlock<report::Table>(document.blocks)->rows.back().cells).endsWith("|34 / 60|4 / 140"));
-        QCOMPARE(keyMetricsOf(document).size(), 2U);
-        QCOMPARE(joined({keyMetricsOf(document)[0].value, keyMetricsOf(document)[1].value}), "80.0 %|70.0 %");
-        QCOMPARE(firstBlock<report::Table>(document.blocks)->rows.size(), 4U);
-        QVERIFY(
-            joined(std::get<report::Paragraph>(sectionOf(document, "Summary").front()).sentences).contains("this PC"));
+        QCOMPARE(firstBlock<report::Table>(document.blocks)->rows.size(), 3U);
 
         const std::string book = dir.filePath("run.xlsx").toStdString();
         QVERIFY(bool(exportFolder(folder, book)));
@@ -193,7 +173,6 @@ private Q_SLOTS:
             return QString::fromStdString(test::zipMember(book, "xl/worksheets/sheet" + number + ".xml"));
         };
         QVERIFY(sheet("1").contains("Partial model") && sheet("1").contains("30 / 40"));
-        QVERIFY(sheet("2").contains("test data only"));
         QVERIFY(joined(*exportFolder(folder, dir.filePath("m.onnx").toStdString())).startsWith("Partial model"));
 
         writeTestFile(folder + "/sites.json", "{");

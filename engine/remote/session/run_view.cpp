@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/remote/session/run_view.h"
+
+#include "engine/core/archive.h"
+#include "engine/exchange/network/event_format.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/remote/session/distribution.h"
+#include "engine/run/decision_map.h"
+#include "engine/run/folder/run_tables.h"
+#include "engine/run/scenario/parser.h"
+
+#include <cmath>
+
+namespace gossip {
+
+namespace {
+
+constexpr double kMinFrameIntervalS = 0.2;
+constexpr std::size_t kMaxFrameItems = 64;  // Of events, and of messages.
+
+/// Single precision is enough for a picture, and keeps the axes of the charts finite.
+void viewNumber(Archive& archive, std::optional<double>& value)
+{
+    archive.optional(value, [&archive](double& number) {
+        auto single = float(std::abs(number) < 1e30 ? number : NAN);
+        archive(single);
+        number = !archive.isLoading() ? number : std::abs(single) < 1e30F ? single : NAN;
+    });
+}
+
+template <class Row>
+void viewRow(Archive& archive, Row& row, const io::CsvSchema<Row>& table)
+{
+    const auto field = [&]<class Member>(const Member& member) {
+        if constexpr (std::is_same_v<Member, std::optional<double> Row::*>) {
+            viewNumber(archive, row.*member);
+        } else if constexpr (std::is_same_v<Member, double Row::*>) {
+            archive.bounded(row.*member, 0.0, kMaxTimeS);
+        } else if constexpr (std::is_member_pointer_v<Member>) {
+            archive(row.*member);
+        }
+    };
+    for (const io::CsvColumn<Row>& column : table.columns) {
+        std::visit(field, column.value);
+    }
+    for (const std::optional<double>& score : {row.testAccuracy, row.balancedAccuracy}) {
+        archive.require(!score || (*score >= 0.0 && *score <= 1.0));
+    }
+}
+
+void viewMap(Archive& archive, std::shared_ptr<const DecisionMap>& shared)
+{
+    if (archive.flag(shared != nullptr)) {
+        DecisionMap map = shared ? *shared : DecisionMap();
+        archive.bounded(map.side, 1, 64);
+        archive(map.cells);
+        archive.require(std::ssize(map.cells) == map.side * map.side);
+        shared = std::make_shared<const DecisionMap>(std::move(map));
+    }
+}
+
+void viewEvent(Archive& archive, Event& event)
+{
+    std::string kind = eventKindName(event);
+    archive.seconds(event.timeS);
+    archive(kind, event.subject, event.detail);
+    if (archive.isLoading()) {
+        event = parseEvent(event.timeS, kind, event.subject, event.detail);
+        archive.require(event.kind != EventKind::unknown);
+    }
+}
+
+/// \param faults  When loading, they must be those of the run's scenario.
+void viewFaults(Archive& archive, std::shared_ptr<const ActiveFaults>& faults)
+{
+    std::vector<FaultInstance> all = faults->all();
+    archive.sequence(all, [&](FaultInstance& each) {
+        Event begun = makeFaultBeginEvent(each.fault, each.fault.atS, each.id);
+        viewEvent(archive, begun);
+        if (archive.flag(!each.isActive())) {
+            archive.seconds(each.endedS);
+        }
+        archive.require(begun.fault && faults->restrictedToExistingReplicas(*begun.fault) == begun.fault);
+        each = {begun.id, begun.fault.value_or(Fault()), each.endedS};
+    });
+    archive.require(all.size() <= 2 * ActiveFaults::kMaxEnded);
+    if (archive.isLoading() && !archive.failed()) {
+        const auto restored = std::make_shared<ActiveFaults>(*faults);
+        restored->restore(std::move(all));
+        faults = restored;
+    }
+}
+
+/// \param frame  When loading, its status must be that of the run's scenario, which gives the numbers of replicas.
+void viewFrame(Archive& archive, RunUpdate& frame)
+{
+    RunStatus& status = frame.status;
+    archive.setReplicaCount(int(status.workers.size()) + (status.server ? 1 : 0));
+    archive.enumeration(status.state, RunState::failed);
+    archive.seconds(status.timeS, status.epochs, status.standstillS);
+    archive(status.steps);
+    for (WorkerStatus& worker : status.workers) {
+        archive.enumeration(worker.state, WorkerState::waiting);
+        archive.bounded(worker.speed, 1e-9, 1e9);
+        archive.anyNumber(worker.trainLoss, worker.log2SumWeight);
+        archive(worker.steps);
+    }
+    viewFaults(archive, status.faults);
+    archive.sequence(frame.delta.records, [&](Record& record) {
+        viewRow(archive, record.metrics, io::metricsTable());
+        archive(record.averagedModelAttainable);
+        viewMap(archive, record.averagedDecisionMap);
+        record.workers.resize(status.workers.size());
+        for (int worker = 0; WorkerRow & row : record.workers) {
+            viewRow(archive, row, io::workersTable());
+            archive.require(row.worker == worker++);
+            archive.anyNumber(row.waitedS);
+            archive(row.exampleAnswers);
+            viewMap(archive, row.decisionMap);
+        }
+    });
+    archive.sequence(frame.delta.events, [&](Event& event) { viewEvent(archive, event); });
+    archive.sequence(frame.delta.messages, [&](MessageTrace& trace) {
+        archive(trace.id);
+        archive.replica(trace.from);
+        archive.replica(trace.to);
+        archive.enumeration(trace.status, MessageStatus::rejected);
+    });
+    archive.require(frame.delta.records.size() <= 2 && frame.delta.events.size() <= kMaxFrameItems &&
+                    frame.delta.messages.size() <= kMaxFrameItems);
+}
+
+}  // namespace
+
+Result<Scenario> withWorkerPerPc(const ScenarioDocument& document, const std::vector<std::string>& pcs)
+{
+    GOSSIP_TRY(checkUsesOnlyBuiltIns(document.scenario()));
+    const Result<ScenarioDocument> enough = document.scenario().workers.count < std::ssize(pcs)
+                                                ? document.with({"workers.count=" + std::to_string(pcs.size())})
+                                                : document;
+    GOSSIP_TRY(enough);
+    Result<Scenario> scenario = makeDistributedScenario(enough->scenario(), pcs);
+    GOSSIP_TRY(scenario);
+    scenario->workers.names.resize(std::size_t(scenario->workers.count));
+    for (auto [pc, workers] : scenario->nodes.hosts) {
+        std::erase(workers, kServerReplica);
+        for (int number = 0; const int worker : workers) {
+            scenario->workers.names[std::size_t(worker)] =
+                workers.size() == 1 ? pc : pc + " #" + std::to_string(++number);
+        }
+    }
+    // The other PCs' models and values are fetched only for an evaluation.
+    double& everyS = scenario->evaluation.everyS;
+    everyS = scenario->recordingEveryS = std::max(everyS, scenario->recordingEveryS);
+    return checkScenario(*scenario);
+}
+
+std::optional<std::string> RunViewWriter::add(const RunUpdate& update, Time now)
+{
+    RunDelta& kept = m_frame.delta;
+    for (const Record& record : update.delta.records) {  // The latest scores stay until there are newer ones.
+        std::erase_if(kept.records,
+                      [&](const Record& old) { return record.metrics.testAccuracy || !old.metrics.testAccuracy; });
+        kept.records.push_back(record);
+    }
+    std::ranges::copy(update.delta.events, std::back_inserter(kept.events));
+    std::ranges::copy_if(update.delta.messages, std::back_inserter(kept.messages),
+                         [](const MessageTrace& trace) { return trace.status != MessageStatus::delivered; });
+    if (std::exchange(m_frame.status, update.status).state == update.status.state && now < m_due) {
+        return std::nullopt;
+    }
+    kept.events.resize(std::min(kept.events.size(), kMaxFrameItems));
+    kept.messages.resize(std::min(kept.messages.size(), kMaxFrameItems));
+    Archive archive = Archive::forSaving();
+    viewFrame(archive, m_frame);
+    kept.events.clear();
+    kept.messages.clear();
+    std::string bytes = archive.finish();
+    const double intervalS = std::max(kMinFrameIntervalS, double(bytes.size()) / kBytesPerSecond);
+    m_due = now + std::chrono::milliseconds(std::lround(1000.0 * intervalS));
+    return bytes;
+}
+
+RunViewReader::RunViewReader(const Scenario& scenario)
+{
+    const bool hasServer = findProtocol(scenario.protocol.id)->hasServer;
+    m_pending.status.workers.resize(std::size_t(scenario.workers.count));
+    m_pending.status.server = hasServer ? std::optional(ServerStatus()) : std::nullopt;
+    m_pending.status.faults = std::make_shared<const ActiveFaults>(scenario, hasServer);
+}
+
+bool RunViewReader::add(std::string_view bytes)
+{
+    RunUpdate frame{m_pending.status, {}};
+    Archive archive = Archive::forLoading(bytes);
+    viewFrame(archive, frame);
+    if (!archive.end()) {
+        return false;
+    }
+    m_pending.status = std::move(frame.status);
+    for (Record& record : frame.delta.records) {
+        add(std::move(record));
+    }
+    std::ranges::move(frame.delta.events, std::back_inserter(m_pending.delta.events));
+    m_pending.delta.messages = std::move(frame.delta.messages);
+    return true;
+}
+
+void RunViewReader::add(Record record)
+{
+    if (record.metrics.timeS > m_recordedS) {
+        m_recordedS = record.metrics.timeS;
+        m_pending.status.timeS = std::max(m_pending.status.timeS, m_recordedS);
+        m_pending.delta.records.push_back(std::move(record));
+    }
+}
+
+void RunViewReader::drain(RunUpdate& update)
+{
+    update = {m_pending.status, std::exchange(m_pending.delta, {})};
+    update.status.network = update.status.faults->network();
+    update.status.probability = update.status.faults->highestProbability();
+    // Most of the messages are kept for the next calls, or their dots would move in waves.
+    std::vector<MessageTrace>& now = update.delta.messages;
+    m_pending.delta.messages.assign(now.begin() + (std::ssize(now) + 3) / 4, now.end());
+    now.resize((now.size() + 3) / 4);
+}
+
+}  // namespace gossip
