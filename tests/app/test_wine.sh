@@ -73,11 +73,7 @@ cli study 画像 --quiet --out 画像の結果 >/dev/null
 cli export 画像の結果 画像.onnx --site 大阪 --heat-map
 [[ $(cli predict 画像.onnx 画像/福岡/不良 --quiet | grep -c '^NG') -gt 20 ]] || fail "the model misses the spots"
 
-echo "Other users cannot read a key. Wine grants the owner's rights to the file's group as well."
-cli cluster init 鍵.net A >/dev/null
-[[ $(stat --format %a 鍵.net/owner.key) == ??0 ]] || fail "others can read a key"
-
-echo "A Windows node trains with a Linux node."
+echo "A Windows PC joins a Linux leader, and the reverse."
 GOSSIP_CLI=linux/bin/gossiplab-cli GOSSIP_WINDOWS_CLI=$(realpath gossiplab-*/bin/gossiplab-cli.exe) \
     python3 -B "$root/tests/engine/remote/test_windows_node.py"
 

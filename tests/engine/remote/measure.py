@@ -16,15 +16,12 @@ def rates(summary):
 
 
 def on_pcs(c, name, scenario, *settings):
-    """Runs without an observer until the end, so that observing does not affect the measurement."""
-    c.start(scenario, *settings)
-    time.sleep(LENET["stop"]["seconds"])
-    c.observe(name)
-    return c.result(name)
+    c.start(scenario, *settings, out=name)
+    return c.result()
 
 
 def in_one_process(c, *settings):
-    return json.loads(c.call("run", "scenario.json", "--json", "--threads=2", *(f"--set={each}" for each in settings)))
+    return json.loads(c.call("A", "run", "scenario.json", "--json", "--threads=2", *(f"--set={each}" for each in settings)))
 
 
 def speed():
@@ -39,7 +36,7 @@ def model_and_line():
     print("| protocol | loss | modelled steps/s | MB/s | measured steps/s | MB/s |")
     for protocol in {"id": "gosgd", "probability": 0.1}, {"id": "easgd", "tau": 10}, {"id": "allreduce"}:
         hosts = {"A": [0], "B": [1], "C": [2], "D": [3], **({"S": ["server"]} if "tau" in protocol else {})}
-        with Cluster(hosts, lines=True) as c:
+        with Cluster(list(hosts), lines=True) as c:
             for loss in 0, 0.01:
                 c.switch.delay, c.switch.loss, c.switch.mbps = 0.02, loss, 100
                 measured = on_pcs(c, f"loss{loss}", {**LENET, "protocol": protocol}, f"nodes.hosts={json.dumps(hosts)}")
@@ -51,7 +48,7 @@ def noticing():
     with Cluster("AB", lines=True) as c:
         c.start({"workload": "averaging", "workers": {"count": 2, "step_ms": 10}, "stop": {"seconds": 600}})
         c.alive("A", 2)
-        acts = {"cut": lambda: c.switch.cuts.add(("B", "A")), "healed": c.switch.cuts.clear, "killed": lambda: c.kill("B"), "restarted": lambda: c.node("B")}
+        acts = {"cut": lambda: c.switch.cuts.add(("B", "A")), "healed": c.switch.cuts.clear, "killed": lambda: c.kill("B"), "restarted": lambda: c.join("B", code="")}
         for _ in range(5):
             for what, act in acts.items():
                 known, began = len(c.table("A", "events")), time.monotonic()

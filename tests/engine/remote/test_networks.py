@@ -1,133 +1,120 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tests real gossiplab-cli nodes on IPv6, on networks that come late or change, and among strangers."""
-import collections
-import json
+"""Tests real PCs behind firewalls and NAT, on IPv6, and on networks that change. Usage: test_networks.py [Class[.test]]"""
 import os
-import socket
-import subprocess
-import threading
-import time
 import unittest
 
 import lan
-from lan import Cluster, until
-from test_pcs import VECTORS, Proxy
+from lan import TCP, UDP, Cluster, needs_lines
+from test_pcs import LEARNING, VECTORS, above, directions, halves
 
 
-def ip(c, pc, *commands):
-    subprocess.run([*c.switch.plug(pc), "ip", "-batch", "-"], input="\n".join(commands) + "\n", text=True, check=True)
-
-
-def hosts(c, *options, prefix=()):
-    """Returns the address of each node that the owner hears."""
-    done = subprocess.run([*prefix, *c.on("owner"), "cluster", "status", "--join=plant.net/owner.member", *options, "--json"],
-                          cwd=c.folder, capture_output=True, text=True)
-    return {name: pc["host"] for name, pc in json.loads(done.stdout or "{}").items() if pc["heard_ago_s"] is not None}
-
-
-@unittest.skipUnless(lan.HAS_NAMESPACES, "no right to make network namespaces")
+@needs_lines
 class Networks(unittest.TestCase):
+    def test_only_the_leader_needs_an_open_port(self):
+        with Cluster("ABC", lines=True) as c:
+            c.switch.firewall("BC")
+            c.invite(LEARNING, "workers.count=3", "stop.steps=900")
+            c.mark()
+            for name in "BC":
+                c.join(name)
+            for name in "BC":
+                c.says(name, "Joined A")
+            c.took("PCs behind firewalls join by the code alone")
+            self.assertGreater(c.result()["final"]["test_accuracy"], 0.8)
+            self.assertEqual(directions(c), {(0, 1), (1, 0), (0, 2), (2, 0)})
+            c.assert_one_model()
+
+    def test_a_pc_behind_nat_joins_with_the_address_and_reaches_all(self):
+        with Cluster("ABC", lines=True) as c:
+            c.switch.put_behind_nat("C")
+            c.switch.delay = 0.005
+            c.invite(LEARNING, *halves("B", "C"), 'nodes.hosts={"B": [0, 2, 4], "C": [1, 3, 5]}')
+            address = c.says("A", r"Address: (\S+)\s")[1]
+            c.join("B")
+            c.mark()
+            c.join("C")
+            c.says("C", "(?s)another network.*--leader")
+            c.took("a PC behind NAT is asked for the leader's address")
+            c.stop("C")
+            c.mark()
+            c.join("C", f"--leader={address}")
+            c.says("C", "Joined A")
+            c.took("it joins with the address")
+            c.records("A", above("worker_accuracy_min", 0.7), "each site to know the other's classes")
+            c.kill("C")
+            c.alive("A", 3)
+            c.join("C", code="")  # It has kept the address.
+            c.alive("A", 6)
+            c.finish()
+
+    def test_a_blocked_leader_is_named_until_it_is_opened(self):
+        for blocked, words in ((TCP, UDP), "leader’s firewall.*47800"), ((TCP,), "leader at 10.9.0.1 .*firewall.*TCP port 47800"):
+            with self.subTest(blocked), Cluster("AB", lines=True) as c:
+                c.switch.firewall("A", blocked)
+                c.switch.firewall("B")
+                c.invite(VECTORS)
+                c.mark()
+                c.join("B")
+                c.says("B", words)
+                c.took(f"a leader that blocks {'only TCP' if blocked == (TCP,) else 'everything'} is named")
+                c.mark()
+                c.switch.firewall("A", ())
+                c.says("B", "Joined A")
+                c.took("the PC joins after the leader's firewall was opened")
+                c.alive("A", 6)
+
+    def test_gossip_does_without_a_link_and_all_reduce_names_it(self):
+        with Cluster("ABC", lines=True) as c:
+            c.switch.cuts = {("B", "C"), ("C", "B")}
+            c.start(LEARNING, "stop.steps=900")
+            summary = c.result()
+            self.assertGreater(summary["final"]["test_accuracy"], 0.8)
+            self.assertAlmostEqual(summary["sum_weights"]["living"], 1, 12)
+            c.assert_one_model()
+            c.mark()
+            c.invite({**LEARNING, "protocol": {"id": "allreduce"}}, out="refused")
+            c.says("A", r"gossiplab-cli: .*(\bB\b.*\bC\b|\bC\b.*\bB\b)")
+            c.took("all-reduce is refused, naming the pair")
+            c.ends("A", 1)
+
     @unittest.skipUnless(os.path.exists("/proc/net/if_inet6"), "this system has no IPv6")
     def test_ipv6_alone_is_enough(self):
-        with Cluster("AB", lines=True, nodes=False) as c:
-            expected = {"A": "fd77:1::2", "B": "fd77:1::1234:5678:9abc:def0"}
-            for pc, address in {**expected, "owner": "fd77:1::9"}.items():
-                ip(c, pc, "address flush dev lan0", f"address add {address}/64 dev lan0 nodad")
-            c.launch("A", "A", "cluster", "node", "--join=A.member")  # It listens on the default port.
-            c.node("B", finding=["--no-beacon", "--peers=fd77:1::2"])
-            (c.folder / "hosts").write_text("fd77:1::2 six.example\n")
+        with Cluster("ABC", lines=True) as c:
+            for pc, address in ("A", "fd77:1::2"), ("B", "fd77:1::1234:5678:9abc:def0"), ("C", "fd77:1::9"):
+                c.switch.ip(pc, "address flush dev lan0", f"address add {address}/64 dev lan0 nodad")
+            (c.home("C") / "hosts").write_text("fd77:1::2 six.example\n")
             own_hosts = ["unshare", "-m", "sh", "-c", 'mount --bind hosts /etc/hosts && exec "$@"', "-"]
-            for address in "[fd77:1::2]:47800", "six.example":  # A passes on B's address.
-                until(lambda: hosts(c, "--no-beacon", f"--peers={address}", prefix=own_hosts) == expected, address)
-            heading, *table = c.control("status").splitlines()  # A is found by its beacon.
-            self.assertEqual([row[heading.index("Address"):heading.index("Workers")].strip() for row in table], list(expected.values()))
-            c.start(VECTORS)
-            c.alive("B", 6)
+            c.program = lambda pc: [*own_hosts * (pc == "C"), lan.PROGRAM]
+            c.invite(VECTORS)
+            c.join("B", "--leader=" + c.says("A", r"Address: (\S+)\s")[1])
+            c.join("C", "--leader=six.example")
+            c.says("B", "Run began")
+            c.alive("B", 6)  # A has passed on C's address.
 
-    def test_nodes_are_found_when_their_network_comes_late_and_when_it_changes(self):
-        with Cluster("AB", lines=True, nodes=False) as c:
+    def test_pcs_find_each_other_when_their_network_comes_late_and_when_it_changes(self):
+        with Cluster("ABC", lines=True) as c:
+            def heals(what, **addresses):
+                c.mark()
+                for pc, address in addresses.items():
+                    c.switch.move(pc, address)
+                c.says("B", "Joined A")
+                delivered = int(c.alive("A", 6)["messages_delivered"])
+                c.records("A", lambda row: row["workers_alive"] == "6" and int(row["messages_delivered"]) > delivered + 20, "exchanges")
+                c.alive("B", 6)
+                c.took(what)
+
+            c.switch.firewall("B")
             for pc in "AB":
-                ip(c, pc, "address flush dev lan0")
-            c.node("A")
-            c.node("B", "--interface=late0")
-            c.says("B", "late0 is not up")
-            ip(c, "A", "address add 10.9.0.11/24 dev lan0")
-            ip(c, "B", "link set lan0 down", "link set lan0 name late0 up", "address add 10.9.0.12/24 dev late0")
-            until(lambda: hosts(c) == {"A": "10.9.0.11", "B": "10.9.0.12"}, "both nodes")
-            c.start(VECTORS)
-            c.alive("A", 6)
-            ip(c, "B", "address flush dev late0", "address add 10.9.0.22/24 dev late0")
-            ip(c, "A", "address flush dev lan0", "address add 10.9.0.12/24 dev lan0")  # This was B's address.
-            ip(c, "owner", "neighbor flush dev lan0")
-            until(lambda: hosts(c) == {"A": "10.9.0.12", "B": "10.9.0.22"}, "the new addresses")
-            delivered = int(c.alive("A", 6)["messages_delivered"])
-            c.records("A", lambda row: row["workers_alive"] == "6" and int(row["messages_delivered"]) > delivered + 20, "exchanges")
-
-            ip(c, "B", "address add 10.8.0.1/32 dev lo")
-            listening = subprocess.check_output([*c.switch.plug("B"), "cat", "/proc/net/tcp", "/proc/net/tcp6"], text=True)
-            bound = {line.split()[1].split(":")[0] for line in listening.splitlines() if line.split()[3] == "0A"}
-            self.assertFalse(bound & {"0100080A", "0" * 8, "0" * 32}, "B listens beyond its interface")
-
-
-class Strangers(unittest.TestCase):
-    def test_idle_connections_neither_hide_a_node_nor_use_up_its_descriptors(self):
-        with Cluster("AB") as c:
-            c.start(VECTORS)
-            c.alive("A", 6)
-            held, is_over = collections.deque(), threading.Event()
-
-            def open_one(source):
-                held.append(socket.create_connection(("127.0.0.1", c.ports["A"]), source_address=(source, 0)))
-                held[-1].send(b"\xff")
-                if len(held) > 600:
-                    held.popleft().close()
-
-            def keep_opening():  # From the members' own address, which is the hardest case.
-                while not is_over.wait(0.005):
-                    open_one("127.0.0.1")
-
-            def refused(reason):
-                return c.status()["A"]["refused"].get(reason, 0)
-
-            for number in range(3000):
-                open_one(f"127.0.1.{number % 200 + 1}")
-            attack = threading.Thread(target=keep_opening)
-            attack.start()
-            try:
-                until(lambda: refused("idle") > 300, "the strangers to be counted")
-                for _ in range(5):
-                    self.assertEqual(c.status()["A"]["state"], "running")
-                    until(lambda: len(os.listdir(f"/proc/{c.processes['A'].pid}/fd")) < 350, "few descriptors", 3)
-                    time.sleep(0.3)  # The attack is to last longer than it takes to miss a node.
-                self.assertNotIn("pc-silent", [row["kind"] for row in c.table("B", "events")])
-            finally:
-                is_over.set()
-                attack.join()
-
-            with socket.create_connection(("127.0.0.1", c.ports["A"])) as line:  # A handshake that would hold 4 MB.
-                line.sendall(b"\xff" + bytes(8) + b"\x7f\x03\x01" + b"CURVE".ljust(52, b"\0") + b"\x06" + (4_000_000).to_bytes(8, "big"))
-                line.sendall(bytes(70_000))
-                until(lambda: refused("oversized"), "the large handshake to be refused")
-            until(lambda: len(os.listdir(f"/proc/{c.processes['A'].pid}/fd")) < 100, "the rest to time out")
-            for line in held:
-                line.close()
-
-    def test_connections_that_are_stuck_after_a_replay_do_not_pile_up(self):
-        class ReplayingProxy(Proxy):
-            mischief = property(lambda self: lambda data: data + data, lambda self, _: None)
-
-        with Cluster("A") as c:
-            def descriptors():
-                return len(os.listdir(f"/proc/{c.processes['A'].pid}/fd"))
-
-            before, proxies = descriptors(), [ReplayingProxy(c.ports["A"]) for _ in range(10)]
-            peers = ",".join(f"127.0.0.1:{proxy.door.getsockname()[1]}" for proxy in proxies)
-            c.call("cluster", "invite", "B")
-            c.node("B", finding=["--no-beacon", f"--peers={peers}"])
-            until(lambda: c.status()["A"]["refused"].get("replayed", 0) >= 10, "the replays")
-            c.kill("B")
-            until(lambda: descriptors() <= before + 3, "the stuck connections to be freed")
-            self.assertEqual(c.status()["A"]["state"], "idle")
+                c.switch.ip(pc, "address flush dev lan0")
+            c.invite(VECTORS)
+            for name in "BC":
+                c.join(name)
+            c.says("B", "No leader answers")
+            heals("PCs whose network comes late begin their run", A="10.9.0.11", B="10.9.0.12")
+            heals("a member's address has changed", B="10.9.0.22")
+            heals("the leader's address has changed", A="10.9.0.31")
+            heals("the leader has got a member's address", B="10.9.0.42", A="10.9.0.22")
+            self.assertAlmostEqual(c.finish()["sum_weights"]["living"], 1, 12)
 
 
 if __name__ == "__main__":

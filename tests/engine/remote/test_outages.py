@@ -2,11 +2,13 @@
 """Tests what real outages do to accuracy and to the final model. Usage: test_outages.py [Class[.test]]
 
 The rule is that a PC's return never leaves the others worse off than its death would have. Each schedule of faults is
-therefore run twice: as it is, and with the affected PCs killed for good when their first fault begins.
+therefore run twice: as it is, and with the affected PCs killed for good when their first fault begins. A is the
+leader. It can have any fault, but does not return to a run after it was killed.
 """
 import collections
 import concurrent.futures
 import json
+import math
 import os
 import random
 import signal
@@ -14,7 +16,7 @@ import time
 import unittest
 
 import lan
-from lan import Cluster, until
+from lan import Cluster, needs_lines
 
 SECONDS = 10
 # The learning rate is low, so that accuracy still rises at the end and a model that falls back does not recover.
@@ -23,7 +25,6 @@ SLOW_LEARNING = {"dataset": {"id": "digits"}, "model": {"id": "softmax"}, "train
 TOLERANCE = 0.03
 RECONNECT_S = 3.5  # A PC whose faults end this long before the run does must take part in its end.
 GOSGD = {"id": "gosgd", "probability": 0.3}
-needs_lines = unittest.skipUnless(lan.HAS_NAMESPACES, "no right to make network namespaces")
 
 # `kind` is plug, freeze, kill or one-way. A one-way fault drops what `pc` sends to the PCs in `deaf`.
 Fault = collections.namedtuple("Fault", "pc kind begin end deaf", defaults=[""])
@@ -31,30 +32,40 @@ Outcome = collections.namedtuple("Outcome", "model sites summary")
 
 
 def set_fault(c, fault, is_on):
-    others = [name for name in c.switch.holders if name != fault.pc]
-    cuts = {(fault.pc, name) for name in fault.deaf} if fault.kind == "one-way" else {
-        pair for name in others for pair in ((fault.pc, name), (name, fault.pc))}
+    cuts = {(fault.pc, name) for name in fault.deaf} if fault.kind == "one-way" else c.switch.cable(fault.pc)
     if fault.kind == "freeze":
         c.processes[fault.pc].send_signal(signal.SIGSTOP if is_on else signal.SIGCONT)
     elif fault.kind == "kill":
-        c.kill(fault.pc) if is_on else c.launch(fault.pc, fault.pc, "cluster", "node", f"--join={fault.pc}.member", "--port=0", "--resume")
+        c.kill(fault.pc) if is_on else c.join(fault.pc, code="")
     else:
         c.switch.cuts = c.switch.cuts | cuts if is_on else c.switch.cuts - cuts
 
 
 def outcome_at(c, name):
-    until((c.folder / name / "last-result").exists, f"the result of {name}", 120)
-    folder = max((c.folder / name).glob("*/sites.json")).parent
+    c.ends(name, seconds=120) if name == c.leader else c.says(name, "Run ended", 120)
+    folder = c.part(name)
     return Outcome((folder / "model.onnx").read_bytes(), json.loads((folder / "sites.json").read_text()),
                    json.loads((folder / "summary.json").read_text()))
 
 
+def return_of(fault, faults):
+    """Returns when a PC can take part again. One that was killed learns of the run from the leader."""
+    end = fault.end
+    for other in sorted(faults, key=lambda f: f.begin) if fault.kind == "kill" else []:
+        if other.pc == "A" and other.begin < end + RECONNECT_S and (other.kind != "one-way" or fault.pc in other.deaf):
+            end = max(end, other.end)
+    return end
+
+
+def back_in_time(names, faults):
+    return {name for name in names if all(return_of(f, faults) <= SECONDS - RECONNECT_S for f in faults if f.pc == name)}
+
+
 def run(names, protocol, faults, stay_dead, seed=1):
-    """Returns the outcome at each PC that is alive at the end."""
-    changes = sorted([(f.begin, True, f) for f in faults] + [(f.end, False, f) for f in faults if not stay_dead])
+    """Returns the outcome at each PC that is in the run at its end."""
+    changes = sorted([(f.begin, True, f) for f in faults] + [(f.end, False, f) for f in faults if not stay_dead and f.end < math.inf])
     with Cluster(names, lines=True) as c:
         c.start({**SLOW_LEARNING, "seed": seed, "protocol": protocol, "workers": {"count": len(names), "step_ms": 20}})
-        until(lambda: all((c.folder / name / "unfinished").exists() for name in names), "the start")
         start = time.monotonic()
         for at, is_on, fault in changes:
             time.sleep(max(0, start + at - time.monotonic()))  # Real time is under test.
@@ -64,7 +75,9 @@ def run(names, protocol, faults, stay_dead, seed=1):
                 if fault.kind != "kill":  # The others notice a power cut as late as a pulled cable.
                     set_fault(c, fault._replace(kind="plug"), True)
                 c.kill(fault.pc)
-        return {name: outcome_at(c, name) for name in c.processes}
+        late = {f.pc for f in faults if f.kind == "kill"} - back_in_time(names, faults)
+        outcomes = {name: outcome_at(c, name) for name in list(c.processes) if name not in late}
+        return outcomes | {name: outcome_at(c, name) for name in late & c.processes.keys() if "Run began" in c.log(name)}
 
 
 def accuracy_at(outcome, name):
@@ -78,18 +91,18 @@ def check(names, protocol, faults, seed=1):
         outcomes, twins = pool.map(lambda stay_dead: run(names, protocol, faults, stay_dead, seed), (False, True))
     witness = next(name for name in names if all(fault.pc != name for fault in faults))
     own = outcomes[witness]
-    back_in_time = {name for name in names if all(f.end <= SECONDS - RECONNECT_S for f in faults if f.pc == name)}
+    back = back_in_time(names, faults)
     for name, outcome in outcomes.items():
         contributors = {site["name"] for site in outcome.sites["sites"] if site["contributed"]}
-        if name in back_in_time:
+        if name in back:
             assert outcome.model == own.model, f"{name} has another model than {witness}: {contributors}"
-            assert back_in_time <= contributors, f"the model of {name} has only {contributors}"
+            assert back <= contributors, f"the model of {name} has only {contributors}"
         else:
             assert outcome.model == own.model or contributors != set(names), f"{name} does not call its model partial"
     if weights := own.summary.get("sum_weights"):
         assert abs(sum(weights.values()) - 1) < 1e-9 and min(weights.values()) > -1e-9, weights
-        assert back_in_time != set(names) or abs(weights["in_flight"]) < 1e-9, weights
-        if back_in_time == set(names) and all(fault.kind != "kill" for fault in faults):
+        assert back != set(names) or abs(weights["in_flight"]) < 1e-9, weights
+        if back == set(names) and all(fault.kind != "kill" for fault in faults):
             assert abs(weights["living"] - 1) < 1e-9, weights
     returned, dead = accuracy_at(own, witness), accuracy_at(twins[witness], witness)
     assert dead > 0.5, f"even without a return, accuracy is only {dead:.3f}"
@@ -109,6 +122,8 @@ def random_case(seed):
             deaf = "".join(chance.sample(names.replace(pc, ""), chance.randint(1, len(names) - 1)))
             faults.append(Fault(pc, chance.choice(["plug", "freeze", "kill", "one-way"]), round(begin, 1), round(end, 1), deaf))
             begin = end + chance.uniform(0.5, 10)
+    death = min((f.begin for f in faults if f[:2] == ("A", "kill")), default=math.inf)
+    faults = [f._replace(end=math.inf) if (f.pc, f.begin) == ("A", death) else f for f in faults if f.pc != "A" or f.begin <= death]
     return names, {**GOSGD, "id": chance.choice(["gosgd", "gosgd", "gosgd-rr"])}, faults, seed
 
 
@@ -138,6 +153,7 @@ class Outages(Schedules):
                         ("ABC", GOSGD, [Fault("A", "plug", 1, 5)]),
                         ("ABCD", GOSGD, [Fault("A", "plug", 2, 3.8), Fault("D", "plug", 3.8, SECONDS - 1)]),
                         ("ABC", GOSGD, [Fault("A", "plug", 2, SECONDS + 3)]),
+                        ("ABCD", GOSGD, [Fault("A", "kill", 1, math.inf), Fault("C", "plug", 2, 5)]),
                         # B asks D for a model just when D finds that it has fallen behind and has none to give.
                         ("ABCD", GOSGD, [Fault("B", "kill", 0.3, 3.1), Fault("B", "plug", 3.8, 6), Fault("D", "freeze", 2.3, 6.1)])])
 
@@ -145,8 +161,8 @@ class Outages(Schedules):
 @needs_lines
 class ManyOutages(Schedules):
     def test_every_protocol(self):
-        with Cluster("") as c:
-            ids = [entry["id"] for entry in json.loads(c.call("list", "protocols", "--json"))]
+        with Cluster("A") as c:
+            ids = [entry["id"] for entry in json.loads(c.call("A", "list", "protocols", "--json"))]
         # With a timeout, the workers go on without the absent PC. Otherwise nothing is learned that could be lost.
         self.check_all([case for id in ids if id not in ("isolated", "pooled", "choco") for case in outages_of({"id": id, "timeout_s": 0.2})])
 

@@ -1,47 +1,50 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Trains a Windows node under Wine with a Linux node. tests/app/test_wine.sh runs it."""
+"""Lets a Windows PC under Wine join a Linux leader, and the reverse. tests/app/test_wine.sh runs it."""
 import os
-import signal
+import pathlib
+import shutil
 import unittest
 
 from lan import Cluster
-from test_pcs import LEARNING
+from test_pcs import LEARNING, directions, halves
+from test_site_study import begin_study, study_results, write_tables
 
 
 class MixedCluster(Cluster):
-    """The PCs in `windows` run the program in GOSSIP_WINDOWS_CLI."""
+    """The PC `windows` runs the program in GOSSIP_WINDOWS_CLI."""
 
-    def __init__(self, names, windows):
+    def __init__(self, windows):
+        super().__init__("AB")
         self.windows = windows
-        super().__init__(names)
+        shutil.rmtree(self.state(windows), ignore_errors=True)
 
-    def on(self, pc):
-        return ["wine", os.environ["GOSSIP_WINDOWS_CLI"]] if pc in self.windows else super().on(pc)
+    def state(self, pc):
+        prefix = pathlib.Path(os.environ.get("WINEPREFIX", pathlib.Path.home() / ".wine"))
+        return next(prefix.glob("drive_c/users/*/AppData/Local")) / "gossiplab/pcs" if pc == self.windows else super().state(pc)
+
+    def program(self, pc):
+        return ["wine", os.environ["GOSSIP_WINDOWS_CLI"]] if pc == self.windows else super().program(pc)
 
 
 class WindowsNode(unittest.TestCase):
-    def check(self, *windows):
-        """Each node has half of the classes, so neither reaches the target alone. B connects to A."""
-        with MixedCluster("AB", windows) as c:
-            c.start({**LEARNING, "model": {"id": "small-cnn"}}, 'workers.groups={"A": [0, 2, 4], "B": [1, 3, 5]}', "stop.target_accuracy=0.8",
-                    'dataset.partition={"kind": "groups", "classes": {"A": [0, 1, 2, 3, 4], "B": [5, 6, 7, 8, 9]}}')
-            c.observe()
+    def check(self, windows):
+        with MixedCluster(windows) as c:
+            write_tables(c, has_test_set=True)
+            begin_study(c)
+            study_results(c)
+            c.start({**LEARNING, "model": {"id": "small-cnn"}}, *halves("A", "B"), "stop.target_accuracy=0.8")
             self.assertEqual(c.result()["stopped_by"], "target_accuracy")
-            directions = {(int(row["from"]) % 2, int(row["to"]) % 2) for row in c.table("seen", "exchanges") if int(row["delivered"])}
-            self.assertLessEqual({(0, 1), (1, 0)}, directions)
-            for name in "AB":
-                c.says(name, "target accuracy was reached")
-            while c.processes:
-                _, process = c.processes.popitem()
-                process.send_signal(signal.SIGINT)  # Wine turns it into Ctrl+C.
-                self.assertEqual(process.wait(60), 0)
+            self.assertLessEqual({(0, 1), (1, 0)}, {(a % 2, b % 2) for a, b in directions(c)})
+            c.assert_one_model()
+            # Other users cannot read the key. Wine grants the owner's rights to the file's group as well.
+            self.assertEqual((c.state(windows) / "membership.json").stat().st_mode & 0o007, 0)
 
-    def test_it_accepts_a_linux_node_and_owner(self):
+    def test_it_joins_a_linux_leader(self):
+        self.check("B")
+
+    def test_it_leads_a_linux_member(self):
         self.check("A")
-
-    def test_it_joins_a_linux_node_under_a_windows_owner(self):
-        self.check("B", "owner")
 
 
 if __name__ == "__main__":
-    unittest.main()
+    unittest.main()  # In a network namespace, Wine's server would open the sockets outside of it.
