@@ -160,6 +160,39 @@ double proposedValidationShare(const ImportReport& report)
                                                                                                     : 0.0;
 }
 
+void applyRecipe(Scenario& scenario, bool isTable, const ImageShape& shape, std::size_t trainingSamples)
+{
+    constexpr std::size_t kPushesPerWorker = 500;
+    scenario.training = proposedTraining();
+    if (isTable) {
+        // The loss is convex, and large batches take it close to its minimum.
+        scenario.model.id = kTableModel;
+        scenario.training.batch = 128;
+        scenario.training.labelSmoothing = 0.0;
+        scenario.training.weightDecay = 0.0;  // The model adds its own, which depends on the number of rows.
+    } else {
+        scenario.model.id = "compact-cnn";
+        scenario.training.augment = proposedAugmentation(shape);
+    }
+    scenario.protocol.id = "gosgd-rr";
+    scenario.network.compression = Compression::int8;
+    setBudget(scenario, proposedSteps(scenario, trainingSamples), kPushesPerWorker);
+}
+
+void applyBackboneRecipe(Scenario& scenario, std::optional<std::size_t> defects)
+{
+    constexpr std::size_t kPushesPerWorker = 50;
+    constexpr std::size_t kManyDefects = 500;
+    scenario.model = {.id = kPatchHead, .layers = {}, .backbone = kDefaultBackbone};
+    scenario.training.augment = {};
+    // The head has more inputs than most users have images, so it needs small steps and strong regularization. The
+    // weight decay pulls it toward the heat map of the Gaussian, which hundreds of defects should overrule.
+    const bool trustsGaussian = defects && *defects < kManyDefects;
+    scenario.training.learningRate = trustsGaussian ? 0.01 : 0.005;
+    scenario.training.weightDecay = trustsGaussian ? 0.3 : 0.05;
+    setBudget(scenario, trustsGaussian ? 150 : 500, kPushesPerWorker);
+}
+
 Scenario proposeScenario(const Scenario& base, const ImportReport& report, const Dataset& data)
 {
     Scenario scenario;
@@ -169,24 +202,8 @@ Scenario proposeScenario(const Scenario& base, const ImportReport& report, const
     scenario.clock = Clock::simulated;
     proposeWorkers(scenario, data);
 
-    scenario.training = proposedTraining();
-    if (report.layout.kind == SourceKind::table) {
-        // The loss is convex, and large batches take it close to its minimum.
-        scenario.model.id = kTableModel;
-        scenario.training.batch = 128;
-        scenario.training.labelSmoothing = 0.0;
-        scenario.training.weightDecay = 0.0;  // The model adds its own, which depends on the number of rows.
-    } else {
-        scenario.model.id = "compact-cnn";
-        scenario.training.augment = proposedAugmentation(data.shape);
-    }
-
-    scenario.protocol.id = "gosgd-rr";
     scenario.network = base.network;
-    scenario.network.compression = Compression::int8;
-    constexpr std::size_t kPushesPerWorker = 500;
-    setBudget(scenario, proposedSteps(scenario, data.train.count()), kPushesPerWorker);
-
+    applyRecipe(scenario, report.layout.kind == SourceKind::table, data.shape, data.train.count());
     scenario.evaluation.goal = 0.0;
     scenario.evaluation.metric = proposedMetric(report);
     return scenario;
@@ -194,24 +211,15 @@ Scenario proposeScenario(const Scenario& base, const ImportReport& report, const
 
 Scenario proposeWithBackbone(Scenario fromScratch, const ImportReport& report)
 {
-    constexpr std::size_t kPushesPerWorker = 50;
-    constexpr std::size_t kManyDefects = 500;
     Scenario scenario = std::move(fromScratch);
     if (scenario.dataset.import.height == 0 && !report.samples.empty()) {
         proposeBackboneImageSize(scenario.dataset.import, report);
     }
-    scenario.model = {.id = kPatchHead, .layers = {}, .backbone = kDefaultBackbone};
-    scenario.training.augment = {};
     std::size_t defects = 0;
     for (const ClassReport& each : report.classes) {
         defects += each.name == report.goodClass ? 0 : each.training + each.validation + each.test;
     }
-    // The head has more inputs than most users have images, so it needs small steps and strong regularization. The
-    // weight decay pulls it toward the heat map of the Gaussian, which hundreds of defects should overrule.
-    const bool trustsGaussian = !report.goodClass.empty() && defects < kManyDefects;
-    scenario.training.learningRate = trustsGaussian ? 0.01 : 0.005;
-    scenario.training.weightDecay = trustsGaussian ? 0.3 : 0.05;
-    setBudget(scenario, trustsGaussian ? 150 : 500, kPushesPerWorker);
+    applyBackboneRecipe(scenario, report.goodClass.empty() ? std::nullopt : std::optional(defects));
     return scenario;
 }
 

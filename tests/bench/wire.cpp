@@ -111,22 +111,30 @@ struct Pc {
     test::SerialScheduler serial;
 };
 
-std::string newCluster()
+/// Returns the options of a leader and of its member. Neither saves anything.
+std::array<MeshOptions, 2> twoPcs()
 {
-    std::string net = std::filesystem::temp_directory_path() / std::to_string(randomId());
-    (void)createCluster(net);
-    (void)inviteMember(net, {"A"}, net + "/A");
-    return net;
+    std::array<MeshOptions, 2> pcs;
+    for (MeshOptions& pc : pcs) {
+        pc = {std::filesystem::temp_directory_path() / std::to_string(randomId()), PcMembership::create(), {}, {}, 0};
+        pcs[0].membership.add("PC", pc.membership.ownKey());
+    }
+    pcs[1].membership.members = pcs[0].membership.members;
+    return pcs;
+}
+
+MeshOptions dialing(MeshOptions member, const EncryptedMesh& leader)
+{
+    member.membership.leaderAddress = "127.0.0.1:" + std::to_string(leader.port());
+    return member;
 }
 
 void wire(benchmark::State& state)
 {
-    const std::string net = newCluster();
+    const std::array<MeshOptions, 2> pcs = twoPcs();
     const auto model = std::make_shared<const std::string>(std::size_t(state.range(0)), 'x');
-    const auto to = std::move(*EncryptedMesh::open({net + "/A", 0}));
-    const auto from =
-        std::move(*EncryptedMesh::open({ownerMemberFile(net), {}, {"127.0.0.1:" + std::to_string(to->port())}}));
-    std::filesystem::remove_all(net);
+    const auto to = std::move(*EncryptedMesh::open(pcs[0]));
+    const auto from = std::move(*EncryptedMesh::open(dialing(pcs[1], *to)));
     to->maxBodyBytes = model->size();
     const std::jthread receiver([&](const std::stop_token& stop) {
         while (!stop.stop_requested()) {
@@ -153,15 +161,14 @@ void wire(benchmark::State& state)
 
 void push(benchmark::State& state)
 {
-    const std::string net = newCluster();
+    const std::array<MeshOptions, 2> pcs = twoPcs();
     const Scenario scenario = [&] {
         Scenario two = test::vectorScenario(Workload::averaging, 2, 1, 0.0, 1);
         two.dimension = int(state.range(0) / 4);
         return two;
     }();
-    Pc to(scenario, 1, {net + "/A", 0});
-    Pc from(scenario, 0, {ownerMemberFile(net), {}, {"127.0.0.1:" + std::to_string(to.mesh->port())}});
-    std::filesystem::remove_all(net);
+    Pc to(scenario, 1, pcs[0]);
+    Pc from(scenario, 0, dialing(pcs[1], *to.mesh));
     const std::jthread receiver([&](const std::stop_token& stop) {
         while (!stop.stop_requested()) {
             to.pollOnce();

@@ -10,7 +10,7 @@ foreach(source IN LISTS sources)
     file(MAKE_DIRECTORY ${corpus})
     add_executable(${target} ${source})
     target_link_libraries(${target} PRIVATE
-        gossip_engine gossip_datasets Qt6::Gui Qt6::Test ZLIB::ZLIB)
+        gossip_engine gossip_datasets gossip::zeromq Qt6::Gui Qt6::Test ZLIB::ZLIB)
     target_link_options(${target} PRIVATE -fsanitize=fuzzer)
     add_dependencies(fuzz_readers ${target})
     add_test(NAME ${target} COMMAND ${target} -max_total_time=600 -max_len=20000 -timeout=20 -rss_limit_mb=2560

@@ -29,11 +29,7 @@ public:
               id(++owner.m_processes),
               ledger(rig.m_work->flatSize()),
               reliableChannel({*this}, rig.m_hostOf, rig.scenario.nodes.inboxModels),
-              serial({rig.scenario,
-                      rig.m_work,
-                      listener,
-                      ledger,
-                      {rig.m_hostOf, host, &reliableChannel, rig.m_privateSteps}}),
+              serial({rig.scenario, rig.m_work, listener, ledger, {rig.m_hostOf, host, &reliableChannel}}),
               group(serial.group())
         {}
         ~Process() override { reliableChannel.close(); }
@@ -71,11 +67,10 @@ public:
 
     /// Places node n on host n mod \p count, or blocks of \p together consecutive nodes on the same host.
     /// In a training scenario, vectors that never change stand in for the networks.
-    SplitRig(const Scenario& wanted, int count, int together = 1, std::uint64_t privateSteps = 0)
+    SplitRig(const Scenario& wanted, int count, int together = 1)
         : scenario(wanted),
           codec(scenario, nullptr),
           m_work(makeWorkFactory(withoutTraining(scenario), nullptr, nullptr)),
-          m_privateSteps(privateSteps),
           m_random(scenario.seed, RandomPurpose::link, 2000)
     {
         for (int node = 0; node < scenario.workers.count + (findProtocol(scenario.protocol.id)->hasServer ? 1 : 0);
@@ -259,7 +254,6 @@ private:
     }
 
     std::shared_ptr<const WorkFactory> m_work;
-    std::uint64_t m_privateSteps;
     std::vector<int> m_hostOf;
     RandomStream m_random;
     ProcessId m_processes = 0;

@@ -432,42 +432,12 @@ std::vector<InterfaceAddress> interfaceAddresses()
 
 int createUdpSocket(bool isIpv6)
 {
-    const int descriptor = socket(isIpv6 ? AF_INET6 : AF_INET, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-    const int on = 1;
-    setsockopt(descriptor, isIpv6 ? IPPROTO_IPV6 : IPPROTO_IP, isIpv6 ? IPV6_RECVPKTINFO : IP_PKTINFO, &on, sizeof on);
-    return descriptor;
+    return socket(isIpv6 ? AF_INET6 : AF_INET, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
 }
 
 void closeSocket(int descriptor)
 {
     ::close(descriptor);
-}
-
-std::optional<Datagram> receiveDatagram(int descriptor, std::size_t maxBytes)
-{
-    std::string bytes(maxBytes, '\0');
-    alignas(cmsghdr) std::array<char, CMSG_SPACE(sizeof(in6_pktinfo))> control{};
-    sockaddr_storage storage{};
-    auto* sender = reinterpret_cast<sockaddr*>(&storage);
-    iovec piece{bytes.data(), bytes.size()};
-    msghdr message{};
-    message.msg_name = sender;
-    message.msg_namelen = sizeof storage;
-    message.msg_iov = &piece;
-    message.msg_iovlen = 1;
-    message.msg_control = control.data();
-    message.msg_controllen = control.size();
-    const ssize_t size = descriptor < 0 ? -1 : recvmsg(descriptor, &message, 0);
-    if (size < 0) {
-        return std::nullopt;
-    }
-    Datagram datagram{{bytes.data(), std::size_t(size)}, ipOf(*sender)};
-    if (const cmsghdr* header = CMSG_FIRSTHDR(&message)) {
-        const std::size_t offset =
-            header->cmsg_level == IPPROTO_IP ? offsetof(in_pktinfo, ipi_ifindex) : offsetof(in6_pktinfo, ipi6_ifindex);
-        std::memcpy(&datagram.interfaceIndex, CMSG_DATA(header) + offset, sizeof datagram.interfaceIndex);
-    }
-    return datagram;
 }
 
 bool canLimitRetransmissions()

@@ -7,6 +7,7 @@
 #else
 #include <arpa/inet.h>
 #include <netdb.h>
+#include <unistd.h>
 #endif
 
 #include <algorithm>
@@ -69,6 +70,13 @@ std::string ipOf(const sockaddr& address)
     return canonicalIp(text.data());
 }
 
+std::string hostName()
+{
+    std::array<char, NI_MAXHOST> name{};
+    gethostname(name.data(), NI_MAXHOST - 1);
+    return name.data();
+}
+
 std::vector<std::string> resolveHostName(const std::string& host)
 {
     addrinfo wanted{};
@@ -91,21 +99,34 @@ int openUdpSocket(const std::string& ip, int port)
     if (descriptor < 0) {
         return -1;
     }
-    const auto enable = [descriptor](int level, int option) {
-        const int on = 1;
-        setsockopt(descriptor, level, option, reinterpret_cast<const char*>(&on), sizeof on);
+    const auto set = [descriptor](int level, int option, int value) {
+        setsockopt(descriptor, level, option, reinterpret_cast<const char*>(&value), sizeof value);
     };
-    enable(SOL_SOCKET, SO_REUSEADDR);
+    // A datagram to an address that no PC has stays in the buffer for seconds.
+    set(SOL_SOCKET, SO_SNDBUF, 1 << 20);
     if (address->ai_family == AF_INET6) {
-        enable(IPPROTO_IPV6, IPV6_V6ONLY);
+        set(IPPROTO_IPV6, IPV6_V6ONLY, 1);
     } else {
-        enable(SOL_SOCKET, SO_BROADCAST);
+        set(SOL_SOCKET, SO_BROADCAST, 1);
     }
     if (bind(descriptor, address->ai_addr, socklen_t(address->ai_addrlen)) != 0) {
         closeSocket(descriptor);
         return -1;
     }
     return descriptor;
+}
+
+std::optional<Datagram> receiveDatagram(int descriptor, std::size_t maxBytes)
+{
+    std::string bytes(maxBytes, '\0');
+    sockaddr_in6 storage{};  // An IPv4 address fits into it, and has its port at the same place.
+    auto* sender = reinterpret_cast<sockaddr*>(&storage);
+    socklen_t senderSize = sizeof storage;
+    const auto size = recvfrom(descriptor, bytes.data(), int(bytes.size()), 0, sender, &senderSize);
+    if (size < 0) {
+        return std::nullopt;
+    }
+    return Datagram{bytes.substr(0, std::size_t(size)), ipOf(*sender), ntohs(storage.sin6_port)};
 }
 
 void sendDatagram(int descriptor, std::string_view bytes, const std::string& ip, int port)

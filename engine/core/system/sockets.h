@@ -18,6 +18,8 @@ std::string canonicalIp(const std::string& host);
 /// Returns canonicalIp() of an IPv4 or IPv6 socket address, and an empty string for any other.
 std::string ipOf(const sockaddr& address);
 bool isHostOrInterfaceName(std::string_view text);
+/// Returns the name of this computer, or an empty string.
+std::string hostName();
 /// Returns the IP addresses of \p host, the most promising first. May block for a long time; left to ZeroMQ, the lookup
 /// would stall all connections.
 std::vector<std::string> resolveHostName(const std::string& host);
@@ -31,18 +33,18 @@ struct InterfaceAddress {
 };
 std::vector<InterfaceAddress> interfaceAddresses();
 
-/// Returns an unbound, non-blocking UDP socket that learns on which interface a datagram arrives, or -1.
+/// Returns an unbound, non-blocking UDP socket, or -1.
 int createUdpSocket(bool isIpv6);
-/// Returns such a socket that is bound to \p ip and \p port, or -1. It may broadcast, and shares the port.
+/// Returns such a socket that is bound to \p ip and \p port, or -1. It may broadcast.
 int openUdpSocket(const std::string& ip, int port);
 void closeSocket(int descriptor);
 
 struct Datagram {
     std::string bytes;
     std::string senderIp;
-    unsigned interfaceIndex = 0;
+    int senderPort = 0;
 };
-/// Returns the next datagram, cut to \p maxBytes, or nullopt if none waits.
+/// Returns the next datagram, or nullopt if none waits. One of more than \p maxBytes is cut or dropped.
 std::optional<Datagram> receiveDatagram(int descriptor, std::size_t maxBytes);
 void sendDatagram(int descriptor, std::string_view bytes, const std::string& ip, int port);
 

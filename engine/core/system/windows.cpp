@@ -420,43 +420,12 @@ int createUdpSocket(bool isIpv6)
                                       WSA_FLAG_OVERLAPPED | WSA_FLAG_NO_HANDLE_INHERIT);
     u_long on = 1;
     ioctlsocket(created, FIONBIO, &on);
-    setsockopt(created, isIpv6 ? IPPROTO_IPV6 : IPPROTO_IP, isIpv6 ? IPV6_PKTINFO : IP_PKTINFO,
-               reinterpret_cast<const char*>(&on), sizeof on);
     return int(created);  // Handles have only 32 significant bits.
 }
 
 void closeSocket(int descriptor)
 {
     closesocket(descriptor);
-}
-
-std::optional<Datagram> receiveDatagram(int descriptor, std::size_t maxBytes)
-{
-    const auto receive =
-        askSocket<LPFN_WSARECVMSG, GUID>(descriptor, SIO_GET_EXTENSION_FUNCTION_POINTER, WSAID_WSARECVMSG);
-    std::string bytes(maxBytes, '\0');
-    struct {
-        WSACMSGHDR header;
-        union {
-            IN6_PKTINFO six;
-            IN_PKTINFO four;
-        };
-    } control{};
-    sockaddr_storage sender{};
-    WSABUF piece{ULONG(bytes.size()), bytes.data()};
-    WSAMSG message{reinterpret_cast<sockaddr*>(&sender),
-                   sizeof sender,
-                   &piece,
-                   1,
-                   {sizeof control, reinterpret_cast<char*>(&control)},
-                   0};
-    DWORD size = 0;
-    if (receive == nullptr ||
-        (receive(descriptor, &message, &size, nullptr, nullptr) != 0 && WSAGetLastError() != WSAEMSGSIZE)) {
-        return std::nullopt;
-    }
-    return Datagram{bytes.substr(0, size), ipOf(*message.name),
-                    unsigned(sender.ss_family == AF_INET ? control.four.ipi_ifindex : control.six.ipi6_ifindex)};
 }
 
 bool canLimitRetransmissions()

@@ -54,7 +54,7 @@ ProtocolEntry pooledEntry()
          .exchanges = false,
          .family = ProtocolFamily::pooled,
          .singleNodeReason = GOSSIP_TEXT("Centralized training (pooled) runs on one PC only: it needs all the data in "
-                                         "one place, and data never leaves its PC.")});
+                                         "one place.")});
     entry.adaptScenario = [](Scenario& scenario) {
         scenario.workers.count = 1;
         scenario.workers.speed.clear();

@@ -67,7 +67,7 @@ struct Notice {
         crashed,
         returned,        ///< The worker's own `message` never arrived, and its sum-weight is to be taken back.
         probabilitySet,  ///< The exchange probability is now `probability`, which may be the same as before.
-        driftEnded,      ///< Corruption or private steps have ended, during which its model has drifted away.
+        driftEnded,      ///< Corruption has ended, during which its model has drifted away.
     };
     Kind kind;
     Message* message = nullptr;  ///< The protocol may move from it.

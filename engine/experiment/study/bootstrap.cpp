@@ -289,8 +289,7 @@ SiteTally tallySite(const Study& study, std::size_t site, const SiteOutputs& out
         }
         for (const Outputs* ofArm : {&outputs.alone[owner], &outputs.gossip, &outputs.centralized}) {
             if (owner == site || !tested.empty()) {
-                test.models.emplace_back(outputs, study.hasSites() ? *ofArm : outputs.centralized, data.goodClass,
-                                         tested);
+                test.models.emplace_back(outputs, ofArm->empty() ? outputs.together() : *ofArm, data.goodClass, tested);
             }
         }
     }
@@ -313,8 +312,10 @@ bool conclude(Study& study, const std::vector<SiteTally>& tallies)
     if (!own || !lenient) {
         return false;
     }
-    for (auto arm = std::size_t(study.hasSites() ? StudyArm::local : StudyArm::centralized); arm < kStudyArms.size();
-         ++arm) {
+    for (std::size_t arm = 0; arm < kStudyArms.size(); ++arm) {
+        if (!study.hasArm(kStudyArms[arm])) {
+            continue;
+        }
         study.arms[arm] = {(*own)[arm], unseen ? std::optional((*unseen)[arm]) : std::nullopt, {}};
         for (const SiteTally& site : tallies) {
             study.arms[arm]->bySite.push_back(site.arms[arm]);

@@ -23,7 +23,10 @@ struct SiteOutputs {
     std::vector<int> folds;
     std::vector<Outputs> alone;  ///< By the site that trained the model. Those that were not tested here are empty.
     Outputs gossip;              ///< Empty for a single site.
-    Outputs centralized;
+    Outputs centralized;         ///< Empty on several PCs.
+
+    /// Returns the outputs of a model of all sites, which every study has. They stand in for the arms that it lacks.
+    [[nodiscard]] const Outputs& together() const { return centralized.empty() ? gossip : centralized; }
 };
 
 /// The weighted errors of each arm and then the weight that was tested, by replicate and class. All kinds of defect

@@ -79,6 +79,7 @@ Result<Folds> Folds::make(const Scenario& scenario, const DatasetPtr& data, Colu
     folds.m_statistics = statistics;
     const auto trained = double(data->train.count() + data->validation.count());
     folds.m_description = {.isTable = isTable(*data),
+                           .ownSite = {},
                            .folds = data->hasGivenTest ? 1 : kStudyFolds,
                            .classes = data->classNames,
                            .goodClass = findGoodClass(data->classNames, scenario.dataset.import.goodClass),

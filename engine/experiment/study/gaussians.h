@@ -27,7 +27,7 @@ public:
 
     /// Returns what the sites on this PC contribute to the pooled covariance.
     [[nodiscard]] CovarianceSum sum(int fold) const;
-    /// For a node, before anything is fitted: replaces sum() by that of all PCs. Returns false if the untrusted
+    /// On several PCs, before anything is fitted: replaces sum() by that of all PCs. Returns false if the untrusted
     /// \p pooled is no covariance of these features.
     bool setPooled(int fold, CovarianceSum pooled);
 

@@ -18,7 +18,7 @@ std::optional<Scenario> inMoreDetail(const Study& study)
                          std::ranges::any_of(study.missesByKind(study.mainArm()),
                                              [](const KindResult& kind) { return kind.missed > 0; });
     const bool isPossible =
-        !study.data.isOnSeveralPcs && import.height > 0 && checkBackboneImages({1, import.height, import.width});
+        !study.data.isOnSeveralPcs() && import.height > 0 && checkBackboneImages({1, import.height, import.width});
     return mayHelp && isPossible ? std::optional(detailed) : std::nullopt;
 }
 

@@ -57,7 +57,7 @@ SiteTest::SiteTest(const Study& study, std::size_t site, const Folds& folds, std
     : m_study(study),
       m_site(site),
       m_folds(folds),
-      m_siteInFolds(study.data.isOnSeveralPcs ? 0 : site),
+      m_siteInFolds(study.data.isOnSeveralPcs() ? 0 : site),
       m_folder(std::move(folder))
 {
     std::map<std::uint64_t, std::uint32_t> parts;
@@ -140,9 +140,9 @@ SiteOutputs SiteTest::outputsByPart() const
                                [&all](std::size_t i) { return all[i]; });
     };
     SiteOutputs parts = m_outputs;
-    reduce(parts.labels, m_outputs.centralized);
-    reduce(parts.parts, m_outputs.centralized);
-    reduce(parts.folds, m_outputs.centralized);
+    reduce(parts.labels, m_outputs.together());
+    reduce(parts.parts, m_outputs.together());
+    reduce(parts.folds, m_outputs.together());
     reduce(parts.centralized, m_outputs.centralized);
     reduce(parts.gossip, m_outputs.gossip);
     for (std::size_t owner = 0; owner < parts.alone.size(); ++owner) {
@@ -154,7 +154,8 @@ SiteOutputs SiteTest::outputsByPart() const
 Result<SiteTally> SiteTest::run()
 {
     const StudyData& data = m_study.data;
-    GOSSIP_TRY(answer(StudyArm::centralized, 0, m_outputs.centralized));
+    GOSSIP_TRY(m_study.hasArm(StudyArm::centralized) ? answer(StudyArm::centralized, 0, m_outputs.centralized)
+                                                     : Result<void>());
     GOSSIP_TRY(m_study.hasSites() ? answer(StudyArm::gossip, 0, m_outputs.gossip) : Result<void>());
     for (std::size_t owner = 0; m_study.hasSites() && owner < data.sites.size(); ++owner) {
         if (owner == m_site || (data.sharesLoneModels && !data.lackedKinds(owner).empty())) {
@@ -165,7 +166,7 @@ Result<SiteTally> SiteTest::run()
     for (const StudyArm arm : kStudyArms) {
         SiteCurve& result = tally.arms[std::size_t(arm)];
         result.scaling = m_folds.siteScaling(m_siteInFolds, m_study.exportedFold());
-        if (m_folds.gaussians() && (m_study.hasSites() || arm == StudyArm::centralized)) {
+        if (m_folds.gaussians() && m_study.hasArm(arm)) {
             const data::PatchGaussian& gaussian = m_folds.gaussians()->of(m_siteInFolds, arm, m_study.exportedFold());
             result.scaling = gaussian.scaling;
             result.heatScale = gaussian.heatScale;
@@ -176,7 +177,8 @@ Result<SiteTally> SiteTest::run()
 
 std::string scoresCsvHeader(const Study& study)
 {
-    std::string line = "\xEF\xBB\xBFsample,site,part,class,fold,centralized";  // Excel needs the byte order mark.
+    std::string line = "\xEF\xBB\xBFsample,site,part,class,fold";  // Excel needs the byte order mark.
+    line += study.hasArm(StudyArm::centralized) ? ",centralized" : "";
     line += study.hasSites() ? ",gossip" : "";
     for (const SiteCounts& site : study.data.sites) {
         line += study.hasSites() ? "," + csvField("local:" + site.name) : "";
@@ -188,7 +190,7 @@ std::string SiteTest::csvLines() const
 {
     const StudyData& data = m_study.data;
     const SiteOutputs parts = outputsByPart();
-    const std::vector<std::size_t> worst = worstViews(m_outputs.centralized);
+    const std::vector<std::size_t> worst = worstViews(m_outputs.together());
     std::string text;
     for (std::size_t i = 0; i < worst.size(); ++i) {
         const auto cell = [&](const Outputs& outputs) {
@@ -200,8 +202,8 @@ std::string SiteTest::csvLines() const
         const std::vector<std::string>& names = (m_folds.data().*sample.split).names;
         text += csvField(names.empty() ? std::to_string(sample.index) : names[sample.index]) + "," +
                 csvField(data.sites[m_site].name) + "," + std::to_string(parts.parts[i] + 1) + "," +
-                csvField(data.classes[sample.partLabel]) + "," + std::to_string(sample.fold + 1) +
-                cell(parts.centralized);
+                csvField(data.classes[sample.partLabel]) + "," + std::to_string(sample.fold + 1);
+        text += m_study.hasArm(StudyArm::centralized) ? cell(parts.centralized) : "";
         if (m_study.hasSites()) {
             text += cell(parts.gossip);
             for (const Outputs& outputs : parts.alone) {

@@ -13,7 +13,7 @@ namespace gossip::study {
 /// Threading: use from one thread at a time. The arguments must outlive the object.
 class SiteTest {
 public:
-    /// \param site  Its index in the study. On a node, \p folds have only that site.
+    /// \param site  Its index in the study. On several PCs, \p folds have only that site.
     SiteTest(const Study& study, std::size_t site, const Folds& folds, std::string folder);
 
     /// Blocks. The other members require that it has succeeded.

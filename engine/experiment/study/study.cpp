@@ -16,7 +16,8 @@ bool StudyData::isConsistent() const
                std::ranges::equal(site.testParts, site.testSamples, std::less_equal());
     };
     return (folds == 1 || folds == kStudyFolds) && std::size_t(goodClass.value_or(0)) < classes.size() &&
-           !sites.empty() && std::ranges::all_of(sites, coversClasses);
+           (ownSite ? std::size_t(*ownSite) < sites.size() && sites.size() > 1 : !sites.empty()) &&
+           std::ranges::all_of(sites, coversClasses);
 }
 
 double StudyData::goodSamples(std::size_t site) const
@@ -73,7 +74,7 @@ bool Study::isConsistent() const
     bool fits =
         data.isConsistent() && falseAlarmRate >= kFalseAlarmStops.front() && falseAlarmRate <= kFalseAlarmStops.back();
     for (const StudyArm which : kStudyArms) {
-        const bool isExpected = isComplete() && (hasSites() || which == StudyArm::centralized);
+        const bool isExpected = isComplete() && hasArm(which);
         fits = fits && (isExpected ? arm(which) && arm(which)->bySite.size() == data.sites.size() &&
                                          bool(arm(which)->unseen) == bool(unseenGain)
                                    : !arm(which));
@@ -86,6 +87,11 @@ bool Study::isConsistent() const
         }
     }
     return fits;
+}
+
+bool Study::hasArm(StudyArm which) const
+{
+    return which == StudyArm::centralized ? !data.isOnSeveralPcs() : hasSites();
 }
 
 StudyArm Study::mainArm() const

@@ -40,9 +40,9 @@ struct SiteCounts {
 
 struct StudyData {
     bool isTable = false;
-    /// True if each site is a PC that has kept its data. All-reduce then stands in for StudyArm::centralized.
-    bool isOnSeveralPcs = false;
-    bool sharesLoneModels = true;  ///< False if a site's policy forbids the test on unseen kinds.
+    /// If each site is a PC that has kept its data: the site that this PC is. Only that one has scores and models here.
+    std::optional<int> ownSite;
+    bool sharesLoneModels = true;  ///< False if a site has not agreed to the test on unseen kinds.
     int folds = kStudyFolds;       ///< It is 1 if the test set is given.
     std::vector<std::string> classes;
     std::optional<int> goodClass;  ///< An index into `classes`.
@@ -51,6 +51,8 @@ struct StudyData {
     DataDoubts doubts;
 
     [[nodiscard]] bool isConsistent() const;  ///< The other members require that it is.
+    [[nodiscard]] bool isOnSeveralPcs() const { return ownSite.has_value(); }
+    [[nodiscard]] bool isOnThisPc(std::size_t site) const { return !ownSite || *ownSite == int(site); }
     [[nodiscard]] double goodSamples(std::size_t site) const;
     [[nodiscard]] double defects(std::size_t site) const;     ///< Without a good class: all test samples.
     [[nodiscard]] bool hasThreshold(std::size_t site) const;  ///< That takes five good parts, or no good class.
@@ -126,7 +128,7 @@ struct Study {
     std::vector<std::optional<double>> bytesSent;
     double seconds = 0.0;  ///< The real time that it has taken.
 
-    /// These are unset until the study is complete. A single site has only StudyArm::centralized.
+    /// These are unset until the study is complete. Only those of hasArm() are set then.
     std::array<std::optional<StudyArmResult>, kStudyArms.size()> arms;
     Estimate ownGain;  ///< The error alone minus the error together.
     std::optional<Estimate> unseenGain;
@@ -134,7 +136,9 @@ struct Study {
     std::optional<RepeatComparison> repeat;  ///< Only for a study that repeats another one.
 
     [[nodiscard]] const std::optional<StudyArmResult>& arm(StudyArm which) const { return arms[std::size_t(which)]; }
-    [[nodiscard]] bool isComplete() const { return arms.back().has_value(); }
+    /// A single site has only StudyArm::centralized, and a study on several PCs has only the other two.
+    [[nodiscard]] bool hasArm(StudyArm which) const;
+    [[nodiscard]] bool isComplete() const { return arm(mainArm()).has_value(); }
     [[nodiscard]] bool isConsistent() const;  ///< True if the lists of a study from an untrusted source fit together.
     [[nodiscard]] bool hasSites() const { return data.sites.size() > 1; }
     [[nodiscard]] bool isLinear() const;  ///< True for the proposed models, after which a neural network is offered.

@@ -7,11 +7,13 @@
 #include "engine/core/system/file_handle.h"
 #include "engine/core/system/folder_lock.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/experiment/study/sites.h"
 #include "engine/experiment/study/study_training.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/run_engine.h"
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <filesystem>
 
@@ -19,25 +21,30 @@ namespace gossip::study {
 
 namespace {
 
-Result<Study> newStudy(const StudyOptions& options)
+Result<void> checkIsFitForStudy(const Scenario& scenario)
 {
-    if (options.scenario->workload != Workload::training) {
+    if (scenario.workload != Workload::training) {
         return error(GOSSIP_TEXT("A study compares trained models; choose data or a scenario that trains one."));
     }
-    if (!options.scenario->model.init.empty()) {
+    if (!scenario.model.init.empty()) {
         return error(GOSSIP_TEXT("A study cannot use model.init, whose model may have seen the test samples. To train "
                                  "again, repeat the study on all data."));
     }
-    if (const ProtocolSpec& protocol = options.scenario->protocol; !isGossip(protocol.id) || !communicates(protocol)) {
+    if (const ProtocolSpec& protocol = scenario.protocol; !isGossip(protocol.id) || !communicates(protocol)) {
         return error(GOSSIP_TEXT("protocol.id: a study compares gossip with training alone and centrally, so it needs "
                                  "a gossip protocol that exchanges models, such as gosgd-rr."));
     }
-    if (!options.scenario->faults.empty()) {
+    if (!scenario.faults.empty()) {
         return error(GOSSIP_TEXT("faults: a study trains without faults. Remove them, or use a run or a comparison."));
     }
-    if (const StopSpec stop = studyScenario(*options.scenario).stop; stop.epochs <= 0.0 && stop.steps == 0) {
+    if (const StopSpec stop = studyScenario(scenario).stop; stop.epochs <= 0.0 && stop.steps == 0) {
         return error(GOSSIP_TEXT("A study needs a training budget; set stop.steps or stop.epochs."));
     }
+    return {};
+}
+
+Result<Study> newStudy(const StudyOptions& options)
+{
     GOSSIP_TRY(checkStudyPrices(options.prices));
     std::error_code failure;
     std::filesystem::create_directories(options.folder, failure);
@@ -81,6 +88,8 @@ Result<void> trainRemaining(Sites& sites, Study& study, const StudyOptions& opti
 {
     const std::vector<Training> trainings = trainingsOf(study);
     study.bytesSent.resize(trainings.size());
+    GOSSIP_TRY(save());
+    GOSSIP_TRY(sites.prepare(study));
     const Study before = study;
     const auto record = [&]() -> Result<void> {
         GOSSIP_TRY(save());
@@ -91,8 +100,10 @@ Result<void> trainRemaining(Sites& sites, Study& study, const StudyOptions& opti
     Mutex mutex;
     Result<void> outcome = record();
     Executor executor(sites.concurrentTrainings());
-    for (std::size_t i = 0; i < trainings.size(); ++i) {
-        executor.enqueue([&, i] {
+    std::atomic<std::size_t> next = 0;  // Several PCs must train in the same order, which the executor does not keep.
+    for (std::size_t task = 0; task < trainings.size(); ++task) {
+        executor.enqueue([&] {
+            const std::size_t i = next++;
             if (const Lock lock(mutex); !outcome || before.bytesSent[i]) {
                 return;
             }
@@ -137,7 +148,7 @@ try {
         study->data = *data;
     }
     if (data->sites != study->data.sites || data->classes != study->data.classes ||
-        data->isOnSeveralPcs != study->data.isOnSeveralPcs) {
+        data->ownSite != study->data.ownSite) {
         return changedDataError();
     }
     GOSSIP_TRY(checkSomeSiteIsTested(*study));
@@ -148,7 +159,7 @@ try {
         return changedDataError();
     }
     GOSSIP_TRY(sites.keepForReview(*study));
-    if (const StudyImages images = sites.examples(); !images.empty()) {
+    if (const StudyImages images = sites.examples(*study); !images.empty()) {
         GOSSIP_TRY(platform::writeFileAtomically(options.folder + kImagesFile, toBytes(images)));
     }
     GOSSIP_TRY(save());
@@ -165,3 +176,14 @@ Error changedDataError()
 }
 
 }  // namespace gossip::study
+
+namespace gossip {
+
+Result<Study> runStudy(const StudyOptions& options)
+{
+    GOSSIP_TRY(options.scenario ? study::checkIsFitForStudy(*options.scenario) : Result<void>());
+    study::Sites sites(options);
+    return drive(sites, options);
+}
+
+}  // namespace gossip

@@ -29,21 +29,7 @@ Result<Study> runStudy(const StudyOptions& options);
 
 namespace study {
 
-/// Where the samples of a study are: all on this PC, or each site's on its node.
-class Sites {
-public:
-    virtual ~Sites() = default;
-
-    /// Is called first. It makes \p scenario the one that the study trains, which a resumed study passes again.
-    virtual Result<StudyData> open(Scenario& scenario) = 0;
-    [[nodiscard]] virtual int concurrentTrainings() const { return 1; }
-    /// Trains, and stores the models where they will be tested. Returns the traffic in bytes.
-    virtual Result<double> train(const Study& study, Training training) = 0;
-    virtual Result<std::vector<SiteTally>> test(const Study& study) = 0;
-    virtual StudyImages examples() { return {}; }  ///< Is called when the study of test() has its verdict.
-    /// Is called then too. It stores what Review shows, and sets Study::repeat.
-    virtual Result<void> keepForReview(Study&) { return {}; }
-};
+class Sites;
 
 /// Takes \p sites through the trainings that are left, and writes the folder.
 Result<Study> drive(Sites& sites, const StudyOptions& options);

@@ -34,7 +34,7 @@ struct StudyImage {
 };
 using StudyImages = std::vector<StudyImage>;  ///< In the order of their outcomes.
 
-/// There are none for a table, for a study on several PCs, and if the file is damaged.
+/// There are none for a table, and if the file is damaged.
 StudyImages readStudyImages(const std::string& folder);
 
 namespace study {

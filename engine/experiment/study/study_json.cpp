@@ -48,7 +48,7 @@ void localizedTextFields(JsonArchive& json, LocalizedText& text)
 void studyDataFields(JsonArchive& json, StudyData& data)
 {
     json.field("is_table", data.isTable);
-    json.field("several_pcs", data.isOnSeveralPcs);
+    json.field("own_site", data.ownSite);
     json.field("shares_lone_models", data.sharesLoneModels);
     json.field("folds", data.folds);
     json.field("classes", data.classes);

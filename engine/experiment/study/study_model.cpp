@@ -17,7 +17,7 @@ std::vector<StudyModel> studyModels(const Study& study, const std::string& folde
     std::vector<StudyModel> models;
     for (const StudyArm arm : kStudyArms) {
         for (std::size_t site = 0; study.arm(arm) && site < study.data.sites.size(); ++site) {
-            const bool isSet = study.data.hasThreshold(site) &&
+            const bool isSet = study.data.isOnThisPc(site) && study.data.hasThreshold(site) &&
                                (!study.data.goodClass || study.arm(arm)->bySite[site].thresholdSamples > 0);
             if (std::error_code unreadable;
                 isSet &&

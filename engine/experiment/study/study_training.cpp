@@ -63,7 +63,7 @@ Scenario studyScenario(Scenario scenario)
     return scenario;
 }
 
-std::vector<UnusedSetting> unusedInStudy(Scenario scenario, bool isOnSeveralPcs)
+std::vector<UnusedSetting> unusedInStudy(Scenario scenario)
 {
     std::vector<std::string> arranged{
         "clock", "dataset.split.validation_share", "stop.target_accuracy", "recording", "evaluation", "checkpoint"};
@@ -78,12 +78,8 @@ std::vector<UnusedSetting> unusedInStudy(Scenario scenario, bool isOnSeveralPcs)
     if (scenario.stop.steps > 0 || scenario.stop.epochs > 0.0) {
         arranged.emplace_back("stop.seconds");
     }
-    if (isOnSeveralPcs) {
-        arranged.insert(arranged.end(), {"topology", "topology_changes", "network.latency_ms", "network.jitter_ms",
-                                         "network.bandwidth_mbps", "network.loss", "dataset.partition"});
-    }
     const std::vector<std::string> ignored = changedKeysWithin(scenario, arranged);
-    scenario.clock = isOnSeveralPcs ? Clock::distributed : Clock::simulated;
+    scenario.clock = Clock::simulated;
     std::vector<UnusedSetting> unused = unusedSettings(scenario);
     for (const std::string& key : ignored) {
         unused.push_back({key, {GOSSIP_TEXT("A study arranges this itself; it is meant for single runs."), {}}, true});
@@ -97,10 +93,11 @@ std::vector<Training> trainingsOf(const Study& study)
 {
     std::vector<Training> all;
     for (int fold = 0; fold < study.data.folds || fold == study.exportedFold(); ++fold) {
-        if (study.hasSites()) {
-            all.insert(all.end(), {{StudyArm::gossip, fold}, {StudyArm::local, fold}});
+        for (const StudyArm arm : {StudyArm::gossip, StudyArm::local, StudyArm::centralized}) {
+            if (study.hasArm(arm)) {
+                all.push_back({arm, fold});
+            }
         }
-        all.push_back({StudyArm::centralized, fold});
     }
     return all;
 }
@@ -128,7 +125,7 @@ Scenario armScenario(Scenario scenario, StudyArm arm, bool hasSites)
         scenario.topologyChanges.clear();
     }
     if (hasSites && arm != StudyArm::local) {
-        scenario.dataset.partition.kind = scenario.nodes.hosts.empty() ? PartitionKind::sites : PartitionKind::iid;
+        scenario.dataset.partition.kind = PartitionKind::sites;
         return scenario;
     }
     Scenario single;

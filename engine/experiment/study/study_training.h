@@ -14,8 +14,7 @@ namespace gossip {
 Scenario studyScenario(Scenario scenario);
 
 /// Like unusedSettings(), with the values that a study ignores because it arranges its trainings itself.
-/// \param isOnSeveralPcs  True if the sites are real PCs.
-std::vector<UnusedSetting> unusedInStudy(Scenario scenario, bool isOnSeveralPcs);
+std::vector<UnusedSetting> unusedInStudy(Scenario scenario);
 
 namespace study {
 

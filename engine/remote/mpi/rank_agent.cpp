@@ -22,9 +22,7 @@ RankAgent::RankAgent(RankLink& link, RunManifest manifest, const RankRunOptions&
     for (const auto& [name, process] : m_manifest.initialNodes) {
         m_peers[process] = {.process = process, .name = name};
     }
-    m_peers[recorderProcess(link)] = {.process = recorderProcess(link),
-                                      .roles = {.worker = false, .observer = true, .controller = true},
-                                      .isNode = false};
+    m_peers[recorderProcess(link)] = {.process = recorderProcess(link), .isRecorder = true};
 }
 
 RankAgent::~RankAgent()
@@ -46,8 +44,8 @@ Result<void> RankAgent::start(Participant& participant, ProcessId process, const
     const int host = (*commandLog)->findHost(self.name).value_or(Placement::kObserver);
     participant.commandLog = *commandLog;
     participant.wire = std::make_shared<RankWire>(m_link, process, m_wakeSignal);
-    participant.session = std::make_shared<DistributedSession>(participant.wire, *commandLog,
-                                                               SessionRole{process, host, self.roles.controller});
+    participant.session =
+        std::make_shared<DistributedSession>(participant.wire, *commandLog, SessionRole{process, host});
     runOptions.threads = m_options.threads;
     runOptions.writesCheckpoints = false;
     Result<std::unique_ptr<Run>> run = startDistributedRun(participant.session, scenario, dataset, runOptions);
@@ -59,9 +57,7 @@ Result<void> RankAgent::start(Participant& participant, ProcessId process, const
 Result<void> RankAgent::startRecorder(const Scenario& scenario, const DatasetPtr& dataset)
 {
     for (const auto& [name, workers] : scenario.nodes.hosts) {
-        PcStatus& status = m_ranks.emplace_back();
-        status.name = name;
-        status.workers = workers;
+        m_ranks.push_back({name});
     }
     return start(m_recorder, recorderProcess(m_link), scenario, dataset,
                  {.folder = m_options.folder, .logLevel = m_options.logLevel});
@@ -108,15 +104,15 @@ void RankAgent::deliver(const RankWire::Arrival& arrival)
     }
     const transport::PeerInfo& from = m_peers.at(arrival.from);
     if (const auto* entries = std::get_if<LogEntries>(&envelope->payload)) {
-        m_workers.commandLog->addTrusted(*entries);
+        m_workers.commandLog->add(*entries);
     } else if (const auto* heartbeat = std::get_if<Heartbeat>(&envelope->payload)) {
         for (PcStatus& status : m_ranks) {
             if (status.name == from.name) {
                 status.metrics = heartbeat->metrics;
             }
         }
-        m_recorder.session->completePcStatus(m_ranks);
-        if (heartbeat->isStopped) {
+        m_recorder.session->setPcStatus(m_ranks);
+        if (heartbeat->wantsStop) {
             stopRun();
         }
     } else {
@@ -128,7 +124,7 @@ void RankAgent::deliver(const RankWire::Arrival& arrival)
 void RankAgent::tick()
 {
     if (m_recorder.run) {
-        if (const LogEntries fresh = m_recorder.commandLog->signedEntries(m_entriesSent); !fresh.empty()) {
+        if (const LogEntries fresh = m_recorder.commandLog->entries(m_entriesSent); !fresh.empty()) {
             m_entriesSent += fresh.size();
             for (int rank = 0; rank < m_link.size(); ++rank) {
                 MessageSender{*m_recorder.wire, kRunId}.send(processOfRank(rank), fresh);
@@ -153,10 +149,10 @@ void RankAgent::pollWorkers()
     }
     m_lastHeartbeatS = transport::steadyS();
     Heartbeat heartbeat;
-    m_workers.session->fillHeartbeat(heartbeat);
+    m_workers.session->fillByteCounts(heartbeat.metrics);
     heartbeat.metrics.state = PcState::running;
     heartbeat.metrics.residentBytes = platform::processUsage().residentBytes;
-    heartbeat.isStopped = !m_options.shouldContinue();
+    heartbeat.wantsStop = !m_options.shouldContinue();
     MessageSender{*m_workers.wire, kRunId}.send(recorderProcess(m_link), heartbeat);
 }
 

@@ -15,9 +15,9 @@ namespace gossip::remote {
 /// Returns the name of \p rank in `nodes.hosts`. The names sort like the ranks.
 std::string rankName(int rank);
 
-/// Does for a rank what NodeAgent does for a PC: it delivers messages to the session of the rank's workers and, on rank
+/// Does for a rank what PcNetwork does for a PC: it delivers messages to the session of the rank's workers and, on rank
 /// 0, to that of an observer that records and controls the run. The ranks are fixed and trusted, so there are no
-/// members, signatures or repeated messages.
+/// members or repeated messages.
 ///
 /// Threading: use only on the thread of the link.
 class RankAgent {

@@ -3,8 +3,7 @@
 
 #include "engine/core/spec/data_path.h"
 #include "engine/remote/mpi/rank_agent.h"
-#include "engine/remote/session/agreement.h"
-#include "engine/remote/session/run_start.h"
+#include "engine/remote/session/distribution.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/parser.h"
@@ -40,8 +39,7 @@ Result<RankPlan> planRankRun(const RankLink& link, const Scenario& given, const 
     Scenario unplaced = given;
     unplaced.nodes.hosts.clear();
     unplaced.nodes.minPeers = 0;
-    unplaced.dataset.import.list.clear();
-    const Result<Scenario> shared = remote::makeDistributedScenario(unplaced, names);
+    const Result<Scenario> shared = makeDistributedScenario(unplaced, names);
     GOSSIP_TRY(shared);
     plan.manifest.scenario = toJson(*shared);
     if (dataset && dataset->backbone) {
@@ -136,7 +134,7 @@ Result<std::unique_ptr<Run>> runOnRanks(RankLink& link, const Scenario& scenario
     GOSSIP_TRY(checkOnAllRanks(link, records ? agent.startRecorder(plan->scenario, *dataset) : Result<void>()));
     GOSSIP_TRY(checkOnAllRanks(link, agent.startWorkers(plan->scenario, *dataset)));
     if (records) {
-        std::ranges::for_each(startNotes(scenario, ClusterStatus()), options.notify);
+        std::ranges::for_each(distributionNotes(scenario, std::size_t(link.size())), options.notify);
     }
     return agent.serve();
 }

@@ -42,6 +42,15 @@ Result<void> appendAuditLines(const std::string& path, const std::string& lines)
 
 }  // namespace
 
+nlohmann::ordered_json auditedMembers(const std::vector<transport::Member>& members)
+{
+    nlohmann::ordered_json keys;
+    for (const transport::Member& member : members) {
+        keys[member.name] = transport::toHex(member.key);
+    }
+    return keys;
+}
+
 AuditLog::~AuditLog()
 {
     closeWindows(std::numeric_limits<double>::infinity());

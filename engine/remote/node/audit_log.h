@@ -3,6 +3,7 @@
 
 #include "engine/core/mutex.h"
 #include "engine/core/result.h"
+#include "engine/remote/transport/membership.h"
 
 #include <nlohmann/json.hpp>
 
@@ -21,7 +22,10 @@ struct AuditRecord {
     nlohmann::ordered_json details = nlohmann::ordered_json::object();
 };
 
-/// The file audit.jsonl of a node. Lines are only ever appended, each by a single write, so that killing the process
+/// Returns the public key of each member by its name.
+nlohmann::ordered_json auditedMembers(const std::vector<transport::Member>& members);
+
+/// The file audit.jsonl of a PC. Lines are only ever appended, each by a single write, so that killing the process
 /// loses nothing but counts of repeats. The file may be moved away at any time.
 ///
 /// A request is written at once. Its repeats within kWindowS are counted and written as one more line. Each sender has

@@ -90,10 +90,9 @@ double estimateLoadBytes(const Scenario& scenario, const DataOutline& outline)
            kActivationBytes * platform::coreCount();
 }
 
-Result<RunSetup> layOutRun(const Scenario& scenario, const std::string& site, bool usesUserDataset,
-                           const DatasetPtr& dataset)
+Result<RunSetup> layOutRun(const Scenario& scenario, const std::string& site, const DatasetPtr& dataset)
 {
-    NodeShare share{nodesOfSite(scenario, site), usesUserDataset};
+    NodeShare share{nodesOfSite(scenario, site)};
     std::erase(share.workers, kServerReplica);
     return prepareRun(scenario, dataset, 1, share);
 }

@@ -6,7 +6,7 @@
 
 #include <string>
 
-/// Estimates the memory that a node needs for its part of a distributed run. All sizes are in bytes.
+/// Estimates the memory that a PC needs for its part of a distributed run. All sizes are in bytes.
 namespace gossip::remote {
 
 /// Returns the memory that a loaded dataset and its indices occupy during a run; 0 for null.
@@ -17,8 +17,7 @@ double estimateLoadBytes(const Scenario& scenario, const DataOutline& outline);
 
 /// Prepares the part of \p scenario that the PC \p site has, without allocating any model. Compiling the network
 /// only lays it out.
-Result<RunSetup> layOutRun(const Scenario& scenario, const std::string& site, bool usesUserDataset,
-                           const DatasetPtr& dataset);
+Result<RunSetup> layOutRun(const Scenario& scenario, const std::string& site, const DatasetPtr& dataset);
 
 /// Returns the peak memory of that part, not counting the dataset. Measured peaks were 30 to 70 % of it.
 /// Messages that a fault holds back are not included, because there is no bound on them.

@@ -2,7 +2,6 @@
 #include "engine/remote/session/command_log.h"
 
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/learning/backbone/pretrained.h"
 #include "engine/run/scenario/parser.h"
 
 #include <algorithm>
@@ -23,17 +22,10 @@ Result<std::shared_ptr<CommandLog>> CommandLog::create(std::uint64_t id, RunMani
 {
     Result<Scenario> scenario = parseScenario(runManifest.scenario);
     GOSSIP_TRY(scenario);
-    // A dataset path is refused: it would let another PC make this one read any folder. So are excluded files and
-    // a list, with which it could probe for their names or single out samples, and the paths of corrections
-    // and of a backbone.
-    const std::string& backbone = scenario->model.backbone;
-    if (id == 0 || scenario->clock != Clock::distributed || scenario->nodes.hosts.empty() ||
-        !scenario->dataset.path.empty() || !scenario->dataset.import.exclude.empty() ||
-        !scenario->dataset.import.corrections.empty() || scenario->dataset.import.namesList() ||
-        !(backbone.empty() || findPretrainedBackbone(backbone))) {
+    if (id == 0 || scenario->clock != Clock::distributed || scenario->nodes.hosts.empty()) {
         return error(GOSSIP_TEXT("This run is not set up for several PCs."));
     }
-    SharedRun run{id, std::move(*scenario), runManifest.usesUserDataset};
+    SharedRun run{id, std::move(*scenario)};
     return std::shared_ptr<CommandLog>(new CommandLog(std::move(runManifest), std::move(run)));
 }
 
@@ -63,7 +55,7 @@ std::vector<int> CommandLog::hostByReplica() const
 NodeShare CommandLog::shareOf(int host) const
 {
     NodeShare share{
-        {}, manifest.usesUserDataset, manifest.data.scaling, manifest.data.samples, manifest.data.pixelStatistics};
+        {}, manifest.usesOwnData, manifest.data.scaling, manifest.data.samples, manifest.data.pixelStatistics};
     if (host != Placement::kObserver) {
         share.workers = run.scenario.nodes.hosts[std::size_t(host)].second;
         std::erase(share.workers, kServerReplica);
@@ -81,58 +73,30 @@ Result<void> CommandLog::validateFault(Fault& fault) const
     return {};
 }
 
-void CommandLog::setIssuer(const Issuer& issuer)
+Result<void> CommandLog::issue(double atS, RunCommand command)
 {
     const Lock lock(m_mutex);
-    m_issuer = issuer;
+    return append({transport::randomId(), atS, std::move(command)});
 }
 
-Result<std::uint64_t> CommandLog::issue(double atS, RunCommand command)
-{
-    const Lock lock(m_mutex);
-    LogEntry entry{transport::randomId(), atS, std::move(command)};
-    if (!m_signedEntries.empty() && !endsRun(entry)) {
-        entry.predecessor = m_signedEntries.back().id;
-    }
-    GOSSIP_TRY(append(m_issuer ? m_issuer->sign(run.id, entry) : entry, true));
-    return entry.id;
-}
-
-RejectReason CommandLog::add(const LogEntries& received, const std::vector<transport::Member>& members)
+RejectReason CommandLog::add(const LogEntries& received)
 {
     const Lock lock(m_mutex);
     RejectReason refusal = nullptr;
     for (const LogEntry& entry : received) {
-        if (m_ids.contains(entry.id) || (entry.predecessor != 0 && !m_ids.contains(entry.predecessor))) {
-            continue;
-        }
-        const SignedBy signedBy = checkIssuer(run.id, entry, members);
-        if (signedBy == SignedBy::nobodyEntitled) {
-            return kNotAllowed;
-        }
         // A full log must not keep a later entry from ending the run.
-        refusal = append(entry, signedBy == SignedBy::controller) ? refusal : kMalformed;
+        refusal = m_ids.contains(entry.id) || append(entry) ? refusal : kMalformed;
     }
     return refusal;
 }
 
-void CommandLog::addTrusted(const LogEntries& received)
+Result<void> CommandLog::append(LogEntry entry)
 {
-    const Lock lock(m_mutex);
-    for (const LogEntry& entry : received) {
-        (void)append(entry, true);  // The controller's log has accepted the same entries.
+    const std::size_t bytes = encodeEnvelope({run.id, LogEntries{entry}}).size();
+    const bool isFirstStop = endsRun(entry) && !m_isStopped;
+    if (!isFirstStop && (m_entries.size() >= kMaxEntries || m_bytes + bytes > kMaxBytes)) {
+        return error(GOSSIP_TEXT("This run has reached the limit of %1 commands."), {std::to_string(m_entries.size())});
     }
-}
-
-Result<void> CommandLog::append(const LogEntry& signedEntry, bool hasEffect)
-{
-    const std::size_t bytes = encodeEnvelope({run.id, LogEntries{signedEntry}}).size();
-    const bool isFirstStop = hasEffect && endsRun(signedEntry) && !m_isStopped;
-    if (!isFirstStop && (m_signedEntries.size() >= kMaxEntries || m_bytes + bytes > kMaxBytes)) {
-        return error(GOSSIP_TEXT("This run has reached the limit of %1 commands."),
-                     {std::to_string(m_signedEntries.size())});
-    }
-    LogEntry entry = signedEntry;
     if (auto* fault = std::get_if<Fault>(std::get_if<Command>(&entry.command))) {
         GOSSIP_TRY(validateFault(*fault));
     }
@@ -140,11 +104,8 @@ Result<void> CommandLog::append(const LogEntry& signedEntry, bool hasEffect)
     m_digest += entry.id;
     m_bytes += bytes;
     m_isStopped = m_isStopped || isFirstStop;
-    m_signedEntries.push_back(signedEntry);
-    if (hasEffect) {
-        entry.atS = std::clamp(entry.atS, 0.0, kMaxMessageTimeS);
-        m_entries.push_back(std::move(entry));
-    }
+    entry.atS = std::clamp(entry.atS, 0.0, kMaxMessageTimeS);
+    m_entries.push_back(std::move(entry));
     return {};
 }
 
@@ -152,29 +113,6 @@ LogEntries CommandLog::entries(std::size_t skipped) const
 {
     const Lock lock(m_mutex);
     return {m_entries.begin() + std::ptrdiff_t(skipped), m_entries.end()};
-}
-
-LogEntries CommandLog::signedEntries(std::size_t skipped) const
-{
-    const Lock lock(m_mutex);
-    return {m_signedEntries.begin() + std::ptrdiff_t(skipped), m_signedEntries.end()};
-}
-
-bool CommandLog::isStopped() const
-{
-    const Lock lock(m_mutex);
-    return m_isStopped;
-}
-
-bool CommandLog::isPaused() const
-{
-    const Lock lock(m_mutex);
-    for (auto entry = m_entries.rbegin(); entry != m_entries.rend(); ++entry) {
-        if (const FlowCommand* flow = std::get_if<FlowCommand>(&entry->command)) {
-            return *flow == FlowCommand::pause;
-        }
-    }
-    return false;
 }
 
 std::uint64_t CommandLog::digest() const

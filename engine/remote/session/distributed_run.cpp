@@ -139,8 +139,11 @@ void DistributedRun::exchangeTestCounts(RunEnding& ending)
 {
     const RunSetup& setup = m_engine->setup();
     const std::optional<int> good = setup.goodClass();
+    // A study counts the mistakes on a site's own data once, over all folds.
     const ScoredModel* tested =
-        m_session->isObserver() || ending.history.hasFailed() ? nullptr : ending.models.exported();
+        m_session->isObserver() || m_session->share().usesLocalDataset || ending.history.hasFailed()
+            ? nullptr
+            : ending.models.exported();
     std::vector<SiteResult> sites = m_session->exchangeTestCounts(tested ? classCountsOf(tested->test.confusion, good)
                                                                          : std::vector<ClassCounts>());
     for (SiteResult& site : sites) {
@@ -148,9 +151,7 @@ void DistributedRun::exchangeTestCounts(RunEnding& ending)
     }
     if (!sites.empty()) {
         const bool isAlone = m_engine->scheduler().group().isTrainingAlone();
-        const ClusterResult result{
-            setup.scenario.name, setup.classNames(), good, m_session->share().usesLocalDataset, isAlone,
-            std::move(sites)};
+        const ClusterResult result{setup.scenario.name, setup.classNames(), good, isAlone, std::move(sites)};
         ending.otherFiles = clusterResultFiles(result);
         m_shared.missingSites = result.missingSites();
         m_engine->models().setShared(m_shared);

@@ -9,7 +9,7 @@
 namespace gossip::remote {
 
 /// Starts this process's part of a run on several PCs: its own workers or, for an observer, none. Commands given to the
-/// result apply to all PCs, if this member may issue them. Fails as Run::start() does.
+/// result apply to all PCs, if this is the recorder. Fails as Run::start() does.
 /// \param scenario  The shared scenario, with the location of this PC's data.
 Result<std::unique_ptr<Run>> startDistributedRun(const std::shared_ptr<DistributedSession>& session,
                                                  const Scenario& scenario, DatasetPtr dataset, RunOptions options);

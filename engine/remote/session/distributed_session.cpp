@@ -98,7 +98,7 @@ void DistributedSession::join()
     setPhase(SessionPhase::running);
     m_lastFullyConnectedS = steadyS();
     for (int host = 0; host < int(m_roster.hosts.size()); ++host) {
-        if (host != m_role.host && !m_roster.hosts[std::size_t(host)].isUp()) {
+        if (host != m_role.host && !m_roster.hosts[std::size_t(host)].isUp() && !m_roster.isHeardByLeader(host)) {
             m_run->logEvent(EventKind::pcSilent, m_roster.nameOf(host));
         }
     }
@@ -116,7 +116,7 @@ void DistributedSession::setPhase(SessionPhase phase)
 void DistributedSession::issueCommand(RunCommand command)
 {
     const Lock lock(m_mutex);
-    if (!m_run || m_run->isEnding() || !m_role.isController) {
+    if (!m_run || m_run->isEnding() || !isObserver()) {
         return;
     }
     (void)m_commandLog->issue(m_run->scheduler.now(), std::move(command));
@@ -131,29 +131,26 @@ RejectReason DistributedSession::handleMessage(const transport::PeerInfo& from, 
     if (!m_run || m_isAbandoned) {
         return nullptr;
     }
-    const std::optional<int> host = from.isNode ? m_commandLog->findHost(from.name) : std::nullopt;
+    const std::optional<int> host = from.isRecorder ? std::nullopt : m_commandLog->findHost(from.name);
     const bool isHost = host && *host != m_role.host;
-    const bool observes = !from.isNode && from.roles.observer;
+    const bool observes = from.isRecorder;
     const auto* report = std::get_if<StatusReport>(&payload);
     const auto* request = std::get_if<SnapshotRequest>(&payload);
     RejectReason refusal = nullptr;
     if (report && observes && report->phase == SessionPhase::left) {
         m_roster.observers.erase(from.process);
     } else if (report && observes) {
-        // After all nodes have resumed from checkpoints, the controller's clock is ahead by the time they lost.
-        if (from.roles.controller) {
-            m_run->synchronizer.catchUpWith(*report);
-        }
+        // After all nodes have resumed from checkpoints, the recorder's clock is ahead by the time they lost.
+        m_run->synchronizer.catchUpWith(*report);
         RemoteProcess& observer = m_roster.observers[from.process];
         observer.lastReportS = steadyS();
         observer.report.stampS = report->stampS;
         observer.report.final.source = report->final.source;
     } else if (request &&
                (request->wantsModels ? observes && spec().evaluation == Evaluator::observer : observes || isHost)) {
-        // Only observers take cuts. A sketch reveals a small model, so on private data it goes only where models may.
-        const bool mayHaveModels = observes && spec().evaluation == Evaluator::observer;
+        // Only observers take cuts. A sketch reveals a small model, so there are none of a site's own data.
         recordCut(observes ? request->cut : 0);
-        m_run->snapshots.answerRequest(from.process, *request, mayHaveModels || m_role.privateSteps == 0);
+        m_run->snapshots.answerRequest(from.process, *request, !m_commandLog->manifest.usesOwnData);
     } else if (request || !isHost) {
         refusal = kNotAllowed;
     } else if (report && m_run->reports.isValid(*host, *report)) {
@@ -181,7 +178,7 @@ void DistributedSession::handleReport(int hostIndex, ProcessId from, const Statu
         return;  // A newer report has already arrived.
     }
     if (host.isUp() && (host.process != from || report.phase == SessionPhase::left)) {
-        setHostState(hostIndex, PcState::silent);
+        setHostState(hostIndex, Presence::silent);
     }
     if (report.phase == SessionPhase::left) {
         return;
@@ -193,9 +190,10 @@ void DistributedSession::handleReport(int hostIndex, ProcessId from, const Statu
     host.process = from;
     host.lastReportS = arrivedS;
     host.report = report;
+    host.heardHosts |= ~report.unreachableHosts;
     m_run->synchronizer.synchronizeClock(host, m_phase);
     if (!host.isUp()) {
-        setHostState(hostIndex, PcState::running);
+        setHostState(hostIndex, Presence::up);
     }
     m_run->reports.applyReport(host);
 }
@@ -228,11 +226,16 @@ void DistributedSession::tick(const std::map<ProcessId, transport::PeerInfo>& pe
         return !peers.contains(process) || nowS - partner.lastReportS > spec().deadAfterS;
     };
     for (int hostIndex = 0; hostIndex < int(m_roster.hosts.size()); ++hostIndex) {
-        const RemoteProcess& host = m_roster.hosts[std::size_t(hostIndex)];
+        RemoteProcess& host = m_roster.hosts[std::size_t(hostIndex)];
+        if (m_phase == SessionPhase::waiting) {
+            host.isLinked =
+                std::ranges::count(
+                    peers, m_roster.nameOf(hostIndex), [](const auto& each) -> auto& { return each.second.name; }) > 0;
+        }
         if (host.isUp() && isGone(host.process, host)) {
-            setHostState(hostIndex, PcState::silent);
-        } else if (host.state == PcState::silent && nowS - host.lastReportS > spec().deadAfterS) {
-            setHostState(hostIndex, PcState::dead);
+            setHostState(hostIndex, Presence::silent);
+        } else if (host.state == Presence::silent && nowS - host.lastReportS > spec().deadAfterS) {
+            setHostState(hostIndex, Presence::dead);
         }
     }
     std::erase_if(m_roster.observers, [&](const auto& each) { return isGone(each.first, each.second); });
@@ -266,14 +269,14 @@ void DistributedSession::tick(const std::map<ProcessId, transport::PeerInfo>& pe
 /// Reports a partition only after a delay, because hosts notice a PC joining or leaving at slightly different times.
 void DistributedSession::detectPartition()
 {
-    m_lastFullyConnectedS = m_roster.isFullyConnected() ? steadyS() : m_lastFullyConnectedS;
+    m_lastFullyConnectedS = m_roster.hasLostLink() ? m_lastFullyConnectedS : steadyS();
     if (const bool apart = steadyS() - m_lastFullyConnectedS > spec().silentS / 2;
         std::exchange(m_isPartitioned, apart) != apart) {
         m_run->logEvent(apart ? EventKind::pcCut : EventKind::pcHealed, "network");
     }
 }
 
-void DistributedSession::setHostState(int hostIndex, PcState state)
+void DistributedSession::setHostState(int hostIndex, Presence state)
 {
     RemoteProcess& host = m_roster.hosts[std::size_t(hostIndex)];
     const bool isNews = m_phase == SessionPhase::running;
@@ -292,9 +295,9 @@ void DistributedSession::setHostState(int hostIndex, PcState state)
     }
     m_run->reports.reportSoon();
     if (isNews) {
-        const EventKind kind = host.isUp()              ? EventKind::pcUp
-                               : state == PcState::dead ? EventKind::pcDead
-                                                        : EventKind::pcSilent;
+        const EventKind kind = host.isUp()               ? EventKind::pcUp
+                               : state == Presence::dead ? EventKind::pcDead
+                                                         : EventKind::pcSilent;
         m_run->logEvent(kind, m_roster.nameOf(hostIndex));
     }
 }
@@ -337,7 +340,9 @@ std::optional<RemoteSnapshot> DistributedSession::pollSnapshot()
     const Scenario& scenario = m_commandLog->run.scenario;
     const std::map<ProcessId, WeightBalance> balances =
         m_balance ? m_roster.finalBalances(*m_balance) : m_run->snapshots.balances();
-    if (!balances.empty() && makeProtocol(scenario.protocol, scenario.workers.count)->state().weight) {
+    // The weight of a PC that only others reach would seem to have vanished.
+    if (!balances.empty() && (isObserver() || m_roster.hearsAllThatOthersHear()) &&
+        makeProtocol(scenario.protocol, scenario.workers.count)->state().weight) {
         snapshot.weights = computeWeightAccount(balances);
         snapshot.valueMean = scenario.workload == Workload::training ? std::nullopt : computeValueMean(balances);
     }
@@ -433,8 +438,10 @@ std::optional<FlatArray> DistributedSession::averageFinalModels()
     }
     if (m_phase == SessionPhase::ended) {
         // A PC that has just returned may reach only some of the others yet, and must not average without the rest.
+        // The leader collects the average for as long as it is there.
         constexpr double kReconnectFactor = 3.0;
-        waitUntil([this]() GOSSIP_REQUIRES(m_mutex) { return m_roster.hearsAllThatOthersHear(); },
+        waitUntil([this]() GOSSIP_REQUIRES(
+                      m_mutex) { return m_roster.hosts.front().isUp() || m_roster.hearsAllThatOthersHear(); },
                   steadyS() + kReconnectFactor * spec().silentS);
         const double deadlineS = steadyS() + finalTimeoutS();
         m_run->finalRound.begin(deadlineS);
@@ -484,28 +491,25 @@ void DistributedSession::hurry()
 
 // --- Status ---
 
-void DistributedSession::fillHeartbeat(Heartbeat& heartbeat) const
+void DistributedSession::fillByteCounts(PcMetrics& metrics) const
 {
     const Lock lock(m_mutex);
-    heartbeat.timeS = m_run ? m_run->scheduler.now() : 0.0;
-    const std::vector<std::uint64_t> steps = m_run ? m_run->group().directory().steps() : std::vector<std::uint64_t>();
-    heartbeat.steps = std::accumulate(steps.begin(), steps.end(), std::uint64_t{0});
-    heartbeat.metrics.exchangeBytes = m_channel.bytesSent();
-    heartbeat.metrics.measuringBytes = m_sender.bytes;
+    metrics.exchangeBytes = m_channel.bytesSent();
+    metrics.measuringBytes = m_sender.bytes;
 }
 
-void DistributedSession::completePcStatus(std::vector<PcStatus>& pcs)
+void DistributedSession::setPcStatus(std::vector<PcStatus> pcs)
 {
     const Lock lock(m_mutex);
     m_roster.completePcStatus(pcs);
-    m_pcs = pcs;
+    m_pcs = std::move(pcs);
 }
 
 std::vector<PcStatus> DistributedSession::pcs() const
 {
     const Lock lock(m_mutex);
     std::vector<PcStatus> all = m_pcs;
-    for (PcStatus& pc : all) {  // The agents of the PCs report the end only after their files are written.
+    for (PcStatus& pc : all) {  // The PCs report the end only after their files are written.
         const std::optional<int> host = m_commandLog->findHost(pc.name);
         if (host &&
             (host == m_role.host ? m_phase : m_roster.hosts[std::size_t(*host)].report.phase) == SessionPhase::ended) {
@@ -529,22 +533,6 @@ std::size_t DistributedSession::maxBodyBytes() const
 {
     const Lock lock(m_mutex);
     return m_run ? m_run->codec.maxBodyBytes() : 0;
-}
-
-bool DistributedSession::hasTakenPrivateSteps() const
-{
-    const Lock lock(m_mutex);
-    bool hasTaken = m_run != nullptr;
-    for (const int worker : share().workers) {
-        hasTaken = hasTaken && !m_run->group().isPrivate(worker);
-    }
-    return hasTaken;
-}
-
-bool DistributedSession::sharesFinalModel() const
-{
-    const Lock lock(m_mutex);
-    return m_reportedFinal.contributors.value_or(0) != 0 && spec().evaluation == Evaluator::observer;
 }
 
 SessionPhase DistributedSession::phase() const

@@ -4,6 +4,7 @@
 #include "engine/remote/session/command_log.h"
 #include "engine/remote/session/reliable_channel.h"
 #include "engine/remote/session/roster.h"
+#include "engine/run/run.h"
 
 #include <functional>
 #include <memory>
@@ -12,8 +13,8 @@
 namespace gossip::remote {
 
 /// One process's participation in a distributed run. It connects the process's Run, which holds some of the workers or
-/// none, to its NodeAgent, which delivers messages. It goes through the phases of the run, decides who may send what,
-/// and calls its parts, which have no locks of their own.
+/// none, to its PcNetwork or RankAgent, which delivers messages. It goes through the phases of the run, decides who may
+/// send what, and calls its parts, which have no locks of their own.
 ///
 /// Threading: thread-safe; only handleMessage() and tick() send. Its lock must be taken before the scheduler's.
 class DistributedSession {
@@ -29,10 +30,7 @@ public:
     /// Returns the scenario as all processes received it, without anything that is local to this PC.
     [[nodiscard]] const Scenario& sharedScenario() const { return m_commandLog->run.scenario; }
     /// Returns which host holds each replica, and the transport to the other hosts.
-    [[nodiscard]] Placement placement()
-    {
-        return {m_commandLog->hostByReplica(), m_role.host, &m_channel, m_role.privateSteps};
-    }
+    [[nodiscard]] Placement placement() { return {m_commandLog->hostByReplica(), m_role.host, &m_channel}; }
     /// Returns true if this process holds no workers and only records the run.
     [[nodiscard]] bool isObserver() const { return m_role.host == Placement::kObserver; }
 
@@ -45,7 +43,7 @@ public:
 
     /// Blocks until the other processes have reported or the wait times out. The workers of a late process rejoin.
     void join();
-    /// Issues a command to all PCs, including this one. It is ignored if this member may not issue it.
+    /// Issues a command to all PCs, including this one. It is ignored unless this is the recorder.
     void issueCommand(RunCommand command);
     /// Returns true if a connected observer evaluates all models, so that this node does not have to.
     [[nodiscard]] bool isEvaluatedElsewhere() const;
@@ -69,7 +67,7 @@ public:
     /// Returns the number of messages that other PCs have rejected. Only an observer knows it.
     [[nodiscard]] std::uint64_t rejectedElsewhere() const;
 
-    // --- Called by the NodeAgent ---
+    // --- Called by the owner of the wire ---
 
     /// Handles a message for this run. Returns the reason for rejecting it, or null.
     RejectReason handleMessage(const transport::PeerInfo& from, const Payload& payload, const MessageBody& body);
@@ -81,24 +79,19 @@ public:
     void abandon();
     /// Gives the end of the run only a few more seconds to wait for the other PCs, because this node is shutting down.
     void hurry();
-    /// Fills in the run time, the steps and the byte counters of \p heartbeat.
-    void fillHeartbeat(Heartbeat& heartbeat) const;
-    /// Adds the clock offsets and modeled byte counts to \p pcs and stores a copy for pcs().
-    void completePcStatus(std::vector<PcStatus>& pcs);
+    void fillByteCounts(PcMetrics& metrics) const;
+    /// Keeps \p pcs, and what the run knows about them, for pcs().
+    void setPcStatus(std::vector<PcStatus> pcs);
     [[nodiscard]] std::vector<PcStatus> pcs() const;
     [[nodiscard]] std::size_t maxBodyBytes() const;
     [[nodiscard]] SessionPhase phase() const;
-    /// Returns true if the run has ended with a common model that observers may have.
-    [[nodiscard]] bool sharesFinalModel() const;
-    /// Returns true if the run is attached and every local worker has taken its SessionRole::privateSteps.
-    [[nodiscard]] bool hasTakenPrivateSteps() const;
 
 private:
     /// The attached run, and the parts of the session that exist only with it.
     struct Parts;
 
     [[nodiscard]] const NodesSpec& spec() const { return m_commandLog->run.scenario.nodes; }
-    void setHostState(int host, PcState state) GOSSIP_REQUIRES(m_mutex);
+    void setHostState(int host, Presence state) GOSSIP_REQUIRES(m_mutex);
     void setPhase(SessionPhase phase) GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] WeightBalance computeBalance() GOSSIP_REQUIRES(m_mutex);
     void recordCut(std::uint64_t number) GOSSIP_REQUIRES(m_mutex);
@@ -130,7 +123,7 @@ private:
     double m_lastHeartbeatS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     double m_snapshotStartS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     std::uint64_t m_requestedCut GOSSIP_GUARDED_BY(m_mutex) = 0;
-    /// When the reachable PCs last all heard from each other.
+    /// When no link between the reachable PCs was last found to be lost.
     double m_lastFullyConnectedS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     bool m_isPartitioned GOSSIP_GUARDED_BY(m_mutex) = false;
     std::vector<PcStatus> m_pcs GOSSIP_GUARDED_BY(m_mutex);

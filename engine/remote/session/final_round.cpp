@@ -41,8 +41,7 @@ std::vector<FinalAveraging::Peer> FinalRound::finalPeers() const
 void FinalRound::contribute(bool areOutdated)
 {
     const auto counts = [&](int replica) {
-        return m_run.group().isLocal(replica) && m_run.group().isAlive(replica) && !m_run.group().isPrivate(replica) &&
-               !areOutdated &&
+        return m_run.group().isLocal(replica) && m_run.group().isAlive(replica) && !areOutdated &&
                m_run.group().activeFaults()->sides()[std::size_t(replica)] == partitionSideOf(m_roster.role.host);
     };
     Contribution own;

@@ -34,17 +34,22 @@ bool Roster::hearsAllThatOthersHear() const
     });
 }
 
-bool Roster::isFullyConnected() const
+bool Roster::isHeardByLeader(int host) const
+{
+    return hosts.front().isUp() && (hosts.front().report.unreachableHosts >> host & 1U) == 0;
+}
+
+bool Roster::hasLostLink() const
 {
     std::uint64_t there = 0;
     std::uint64_t unheard = 0;
     for (std::size_t hostIndex = 0; hostIndex < hosts.size(); ++hostIndex) {
         if (const RemoteProcess& host = hosts[hostIndex]; host.isUp() && host.report.phase == SessionPhase::running) {
             there |= std::uint64_t{1} << hostIndex;
-            unheard |= host.report.unreachableHosts;
+            unheard |= host.report.unreachableHosts & host.heardHosts;
         }
     }
-    return (there & unheard) == 0;
+    return (there & unheard) != 0;
 }
 
 bool Roster::allHaveReached(SessionPhase phase) const
@@ -63,7 +68,8 @@ bool Roster::mayJoin(double waitedS, bool isRunEnding) const
     for (int hostIndex = 0; hostIndex < int(hosts.size()); ++hostIndex) {
         const RemoteProcess& host = hosts[std::size_t(hostIndex)];
         const bool isHeard = host.isUp() && host.report.logDigest == log.digest();
-        const bool isExpected = hostIndex != role.host && log.manifest.initialNodes.contains(nameOf(hostIndex));
+        const bool isExpected = hostIndex != role.host && log.manifest.initialNodes.contains(nameOf(hostIndex)) &&
+                                (host.isLinked || !isHeardByLeader(hostIndex));
         allAreHeard = allAreHeard && (isHeard || !isExpected);
         hasBegun = hasBegun || (isHeard && host.report.phase != SessionPhase::waiting);
         yields = yields || (isHeard && hostIndex < role.host);
@@ -91,6 +97,7 @@ void Roster::completePcStatus(std::vector<PcStatus>& pcs) const
     for (PcStatus& pc : pcs) {
         const std::optional<int> hostIndex = log.findHost(pc.name);
         const RemoteProcess* host = hostIndex ? &hosts[std::size_t(*hostIndex)] : nullptr;
+        pc.workers = hostIndex ? spec().hosts[std::size_t(*hostIndex)].second : std::vector<int>();
         if (host && !host->clockSamples.empty()) {
             const auto [errorS, offsetS] = *std::min_element(host->clockSamples.begin(), host->clockSamples.end());
             pc.clockErrorMs = 1e3 * errorS;

@@ -13,19 +13,20 @@
 
 namespace gossip::remote {
 
-/// The identity and permissions of this process in the run.
+/// The identity of this process in the run. The one that holds no workers records the run and issues its commands.
 struct SessionRole {
     ProcessId process = 0;
     int host = Placement::kObserver;
-    bool isController = false;
-    /// Steps that each local worker takes before any parameters leave this process.
-    std::uint64_t privateSteps = 0;
 };
+
+enum class Presence : std::uint8_t { unheard, up, silent, dead };
 
 /// The state of another process in the run.
 struct RemoteProcess {
-    ProcessId process = 0;            ///< 0 until the first report arrives.
-    PcState state = PcState::absent;  ///< PcState::running while the process is reachable.
+    ProcessId process = 0;  ///< 0 until the first report arrives.
+    Presence state = Presence::unheard;
+    bool isLinked = true;          ///< False if, before the run began here, this process had no connection to it.
+    std::uint64_t heardHosts = 0;  ///< Bit mask of the hosts that it has heard from at some time.
     double lastReportS = 0.0;
     StatusReport report;
     std::vector<std::uint64_t> stepsAtReport;  ///< By replica: the steps that this process knew of after that report.
@@ -34,7 +35,7 @@ struct RemoteProcess {
     /// Clock error and offset in seconds, from the newest reports.
     std::deque<std::pair<double, double>> clockSamples;
 
-    [[nodiscard]] bool isUp() const { return state == PcState::running; }
+    [[nodiscard]] bool isUp() const { return state == Presence::up; }
 };
 
 /// The processes of one run: which replicas each holds, what it has reported last, and what follows from all reports.
@@ -56,14 +57,16 @@ struct Roster {
     /// Returns the bit mask of the other hosts that this process does not hear from.
     [[nodiscard]] std::uint64_t unreachableHosts() const;
     [[nodiscard]] bool hearsAllThatOthersHear() const;
-    /// Returns true if the running hosts that this process reaches all hear from each other.
-    [[nodiscard]] bool isFullyConnected() const;
+    /// Returns true if the first host, which is the leader, hears from \p host and this process hears from the leader.
+    [[nodiscard]] bool isHeardByLeader(int host) const;
+    /// Returns true if two running hosts that this process reaches have heard from each other, and no longer do.
+    [[nodiscard]] bool hasLostLink() const;
     [[nodiscard]] bool allHaveReached(SessionPhase phase) const;
     /// Returns true if this process may begin, after it has waited for the others for \p waitedS seconds.
     [[nodiscard]] bool mayJoin(double waitedS, bool isRunEnding) const;
     /// Returns the balances of the hosts that have ended, and \p own.
     [[nodiscard]] std::map<ProcessId, WeightBalance> finalBalances(const WeightBalance& own) const;
-    /// Adds the clock offsets and modeled byte counts to \p pcs.
+    /// Adds the workers, the clock offsets and the modeled byte counts to \p pcs.
     void completePcStatus(std::vector<PcStatus>& pcs) const;
 };
 

@@ -10,7 +10,7 @@ const std::map<int, FlatArray>& SnapshotCollector::sketches()
     if (!m_sketchedS || transport::steadyS() - *m_sketchedS > m_sketchMaxAgeS) {
         FlatArray x;
         for (int worker = 0; worker < m_group.workers(); ++worker) {
-            if (m_group.isLocal(worker) && !m_group.isPrivate(worker)) {
+            if (m_group.isLocal(worker)) {
                 m_group.copyParameters(worker, x);
                 m_sketches[worker] = m_codec.sketch(x);
             }
@@ -25,7 +25,7 @@ std::map<int, MessageBody> SnapshotCollector::models() const
     std::map<int, MessageBody> all;
     FlatArray x;
     for (int replica = 0; replica <= m_group.server().value_or(m_group.workers() - 1); ++replica) {
-        if (m_group.isLocal(replica) && !m_group.isPrivate(replica)) {
+        if (m_group.isLocal(replica)) {
             m_group.copyScoredModel(replica, x);
             all[replica] = m_codec.encodeModel(x);
         }

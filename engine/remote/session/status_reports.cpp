@@ -103,7 +103,7 @@ void StatusReports::sendReports(MessageSender& sender, const std::map<ProcessId,
     };
     for (const auto& [process, contact] : peers) {
         if (const auto host = m_roster.log.findHost(contact.name);
-            isForAll && contact.isNode && host && host != m_roster.role.host) {
+            isForAll && !contact.isRecorder && host && host != m_roster.role.host) {
             send(process, m_roster.hosts[std::size_t(*host)]);
         }
     }

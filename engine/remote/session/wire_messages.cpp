@@ -3,7 +3,34 @@
 
 #include "engine/core/archive.h"
 #include "engine/core/spec/fault_kinds.h"
+#include "engine/core/text/utf8.h"
 #include "engine/exchange/network/event_format.h"
+
+namespace gossip {
+
+/// Text from other PCs is shown to users, so its length is limited and terminal control characters are neutralized.
+static void serializeShownText(Archive& archive, std::string& text)
+{
+    constexpr std::size_t kMaxTextLength = 1000;
+    archive(text);
+    if (archive.isLoading()) {
+        text = truncateForDisplay(text.substr(0, validUtf8Length(text)), kMaxTextLength);
+    }
+}
+
+/// Only the English text of an argument is sent, so every argument that is received is literal.
+static void serialize(Archive& archive, LocalizedText& message)
+{
+    constexpr std::size_t kMaxArguments = 9;
+    serializeShownText(archive, message.text);
+    archive.sequence(message.arguments, [&archive](TextArgument& argument) {
+        std::string english = argument.str();
+        serializeShownText(archive, archive.isLoading() ? argument.text : english);
+    });
+    archive.require(message.arguments.size() <= kMaxArguments);
+}
+
+}  // namespace gossip
 
 // The fields of each message in their order on the wire.
 // clang-format off
@@ -14,7 +41,7 @@ static void serialize(Archive& a, FaultKind& v) { a.enumeration(v, faultKinds().
 static void serialize(Archive& a, ReplicaState& v) { a.enumeration(v, ReplicaState::diverged); }
 static void serialize(Archive& a, MessageStatus& v) { a.enumeration(v, MessageStatus::rejected); }
 static void serialize(Archive& a, FlowCommand& v) { a.enumeration(v, FlowCommand::reached); }
-static void serialize(Archive& a, PcState& v) { a.enumeration(v, PcState::refused); }
+static void serialize(Archive& a, PcState& v) { a.enumeration(v, PcState::absent); }
 // The kind of an event is sent by name. The receiver rejects a report that contains an unknown one.
 static void serialize(Archive& a, EventKind& v) { std::string name = eventKindName(v); a(name);
     if (a.isLoading()) { v = parseEventKind(name); } }
@@ -24,16 +51,13 @@ static void serialize(Archive& a, Event& v) { a(v.kind, v.worker, v.from); }
 static void serialize(Archive& a, ExchangeRow& v) { a(v.from, v.to, v.sent, v.delivered, v.lost, v.bytes); }
 static void serialize(Archive& a, Fault& v) { a(v.atS, v.kind, v.forS, v.workers, v.from, v.to, v.groups, v.factor,
     v.latencyMs, v.jitterMs, v.bandwidthMbps, v.loss, v.probability, v.mode); }
-static void serialize(Archive& a, ImageShape& v) { a(v.channels, v.height, v.width); }
-static void serialize(Archive& a, LocalizedText& v) { a(v.text, v.arguments); }
 static void serialize(Archive& a, MessageTrace& v) { a(v.id, v.from, v.to, v.status, v.sentS, v.arrivesS, v.resent,
     v.request); }
 static void serialize(Archive& a, ReplicaReport& v) { a(v.replica, v.state, v.suspended, v.waitedS, v.newestLoss, v.tally,
     v.inbox, v.weight, v.probability); }
-static void serialize(Archive& a, PcMetrics& v) { a(v.state, v.problem, v.residentBytes, v.exchangeBytes,
-    v.measuringBytes, v.refused); }
-// Only the English text of an argument is sent, so every argument that is received is literal.
-static void serialize(Archive& a, TextArgument& v) { std::string english = v.str(); a(a.isLoading() ? v.text : english); }
+static void serialize(Archive& a, PcMetrics& v) { a(v.state, v.progress, v.problem, v.residentBytes, v.exchangeBytes,
+    v.measuringBytes); a.require(std::abs(v.progress.value_or(0.0) - 0.5) <= 0.5); }
+static void serialize(Archive& a, PcStatus& v) { a(v.name, v.metrics, v.unreachable); }
 static void serialize(Archive& a, WorkerAccuracies& v) { a(v.plain, v.balanced); }
 
 }  // namespace gossip
@@ -43,18 +67,17 @@ namespace gossip::remote {
 static void serialize(Archive& a, SessionPhase& v) { a.enumeration(v, SessionPhase::left); }
 static void serialize(Archive& a, WeightMass& v) { a(v.weight, v.value); }
 static void serialize(Archive& a, WeightBalance& v) { a(v.initial, v.held, v.gone, v.netSent); }
-static void serialize(Archive& a, ColumnSummary& v) { a(v.count, v.mean, v.deviation, v.isCoarse); }
-static void serialize(Archive& a, ColumnProfile& v) { a(v.name, v.categories, v.numbers); }
-static void serialize(Archive& a, DatasetProfile& v) { a(v.classes, v.shape, v.preprocessing, v.layout, v.samples,
-    v.scaling.mean, v.scaling.deviation, v.columns, v.levels, v.backbone, v.pixelStatistics.mean,
-    v.pixelStatistics.deviation, v.scaling.leastContrast, v.pixelStatistics.leastContrast); }
-static void serialize(Archive& a, RunManifest& v) { a(v.serial, v.scenario, v.usesUserDataset, v.data, v.initialNodes,
-    v.earlierRuns, v.issuer, v.signature, v.studyFold); }
-static void serialize(Archive& a, ProposalReply& v) { a(v.profileOrProblem, v.minSteps); }
+static void serialize(Archive& a, DatasetProfile& v) { a(v.layout, v.pixelStatistics.mean,
+    v.pixelStatistics.deviation, v.pixelStatistics.leastContrast); }
+static void serialize(Archive& a, RunManifest& v) { a(v.scenario, v.data, v.initialNodes); }
+static void serialize(Archive& a, Heartbeat& v) { a(v.metrics, v.study, v.reachable, v.hasStart,
+    v.logDigest, v.wantsStop); }
+static void serialize(Archive& a, LeaderHeartbeat& v) { a(v.pcs, v.offer, v.attempt, v.whyStudyEnded); }
 static void serialize(Archive&, DuplicateNode&) {}
-static void serialize(Archive& a, Heartbeat& v) { a(v.metrics, v.serial, v.logDigest, v.timeS, v.isStopped,
-    v.listDigest, v.steps); }
-static void serialize(Archive& a, LogEntry& v) { a(v.id, v.atS, v.command, v.predecessor, v.issuer, v.signature); }
+static void serialize(Archive& a, LogEntry& v) { a(v.id, v.atS, v.command); }
+static void serialize(Archive&, ShownView&) {}
+static void serialize(Archive& a, StudyShare& v) { a(v.attempt, v.pass, v.step, v.isSum); }
+static void serialize(Archive& a, StudyShares& v) { a(v.attempt, v.step); }
 static void serialize(Archive& a, Push& v) { a(v.number, v.oldestUnacknowledged, v.message, v.cut); }
 static void serialize(Archive& a, Fence& v) { a(v.number); }
 static void serialize(Archive& a, Ack& v) { a(v.seen, v.accepted); }
@@ -66,11 +89,6 @@ static void serialize(Archive& a, FinalStatus& v) { a(v.source, v.received, v.co
     v.counts); }
 static void serialize(Archive& a, Contribution& v) { a(v.workers, v.isServerModel); }
 static void serialize(Archive& a, CommonModel& v) { a(v.contributors); }
-static void serialize(Archive& a, ResultRequest& v) { a(v.wantsModel); }
-static void serialize(Archive& a, ResultReply& v) { a(v.serial, v.sites, v.modelBytes, v.modelHash); }
-static void serialize(Archive& a, StudyQuestion& v) { a.enumeration(v, StudyQuestion::test); }
-static void serialize(Archive& a, StudyRequest& v) { a(v.id, v.question, v.host, v.fold); }
-static void serialize(Archive& a, StudyReply& v) { a(v.id, v.problem); }
 static void serialize(Archive& a, StatusReport& v) { a(v.phase, v.timeS, v.logDigest, v.stampS, v.echoS,
     v.unreachableHosts, v.replicas, v.cut, v.steps, v.balance, v.details, v.final); }
 static void serialize(Archive& a, SnapshotRequest& v) { a(v.id, v.wantsModels, v.cut); }

@@ -2,8 +2,10 @@
 #pragma once
 
 #include "engine/learning/data/batches.h"
-#include "engine/remote/node/node_agent.h"
+#include "engine/remote/session/pc_status.h"
+#include "engine/remote/study/study_offer.h"
 #include "engine/remote/transport/wire.h"
+#include "engine/run/folder/cluster_result.h"
 #include "engine/run/remote_snapshot.h"
 #include "engine/run/run_command.h"
 #include "engine/run/workers/command.h"
@@ -31,71 +33,46 @@ inline bool isValidMessageTime(double seconds)
 /// Upper bound for the step count of one worker in a message.
 inline constexpr std::uint64_t kMaxReportedSteps = 1'000'000'000'000;
 
-// --- Messages between node agents ---
+// --- Messages between the leader and a member ---
 
-/// Periodic status of a member's process. Its envelope names the newest run that the process knows.
+/// A member's periodic report to the leader. Its envelope names the run that the member knows.
 struct Heartbeat {
-    PcMetrics metrics{PcState::idle, {}, 0, 0, 0, {}};
-    std::uint64_t serial = 0;     ///< RunManifest::serial of that run.
-    std::uint64_t logDigest = 0;  ///< CommandLog::digest() of that run.
-    double timeS = 0.0;
-    bool isStopped = false;        ///< CommandLog::isStopped() of that run.
-    std::uint64_t listDigest = 0;  ///< MemberList::digest of the process's member list.
-    std::uint64_t steps = 0;       ///< The steps of all workers in that run, as far as the process knows.
+    PcMetrics metrics{PcState::idle};
+    std::uint64_t study = 0;  ///< The StudyOffer::id that `metrics` are about, or 0 if they are about the run.
+    std::vector<std::string> reachable = {};  ///< The PCs to which it is connected.
+    bool hasStart = false;                    ///< False if it knows only the proposal of the run.
+    std::uint64_t logDigest = 0;              ///< CommandLog::digest() of the run.
+    bool wantsStop = false;                   ///< Only for a rank of an MPI job.
 };
 
-/// The numbers in one column of one PC's training rows, rounded so that no cell can be recovered from them.
-struct ColumnSummary {
-    std::uint64_t count = 0;  ///< Cells that hold a number.
-    double mean = 0.0;
-    double deviation = 0.0;
-    bool isCoarse = false;  ///< True if `mean` and `deviation` give only the order of magnitude.
+/// The leader's periodic report to a member. Its envelope names the leader's run.
+struct LeaderHeartbeat {
+    std::vector<PcStatus> pcs;
+    std::optional<StudyOffer> offer = {};  ///< Only for the members of that study.
+    std::uint64_t attempt = 0;             ///< See StudyShare.
+    LocalizedText whyStudyEnded = {};      ///< After the offer has been withdrawn because of a failure.
 };
 
-/// A feature column of a table that the scenario lists.
-struct ColumnProfile {
-    std::string name;
-    std::uint32_t categories = 0;  ///< The width of the one-hot encoding, or 0 for a column of numbers.
-    ColumnSummary numbers = {};
-};
-
-/// The properties of a dataset that must match between PCs, and the statistics that are pooled over all PCs.
+/// What must be equal on all PCs of a run.
 struct DatasetProfile {
-    std::vector<std::string> classes;  ///< Names of class folders, or names that the scenario lists.
-    ImageShape shape;
-    /// Dataset::preprocessing. For a table it is empty until the scenario determines all of it.
-    std::string preprocessing;
-    std::uint32_t layout = 0;       ///< Checksum of the in-memory parameter layout, or 0 if it does not matter.
-    std::uint64_t samples = 0;      ///< Number of training samples.
-    data::Standardization scaling;  ///< For one PC's table this is the identity, and `columns` has the statistics.
-    std::vector<ColumnProfile> columns = {};  ///< Only for one PC's table.
-    std::vector<double> levels = {};          ///< The range of one PC's 16-bit images; empty if it has none.
-    std::string backbone = {};  ///< Backbone::checksum, or empty. With a backbone, `scaling` is that of the features.
+    std::uint32_t layout = 0;            ///< Checksum of the in-memory parameter layout, or 0 if it does not matter.
+    std::uint64_t samples = 0;           ///< The number of training samples, or 0 if every PC has all of them.
+    data::Standardization scaling = {};  ///< It may be empty if every PC has all samples.
     data::Standardization pixelStatistics = {};  ///< Only with a backbone; see TrainedModel.
 };
 
-/// Defines a distributed run. A manifest without initial nodes is a proposal, which nodes answer with a ProposalReply.
+/// Defines a distributed run. Without initial nodes it is a proposal, upon which the PCs load their data.
 struct RunManifest {
-    std::uint64_t serial = 0;  ///< The issuer's calendar time [ms]; see replacesRun().
-    std::string scenario;      ///< The scenario as JSON.
-    bool usesUserDataset = false;
+    std::string scenario;  ///< As JSON.
     DatasetProfile data = {};
     /// The processes, by PC name, whose workers start with a sum-weight. The workers of all others rejoin.
     std::map<std::string, ProcessId> initialNodes = {};
-    std::vector<std::uint64_t> earlierRuns = {};  ///< Ids of the runs that the issuer knew of, the most recent first.
-    std::string issuer = {};  ///< Name of the member who started or proposed the run. Verified on receipt.
-    /// The issuer's signature of the serialized message with this field empty. Nodes only forward it.
-    std::string signature = {};
-    std::optional<std::uint8_t> studyFold = {};  ///< See StartOptions.
+    /// True for a run of a study, whose manifest each site makes for itself. It is never sent, so no message can make a
+    /// PC train on its own data.
+    bool usesOwnData = false;
 };
 
-/// A node's answer to a proposed run: the profile of its dataset, or the reason why it cannot take part.
-struct ProposalReply {
-    std::variant<DatasetProfile, LocalizedText> profileOrProblem;
-    /// The node's SitePolicy::minSteps, if it applies. The node will check it again when it knows all PCs' samples.
-    std::uint64_t minSteps = 0;
-};
-/// Informs the receiver that another process with the same member file is already running as a node.
+/// Informs the receiver that another process with the same key is already connected.
 struct DuplicateNode {};
 
 /// One entry of a CommandLog: a command and the run time at which it takes effect.
@@ -103,13 +80,25 @@ struct LogEntry {
     std::uint64_t id = 0;
     double atS = 0.0;
     RunCommand command;
-    /// Id of the newest entry that the issuer knew. This entry is never applied before that one.
-    std::uint64_t predecessor = 0;
-    std::string issuer = {};  ///< Name of the member who gave the command. Verified on receipt.
-    /// The issuer's signature of the run's id and this entry with this field empty. Nodes only forward it.
-    std::string signature = {};
 };
 using LogEntries = std::vector<LogEntry>;
+
+/// The body holds what the leader's window shows of a run; see run_view.h.
+struct ShownView {};
+
+/// One site's part of one step of a study; the body holds it. All sites go through the same steps. Whenever one has to
+/// begin again, the leader announces a new attempt, and all begin again.
+struct StudyShare {
+    std::uint64_t attempt = 0;
+    std::uint64_t pass = 0;  ///< A random number that the site draws whenever it begins.
+    std::uint32_t step = 0;
+    bool isSum = false;  ///< If true, the body is a CovarianceSum, and the sites get only the total.
+};
+/// The leader's answer when it has the shares of all sites. The body holds the list of them, or of their total.
+struct StudyShares {
+    std::uint64_t attempt = 0;
+    std::uint32_t step = 0;
+};
 
 // --- Messages between reliable channels. Pushes are numbered from 1 for each pair of processes. ---
 
@@ -230,45 +219,16 @@ struct SnapshotReply {
     std::optional<WeightBalance> balance = {};  ///< In the final reply: the balance at the cut.
 };
 
-// --- Messages that fetch the result of a finished run ---
+using Payload =
+    std::variant<Heartbeat, LeaderHeartbeat, RunManifest, DuplicateNode, LogEntries, ShownView, StudyShare, StudyShares,
+                 ChannelMessage, StatusReport, SnapshotRequest, SnapshotReply, Contribution, CommonModel>;
 
-/// Asks a node for the result of the last run that it finished.
-struct ResultRequest {
-    bool wantsModel = false;
-};
-/// Answers a ResultRequest. Its envelope names that run, or 0 if there is none. The body holds model.onnx if it was
-/// requested, without its backbone.
-struct ResultReply {
-    std::uint64_t serial = 0;      ///< RunManifest::serial of that run.
-    std::string sites;             ///< The contents of sites.json.
-    std::uint64_t modelBytes = 0;  ///< The size of model.onnx, or 0 if the node does not hand it out.
-    std::string modelHash;         ///< See hashOfModel().
-};
+/// Returns true for the messages that a DistributedSession handles.
+inline bool isOfSession(const Payload& payload)
+{
+    return payload.index() >= Payload(ChannelMessage()).index();
+}
 
-// --- Messages of a study on several PCs. The envelope names the run that has just ended. ---
-
-enum class StudyQuestion : std::uint8_t {
-    describe,    ///< The node keeps the run's model for the test. The reply waits for that, and holds a RunDescription.
-    sum,         ///< The reply holds the CovarianceSum of the node's good patches for StudyRequest::fold.
-    pool,        ///< The body holds that of all sites, which the node keeps for the runs on that fold.
-    trainAlone,  ///< The node trains a model by itself on the run's fold. The reply holds it if the policy allows.
-    keep,        ///< The body holds the lone model of another site, which the node keeps for the test.
-    test  ///< The body holds study.json. The node tests all models that it has kept, and replies with a SiteTally.
-};
-struct StudyRequest {
-    std::uint64_t id = 0;
-    StudyQuestion question = StudyQuestion::describe;
-    std::uint32_t host = 0;  ///< The index in `nodes.hosts` of the PC whose model is to be kept.
-    std::uint32_t fold = 0;
-};
-struct StudyReply {
-    std::uint64_t id = 0;
-    LocalizedText problem;  ///< Empty if the node has done what was asked.
-};
-
-using Payload = std::variant<Heartbeat, RunManifest, ProposalReply, DuplicateNode, LogEntries, ChannelMessage,
-                             StatusReport, SnapshotRequest, SnapshotReply, Contribution, CommonModel, ResultRequest,
-                             ResultReply, StudyRequest, StudyReply>;
 /// The header of a wire message: a payload and the id of the run that it belongs to.
 struct Envelope {
     std::uint64_t run = 0;
@@ -283,7 +243,6 @@ std::optional<Envelope> decodeEnvelope(std::string_view bytes);
 using RejectReason = const char*;
 inline constexpr RejectReason kMalformed = "malformed";
 inline constexpr RejectReason kNotAllowed = "not-allowed";
-inline constexpr RejectReason kOtherScenario = "other-scenario";
 
 using MessageBody = std::shared_ptr<const std::string>;
 

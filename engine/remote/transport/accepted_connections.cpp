@@ -36,9 +36,11 @@ void AcceptedConnections::shutDown(int descriptor)
     }
 }
 
-std::size_t AcceptedConnections::countAnonymous() const
+bool AcceptedConnections::takeStrangersFrame(int descriptor)
 {
-    return std::size_t(std::ranges::count_if(m_entries, [](const auto& each) { return each.second.isAnonymous; }));
+    const auto found = m_entries.find(descriptor);
+    return found != m_entries.end() && !found->second.shutDownS &&
+           !std::exchange(found->second.hasSentAsStranger, true);
 }
 
 void AcceptedConnections::evictExcess(std::map<std::string, std::uint64_t>& refused)

@@ -13,7 +13,7 @@
 
 namespace gossip::transport {
 
-/// The TCP connections that a node has accepted. A connection is anonymous until a member's first frame arrives on it.
+/// The TCP connections that a PC has accepted. A connection is anonymous until a member's first frame arrives on it.
 /// Anonymous connections are limited in number, time and bytes, so that strangers use up neither descriptors nor
 /// memory, and a new connection always gets its chance.
 class AcceptedConnections {
@@ -24,9 +24,10 @@ public:
     void recordEvent(const Socket::Event& event);
     /// Records that a member has sent a frame on the connection \p descriptor, and returns that connection.
     platform::TcpConnection identify(int descriptor);
+    /// Returns true the first time that it is called for the anonymous connection \p descriptor.
+    bool takeStrangersFrame(int descriptor);
     /// Shuts down the connection \p descriptor, if it is an accepted one.
     void shutDown(int descriptor);
-    [[nodiscard]] std::size_t countAnonymous() const;
 
     /// Shuts down anonymous connections beyond kMaxAnonymous: the oldest of the address that has the most, first.
     void evictExcess(std::map<std::string, std::uint64_t>& refused);
@@ -42,6 +43,7 @@ private:
         std::string peerIp;
         double acceptedS = 0.0;
         bool isAnonymous = true;
+        bool hasSentAsStranger = false;
         std::optional<double> shutDownS = {};
     };
     std::map<int, Entry> m_entries;  ///< By descriptor.

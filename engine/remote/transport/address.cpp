@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/transport/address.h"
 
-#include "engine/core/spec/scenario.h"
 #include "engine/core/text/utf8.h"
-#include "engine/remote/transport/members.h"
+#include "engine/remote/transport/membership.h"
 
 #include <algorithm>
 #include <charconv>
@@ -74,14 +73,14 @@ std::string translatePassedAddress(const std::string& text, const std::string& s
     return zoneOf(ip).empty() ? *address : joinAddress(ip.substr(0, ip.find('%')) + zoneOf(senderIp), portOf(*address));
 }
 
-std::vector<LocalAddress> localAddresses(const std::string& interface)
+std::vector<LocalAddress> localAddresses()
 {
     std::vector<LocalAddress> found;
     for (const auto& [name, index, ip, canBroadcast] : platform::interfaceAddresses()) {
-        if (ip.empty() || (!interface.empty() && interface != name && canonicalIp(interface) != ip)) {
+        if (ip.empty()) {
             continue;
         }
-        LocalAddress& local = found.emplace_back(LocalAddress{ip, index, {}});
+        LocalAddress& local = found.emplace_back(LocalAddress{ip, {}});
         if (canBroadcast && zoneOf(ip).empty()) {
             local.broadcastIp = isIpv6(ip) ? "ff02::1%" + std::to_string(index) : "255.255.255.255";
         }

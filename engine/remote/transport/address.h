@@ -29,12 +29,10 @@ std::string translatePassedAddress(const std::string& text, const std::string& s
 /// One IP address of a network interface that is up.
 struct LocalAddress {
     std::string ip;
-    unsigned interfaceIndex = 0;
     /// The address that reaches all PCs on the link. Empty if there is none, or if `ip` is link-local IPv6.
     std::string broadcastIp;
 };
 /// Returns this PC's current addresses.
-/// \param interface  The name or an IP address of one interface, or empty for all.
-std::vector<LocalAddress> localAddresses(const std::string& interface);
+std::vector<LocalAddress> localAddresses();
 
 }  // namespace gossip::transport

@@ -1,31 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/transport/connection.h"
 
-#include "engine/core/archive.h"
-#include "engine/remote/transport/member_list.h"
-
 #include <cstring>
 
 namespace gossip::transport {
-
-static void serialize(Archive& archive, KeepAlive& frame)
-{
-    archive(frame.process);
-    archive.enumeration(frame.lane, Lane::bulk);
-    archive(frame.port, frame.listDigest, frame.failedKeyAttempts);
-}
-static void serialize(Archive& archive, MemberListUpdate& frame)
-{
-    archive(frame.text);
-}
-static void serialize(Archive& archive, AddressBook& frame)
-{
-    archive(frame.keyByAddress);
-}
-static void serialize(Archive& archive, MessageStart& frame)
-{
-    archive(frame.header, frame.bodyBytes);
-}
 
 namespace {
 
@@ -33,19 +11,7 @@ namespace {
 /// link.
 constexpr std::size_t kFrameBytes = std::size_t{64} * 1024;
 
-/// Every control frame starts with these bytes, in all wire versions.
-constexpr std::string_view kFrameMagic = "gossiplab ";
-std::string versionPrefix()
-{
-    return std::string(kFrameMagic) + wireVersion() + " ";
-}
-
 }  // namespace
-
-std::string wireVersion()
-{
-    return std::to_string(kWireVersion) + "." + std::to_string(kStateVersion);
-}
 
 ProcessId deriveProcessId(const std::string& key, std::uint64_t nonce)
 {
@@ -63,8 +29,7 @@ void Connection::send(const ControlFrame& signal)
         isBroken = true;
     }
     if (!isBroken) {
-        const auto frame =
-            sendBudget.chargeFrame(std::make_shared<const std::string>(versionPrefix() + toBytes(signal)));
+        const auto frame = sendBudget.chargeFrame(std::make_shared<const std::string>(encodeFrame(signal)));
         isBroken = !m_socket.send(m_route, *frame, frame);
     }
 }
@@ -97,18 +62,9 @@ Connection::Received Connection::receiveFrame(std::string_view frame, std::size_
         }
         return {};
     }
-    if (!frame.starts_with(kFrameMagic)) {
-        return Rejection{"malformed"};
-    }
-    const std::string mark = versionPrefix();
-    if (!frame.starts_with(mark)) {
-        const std::string_view peerVersion = frame.substr(kFrameMagic.size(), mark.size());
-        return Rejection{"wrong-version",
-                         std::string(peerVersion.substr(0, peerVersion.find_first_not_of("0123456789.")))};
-    }
-    std::optional<ControlFrame> signal = fromBytes<ControlFrame>(frame.substr(mark.size()));
+    std::optional<ControlFrame> signal = decodeFrame(frame);
     if (!signal) {
-        return Rejection{"malformed"};
+        return isOfOtherVersion(frame) ? kWrongVersion : Rejection{"malformed"};
     }
     if (!std::holds_alternative<MessageStart>(*signal)) {
         return std::move(*signal);

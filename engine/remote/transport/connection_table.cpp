@@ -12,7 +12,7 @@ namespace gossip::transport {
 
 namespace {
 
-/// Keeps the oldest, so that a copy of a member file cannot push out the running node.
+/// Keeps the oldest, so that a PC with a copy of the key cannot push out the first.
 void limitConnectionCount(std::vector<Connection*> connections, Refusals& refused)
 {
     // A process at the address of an outgoing connection may be a stranger until it has greeted.
@@ -44,7 +44,7 @@ void limitUndeliveredBytes(const std::vector<Connection*>& connections, Refusals
     }
 }
 
-/// A node sends one body after another on one connection. A second body may be left on a connection that was lost.
+/// A PC sends one body after another on one connection. A second body may be left on a connection that was lost.
 void limitUnfinishedBodies(std::vector<Connection*> connections, Refusals& refused)
 {
     constexpr std::size_t kMaxUnfinishedBodies = 2;
@@ -65,8 +65,7 @@ Connection& ConnectionTable::add(Socket& socket, const std::string& route, const
     Connection& connection = entries.try_emplace({&socket, route}, socket, route).first->second;
     connection.key = key;
     connection.isAccepted = !route.empty();
-    // Strangers can invent any number of keys, so no budget is kept for theirs.
-    connection.sendBudget = !connection.isAccepted || m_list.findMember(key) ? m_sendBudgets[key] : SendBudget();
+    connection.sendBudget = m_sendBudgets[key];
     return connection;
 }
 
@@ -98,19 +97,19 @@ void ConnectionTable::send(ProcessId to, Lane lane, WireMessage message)
     }
 }
 
-void ConnectionTable::sendKeepAlive(Connection& connection, std::uint32_t failedKeyAttempts) const
+void ConnectionTable::sendKeepAlive(Connection& connection) const
 {
-    connection.send(KeepAlive{m_nonce, connection.peer.lane, std::uint16_t(port), m_list.digest, failedKeyAttempts});
+    connection.send(KeepAlive{m_nonce, connection.peer.lane, std::uint16_t(port), joinRequest});
 }
 
 std::optional<PeerInfo> ConnectionTable::peerInfoOf(const Connection& connection) const
 {
-    const Member* member = m_list.findActiveMember(connection.key);
+    const Member* member = m_membership.find(connection.key);
     if (member == nullptr || connection.peer.process == 0 || connection.peer.process == m_process) {
         return std::nullopt;
     }
-    return PeerInfo{connection.peer.process, member->name, member->roles,
-                    connection.peer.port != 0 && member->roles.worker, connection.host};
+    return PeerInfo{
+        .process = connection.peer.process, .name = member->name, .key = member->key, .host = connection.host};
 }
 
 std::map<ProcessId, PeerInfo> ConnectionTable::connectedPeers() const
@@ -130,24 +129,26 @@ std::map<ProcessId, PeerInfo> ConnectionTable::connectedPeers() const
     return found;
 }
 
-AddressBook ConnectionTable::addresses() const
+std::map<std::string, std::string> ConnectionTable::addresses() const
 {
-    AddressBook known;
-    for (const auto& [place, connection] : entries) {
-        if (connection.peer.port != 0 && isOpen(connection) && peerInfoOf(connection)) {
-            known.keyByAddress[joinAddress(connection.host, std::to_string(connection.peer.port))] = connection.key;
+    std::map<std::string, std::string> keyByAddress;
+    for (const Member& member : m_membership.members) {
+        if (const Connection* connection = controlConnection(member.key)) {
+            keyByAddress[joinAddress(connection->host, std::to_string(connection->peer.port))] = member.key;
         }
     }
-    return known;
+    return keyByAddress;
 }
 
-bool ConnectionTable::isConnectedToNode(const std::string& key) const
+const Connection* ConnectionTable::controlConnection(const std::string& key) const
 {
-    return std::any_of(entries.begin(), entries.end(), [&](const auto& each) {
-        const Connection& connection = each.second;
-        return connection.key == key && connection.peer.port != 0 && connection.peer.lane == Lane::control &&
-               isOpen(connection);
-    });
+    for (const auto& [place, connection] : entries) {
+        if (connection.key == key && connection.peer.process != 0 && connection.peer.lane == Lane::control &&
+            isOpen(connection)) {
+            return &connection;
+        }
+    }
+    return nullptr;
 }
 
 void ConnectionTable::enforceLimits(std::size_t maxQueuedBodies, Refusals& refused)

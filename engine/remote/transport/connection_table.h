@@ -2,7 +2,6 @@
 #pragma once
 
 #include "engine/remote/transport/connection.h"
-#include "engine/remote/transport/member_list.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -21,16 +20,16 @@ using Refusals = std::map<std::string, std::uint64_t>;
 /// Threading: one thread at a time.
 class ConnectionTable {
 public:
-    /// A member's node, window and commands need two connections each, and more if they connect both ways at once.
+    /// A member needs two connections, and more while it tries several addresses or both sides connect at once.
     static constexpr std::size_t kMaxConnectionsPerMember = 32;
     /// What ZeroMQ may hold of one member's data. A full queue of body frames and one frame of the largest size fit.
     static constexpr std::uint64_t kMaxUndeliveredBytes = 4 * Socket::kMaxFrameBytes;
 
-    /// \param list, silentS  Must outlive this object, which follows their changes; see EncryptedMesh::silentS.
-    ConnectionTable(const MemberList& list, const std::string& ownKey, const double& silentS)
-        : m_list(list),
+    /// \param membership, silentS  Must outlive this object, which follows their changes; see EncryptedMesh::silentS.
+    ConnectionTable(const PcMembership& membership, const double& silentS)
+        : m_membership(membership),
           m_silentS(silentS),
-          m_process(deriveProcessId(ownKey, m_nonce))
+          m_process(deriveProcessId(membership.ownKey(), m_nonce))
     {}
 
     /// Adds a connection to the holder of \p key. All connections of a member share one SendBudget.
@@ -38,27 +37,29 @@ public:
     Connection& add(Socket& socket, const std::string& route, const std::string& key);
     [[nodiscard]] Connection& outgoing(Socket& socket) { return entries.at({&socket, {}}); }
     void send(ProcessId to, Lane lane, WireMessage message);
-    void sendKeepAlive(Connection& connection, std::uint32_t failedKeyAttempts = 0) const;
+    void sendKeepAlive(Connection& connection) const;
     /// Breaks the connections with which a member exceeds a limit. The limits apply to all its connections together,
     /// because a member can open as many as it likes.
     void enforceLimits(std::size_t maxQueuedBodies, Refusals& refused);
 
     [[nodiscard]] ProcessId process() const { return m_process; }
     [[nodiscard]] bool isOpen(const Connection& connection) const;
-    /// Returns nullopt unless another process of an active member has greeted on the connection.
+    /// Returns nullopt unless another process of a member has greeted on the connection.
     [[nodiscard]] std::optional<PeerInfo> peerInfoOf(const Connection& connection) const;
     [[nodiscard]] std::map<ProcessId, PeerInfo> connectedPeers() const;
-    [[nodiscard]] bool isConnectedToNode(const std::string& key) const;
-    /// Returns the addresses of the connected nodes as seen from this PC.
-    [[nodiscard]] AddressBook addresses() const;
+    /// Returns an open control connection on which the holder of \p key has greeted, or null.
+    [[nodiscard]] const Connection* controlConnection(const std::string& key) const;
+    /// Returns the keys of the connected members by their addresses, as seen from this PC.
+    [[nodiscard]] std::map<std::string, std::string> addresses() const;
 
     std::map<std::pair<Socket*, std::string>, Connection> entries;  ///< By socket and routing id.
-    int port = 0;  ///< The port on which this process listens, or 0 if it is not a node.
+    int port = 0;                                                   ///< The port on which this process listens.
+    std::optional<JoinRequest> joinRequest;  ///< Is part of every greeting until the leader has admitted this PC.
     /// Until this time every connection must show its own signs of life, within the short timeout.
     double strictLivenessUntilS = 0.0;
 
 private:
-    const MemberList& m_list;
+    const PcMembership& m_membership;
     const double& m_silentS;
     const std::uint64_t m_nonce = randomId();
     const ProcessId m_process;

@@ -14,79 +14,68 @@ constexpr const char* kWakeEndpoint = "inproc://bell";
 
 }  // namespace
 
-EncryptedMesh::EncryptedMesh(MemberFile file, std::string path)
-    : m_file(std::move(file)),
-      m_listKeeper(m_file, std::move(path)),
-      m_self(*m_file.self()),
-      m_authenticator(m_context, zmq::socket_type::rep),
-      m_listener(m_context, zmq::socket_type::router),
-      m_wakeReceiver(m_context, zmq::socket_type::pair),
-      m_wakeSender(m_context, zmq::socket_type::pair)
+EncryptedMesh::EncryptedMesh(MeshOptions options)
+    : m_folder(std::move(options.folder)),
+      m_membership(std::move(options.membership)),
+      m_code(options.code)
 {
+    if (m_code) {
+        m_connections.joinRequest = {m_code->token, usablePcName(options.name)};
+    }
     m_wakeReceiver.bind(kWakeEndpoint);
     m_wakeSender.connect(kWakeEndpoint);
-}
-
-Result<std::unique_ptr<EncryptedMesh>> EncryptedMesh::open(const MeshOptions& options)
-{
-    Result<MemberFile> file = MemberFile::read(options.memberFile);
-    GOSSIP_TRY(file);
-    if (zmq_has("curve") == 0) {
-        return error(GOSSIP_TEXT(
-            "This system's ZeroMQ does not support encryption (CURVE), so it cannot connect to other PCs."));
-    }
-    std::unique_ptr<EncryptedMesh> mesh(new EncryptedMesh(std::move(*file), options.memberFile));
-    mesh->m_listKeeper.createsListFile = options.port.has_value();
-    mesh->m_listKeeper.reload();
-    for (const std::string& peer : options.peers) {
-        GOSSIP_TRY(mesh->m_dialer.addConfiguredAddress(peer));
-    }
-    if (options.beacon) {
-        mesh->m_beacon.emplace();
-    }
-    mesh->m_interface = options.interface;
-    GOSSIP_TRY(options.port ? mesh->listen(*options.port) : Result<void>());
-    mesh->followLocalAddresses();
-    return mesh;
-}
-
-Result<void> EncryptedMesh::listen(int port)
-{
+    m_authenticator.bind("inproc://zeromq.zap.01");
     m_listener.configureForNetwork();
     m_listener.set(zmq::sockopt::curve_server, 1);
-    m_listener.set(zmq::sockopt::curve_secretkey, m_file.secret);
+    m_listener.set(zmq::sockopt::curve_secretkey, m_membership.secret);
     m_listener.set(zmq::sockopt::zap_domain, "gossiplab");
     m_listener.set(zmq::sockopt::router_mandatory, 1);
     // Otherwise ZeroMQ would keep a second connection with the same routing id, and its frames, unread forever.
     m_listener.set(zmq::sockopt::router_handover, 1);
-    m_authenticator.bind("inproc://zeromq.zap.01");
-    const Result<int> opened = m_listeningPort.open(port, !m_interface.empty());
-    GOSSIP_TRY(opened);
-    m_connections.port = *opened;
-    return {};
+    // With this option, the wildcard means both families. ZeroMQ falls back to IPv4 on a PC without IPv6.
+    m_listener.set(zmq::sockopt::ipv6, 1);
 }
 
-/// The network may come up after this process has started, and its addresses may change.
-void EncryptedMesh::followLocalAddresses()
+Result<std::unique_ptr<EncryptedMesh>> EncryptedMesh::open(MeshOptions options)
 {
-    const std::vector<LocalAddress> current = localAddresses(m_interface);
-    m_unavailableInterface = current.empty() ? m_interface : "";
-    if (m_connections.port != 0) {
-        m_listeningPort.update(current);
+    if (zmq_has("curve") == 0) {
+        return error(GOSSIP_TEXT(
+            "This system's ZeroMQ does not support encryption (CURVE), so it cannot connect to other PCs."));
     }
-    if (m_beacon) {
-        m_beacon->addresses = current;
-        if (m_connections.port != 0) {
-            m_beacon->announce(m_file, m_connections.port);
-        }
+    const std::optional<int> port = options.port;
+    std::unique_ptr<EncryptedMesh> mesh(new EncryptedMesh(std::move(options)));
+    if (!mesh->listen(port.value_or(kClusterPort)) && (port || mesh->isLeader() || !mesh->listen(0))) {
+        const std::string reason = zmq_strerror(zmq_errno());
+        return error(GOSSIP_TEXT("Cannot listen on port %1: %2. Close the other program that uses it."),
+                     {std::to_string(port.value_or(kClusterPort)), reason});
     }
+    mesh->m_responder.emplace(mesh->port());
+    return mesh;
 }
 
-void EncryptedMesh::close()
+bool EncryptedMesh::listen(int port)
 {
-    m_connections.entries.clear();
-    m_dialer.close();
-    m_beacon.reset();
+    if (!m_listener.bind("tcp://*:" + (port == 0 ? "*" : std::to_string(port)))) {
+        return false;
+    }
+    m_endpoint = m_listener.lastEndpoint();
+    m_connections.port = std::stoi(portOf(m_endpoint));
+    return true;
+}
+
+std::vector<Member> EncryptedMesh::members() const
+{
+    return m_connections.joinRequest ? std::vector<Member>() : m_membership.members;
+}
+
+LeaderProblem EncryptedMesh::leaderProblem() const
+{
+    const Member leader = m_membership.members.empty() ? Member() : m_membership.members.front();
+    if (incompatibleKeys.contains(leader.key)) {
+        return {
+            {GOSSIP_TEXT("The leader has another version of Gossip Lab. Install the same version on all PCs."), {}}};
+    }
+    return m_search ? m_search->problem(leader.name) : LeaderProblem();
 }
 
 void EncryptedMesh::wake()
@@ -120,17 +109,15 @@ std::vector<EncryptedMesh::ReceivedMessage> EncryptedMesh::receive(double timeou
     return arrivals;
 }
 
-/// Answers pending ZAP authentication requests; see https://rfc.zeromq.org/spec/27/
+/// Answers pending ZAP authentication requests; see https://rfc.zeromq.org/spec/27/. The leader lets any key finish the
+/// handshake, so that it can read its token and give an answer that cannot be forged.
 void EncryptedMesh::answerHandshakes()
 {
     for (auto asked = m_authenticator.receive(); !asked.empty(); asked = m_authenticator.receive()) {
         const std::string key(asked.back().to_string_view());
-        const std::vector<std::string> admitted = memberList().admittedKeys();
-        const bool wasMember = memberList().findMember(key) != nullptr;
-        const bool isAdmitted = std::ranges::count(admitted, key) > 0 ||
-                                (!wasMember && m_newcomers.admit(key, asked.at(3).to_string(), steadyS()));
+        const bool isAdmitted = isLeader() || m_membership.find(key) != nullptr;
         if (!isAdmitted) {
-            ++refused[wasMember ? "revoked" : "not-a-member"];
+            ++refused["not-a-member"];
         }
         m_authenticator.send({"1.0", asked.at(1).to_string(), isAdmitted ? "200" : "400", "", toHex(key), ""});
     }
@@ -144,7 +131,6 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
         handleSocketEvent(socket, *event);
     }
     if (&socket == &m_listener) {
-        m_handshakeFailures.finishEvents(m_accepted.countAnonymous());
         m_accepted.evictExcess(refused);
     }
     std::uint64_t bytes = 0;
@@ -153,8 +139,12 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
         if (frames.empty()) {
             return;
         }
-        Connection& connection = connectionFor(socket, frames);
         bytes += wireBytesOf(frames.back());
+        Connection* const ofMember = connectionFor(socket, frames);
+        if (ofMember == nullptr) {
+            continue;
+        }
+        Connection& connection = *ofMember;
         connection.deliveredBytes += wireBytesOf(frames.back());
         if (frames.size() > (connection.isAccepted ? 2U : 1U)) {  // A ROUTER socket puts the routing id first.
             connection.isBroken = true;
@@ -168,20 +158,13 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
                 other.lastReceivedS = steadyS();
             }
         }
-        const bool isMember = memberList().findActiveMember(connection.key) != nullptr;
-        if (!isMember && (connection.isBroken || ++connection.framesAsNonMember > NewcomerGate::kMaxFrames ||
-                          frames.back().size() > NewcomerGate::kMaxFrameBytes)) {
-            connection.isBroken = true;
-            continue;
-        }
-        auto taken = connection.receiveFrame(frames.back().to_string_view(), isMember ? maxBodyBytes : 0, m_buffers);
+        auto taken = connection.receiveFrame(frames.back().to_string_view(), maxBodyBytes, m_buffers);
         if (const auto* signal = std::get_if<ControlFrame>(&taken)) {
             handleControlFrame(connection, *signal);
-        } else if (const auto* refusal = std::get_if<Connection::Rejection>(&taken)) {
-            ++refused[refusal->reason];
-            if (const Member* member = memberList().findActiveMember(connection.key);
-                member && !refusal->version.empty()) {
-                incompatibleVersions[member->name] = refusal->version;
+        } else if (const auto* rejection = std::get_if<Connection::Rejection>(&taken)) {
+            ++refused[*rejection];
+            if (std::string_view(*rejection) == Connection::kWrongVersion) {
+                incompatibleKeys.insert(connection.key);
             }
         } else if (auto* message = std::get_if<WireMessage>(&taken); message && m_connections.peerInfoOf(connection)) {
             arrivals.push_back({*m_connections.peerInfoOf(connection), std::move(*message)});
@@ -189,16 +172,21 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
     }
 }
 
-Connection& EncryptedMesh::connectionFor(Socket& socket, const std::vector<zmq::message_t>& frames)
+/// Returns null if the frames are from a stranger or from a member that has been removed.
+Connection* EncryptedMesh::connectionFor(Socket& socket, const std::vector<zmq::message_t>& frames)
 {
     if (&socket != &m_listener) {
-        return m_connections.outgoing(socket);
+        Connection& outgoing = m_connections.outgoing(socket);
+        return m_membership.find(outgoing.key) ? &outgoing : nullptr;
     }
     const std::string route(frames.front().to_string_view());
-    const std::string key = fromHex(propertyOf(frames.back(), "User-Id"));
+    const std::string key = keyFromHex(propertyOf(frames.back(), "User-Id"));
+    if (!m_membership.find(key) && !admitStranger(route, frames.back(), key)) {
+        return nullptr;
+    }
     if (const auto known = m_connections.entries.find({&socket, route});
         known != m_connections.entries.end() && known->second.key == key) {
-        return known->second;
+        return &known->second;
     }
     // A connecting peer may choose its routing id, including one that another peer used before.
     if (const auto replaced = m_connections.entries.extract({&socket, route})) {
@@ -210,47 +198,66 @@ Connection& EncryptedMesh::connectionFor(Socket& socket, const std::vector<zmq::
     // The descriptor of a closed connection may have been reused.
     connection.descriptor = connection.isBroken ? -1 : descriptorOf(frames.back());
     connection.tcp = m_accepted.identify(connection.descriptor);
-    return connection;
+    return &connection;
+}
+
+/// A stranger may send one frame, to the leader only. Its connection then stays anonymous, and soon ends.
+bool EncryptedMesh::admitStranger(const std::string& route, const zmq::message_t& frame, const std::string& key)
+{
+    if (!isLeader() || key.empty() || !m_accepted.takeStrangersFrame(descriptorOf(frame))) {
+        m_accepted.shutDown(descriptorOf(frame));
+        return false;
+    }
+    followRemovals();  // A removal ends the code, and must not be overwritten.
+    const std::optional<JoinRefusal> refusal = invitation.admit(
+        frame.to_string_view(), key, canonicalIp(propertyOf(frame, "Peer-Address")), m_membership, steadyS());
+    if (refusal) {
+        ++refused[*refusal == JoinRefusal::notAMember ? "not-a-member" : "wrong-code"];
+        m_listener.send(route, encodeFrame(*refusal));
+    } else {
+        (void)m_membership.write(m_folder);  // If that fails, followRemovals() drops the member again.
+    }
+    return !refusal;
 }
 
 void EncryptedMesh::handleControlFrame(Connection& connection, const ControlFrame& signal)
 {
-    if (const auto* keepAlive = std::get_if<KeepAlive>(&signal)) {
-        if (keepAlive->listDigest != memberList().digest && memberList().findActiveMember(connection.key) &&
-            std::exchange(connection.sentListDigest, memberList().digest) != memberList().digest) {
-            connection.send(MemberListUpdate{memberList().text});
-        }
+    if (const auto* greeting = std::get_if<KeepAlive>(&signal)) {
         if (connection.peer.process == 0) {
-            handleGreeting(connection, *keepAlive);
-        }
-    } else if (const auto* newer = std::get_if<MemberListUpdate>(&signal)) {
-        if (const Result<MemberList> told = MemberList::read(newer->text, m_file.ownerKey); !told) {
-            ++refused["malformed"];
-        } else if (m_listKeeper.adopt(*told)) {
-            m_advertisedAddresses.clear();  // A peer that has just become a member has not been sent them.
-        }
-    } else if (const auto from = m_connections.peerInfoOf(connection);
-               from && (from->isNode || from->roles.controller)) {
-        int left = 4 * kMaxMembers;  // A huge address book must not keep this thread from its other work.
-        for (const auto& [address, key] : std::get<AddressBook>(signal).keyByAddress) {
-            if (left-- > 0) {
-                m_dialer.addAddress(translatePassedAddress(address, connection.host), key);
+            // The connecting side determines the lane.
+            connection.peer = {deriveProcessId(connection.key, greeting->process),
+                               connection.isAccepted ? greeting->lane : connection.peer.lane, greeting->port};
+            incompatibleKeys.erase(connection.key);
+            if (isLeader() && connection.peer.lane == Lane::control) {
+                connection.send(MemberList{m_membership.members, m_connections.addresses()});
             }
         }
+    } else if (!m_membership.isLeader(connection.key) || isLeader()) {
+        ++refused["not-allowed"];
+    } else if (const auto* list = std::get_if<MemberList>(&signal)) {
+        adoptMemberList(connection, *list);
+    } else if (m_search) {
+        m_search->setRefusal(std::get<JoinRefusal>(signal));
     }
 }
 
-void EncryptedMesh::handleGreeting(Connection& connection, const KeepAlive& keepAlive)
+void EncryptedMesh::adoptMemberList(const Connection& toLeader, const MemberList& list)
 {
-    // The connecting side determines the lane.
-    const Lane lane = connection.isAccepted ? keepAlive.lane : connection.peer.lane;
-    connection.peer = keepAlive;
-    connection.peer.lane = lane;
-    connection.peer.process = deriveProcessId(connection.key, keepAlive.process);
-    m_handshakeFailures.discount(keepAlive.failedKeyAttempts);
-    if (lane == Lane::control && m_connections.peerInfoOf(connection)) {
-        incompatibleVersions.erase(m_connections.peerInfoOf(connection)->name);
-        connection.send(m_connections.addresses());
+    if (list.members.front().key != toLeader.key || std::ranges::count(list.members, m_ownKey, &Member::key) == 0) {
+        ++refused["malformed"];
+        return;
+    }
+    // A host name that the user has given outlasts the leader's address.
+    const std::string& known = m_membership.leaderAddress;
+    const std::string address = !known.empty() && canonicalIp(hostOf(known)).empty() ? known : toLeader.dialedAddress;
+    if (list.members != m_membership.members || address != known) {
+        m_membership.members = list.members;
+        m_membership.leaderAddress = address;
+        (void)m_membership.write(m_folder);  // If that fails, the PC needs a code again after its next start.
+    }
+    m_connections.joinRequest.reset();
+    for (const auto& [seenAt, key] : list.keyByAddress) {
+        m_dialer.addAddress(translatePassedAddress(seenAt, toLeader.host), key);
     }
 }
 
@@ -260,19 +267,13 @@ void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event
     if (isListener) {
         m_accepted.recordEvent(event);
     } else if (event.kind == ZMQ_EVENT_CONNECTED) {
-        Connection& connection = m_connections.outgoing(socket);
-        connection.tcp = platform::TcpConnection(event.value);
-        connection.wasEstablished = true;
+        m_connections.outgoing(socket).tcp = platform::TcpConnection(event.value);
     }
     // After a frame that it cannot decrypt, libzmq may stop reading a connection while keeping it open and writing to
     // it. It does not report which connection is affected.
     if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
         m_connections.strictLivenessUntilS = steadyS() + silentS + 2.0 * kHeartbeatS;
-    }
-    if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL && event.value == ZMQ_PROTOCOL_ERROR_ZMTP_INVALID_SEQUENCE) {
-        ++refused["replayed"];
-    } else if (isListener || event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
-        m_handshakeFailures.recordEvent(event);
+        ++refused[event.value == ZMQ_PROTOCOL_ERROR_ZMTP_INVALID_SEQUENCE ? "replayed" : "unreadable"];
     }
     // If a descriptor is accepted again, its previous connection has ended, even if ZeroMQ has not reported that.
     if (event.kind == ZMQ_EVENT_DISCONNECTED || event.kind == ZMQ_EVENT_ACCEPTED ||
@@ -285,7 +286,6 @@ void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event
             }
         }
     }
-    m_dialer.handleSocketEvent(socket, event);
 }
 
 void EncryptedMesh::runMaintenance()
@@ -298,22 +298,48 @@ void EncryptedMesh::runMaintenance()
     m_lastMaintenanceS = nowS;
     if (nowS - m_lastKeepAliveS >= kHeartbeatS) {
         m_lastKeepAliveS = nowS;
-        refused["unreadable"] += m_handshakeFailures.takeCount();
-        m_listKeeper.reload();
-        refused["not-a-member"] += m_newcomers.expire(memberList(), nowS);
+        followRemovals();
         sendKeepAlives();
-        followLocalAddresses();
-    }
-    enforceLimits();
-    if (m_beacon) {
-        for (const auto& [address, key] : m_beacon->takeDiscovered(m_file)) {
-            m_dialer.addAddress(address, key);
+        if (m_endpoint.empty()) {
+            listen(port());
         }
     }
-    m_dialer.updateDialTargets();
+    enforceLimits();
+    m_responder->answer({m_ownKey, invitation.salt()});
+    searchForLeader();
+    m_dialer.update();
     std::erase_if(m_connections.entries, [&](const auto& each) {
         return each.first.first == &m_listener && each.second.isBroken && nowS - each.second.lastReceivedS > silentS;
     });
+}
+
+void EncryptedMesh::followRemovals()
+{
+    const std::optional<PcMembership> saved = isLeader() ? PcMembership::read(m_folder) : std::nullopt;
+    if (saved && saved->secret == m_membership.secret && saved->isLeader(m_ownKey) &&
+        saved->members != m_membership.members) {
+        m_membership.members = saved->members;
+        invitation.end(GOSSIP_TEXT("The code has ended because a PC was removed."), steadyS());
+    }
+}
+
+void EncryptedMesh::searchForLeader()
+{
+    const std::string leader = m_membership.members.empty() ? "" : m_membership.members.front().key;
+    if (isLeader() || m_connections.controlConnection(leader)) {
+        m_search.reset();
+        return;
+    }
+    if (!m_search) {
+        m_search.emplace(m_membership.leaderAddress, m_code);
+        m_dialer.addAddress(m_membership.leaderAddress, leader);
+    }
+    for (const Finder::Found& found : m_search->poll(m_membership)) {
+        m_dialer.addAddress(found.address, found.announcement.key);
+    }
+    if (m_search->isRefused()) {
+        m_dialer.close();
+    }
 }
 
 void EncryptedMesh::enforceLimits()
@@ -329,7 +355,7 @@ void EncryptedMesh::enforceLimits()
     // The only way to make ZeroMQ free a stuck connection is to end all accepted ones. Members connect again at once.
     constexpr std::size_t kMaxStuckConnections = 3;
     if (m_accepted.countStuck() > kMaxStuckConnections) {
-        m_listeningPort.reset();
+        m_listener.unbind(std::exchange(m_endpoint, {}));
         m_accepted = {};
         for (auto& [place, connection] : m_connections.entries) {
             connection.isBroken = connection.isBroken || connection.isAccepted;
@@ -340,8 +366,8 @@ void EncryptedMesh::enforceLimits()
 
 void EncryptedMesh::sendKeepAlives()
 {
-    const AddressBook known = m_connections.addresses();
-    const std::vector<std::string> admitted = memberList().admittedKeys();
+    const MemberList list{m_membership.members, m_connections.addresses()};
+    const bool sendsList = isLeader() && std::exchange(m_sentList, list) != list;
     std::set<ProcessId> heard;
     for (const auto& [place, connection] : m_connections.entries) {
         if (connection.peer.lane == Lane::control && m_connections.isOpen(connection)) {
@@ -349,23 +375,13 @@ void EncryptedMesh::sendKeepAlives()
         }
     }
     for (auto& [place, connection] : m_connections.entries) {
-        const bool isNotAdmitted =
-            std::ranges::count(admitted, connection.key) == 0 && !m_newcomers.isWaiting(connection.key);
         // After a network partition TCP retries at growing intervals, so opening a new connection is faster.
-        connection.isBroken = isNotAdmitted || !m_connections.isOpen(connection) ||
+        connection.isBroken = !m_membership.find(connection.key) || !m_connections.isOpen(connection) ||
                               (connection.peer.process != 0 && !heard.contains(connection.peer.process));
         m_connections.sendKeepAlive(connection);
-        if (known.keyByAddress != m_advertisedAddresses && connection.peer.lane == Lane::control &&
-            m_connections.peerInfoOf(connection)) {
-            connection.send(known);
+        if (sendsList && connection.peer.lane == Lane::control && m_connections.peerInfoOf(connection)) {
+            connection.send(list);
         }
-    }
-    m_advertisedAddresses = known.keyByAddress;
-    for (const auto& [address, key] : m_advertisedAddresses) {
-        m_dialer.addAddress(address, key);
-    }
-    for (const Member& member : memberList().members) {
-        m_dialer.addAddress(member.address, member.key);
     }
 }
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/remote/transport/members.h"
-
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -27,8 +25,8 @@ struct WireMessage {
 struct PeerInfo {
     ProcessId process = 0;
     std::string name = {};
-    Roles roles = {};
-    bool isNode = true;  ///< False for a process that only observes or controls.
+    std::string key = {};
+    bool isRecorder = false;  ///< True for the part of the leader that records and controls a run, and trains nothing.
     std::string host = {};
 };
 
@@ -46,8 +44,6 @@ public:
 
 /// Returns the time of a steady clock in seconds since an arbitrary origin.
 double steadyS();
-/// Returns this PC's calendar time in seconds since 1970.
-double unixTimeS();
 /// Returns an unpredictable, nonzero 64-bit number.
 std::uint64_t randomId();
 

@@ -96,7 +96,6 @@ GroupState::GroupState(const GroupSetup& setup, GroupDriver& owner)
             replicas.back()->state = ReplicaState::crashed;  // Until its first report arrives.
         } else if (id < workers()) {
             add(initialParameters(id), work->makeLocal(id), makeProtocolUnlessFailed(scenario, failure));
-            replicas.back()->privateStepsLeft = placement.privateSteps;
         } else {
             add(meanInitialParameters(), nullptr, makeServer(scenario.protocol, workers()));
         }

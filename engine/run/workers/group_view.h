@@ -52,8 +52,6 @@ public:
 
     [[nodiscard]] bool isLocal(int replica) const { return m_shared.placement.isLocal(replica); }
     [[nodiscard]] bool isAlive(int replica) const { return m_shared.at(replica).isAlive(); }
-    /// Returns true if the replica's parameters must not leave this process yet; see Placement::privateSteps.
-    [[nodiscard]] bool isPrivate(int replica) const { return m_shared.at(replica).isPrivate(); }
     [[nodiscard]] bool allDiverged() const;
     [[nodiscard]] bool anyWorkerCanStep() const;  ///< True if a worker is running and not suspended, or is rejoining.
     [[nodiscard]] std::uint64_t stepsDone() const { return m_shared.steps.done(); }

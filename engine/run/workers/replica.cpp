@@ -71,9 +71,6 @@ void Replica::serialize(Archive& archive)
     archive(exchangeRandom, rejoinRandom, corruptNoise);
     archive.paddedOptional(corruption, [&](CorruptMode& mode) { archive.enumeration(mode, CorruptMode::labelFlip); });
     archive(steps);
-    if (archive.isLoading()) {
-        privateStepsLeft -= std::min(privateStepsLeft.load(), steps.load());
-    }
     archive.anyNumber(newestLoss);
     archive(tally);
 }

@@ -44,8 +44,6 @@ struct alignas(64) Replica {
     void serialize(Archive& archive);
 
     [[nodiscard]] bool isAlive() const { return state == ReplicaState::running; }
-    /// Returns true while the worker neither sends nor receives models; see Placement::privateSteps.
-    [[nodiscard]] bool isPrivate() const { return privateStepsLeft > 0; }
     [[nodiscard]] double waitedUntil(double nowS) const GOSSIP_REQUIRES(mutex)
     {
         return waitedS + (suspended ? nowS - suspendedSinceS : 0.0);
@@ -72,7 +70,6 @@ struct alignas(64) Replica {
     mutable Mutex mutex;
     std::atomic<std::uint64_t> incarnation{0};  ///< Incremented at every crash, which invalidates the step in progress.
     std::atomic<std::uint64_t>& steps;          ///< An element of GroupState::stepsByReplica; read by receivers.
-    std::atomic<std::uint64_t> privateStepsLeft{0};
 
     FlatArray x GOSSIP_GUARDED_BY(mutex);
     const std::unique_ptr<LocalWork> work;  ///< Its compute() runs without the lock; its other members need it.
@@ -101,7 +98,6 @@ struct alignas(64) Replica {
     std::atomic<std::uint64_t> firstCurrentIncarnation{0};
     /// While the replica replaces a discarded model: the sum-weight that it gets back afterward.
     std::optional<double> keptWeight GOSSIP_GUARDED_BY(mutex);
-    std::map<int, std::uint64_t> stepsAtStateReply GOSSIP_GUARDED_BY(mutex);  ///< By rejoiner, for the latest reply.
     std::vector<int> askedPeers GOSSIP_GUARDED_BY(mutex);  ///< Peers asked for their state during the current rejoin.
     /// The latest state request was refused, or its peer has been down since. It is repeated when a peer is available.
     std::atomic<bool> mayGetNoState{false};

@@ -94,9 +94,6 @@ void ReplicaContext::send(const OutgoingMessage& outgoing)
             "sent a code that does not agree with the content of its message");
     require(outgoing.header.type() == nullptr || std::ranges::count(m_shared.headerTypes, outgoing.header.type()) > 0,
             "sent a header whose type is not among its Headers");
-    if (m_replica.isPrivate() && (!outgoing.values.empty() || outgoing.code)) {
-        return;  // Only a protocol that announces a restart gets here.
-    }
     RoutedMessage& message = m_outbox.emplace_back();
     message.from = m_replica.id;
     message.to = outgoing.to;

@@ -281,9 +281,6 @@ void ReplicaLifecycle::restoreState(Replica& worker, RoutedMessage& message, Rep
     worker.state = ReplicaState::running;
     std::ranges::copy(message.values(), worker.x.begin());
     worker.protocol->handle(view, {.kind = Notice::rejoined, .message = &message, .weight = message.weight});
-    if (!m_shared.placement.isLocal(message.from)) {  // That PC knows this model, just as it knew the initial one.
-        worker.privateStepsLeft = m_shared.placement.privateSteps;
-    }
     finishRejoin(worker, view, m_shared.scenarioId(message.from));
 }
 

@@ -29,9 +29,6 @@ struct Placement {
     std::vector<int> hostOf = {};  ///< Host of each replica; hosts are numbered from 0 to at most 63.
     int localHost = 0;             ///< This process's host number, or kObserver.
     Transport* transport = nullptr;
-    /// Steps that each local worker takes on its own before any of its parameters leave it. A model that has seen only
-    /// one batch would give that batch away.
-    std::uint64_t privateSteps = 0;
 
     [[nodiscard]] int host(int replica) const { return hostOf.empty() ? localHost : hostOf[std::size_t(replica)]; }
     [[nodiscard]] bool isLocal(int replica) const { return host(replica) == localHost; }

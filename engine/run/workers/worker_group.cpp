@@ -33,7 +33,6 @@ bool WorkerGroup::isCurrent(const StepTicket& ticket) const
 // A step is beginStep(), computeStep() and finishStep(). They use these terms:
 // - ReplicaContext is the Worker that a protocol's hooks receive. reportingMix() calls a hook and reports any mix.
 // - A worker's incarnation counts its crashes, so a ticket from before a crash no longer matches.
-// - A private worker trains without exchanging models, to protect its data; see Placement::privateSteps.
 std::optional<StepTicket> WorkerGroup::beginStep(int id, double nowS, Outbox& outbox)
 {
     Replica& worker = m_shared.at(id);
@@ -43,9 +42,7 @@ std::optional<StepTicket> WorkerGroup::beginStep(int id, double nowS, Outbox& ou
         if (worker.state != ReplicaState::running || worker.suspended || !m_shared.steps.start()) {
             return std::nullopt;
         }
-        if (!worker.isPrivate()) {
-            view.reportingMix([&, &protocol = *worker.protocol] { protocol.beforeStep(view); });
-        }
+        view.reportingMix([&, &protocol = *worker.protocol] { protocol.beforeStep(view); });
         worker.work->prepareStep(
             {worker.steps.load(), m_shared.epochsDone(), worker.corruption == CorruptMode::labelFlip, nowS});
         worker.gradientPoint = std::exchange(worker.usesSeparatePoint, false) ? worker.separatePoint : worker.x;
@@ -83,14 +80,7 @@ bool WorkerGroup::finishStep(const StepTicket& ticket, float loss, double nowS, 
             worker.steps.store(worker.steps.load() + 1, std::memory_order_release);  // This is the only writer.
             m_shared.steps.end();
             m_shared.lastProgressS.store(nowS, std::memory_order_relaxed);
-            if (worker.isPrivate()) {
-                // Protocols that exchange only updates would otherwise keep the differences of these steps for good.
-                if (--worker.privateStepsLeft == 0) {
-                    m_shared.inform(worker, {Notice::driftEnded}, nowS);
-                }
-            } else {
-                view.reportingMix([&, &protocol = *worker.protocol] { protocol.afterStep(view); });
-            }
+            view.reportingMix([&, &protocol = *worker.protocol] { protocol.afterStep(view); });
             m_shared.listener.onActivity({worker.id, nowS, !worker.suspended});
         } else {
             m_shared.steps.drop();  // Another worker may make up for the dropped step.
@@ -111,8 +101,6 @@ void WorkerGroup::deliver(RoutedMessage&& message, double nowS, Outbox& outbox)
 {
     if (!m_shared.placement.isLocal(message.to)) {
         m_shared.placement.transport->send(std::move(message));
-    } else if (m_shared.at(message.to).isPrivate() && isAlive(message.to)) {
-        m_router.onUndeliverable(std::move(message), nowS);
     } else if (!receive(message, nowS, outbox)) {
         m_router.trace(message, MessageStatus::lost, nowS);
         m_router.onLost(std::move(message), nowS);
@@ -138,8 +126,8 @@ bool WorkerGroup::receive(RoutedMessage& message, double nowS, Outbox& outbox)
         const Lock lock(worker.mutex);
         const bool adoptable = worker.state == ReplicaState::rejoining && message.content == MessageContent::model &&
                                m_shared.mayAdoptFrom(worker, message.from);
-        const bool listens = worker.isAlive() && !worker.isPrivate() &&
-                             (message.content != MessageContent::stateRequest || maySendState(worker, message.from));
+        const bool listens =
+            worker.isAlive() && (message.content != MessageContent::stateRequest || maySendState(worker, message.from));
         // A message is counted in its sender's process.
         arrives = (listens || adoptable) &&
                   (m_shared.placement.isLocal(message.from)
@@ -154,18 +142,11 @@ bool WorkerGroup::receive(RoutedMessage& message, double nowS, Outbox& outbox)
     return arrives;
 }
 
-/// Limits the replies to another PC, which might only be pretending to rejoin. Unlimited replies could fill the memory,
-/// or let that PC watch a model change step by step.
+/// Limits the replies to another PC, which might only be pretending to rejoin. Unlimited replies could fill the memory.
 bool WorkerGroup::maySendState(const Replica& worker, int rejoiner) const
 {
     const Placement& placement = m_shared.placement;
-    if (placement.isLocal(rejoiner)) {
-        return true;
-    }
-    const auto last = worker.stepsAtStateReply.find(rejoiner);
-    const bool isTooSoon = last != worker.stepsAtStateReply.end() && worker.steps > last->second &&
-                           worker.steps < last->second + placement.privateSteps;
-    return !isTooSoon && placement.transport->queuedCount(worker.id) <= workers();
+    return placement.isLocal(rejoiner) || placement.transport->queuedCount(worker.id) <= workers();
 }
 
 void WorkerGroup::handleMessage(Replica& worker, RoutedMessage&& message, ReplicaContext& view)
@@ -175,9 +156,6 @@ void WorkerGroup::handleMessage(Replica& worker, RoutedMessage&& message, Replic
     if (!finite) {
         reject(worker, std::move(message), view);
     } else if (message.content == MessageContent::stateRequest) {
-        if (!m_shared.placement.isLocal(message.from)) {
-            worker.stepsAtStateReply[message.from] = worker.steps;
-        }
         worker.protocol->sendState(view, message.from);
     } else if (worker.state == ReplicaState::running) {
         view.reportingMix([&, &protocol = *worker.protocol] { protocol.receive(view, std::move(message)); });

@@ -37,13 +37,13 @@ private Q_SLOTS:
     void aRequestIsRepeatedEverMoreSlowlyUntilItIsAnswered()
     {
         Rig rig;
-        rig.requests.ask(1, ResultRequest());
-        rig.requests.ask(2, ResultRequest());
+        rig.requests.ask(1, Fence());
+        rig.requests.ask(2, Fence());
         rig.runUntil(2);
         rig.requests.accept(1, 10);
         rig.requests.accept(1, 11);
-        rig.requests.ask(1, ResultRequest());
-        rig.requests.ask(2, ResultRequest());
+        rig.requests.ask(1, Fence());
+        rig.requests.ask(2, Fence());
         rig.runUntil(12);
         QCOMPARE(rig.sentS[1], (std::vector{0, 1}));
         QCOMPARE(rig.sentS[2], (std::vector{0, 1, 3, 7, 11}));
@@ -56,11 +56,11 @@ private Q_SLOTS:
     void aProcessThatReturnsIsAskedAtOnce()
     {
         Rig rig;
-        rig.requests.ask(1, ResultRequest());
+        rig.requests.ask(1, Fence());
         rig.runUntil(5);
         rig.requests.withdrawIf([](ProcessId) { return true; });
         QVERIFY(rig.requests.isComplete());
-        rig.requests.ask(1, ResultRequest());
+        rig.requests.ask(1, Fence());
         rig.runUntil(6);
         QCOMPARE(rig.sentS[1], (std::vector{0, 1, 3, 5}));
     }

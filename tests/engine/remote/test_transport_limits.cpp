@@ -18,19 +18,17 @@ namespace {
 
 constexpr std::size_t kMiB = std::size_t{1} << 20U;
 
-/// Node A, an honest peer, and member B, which uses its valid key on bare sockets.
+/// The leader A, an honest member, and the member B, which uses its valid key on bare sockets.
 struct Rig {
     Rig()
     {
-        (void)createCluster(path("net"));
-        for (const char* name : {"B", "A"}) {
-            (void)inviteMember(path("net"), {name}, path(name));
-        }
-        node = std::move(*EncryptedMesh::open({path("A"), 0}));
-        honest = std::move(*EncryptedMesh::open({ownerMemberFile(path("net")), {}, {address()}}));
-        secret = MemberFile::read(path("B"))->secret;
+        PcMembership leader = PcMembership::create();
+        PcMembership other = PcMembership::create();
+        leader.members = {{"A", leader.ownKey()}, {"B", b.ownKey()}, {"honest", other.ownKey()}};
+        node = std::move(*EncryptedMesh::open({.folder = folder, .membership = leader, .port = 0}));
+        honest = std::move(*EncryptedMesh::open(
+            {.folder = folder, .membership = {other.secret, leader.members, address()}, .port = 0}));
     }
-    [[nodiscard]] std::string path(const char* name) const { return folder.filePath(name).toStdString(); }
     [[nodiscard]] std::string address() const { return "127.0.0.1:" + std::to_string(node->port()); }
 
     /// Opens a connection as B, which never reads.
@@ -42,16 +40,16 @@ struct Rig {
         socket.set(zmq::sockopt::sndhwm, 0);
         socket.set(zmq::sockopt::reconnect_ivl, -1);
         socket.set(zmq::sockopt::routing_id, routingId);
-        socket.set(zmq::sockopt::curve_serverkey, node->self().key);
-        socket.set(zmq::sockopt::curve_publickey, publicKeyOf(secret));
-        socket.set(zmq::sockopt::curve_secretkey, secret);
+        socket.set(zmq::sockopt::curve_serverkey, node->ownKey());
+        socket.set(zmq::sockopt::curve_publickey, b.ownKey());
+        socket.set(zmq::sockopt::curve_secretkey, b.secret);
         socket.connect("tcp://" + address());
         return socket;
     }
     Connection greet(Lane lane = Lane::control, ProcessId nonce = randomId())
     {
         Connection connection(connect(), {});
-        connection.send(KeepAlive{nonce, lane, 0, node->memberList().version});
+        connection.send(KeepAlive{nonce, lane, 0});
         return connection;
     }
     bool until(const std::function<bool()>& isDone)
@@ -87,10 +85,11 @@ struct Rig {
         });
     }
 
-    QTemporaryDir folder;
+    const QTemporaryDir temporary;
+    const std::string folder = temporary.filePath("missing").toStdString();  ///< So the meshes save nothing.
     std::unique_ptr<EncryptedMesh> node;
     std::unique_ptr<EncryptedMesh> honest;
-    std::string secret;
+    const PcMembership b = PcMembership::create();
     zmq::context_t context = makeZmqContext();
     std::list<Socket> sockets;
     std::size_t received = 0;
@@ -143,12 +142,12 @@ private Q_SLOTS:
         Rig rig;
         Socket server(rig.context, zmq::socket_type::dealer);
         server.set(zmq::sockopt::curve_server, 1);
-        server.set(zmq::sockopt::curve_secretkey, rig.secret);
+        server.set(zmq::sockopt::curve_secretkey, rig.b.secret);
         QVERIFY(server.bind("tcp://127.0.0.1:*"));
         Socket client(rig.context, zmq::socket_type::dealer);
-        client.set(zmq::sockopt::curve_serverkey, publicKeyOf(rig.secret));
-        client.set(zmq::sockopt::curve_publickey, publicKeyOf(rig.secret));
-        client.set(zmq::sockopt::curve_secretkey, rig.secret);
+        client.set(zmq::sockopt::curve_serverkey, rig.b.ownKey());
+        client.set(zmq::sockopt::curve_publickey, rig.b.ownKey());
+        client.set(zmq::sockopt::curve_secretkey, rig.b.secret);
         QVERIFY(client.connect(server.lastEndpoint()));
         std::uint64_t before = 0;
         for (const std::size_t size : {1, 0, 1, 221, 222, 223, 255, 256, 65536}) {
@@ -212,12 +211,14 @@ private Q_SLOTS:
         Rig rig;
         Socket server(rig.context, zmq::socket_type::dealer);
         server.set(zmq::sockopt::curve_server, 1);
-        server.set(zmq::sockopt::curve_secretkey, rig.secret);
+        server.set(zmq::sockopt::curve_secretkey, rig.b.secret);
         server.configureForNetwork();
         QVERIFY(server.bind("tcp://127.0.0.1:*"));
-        rig.node = std::move(*EncryptedMesh::open({rig.path("A"), {}, {"127.0.0.1:" + portOf(server.lastEndpoint())}}));
+        const PcMembership own = PcMembership::create();
+        const PcMembership ofB{
+            own.secret, {{"B", rig.b.ownKey()}, {"A", own.ownKey()}}, "127.0.0.1:" + portOf(server.lastEndpoint())};
+        rig.node = std::move(*EncryptedMesh::open({.folder = rig.folder, .membership = ofB, .port = 0}));
         QVERIFY(rig.until([&] { return !server.receive().empty(); }));
-        while (server.nextEvent()) {}  // The node has tried other keys first.
         server.send(std::vector(200, std::string(kMiB, 'x')));
         QVERIFY(rig.untilRefused("oversized"));
         QVERIFY(rig.untilDisconnected(server));

@@ -3,7 +3,7 @@
 #include "engine/core/system/system_info.h"
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/exchange/protocols/rule/rule_syntax.h"
-#include "engine/remote/session/agreement.h"
+#include "engine/remote/session/distribution.h"
 #include "engine/remote/session/command_log.h"
 #include "engine/run/folder/run_files.h"
 #include "tests/support/protocol_rig.h"
@@ -413,10 +413,10 @@ void TestRule::theTextSurvivesAChangeOfProtocolEvenWithErrors()
 void TestRule::neitherSenderNorReceiverAcceptsARuleForSeveralPcs()
 {
     const Scenario scenario = vectorScenario(Workload::averaging, 2, 4, 1.0, 1);
-    const Result<Scenario> refused = remote::makeDistributedScenario(withRule(scenario, "n = 1"), {"a", "b"});
+    const Result<Scenario> refused = makeDistributedScenario(withRule(scenario, "n = 1"), {"a", "b"});
     QVERIFY(!refused && refused.error().str().find("another person's PC") != std::string::npos);
 
-    Scenario shared = *remote::makeDistributedScenario(scenario, {"a", "b"});
+    Scenario shared = *makeDistributedScenario(scenario, {"a", "b"});
     QVERIFY(remote::CommandLog::create(1, {.scenario = toJson(shared)}));
     for (const Clock clock : {Clock::distributed, Clock::live}) {
         shared.clock = clock;

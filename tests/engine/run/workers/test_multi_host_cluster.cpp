@@ -280,28 +280,6 @@ private Q_SLOTS:
         QCOMPARE(replies, 3);
     }
 
-    void noParametersLeaveAWorkerDuringItsPrivateSteps_data() { addRows(multiHostProtocols(), 1); }
-    void noParametersLeaveAWorkerDuringItsPrivateSteps()
-    {
-        constexpr std::uint64_t kPrivateSteps = 7;
-        QFETCH(QString, settings);
-        QFETCH(int, parts);
-        SplitRig rig(averaging(settings), parts, 1, kPrivateSteps);
-        int models = 0;
-        std::uint64_t earliest = kPrivateSteps;
-        rig.beforeDelivery = [&](const SplitRig::InTransit& each) {
-            if (const std::optional<Push> push = contentOf<Push>(each); push && each.wireMessage.body) {
-                const auto message =
-                    rig.codec.decodeMessage(push->message, each.wireMessage.body, rig.holderOf(0).arrays());
-                earliest = message->from < kWorkers ? std::min(earliest, message->senderStep) : earliest;
-                ++models;
-            }
-        };
-        QVERIFY(allStep(rig));
-        QVERIFY(models > 0);
-        QCOMPARE(earliest, kPrivateSteps);
-    }
-
     void sumWeightsAddUpToOneUnderFaultsAndKills_data() { addRows(kWeighted, 5); }
     void sumWeightsAddUpToOneUnderFaultsAndKills()
     {

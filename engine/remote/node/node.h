@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/experiment/study/study_driver.h"
+#include "engine/remote/session/distribution.h"
+#include "engine/remote/session/pc_status.h"
+#include "engine/remote/study/study_offer.h"
+#include "engine/run/run.h"
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// Several real PCs. One leads: it invites the others with a code, keeps the list of members, and starts runs and
+/// studies. All of them train, and send their models directly to each other.
+namespace gossip {
+
+/// Returns the folder in the user's data folder that holds this PC's key, its audit.jsonl and its latest runs.
+std::string defaultNodeFolder();
+
+struct NodeOptions {
+    std::string folder = defaultNodeFolder();
+    std::string name = {};  ///< For a PC that joins or begins to lead. If empty, it keeps its name or takes the host's.
+    /// 0 picks a free port. Without one it is kClusterPort; a member takes any other if that is in use.
+    std::optional<int> port = {};
+    int threads = 0;  ///< For training, or 0 for one per core.
+};
+
+/// The PCs that this PC has last worked with, the leader first.
+struct RememberedPcs {
+    std::string self;
+    std::vector<std::string> names;
+
+    [[nodiscard]] bool isLeader() const { return self == names.front(); }
+};
+/// Returns nullopt if this PC has never led or joined. It only reads a file.
+std::optional<RememberedPcs> rememberedPcs(const std::string& folder = defaultNodeFolder());
+/// Removes a member from the list of the leader in \p folder. A Node that is running there notices it within a second,
+/// drops the member's connections, and ends its code.
+Result<void> removePc(const std::string& name, const std::string& folder = defaultNodeFolder());
+
+/// Deletes this PC's key and its list of members, so that it no longer returns to them. No Node may be running there.
+void forgetPcs(const std::string& folder = defaultNodeFolder());
+
+/// Returns the sentence for a member file of version 2.0, if \p path is named like one.
+std::optional<Error> refuseOldMemberFile(const std::string& path);
+
+struct NodeStatus {
+    std::string self;  ///< The name of this PC. The leader may have added a number to it.
+    bool isLeader = false;
+    int port = 0;
+
+    /// For the leader: the code as XXXX-XXXX-XXXX-XXXX while it is valid, and otherwise empty.
+    std::string code;
+    double codeLeftS = 0.0;
+    LocalizedText whyCodeEnded;          ///< Empty while it is valid, and before the first one.
+    std::vector<std::string> addresses;  ///< For the leader: what PCs on another network have to enter, the best first.
+
+    /// For a member: true while the leader has admitted it and is connected. It is always true for the leader.
+    bool isConnected = false;
+    /// Why it is not connected, and what to do. It is empty during the first seconds. The PC keeps trying.
+    LocalizedText problem;
+    bool needsAddress = false;  ///< No leader has answered, so the user should be asked for its address.
+    /// The code is wrong or has ended, or this PC was removed. Trying longer is of no use; it takes a new code.
+    bool needsCode = false;
+
+    /// All members, the leader first. A member that is not connected knows only their names.
+    std::vector<PcStatus> pcs;
+    std::optional<StudyOffer>
+        offer;  ///< The study that the leader asks for, until this PC has finished or declined it.
+    /// The folder of the unfinished study that this PC has consented to, or empty. On a member it is set only while
+    /// that study is `offer`, and the user need not be asked again. Pass it to Node::resumeStudy().
+    std::string approvedFolder;
+
+    [[nodiscard]] std::vector<std::string> connectedNames() const;  ///< The leader comes first.
+};
+
+/// A run of the Lab in which this PC trains.
+struct JoinedRun {
+    std::uint64_t id = 0;
+    DatasetPtr dataset;        ///< Null for a workload without data.
+    std::vector<int> workers;  ///< Those of this PC. Run::scenario() has the workers of all PCs in `nodes.hosts`.
+    std::string folder;
+    /// The node drains it, so only its other members may be called. Run::leave() takes this PC out of the run.
+    std::shared_ptr<Run> run;
+};
+
+/// This PC as one of several. It talks to the others on a background thread, and takes part in the leader's runs on
+/// built-in data by itself. Its own data are used only within takePart() and resumeStudy().
+/// Threading: thread-safe. The members that block say so, and must have returned before the node is destroyed.
+/// Ownership: the destructor leaves a run, which can take a few seconds. A Run that outlives its node ends.
+class Node {
+public:
+    using ContinuePredicate = std::function<bool()>;  ///< Polled by blocking calls. Returning false cancels the call.
+
+    /// Leads the members that this PC has led before, or else none yet. There is no code until invite(). Fails if the
+    /// port is in use, or if another process uses the folder.
+    static Result<std::unique_ptr<Node>> lead(const NodeOptions& options);
+    /// Returns at once; status() tells how it goes. The earlier membership is replaced only when a leader admits this
+    /// PC. Fails if the code or the address is malformed.
+    /// \param code  Case, dashes and spaces do not matter. If it is empty, the PC returns to its leader.
+    /// \param leaderAddress  HOST[:PORT], for a leader on another network.
+    static Result<std::unique_ptr<Node>> join(const NodeOptions& options, const std::string& code,
+                                              const std::string& leaderAddress = {});
+    ~Node();
+
+    [[nodiscard]] NodeStatus status() const;
+
+    // --- For the leader ---
+
+    /// Replaces the code by a new one, which is valid for 15 minutes.
+    void invite();
+    /// Starts \p scenario on the connected PCs, and returns the Run that records it and whose commands apply to all of
+    /// them. It blocks until all have loaded their data. Fails, naming the PC, if one refuses or if the protocol needs
+    /// a link that does not work. An earlier run ends.
+    /// \param scenario  On built-in data. See distributionNotes() for what will differ from it.
+    Result<std::unique_ptr<Run>> startRun(const Scenario& scenario, DatasetPtr dataset, RunOptions options,
+                                          const ContinuePredicate& shouldContinue);
+    /// Sends a view of the run to the members that are in it; see RunViewWriter. One that lags behind misses some.
+    void showToMembers(std::string view);
+    /// Returns the offer of a study to the members \p names, which the user has confirmed. The members are asked as
+    /// soon as the leader passes it to takePart(), and that ends the code.
+    [[nodiscard]] Result<StudyOffer> makeOffer(const std::vector<std::string>& names, StudyRecipe recipe,
+                                               double falseAlarmRate) const;
+
+    // --- For every PC ---
+
+    /// Returns the latest run of the Lab, also after it has ended.
+    [[nodiscard]] std::optional<JoinedRun> joinedRun() const;
+    /// Returns the latest few views that the leader has sent since the last call, the oldest first. They are untrusted.
+    [[nodiscard]] std::vector<std::string> takeShown();
+
+    /// Tells the other PCs how far this one is with downloading the pretrained model or, within a study, with
+    /// loading its data. Nullopt says that it is done.
+    void setProgress(std::optional<double> share);
+    /// Like runStudy(), with this PC as one site. It blocks until the study is complete, and waits for PCs that have
+    /// dropped out. It fails if a site declines or cannot go on, or if the leader stops. Every site gets the same
+    /// result, with only its own scores, images and models.
+    /// \param options  Of the scenario, only the name and `dataset` are used, and they stay on this PC. The offer
+    ///                 replaces the false-alarm rate. `load` is called several times, at first without a backbone.
+    Result<Study> takePart(const Consent& consent, const StudyOptions& options);
+    /// Like takePart(), for the study in `options.folder` after this PC or the leader has stopped.
+    Result<Study> resumeStudy(const StudyOptions& options);
+    /// For a member: answers the offer with no, or withdraws the consent. The study ends for all.
+    void decline();
+
+private:
+    struct Parts;
+    explicit Node(std::unique_ptr<Parts> parts);
+
+    std::unique_ptr<Parts> m_parts;
+};
+
+}  // namespace gossip

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/remote/session/pc_status.h"
+
+#include "engine/core/spec/fault.h"
+#include "engine/core/text/string_utils.h"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <array>
+
+namespace gossip {
+namespace {
+
+/// The identifier in files and the text of each PcState.
+constexpr std::array<std::pair<const char*, const char*>, 9> kPcStates{
+    {{"idle", GOSSIP_TEXT("Ready")},
+     {"downloading", GOSSIP_TEXT("Is downloading the pretrained model")},
+     {"asked", GOSSIP_TEXT("Has not answered yet")},
+     {"preparing", GOSSIP_TEXT("Is preparing its data")},
+     {"prepared", GOSSIP_TEXT("Is waiting for the others")},
+     {"running", GOSSIP_TEXT("Is training")},
+     {"ended", GOSSIP_TEXT("Has finished")},
+     {"refused", GOSSIP_TEXT("Does not take part")},
+     {"absent", GOSSIP_TEXT("Is not connected")}}};
+
+}  // namespace
+
+LocalizedText PcStatus::stateText() const
+{
+    return {kPcStates[std::size_t(metrics.state)].second, {}};
+}
+
+LocalizedText PcStatus::detailText() const
+{
+    if (!metrics.problem.text.empty() || unreachable.empty()) {
+        return metrics.problem;
+    }
+    constexpr std::size_t kMaxNamed = 3;
+    return unreachable.size() > kMaxNamed
+               ? LocalizedText{GOSSIP_TEXT("Has no direct link to %1 of the other PCs. Gossip still works."),
+                               {std::to_string(unreachable.size())}}
+               : LocalizedText{GOSSIP_TEXT("Has no direct link to %1. Gossip still works."),
+                               {formatNameList(unreachable)}};
+}
+
+std::string toJson(const std::vector<PcStatus>& pcs)
+{
+    using Json = nlohmann::ordered_json;
+    const auto orNull = [](const auto& value) { return value ? Json(*value) : Json(); };
+    Json all = Json::object();
+    for (const PcStatus& pc : pcs) {
+        Json workers = pc.workers;
+        std::replace(workers.begin(), workers.end(), Json(kServerReplica), Json("server"));
+        all[pc.name] = {{"state", kPcStates[std::size_t(pc.metrics.state)].first},
+                        {"problem", pc.metrics.problem.str()},
+                        {"host", pc.host},
+                        {"unreachable", pc.unreachable},
+                        {"workers", workers},
+                        {"clock_offset_ms", orNull(pc.clockOffsetMs)},
+                        {"clock_error_ms", orNull(pc.clockErrorMs)},
+                        {"resident_bytes", pc.metrics.residentBytes},
+                        {"exchange_bytes", pc.metrics.exchangeBytes},
+                        {"modelled_bytes", orNull(pc.modelledBytes)},
+                        {"measuring_bytes", pc.metrics.measuringBytes}};
+    }
+    return all.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace gossip

@@ -1,0 +1,303 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/remote/study/agreement.h"
+
+#include "datasets/import/proposal.h"
+#include "engine/core/text/class_names.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/core/text/utf8.h"
+#include "engine/experiment/study/study_training.h"
+#include "engine/learning/nn/table_data.h"
+#include "engine/learning/scores/inspection.h"
+#include "engine/run/scenario/parser.h"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+
+namespace gossip::remote {
+namespace {
+
+using Column = SiteOutline::Column;
+
+/// Returns the feature columns in the order of the model's inputs, or none if \p data is not a table.
+std::vector<Column> columnsOf(const Dataset& data)
+{
+    const auto json = nlohmann::json::parse(data.preprocessing, nullptr, false);
+    std::vector<Column> columns;
+    for (const auto& each : json.contains("columns") ? json["columns"] : nlohmann::json()) {
+        Column& column = columns.emplace_back(Column{each.value("name", ""), {}, each.value("offset", 0.0)});
+        if (each.contains("categories")) {
+            each["categories"].get_to(column.categories);
+            const auto usual = column.categories.begin() + std::ptrdiff_t(each.value("usual", 0.0));
+            std::rotate(column.categories.begin(), usual, usual + 1);
+            if (each.value("others", false)) {
+                column.categories.emplace_back(kOtherCategories);
+            }
+        }
+    }
+    return columns;
+}
+
+/// Returns the good class, if there is one, and then the others that have samples, as the site \p self names them.
+std::vector<std::string> classesOfAll(const std::vector<SiteOutline>& sites, std::size_t self)
+{
+    const SiteOutline& own = sites[self];
+    std::vector<std::string> classes;
+    if (own.goodClass) {
+        classes.push_back(own.classes[std::size_t(*own.goodClass)]);
+    }
+    // If there are only good samples, the model still needs the empty class that the import has added.
+    for (const bool needsSamples : {true, false}) {
+        for (const SiteOutline& site : sites) {
+            for (std::size_t i = 0; i < site.classes.size() && (needsSamples || classes.size() < 2); ++i) {
+                const std::string& name = site.classes[i];
+                if (int(i) != site.goodClass && (site.samples[i] > 0 || !needsSamples) &&
+                    !findClassName(classes, name)) {
+                    const std::optional<std::size_t> known = findClassName(own.classes, name);
+                    classes.push_back(known ? own.classes[*known] : name);
+                }
+            }
+        }
+    }
+    return classes;
+}
+
+Result<void> checkSitesFit(const std::string& name, const SiteOutline& site, const std::string& otherName,
+                           const SiteOutline& other)
+{
+    if (other.goodClass && !site.goodClass) {
+        return error(GOSSIP_TEXT("%2 has a class of good parts, and %1 has none. Choose the good class on %1."),
+                     {name, otherName});
+    }
+    if (other.goodClass && site.goodClass) {
+        const std::string& good = other.classes[std::size_t(*other.goodClass)];
+        if (const auto same = findClassName(site.classes, good); same && int(*same) != site.goodClass) {
+            return error(
+                GOSSIP_TEXT("The class \"%3\" is the good one on %2, but not on %1. Check the good class on both."),
+                {name, otherName, good});
+        }
+    }
+    if (other.hasGivenTest && !site.hasGivenTest) {
+        return error(GOSSIP_TEXT("Only one of %1 and %2 has a test set of its own. Give one to every site or to none."),
+                     {otherName, name});
+    }
+    for (const Column& column : other.columns) {
+        const auto same = std::ranges::find(site.columns, column.name, &Column::name);
+        if (same == site.columns.end() || same->categories.empty() != column.categories.empty()) {
+            return error(GOSSIP_TEXT("%2 uses the column \"%3\", and %1 has no such column. Give it the same name and "
+                                     "kind of values on both, or leave it out."),
+                         {name, otherName, column.name});
+        }
+        if (same->offset != column.offset) {
+            return error(GOSSIP_TEXT("At only one of %1 and %2, the column \"%3\" has large numbers with tiny "
+                                     "differences. Subtract the nominal value from it on all PCs."),
+                         {name, otherName, column.name});
+        }
+    }
+    return {};
+}
+
+/// Without a good class, a site that shares no class with any other probably has other names for the same things.
+Result<void> checkAllSitesFit(const StudyOffer& offer, const std::vector<SiteOutline>& sites)
+{
+    for (std::size_t i = 0; i < sites.size(); ++i) {
+        bool sharesClass = sites[i].goodClass.has_value();
+        for (std::size_t k = 0; k < sites.size(); ++k) {
+            GOSSIP_TRY(checkSitesFit(offer.members[i].name, sites[i], offer.members[k].name, sites[k]));
+            sharesClass = sharesClass || (k != i && std::ranges::any_of(sites[i].classes, [&](const std::string& name) {
+                                              return findClassName(sites[k].classes, name).has_value();
+                                          }));
+        }
+        if (!sharesClass) {
+            return error(GOSSIP_TEXT("No other site has any class of %1, which are %2. Give the same classes the same "
+                                     "names on all PCs."),
+                         {offer.members[i].name, formatNameList(sites[i].classes)});
+        }
+    }
+    return {};
+}
+
+/// Gives every site the leader's order of the columns, and the categories of all.
+void agreeOnColumns(ImportSpec& import, const std::vector<SiteOutline>& sites)
+{
+    import.columns.clear();
+    import.categories.clear();
+    for (const Column& first : sites.front().columns) {
+        import.columns.push_back(first.name);
+        std::vector<std::string> all;
+        bool hasOthers = false;
+        for (const SiteOutline& site : sites) {
+            for (const std::string& category : std::ranges::find(site.columns, first.name, &Column::name)->categories) {
+                // A column without text in the training rows has only the empty category, which cannot be listed.
+                if (const std::string listed = category.empty() ? "-" : category;
+                    std::ranges::count(all, listed) == 0) {
+                    const bool isOther = listed == kOtherCategories || all.size() == kMaxCategories;
+                    hasOthers = hasOthers || isOther;
+                    all.insert(all.end(), isOther ? 0 : 1, listed);
+                }
+            }
+        }
+        all.insert(all.end(), hasOthers ? 1 : 0, kOtherCategories);
+        if (!all.empty()) {
+            import.categories.emplace_back(first.name, std::move(all));
+        }
+    }
+}
+
+/// Chooses what loses no site's information: the largest size, and color if any site has it.
+ImageShape agreeOnImages(ImportSpec& import, const std::vector<SiteOutline>& sites)
+{
+    ImageShape shape =
+        std::ranges::max(sites, {}, [](const SiteOutline& each) { return each.shape.height * each.shape.width; }).shape;
+    shape.channels =
+        std::ranges::any_of(sites, [](const SiteOutline& each) { return each.shape.channels > 1; }) ? 3 : 1;
+    import.height = shape.height;
+    import.width = shape.width;
+    import.color = shape.channels > 1 ? ImportColor::rgb : ImportColor::gray;
+    return shape;
+}
+
+bool usesGaussian(const Dataset& trainingSet)
+{
+    const std::vector<PatchFeatures>& images = trainingSet.modelInputs().train.patches;
+    return !images.empty() && images.front().gaussian;
+}
+
+}  // namespace
+
+void SiteOutline::serialize(Archive& archive)
+{
+    constexpr std::size_t kMaxNames = 4096;
+    constexpr int kMaxSide = 1024;
+    archive(classes, samples, goodClass, hasGivenTest, columns, shape.channels);
+    archive.bounded(shape.height, 1, kMaxSide);
+    archive.bounded(shape.width, 1, kMaxSide);
+    const auto isShowable = [](const std::string& name) { return name == truncateForDisplay(name, kMaxNames); };
+    archive.require(samples.size() == classes.size() && std::size_t(goodClass.value_or(0)) < classes.size() &&
+                    std::max(classes.size(), columns.size()) <= kMaxNames && std::ranges::all_of(classes, isShowable) &&
+                    std::ranges::all_of(columns, isShowable, &Column::name));
+}
+
+SiteOutline outlineSite(const Dataset& data, const Scenario& own, StudyRecipe recipe)
+{
+    SiteOutline outline{data.classNames,
+                        std::vector<std::uint32_t>(data.classNames.size()),
+                        findGoodClass(data.classNames, own.dataset.import.goodClass),
+                        data.hasGivenTest,
+                        recipe == StudyRecipe::fromScratch ? data.shape : ImageShape(),
+                        columnsOf(data)};
+    for (const LabeledSamples* split : {&data.train, &data.validation, &data.test}) {
+        for (const std::uint16_t label : split->labels) {
+            ++outline.samples[label];
+        }
+    }
+    return outline;
+}
+
+Result<Scenario> agreeOnScenario(const StudyOffer& offer, std::size_t self, const Scenario& own,
+                                 const std::vector<SiteOutline>& sites)
+{
+    constexpr std::size_t kMaxTitleLength = 40;
+    GOSSIP_TRY(checkAllSitesFit(offer, sites));
+    Scenario scenario;
+    scenario.name = own.name;
+    scenario.dataset = own.dataset;
+    scenario.dataset.partition = {};
+    scenario.dataset.classes = classesOfAll(sites, self);
+    scenario.dataset.import.goodClass = sites[self].goodClass ? scenario.dataset.classes.front() : kNone;
+    scenario.workers.count = int(sites.size());
+    std::string title;
+    std::size_t samples = 0;
+    std::size_t defects = 0;
+    for (std::size_t i = 0; i < sites.size(); ++i) {
+        scenario.workers.names.push_back(offer.members[i].name);
+        title += (i > 0 ? ", " : "") + offer.members[i].name;
+        const std::size_t all = std::accumulate(sites[i].samples.begin(), sites[i].samples.end(), std::size_t{0});
+        samples += all;
+        defects += all - sites[i].samples[std::size_t(sites[i].goodClass.value_or(0))];
+    }
+    scenario.title = {{"en", truncateForDisplay(title, kMaxTitleLength)}};  // The name is of this PC's data only.
+
+    agreeOnColumns(scenario.dataset.import, sites);
+    const ImageShape shape =
+        offer.recipe == StudyRecipe::fromScratch ? agreeOnImages(scenario.dataset.import, sites) : ImageShape();
+    datasets::applyRecipe(scenario, offer.isOfTables(), shape, samples * (kStudyFolds - 1) / kStudyFolds);
+    if (offer.needsBackbone()) {
+        datasets::applyBackboneRecipe(scenario, sites[self].goodClass ? std::optional(defects) : std::nullopt);
+    } else if (offer.recipe == StudyRecipe::neuralTable) {
+        scenario.model.id = "mlp";
+    }
+    // Unlike int8, this does not depend on how a PC's processor lays the model out.
+    scenario.network.compression = Compression::bf16;
+    return checkScenario(studyScenario(scenario));
+}
+
+void FoldProfile::serialize(Archive& archive)
+{
+    archive(process, scaling.mean, scaling.deviation, columns);
+    archive.bounded(samples, 1, std::numeric_limits<std::uint32_t>::max());
+}
+
+FoldProfile profileFold(const Dataset& trainingSet)
+{
+    const LabeledSamples& rows = trainingSet.train;
+    FoldProfile profile{.samples = rows.count(), .scaling = {}, .columns = {}};
+    if (!isTable(trainingSet)) {
+        const Dataset& inputs = trainingSet.modelInputs();
+        profile.scaling =
+            usesGaussian(trainingSet) ? profile.scaling : data::computeStandardization(inputs.train, inputs.shape);
+        return profile;
+    }
+    // Nothing is said about a text column, because the frequencies of its categories can amount to its cells.
+    for (const Column& column : columnsOf(trainingSet)) {
+        std::vector<double> numbers;
+        for (std::size_t i = profile.columns.size(); column.categories.empty() && i < rows.values.size();
+             i += trainingSet.shape.size()) {
+            numbers.push_back(double(rows.values[i]));
+        }
+        profile.columns.insert(profile.columns.end(), std::max<std::size_t>(1, column.categories.size()),
+                               summarizeColumn(std::move(numbers)));
+    }
+    return profile;
+}
+
+std::optional<DatasetProfile> poolProfiles(const Dataset& trainingSet, const std::vector<FoldProfile>& sites)
+{
+    const FoldProfile own = profileFold(trainingSet);
+    const std::size_t inputs = own.scaling.mean.size();
+    DatasetProfile pooled;
+    for (const FoldProfile& site : sites) {
+        if (site.scaling.mean.size() != inputs || site.scaling.deviation.size() != inputs ||
+            site.columns.size() != own.columns.size()) {
+            return std::nullopt;
+        }
+        pooled.samples += site.samples;
+    }
+    // The second copy of a table's row needs no scaling, and neither do the features that a Gaussian has judged.
+    pooled.scaling.mean.assign(std::size_t(trainingSet.modelInputs().shape.channels), 0.0F);
+    pooled.scaling.deviation.assign(pooled.scaling.mean.size(), 1.0F);
+    for (std::size_t i = 0; i < std::max(inputs, own.columns.size()); ++i) {
+        std::vector<ColumnSummary> summaries;
+        for (const FoldProfile& site : sites) {
+            summaries.push_back(inputs == 0 ? site.columns[i]
+                                            : ColumnSummary{site.samples, double(site.scaling.mean[i]),
+                                                            double(site.scaling.deviation[i])});
+        }
+        const ColumnSummary whole = poolColumn(summaries);
+        if (!std::isfinite(float(whole.mean))) {
+            return std::nullopt;
+        }
+        pooled.scaling.mean[i] = float(whole.mean);
+        pooled.scaling.deviation[i] = std::isnormal(float(whole.deviation)) ? float(whole.deviation) : 1.0F;
+    }
+    // These only describe this site's images in its own export.
+    pooled.scaling.leastContrast = own.scaling.leastContrast;
+    if (trainingSet.backbone) {
+        pooled.pixelStatistics = data::computeStandardization(trainingSet.train, trainingSet.shape);
+    }
+    return pooled;
+}
+
+}  // namespace gossip::remote

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/remote/session/wire_messages.h"
+#include "engine/remote/study/shared_columns.h"
+
+/// How the sites of a study arrive at one model and one scaling. Every site computes that for itself, from what all
+/// have told about their data. All functions are pure, and what other sites have told is untrusted.
+namespace gossip::remote {
+
+/// What a site tells about its data before it computes any features.
+struct SiteOutline {
+    struct Column {
+        std::string name;
+        std::vector<std::string> categories;  ///< In the form of ImportSpec::categories; empty for numbers.
+        double offset = 0.0;                  ///< Has been subtracted from the dataset's values.
+
+        void serialize(Archive& archive) { archive(name, categories, offset); }
+    };
+    std::vector<std::string> classes;
+    std::vector<std::uint32_t> samples;  ///< By class.
+    std::optional<int> goodClass;
+    bool hasGivenTest = false;
+    ImageShape shape;             ///< Only for images from which a model learns without a backbone.
+    std::vector<Column> columns;  ///< Only for a table.
+
+    void serialize(Archive& archive);
+};
+SiteOutline outlineSite(const Dataset& data, const Scenario& own, StudyRecipe recipe);
+
+/// Returns the scenario of the study at the site \p self. Apart from the sizes of all sites' data, only the offer's
+/// recipe decides the training. The classes are in the same order at all sites, each with the site's own name for it.
+/// Fails, naming two sites, if their data do not fit together.
+/// \param own  Supplies the name and the dataset.
+Result<Scenario> agreeOnScenario(const StudyOffer& offer, std::size_t self, const Scenario& own,
+                                 const std::vector<SiteOutline>& sites);
+
+/// What a site tells about one whole training set.
+struct FoldProfile {
+    ProcessId process = 0;
+    std::uint64_t samples = 0;
+    data::Standardization scaling;       ///< Of the model's inputs. It is empty for a table and with a Gaussian.
+    std::vector<ColumnSummary> columns;  ///< For each input of a table.
+
+    void serialize(Archive& archive);
+};
+FoldProfile profileFold(const Dataset& trainingSet);
+/// Returns the profile of all sites' samples together, or nullopt if one of \p sites does not fit \p trainingSet.
+std::optional<DatasetProfile> poolProfiles(const Dataset& trainingSet, const std::vector<FoldProfile>& sites);
+
+}  // namespace gossip::remote

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/remote/study/shared_columns.h"
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+#include <numeric>
+
+namespace gossip::remote {
+
+namespace {
+
+/// Returns the largest power of two that does not exceed the positive number \p value.
+double powerOfTwoBelow(double value)
+{
+    return std::ldexp(1.0, std::ilogb(value));
+}
+
+/// Pools summaries by the law of total variance.
+ColumnSummary combineSummaries(std::span<const ColumnSummary> all)
+{
+    ColumnSummary whole;
+    for (const ColumnSummary& each : all) {
+        whole.count += each.count;
+    }
+    if (whole.count == 0) {
+        return {0, 0.0, 1.0};
+    }
+    const auto share = [&whole](const ColumnSummary& each) { return double(each.count) / double(whole.count); };
+    for (const ColumnSummary& each : all) {
+        whole.mean += share(each) * each.mean;
+    }
+    double variance = 0.0;
+    for (const ColumnSummary& each : all) {
+        variance += share(each) * (std::pow(each.deviation, 2) + std::pow(each.mean - whole.mean, 2));
+    }
+    whole.deviation = std::sqrt(variance);
+    return whole;
+}
+
+ColumnSummary combinePreciseSummaries(std::span<const ColumnSummary> all)
+{
+    std::vector<ColumnSummary> precise;
+    std::ranges::copy_if(all, std::back_inserter(precise), [](const ColumnSummary& each) { return !each.isCoarse; });
+    return combineSummaries(precise);
+}
+
+}  // namespace
+
+ColumnSummary summarizeColumn(std::vector<double> numbers)
+{
+    constexpr std::size_t kMinVaryingNumbers = 10;
+    constexpr double kSmallestMagnitude = 1.0 / 1024.0;  // Zero has no order of magnitude of its own.
+    if (numbers.empty()) {
+        return {};
+    }
+    const auto count = double(numbers.size());
+    const double mean = std::accumulate(numbers.begin(), numbers.end(), 0.0) / count;
+    std::ranges::sort(numbers);
+    double squares = 0.0;
+    std::size_t mostRepeats = 0;
+    for (std::size_t i = 0, repeats = 0; i < numbers.size(); ++i) {
+        squares += std::pow(numbers[i] - mean, 2);
+        repeats = i > 0 && numbers[i] == numbers[i - 1] ? repeats + 1 : 1;
+        mostRepeats = std::max(mostRepeats, repeats);
+    }
+    const double deviation = std::sqrt(squares / count);
+    const bool isCoarse = numbers.size() - mostRepeats < kMinVaryingNumbers;
+    const double step = isCoarse ? powerOfTwoBelow(std::max({std::abs(mean), deviation, kSmallestMagnitude}))
+                                 : powerOfTwoBelow(deviation) / 4.0;
+    return {numbers.size(), step * (std::floor(mean / step) + 0.5),
+            isCoarse ? step : step * std::round(deviation / step), isCoarse};
+}
+
+ColumnSummary poolColumn(std::span<const ColumnSummary> all)
+{
+    // A coarse summary would inflate the deviation, so it counts only if it shows that its numbers lie elsewhere.
+    const ColumnSummary precise = combinePreciseSummaries(all);
+    std::vector<ColumnSummary> informative;
+    std::ranges::copy_if(all, std::back_inserter(informative), [&precise](const ColumnSummary& each) {
+        return !each.isCoarse || precise.count == 0 || std::abs(each.mean - precise.mean) > each.deviation / 2.0;
+    });
+    return combineSummaries(informative);
+}
+
+}  // namespace gossip::remote

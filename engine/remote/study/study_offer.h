@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/remote/transport/membership.h"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace gossip {
+
+/// The ways in which a study on several PCs can train. Each site derives all settings from the recipe by itself.
+enum class StudyRecipe : std::uint8_t { pretrained, fromScratch, linearTable, neuralTable };
+
+/// Returns the recipe that has the model of \p proposal, which was proposed for a user's data. Fails for other models.
+Result<StudyRecipe> recipeOf(const Scenario& proposal);
+
+/// All that a leader chooses about a study, and so all that a site consents to.
+struct StudyOffer {
+    std::uint64_t id = 0;
+    std::vector<transport::Member> members = {};  ///< The leader comes first.
+    StudyRecipe recipe = StudyRecipe::pretrained;
+    double falseAlarmRate = 0.0;
+
+    bool operator==(const StudyOffer&) const = default;
+    [[nodiscard]] bool isOfTables() const { return recipe >= StudyRecipe::linearTable; }
+    [[nodiscard]] bool needsBackbone() const { return recipe == StudyRecipe::pretrained; }
+    void serialize(Archive& archive);
+};
+
+/// The README, the manual, the help and the consent all use these words.
+inline constexpr const char* kRemainingRisk =
+    GOSSIP_TEXT("A partner with a modified program may learn about single samples, and so may any partner from two "
+                "studies that differ by one sample. Take part only with sites that you would trust with the data.");
+
+/// What a site is told before it consents, in the window and on the command line alike.
+struct ConsentText {
+    struct Section {
+        LocalizedText heading;
+        LocalizedText text;
+    };
+    LocalizedText title;
+    std::vector<Section> sections;  ///< What stays on this PC, what is sent to whom, and the risk.
+    LocalizedText secondTest;       ///< The label of the choice Consent::sharesLoneModel.
+};
+/// \param self  The name of this PC.
+ConsentText describeConsent(const StudyOffer& offer, const std::string& self);
+
+/// A site's yes to one offer.
+struct Consent {
+    StudyOffer offer;
+    /// Whether the model that this site trains alone is tested by the other sites, and theirs here. That happens only
+    /// if all sites agree.
+    bool sharesLoneModel = true;
+};
+
+}  // namespace gossip

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/remote/transport/address.h"
+
+#include <array>
+#include <future>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// Finding PCs by UDP. A query holds nothing, and every PC answers it with its public key. No answer is trusted: it
+/// only suggests an address, at which the handshake then has to prove that key.
+namespace gossip::transport {
+
+struct Announcement {
+    std::string key;
+    std::string salt;  ///< Of the leader's latest code. It is empty on other PCs.
+};
+/// The query is as long as an answer, so that a forged sender gains no traffic from it.
+std::string discoveryQuery();
+std::string encodeAnnouncement(const Announcement& announcement);
+/// Returns nullopt if the untrusted \p bytes are no answer.
+std::optional<Announcement> decodeAnnouncement(std::string_view bytes);
+
+class UdpSocket {
+public:
+    /// If the system refuses the socket, it sends and receives nothing.
+    UdpSocket(const std::string& ip, int port) : m_descriptor(platform::openUdpSocket(ip, port)) {}
+    ~UdpSocket();
+    UdpSocket(const UdpSocket&) = delete;
+    UdpSocket& operator=(const UdpSocket&) = delete;
+
+    void send(std::string_view bytes, const std::string& ip, int port) const;
+    [[nodiscard]] std::vector<platform::Datagram> receive() const;  ///< Returns a limited number, and does not block.
+
+private:
+    int m_descriptor;
+};
+
+/// Answers the queries that arrive at one port.
+class Responder {
+public:
+    explicit Responder(int port) : m_sockets{{{"0.0.0.0", port}, {"::", port}}} {}
+    void answer(const Announcement& announcement) const;
+
+private:
+    std::array<UdpSocket, 2> m_sockets;
+};
+
+/// Sends queries for as long as it exists: by broadcast, and to one known address.
+/// Threading: one thread at a time.
+class Finder {
+public:
+    /// \param address  A result of normalizeAddress(), or empty.
+    explicit Finder(std::string address);
+
+    struct Found {
+        Announcement announcement;
+        std::string address;  ///< A PC listens for TCP on the port at which it answers.
+    };
+    /// Sends the queries that are due, and returns the new answers. Does not block.
+    std::vector<Found> poll();
+
+private:
+    void ask(bool asksNeighbors);
+
+    const std::string m_address;
+    std::vector<std::string> m_ips;  ///< Of its host. A name is looked up again and again, because it may move.
+    std::future<std::vector<std::string>> m_lookup;
+    std::map<std::string, UdpSocket> m_sockets;  ///< By local address, which selects the interface of a broadcast.
+    double m_nextQueryS = 0.0;
+    double m_neighborsDelayS = 1.5;
+    double m_nextNeighborsS;
+};
+
+}  // namespace gossip::transport
