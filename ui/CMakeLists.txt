@@ -34,7 +34,7 @@ set(shared gossip_engine gossip_datasets gossip_ui_plot_layout gossip_ui_report 
 # The pages. Comparisons start from the Lab's settings, and lessons run in the Lab.
 gossip_ui_module(lab/session
     MODULES ${shared})
-gossip_ui_module(lab lab/charts lab/cluster lab/demo lab/inspect lab/map lab/playground lab/rule lab/settings
+gossip_ui_module(lab lab/charts lab/demo lab/inspect lab/map lab/playground lab/rule lab/settings
     MODULES ${shared} gossip_ui_lab_session)
 gossip_ui_module(data data/import data/review data/study
     MODULES ${shared})
@@ -42,12 +42,15 @@ gossip_ui_module(compare
     MODULES ${shared} gossip_ui_lab_session)
 gossip_ui_module(lessons
     MODULES ${shared} gossip_ui_lab_session gossip_ui_lab)
+gossip_ui_module(pcs
+    MODULES ${shared})
 gossip_ui_module(help
     MODULES ${shared})
 
 # The main window, which puts the pages together.
 gossip_ui_module(shell
-    MODULES ${shared} gossip_ui_lab_session gossip_ui_lab gossip_ui_data gossip_ui_compare gossip_ui_lessons gossip_ui_help)
+    MODULES ${shared} gossip_ui_lab_session gossip_ui_lab gossip_ui_data gossip_ui_compare gossip_ui_lessons
+        gossip_ui_pcs gossip_ui_help)
 
 # Embedded resources. Colors and translations belong to the reports, which the command line links without the window.
 set(resources ${PROJECT_SOURCE_DIR}/resources)

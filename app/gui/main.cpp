@@ -9,6 +9,7 @@
 #include "ui/report/report_file.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/termination_notifier.h"
+#include "ui/shell/window_sessions.h"
 
 #include <QApplication>
 #include <QCommandLineParser>
@@ -134,6 +135,7 @@ int main(int argc, char** argv)
         std::fprintf(stderr, "gossiplab: %s\n", qPrintable(refusal));
         return 2;
     }
+    window.sessions().pcs.returnToPcs();
     window.show();
     return QApplication::exec();
 }

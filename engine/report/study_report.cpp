@@ -59,9 +59,6 @@ StudyPage abridgedPage(const Study& study)
 /// Returns the name of the data. It omits the path, because the user's folder structure is private.
 TextArgument studyDataName(const Study& study)
 {
-    if (study.data.isOnSeveralPcs && !study.scenario.title.empty()) {
-        return study.scenario.title.begin()->second;  // It names the sites, whereas the path is that of one of them.
-    }
     const DatasetSpec& data = study.scenario.dataset;
     if (data.path.empty()) {
         return translatable(datasets::labelOf(data));
@@ -84,25 +81,26 @@ Section gossipExplanation(const StudyData& data)
     const auto item = [](const char* heading, const char* text) {
         return Paragraph{Paragraph::Kind::listItem, {{heading, {}}, {text, {}}}};
     };
-    return {{GOSSIP_TEXT("How training together by gossip works"), {}},
-            {drawing,
-             item(GOSSIP_TEXT("Alone:"), GOSSIP_TEXT("Each site trains a model on its own data. The model knows only "
-                                                     "what that site has seen.")),
-             item(GOSSIP_TEXT("Together:"),
-                  GOSSIP_TEXT("Each site trains on its own data, and now and then sends its model to another site, "
-                              "which averages it with its own. What one site has learned spreads like gossip, without "
-                              "a central server. In the end, all sites share one model.")),
-             data.isOnSeveralPcs
-                 ? item(GOSSIP_TEXT("All-reduce:"),
-                        GOSSIP_TEXT("All sites average their models after every step. This stands in for centralized "
-                                    "training, because the data cannot be copied to one place."))
-                 : item(GOSSIP_TEXT("Centralized:"),
-                        GOSSIP_TEXT(
-                            "All data are copied to one place, where one model is trained. This is the reference.")),
-             Paragraph{Paragraph::Kind::plain,
-                       {{GOSSIP_TEXT("Gossip helps most where a site lacks examples that another site has. The data "
-                                     "stay where they are, but a model can reveal something about them."),
-                         {}}}}}};
+    Section section{
+        {GOSSIP_TEXT("How training together by gossip works"), {}},
+        {drawing,
+         item(GOSSIP_TEXT("Alone:"), GOSSIP_TEXT("Each site trains a model on its own data. The model knows only "
+                                                 "what that site has seen.")),
+         item(GOSSIP_TEXT("Together:"),
+              GOSSIP_TEXT("Each site trains on its own data, and now and then sends its model to another site, "
+                          "which averages it with its own. What one site has learned spreads like gossip, without "
+                          "a central server. In the end, all sites share one model."))}};
+    if (!data.isOnSeveralPcs()) {
+        section.blocks.emplace_back(
+            item(GOSSIP_TEXT("Centralized:"),
+                 GOSSIP_TEXT("All data are copied to one place, where one model is trained. This is the reference.")));
+    }
+    section.blocks.emplace_back(
+        Paragraph{Paragraph::Kind::plain,
+                  {{GOSSIP_TEXT("Gossip helps most where a site lacks examples that another site has. The data "
+                                "stay where they are, but a model can reveal something about them."),
+                    {}}}});
+    return section;
 }
 
 LocalizedText bylineOf(const StudyReportOptions& options)

@@ -19,7 +19,7 @@ LAYERS = {"engine/core/": 1, "engine/learning/": 2, "engine/exchange/": 2, "engi
 # The window, the command line and the readers of data do not reach into the engine's machinery.
 INTERNAL = r"engine/(learning/nn/(layers|kernels)|exchange/protocols/(?!rule/rule\.h)\w+|run/(workers|clocks))/"
 LICENSE = "SPDX-License-Identifier: GPL-3.0-or-later"
-FEATURES = {"lab", "data", "compare", "lessons", "help"}
+FEATURES = {"lab", "data", "compare", "lessons", "pcs", "help"}
 
 # Each rule is (text, the paths where it may appear, a planted violation, the reason).
 CONFINED = [

@@ -18,6 +18,7 @@ struct SampleStudyKind {
     std::uint32_t defects = 100;  ///< Per site, and as many good parts.
     std::size_t sites = 2;
     bool sharesLoneModels = true;
+    std::optional<int> ownSite = {};
 };
 
 inline constexpr std::array kSampleStudyKinds{SampleStudyKind{},
@@ -45,6 +46,7 @@ inline Study sampleStudy(
     study.data.classes = {"good", "dent", "crack"};
     study.data.goodClass = 0;
     study.data.sharesLoneModels = kind.sharesLoneModels;
+    study.data.ownSite = kind.ownSite;
     study.data.doubts.toFix.assign(kind.expected == StudyVerdict::checkData ? 1 : 0, {"Are these images masks?", {}});
     for (std::size_t site = 0; site < kind.sites; ++site) {
         std::vector<std::uint32_t> counts(3, kind.defects);

@@ -5,8 +5,10 @@
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/data_session.h"
+#include "ui/data/import/import_footer.h"
 #include "ui/data/import/import_page.h"
 #include "ui/data/review/review_screen.h"
+#include "ui/data/study/consent_screen.h"
 #include "ui/data/study/model_screen.h"
 #include "ui/data/study/study_screen.h"
 
@@ -46,6 +48,7 @@ DataPage::DataPage(DataSession& session, QWidget* parent)
     m_screens->addWidget(m_study);
     m_screens->addWidget(m_review);
     m_screens->addWidget(m_model);
+    m_screens->addWidget(new ConsentScreen(session, *m_check));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins({});
     column->setSpacing(0);
@@ -54,12 +57,10 @@ DataPage::DataPage(DataSession& session, QWidget* parent)
     refresh();
 
     connect(m_check, &ImportPage::failed, this, &DataPage::failed);
-    connect(m_check, &ImportPage::studyRequested, &session, &DataSession::startStudy);
-    connect(m_check, &ImportPage::studyOnPcsRequested, &session, &DataSession::offerStudyOnPcs);
+    connect(&m_check->footer(), &ImportFooter::studyRequested, this,
+            [this] { m_session.isAsked() ? m_session.setStep(DataSession::Step::consent) : m_session.startStudy(); });
     connect(m_study, &StudyScreen::trainingRequested, this,
             [this] { Q_EMIT trainingRequested(m_session.study().study()->scenario); });
-    connect(m_model, &ModelScreen::clusterRequested, this,
-            [this] { Q_EMIT clusterRequested(m_session.study().study()->scenario); });
     connect(m_review, &ReviewScreen::exported, this, &DataPage::exported);
     connect(m_review, &ReviewScreen::failed, this, &DataPage::failed);
     connect(m_model, &ModelScreen::exported, this, &DataPage::exported);
@@ -76,7 +77,8 @@ QLayout* DataPage::makeStepRow()
     auto* row = new QHBoxLayout;
     row->setContentsMargins(40, 10, 40, 6);
     row->setSpacing(6);
-    for (const QString& title : {tr("1 Check the data"), tr("2 Result"), tr("3 Review"), tr("4 Export")}) {
+    for (const QString& title :
+         {tr("1 Check the data"), tr("2 Result"), tr("3 Review"), tr("4 Export"), tr("Study with other PCs")}) {
         auto* step = new QPushButton(title);
         setRole(step, "step");
         step->setCheckable(true);
@@ -100,7 +102,7 @@ QLayout* DataPage::makeStepRow()
 
 QList<QPushButton*> DataPage::exportButtons() const
 {
-    if (m_session.step() == DataSession::Step::check || !m_session.study().hasResults()) {
+    if (!m_session.showsStudy() || !m_session.study().hasResults()) {
         return {};
     }
     return {m_study->reportButton(), m_model->exportButton()};
@@ -114,11 +116,13 @@ void DataPage::refresh()
     for (QAbstractButton* step : m_steps->buttons()) {
         const auto named = DataSession::Step(m_steps->id(step));
         const bool lacksData = named < m_session.firstStep();
-        step->setEnabled(!lacksData && named <= m_session.lastStep());
+        step->setEnabled(!lacksData && (named <= m_session.lastStep() || named == DataSession::Step::consent));
         step->setToolTip(lacksData ? tr("A study is reopened without its data. Open them with “Other data…”.")
                                    : QString());
         step->setFont(uiFont(13, step->isChecked()));
     }
+    m_steps->button(int(DataSession::Step::consent))->setVisible(m_session.isAsked());
+    m_check->footer().setLeadsToConsent(m_session.isAsked());
     m_screens->setCurrentIndex(int(m_session.step()));
     m_check->setEnabled(!isStudying);
     m_otherData->setVisible(hasSource);
@@ -144,10 +148,10 @@ QString DataPage::sourceText() const
     const ImportSession& import = m_session.importSession();
     const std::optional<Study>& study = m_session.study().study();
     // The result of a study on several PCs, or with corrections, is about other samples than step 1.
-    const bool showsStudy = study && m_session.step() != DataSession::Step::check;
-    const bool isOfPcs = showsStudy && study->data.isOnSeveralPcs;
+    const bool showsStudy = study && m_session.showsStudy();
+    const bool isOfPcs = showsStudy && study->data.isOnSeveralPcs();
     const bool isCorrected = showsStudy && study->data.doubts.corrections != CorrectionCounts();
-    const QString name = isOfPcs ? scenarioTitle(study->scenario) : QFileInfo(QDir::cleanPath(sourcePath())).fileName();
+    const QString name = QFileInfo(QDir::cleanPath(sourcePath())).fileName();
     QStringList parts(fontMetrics().elidedText(name, Qt::ElideMiddle, kMaxSourceNameWidth.rounded()));
     const auto addCounts = [&parts](std::size_t sites, qulonglong samples, const QString& unit) {
         if (sites > 1) {

@@ -33,7 +33,6 @@ public:
 
 Q_SIGNALS:
     void trainingRequested(const gossip::Scenario& scenario);  ///< Asks to start the scenario in the Lab.
-    void clusterRequested(const gossip::Scenario& scenario);   ///< Asks to train the scenario on several PCs.
     void exported(const QString& path);
     void failed(const QString& message);
 

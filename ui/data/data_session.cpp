@@ -2,6 +2,7 @@
 #include "ui/data/data_session.h"
 
 #include "engine/experiment/proposal/inspect.h"
+#include "engine/experiment/proposal/model_decision.h"
 #include "engine/experiment/study/more_detail.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "ui/common/recent_files.h"
@@ -14,17 +15,26 @@
 
 namespace gossip::ui {
 
-DataSession::DataSession(DatasetLoader& loader, QObject* parent)
-    : QObject(parent),
+DataSession::DataSession(DatasetLoader& loader, PcSession& pcs)
+    : m_pcs(pcs),
       m_import(kDefaultBackbone),
-      m_study(loader)
+      m_study(loader, pcs)
 {
     connect(&m_import, &ImportSession::changed, &m_study, &StudySession::close);
-    connect(&m_study, &StudySession::pcsRequested, this, &DataSession::offerToResumeOnPcs);
+    connect(&m_import, &ImportSession::changed, this, &DataSession::fitOfferAndData);
+    connect(&pcs, &PcSession::changed, this, &DataSession::followPcs);
+    connect(&pcs, &PcSession::nodeChanged, this, [this] {
+        m_confirmedPcs.clear();
+        m_offer = Error();
+        Q_EMIT stepChanged();
+    });
 }
 
 DataSession::Step DataSession::step() const
 {
+    if (m_step == Step::consent) {
+        return isAsked() ? m_step : firstStep();
+    }
     return std::clamp(m_step, firstStep(), lastStep());
 }
 
@@ -44,6 +54,7 @@ void DataSession::setStep(Step next)
         m_study.close();
     }
     m_step = next;
+    fitOfferAndData();
     Q_EMIT stepChanged();
 }
 
@@ -88,27 +99,87 @@ void DataSession::repeatInMoreDetail()
     m_study.start(*inMoreDetail(*m_study.study()), m_study.study()->falseAlarmRate);
 }
 
-void DataSession::offerStudyOnPcs()
+void DataSession::followPcs()
 {
-    const auto start = [this](const std::shared_ptr<NodeAgent>& agent, const Scenario& scenario) {
-        m_study.start(scenario, m_import.falseAlarmRate(), agent);
-        setStep(Step::result);
-    };
-    Q_EMIT pcsRequested({m_import.scenario(), m_import.found()->data, start});
+    const NodeStatus& status = m_pcs.status();
+    if (status.isLeader) {
+        return;
+    }
+    const bool isOpen = status.offer && status.approvedFolder.empty() && !m_study.isActiveOnPcs();
+    if (isOpen ? !m_offer || *m_offer != *status.offer : bool(m_offer)) {
+        m_offer = isOpen ? Result<StudyOffer>(*status.offer) : Error();
+        Q_EMIT stepChanged();
+    }
+    if (isOpen && std::exchange(m_shownOffer, m_offer->id) != m_offer->id) {
+        setStep(Step::consent);
+        Q_EMIT calledByOtherPcs();
+    }
+    if ((!m_study.isActive() || m_study.isActiveOnPcs()) &&
+        std::exchange(m_seenApproval, status.approvedFolder) != status.approvedFolder) {
+        resumeOnPcs();
+    }
 }
 
-void DataSession::offerToResumeOnPcs()
+/// The leader's offer follows its data, and a member's data follow the offer.
+void DataSession::fitOfferAndData()
 {
-    const auto resume = [this](const std::shared_ptr<NodeAgent>& agent, const Scenario&) {
-        m_study.resumeOnPcs(agent);
-    };
-    Q_EMIT pcsRequested({m_study.study()->scenario, nullptr, resume});
+    if (!m_confirmedPcs.empty()) {
+        const Result<StudyRecipe> recipe = m_import.isReady() ? recipeOf(m_import.scenario()) : Error();
+        m_offer = recipe ? m_pcs.node()->makeOffer(m_confirmedPcs, *recipe, m_import.falseAlarmRate()) : recipe.error();
+    } else if (step() == Step::consent && m_offer->needsBackbone() && m_import.isReady() && !m_study.isActive() &&
+               m_import.requested().model.backbone.empty() &&
+               !datasets::decideModel(m_import.found()->report, kDefaultBackbone).backbone.empty()) {
+        m_import.setBackbone(kDefaultBackbone);
+    }
+}
+
+bool DataSession::lacksBackbone() const
+{
+    return m_offer && m_offer->needsBackbone() && !datasets::isBackboneInstalled(kDefaultBackbone);
+}
+
+void DataSession::askOtherPcs()
+{
+    m_confirmedPcs = m_pcs.status().connectedNames();
+    setStep(Step::consent);
+    Q_EMIT calledByOtherPcs();
+}
+
+void DataSession::takePart(bool sharesLoneModel)
+{
+    const Consent consent{*std::exchange(m_offer, Error()), sharesLoneModel};
+    m_confirmedPcs.clear();
+    addRecentFile(RecentKind::data, m_import.path());
+    m_study.start(m_import.scenario(), consent.offer.falseAlarmRate, consent);
+    setStep(Step::result);
+}
+
+void DataSession::decline()
+{
+    if (std::exchange(m_confirmedPcs, {}).empty()) {
+        m_pcs.node()->decline();
+    }
+    m_offer = Error();
+    setStep(firstStep());
+}
+
+void DataSession::resumeOnPcs()
+{
+    if (m_pcs.status().approvedFolder.empty() || m_study.isActive()) {
+        return;
+    }
+    if (!m_study.isApproved()) {
+        m_import.close();
+    }
+    m_study.resumeOnPcs();
+    setStep(Step::result);
+    Q_EMIT calledByOtherPcs();
 }
 
 bool DataSession::canRepeatWithNetwork() const
 {
-    return m_study.hasResults() && !m_study.isActive() && m_import.isReady() && !m_study.study()->data.isOnSeveralPcs &&
-           m_study.study()->data.isTable && m_study.study()->isLinear();
+    return m_study.hasResults() && !m_study.isActive() && m_import.isReady() &&
+           !m_study.study()->data.isOnSeveralPcs() && m_study.study()->data.isTable && m_study.study()->isLinear();
 }
 
 void DataSession::repeatWithNetwork()

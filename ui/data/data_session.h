@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/common/cluster/study_offer.h"
 #include "ui/data/import/import_session.h"
 #include "ui/data/study/model_choice.h"
 #include "ui/data/study/study_session.h"
@@ -18,16 +17,18 @@ namespace gossip::ui {
 class DataSession : public QObject {
     Q_OBJECT
 public:
-    enum class Step { check, result, review, exporting };
+    enum class Step { check, result, review, exporting, consent };  ///< The last exists only while isAsked().
 
-    /// \param loader  Must outlive the session.
-    explicit DataSession(DatasetLoader& loader, QObject* parent = nullptr);
+    /// Both arguments must outlive the session.
+    DataSession(DatasetLoader& loader, PcSession& pcs);
 
+    [[nodiscard]] PcSession& pcs() { return m_pcs; }
     [[nodiscard]] ImportSession& importSession() { return m_import; }
     [[nodiscard]] StudySession& study() { return m_study; }
     [[nodiscard]] const StudySession& study() const { return m_study; }
     [[nodiscard]] ModelChoice& modelChoice() { return m_model; }
     [[nodiscard]] Step step() const;
+    [[nodiscard]] bool showsStudy() const { return step() != Step::check && step() != Step::consent; }
     /// These two bound the steps that have something to show. A reopened study has no data to check.
     [[nodiscard]] Step firstStep() const;
     [[nodiscard]] Step lastStep() const;
@@ -37,25 +38,40 @@ public:
     bool openData(const QString& path, const QStringList& folders = {});  ///< See ImportSession::openPath().
     bool openStudy(const QString& folder);
 
-    void startStudy();       ///< The checked data must be ready, and no study may be active.
-    void offerStudyOnPcs();  ///< Emits pcsRequested() for the checked data, which must be ready.
+    void startStudy();  ///< The checked data must be ready, and no study may be active.
     /// Returns true if the study of a table has used the proposed linear model and the table is still open.
     [[nodiscard]] bool canRepeatWithNetwork() const;
     void repeatWithNetwork();
     void repeatInMoreDetail();     ///< inMoreDetail() must offer it.
     void repeatWithCorrections();  ///< The study's review must have some. It works without the checked data.
 
+    /// Returns true while a study on several PCs awaits the consent of this PC's user.
+    [[nodiscard]] bool isAsked() const { return m_offer || !m_confirmedPcs.empty(); }
+    /// Returns that study. The leader has none until its data are ready, and the error may be empty.
+    [[nodiscard]] const Result<StudyOffer>& offer() const { return m_offer; }
+    [[nodiscard]] bool lacksBackbone() const;  ///< True if the offer needs a pretrained model that is not installed.
+    void askOtherPcs();                        ///< Confirms the connected PCs, and asks for the leader's own consent.
+    void takePart(bool sharesLoneModel);       ///< There must be an offer, and the conditions of startStudy() apply.
+    void decline();
+    void resumeOnPcs();  ///< Resumes NodeStatus::approvedFolder, unless a study is active.
+
 Q_SIGNALS:
-    void stepChanged();
-    void pcsRequested(const gossip::ui::StudyOffer& offer);  ///< Asks to let the user connect the PCs of a study.
+    void stepChanged();       ///< Is also emitted when isAsked() or offer() change.
+    void calledByOtherPcs();  ///< The page now shows a consent or a resumed study, which the user should see.
 
 private:
-    void offerToResumeOnPcs();
+    void followPcs();
+    void fitOfferAndData();
 
+    PcSession& m_pcs;
     ImportSession m_import;
     StudySession m_study;
     ModelChoice m_model{m_study};
     Step m_step = Step::check;
+    Result<StudyOffer> m_offer = Error();
+    std::vector<std::string> m_confirmedPcs;  ///< On the leader, until it has consented.
+    std::uint64_t m_shownOffer = 0;           ///< A member's user is called only once for each offer.
+    std::string m_seenApproval;               ///< A study that fails is not resumed again and again.
 };
 
 }  // namespace gossip::ui

@@ -45,8 +45,6 @@ FileMenu::FileMenu(const LabSession& lab, QWidget* parent) : QMenu(tr("&File"), 
         }
     });
     addSeparator();
-    addAction(tr("Se&veral PCs…"), this, &FileMenu::clusterRequested);
-    addSeparator();
     addAction(tr("&Quit"), QKeySequence(QStringLiteral("Ctrl+Q")), this, &FileMenu::quitRequested);
 }
 

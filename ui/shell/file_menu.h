@@ -18,7 +18,6 @@ Q_SIGNALS:
     void openRequested(const QString& path);
     /// Asks the receiver to fill the empty \p menu with what the current page can export.
     void exportsRequested(QMenu* menu);
-    void clusterRequested();
     void quitRequested();
     void saved(const QString& path);
     void failed(const QString& message);

@@ -4,12 +4,12 @@
 #include "ui/common/language.h"
 #include "ui/common/message_bar.h"
 #include "ui/common/theme/theme.h"
-#include "ui/lab/cluster/cluster_dialog.h"
 #include "ui/lab/demo/demo_page.h"
 #include "ui/shell/path_opener.h"
 #include "ui/shell/window_content.h"
 #include "ui/shell/window_sessions.h"
 
+#include <QApplication>
 #include <QCloseEvent>
 #include <QMessageBox>
 #include <QMimeData>
@@ -55,13 +55,18 @@ MainWindow::MainWindow(Language& language)
     buildContent();
     m_closeTimer.setInterval(kClosePollMs);
     connect(&m_closeTimer, &QTimer::timeout, this, &MainWindow::closeWhenIdle);
+    connect(&lab(), &LabSession::leaderRunBegan, this, &MainWindow::showLeadersRun);
+    connect(&m_sessions->yourData, &DataSession::calledByOtherPcs, this, [this] {
+        leaveDemo();
+        setPage(Page::data);
+        QApplication::alert(this);
+    });
 }
 
 /// The widgets refer to the sessions, which the base class would outlive.
 MainWindow::~MainWindow()
 {
     m_root->hide();  // Otherwise deleting each page would show the next one.
-    delete findChild<ClusterDialog*>();
     delete m_demo;
     delete m_content;
     m_sessions.reset();
@@ -78,9 +83,6 @@ void MainWindow::buildContent()
     if (m_content != nullptr) {
         m_content->hide();
         delete m_content;
-    }
-    if (!lab().control().isDistributed()) {  // A new dialog would join the cluster a second time.
-        delete findChild<ClusterDialog*>();
     }
     m_content = new WindowContent(*this, *m_sessions, m_language);
     m_root->addWidget(m_content);
@@ -161,6 +163,15 @@ void MainWindow::leaveDemo()
         m_content->setFocus();
         setWindowState(m_stateBeforeDemo);
         chooseTextSize();
+    }
+}
+
+void MainWindow::showLeadersRun()
+{
+    leaveDemo();
+    DataSession& yourData = m_sessions->yourData;
+    if (page() != Page::data || (yourData.importSession().isEmpty() && yourData.study().isEmpty())) {
+        setPage(Page::lab);
     }
 }
 

@@ -22,12 +22,12 @@ class Language;
 class WindowContent;
 struct WindowSessions;
 
-/// The main window. It owns the sessions of the four pages, and shows either the pages or the guided demo. It stores
+/// The main window. It owns the sessions of the pages, and shows either the pages or the guided demo. It stores
 /// its size and the Lab's settings in QSettings.
 class MainWindow : public QMainWindow {
     Q_OBJECT
 public:
-    enum class Page { lab, data, compare, lessons };
+    enum class Page { lab, data, compare, lessons, pcs };
     Q_ENUM(Page)
 
     /// \param language  Must outlive the window.
@@ -60,6 +60,7 @@ private:
     void buildContent();
     void openPaths(const QStringList& paths);
     void leaveDemo();
+    void showLeadersRun();
     void restoreSize();
     void chooseTextSize();
     [[nodiscard]] bool confirmQuit();

@@ -26,7 +26,7 @@ TopRow::TopRow(QWidget* parent)
     row->setSpacing(4);
     row->addWidget(m_name);
     row->addSpacing(22);
-    for (const QString& title : {tr("Lab"), tr("Your data"), tr("Compare"), tr("Lessons")}) {
+    for (const QString& title : {tr("Lab"), tr("Your data"), tr("Compare"), tr("Lessons"), tr("Other PCs")}) {
         const int index = int(m_tabs->buttons().size());
         auto* tab = new QPushButton(title);
         setRole(tab, "pageTab");

@@ -6,10 +6,10 @@
 #include "ui/compare/compare_page.h"
 #include "ui/data/data_page.h"
 #include "ui/help/manual.h"
-#include "ui/lab/cluster/cluster_dialog.h"
 #include "ui/lab/lab_page.h"
 #include "ui/lessons/lesson_strip.h"
 #include "ui/lessons/lessons_page.h"
+#include "ui/pcs/pcs_page.h"
 #include "ui/shell/about_dialog.h"
 #include "ui/shell/file_menu.h"
 #include "ui/shell/run_messages.h"
@@ -39,6 +39,7 @@ WindowContent::WindowContent(MainWindow& mainWindow, WindowSessions& sessions, L
     column->addWidget(m_pages, 1);
     column->addWidget(m_messageBar);  // Down here it does not push the controls away from under the pointer.
     makePages();
+    makePcsPage();
     makeMenus(mainWindow, language);
     new RunMessages(sessions, *m_messageBar);
     connect(m_topRow, &TopRow::tabPicked, this, [this](int index) {
@@ -75,12 +76,6 @@ void WindowContent::makePages()
         showInLab(scenario);
         m_sessions.lab.start();
     });
-    connect(m_dataPage, &DataPage::clusterRequested, this, [this](const Scenario& scenario) {
-        showInLab(scenario);
-        showCluster();
-    });
-    connect(&m_sessions.yourData, &DataSession::pcsRequested, this,
-            [this](const StudyOffer& offer) { ClusterDialog::showFor(m_sessions.lab, window(), offer); });
     connect(&m_sessions.yourData.study(), &StudySession::replaced, this, [this] { m_topRow->setNotice({}); });
     connect(m_dataPage, &DataPage::exported, this, [this](const QString& path) { confirmSaved(path); });
     connect(&m_sessions.compare, &CompareSession::failed, m_messageBar, &MessageBar::showError);
@@ -90,12 +85,27 @@ void WindowContent::makePages()
     });
 }
 
+void WindowContent::makePcsPage()
+{
+    auto* pcs = new PcsPage(m_sessions.pcs, m_pages);
+    m_pages->addWidget(pcs);
+    const auto followStudy = [this, pcs] { pcs->setStudying(m_sessions.yourData.study().isActiveOnPcs()); };
+    followStudy();
+    connect(&m_sessions.yourData.study(), &StudySession::changed, pcs, followStudy);
+    connect(pcs, &PcsPage::studyRequested, &m_sessions.yourData, &DataSession::askOtherPcs);
+    connect(pcs, &PcsPage::resumeRequested, &m_sessions.yourData, &DataSession::resumeOnPcs);
+    connect(pcs, &PcsPage::labRequested, this, [this] {
+        m_sessions.lessons.end();
+        setPage(MainWindow::Page::lab);
+        m_sessions.lab.startOnPcs();
+    });
+}
+
 void WindowContent::makeMenus(MainWindow& mainWindow, Language& language)
 {
     auto* file = new FileMenu(m_sessions.lab, this);
     connect(file, &FileMenu::openRequested, &mainWindow, &MainWindow::open);
     connect(file, &FileMenu::exportsRequested, this, &WindowContent::fillExports);
-    connect(file, &FileMenu::clusterRequested, this, &WindowContent::showCluster);
     connect(file, &FileMenu::quitRequested, &mainWindow, &QWidget::close);
     connect(file, &FileMenu::saved, this, [this](const QString& path) { confirmSaved(path); });
     connect(file, &FileMenu::failed, m_messageBar, &MessageBar::showError);
@@ -121,6 +131,9 @@ void WindowContent::setPage(MainWindow::Page shown)
     setFocus();  // Otherwise the focus would jump from the old page to the first tab, and mark it.
     m_pages->setCurrentIndex(int(shown));
     m_topRow->setCurrentTab(int(shown));
+    if (QWidget* first = m_pages->currentWidget()->focusProxy()) {
+        first->setFocus();
+    }
     for (QGraphicsView* chart : m_pages->currentWidget()->findChildren<QGraphicsView*>()) {
         chart->viewport()->setAcceptDrops(false);  // Charts would swallow the files that are dropped on the window.
     }
@@ -144,6 +157,7 @@ void WindowContent::fillExports(QMenu* menu)
         menu->addAction(tr("&Comparison…"), this, [this] { m_comparePage->exportResult(); });
         break;
     case MainWindow::Page::lessons:
+    case MainWindow::Page::pcs:
         break;
     }
 }
@@ -153,14 +167,6 @@ void WindowContent::showInLab(const Scenario& scenario)
     m_messageBar->hide();
     m_sessions.loadIntoLab(datasets::proposedDocument(scenario));
     setPage(MainWindow::Page::lab);
-}
-
-/// A run on several PCs starts from the Lab's settings and is shown there.
-void WindowContent::showCluster()
-{
-    m_sessions.lessons.end();
-    setPage(MainWindow::Page::lab);
-    ClusterDialog::showFor(m_sessions.lab, window());
 }
 
 void WindowContent::confirmSaved(const QString& path, const QStringList& warnings)

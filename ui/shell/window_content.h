@@ -32,10 +32,10 @@ protected:
 private:
     void clearMessages();
     void makePages();
+    void makePcsPage();
     void makeMenus(MainWindow& mainWindow, Language& language);
     void fillExports(QMenu* menu);
     void showInLab(const Scenario& scenario);
-    void showCluster();
     void confirmSaved(const QString& path, const QStringList& warnings = {});
 
     WindowSessions& m_sessions;

@@ -107,9 +107,11 @@ std::vector<std::vector<LocalizedText>> studySiteTable(const Study& study)
     addColumn(data.goodClass ? GOSSIP_TEXT("Defects") : GOSSIP_TEXT("Samples"),
               [&](std::size_t site) { return formatCount(std::uint64_t(data.defects(site))); });
     for (const StudyArm arm : kStudyArms) {
-        addColumn(wording::armLabel(study, arm), [&](std::size_t site) {
-            return data.isScored(site) ? wording::shownPercent(study, pointOf(arm, site).error) : "–";
-        });
+        if (study.hasArm(arm)) {
+            addColumn(wording::armLabel(study, arm), [&](std::size_t site) {
+                return data.isScored(site) ? wording::shownPercent(study, pointOf(arm, site).error) : "–";
+            });
+        }
     }
     return rows;
 }

@@ -180,10 +180,13 @@ LocalizedText methodText(const Study& study)
                                      "Nothing was trained or tuned on them."),
         {countText(samples)}};
     const bool hasViews = std::ranges::any_of(data.sites, [](const SiteCounts& site) { return site.views > 1; });
-    return joined(joined(tested, plain(hasViews ? GOSSIP_TEXT("A sample is a part with all its views, and has the "
-                                                              "score of its worst view.")
-                                                : "")),
-                  plain(GOSSIP_TEXT("The file scores.csv has every answer, so that all numbers can be checked.")));
+    return joined(
+        joined(tested, plain(hasViews ? GOSSIP_TEXT("A sample is a part with all its views, and has the "
+                                                    "score of its worst view.")
+                                      : "")),
+        plain(data.isOnSeveralPcs()
+                  ? GOSSIP_TEXT("Each site has its own answers in its file scores.csv.")
+                  : GOSSIP_TEXT("The file scores.csv has every answer, so that all numbers can be checked.")));
 }
 
 LocalizedText ratesText(const Study& study)
@@ -231,11 +234,10 @@ LocalizedText gainsText(const Study& study)
 
 LocalizedText trafficText(const Study& study)
 {
-    return joined({study.data.isOnSeveralPcs
-                       ? GOSSIP_TEXT("Each site trained and tested on its own PC, which keeps its scores and images. "
-                                     "All-reduce stands in for centralized training, and sent %1.")
+    return joined({study.data.isOnSeveralPcs()
+                       ? GOSSIP_TEXT("Each site trained and tested on its own PC, which keeps its data and scores.")
                        : GOSSIP_TEXT("All training ran on one PC, with a simulated network."),
-                   {formatBytes(study::bytesSentBy(study, StudyArm::centralized))}},
+                   {}},
                   plain(study.hasHeatMaps() ? GOSSIP_TEXT("The traffic includes a sum over each site’s good images, "
                                                           "from which the shared model learns what is usual.")
                                             : ""));
@@ -247,9 +249,6 @@ const char* armLabel(const Study& study, StudyArm arm)
 {
     if (!study.hasSites()) {
         return GOSSIP_TEXT("Model");
-    }
-    if (arm == StudyArm::centralized && study.data.isOnSeveralPcs) {
-        return GOSSIP_TEXT("All-reduce");
     }
     return arm == StudyArm::local    ? GOSSIP_TEXT("Alone")
            : arm == StudyArm::gossip ? GOSSIP_TEXT("Together")
@@ -392,9 +391,8 @@ LocalizedText nextStep(const Study& study)
         return joined(plain(GOSSIP_TEXT("Keep today’s inspection for now: in this estimate, it costs less.")), limit);
     }
     if (study.verdict == StudyVerdict::open && study.data.lacksConsent()) {
-        return {GOSSIP_TEXT("To test them, every site must let its own model travel: put %1 in node.json beside the "
-                            "member file, restart the node, and repeat the study."),
-                {R"({"policy": {"share_lone_model": true}})"}};
+        return plain(
+            GOSSIP_TEXT("To test them, repeat the study, and have every site agree that the others test its model."));
     }
     if (hasNotableError(study)) {
         return limit;

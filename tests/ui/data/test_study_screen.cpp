@@ -4,7 +4,6 @@
 #include "engine/experiment/review/review.h"
 #include "engine/experiment/study/study_page.h"
 #include "tests/datasets/support/user_files.h"
-#include "tests/support/node_thread.h"
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/engine_text.h"
@@ -14,7 +13,6 @@
 #include "ui/data/review/review_list.h"
 #include "ui/data/review/review_screen.h"
 #include "ui/data/study/study_view.h"
-#include "ui/lab/cluster/cluster_dialog.h"
 
 #include <QDir>
 #include <QFileDialog>
@@ -104,7 +102,6 @@ private Q_SLOTS:
     void keysCorrectLabelsAndAReopenedStudyIsRepeated();
     void tenThousandImagesAreReadOnlyWhereTheyAreSeen();
     void watchingTrainsTheGossipArm();
-    void aStudyRunsOnSeveralPcs();
     void theOtherVerdictsAreShown_data();
     void theOtherVerdictsAreShown();
     void shrunkImagesCanBeRepeatedInMoreDetail();
@@ -123,7 +120,7 @@ private:
     [[nodiscard]] bool shows(const QString& text) { return user::visibleText(window()).contains(text); }
     [[nodiscard]] bool canReset() { return user::control<QPushButton>(window(), "Reset").isEnabled(); }
     void click(const QString& name) { user::click(window(), name); }
-    void dropImages(const QString& subfolder = {});
+    void dropImages();
     void openStudy(const QString& folder);
     [[nodiscard]] QString copyOfStudy(const QString& name) const;
     void enterPrices();
@@ -163,9 +160,9 @@ void TestStudyScreen::initTestCase()
 }
 
 /// Drops the images and shortens the proposed training, which a user would not need to do.
-void TestStudyScreen::dropImages(const QString& subfolder)
+void TestStudyScreen::dropImages()
 {
-    dropFiles(*m_rig.window, {images() + subfolder});
+    dropFiles(*m_rig.window, {images()});
     auto* import = &m_rig.window->sessions().yourData.importSession();
     QTRY_VERIFY_WITH_TIMEOUT(import->isReady(), kPatienceMs);
     while (!import->canStart()) {
@@ -577,46 +574,6 @@ void TestStudyScreen::tenThousandImagesAreReadOnlyWhereTheyAreSeen()
                               kPatienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(read > 5, kPatienceMs);
     QVERIFY(read < 200);
-}
-
-void TestStudyScreen::aStudyRunsOnSeveralPcs()
-{
-    const QString start = "Run the study on these PCs";
-    dropImages("/A");
-    QVERIFY(yourData().importSession().choose("stop.steps", "150"));
-    click("Several PCs…");
-    QVERIFY(!user::control<QPushButton>(window(), start).isEnabled());  // No PC is connected.
-    auto* dialog = window().findChild<ClusterDialog*>();
-    dialog->createCluster(m_folder.filePath("plant.net"));
-    for (const char* file : {"A.member", "B.member"}) {
-        dialog->invite(m_folder.filePath(file));
-        QTRY_VERIFY_WITH_TIMEOUT(user::control<QPushButton>(*dialog, "Invite a PC…").isEnabled(), kPatienceMs);
-    }
-    const auto path = [this](const char* name) { return m_folder.filePath(name).toStdString(); };
-    const test::NodeThread a(path("A.member"), {}, {}, path("parts/A"));
-    const test::NodeThread b(path("B.member"), {a.address}, {}, path("parts/B"));
-    QTest::keyClicks(&user::control<QLineEdit>(*dialog, "Address of a PC"), QString::fromStdString(a.address) + u'\r');
-    QTRY_VERIFY_WITH_TIMEOUT(shows("Ready for the study"), kPatienceMs);
-    click(start);
-    QTRY_VERIFY_WITH_TIMEOUT(shows("Training…") || !session().isActive(), kPatienceMs);
-    m_rig.language().setChoice("ja");
-    processPendingEvents();
-    m_rig.language().setChoice("en");
-    processPendingEvents();
-    QCOMPARE(session().failure(), QString());
-    click("Cancel");
-    QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
-    click("Resume");
-    QTRY_VERIFY_WITH_TIMEOUT(shows("Ready for the study"), kPatienceMs);
-    click(start);
-    QTRY_VERIFY_WITH_TIMEOUT(isAtRest(), kPatienceMs);
-    QCOMPARE(session().failure(), QString());
-    enterPrices();
-    QVERIFY(shows("A, B · 2 sites · 240 images") && shows("a year for errors"));
-    QVERIFY(user::findIn<QPushButton>(window(), "Watch it train") == nullptr);
-    QVERIFY(QDir(session().folder()).dirName().startsWith("study-plant-"));
-    useTheModel();
-    QVERIFY(QFile::exists(exportTo("from-pcs")));
 }
 
 void TestStudyScreen::watchingTrainsTheGossipArm()

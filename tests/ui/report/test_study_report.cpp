@@ -111,6 +111,7 @@ private Q_SLOTS:
     void initTestCase();
     void thePageComesFirstThenGossipThenTheEvidence();
     void fivePagesSufficeForAnyData();
+    void aStudyOnSeveralPcsMentionsNoCentralizedModel();
     void imagesAreLargeAndNamed();
     void theCommandAddsImagesOnlyOnRequest();
     void givenPricesReplaceTheStoredOnes();
@@ -174,6 +175,16 @@ void TestStudyReport::thePageComesFirstThenGossipThenTheEvidence()
             QVERIFY(shows(pages.back(), studyPage(study).evidence.back().text));
         }
     }
+}
+
+void TestStudyReport::aStudyOnSeveralPcsMentionsNoCentralizedModel()
+{
+    const Study study = sampleStudy({StudyVerdict::open, 0.1, 0.1, 0.7, 100, 2, false, 1});
+    QCOMPARE(studyPage(study).charts.front().bars.size(), std::size_t(2));
+    const QString text =
+        pagesOf(write(report::buildStudyReport(study, {}, {}), "pcs.pdf", "en")).join(u' ').simplified();
+    QVERIFY(text.contains("on its own PC") && text.contains("have every site agree"));
+    QVERIFY(!text.contains(QRegularExpression("[Cc]entralized|[Aa]ll-reduce|policy")));
 }
 
 void TestStudyReport::fivePagesSufficeForAnyData()

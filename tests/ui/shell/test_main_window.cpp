@@ -28,7 +28,7 @@ private Q_SLOTS:
     void everyPageIsReachedByItsTabAndItsKey()
     {
         QCOMPARE(window().page(), Page::lab);
-        const QStringList tabs = {"Lab", "Your data", "Compare", "Lessons"};
+        const QStringList tabs = {"Lab", "Your data", "Compare", "Lessons", "Other PCs"};
         for (int index = 0; index < tabs.size(); ++index) {
             user::click(window(), tabs[index]);
             QCOMPARE(window().page(), Page(index));

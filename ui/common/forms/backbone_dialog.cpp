@@ -156,6 +156,7 @@ void BackboneDialog::start(Installer install, const QString& adviceOnFailure)
 
 void BackboneDialog::showProgress(double share)
 {
+    Q_EMIT progressed(share);
     m_progress->setRange(0, 100);
     m_progress->setValue(int(100.0 * share));
     const auto received = std::uint64_t(share * double(m_backbone.bytes));

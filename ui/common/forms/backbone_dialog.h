@@ -25,6 +25,9 @@ public:
 
     void reject() override;
 
+Q_SIGNALS:
+    void progressed(double share);
+
 private:
     using Installer = std::function<gossip::Result<void>(const std::stop_token&)>;
 

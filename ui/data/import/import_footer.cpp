@@ -35,18 +35,15 @@ ImportFooter::ImportFooter(ImportSession& session, QWidget* parent)
       m_status(new QLabel),
       m_progress(new QProgressBar),
       m_cancel(new QPushButton(tr("Cancel"))),
-      m_severalPcs(new QPushButton(tr("Several PCs…"))),
       m_start(new QPushButton(tr("Start the study")))
 {
     setRole(this, "bottomRow");
     setRole(m_status, "muted");
     setRole(m_download, "primary");
-    for (QPushButton* link : {m_change, m_crop, m_undo, m_cancel, m_severalPcs}) {
+    for (QPushButton* link : {m_change, m_crop, m_undo, m_cancel}) {
         setRole(link, "link");
     }
     m_download->setToolTip(tr("The pretrained model usually misses far fewer defects, and shows where it looked."));
-    m_severalPcs->setToolTip(
-        tr("Runs the study on the PCs of several sites. Each keeps its data; these are this PC's."));
     m_undo->setShortcut(QKeySequence::Undo);
     m_undo->setToolTip(tr("Takes back the latest answer or change."));
     m_progress->setTextVisible(false);
@@ -59,8 +56,7 @@ ImportFooter::ImportFooter(ImportSession& session, QWidget* parent)
     row->addWidget(m_crop);
     row->addWidget(m_download);
     row->addStretch(1);
-    for (QWidget* part :
-         std::initializer_list<QWidget*>{m_undo, m_status, m_progress, m_cancel, m_severalPcs, m_start}) {
+    for (QWidget* part : std::initializer_list<QWidget*>{m_undo, m_status, m_progress, m_cancel, m_start}) {
         row->addWidget(part);
     }
 
@@ -73,12 +69,16 @@ ImportFooter::ImportFooter(ImportSession& session, QWidget* parent)
     connect(m_download, &QPushButton::clicked, this, &ImportFooter::offerBackbone);
     connect(m_undo, &QPushButton::clicked, &session, &ImportSession::undo);
     connect(m_cancel, &QPushButton::clicked, &session, &ImportSession::cancel);
-    connect(m_severalPcs, &QPushButton::clicked, this, &ImportFooter::studyOnPcsRequested);
     connect(m_start, &QPushButton::clicked, this, &ImportFooter::studyRequested);
     connect(&session, &ImportSession::progressed, m_progress, &QProgressBar::setValue);
     connect(&session, &ImportSession::changed, this, &ImportFooter::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportFooter::refresh);
     refresh();
+}
+
+void ImportFooter::setLeadsToConsent(bool leadsToConsent)
+{
+    m_start->setText(leadsToConsent ? tr("Continue") : tr("Start the study"));
 }
 
 void ImportFooter::refresh()
@@ -98,8 +98,6 @@ void ImportFooter::refresh()
     m_progress->setFixedWidth(kImportProgressWidth.rounded());
     m_progress->setVisible(isInspecting);
     m_cancel->setVisible(isInspecting);
-    // Data that name their sites are on one PC already.
-    m_severalPcs->setVisible(m_session.canStart() && m_session.found()->report.sites.size() < 2);
     m_start->setEnabled(m_session.canStart());
 }
 

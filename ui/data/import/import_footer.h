@@ -18,9 +18,10 @@ public:
     /// \param session  Must outlive the widget.
     explicit ImportFooter(ImportSession& session, QWidget* parent = nullptr);
 
+    void setLeadsToConsent(bool leadsToConsent);  ///< The start button then returns to a study on several PCs.
+
 Q_SIGNALS:
     void studyRequested();
-    void studyOnPcsRequested();
 
 private:
     void refresh();
@@ -37,7 +38,6 @@ private:
     QLabel* m_status;
     QProgressBar* m_progress;
     QPushButton* m_cancel;
-    QPushButton* m_severalPcs;
     QPushButton* m_start;
 };
 

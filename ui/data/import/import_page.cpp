@@ -50,8 +50,6 @@ ImportPage::ImportPage(ImportSession& session, QWidget* parent)
     column->addWidget(m_footer);
 
     connect(m_findings, &ImportFindings::failed, this, &ImportPage::failed);
-    connect(m_footer, &ImportFooter::studyRequested, this, &ImportPage::studyRequested);
-    connect(m_footer, &ImportFooter::studyOnPcsRequested, this, &ImportPage::studyOnPcsRequested);
     connect(&session, &ImportSession::changed, this, &ImportPage::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportPage::refresh);
     refresh();

@@ -21,10 +21,9 @@ public:
     /// These ask the user for data and open them.
     void chooseFolder();
     void chooseFile();
+    [[nodiscard]] ImportFooter& footer() { return *m_footer; }
 
 Q_SIGNALS:
-    void studyRequested();
-    void studyOnPcsRequested();
     void failed(const QString& message);
 
 private:

@@ -7,11 +7,11 @@
 #include "ui/common/model/plain_label.h"
 #include "ui/common/model/prediction_panel.h"
 #include "ui/common/save_dialog.h"
+#include "ui/common/step_layout.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/data_session.h"
 #include "ui/data/review/review_list.h"
 #include "ui/data/review/sample_panel.h"
-#include "ui/data/study/step_layout.h"
 
 #include <QButtonGroup>
 #include <QComboBox>
@@ -356,10 +356,12 @@ void ReviewScreen::refresh()
     m_progress->setVisible(m_judging.isBusy());
     m_cancel->setVisible(m_judging.isBusy());
     const CorrectionCounts counts = m_review->correctionCounts();
+    const bool isOnPcs = study().data.isOnSeveralPcs();
     m_changes->setText((counts == CorrectionCounts() ? QString() : engineText(correctionsText(counts)) + u' ') +
-                       tr("Your files are not touched."));
+                       (isOnPcs ? tr("Your files are not touched. Corrections count in the next study with other PCs.")
+                                : tr("Your files are not touched.")));
     m_undo->setVisible(m_review->canUndo());
-    m_repeat->setVisible(m_review->canRepeat());
+    m_repeat->setVisible(m_review->canRepeat() && !isOnPcs);
     m_repeat->setEnabled(m_review->hasCorrections() && !m_judging.isBusy());
 }
 

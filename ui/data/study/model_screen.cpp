@@ -6,9 +6,9 @@
 #include "ui/common/model/plain_label.h"
 #include "ui/common/prices/price_dialog.h"
 #include "ui/common/save_dialog.h"
+#include "ui/common/step_layout.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/study/model_choice.h"
-#include "ui/data/study/step_layout.h"
 #include "ui/data/study/threshold_panel.h"
 
 #include <QCheckBox>
@@ -31,7 +31,6 @@ ModelScreen::ModelScreen(StudySession& session, ModelChoice& choice, QWidget* pa
       m_prices(new QPushButton(tr("Enter prices…"))),
       m_failure(makePlainLabel({}, "error")),
       m_progress(new QProgressBar),
-      m_cluster(new QPushButton(tr("Train on several PCs…"))),
       m_heatMap(new QCheckBox(tr("With the heat map as a second output"))),
       m_export(new QPushButton(tr("Export the model")))
 {
@@ -51,14 +50,12 @@ ModelScreen::ModelScreen(StudySession& session, ModelChoice& choice, QWidget* pa
     parts.body->addWidget(m_prices, 0, Qt::AlignLeft);
     parts.body->addWidget(m_failure);
     parts.body->addStretch(1);
-    parts.footer->addWidget(m_cluster);
     parts.footer->addStretch();
     parts.footer->addWidget(m_progress);
     parts.footer->addWidget(m_heatMap);
     parts.footer->addWidget(m_export);
 
     connect(m_picker, &QComboBox::activated, &choice, &ModelChoice::choose);
-    connect(m_cluster, &QPushButton::clicked, this, &ModelScreen::clusterRequested);
     connect(m_export, &QPushButton::clicked, this, &ModelScreen::askForPathAndExport);
     connect(m_prices, &QPushButton::clicked, this, &ModelScreen::askForPrices);
     connect(&m_exporting, &BackgroundJob::busyChanged, this, &ModelScreen::refresh);
@@ -71,9 +68,7 @@ ModelScreen::ModelScreen(StudySession& session, ModelChoice& choice, QWidget* pa
 QString ModelScreen::modelName(const StudyModel& model) const
 {
     const Study& study = *m_session.study();
-    const std::array names{tr("%1: its own model"), tr("%1: the shared model"),
-                           study.data.isOnSeveralPcs ? tr("%1: the model trained by all-reduce")
-                                                     : tr("%1: the centralized model")};
+    const std::array names{tr("%1: its own model"), tr("%1: the shared model"), tr("%1: the centralized model")};
     return study.hasSites()
                ? names[std::size_t(model.arm)].arg(QString::fromStdString(study.data.sites[model.site].name))
                : tr("Your model");
@@ -92,7 +87,6 @@ void ModelScreen::refresh()
     m_failure->setText(m_session.failure());
     m_progress->setVisible(m_exporting.isBusy());
     m_heatMap->setVisible(model && m_session.study()->hasHeatMaps());
-    m_cluster->setEnabled(!m_session.isActive());
     m_export->setText(m_exporting.isBusy() ? tr("Exporting…") : tr("Export the model"));
     m_export->setEnabled(model && !m_exporting.isBusy());
     refreshPicker();

@@ -30,7 +30,6 @@ public:
     [[nodiscard]] QPushButton* exportButton() const { return m_export; }
 
 Q_SIGNALS:
-    void clusterRequested();
     void exported(const QString& path);
     void failed(const QString& message);
 
@@ -49,7 +48,6 @@ private:
     QPushButton* m_prices;
     QLabel* m_failure;
     QProgressBar* m_progress;
-    QPushButton* m_cluster;
     QCheckBox* m_heatMap;
     QPushButton* m_export;
     BackgroundJob m_exporting;

@@ -9,6 +9,7 @@
 #include <QProgressBar>
 #include <QPushButton>
 
+#include <algorithm>
 #include <cmath>
 
 namespace gossip::ui {
@@ -22,18 +23,18 @@ constexpr Px kStudyProgressWidth(160);
 
 }  // namespace
 
-StudyProgress::StudyProgress(StudySession& session)
+StudyProgress::StudyProgress(StudySession& session, PcSession& pcs)
     : m_session(session),
+      m_pcs(pcs),
       m_activity(makePlainLabel({}, "muted")),
       m_bar(new QProgressBar),
-      m_cancel(new QPushButton(tr("Cancel"))),
+      m_cancel(new QPushButton),
       m_resume(new QPushButton(tr("Resume")))
 {
     m_activity->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_bar->setRange(0, kStudyProgressSteps);
     m_bar->setTextVisible(false);
     m_bar->setAccessibleName(tr("Progress of the study"));
-    m_cancel->setToolTip(tr("Stops the study. What has been trained is kept, and you can resume later."));
     m_resume->setToolTip(tr("Continues the study where it stopped. The data must still be in the same place."));
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins({});
@@ -43,7 +44,13 @@ StudyProgress::StudyProgress(StudySession& session)
     row->addWidget(m_cancel);
     row->addWidget(m_resume);
 
-    connect(m_cancel, &QPushButton::clicked, &session, &StudySession::cancel);
+    connect(m_cancel, &QPushButton::clicked, this, [this] {
+        if (isMemberOfStudy()) {
+            m_pcs.node()->decline();
+        }
+        m_session.cancel();
+    });
+    connect(&pcs, &PcSession::changed, this, &StudyProgress::refresh);
     connect(m_resume, &QPushButton::clicked, &session, &StudySession::resume);
     connect(&session, &StudySession::changed, this, &StudyProgress::refresh);
     connect(&session, &StudySession::progressed, this, &StudyProgress::refresh);
@@ -51,13 +58,29 @@ StudyProgress::StudyProgress(StudySession& session)
     refresh();
 }
 
+bool StudyProgress::isMemberOfStudy() const
+{
+    return m_session.isActiveOnPcs() && m_pcs.node() && !m_pcs.status().isLeader;
+}
+
+bool StudyProgress::isWaiting() const
+{
+    const NodeStatus& status = m_pcs.status();
+    const auto own = std::ranges::find(status.pcs, status.self, &PcStatus::name);
+    return m_session.isActiveOnPcs() && m_session.progress().stage != StudyStage::stopping &&
+           (!status.isConnected || (own != status.pcs.end() && own->metrics.state == PcState::prepared));
+}
+
 /// Whole minutes keep the text from fluctuating with the estimate.
 QString StudyProgress::activityText() const
 {
     if (!m_session.isActive()) {
-        return m_session.canResume() ? tr("The study is unfinished.") : QString();
+        return m_session.study() && !m_session.hasResults() ? tr("The study is unfinished.") : QString();
     }
     const auto& [stage, share, seconds] = m_session.progress();
+    if (isWaiting()) {
+        return tr("Waiting for the other PCs…");
+    }
     const std::array activities{tr("Reading the data…"), tr("Training…"), tr("Saving what has been trained so far…")};
     return activities[std::size_t(stage)] + u' ' +
            (!seconds          ? QString()
@@ -68,9 +91,14 @@ QString StudyProgress::activityText() const
 void StudyProgress::refresh()
 {
     m_activity->setText(activityText());
-    m_bar->setValue(int(m_session.progress().share * kStudyProgressSteps));
+    const bool hasNotBegun = isWaiting() && m_session.progress().stage == StudyStage::reading;
+    m_bar->setValue(hasNotBegun ? 0 : int(m_session.progress().share * kStudyProgressSteps));
     m_bar->setFixedWidth(kStudyProgressWidth.rounded());
     m_bar->setVisible(m_session.isActive());
+    m_cancel->setText(isMemberOfStudy() ? tr("Withdraw") : tr("Cancel"));
+    m_cancel->setToolTip(isMemberOfStudy()
+                             ? tr("Takes back this site’s consent. The study ends for all sites.")
+                             : tr("Stops the study. What has been trained is kept, and you can resume later."));
     m_cancel->setVisible(m_session.isActive());
     m_cancel->setEnabled(m_session.progress().stage != StudyStage::stopping);
     m_resume->setVisible(m_session.canResume());

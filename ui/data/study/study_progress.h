@@ -9,6 +9,7 @@ class QPushButton;
 
 namespace gossip::ui {
 
+class PcSession;
 class StudySession;
 
 /// A row that says how far a study is and how long it will take, with Cancel, or that offers to resume an unfinished
@@ -16,14 +17,17 @@ class StudySession;
 class StudyProgress : public QWidget {
     Q_OBJECT
 public:
-    /// \param session  Must outlive the row.
-    explicit StudyProgress(StudySession& session);
+    /// Both arguments must outlive the row.
+    StudyProgress(StudySession& session, PcSession& pcs);
 
 private:
     void refresh();
+    [[nodiscard]] bool isMemberOfStudy() const;
+    [[nodiscard]] bool isWaiting() const;
     [[nodiscard]] QString activityText() const;
 
     StudySession& m_session;
+    PcSession& m_pcs;
     QLabel* m_activity;
     QProgressBar* m_bar;
     QPushButton* m_cancel;

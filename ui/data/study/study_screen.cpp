@@ -3,11 +3,12 @@
 
 #include "engine/experiment/study/more_detail.h"
 #include "engine/report/report.h"
+#include "ui/common/cluster/pc_list.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/report_dialog.h"
+#include "ui/common/step_layout.h"
 #include "ui/data/data_session.h"
-#include "ui/data/study/step_layout.h"
 #include "ui/data/study/study_progress.h"
 #include "ui/data/study/study_view.h"
 
@@ -42,6 +43,7 @@ StudyScreen::StudyScreen(DataSession& session, QWidget* parent)
       m_session(session),
       m_failure(makePlainLabel({}, "error")),
       m_view(new StudyView),
+      m_pcs(new PcList(session.pcs(), false)),
       m_watch(new QPushButton(tr("Watch it train"))),
       m_repeat(new QPushButton(tr("Repeat with a neural network"))),
       m_detail(new QPushButton),
@@ -61,11 +63,12 @@ StudyScreen::StudyScreen(DataSession& session, QWidget* parent)
     const StepLayout parts = layOutStep(this);
     parts.body->addWidget(m_failure);
     parts.body->addWidget(m_view);
+    parts.body->addWidget(m_pcs);
     parts.body->addStretch(1);
     parts.footer->addWidget(m_watch);
     parts.footer->addWidget(m_repeat);
     parts.footer->addWidget(m_detail);
-    parts.footer->addWidget(new StudyProgress(session.study()), 1);
+    parts.footer->addWidget(new StudyProgress(session.study(), session.pcs()), 1);
     parts.footer->addWidget(m_review);
     parts.footer->addWidget(m_report);
 
@@ -82,7 +85,7 @@ void StudyScreen::refresh()
 {
     const StudySession& shown = m_session.study();
     const bool hasResults = shown.hasResults();
-    const bool isOnPcs = shown.study() && shown.study()->data.isOnSeveralPcs;
+    const bool isOnPcs = shown.isActiveOnPcs() || (shown.study() && shown.study()->data.isOnSeveralPcs());
     if (hasResults) {
         m_view->setPage(studyPage(*shown.study()), shown.images());
     } else if (shown.isActive() || shown.study()) {
@@ -95,6 +98,7 @@ void StudyScreen::refresh()
     }
     m_failure->setText(shown.failure());
     m_failure->setVisible(!shown.failure().isEmpty());
+    m_pcs->setVisible(shown.isActiveOnPcs());
     m_watch->setVisible(!isOnPcs);  // The Lab has the data of one site only.
     m_watch->setEnabled(hasResults && !shown.isActive());
     m_repeat->setVisible(m_session.canRepeatWithNetwork());

@@ -30,6 +30,7 @@ private:
     DataSession& m_session;
     QLabel* m_failure;
     StudyView* m_view;
+    QWidget* m_pcs;
     QPushButton* m_watch;
     QPushButton* m_repeat;
     QPushButton* m_detail;

@@ -14,41 +14,49 @@
 
 namespace gossip::ui {
 
-StudySession::StudySession(DatasetLoader& loader, QObject* parent) : QObject(parent), m_loader(loader) {}
+StudySession::StudySession(DatasetLoader& loader, PcSession& pcs) : m_loader(loader), m_pcs(pcs) {}
 
-void StudySession::start(Scenario scenario, double falseAlarmRate, const std::shared_ptr<NodeAgent>& agent)
+void StudySession::start(Scenario scenario, double falseAlarmRate, const std::optional<Consent>& consent)
 {
     close();
     const auto labelsOf = [](const DatasetSpec& data) {
         return std::tie(data.path, data.import.list, data.import.levels, data.import.classPattern,
                         data.import.labelColumn);
     };
-    if (!agent && m_corrected && labelsOf(m_corrected->scenario.dataset) == labelsOf(scenario.dataset) &&
+    if (m_corrected && labelsOf(m_corrected->scenario.dataset) == labelsOf(scenario.dataset) &&
         QFileInfo::exists(QString::fromStdString(m_correctedFolder))) {
         scenario = withCorrectionsOf(scenario, *m_corrected, m_correctedFolder);
     }
-    Scenario named = scenario;
-    named.name = agent ? agent->status().name : scenario.name;  // The folder names the report.
-    m_folder = reserveRunFolder(m_reservation, named, "study-");
-    run({{}, scenario, falseAlarmRate, m_pricesByDataPath[scenario.dataset.path]}, agent);
+    m_folder = reserveRunFolder(m_reservation, scenario, "study-");
+    run({{}, scenario, falseAlarmRate, m_pricesByDataPath[scenario.dataset.path]}, consent.has_value(), consent);
 }
 
-void StudySession::run(StudyOptions options, const std::shared_ptr<NodeAgent>& agent)
+void StudySession::run(StudyOptions options, bool usesPcs, const std::optional<Consent>& consent)
 {
+    m_usesPcs = usesPcs;
     options.folder = QDir::toNativeSeparators(m_folder).toStdString();
     m_progress = {};
     m_stageClock.invalidate();
-    m_failure = m_running.startCancelable([this, options, agent, path = m_folder](const std::stop_token& stop) mutable {
+    m_failure = m_running.startCancelable([this, options, consent, node = usesPcs ? m_pcs.node() : nullptr,
+                                           path = m_folder](const std::stop_token& stop) mutable {
         const auto report = [this, stop](Progress::Stage stage, double share) {
             m_running.post([this, stage, share] { setProgress(stage, share); });
             return !stop.stop_requested();
         };
         options.load = [&](const Scenario& scenario) {
-            return m_loader.load(scenario, std::bind_front(report, Progress::Stage::reading));
+            const auto tellOthers = [&node](std::optional<double> share) { node ? node->setProgress(share) : void(); };
+            Result<DatasetPtr> loaded = m_loader.load(scenario, [&](double share) {
+                tellOthers(share);
+                return report(Progress::Stage::reading, share);
+            });
+            tellOthers({});
+            return loaded;
         };
         options.onProgress = std::bind_front(report, Progress::Stage::training);
         options.shouldContinue = [stop] { return !stop.stop_requested(); };
-        const Result<Study> outcome = agent ? agent->runStudy(options) : runStudy(options);
+        const Result<Study> outcome = consent ? node->takePart(*consent, options)
+                                      : node  ? node->resumeStudy(options)
+                                              : runStudy(options);
         return readFolder(path, !outcome && stop.stop_requested() ? Error() : outcome);
     });
     Q_EMIT changed();
@@ -126,13 +134,31 @@ void StudySession::cancel()
     Q_EMIT progressed();
 }
 
+bool StudySession::isApproved() const
+{
+    const QString approved = QString::fromStdString(m_pcs.status().approvedFolder);
+    return !approved.isEmpty() && QFileInfo(m_folder) == QFileInfo(approved);
+}
+
+bool StudySession::canResume() const
+{
+    return !isActive() && study() && !hasResults() && (!study()->data.isOnSeveralPcs() || isApproved());
+}
+
 void StudySession::resume()
 {
-    if (canResume() && study()->data.isOnSeveralPcs) {
-        Q_EMIT pcsRequested();
-    } else if (canResume()) {
-        run({}, nullptr);
+    if (canResume()) {
+        run({}, study()->data.isOnSeveralPcs());
     }
+}
+
+void StudySession::resumeOnPcs()
+{
+    if (!isApproved()) {
+        close();
+        m_folder = QDir::fromNativeSeparators(QString::fromStdString(m_pcs.status().approvedFolder));
+    }
+    run({}, true);
 }
 
 void StudySession::setPrices(const ProductionAssumptions& prices)

@@ -4,9 +4,9 @@
 #include "engine/experiment/study/study.h"
 #include "engine/experiment/study/study_driver.h"
 #include "engine/experiment/study/study_model.h"
-#include "engine/remote/node/node_agent.h"
 #include "engine/run/folder/summary_writer.h"
 #include "ui/common/background_job.h"
+#include "ui/common/cluster/pc_session.h"
 
 #include <QElapsedTimer>
 #include <QObject>
@@ -39,8 +39,8 @@ public:
         std::optional<double> secondsLeft = {};  ///< In the stage.
     };
 
-    /// \param loader  Must outlive this object.
-    explicit StudySession(DatasetLoader& loader, QObject* parent = nullptr);
+    /// Both arguments must outlive this object.
+    StudySession(DatasetLoader& loader, PcSession& pcs);
 
     /// Returns the results so far. Unset until the folder has been read for the first time.
     [[nodiscard]] const std::optional<Study>& study() const { return m_contents.study; }
@@ -53,21 +53,24 @@ public:
     [[nodiscard]] const QString& failure() const { return m_failure; }  ///< Empty unless something went wrong.
     [[nodiscard]] bool isEmpty() const { return m_folder.isEmpty() && m_failure.isEmpty() && !isActive(); }
     [[nodiscard]] bool isActive() const { return m_running.isBusy(); }
+    [[nodiscard]] bool isActiveOnPcs() const { return isActive() && m_usesPcs; }
+    /// Returns true if this is the unfinished study on several PCs that this PC has consented to.
+    [[nodiscard]] bool isApproved() const;
     [[nodiscard]] bool isReading() const { return m_reading.isBusy(); }
     [[nodiscard]] const Progress& progress() const { return m_progress; }
-    [[nodiscard]] bool canResume() const { return !isActive() && study() && !hasResults(); }
+    [[nodiscard]] bool canResume() const;
 
     /// The next three replace the study, which must not be active.
-    /// A study starts with the prices that were entered for the previous study of the same data. On this PC, it also
+    /// A study starts with the prices that were entered for the previous study of the same data. It also
     /// takes over the corrections of the latest study that had any, if it reads the same labels.
-    /// \param agent  Null for a study on this PC.
-    void start(Scenario scenario, double falseAlarmRate, const std::shared_ptr<NodeAgent>& agent = {});
+    /// \param consent  For a study on several PCs, which needs a node.
+    void start(Scenario scenario, double falseAlarmRate, const std::optional<Consent>& consent = {});
     void open(const QString& folder);  ///< Needs neither the data nor permission to write.
     void close();
 
     void cancel();  ///< Keeps the finished runs, so that the study can be resumed.
-    void resume();  ///< For a study on several PCs, this only emits pcsRequested().
-    void resumeOnPcs(const std::shared_ptr<NodeAgent>& agent) { run({}, agent); }
+    void resume();
+    void resumeOnPcs();  ///< Shows and resumes NodeStatus::approvedFolder. No study may be active.
     /// Stores \p prices in the study's folder, and computes the results again.
     void setPrices(const ProductionAssumptions& prices);
 
@@ -75,7 +78,6 @@ Q_SIGNALS:
     void replaced();  ///< The study has been closed, or another one started or opened. It is followed by changed().
     void changed();   ///< Anything but the progress may have changed.
     void progressed();
-    void pcsRequested();
 
 private:
     struct Contents {
@@ -84,11 +86,13 @@ private:
         std::vector<StudyModel> models;
         std::shared_ptr<Review> review = {};
     };
-    void run(StudyOptions options, const std::shared_ptr<NodeAgent>& agent);
+    void run(StudyOptions options, bool usesPcs, const std::optional<Consent>& consent = {});
     void setProgress(Progress::Stage stage, double share);
     BackgroundJob::Completion readFolder(const QString& path, const Result<Study>& outcome);
 
     DatasetLoader& m_loader;
+    PcSession& m_pcs;
+    bool m_usesPcs = false;
     QString m_folder;
     QString m_failure;
     Contents m_contents;

@@ -8,7 +8,7 @@
 
 namespace gossip::ui {
 
-/// The two parts of a step's screen.
+/// The two parts of a screen with a row of buttons at its foot.
 struct StepLayout {
     QVBoxLayout* body;  ///< It scrolls if the window is too small.
     QHBoxLayout* footer;

@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Tests the page "Other PCs" and a study on several PCs, with two windows whose nodes meet on the loopback interface.
+#include "tests/datasets/support/user_files.h"
+#include "tests/ui/support/cut_off.h"
+#include "tests/ui/support/window_rig.h"
+#include "ui/common/engine_text.h"
+
+#include <QFileDialog>
+#include <QLineEdit>
+#include <QSignalSpy>
+#include <QTimer>
+
+namespace test_other_pcs {
+
+using namespace gossip;
+using namespace gossip::ui;
+using user::click;
+using user::kPatienceMs;
+using Page = MainWindow::Page;
+
+namespace {
+
+bool shows(const MainWindow& window, const QString& text)
+{
+    return user::visibleText(window).contains(text);
+}
+
+PcSession& pcsOf(MainWindow& window)
+{
+    return window.sessions().pcs;
+}
+
+StudySession& studyOf(MainWindow& window)
+{
+    return window.sessions().yourData.study();
+}
+
+}  // namespace
+
+class TestOtherPcs : public QObject {
+    Q_OBJECT
+
+    [[nodiscard]] MainWindow& osaka() { return *m_rig.window; }
+    [[nodiscard]] MainWindow& nagoya() { return *m_member; }
+
+    void openPage(MainWindow& window, const QString& name)
+    {
+        pcsOf(window).options() = {.folder = m_folder->filePath(name).toStdString(), .port = 0, .threads = 1};
+        click(window, "Other PCs");
+        QTest::keyClicks(&user::control<QLineEdit>(window, "Name of this PC"), name);
+    }
+    void startMember()
+    {
+        m_member.reset();
+        m_member = std::make_unique<MainWindow>(m_rig.language());
+        m_member->show();
+        m_member->setWindowState(Qt::WindowNoState);
+        m_member->resize(osaka().size());  // Both windows share one text size.
+        openPage(nagoya(), "Nagoya");
+    }
+    [[nodiscard]] QString address() { return QStringLiteral("127.0.0.1:%1").arg(pcsOf(osaka()).status().port); }
+    [[nodiscard]] QString code() { return QString::fromStdString(pcsOf(osaka()).status().code); }
+    /// The leader has a port of its own, on which no broadcast finds it.
+    void type(const QString& typed)
+    {
+        if (!m_member) {
+            startMember();
+        }
+        nagoya().findChild<QLineEdit*>(QStringLiteral("leaderAddress"))->setText(address());
+        auto& field = user::control<QLineEdit>(nagoya(), "Code");
+        field.clear();
+        QTest::keyClicks(&field, typed + u'\r');
+    }
+    void join()
+    {
+        type(code().toLower());
+        QTRY_VERIFY_WITH_TIMEOUT(shows(nagoya(), "This PC has joined Osaka"), kPatienceMs);
+    }
+    /// Writes and returns a table in which no single column gives the defects away.
+    QString table(const QByteArray& name, int offset)
+    {
+        QByteArray text = "width,height,result\n";
+        for (int row = offset; row < offset + 80; ++row) {
+            const int width = row * 37 % 101;
+            text += QByteArray::number(width) + ".5," + QByteArray::number(100 - width + row * 11 % 17 + row % 2 * 40) +
+                    (row % 2 == 1 ? ".25,NG\n" : ".25,OK\n");
+        }
+        user_files::write(m_folder->path(), {{name, text}});
+        return m_folder->filePath(name);
+    }
+    void askForAStudy()
+    {
+        click(osaka(), "Ask for a study");
+        QVERIFY(shows(osaka(), "Drop this site’s folder of images or its table here."));
+        dropFiles(osaka(), {table("osaka.csv", 0)});
+        QTRY_VERIFY_WITH_TIMEOUT(shows(osaka(), kRemainingRisk), kPatienceMs);
+        QVERIFY(!pcsOf(nagoya()).status().offer);
+        click(osaka(), "Take part and ask the others");
+        QTRY_VERIFY_WITH_TIMEOUT(shows(nagoya(), "Drop this site’s table here."), kPatienceMs);
+        QVERIFY(shows(nagoya(), kRemainingRisk));
+        QVERIFY(!user::control<QPushButton>(nagoya(), "Take part").isEnabled());
+    }
+    void takePart()
+    {
+        dropFiles(nagoya(), {table("nagoya.csv", 500)});
+        click(nagoya(), "Take part");
+    }
+    void waitForResults()
+    {
+        for (MainWindow* window : {&osaka(), &nagoya()}) {
+            QTRY_VERIFY_WITH_TIMEOUT(studyOf(*window).hasResults() || !studyOf(osaka()).failure().isEmpty(),
+                                     4 * kPatienceMs);
+            QCOMPARE(studyOf(osaka()).failure() + studyOf(*window).failure(), QString());
+        }
+    }
+
+    WindowRig m_rig;
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<MainWindow> m_member;
+
+private Q_SLOTS:
+    void init()
+    {
+        QCoreApplication::setAttribute(Qt::AA_DontUseNativeDialogs);
+        m_folder = std::make_unique<QTemporaryDir>();
+        m_rig.open();
+        openPage(osaka(), "Osaka");
+        click(osaka(), "Invite");
+        QTRY_VERIFY_WITH_TIMEOUT(!code().isEmpty(), kPatienceMs);
+        QVERIFY(shows(osaka(), code()));
+    }
+    void cleanup()
+    {
+        m_member.reset();
+        m_rig.close();
+    }
+
+    void aWrongCodeIsRefusedAndTheRightOneJoins()
+    {
+        QVERIFY(!user::control<QPushButton>(osaka(), "Ask for a study").isEnabled());
+        type("123");
+        QTRY_VERIFY_WITH_TIMEOUT(!pcsOf(nagoya()).failure().isEmpty(), kPatienceMs);
+        QVERIFY(shows(nagoya(), pcsOf(nagoya()).failure()));
+        type(code().chopped(1) + (code().endsWith(u'2') ? u'3' : u'2'));
+        QTRY_VERIFY_WITH_TIMEOUT(pcsOf(nagoya()).status().needsCode, kPatienceMs);
+        QVERIFY(shows(nagoya(), engineText(pcsOf(nagoya()).status().problem)));
+        join();
+        QTRY_VERIFY_WITH_TIMEOUT(shows(osaka(), "Nagoya") && shows(nagoya(), "Nagoya (this PC)"), kPatienceMs);
+
+        click(osaka(), "Remove Nagoya");
+        QTRY_VERIFY_WITH_TIMEOUT(pcsOf(nagoya()).status().needsCode && code().isEmpty(), kPatienceMs);
+        click(osaka(), "Show a new code");
+        join();
+        m_rig.language().setChoice("ja");
+        processPendingEvents();
+        QCOMPARE(clippedTexts(&osaka()) + clippedTexts(&nagoya()), QStringList());
+    }
+
+    void aPcReturnsByItselfUnlessItHasLeftOrNeverJoined()
+    {
+        const auto returns = [this] {
+            startMember();
+            QSignalSpy replaced(&pcsOf(nagoya()), &PcSession::nodeChanged);
+            pcsOf(nagoya()).returnToPcs();
+            return !replaced.isEmpty();
+        };
+        QVERIFY(!returns());
+        join();
+        QVERIFY(returns());
+        QTRY_VERIFY_WITH_TIMEOUT(shows(nagoya(), "This PC has joined Osaka"), kPatienceMs);
+        click(nagoya(), "Leave");
+        QVERIFY(!returns());
+    }
+
+    void theLabOpensOnEveryPc()
+    {
+        join();
+        osaka().sessions().loadIntoLab(ScenarioDocument(endlessScenario()));
+        click(osaka(), "Run the Lab on 2 PCs");
+        QCOMPARE(osaka().page(), Page::lab);
+        QTRY_COMPARE_WITH_TIMEOUT(nagoya().page(), Page::lab, kPatienceMs);
+    }
+
+    void aSiteThatDeclinesIsNamed()
+    {
+        join();
+        askForAStudy();
+        for (int i = 0; i < 12; ++i) {
+            const QByteArray name = (i % 2 == 0 ? "images/good/" : "images/pit/") + QByteArray::number(i) + ".pgm";
+            user_files::write(m_folder->path(), {{name, "P5 8 8 255\n" + QByteArray(64, char(20 * i))}});
+        }
+        dropFiles(nagoya(), {m_folder->filePath("images")});
+        QTRY_VERIFY_WITH_TIMEOUT(shows(nagoya(), "This study is on tables, but these are images."), kPatienceMs);
+        QVERIFY(!user::control<QPushButton>(nagoya(), "Take part").isEnabled());
+        click(nagoya(), "Decline");
+        QTRY_VERIFY_WITH_TIMEOUT(studyOf(osaka()).failure().contains("Nagoya"), kPatienceMs);
+        QVERIFY(shows(osaka(), studyOf(osaka()).failure()));
+        QVERIFY(studyOf(nagoya()).isEmpty() && !nagoya().sessions().yourData.isAsked());
+    }
+
+    void aStudyEndsWithAModelAtEverySite()
+    {
+        join();
+        askForAStudy();
+        dropFiles(nagoya(), {table("nagoya.csv", 500)});
+        click(nagoya(), "Check the data");
+        click(nagoya(), "Continue");
+        QVERIFY(!user::control<QPushButton>(nagoya(), "Take part").isEnabled());  // A double click is no consent.
+        QVERIFY(shows(nagoya(), "NG: 40") && shows(nagoya(), "OK: 40"));
+        click(nagoya(), "Take part");
+        waitForResults();
+        for (MainWindow* window : {&osaka(), &nagoya()}) {
+            const QString name = QString::fromStdString(pcsOf(*window).status().self);
+            QVERIFY(shows(*window, "2 sites · 160 rows"));
+            click(*window, "3 Review");
+            QVERIFY(shows(*window, "Corrections count in the next study with other PCs."));
+            click(*window, "4 Export");
+            QCOMPARE(user::control<QComboBox>(*window, "Model").count(), 2);
+            user::choose(*window, "Model", name + ": the shared model");
+            const QString path = m_folder->filePath(name + ".onnx");
+            QTimer::singleShot(0, this, [&path] {
+                auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+                dialog->findChild<QLineEdit*>("fileNameEdit")->setText(path);
+                static_cast<QDialog*>(dialog)->accept();
+            });
+            click(*window, "Export the model");
+            QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(path), kPatienceMs);
+        }
+    }
+
+    void aMemberFollowsWhenTheLeaderResumes()
+    {
+        join();
+        askForAStudy();
+        takePart();
+        QTRY_VERIFY_WITH_TIMEOUT(studyOf(nagoya()).progress().stage == StudySession::Progress::Stage::training,
+                                 kPatienceMs);
+        click(osaka(), "Cancel");
+        QTRY_VERIFY_WITH_TIMEOUT(!studyOf(nagoya()).isActive() && !pcsOf(nagoya()).status().offer, kPatienceMs);
+        click(osaka(), "Other PCs");
+        click(osaka(), "Continue the study");
+        waitForResults();
+    }
+
+    void anOldMemberFileIsExplained()
+    {
+        user_files::write(m_folder->path(), {{"B.member", "{}"}});
+        osaka().setPage(Page::lab);
+        dropFiles(osaka(), {m_folder->filePath("B.member")});
+        QCOMPARE(osaka().page(), Page::pcs);
+        QVERIFY(shows(osaka(), engineText(*refuseOldMemberFile(m_folder->filePath("B.member").toStdString()))));
+    }
+};
+
+QTEST_MAIN(TestOtherPcs)
+
+}  // namespace test_other_pcs
+
+#include "test_other_pcs.moc"

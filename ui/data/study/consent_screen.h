@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QTimer>
+#include <QWidget>
+
+class QCheckBox;
+class QLabel;
+class QPushButton;
+class QVBoxLayout;
+
+namespace gossip::ui {
+
+class DataSession;
+class ImportPage;
+
+/// Asks whether this PC's data may be used in a study on several PCs. The leader is asked like everybody else.
+class ConsentScreen : public QWidget {
+    Q_OBJECT
+public:
+    /// Both arguments must outlive the screen.
+    ConsentScreen(DataSession& session, ImportPage& importPage);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
+private:
+    void refresh();
+    void refreshImages();
+    void offerBackbone();
+    [[nodiscard]] QString obstacle() const;
+
+    DataSession& m_session;
+    QLabel* m_headline;
+    QLabel* m_summary;
+    QPushButton* m_check;
+    QLabel* m_obstacle;
+    QPushButton* m_folder;
+    QPushButton* m_file;
+    QPushButton* m_download;
+    QVBoxLayout* m_imageRow;
+    QWidget* m_images = nullptr;
+    QLabel* m_terms;
+    QCheckBox* m_secondTest;
+    QPushButton* m_decline;
+    QPushButton* m_accept;
+    QTimer m_justShown;  ///< While it runs, a click was probably meant for the screen that was here before.
+};
+
+}  // namespace gossip::ui
