@@ -6,7 +6,7 @@ gossip_add_module(gossip_cli_common cli/common MODULES gossip_core gossip_experi
 target_include_directories(gossip_cli_common PUBLIC .)
 target_link_libraries(gossip_cli_common PUBLIC CLI11::CLI11)
 
-file(GLOB cli_sources CONFIGURE_DEPENDS cli/*.cpp cli/*.h cli/commands/*.cpp cli/cluster/*.cpp cli/cluster/*.h)
+file(GLOB cli_sources CONFIGURE_DEPENDS cli/*.cpp cli/*.h cli/commands/*.cpp cli/commands/*.h)
 add_executable(gossiplab-cli ${cli_sources})
 target_link_libraries(gossiplab-cli PRIVATE gossip_cli_common gossip_datasets gossip_engine nlohmann_json::nlohmann_json)
 

@@ -167,8 +167,9 @@ set_property(TEST test_layers_avx2 test_golden_avx2 test_lesson_answers APPEND P
 gossip_add_test(test_start cli ${CMAKE_CURRENT_SOURCE_DIR}/app/test_start.sh)
 gossip_add_test(test_cli_study cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_study.py)
 gossip_add_test(test_prediction_warnings cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_prediction_warnings.py)
+gossip_add_test(test_terminal_consent cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_terminal_consent.py)
 gossip_add_test(test_cli_notebook cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_notebook.py)
-set_property(TEST test_cli_study test_prediction_warnings test_cli_notebook
+set_property(TEST test_cli_study test_prediction_warnings test_terminal_consent test_cli_notebook
     APPEND PROPERTY ENVIRONMENT GOSSIP_CLI=$<TARGET_FILE:gossiplab-cli>)
 
 # Several PCs as processes, in network namespaces where those can be created.
@@ -181,15 +182,15 @@ foreach(suite Runs Failures Attacks Lines Long)
     string(TOLOWER test_cluster_${suite} name)
     gossip_add_cluster_test(${name} test_pcs.py ${suite})
 endforeach()
+foreach(suite Studies Consent Troubles)
+    string(TOLOWER test_cluster_${suite} name)
+    gossip_add_cluster_test(${name} test_site_study.py ${suite})
+endforeach()
 gossip_add_cluster_test(test_cluster_outages test_outages.py Outages)
 gossip_add_cluster_test(test_many_outages test_outages.py ManyOutages)
-gossip_add_cluster_test(test_cluster_results test_results.py)
-gossip_add_cluster_test(test_cluster_nat test_nat.py)
+gossip_add_cluster_test(test_cluster_quick test_joining.py Quick)
+gossip_add_cluster_test(test_cluster_codes test_joining.py Codes)
 gossip_add_cluster_test(test_cluster_networks test_networks.py)
-gossip_add_cluster_test(test_cluster_own_data test_own_data.py)
-gossip_add_cluster_test(test_cluster_site_limits test_site_limits.py)
-gossip_add_cluster_test(test_cluster_study test_site_study.py)
-gossip_add_cluster_test(test_cluster_members test_members.py)
 if(TARGET gossiplab-mpi AND NOT GOSSIP_SANITIZE)   # The sanitizers report on OpenMPI itself.
     gossip_add_cluster_test(test_mpi test_mpi.py)
     gossip_add_cluster_test(test_slurm test_slurm.py)
@@ -204,9 +205,9 @@ set_tests_properties(test_cluster_long test_many_outages test_many_comparison_ki
 
 # Only tests/run.sh --full runs these. They wait in real time, train on many seeds, or build another project.
 foreach(name
-    test_cluster_attacks test_cluster_failures test_cluster_lines test_cluster_members test_cluster_nat
-    test_cluster_networks test_cluster_outages test_cluster_own_data test_cluster_results test_cluster_site_limits
-    test_cluster_study test_mpi test_lesson_answers test_examples)
+    test_cluster_attacks test_cluster_codes test_cluster_consent test_cluster_failures test_cluster_lines
+    test_cluster_networks test_cluster_outages test_cluster_runs test_cluster_studies test_cluster_troubles
+    test_mpi test_lesson_answers test_examples)
     if(TEST ${name})
         set_property(TEST ${name} APPEND PROPERTY LABELS slow)
     endif()
@@ -218,7 +219,7 @@ endforeach()
 set(command_tests
     test_bench test_cli test_cli_conventions test_cli_data test_cli_export test_cli_predict test_cli_process
     test_cli_reports test_cli_resume test_cli_compare test_exported_script test_onnx_runtime)
-set_property(TEST ${command_tests} test_many_comparison_kills test_node_agent test_site_policy test_transport_limits
+set_property(TEST ${command_tests} test_many_comparison_kills test_lab_runs test_consent test_transport_limits
     PROPERTY RUN_SERIAL ON)
 # The longest start first.
 set_property(TEST test_demo_story test_lesson_answers test_live_protocols test_protocol_invariants test_comparison_runs test_simulated_clock
@@ -227,18 +228,17 @@ set_property(TEST test_demo_story test_lesson_answers test_live_protocols test_p
 # The tests that start threads. ThreadSanitizer runs only these, because it finds nothing in the others.
 set(threaded_tests ${command_tests}
     test_allreduce_pooled test_executor test_failure test_image_store test_live_schedule
-    test_file_formats test_model_file test_net test_node_agent test_platform test_run test_run_reader test_user_import
-    test_live_protocols test_membership test_pairs test_comparison_runs test_resumed_runs test_byzantine_workers test_runs_under_faults
-    test_simulated_clock test_experiment_runs test_failed_training test_transport_limits test_site_policy
+    test_file_formats test_model_file test_net test_lab_runs test_platform test_run test_run_reader test_user_import
+    test_live_protocols test_joining test_pairs test_comparison_runs test_resumed_runs test_byzantine_workers test_runs_under_faults
+    test_simulated_clock test_experiment_runs test_failed_training test_transport_limits test_consent
     test_rule test_industrial_images test_model_decision test_backbone test_study test_review test_stopped_runs test_playground)
 
 if(GOSSIP_GUI)
-    list(APPEND threaded_tests test_background_job test_lab_page test_inspect test_export test_compare_page test_import_page test_study_screen
-        test_backbone_dialog)
+    list(APPEND threaded_tests test_background_job test_lab_page test_lab_on_pcs test_inspect test_export test_compare_page test_import_page test_study_screen
+        test_backbone_dialog test_other_pcs)
     set_property(TEST test_package PROPERTY LABELS package)   # It checks what users install, so no sanitizer runs it.
     gossip_add_test(test_tarball package ${CMAKE_CURRENT_SOURCE_DIR}/app/test_tarball.sh ${PROJECT_BINARY_DIR})
     set_property(TEST test_tarball PROPERTY SKIP_RETURN_CODE 77)
-    set_property(TEST test_cluster_dialog PROPERTY RUN_SERIAL ON)
 endif()
 
 set_property(TEST ${threaded_tests} APPEND PROPERTY LABELS threads)

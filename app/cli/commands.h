@@ -19,7 +19,8 @@ void addDataCommand(CLI::App& app, int& exitCode);
 void addModelsCommand(CLI::App& app, int& exitCode);
 void addPredictCommand(CLI::App& app, int& exitCode);
 void addExportCommand(CLI::App& app, int& exitCode);
-void addClusterCommand(CLI::App& app, int& exitCode);
+void addJoinCommand(CLI::App& app, int& exitCode);
+void addPcsCommand(CLI::App& app, int& exitCode);
 void addHelpCommand(CLI::App& app, int& exitCode);
 
 }  // namespace gossip::cli

@@ -4,6 +4,7 @@
 #include "cli/help_text.h"
 #include "engine/core/system/process.h"
 #include "engine/learning/nn/versions.h"
+#include "engine/remote/node/node.h"
 
 #include <CLI/CLI.hpp>
 
@@ -34,6 +35,12 @@ std::string usageErrorText(const CLI::App& app, const CLI::ParseError& stop)
 
 int dispatch(int argc, char** argv)
 {
+    for (int i = 1; i < argc; ++i) {
+        const bool isOldCommand = i == 1 && argv[i] == std::string("cluster");
+        if (const std::optional<Error> refusal = refuseOldMemberFile(isOldCommand ? "NAME.member" : argv[i])) {
+            return printDiagnostic(refusal->str(), kExitBadInput);
+        }
+    }
     CLI::App app("Run, compare and evaluate decentralized (gossip) training", "gossiplab-cli");
     // Commands inherit both settings, so these must come first.
     app.set_help_flag("-h,--help", "Show this help and exit");
@@ -48,7 +55,8 @@ int dispatch(int argc, char** argv)
     addModelsCommand(app, exitCode);
     addPredictCommand(app, exitCode);
     addExportCommand(app, exitCode);
-    addClusterCommand(app, exitCode);
+    addJoinCommand(app, exitCode);
+    addPcsCommand(app, exitCode);
     addHelpCommand(app, exitCode);
     app.set_version_flag("-V,--version", versions())->description("Show the version and exit");
     app.require_subcommand(1);

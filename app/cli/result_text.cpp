@@ -175,9 +175,6 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
     if (const std::optional<ClusterResult> sites = readClusterResult(folder)) {
         text += "\n" + blocksText(report::sitesResult(*sites)) + "\n";
     }
-    if (const std::optional<LocalizedText> note = singlePcTestNote(resolved)) {
-        text += wrapWithPrefix("", note->str());
-    }
     text += paragraphText(report::runHeadline(resolved, summary).str());
     text += summaryRow("Outcome", outcomeName(summary.outcome) + ": " + summary.reason.str());
     text += warningRows(resolved, summary, folder);

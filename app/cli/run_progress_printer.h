@@ -18,8 +18,6 @@ public:
 
     /// Takes over the history of a resumed run without printing it.
     void restoreHistory(const RunUpdate& past);
-    /// Prints a message on a line of its own.
-    void printNote(const LocalizedText& sentence) { m_status.printLine(sentence.str()); }
     void update(const RunUpdate& update);
     void stopping() { m_status.showStopping(); }
     void finish() { m_status.clear(); }

@@ -149,10 +149,6 @@ std::vector<UnusedSetting> unusedOnSeveralPcs(Scenario scenario)
 {
     scenario.clock = Clock::distributed;
     std::vector<UnusedSetting> unused = unusedSettings(scenario);
-    // Only the nodes know whether they have their own data.
-    std::erase_if(unused, [](const UnusedSetting& each) {
-        return each.path.starts_with("dataset.") && !each.path.starts_with("dataset.partition");
-    });
     for (const std::string& key :
          changedKeysWithin(scenario, {"network.latency_ms", "network.jitter_ms", "network.bandwidth_mbps",
                                       "network.loss", "network.server_ms"})) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/shared_options.h"
 
+#include "cli/common/number_options.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/experiment/study/study.h"
 
@@ -85,24 +86,20 @@ void addLanguageOption(CLI::App& command, std::string& language)
         ->check(CLI::IsMember({"ja", "en"}).description(""));
 }
 
-void addDiscoveryOptions(CLI::App& command, NodeAgentOptions& agent)
+void addNodeOptions(CLI::App& command, NodeOptions& node)
 {
     command
-        .add_option("--peers", agent.peers,
-                    "Node addresses, for networks where automatic discovery does not work; one is enough")
-        ->type_name("HOST[:PORT],...")
-        ->delimiter(',')
-        ->allow_extra_args(false);
-    command.add_flag_callback(
-        "--no-beacon", [&agent] { agent.beacon = false; }, "Turn off automatic discovery on the LAN");
-    command.add_option("--interface", agent.interface, "Network interface to use for discovery and for listening")
+        .add_option("--name", node.name, "This PC's name among the others (default: its last one, or the host name)")
         ->type_name("NAME");
+    addNumberOption(command, "--port", node.port, {0, 65535},
+                    "The port to listen on, or 0 for a free one (default: " + std::to_string(kClusterPort) + ")");
 }
 
-void addJoinOptions(CLI::App& command, NodeAgentOptions& agent)
+void addLeaderOptions(CLI::App& command, int& pcs, NodeOptions& node)
 {
-    command.add_option("--join", agent.memberFile, "This PC's invitation file")->type_name("NAME.member")->required();
-    addDiscoveryOptions(command, agent);
+    addNumberOption(command, "--pcs", pcs, {2, kMaxMembers},
+                    "Print a code for other PCs to join with, and start when N PCs are there, including this one");
+    addNodeOptions(command, node);
 }
 
 }  // namespace gossip::cli

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/experiment/study/prices.h"
-#include "engine/remote/node/node_agent.h"
+#include "engine/remote/node/node.h"
 
 #include <CLI/CLI.hpp>
 
@@ -34,9 +34,9 @@ void addPricesOption(CLI::App& command, ProductionAssumptions& prices);
 /// Refuses --false-alarms and --prices, for data without a good class.
 Result<void> refuseInspectionOptions(const CLI::App& command);
 void addLanguageOption(CLI::App& command, std::string& language);
-/// Adds the options that say how to find the nodes of a cluster.
-void addDiscoveryOptions(CLI::App& command, NodeAgentOptions& agent);
-/// Adds --join and the discovery options.
-void addJoinOptions(CLI::App& command, NodeAgentOptions& agent);
+/// Adds --name and --port.
+void addNodeOptions(CLI::App& command, NodeOptions& node);
+/// Adds --pcs N, with which this PC leads, and the options of its node.
+void addLeaderOptions(CLI::App& command, int& pcs, NodeOptions& node);
 
 }  // namespace gossip::cli

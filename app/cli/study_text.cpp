@@ -66,8 +66,7 @@ std::string studyText(const Study& study, const std::string& folder)
            (page.sites.empty() ? "" : studySitesText(page)) + sentenceList("Next step: ", {page.nextStep}) +
            sentenceList("  - ", evidence) +
            (study.isComplete() ? "For a report: gossiplab-cli export " + folder + " report.pdf"
-                               : "To continue: gossiplab-cli study " + folder + " --resume" +
-                                     (study.data.isOnSeveralPcs ? " --join NAME.member" : "")) +
+                               : "To continue: gossiplab-cli study " + folder + " --resume") +
            "\n";
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/user_data.h"
 
+#include "cli/common/output.h"
+#include "cli/common/prompt.h"
 #include "cli/common/signals.h"
 #include "cli/status_line.h"
 #include "engine/core/spec/data_path.h"
@@ -111,6 +113,12 @@ bool isModelSetting(const std::string& setting)
     return setting.starts_with("model") || setting.starts_with("training.augment");
 }
 
+bool isImportSetting(const std::string& setting)
+{
+    return setting.starts_with("dataset") && !setting.starts_with("dataset.partition") &&
+           !setting.starts_with("dataset.label_noise");
+}
+
 std::string decisionText(const datasets::ModelDecision& decision)
 {
     const std::string remedy = std::string(" To get it: gossiplab-cli models download ") + kDefaultBackbone;
@@ -123,9 +131,7 @@ Result<UserData> inspectUserData(const std::string& path, const Settings& settin
     Settings ofImport;
     Settings ofProposal;
     for (const std::string& setting : settings) {
-        const bool isOfImport = setting.starts_with("dataset") && !setting.starts_with("dataset.partition") &&
-                                !setting.starts_with("dataset.label_noise");
-        (isOfImport || isModelSetting(setting) ? ofImport : ofProposal).push_back(setting);
+        (isImportSetting(setting) || isModelSetting(setting) ? ofImport : ofProposal).push_back(setting);
     }
     const Result<Settings> allSettings = withSettingsOfInitialModel(ofImport);
     GOSSIP_TRY(allSettings);
@@ -160,6 +166,31 @@ Result<UserData> inspectUserData(const std::string& path, const Settings& settin
     proposal = document->scenario();
     GOSSIP_TRY(refuseUnusedChoices(findUnused(proposal), proposed, settings));
     return UserData{std::move(*import), *document, decision};
+}
+
+Result<UserData> inspectAfterQuestions(const std::string& path, Settings& settings, bool quiet,
+                                       const UnusedFinder& findUnused)
+{
+    Result<UserData> data = inspectUserData(path, settings, quiet, findUnused);
+    GOSSIP_TRY(data);
+    const datasets::ImportReport& report = data->import.report;
+    if (!report.questions.empty()) {
+        const datasets::Question& question = report.questions.front();
+        std::vector<std::string> labels;
+        for (const datasets::Question::Choice& choice : question.choices) {
+            labels.push_back(choice.label.str());
+        }
+        if (const std::optional<std::size_t> answer =
+                askOnTerminal(question.text.str() + " " + question.detail.str(), labels)) {
+            std::ranges::copy(question.choices[*answer].settings, std::back_inserter(settings));
+            *data = {};  // Two copies may not fit into memory.
+            return inspectAfterQuestions(path, settings, quiet, findUnused);
+        }
+    }
+    if (const std::string text = decisionText(data->decision); !text.empty() && !quiet) {
+        printDiagnostic(text, kExitDone);
+    }
+    return data;
 }
 
 }  // namespace gossip::cli

@@ -22,6 +22,9 @@ struct UserData {
 /// counts, because it rules out a backbone.
 bool isModelSetting(const std::string& setting);
 
+/// Returns true for a setting that decides how the data are read.
+bool isImportSetting(const std::string& setting);
+
 /// Returns the reason for \p decision and, if it is an offer, the command that accepts it. The text may be empty.
 std::string decisionText(const datasets::ModelDecision& decision);
 
@@ -32,5 +35,9 @@ std::string decisionText(const datasets::ModelDecision& decision);
 ///                  and one that would have no effect is refused.
 Result<UserData> inspectUserData(const std::string& path, const Settings& settings, bool quiet,
                                  const UnusedFinder& findUnused = unusedSettings);
+
+/// Like inspectUserData(). On a terminal, it asks the open questions first, and adds the answers to \p settings.
+Result<UserData> inspectAfterQuestions(const std::string& path, Settings& settings, bool quiet,
+                                       const UnusedFinder& findUnused = unusedSettings);
 
 }  // namespace gossip::cli

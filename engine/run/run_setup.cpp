@@ -288,9 +288,8 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
     GOSSIP_TRY(checked);
     if (checked->clock == Clock::distributed && !share) {
         return error(
-            GOSSIP_TEXT(
-                "This scenario is for several PCs: start it with File ▸ Several PCs… or %1, or choose another clock."),
-            {"gossiplab-cli cluster start"});
+            GOSSIP_TEXT("This scenario is for several PCs: start it with Other PCs or %1, or choose another clock."),
+            {"gossiplab-cli run --pcs N"});
     }
     const NodeShare own = share.value_or(NodeShare());
     if (threads < 0 || threads > kMaxThreads) {

@@ -16,7 +16,7 @@ _gossiplab_cli()
             _filedir -d
             return
             ;;
-        *\ --join | *\ --data | *\ --net | data\ --csv | data\ --scenario)
+        *\ --data | data\ --csv | data\ --scenario)
             _filedir
             return
             ;;
@@ -48,12 +48,11 @@ _gossiplab_cli()
             compopt -o nospace
             return
             ;;
-        *\ -j | *\ --jobs | *\ --seed | *\ --seeds | *\ --threads | *\ --workers | *\ --threshold | *\ --language | *\ --model)
+        *\ -j | *\ --jobs | *\ --seed | *\ --seeds | *\ --threads | *\ --workers | *\ --threshold | *\ --language | *\ --model | *\ --pcs)
             return
             ;;
     esac
     if [[ $cur == -* ]]; then
-        [[ $command == cluster && $cword -gt 2 ]] && command+=" ${words[2]}"
         local names='s/^  \(-., \|    \)\(--[a-z-]*\(, --[a-z-]*\)*\).*/\2/p'
         COMPREPLY=($(compgen -W "$("$1" $command --help 2>/dev/null | sed -n "/^Options:/,/^\$/$names" | tr -d ,)" -- "$cur"))
         return
@@ -75,13 +74,6 @@ _gossiplab_cli()
                 3) COMPREPLY=($(compgen -W "$(_gossiplab_cli_ids "$1" models)" -- "$cur")) ;;
                 *) _filedir safetensors ;;
             esac
-            ;;
-        cluster)
-            if [[ $cword -eq 2 ]]; then
-                COMPREPLY=($(compgen -W "init invite revoke node start resume stop fault status observe" -- "$cur"))
-            else
-                _filedir
-            fi
             ;;
         study | data | predict | export) _filedir ;;
     esac

@@ -73,10 +73,10 @@ Result<StudyModel> chooseStudyModel(const Study& study, const ExportArguments& a
         return each.arm != arms.at(arguments.model) || (named && each.site != *named);
     });
     if (models.empty()) {
-        return error(!study.isComplete()         ? "The study is unfinished"
-                     : study.data.isOnSeveralPcs ? "This model has stayed on the nodes (policy.share_lone_model). "
-                                                   "Export it there, or choose another --model"
-                                                 : "The study does not have this model");
+        return error(!study.isComplete() ? "The study is unfinished"
+                     : study.data.isOnSeveralPcs()
+                         ? "A study on several PCs has only this site's models, alone and together"
+                         : "The study does not have this model");
     }
     sites.clear();
     for (const StudyModel& each : models) {

@@ -8,33 +8,28 @@
 
 #include <memory>
 #include <string>
-#include <vector>
 
 namespace gossip::cli {
 namespace {
 
-/// Prints the help of the command that \p names lead to, such as {"cluster", "invite"}. Returns the exit code.
-int helpCommand(const CLI::App& app, const std::vector<std::string>& names)
+/// Prints the help of the command \p name, or the general one if that is empty. Returns the exit code.
+int helpCommand(const CLI::App& app, const std::string& name)
 {
-    const CLI::App* command = &app;
-    for (const std::string& name : names) {
-        const auto found = command->get_subcommands([&name](const CLI::App* each) { return each->get_name() == name; });
-        if (found.empty()) {
-            return printDiagnostic("Unknown command \"" + name + "\"; see gossiplab-cli help", kExitBadInput);
-        }
-        command = found.front();
+    const auto found = app.get_subcommands([&name](const CLI::App* each) { return each->get_name() == name; });
+    if (found.empty() && !name.empty()) {
+        return printDiagnostic("Unknown command \"" + name + "\"; see gossiplab-cli help", kExitBadInput);
     }
-    return printOutput(helpText(*command));
+    return printOutput(helpText(found.empty() ? app : *found.front()));
 }
 
 }  // namespace
 
 void addHelpCommand(CLI::App& app, int& exitCode)
 {
-    const auto names = std::make_shared<std::vector<std::string>>();
+    const auto name = std::make_shared<std::string>();
     CLI::App* help = app.add_subcommand("help", "Show the help for a command");
-    help->add_option("COMMAND", *names, "A command, such as run or cluster invite");
-    help->callback([&app, names, &exitCode] { exitCode = helpCommand(app, *names); });
+    help->add_option("COMMAND", *name, "A command, such as run");
+    help->callback([&app, name, &exitCode] { exitCode = helpCommand(app, *name); });
 }
 
 }  // namespace gossip::cli

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands/models.h"
 #include "cli/commands.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
@@ -70,9 +71,7 @@ int listBackbones(bool asJson)
 bool userConfirmsDownload()
 {
     std::cerr << "Download it? [y/N] " << std::flush;
-    std::string answer;
-    std::getline(std::cin, answer);
-    answer = toLowerAscii(answer);
+    const std::string answer = toLowerAscii(readAnswer().value_or(""));
     return answer == "y" || answer == "yes";
 }
 
@@ -81,7 +80,9 @@ int printInstalled(const PretrainedBackbone& backbone)
     return printOutput(backbone.id + " is installed: " + installedPath(backbone) + "\n");
 }
 
-int downloadModel(const PretrainedBackbone& backbone, const ModelsArguments& arguments)
+int downloadModel(
+    const PretrainedBackbone& backbone, const ModelsArguments& arguments,
+    const std::function<void(double)>& onProgress = [](double) {})
 {
     if (isInstalledIntact(backbone)) {
         return printInstalled(backbone);
@@ -99,6 +100,7 @@ int downloadModel(const PretrainedBackbone& backbone, const ModelsArguments& arg
     const auto total = double(backbone.bytes);
     const Result<void> downloaded = downloadBackbone(backbone, [&](double share) {
         status.show("Downloading: " + formatBytesIn(share * total, byteUnit(total)) + " of " + formatBytes(total));
+        onProgress(share);
         return !stopRequested();
     });
     status.clear();
@@ -151,6 +153,11 @@ Result<int> modelsCommand(const CLI::App& command, const ModelsArguments& argume
 
 }  // namespace
 
+bool offerBackboneDownload(const std::function<void(double share)>& onProgress)
+{
+    return downloadModel(*findPretrainedBackbone(kDefaultBackbone), {}, onProgress) == kExitDone;
+}
+
 void addModelsCommand(CLI::App& app, int& exitCode)
 {
     const auto arguments = std::make_shared<ModelsArguments>();
@@ -167,7 +174,7 @@ void addModelsCommand(CLI::App& app, int& exitCode)
     models->add_flag("--json", arguments->json, "Print the list as JSON");
     models->footer("A backbone (model.backbone) is a pretrained network that lets you train with few images. For the "
                    "architectures that you can train (model.id), see gossiplab-cli list models.\n\n"
-                   "download is the only command that uses the internet. It honors HF_ENDPOINT, HTTPS_PROXY, NO_PROXY "
+                   "Only the download uses the internet. It honors HF_ENDPOINT, HTTPS_PROXY, NO_PROXY "
                    "and SSL_CERT_FILE.\n\n"
                    "Examples:\n  gossiplab-cli models\n  gossiplab-cli models download dinov2-small\n"
                    "  gossiplab-cli models install dinov2-small /media/usb/model.safetensors");

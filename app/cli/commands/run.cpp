@@ -10,12 +10,14 @@
 #include "cli/result_text.h"
 #include "cli/run_progress_printer.h"
 #include "cli/scenario_file.h"
+#include "cli/several_pcs.h"
 #include "cli/shared_options.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/learning/data/partition.h"
 #include "engine/remote/mpi/rank_run.h"
+#include "engine/remote/session/run_view.h"
 #include "engine/run/failure.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/folder/summary_writer.h"
@@ -64,6 +66,8 @@ struct RunArguments {
     std::optional<std::int64_t> seed;
     std::string folder;   ///< If empty, runs/<name>-<UTC> is used.
     bool resume = false;  ///< Resumes the run in \c folder, or in \c scenario if that is a folder.
+    int pcs = 0;          ///< The number of PCs to wait for, or 0 for a run on this PC.
+    NodeOptions node;
     int threads = 0;
     LogLevel logLevel = LogLevel::info;
     bool ignoresLauncher = false;
@@ -197,14 +201,73 @@ Result<int> runAsRank(const RunArguments& arguments, const Scenario& scenario)
     return printRunResult(arguments, (*run)->scenario(), (*run)->wait(), *data, folder);
 }
 
-/// Runs a scenario until it ends or the user presses Ctrl-C. Returns the exit code.
-Result<int> runCommand(const RunArguments& given)
+/// Shows the progress of \p run until it has ended, and prints its result. Returns the exit code.
+int followRun(
+    Run& run, const RunArguments& arguments, const DatasetPtr& data, const RunOptions& options,
+    const std::function<void(const RunUpdate&)>& onUpdate = [](const RunUpdate&) {})
 {
+    if (data) {
+        printPartitionWarnings(run.scenario(), *data);
+    }
+    RunProgressPrinter progress(run.scenario(), arguments.quiet);
+    RunUpdate update;
+    if (options.resume) {
+        run.drain(update);
+        progress.restoreHistory(update);
+    }
+    const auto poll = [&] {
+        run.drain(update);
+        progress.update(update);
+        onUpdate(update);
+    };
+    pollUntilEnded(run, progress, poll);
+    poll();  // The last lines that a rule prints are those that explain its failure.
+    const Summary& summary = run.wait();
+    progress.finish();
+    return printRunResult(arguments, run.scenario(), summary, data, options.folder);
+}
+
+/// Waits for the other PCs, and runs \p scenario on them and on this one.
+Result<int> leadRun(const RunArguments& arguments, const Scenario& scenario, const DatasetPtr& data, RunOptions options)
+{
+    options.drawsDecisionMaps = true;  // The windows of the other PCs show them.
+    GOSSIP_TRY(checkUsesOnlyBuiltIns(scenario));
+    NodeOptions nodeOptions = arguments.node;
+    nodeOptions.threads = arguments.threads;
+    Result<std::unique_ptr<Node>> leader = Node::lead(nodeOptions);
+    GOSSIP_TRY(leader);
+    WatchedNode node(std::move(*leader));
+    const Result<std::vector<std::string>> names = node.waitForPcs(std::size_t(arguments.pcs));
+    const Result<std::unique_ptr<Run>> run =
+        names ? node->startRun(scenario, data, options, [] { return !stopRequested(); }) : names.error();
+    if (!run) {
+        return printDiagnostic(run.error().str(), signalExitCodeOr(kExitFailed));
+    }
+    for (const LocalizedText& note : distributionNotes(scenario, names->size())) {
+        printDiagnostic("Note: " + note.str(), kExitDone);
+    }
+    RunViewWriter view;
+    const int exitCode = followRun(**run, arguments, data, options, [&](const RunUpdate& update) {
+        if (auto bytes = view.add(update)) {
+            node->showToMembers(std::move(*bytes));
+        }
+    });
+    if (const std::optional<JoinedRun> ownPart = node->joinedRun()) {
+        ownPart->run->wait();
+    }
+    return exitCode;
+}
+
+/// Runs a scenario until it ends or the user presses Ctrl-C. Returns the exit code.
+Result<int> runCommand(const CLI::App& command, const RunArguments& given)
+{
+    GOSSIP_TRY(given.pcs > 0 ? refuseOptions(command, {"--resume"}, "does not go with --pcs")
+                             : refuseOptions(command, {"--name", "--port"}, "applies only with --pcs"));
     const Result<RunArguments> complete = resolveResumeArguments(given);
     GOSSIP_TRY(complete);
     const RunArguments& arguments = *complete;
-    const bool isRank = !arguments.ignoresLauncher && launchedRanks() > 0;
-    const UnusedFinder findUnused = isRank ? UnusedFinder(unusedOnSeveralPcs) : unusedSettings;
+    const bool isRank = arguments.pcs == 0 && !arguments.ignoresLauncher && launchedRanks() > 0;
+    const UnusedFinder findUnused = isRank || arguments.pcs > 0 ? UnusedFinder(unusedOnSeveralPcs) : unusedSettings;
     const Result<Settings> settings = allSettings(arguments);
     GOSSIP_TRY(settings);
     const Result<ScenarioDocument> document = readScenario(arguments.scenario, *settings, findUnused);
@@ -228,9 +291,12 @@ Result<int> runCommand(const RunArguments& given)
         arguments.folder.empty() ? reservation.reserve(defaultRunFolder(scenario)) : arguments.folder;
     // A batch job that is queued again repeats its command, whether or not it got as far as a checkpoint.
     const bool resumes = arguments.resume && (given.folder.empty() || !clearForNewRun(folder));
-    const Result<std::unique_ptr<Run>> run =
-        Run::start(scenario, *data,
-                   {.folder = folder, .threads = arguments.threads, .resume = resumes, .logLevel = arguments.logLevel});
+    const RunOptions options{
+        .folder = folder, .threads = arguments.threads, .resume = resumes, .logLevel = arguments.logLevel};
+    if (arguments.pcs > 0) {
+        return leadRun(arguments, scenario, *data, options);
+    }
+    const Result<std::unique_ptr<Run>> run = Run::start(scenario, *data, options);
     if (!run && run.error().kind == FailureKind::alreadyFinished) {
         return printFinishedRun(arguments, run.error(), *data, folder);
     }
@@ -241,24 +307,7 @@ Result<int> runCommand(const RunArguments& given)
         }
         return kExitBadInput;
     }
-    if (*data) {
-        printPartitionWarnings((*run)->scenario(), **data);
-    }
-    RunProgressPrinter progress(scenario, arguments.quiet);
-    RunUpdate update;
-    if (resumes) {
-        (*run)->drain(update);
-        progress.restoreHistory(update);
-    }
-    const auto poll = [&] {
-        (*run)->drain(update);
-        progress.update(update);
-    };
-    pollUntilEnded(**run, progress, poll);
-    poll();  // The last lines that a rule prints are those that explain its failure.
-    const Summary& summary = (*run)->wait();
-    progress.finish();
-    return printRunResult(arguments, (*run)->scenario(), summary, *data, folder);
+    return followRun(**run, arguments, *data, options);
 }
 
 LogLevel parseLogLevel(const std::string& name)
@@ -301,6 +350,7 @@ void addRunCommand(CLI::App& app, int& exitCode)
                   "Resume a run from its latest checkpoint. Give its folder as SCENARIO or with --out; with --out, the "
                   "run starts if there is nothing to resume. Only the stop "
                   "conditions and, if the data has moved, dataset.path may change");
+    addLeaderOptions(*run, arguments->pcs, arguments->node);
     run->add_flag("--no-mpi", arguments->ignoresLauncher,
                   "Run by itself, even as one of several tasks of mpirun or srun");
     addThreadsOption(*run, arguments->threads, "Number of training threads");
@@ -318,10 +368,11 @@ void addRunCommand(CLI::App& app, int& exitCode)
                 "  gossiplab-cli run two-plants --workers 4 -p 0.02 --loss 0.1 -o results/p002\n"
                 "  gossiplab-cli run playground --rule mine.lua\n"
                 "  gossiplab-cli run results/p002 --resume --set stop.epochs=20\n"
+                "  gossiplab-cli run two-plants --pcs 3\n"
                 "  mpirun -n 4 gossiplab-cli run two-plants -o results/mpi\n"
                 "  gossiplab-cli run two-plants --dry-run > mine.json\n"
                 "  gossiplab-cli run - --json -q < mine.json > summary.json");
-    run->callback([arguments, &exitCode] { exitCode = exitCodeOf(runCommand(*arguments)); });
+    run->callback([run, arguments, &exitCode] { exitCode = exitCodeOf(runCommand(*run, *arguments)); });
 }
 
 }  // namespace gossip::cli

@@ -3,20 +3,18 @@
 #include "cli/commands.h"
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
-#include "cli/common/prompt.h"
 #include "cli/common/signals.h"
 #include "cli/scenario_file.h"
+#include "cli/several_pcs.h"
 #include "cli/shared_options.h"
-#include "cli/status_line.h"
+#include "cli/study_progress.h"
 #include "cli/study_text.h"
 #include "cli/user_data.h"
-#include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/experiment/experiment.h"
 #include "engine/experiment/study/judged_samples.h"
 #include "engine/experiment/study/study_driver.h"
 #include "engine/experiment/study/study_training.h"
-#include "engine/remote/node/node_agent.h"
 #include "engine/run/folder/summary_writer.h"
 #include "engine/run/scenario/command_line.h"
 
@@ -24,7 +22,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <iterator>
 #include <memory>
 #include <optional>
 #include <string>
@@ -43,12 +40,12 @@ struct StudyArguments {
     std::optional<std::uint64_t> seed;
     std::optional<double> falseAlarmRate;
     ProductionAssumptions prices;
-    int threads = 0;
     bool resume = false;
     bool repeat = false;
     bool json = false;
     bool quiet = false;
-    NodeAgentOptions cluster;  ///< Its member file is empty for a study on this PC.
+    int pcs = 0;  ///< The number of PCs to wait for, or 0 for a study on this PC.
+    NodeOptions node;
 };
 
 /// Returns true if \p path is the user's data, and neither a scenario nor a study.
@@ -58,37 +55,11 @@ bool namesUserData(const std::string& path)
     return lowercaseExtension(path) != "json" && std::filesystem::exists(path, unreadable) && !isStudyFolder(path);
 }
 
-/// Returns the scenario that is proposed for the user's data. On a terminal, it asks the open questions first, and
-/// adds the answers to the settings.
-Result<ScenarioDocument> proposeAfterQuestions(StudyArguments& arguments, const UnusedFinder& findUnused)
-{
-    Result<UserData> data = inspectUserData(arguments.path, arguments.settings, arguments.quiet, findUnused);
-    GOSSIP_TRY(data);
-    const datasets::ImportReport& report = data->import.report;
-    if (!report.questions.empty()) {
-        const datasets::Question& question = report.questions.front();
-        std::vector<std::string> labels;
-        for (const datasets::Question::Choice& choice : question.choices) {
-            labels.push_back(choice.label.str());
-        }
-        if (const std::optional<std::size_t> answer =
-                askOnTerminal(question.text.str() + " " + question.detail.str(), labels)) {
-            std::ranges::copy(question.choices[*answer].settings, std::back_inserter(arguments.settings));
-            *data = {};  // Two copies may not fit into memory.
-            return proposeAfterQuestions(arguments, findUnused);
-        }
-    }
-    if (const std::string text = decisionText(data->decision); !text.empty() && !arguments.quiet) {
-        printDiagnostic(text, kExitDone);
-    }
-    return data->document;
-}
-
 int printStudy(const Study& study, const std::string& folder, const StudyArguments& arguments)
 {
     const int printed = printOutput(arguments.json ? studyJson(study) : studyText(study, folder));
     if (study.data.isTable && study.isLinear() && namesUserData(arguments.path) && !arguments.quiet &&
-        !study.data.isOnSeveralPcs) {
+        !study.data.isOnSeveralPcs()) {
         std::vector<std::string> settings = arguments.settings;
         std::erase_if(settings, isModelSetting);
         settings.emplace_back("model.id=mlp");
@@ -99,47 +70,65 @@ int printStudy(const Study& study, const std::string& folder, const StudyArgumen
     return printed;
 }
 
-/// Runs a study here or on the nodes, with its progress on stderr.
-Result<Study> runWithProgress(const CLI::App& command, StudyOptions options, const StudyArguments& arguments)
+/// Returns the scenario of a new study.
+Result<ScenarioDocument> scenarioOfNewStudy(const CLI::App& command, StudyArguments& arguments)
 {
-    installSignalHandlers();
-    StatusLine status(arguments.quiet);
-    options.load = [&](const Scenario& scenario) -> Result<DatasetPtr> {
-        Result<DatasetPtr> data = loadData(scenario, arguments.quiet, DataWarnings::print);
-        // On several PCs, another site may have the good class.
-        if (data && arguments.cluster.memberFile.empty() &&
-            !findGoodClass((*data)->classNames, scenario.dataset.import.goodClass)) {
+    const bool isUserData = namesUserData(arguments.path);
+    if (arguments.pcs > 0) {
+        GOSSIP_TRY(refuseOptions(command, {"--seed"}, "does not go with --pcs"));
+        GOSSIP_TRY(isUserData ? Result<void>() : refuseOptions(command, {"--pcs"}, "needs this PC's data as PATH"));
+        GOSSIP_TRY(checkSiteSettings(arguments.settings, true));
+    } else if (!isUserData) {
+        return readScenario(arguments.path, arguments.settings, unusedInStudy);
+    }
+    const Result<UserData> data =
+        arguments.pcs > 0 ? inspectSiteData(arguments.path, arguments.settings, arguments.quiet)
+                          : inspectAfterQuestions(arguments.path, arguments.settings, arguments.quiet, unusedInStudy);
+    GOSSIP_TRY(data);
+    return data->document;
+}
+
+Result<Study> runStudyHere(const CLI::App& command, StudyOptions options)
+{
+    options.load = [&command, load = options.load](const Scenario& scenario) -> Result<DatasetPtr> {
+        Result<DatasetPtr> data = load(scenario);
+        if (data && !findGoodClass((*data)->classNames, scenario.dataset.import.goodClass)) {
             GOSSIP_TRY(refuseInspectionOptions(command));
         }
         return data;
     };
-    options.onProgress = [&status](double share) { status.show("Training: " + formatPercent(share, 0)); };
-    options.shouldContinue = [] { return !stopRequested(); };
-    Result<std::unique_ptr<NodeAgent>> agent = std::unique_ptr<NodeAgent>();
-    if (!arguments.cluster.memberFile.empty()) {
-        agent = NodeAgent::open(arguments.cluster);
-        GOSSIP_TRY(agent);
-        GOSSIP_TRY((*agent)->waitForNodes(options.shouldContinue));
-        status.printLine("Connected to " + formatNameList((*agent)->status().connectedNodes()));
-    }
-    Result<Study> study = *agent ? (*agent)->runStudy(options) : runStudy(options);
-    status.clear();
-    return study;
+    return runStudy(options);
+}
+
+/// Waits for the other PCs, and leads a new study on them.
+Result<Study> leadNewStudy(WatchedNode& node, const StudyOptions& options, const StudyArguments& arguments)
+{
+    const Result<StudyRecipe> recipe = recipeOf(*options.scenario);
+    GOSSIP_TRY(recipe);
+    const Result<std::vector<std::string>> names = node.waitForPcs(std::size_t(arguments.pcs));
+    GOSSIP_TRY(names);
+    const Result<StudyOffer> offer = node->makeOffer(*names, *recipe, options.falseAlarmRate);
+    GOSSIP_TRY(offer);
+    const std::optional<Consent> consent = obtainConsent(*offer, names->front(), canAskUser());
+    return consent ? node->takePart(*consent, options)
+                   : error("The study was not started. To remove a PC: gossiplab-cli pcs --remove NAME");
 }
 
 Result<int> studyCommand(const CLI::App& command, StudyArguments arguments)
 {
-    if (arguments.cluster.memberFile.empty()) {
-        GOSSIP_TRY(refuseOptions(command, {"--peers", "--no-beacon", "--interface"}, "applies only with --join"));
-    }
+    bool isOnSeveralPcs = arguments.pcs > 0;
     StudyOptions options{.folder = arguments.folder,
                          .falseAlarmRate = arguments.falseAlarmRate.value_or(kDefaultFalseAlarmRate),
                          .prices = arguments.prices};
     FolderReservation reservation;
     if (arguments.repeat) {
-        GOSSIP_TRY(refuseOptions(command, {"--set", "--seed", "--resume", "--join"}, "does not go with --repeat"));
+        GOSSIP_TRY(refuseOptions(command, {"--set", "--seed", "--resume"}, "does not go with --repeat"));
         const Result<Study> earlier = readStudy(arguments.path);
         GOSSIP_TRY(earlier);
+        if (earlier->data.isOnSeveralPcs() != isOnSeveralPcs) {
+            return error(isOnSeveralPcs ? "This study ran on one PC; leave out --pcs"
+                                        : "This study ran on several PCs; add --pcs N");
+        }
         options.scenario = withCorrectionsOf(earlier->scenario, *earlier, arguments.path);
         if (std::error_code unreadable;
             !std::filesystem::exists(options.scenario->dataset.import.corrections, unreadable)) {
@@ -151,11 +140,11 @@ Result<int> studyCommand(const CLI::App& command, StudyArguments arguments)
         options.falseAlarmRate = arguments.falseAlarmRate.value_or(earlier->falseAlarmRate);
         options.prices = arguments.prices.isBlank() ? earlier->prices : arguments.prices;
     } else if (isStudyFolder(arguments.path)) {
-        GOSSIP_TRY(refuseOptions(command, {"--set", "--seed", "--false-alarms", "--out"},
+        GOSSIP_TRY(refuseOptions(command, {"--set", "--seed", "--false-alarms", "--out", "--pcs", "--name"},
                                  "cannot change an existing study; start a new one from the data"));
         if (!arguments.resume) {
             GOSSIP_TRY(
-                refuseOptions(command, {"--threads", "--join"}, "applies to an existing study only with --resume"));
+                refuseOptions(command, {"--threads", "--port"}, "applies to an existing study only with --resume"));
         }
         options.folder = arguments.path;
         if (const Result<Study> before = readStudy(options.folder); before && !before->data.goodClass) {
@@ -167,9 +156,9 @@ Result<int> studyCommand(const CLI::App& command, StudyArguments arguments)
         if (!arguments.resume || stored->isComplete()) {
             return printStudy(*stored, options.folder, arguments);
         }
-        if (stored->data.isOnSeveralPcs == arguments.cluster.memberFile.empty()) {
-            return error(stored->data.isOnSeveralPcs ? "This study runs on several PCs; add --join NAME.member"
-                                                     : "This study runs on one PC; leave out --join");
+        isOnSeveralPcs = stored->data.isOnSeveralPcs();
+        if (stored->data.ownSite.value_or(0) != 0) {
+            return error("Another PC leads this study. Continue it there, and here run: gossiplab-cli join");
         }
     } else if (isStudyFolder(options.folder)) {
         return error(
@@ -177,40 +166,45 @@ Result<int> studyCommand(const CLI::App& command, StudyArguments arguments)
             {shellQuoted(options.folder)});
     } else {
         GOSSIP_TRY(refuseOptions(command, {"--resume"}, "needs the folder of a study as PATH"));
-        const UnusedFinder findUnused = [&arguments](const Scenario& scenario) {
-            return unusedInStudy(scenario, !arguments.cluster.memberFile.empty());
-        };
-        const Result<ScenarioDocument> document = namesUserData(arguments.path)
-                                                      ? proposeAfterQuestions(arguments, findUnused)
-                                                      : readScenario(arguments.path, arguments.settings, findUnused);
+        const Result<ScenarioDocument> document = scenarioOfNewStudy(command, arguments);
         GOSSIP_TRY(document);
         options.scenario = document->scenario();
         options.scenario->seed = arguments.seed.value_or(options.scenario->seed);
     }
-    if (options.folder.empty()) {
-        Scenario named = *options.scenario;
-        named.name += "-study";
-        options.folder = reservation.reserve(defaultRunFolder(named));
+    if (!isOnSeveralPcs) {
+        GOSSIP_TRY(refuseOptions(command, {"--name", "--port"}, "applies only with --pcs"));
     }
-    const Result<Study> study = runWithProgress(command, options, arguments);
+    if (options.folder.empty()) {
+        options.folder = reservation.reserve(defaultStudyFolder(*options.scenario));
+    }
+    std::optional<WatchedNode> node;
+    if (isOnSeveralPcs) {
+        Result<std::unique_ptr<Node>> leader = Node::lead(arguments.node);
+        GOSSIP_TRY(leader);
+        node.emplace(std::move(*leader));
+    }
+    const Result<Study> study = withStudyProgress(options, arguments.quiet, [&](const StudyOptions& complete) {
+        return !node               ? runStudyHere(command, complete)
+               : complete.scenario ? leadNewStudy(*node, complete, arguments)
+                                   : (*node)->resumeStudy(complete);
+    });
     if (study) {
         return printStudy(*study, options.folder, arguments);
     }
-    const bool hasBegun = isStudyFolder(options.folder);
-    const std::string join =
-        arguments.cluster.memberFile.empty() ? "" : " --join " + shellQuoted(arguments.cluster.memberFile);
+    const bool canContinue = isStudyFolder(options.folder) && (!node || !(*node)->status().approvedFolder.empty());
     return printDiagnostic(
         study.error().str() +
-            (hasBegun ? " To continue: gossiplab-cli study " + shellQuoted(options.folder) + " --resume" + join : ""),
-        signalExitCodeOr(hasBegun || !join.empty() ? kExitFailed : kExitBadInput));
+            (canContinue ? " To continue: gossiplab-cli study " + shellQuoted(options.folder) + " --resume" : ""),
+        signalExitCodeOr(canContinue || isOnSeveralPcs ? kExitFailed : kExitBadInput));
 }
 
 constexpr const char* kStudyHelp =
     "The study trains the sites alone, together by gossip, and centralized, in five folds, and counts the missed "
     "defects at one false-alarm rate. Data without sites get one model. On a terminal, it first asks the questions "
     "that the data raise.\n\n"
-    "With --join, each node of the cluster is a site that keeps its data, and PATH is this PC's share. Only models and "
-    "sums are sent, and all-reduce stands in for centralized training.\n\n"
+    "With --pcs, each PC is a site, and PATH is this PC's data. The sites consent, and send models and sums instead of "
+    "their samples; there is no centralized model. ";
+constexpr const char* kStudyExamples =
     "Ctrl-C stops and saves everything, and --resume continues. A second Ctrl-C exits immediately.\n"
     "Exit status: 0 success, whatever the result, 1 a run could not be started or saved, 2 invalid usage or input, "
     "128+N stopped by signal N.\n"
@@ -221,7 +215,7 @@ Examples:
   gossiplab-cli study results/study --repeat -o results/corrected
   gossiplab-cli export results/study report.pdf
   gossiplab-cli export results/study model.onnx --site Osaka
-  gossiplab-cli study our-images --join sites.net/owner.member
+  gossiplab-cli study our-images --pcs 3
   gossiplab-cli study three-factories)";
 
 }  // namespace
@@ -244,13 +238,11 @@ void addStudyCommand(CLI::App& app, int& exitCode)
     study->add_flag("--resume", arguments->resume, "Continue the study in the folder PATH");
     study->add_flag("--repeat", arguments->repeat,
                     "Start a new study with the settings, folds and corrections.csv of the study in the folder PATH");
-    addThreadsOption(*study, arguments->threads, "Number of training threads");
+    addThreadsOption(*study, arguments->node.threads, "Number of training threads");
     study->add_flag("--json", arguments->json, "Print the results as JSON");
     addQuietFlag(*study, arguments->quiet);
-    study->add_option("--join", arguments->cluster.memberFile, "Run the study on the nodes of this member's cluster")
-        ->type_name("NAME.member");
-    addDiscoveryOptions(*study, arguments->cluster);
-    study->footer(kStudyHelp);
+    addLeaderOptions(*study, arguments->pcs, arguments->node);
+    study->footer(kStudyHelp + std::string(kRemainingRisk) + "\n\n" + kStudyExamples);
     study->callback([study, arguments, &exitCode] { exitCode = exitCodeOf(studyCommand(*study, *arguments)); });
 }
 

@@ -21,12 +21,16 @@ int printOutput(const std::string& text)
 
 int printDiagnostic(const std::string& sentence, int exitCode)
 {
-    // It may quote an argument, which must not be able to send control codes to the terminal.
-    std::string line = sentence;
+    printNews(platform::executablePath().stem().string() + ": " + sentence);
+    return exitCode;
+}
+
+void printNews(std::string line)
+{
+    // It may quote an argument or another PC, which must not be able to send control codes to the terminal.
     std::replace_if(
         line.begin(), line.end(), [](unsigned char c) { return c < 0x20 || c == 0x7F; }, '?');
-    std::fprintf(stderr, "%s: %s\n", platform::executablePath().stem().string().c_str(), line.c_str());
-    return exitCode;
+    std::fprintf(stderr, "%s%s\n", isStderrTerminal() ? "\r\x1b[K" : "", line.c_str());
 }
 
 int exitCodeOf(const Result<int>& outcome)

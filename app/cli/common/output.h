@@ -19,6 +19,9 @@ int printOutput(const std::string& text);
 /// Writes one line to stderr, prefixed with the program name and with control characters replaced. Returns \p exitCode.
 int printDiagnostic(const std::string& sentence, int exitCode);
 
+/// Writes one line to stderr without a prefix, over a line of progress. Control characters are replaced. Thread-safe.
+void printNews(std::string line);
+
 /// Returns the exit code of a command. A command returns an error for input that it cannot use; that is printed here.
 int exitCodeOf(const Result<int>& outcome);
 

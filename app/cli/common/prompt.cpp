@@ -17,7 +17,7 @@ std::optional<std::size_t> askOnTerminal(const std::string& question, const std:
     for (std::size_t i = 0; i < choices.size(); ++i) {
         printDiagnostic("  " + std::to_string(i + 1) + "  " + choices[i], kExitDone);
     }
-    for (std::string answer; std::cerr << "Number: " << std::flush, std::getline(std::cin, answer);) {
+    for (std::optional<std::string> answer; std::cerr << "Number: " << std::flush, answer = readAnswer();) {
         for (std::size_t i = 0; i < choices.size(); ++i) {
             if (answer == std::to_string(i + 1)) {
                 return i;

@@ -6,6 +6,7 @@
 #include <atomic>
 #include <csignal>
 #include <cstdlib>
+#include <iostream>
 
 namespace gossip::cli {
 namespace {
@@ -13,14 +14,15 @@ namespace {
 /// Atomic because the system may run the handler on any thread, as it does after SIGCONT.
 std::atomic<int> g_stopSignal = 0;
 static_assert(std::atomic<int>::is_always_lock_free, "all else is forbidden to a signal handler");
+std::atomic<int> g_openQuestions = 0;
 
 constexpr int kSignalExitBase = 128;
 
 extern "C" void onSignal(int number)
 {
     // Only Ctrl-C gives up saving, because programs such as timeout send their signal twice.
-    if (g_stopSignal.exchange(number) != 0 && number == SIGINT) {
-        std::_Exit(kSignalExitBase + SIGINT);
+    if (g_openQuestions > 0 || (g_stopSignal.exchange(number) != 0 && number == SIGINT)) {
+        std::_Exit(kSignalExitBase + number);
     }
 }
 
@@ -29,6 +31,15 @@ extern "C" void onSignal(int number)
 void installSignalHandlers()
 {
     platform::catchStopSignals(onSignal);
+}
+
+std::optional<std::string> readAnswer()
+{
+    std::string answer;
+    ++g_openQuestions;
+    std::getline(std::cin, answer);
+    --g_openQuestions;
+    return std::cin ? std::optional(answer) : std::nullopt;
 }
 
 bool stopRequested()

@@ -1,11 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <optional>
+#include <string>
+
 namespace gossip::cli {
 
 /// Installs signal handlers. The first Ctrl-C or termination request only sets the flag for stopRequested(); a further
 /// Ctrl-C ends the process immediately with exit code 130.
 void installSignalHandlers();
+
+/// Reads a line from stdin, or returns nullopt at its end. No signal interrupts that, so meanwhile the first one ends
+/// the process.
+std::optional<std::string> readAnswer();
 
 /// Returns true if the user or the system has asked the process to stop.
 bool stopRequested();

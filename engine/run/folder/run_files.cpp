@@ -320,9 +320,8 @@ Result<void> requireWholeRunFolder(const Scenario& scenario, const std::string& 
 {
     std::error_code ignored;
     if (scenario.clock == Clock::distributed && std::filesystem::exists(folder + "/checkpoint", ignored)) {
-        return error(
-            GOSSIP_TEXT("%1 holds only one PC's part of a run. Use the folder written by the window or by %2."),
-            {folder, "gossiplab-cli cluster observe"});
+        return error(GOSSIP_TEXT("%1 holds only one PC's part of a run. Use the folder that the leader has written."),
+                     {folder});
     }
     return {};
 }

@@ -83,7 +83,9 @@ std::string formatSetOptions(const std::vector<std::string>& settings)
 
 std::string startSubcommand(const Scenario& scenario)
 {
-    return scenario.clock == Clock::distributed ? "cluster start --join NAME.member" : "run";
+    return scenario.clock == Clock::distributed
+               ? "run --pcs " + std::to_string(std::max<std::size_t>(2, scenario.nodes.hosts.size()))
+               : "run";
 }
 
 std::optional<std::string> bundledScenarioCommand(const Scenario& scenario, const std::string& command)

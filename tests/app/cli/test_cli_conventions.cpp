@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/model_files/initial_model.h"
+#include "engine/remote/node/node.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/programs.h"
@@ -65,6 +66,9 @@ private Q_SLOTS:
     void userDataAreNotRecordedAsABuiltInDataset();
     void thePythonExampleOfTheManualRuns();
     void commandsThatMessagesNameExist();
+    void theOldClusterCommandsSayWhatToDoInstead();
+    void aStudyOnSeveralPcsRefusesToChangeItsRecipe();
+    void allTextsStateTheRemainingRiskInTheSameWords();
 
 private:
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -80,7 +84,7 @@ void TestCliConventions::init()
 
 void TestCliConventions::helpIsWrappedAndHasItsOwnCommand()
 {
-    for (const QString name : {"", "run", "compare", "study", "cluster invite"}) {
+    for (const QString name : {"", "run", "compare", "study", "join"}) {
         const Ended help = command("help " + name);
         QVERIFY2(help.code == 0 && help.out.contains("Usage: gossiplab-cli " + name), qPrintable(help.out + help.err));
         QCOMPARE(help.out, command(name + " -h").out);
@@ -225,16 +229,19 @@ void TestCliConventions::optionsWithoutEffectAreRefused()
                                "export s x.onnx --false-alarms=5%",
                                "study s --prices=p.json",
                                "study s --threads=1",
-                               "study s --join=a.member",
+                               "study s --pcs=2",
+                               "study s --port=0",
                                "study s --seed=2",
                                "study small.json --resume",
-                               "study small.json --no-beacon",
-                               "study small.json --peers=a",
+                               "study small.json --pcs=2",
+                               "study small.json --name=A",
+                               "study . --pcs=2 --seed=2",
+                               "run small.json --port=0",
+                               "run r --pcs=2 --resume",
                                "study small.json --false-alarms=1%",
                                "compare c --jobs=2",
                                "compare c --threads=1",
-                               "models list --yes",
-                               "cluster init x.net --roles=observer"}) {
+                               "models list --yes"}) {
         const Ended ended = command(line);
         const QString option = line.section(' ', -1).section('=', 0, 0);
         QVERIFY2(ended.code == 2 && ended.err.contains(": " + option + " "), qPrintable(line + ": " + ended.err));
@@ -300,7 +307,7 @@ void TestCliConventions::thePythonExampleOfTheManualRuns()
 
 void TestCliConventions::commandsThatMessagesNameExist()
 {
-    const QRegularExpression pattern(R"("gossiplab-cli ((cluster )?[a-z]+))");
+    const QRegularExpression pattern(R"("gossiplab-cli ([a-z]+))");
     QSet<QString> names;
     for (const QString part : {"/engine", "/datasets", "/ui"}) {
         for (QDirIterator files(GOSSIP_SOURCE_DIR + part, {"*.cpp"}, QDir::Files, QDirIterator::Subdirectories);
@@ -312,10 +319,51 @@ void TestCliConventions::commandsThatMessagesNameExist()
             }
         }
     }
-    QVERIFY(names.contains("cluster observe"));
+    QVERIFY(names.contains("run"));
     for (const QString& name : names) {
         QVERIFY2(command(name + " --help").out.contains("Usage: gossiplab-cli " + name + " "), qPrintable(name));
     }
+}
+
+void TestCliConventions::theOldClusterCommandsSayWhatToDoInstead()
+{
+    const QString sentence = QString::fromStdString(gossip::refuseOldMemberFile("NAME.member")->str());
+    for (const QString line : {"cluster", "cluster init x.net A", "cluster node --join NAME.member",
+                               "study small.json --join NAME.member", "join NAME.member"}) {
+        const Ended ended = command(line);
+        QVERIFY2(ended.code == 2 && ended.err == "gossiplab-cli: " + sentence + "\n", qPrintable(line + ended.err));
+    }
+}
+
+void TestCliConventions::aStudyOnSeveralPcsRefusesToChangeItsRecipe()
+{
+    for (const QString line : {"study . --pcs 2 --set training.batch=32", "study . --pcs 2 --set model.init=a.onnx",
+                               "study . --pcs 2 --set dataset.partition.kind=iid", "join --set model.id=mlp"}) {
+        const Ended ended = command(line);
+        QVERIFY2(ended.code == 2 && ended.err.contains("fixed recipe"), qPrintable(line + ended.err));
+    }
+}
+
+void TestCliConventions::allTextsStateTheRemainingRiskInTheSameWords()
+{
+    const auto source = [](const char* path) { return QString(contentOf(QString(GOSSIP_SOURCE_DIR "/") + path)); };
+    const QString english = gossip::kRemainingRisk;
+    QString consent;
+    for (const auto& section : gossip::describeConsent({.members = {{"A", "a"}, {"B", "b"}}}, "B").sections) {
+        consent += QString::fromStdString(section.text.str());
+    }
+    for (const QString& text :
+         {consent, command("help join").out, command("help study").out, source("README.md"),
+          source("resources/manual/en/several-pcs.html"), source("resources/desktop/man/gossiplab-cli.1.in")}) {
+        QVERIFY2(text.simplified().contains(english), qPrintable(text.left(300)));
+    }
+    const QString japanese =
+        QRegularExpression(QRegularExpression::escape(english) + "</source>\\s*<translation>([^<]+)")
+            .match(source("resources/i18n/gossiplab_ja.ts"))
+            .captured(1);
+    QVERIFY(!japanese.isEmpty());
+    QVERIFY(source("resources/manual/ja/several-pcs.html").contains(japanese));
+    QVERIFY(source("resources/desktop/man/ja/gossiplab-cli.1.in").contains(japanese));
 }
 
 QTEST_GUILESS_MAIN(TestCliConventions)

@@ -123,8 +123,8 @@ void TestPackage::manualsNameEveryOptionAndNoOther_data()
     QTest::addColumn<QString>("help");
     const QString window = runProgram(installed("bin/gossiplab"), words("--help")).out;
     QString commands = cli(words("--help")).out;
-    for (const char* command : {"study", "run", "compare", "list", "data", "models", "predict", "export",
-                                "cluster invite", "cluster node", "cluster observe", "cluster start"}) {
+    for (const char* command :
+         {"study", "run", "compare", "list", "data", "models", "predict", "export", "join", "pcs"}) {
         commands += cli(words(command) + words("--help")).out;
     }
     for (const char* language : {"", "ja/"}) {
@@ -160,7 +160,7 @@ void TestPackage::completionAsksTheProgram()
         return shell(script.arg(library, line), m_folder.path()).out.trimmed();
     };
     QCOMPARE(offered(QStringLiteral("gossiplab-cli ")),
-             QStringLiteral("study run compare list data models predict export cluster help"));
+             QStringLiteral("study run compare list data models predict export join pcs help"));
     QCOMPARE(optionsIn(offered(QStringLiteral("gossiplab-cli compare --"))),
              optionsIn(cli(words("compare --help")).out));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli run --set training.learn")),
@@ -199,11 +199,11 @@ void TestPackage::theServiceIsValidAndItsCommandWorks()
     const QString unit = installed("lib/systemd/system/gossiplab-node.service");
     QVERIFY(contentOf(unit).contains("\nUser=gossiplab\n"));
     QVERIFY(contentOf(installed("lib/sysusers.d/gossiplab.conf")).contains("\nu gossiplab "));
-    // The node accepts the options and then misses its invitation.
-    const Ended node = shell(
-        QStringLiteral("cd \"$0\"; bin/$(sed -n 's|/var/lib|.|g; s/^ExecStart=//p' lib/systemd/system/*.service)"),
-        m_folder.path());
-    QVERIFY2(node.code == 2 && node.err.contains(QStringLiteral("node.member")), qPrintable(node.err));
+    // The command is accepted, and then finds that this PC has never joined a leader.
+    const Ended node = shell(QStringLiteral("cd \"$0\"; export XDG_DATA_HOME=$0/new; "
+                                            "eval bin/$(sed -n 's/^ExecStart=//p' lib/systemd/system/*.service)"),
+                             m_folder.path());
+    QVERIFY2(node.code == 2 && node.err.contains(QStringLiteral("code")), qPrintable(node.err));
 
     if (QStandardPaths::findExecutable(QStringLiteral("systemd-analyze")).isEmpty()) {
         QSKIP("systemd is not installed");

@@ -193,8 +193,8 @@ void TestSettingEffects::aStudyRefusesWhatItCannotUse()
     for (const std::string setting :
          {"evaluation.goal=0.9", "dataset.split.validation_share=0.2", "nodes.silent_s=5", "stop.seconds=3"}) {
         const Scenario scenario = scenarioFrom(kSmallScenario, {setting});
-        QVERIFY(!refuseUnusedChoices(unusedInStudy(scenario, false), kSmallScenario, {setting}));
-        QVERIFY(refuseUnusedChoices(unusedInStudy(scenario, false), toJson(scenario), {}));
+        QVERIFY(!refuseUnusedChoices(unusedInStudy(scenario), kSmallScenario, {setting}));
+        QVERIFY(refuseUnusedChoices(unusedInStudy(scenario), toJson(scenario), {}));
     }
 }
 

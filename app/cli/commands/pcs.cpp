@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands.h"
+#include "cli/common/output.h"
+#include "engine/remote/node/node.h"
+
+#include <CLI/CLI.hpp>
+
+#include <memory>
+
+namespace gossip::cli {
+namespace {
+
+Result<int> pcsCommand(const std::optional<std::string>& removed)
+{
+    if (removed) {
+        GOSSIP_TRY(removePc(*removed));
+    }
+    const std::optional<RememberedPcs> pcs = rememberedPcs();
+    if (!pcs) {
+        return printDiagnostic("This PC has not worked with other PCs yet; see gossiplab-cli help join", kExitDone);
+    }
+    std::string text;
+    for (const std::string& name : pcs->names) {
+        text += name + (name == pcs->names.front() ? " (leader)" : "") + (name == pcs->self ? " (this PC)" : "") + "\n";
+    }
+    return printOutput(text);
+}
+
+}  // namespace
+
+void addPcsCommand(CLI::App& app, int& exitCode)
+{
+    const auto removed = std::make_shared<std::optional<std::string>>();
+    CLI::App* pcs = app.add_subcommand("pcs", "List the PCs that this one works with, or remove one");
+    pcs->add_option("--remove", *removed, "On the leader: remove this PC, which then needs a new code to return")
+        ->type_name("NAME");
+    pcs->footer("Examples:\n  gossiplab-cli pcs\n  gossiplab-cli pcs --remove Nagoya");
+    pcs->callback([removed, &exitCode] { exitCode = exitCodeOf(pcsCommand(*removed)); });
+}
+
+}  // namespace gossip::cli
