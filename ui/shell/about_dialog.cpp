@@ -2,6 +2,8 @@
 #include "ui/shell/about_dialog.h"
 
 #include "engine/learning/nn/versions.h"
+#include "engine/remote/study/study_offer.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 
@@ -21,10 +23,11 @@ AboutDialog::AboutDialog(QWidget* parent) : QDialog(parent)
     icon->setPixmap(QIcon(QStringLiteral(":/icons/gossiplab.svg")).pixmap(64, 64));
     auto* name = new QLabel(QStringLiteral("Gossip Lab"));
     name->setFont(uiFont(22, true));
-    auto* text = new QLabel(tr(
+    const QString about = tr(
         "Visualize, evaluate and teach decentralized training, in which workers train one model by gossip, without a "
-        "server.\n\nNo images, models or usage data leave this PC. Models are sent only between the PCs of a cluster "
-        "that you set up. Model parameters can reveal information about the data; there is no differential privacy."));
+        "server.\n\nNo usage data leave this PC. In a study with other PCs, models and sums are sent with your "
+        "consent.");
+    auto* text = new QLabel(about + u' ' + engineText(gossip::kRemainingRisk));
     text->setWordWrap(true);
     // Layouts use heightForWidth() only in windows that can grow.
     text->setFixedSize(kTextWidth.rounded(), text->heightForWidth(kTextWidth.rounded()));
