@@ -25,7 +25,7 @@ public:
     Review(const Study& study, std::string folder);
 
     [[nodiscard]] const std::optional<Error>& problem() const { return m_problem; }
-    /// False for built-in data and for a study on several PCs, whose folder holds no samples.
+    /// False for built-in data, of which a study's folder holds no samples.
     [[nodiscard]] bool canRepeat() const { return m_studied > 0; }
     [[nodiscard]] bool hasCorrections() const { return !m_corrections.empty() || m_problem; }
     /// The study's samples come first. After them come new ones, and those that only the corrections name.

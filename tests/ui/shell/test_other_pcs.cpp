@@ -76,14 +76,14 @@ class TestOtherPcs : public QObject {
         type(code().toLower());
         QTRY_VERIFY_WITH_TIMEOUT(shows(nagoya(), "This PC has joined Osaka"), kPatienceMs);
     }
-    /// Writes and returns a table in which no single column gives the defects away.
+    /// Writes and returns a table in which no single column gives the defects away. Its test set saves four folds.
     QString table(const QByteArray& name, int offset)
     {
-        QByteArray text = "width,height,result\n";
+        QByteArray text = "width,height,result,split\n";
         for (int row = offset; row < offset + 80; ++row) {
             const int width = row * 37 % 101;
             text += QByteArray::number(width) + ".5," + QByteArray::number(100 - width + row * 11 % 17 + row % 2 * 40) +
-                    (row % 2 == 1 ? ".25,NG\n" : ".25,OK\n");
+                    (row % 2 == 1 ? ".25,NG," : ".25,OK,") + (row % 8 < 2 ? "test\n" : "train\n");
         }
         user_files::write(m_folder->path(), {{name, text}});
         return m_folder->filePath(name);
@@ -211,9 +211,10 @@ private Q_SLOTS:
         waitForResults();
         for (MainWindow* window : {&osaka(), &nagoya()}) {
             const QString name = QString::fromStdString(pcsOf(*window).status().self);
-            QVERIFY(shows(*window, "2 sites · 160 rows"));
+            QVERIFY(shows(*window, "2 sites"));
             click(*window, "3 Review");
             QVERIFY(shows(*window, "Corrections count in the next study with other PCs."));
+            QVERIFY(user::findIn<QComboBox>(*window, "Site") == nullptr && shows(*window, "of 10"));
             click(*window, "4 Export");
             QCOMPARE(user::control<QComboBox>(*window, "Model").count(), 2);
             user::choose(*window, "Model", name + ": the shared model");

@@ -97,7 +97,7 @@ void PcList::refresh()
         setRole(card.state, hasFailed ? "error" : isAwaited ? "warning" : "");
         card.detail->setText(engineText(pc.detailText()));
         card.detail->setVisible(!card.detail->text().isEmpty() &&
-                                (m_cards.size() <= kMaxWideCards || !pc.metrics.problem.text.empty()));
+                                (m_cards.size() <= kMaxWideCards || state == PcState::refused));
         card.remove->setVisible(m_offersRemoval && status.isLeader && pc.name != status.self);
     }
 }

@@ -29,9 +29,21 @@ namespace {
 
 using ReviewListKind = ReviewFilter::List;
 
+/// The samples of other PCs cannot be reviewed here, so their misses are left out.
+std::vector<KindResult> missesOnThisPc(Study study)
+{
+    const StudyArm arm = study.mainArm();
+    if (const std::optional<int> own = study.data.ownSite) {
+        std::vector<SiteCurve>& curves = study.arms[std::size_t(arm)]->bySite;
+        curves = {curves[*own]};
+        study.data.sites = {study.data.sites[*own]};
+    }
+    return study.missesByKind(arm);
+}
+
 QString reviewHeadline(const Study& study)
 {
-    const std::vector<KindResult> kinds = study.missesByKind(study.mainArm());
+    const std::vector<KindResult> kinds = missesOnThisPc(study);
     const auto worst = std::ranges::max_element(kinds, {}, &KindResult::missed);
     const auto isAsBad = [&worst](const KindResult& each) { return each.missed == worst->missed; };
     return kinds.empty() ? ReviewScreen::tr("Are there defects among the most unusual samples?")
@@ -59,7 +71,7 @@ QString trialHeadline(const RepeatComparison::Counts& trial, const StudyData& da
 QString missesByKindHtml(const Study& study)
 {
     constexpr std::size_t kMaxKinds = 6;
-    std::vector<KindResult> kinds = study.missesByKind(study.mainArm());
+    std::vector<KindResult> kinds = missesOnThisPc(study);
     kinds.resize(std::min(kinds.size(), kMaxKinds));
     QString html = kinds.empty() ? QString() : QStringLiteral("<b>%1</b>").arg(ReviewScreen::tr("Missed, by kind"));
     for (const KindResult& kind : kinds) {
@@ -319,7 +331,7 @@ void ReviewScreen::refresh()
     const StudyData& studied = study().data;
     std::vector<std::string> sites;
     std::ranges::transform(studied.sites, std::back_inserter(sites), &SiteCounts::name);
-    offerInFilter(m_site, tr("All sites"), sites);
+    offerInFilter(m_site, tr("All sites"), studied.isOnSeveralPcs() ? std::vector<std::string>() : sites);
     offerInFilter(m_kind, tr("All kinds"), m_review->classes());
     offerInFilter(m_folder, tr("All folders"),
                   filter().list == ReviewListKind::newSamples ? m_review->newFolders() : std::vector<std::string>());
