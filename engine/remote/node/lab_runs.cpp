@@ -268,9 +268,9 @@ Result<void> LabRunService::begin()
         fs::remove_all(folder, ignored);
     }
     m_session = m_network.createSession(PcNetwork::SessionKind::lab, m_log, m_network.members());
-    Result<std::unique_ptr<Run>> run =
-        startDistributedRun(m_session, m_log->run.scenario, m_dataset,
-                            {.folder = folder.string(), .threads = m_options.threads, .resume = resumes});
+    Result<std::unique_ptr<Run>> run = startDistributedRun(
+        m_session, m_log->run.scenario, m_dataset,
+        {.folder = folder.string(), .threads = m_options.threads, .resume = resumes, .drawsDecisionMaps = true});
     if (!run) {
         return error(GOSSIP_TEXT("%1 cannot write the files of the run. Check the free space on its disk."),
                      {m_network.ownName()}, run.error().kind);

@@ -190,6 +190,8 @@ Result<StudyOffer> Node::makeOffer(const std::vector<std::string>& names, StudyR
     const std::string self = m_parts->network.ownName();
     std::erase_if(offer.members,
                   [&](const auto& each) { return each.name != self && std::ranges::count(names, each.name) == 0; });
+    // The result must not depend on who has joined first.
+    std::ranges::sort(offer.members.begin() + 1, offer.members.end(), {}, &transport::Member::name);
     if (offer.members.size() < 2) {
         return error(GOSSIP_TEXT("A study on several PCs needs at least one other PC. Invite one first."));
     }

@@ -95,8 +95,8 @@ Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<st
         return error(why);
     }
     dropSimulatedSettings(scenario);
-    // Even a perfect network returns a message whose receiver has not begun the run or still takes its private steps.
-    // Workers that wait for that message without a timeout would never continue.
+    // Even a perfect network returns a message whose receiver has not begun the run. Workers that wait for that
+    // message without a timeout would never continue.
     if (findProtocol(scenario.protocol.id)->reliable && effectiveTimeout(scenario.protocol) == 0.0) {
         scenario.network.delivery = Delivery::protocolDefault;
     }

@@ -66,7 +66,7 @@ void viewEvent(Archive& archive, Event& event)
     archive(kind, event.subject, event.detail);
     if (archive.isLoading()) {
         event = parseEvent(event.timeS, kind, event.subject, event.detail);
-        archive.require(event.kind != EventKind::unknown);
+        archive.require(event.kind != EventKind::unknown && event.kind != EventKind::printed);
     }
 }
 

@@ -21,13 +21,29 @@ namespace {
 
 using Column = SiteOutline::Column;
 
+std::vector<double> valuesOfInput(const LabeledSamples& rows, std::size_t width, std::size_t input)
+{
+    std::vector<double> values;
+    for (std::size_t i = input; i < rows.values.size(); i += width) {
+        values.push_back(double(rows.values[i]));
+    }
+    return values;
+}
+
 /// Returns the feature columns in the order of the model's inputs, or none if \p data is not a table.
 std::vector<Column> columnsOf(const Dataset& data)
 {
     const auto json = nlohmann::json::parse(data.preprocessing, nullptr, false);
     std::vector<Column> columns;
+    std::size_t input = 0;
     for (const auto& each : json.contains("columns") ? json["columns"] : nlohmann::json()) {
-        Column& column = columns.emplace_back(Column{each.value("name", ""), {}, each.value("offset", 0.0)});
+        Column& column = columns.emplace_back(Column{each.value("name", ""), {}});
+        if (const double offset = each.value("offset", 0.0); offset != 0.0) {
+            std::vector<double> numbers = valuesOfInput(data.train, data.shape.size(), input);
+            std::ranges::for_each(numbers, [offset](double& number) { number += offset; });
+            column.nominal = summarizeColumn(std::move(numbers)).mean;
+        }
+        column.isProduct = column.name == json.value("product_column", "");
         if (each.contains("categories")) {
             each["categories"].get_to(column.categories);
             const auto usual = column.categories.begin() + std::ptrdiff_t(each.value("usual", 0.0));
@@ -36,6 +52,7 @@ std::vector<Column> columnsOf(const Dataset& data)
                 column.categories.emplace_back(kOtherCategories);
             }
         }
+        input += std::max<std::size_t>(1, column.categories.size());
     }
     return columns;
 }
@@ -90,7 +107,7 @@ Result<void> checkSitesFit(const std::string& name, const SiteOutline& site, con
                                      "kind of values on both, or leave it out."),
                          {name, otherName, column.name});
         }
-        if (same->offset != column.offset) {
+        if ((same->nominal == 0.0) != (column.nominal == 0.0)) {
             return error(GOSSIP_TEXT("At only one of %1 and %2, the column \"%3\" has large numbers with tiny "
                                      "differences. Subtract the nominal value from it on all PCs."),
                          {name, otherName, column.name});
@@ -126,6 +143,16 @@ void agreeOnColumns(ImportSpec& import, const std::vector<SiteOutline>& sites)
     import.categories.clear();
     for (const Column& first : sites.front().columns) {
         import.columns.push_back(first.name);
+        if (first.nominal != 0.0) {
+            import.fill[first.name] = first.nominal;  // The import subtracts it from a listed column.
+        }
+        // Among listed columns, the import would recognize that of the product only by its name.
+        const bool isProduct = std::ranges::any_of(sites, [&first](const SiteOutline& site) {
+            return std::ranges::find(site.columns, first.name, &Column::name)->isProduct;
+        });
+        if (isProduct && import.productColumn.empty()) {
+            import.productColumn = first.name;
+        }
         std::vector<std::string> all;
         bool hasOthers = false;
         for (const SiteOutline& site : sites) {
@@ -133,7 +160,8 @@ void agreeOnColumns(ImportSpec& import, const std::vector<SiteOutline>& sites)
                 // A column without text in the training rows has only the empty category, which cannot be listed.
                 if (const std::string listed = category.empty() ? "-" : category;
                     std::ranges::count(all, listed) == 0) {
-                    const bool isOther = listed == kOtherCategories || all.size() == kMaxCategories;
+                    // Too many products are refused later, because they cannot share their nominal values.
+                    const bool isOther = listed == kOtherCategories || (all.size() == kMaxCategories && !isProduct);
                     hasOthers = hasOthers || isOther;
                     all.insert(all.end(), isOther ? 0 : 1, listed);
                 }
@@ -196,6 +224,32 @@ SiteOutline outlineSite(const Dataset& data, const Scenario& own, StudyRecipe re
     return outline;
 }
 
+DatasetPtr withConstantColumns(const DatasetPtr& data, Scenario& own, const std::vector<SiteOutline>& sites,
+                               const std::function<Result<DatasetPtr>(const Scenario&)>& load)
+{
+    Scenario wider = own;
+    ImportSpec& import = wider.dataset.import;
+    agreeOnColumns(import, {outlineSite(*data, own, StudyRecipe::linearTable)});
+    const std::size_t ownColumns = import.columns.size();
+    for (const SiteOutline& site : sites) {
+        for (const Column& column : site.columns) {
+            if (std::ranges::count(import.columns, column.name) + std::ranges::count(import.leaveOut, column.name) ==
+                0) {
+                import.columns.push_back(column.name);
+            }
+        }
+    }
+    const Result<DatasetPtr> more = import.columns.size() > ownColumns ? load(wider) : Error();
+    for (std::size_t input = data->shape.size(); more && input < (*more)->shape.size(); ++input) {
+        const std::vector<double> values = valuesOfInput((*more)->train, (*more)->shape.size(), input);
+        if (std::ranges::min(values) != std::ranges::max(values)) {
+            return data;
+        }
+    }
+    own = more ? wider : own;
+    return more ? *more : data;
+}
+
 Result<Scenario> agreeOnScenario(const StudyOffer& offer, std::size_t self, const Scenario& own,
                                  const std::vector<SiteOutline>& sites)
 {
@@ -252,11 +306,9 @@ FoldProfile profileFold(const Dataset& trainingSet)
     }
     // Nothing is said about a text column, because the frequencies of its categories can amount to its cells.
     for (const Column& column : columnsOf(trainingSet)) {
-        std::vector<double> numbers;
-        for (std::size_t i = profile.columns.size(); column.categories.empty() && i < rows.values.size();
-             i += trainingSet.shape.size()) {
-            numbers.push_back(double(rows.values[i]));
-        }
+        std::vector<double> numbers = column.categories.empty()
+                                          ? valuesOfInput(rows, trainingSet.shape.size(), profile.columns.size())
+                                          : std::vector<double>();
         profile.columns.insert(profile.columns.end(), std::max<std::size_t>(1, column.categories.size()),
                                summarizeColumn(std::move(numbers)));
     }

@@ -5,7 +5,7 @@
 #include "engine/remote/study/shared_columns.h"
 
 /// How the sites of a study arrive at one model and one scaling. Every site computes that for itself, from what all
-/// have told about their data. All functions are pure, and what other sites have told is untrusted.
+/// have told about their data. What other sites have told is untrusted.
 namespace gossip::remote {
 
 /// What a site tells about its data before it computes any features.
@@ -13,9 +13,11 @@ struct SiteOutline {
     struct Column {
         std::string name;
         std::vector<std::string> categories;  ///< In the form of ImportSpec::categories; empty for numbers.
-        double offset = 0.0;                  ///< Has been subtracted from the dataset's values.
+        /// The rounded mean of large numbers with tiny differences, and otherwise 0. All sites subtract the same one.
+        double nominal = 0.0;
+        bool isProduct = false;  ///< See ImportSpec::productColumn.
 
-        void serialize(Archive& archive) { archive(name, categories, offset); }
+        void serialize(Archive& archive) { archive(name, categories, nominal, isProduct); }
     };
     std::vector<std::string> classes;
     std::vector<std::uint32_t> samples;  ///< By class.
@@ -27,6 +29,12 @@ struct SiteOutline {
     void serialize(Archive& archive);
 };
 SiteOutline outlineSite(const Dataset& data, const Scenario& own, StudyRecipe recipe);
+
+/// The import leaves out a column that is the same in all rows, which it need not be at other sites. This returns the
+/// site's table with such columns of \p sites, and adds them to \p own. No other column is ever added.
+/// \param data  The result of \p load for \p own.
+DatasetPtr withConstantColumns(const DatasetPtr& data, Scenario& own, const std::vector<SiteOutline>& sites,
+                               const std::function<Result<DatasetPtr>(const Scenario&)>& load);
 
 /// Returns the scenario of the study at the site \p self. Apart from the sizes of all sites' data, only the offer's
 /// recipe decides the training. The classes are in the same order at all sites, each with the site's own name for it.

@@ -5,7 +5,6 @@
 #include "engine/learning/nn/shapes.h"
 #include "engine/learning/nn/table_data.h"
 #include "engine/remote/session/distributed_run.h"
-#include "engine/remote/study/agreement.h"
 #include "engine/run/scenario/parser.h"
 
 #include <algorithm>
@@ -113,8 +112,7 @@ Result<std::vector<std::string>> PcSite::exchange(const char* what, std::string 
     if (!answer) {
         return study::stoppedError();
     }
-    // The first step is followed by computing the features.
-    m_network.setStudyState(m_consent.offer, m_share.step == 1 ? PcState::preparing : PcState::running);
+    m_network.setStudyState(m_consent.offer, PcState::running);
     const auto shares = fromBytes<std::vector<std::string>>(*answer);
     if (!shares || shares->size() != (isSum ? 1 : m_sites.size())) {
         return study::changedDataError();
@@ -146,22 +144,28 @@ Result<StudyData> PcSite::open(Scenario& scenario)
     own.name = scenario.name;
     own.dataset = studyScenario(scenario).dataset;
     own.dataset.partition = {};
-    const Result<SiteOutline> outline = [&]() -> Result<SiteOutline> {
-        const Result<DatasetPtr> data = m_options.load(own);
-        GOSSIP_TRY(data);
-        GOSSIP_TRY(checkOwnData(own, *data));
-        return outlineSite(**data, own, offer.recipe);
-    }();
-    GOSSIP_TRY(outline);
-    const Result<std::vector<SiteOutline>> outlines = gather("classes and columns", *outline);
+    const Result<std::vector<SiteOutline>> outlines = gatherOutlines(own);
     GOSSIP_TRY(outlines);
     const Result<Scenario> agreed = agreeOnScenario(offer, m_self, own, *outlines);
     if (!agreed) {
         return tell(agreed.error());
     }
     scenario = *agreed;
+    m_network.setStudyState(offer, PcState::preparing);
     GOSSIP_TRY(loadFolds(scenario, toldStatistics));
     return describeAllSites();
+}
+
+Result<std::vector<SiteOutline>> PcSite::gatherOutlines(Scenario& own)
+{
+    const auto gatherWith = [&](const Dataset& data) {
+        return gather("classes and columns", outlineSite(data, own, m_consent.offer.recipe));
+    };
+    const Result<DatasetPtr> data = m_options.load(own);
+    GOSSIP_TRY(data);
+    GOSSIP_TRY(checkOwnData(own, *data));
+    const Result<std::vector<SiteOutline>> first = gatherWith(**data);
+    return first && isTable(**data) ? gatherWith(*withConstantColumns(*data, own, *first, m_options.load)) : first;
 }
 
 /// Sums over only a few parts would show those parts.

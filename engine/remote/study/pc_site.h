@@ -3,6 +3,7 @@
 
 #include "engine/experiment/study/sites.h"
 #include "engine/remote/node/pc_network.h"
+#include "engine/remote/study/agreement.h"
 
 namespace gossip::remote {
 
@@ -34,6 +35,7 @@ private:
     template <class Share>
     Result<std::vector<Share>> gather(const char* what, const Share& own);
     Result<std::vector<std::string>> exchange(const char* what, std::string own, bool isSum);
+    Result<std::vector<SiteOutline>> gatherOutlines(Scenario& own);
     Result<void> checkOwnData(const Scenario& own, const DatasetPtr& data);
     Result<StudyData> describeAllSites();
     Result<double> trainByGossip(const Study& study, int fold);

@@ -19,6 +19,16 @@ LocalizedText declinedText(const std::string& pc)
     return {GOSSIP_TEXT("%1 has declined the study. Talk to the people there and ask again, or remove that PC."), {pc}};
 }
 
+/// Removes what an attempt has left in \p folder before that became a study, because a new study needs an empty one.
+void removeUnlessBegun(const std::string& folder)
+{
+    if (std::error_code ignored; !isStudyFolder(folder)) {
+        for (const std::string file : {study::kCorrectionsFile, study::kJudgedBeforeFile, "/.lock"}) {
+            std::filesystem::remove(folder + file, ignored);
+        }
+    }
+}
+
 }  // namespace
 
 SiteConsent::SiteConsent(PcNetwork& network, AuditLog& audit, std::string path)
@@ -119,6 +129,7 @@ Result<Study> SiteConsent::run(const Approval& approval, const StudyOptions& opt
                             ending ? ending->told : LocalizedText());
     if (!ending || ending->isFinal) {
         forget();
+        removeUnlessBegun(approval.folder);
     }
     if (isLeader) {
         withdrawOffer(offer, ending);
@@ -181,11 +192,7 @@ std::variant<Study, SiteConsent::Ending> SiteConsent::makeAttempts(const Approva
             return !wasInterrupted;
         };
         options.scenario = isStudyFolder(options.folder) ? std::nullopt : std::optional(*own);
-        if (std::error_code ignored; options.scenario) {  // An earlier attempt may have got only this far.
-            for (const std::string file : {study::kCorrectionsFile, study::kJudgedBeforeFile, "/.lock"}) {
-                std::filesystem::remove(options.folder + file, ignored);
-            }
-        }
+        removeUnlessBegun(options.folder);
         PcSite site(m_network, m_audit, approval.consent, attempt, options);
         const Result<Study> study = drive(site, options);
         if (study) {

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/catalog.h"
 #include "engine/core/philox.h"
+#include "engine/core/system/files.h"
+#include "engine/core/text/format.h"
 #include "engine/remote/study/agreement.h"
 
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <algorithm>
@@ -37,8 +41,27 @@ SiteOutline site(std::vector<std::string> classes, std::optional<int> good,
 
 Result<Scenario> agree(const std::vector<SiteOutline>& sites, std::size_t self, StudyRecipe recipe, Scenario own = {})
 {
-    own.dataset.path = "data";
+    own.dataset.path = own.dataset.path.empty() ? "data" : own.dataset.path;
     return agreeOnScenario({1, {{"A", "a"}, {"B", "b"}}, recipe, 0.05}, self, own, sites);
+}
+
+/// Writes a new table of 101 rows, whose last column is the class, and returns its scenario.
+Scenario table(const QTemporaryDir& folder, const std::string& header,
+               const std::function<std::string(std::size_t)>& cells)
+{
+    std::string csv = header + ",result\n";
+    for (std::size_t row = 0; row <= 100; ++row) {
+        csv += cells(row) + (row % 3 == 0 ? ",NG\n" : ",OK\n");
+    }
+    Scenario scenario;
+    scenario.dataset.path = folder.filePath(QString::number(qHash(csv)) + ".csv").toStdString();
+    (void)platform::writeFileAtomically(scenario.dataset.path, csv);
+    return scenario;
+}
+
+Result<DatasetPtr> load(const Scenario& scenario)
+{
+    return datasets::load(scenario.dataset);
 }
 
 Dataset images(std::uint32_t count, std::uint32_t brightest)
@@ -94,6 +117,49 @@ private Q_SLOTS:
         const ImportSpec import = agree(sites, 1, StudyRecipe::linearTable)->dataset.import;
         QCOMPARE(import.columns, (std::vector<std::string>{"width", "alloy"}));
         QCOMPARE(import.categories.at(0).second, (std::vector<std::string>{"x", "y", "z", "*"}));
+    }
+
+    void largeNumbersWithTinyDifferencesGetOneOffsetThatIsNoCell()
+    {
+        const QTemporaryDir folder;
+        std::vector<Scenario> own;
+        std::vector<SiteOutline> sites;
+        for (const std::uint64_t seed : {1, 2}) {
+            const std::vector<double> hertz = normalNumbers(seed, 101, 1e7 + 0.5, 0.1);
+            own.push_back(table(folder, "hertz", [&hertz](std::size_t row) { return formatShortest(hertz[row]); }));
+            sites.push_back(outlineSite(**load(own.back()), own.back(), StudyRecipe::linearTable));
+            QVERIFY(std::ranges::count(hertz, sites.back().columns.at(0).nominal) == 0);
+        }
+        for (const std::size_t self : {0, 1}) {
+            const DatasetPtr data = *load(*agree(sites, self, StudyRecipe::linearTable, own[self]));
+            const auto columns = nlohmann::json::parse(data->preprocessing).at("columns");
+            QCOMPARE(columns.at(0).at("offset").get<double>(), sites[0].columns[0].nominal);
+            QVERIFY(std::abs(profileFold(*data).columns.at(0).deviation - 0.1) < 0.03);
+        }
+    }
+
+    void anotherSiteCanAddAConstantColumnAndNoOther()
+    {
+        const QTemporaryDir folder;
+        const Scenario given = table(folder, "width,alloy,serial number", [](std::size_t row) {
+            return std::to_string(row % 7) + ".5,steel,SN" + std::to_string(1000 + row);
+        });
+        const DatasetPtr data = *load(given);
+        const auto columnsFor = [&](const std::string& wanted, Scenario own) {
+            const DatasetPtr wider = withConstantColumns(data, own, {site({"OK"}, 0, {{wanted, {}}})}, load);
+            QStringList names;
+            for (const SiteOutline::Column& column : outlineSite(*wider, own, StudyRecipe::linearTable).columns) {
+                names << QString::fromStdString(column.name);
+            }
+            return names;
+        };
+        QCOMPARE(columnsFor("alloy", given), (QStringList{"width", "alloy"}));
+        for (const char* other : {"serial number", "result", "missing"}) {
+            QCOMPARE(columnsFor(other, given), QStringList{"width"});
+        }
+        Scenario unwilling = given;
+        unwilling.dataset.import.leaveOut = {"alloy"};
+        QCOMPARE(columnsFor("alloy", unwilling), QStringList{"width"});
     }
 
     void dataThatDoNotFitAreRefusedWithTheirSite()

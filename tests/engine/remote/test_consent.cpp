@@ -76,7 +76,7 @@ struct Mirror {
         insider.sendPayload(LeaderHeartbeat{{}, offer, 1000});
         if (const auto* share = insider.latest<StudyShare>()) {
             std::vector shares(2, *insider.newest.at(Payload(*share).index()).second);
-            if (std::optional<Description> own = fromBytes<Description>(shares[0]); own && share->step == 1) {
+            if (std::optional<Description> own = fromBytes<Description>(shares[0]); own) {
                 own->study = QString::fromStdString(own->study).replace("\"B\"", "\"A\"").toStdString();
                 shares[0] = toBytes(*own);
             }

@@ -280,7 +280,8 @@ private Q_SLOTS:
             {[](Scenario& s) { s.model = {.id = "patch-head", .layers = {}, .backbone = "/home/model.safetensors"}; },
              "model.backbone"},
             {[](Scenario& s) {
-                 s = *makeDistributedScenario(endless({"workload_options.dimension=1000000", "workers.count=128", "protocol.id=d-psgd"}),
+                 s = *makeDistributedScenario(endless({"workload_options.dimension=390000", "workers.count=128",
+                                                       R"(protocol={"id": "d-psgd"})"}),
                                               {"B"});
              },
              "memory"}};

@@ -6,8 +6,6 @@
 
 #include <QtTest>
 
-#include <random>
-
 namespace test_run_view {
 
 using namespace gossip;
@@ -21,13 +19,14 @@ ScenarioDocument example(const std::string& name, const Settings& settings = {})
                               settings);
 }
 
-/// A short simulated run of the playground in which worker 1 has crashed.
+/// A short simulated run of the playground. By default, worker 1 crashes.
 struct Recording {
-    explicit Recording(int workers)
-        : scenario(example("playground", {"clock=simulated", "stop.seconds=0.5", "protocol.probability=1",
-                                          "workers.count=" + std::to_string(workers),
-                                          R"(faults=[{"at_s": 0.1, "kind": "crash", "workers": [1]}])"})
-                       .scenario())
+    explicit Recording(int workers,
+                       const Settings& settings = {R"(faults=[{"at_s": 0.1, "kind": "crash", "workers": [1]}])"})
+        : scenario(
+              example("playground", {"clock=simulated", "stop.seconds=0.5", "workers.count=" + std::to_string(workers)})
+                  .with(settings)
+                  ->scenario())
     {
         const auto run =
             Run::start(scenario, *datasets::load(scenario.dataset), {.folder = {}, .drawsDecisionMaps = true});
@@ -83,6 +82,23 @@ private Q_SLOTS:
         QCOMPARE(got.workers[2].decisionMap->cells, sent.workers[2].decisionMap->cells);
         QCOMPARE(got.workers[2].exampleAnswers, sent.workers[2].exampleAnswers);
         QVERIFY(!RunViewReader(example("playground").scenario()).add(frame));
+    }
+
+    void everyKindOfFaultReachesTheMembers()
+    {
+        const std::string faults = R"(faults=[{"at_s": 0.1, "kind": "slow", "workers": [0], "factor": 4},
+            {"at_s": 0.1, "kind": "partition", "groups": [[0, 1, 2], [3, 4, 5]], "for_s": 0.1},
+            {"at_s": 0.1, "kind": "link", "workers": [2], "loss": 1}, {"at_s": 0.1, "kind": "network", "loss": 0.5},
+            {"at_s": 0.1, "kind": "crash", "workers": [3, 4]}, {"at_s": 0.2, "kind": "rejoin", "workers": [3]}])";
+        for (const std::string protocol : {"gosgd", "easgd"}) {
+            const Recording run(6, {"protocol.id=" + protocol, faults});
+            RunViewReader reader(run.scenario);
+            QVERIFY(reader.add(RunViewWriter().add(run.update).value()));
+            RunUpdate seen;
+            reader.drain(seen);
+            QVERIFY(seen.status.faults->all() == run.update.status.faults->all());
+            QCOMPARE(seen.delta.events.size(), run.update.delta.events.size());
+        }
     }
 
     void aClassOfThirtyStaysWithinTheBudget()
