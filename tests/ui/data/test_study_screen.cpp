@@ -315,13 +315,14 @@ void TestStudyScreen::theDownloadIsOfferedAndTheStudyButtonAlwaysInSight()
 {
     dropImages();
     const QPushButton* start = &user::control<QPushButton>(window(), "Start the study");
+    const QPushButton* download = &user::control<QPushButton>(window(), "Get the pretrained model…");
     m_rig.window->setMinimumSize(1, 1);
     for (const QSize size : {QSize(1280, 800), kScreen1366At125, kScreen1920At200}) {
         m_rig.window->resize(size);
         processPendingEvents();
         for (const QPushButton* button : m_rig.window->findChildren<QPushButton*>()) {
             const bool isPrimary = button->isVisible() && button->property("role") == QStringLiteral("primary");
-            QCOMPARE(isPrimary, button->text() == "Get the pretrained model…");
+            QCOMPARE(isPrimary, button == download);
         }
         QVERIFY(isEntirelyVisible(start));
     }
