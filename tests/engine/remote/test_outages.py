@@ -77,7 +77,11 @@ def run(names, protocol, faults, stay_dead, seed=1):
                 c.kill(fault.pc)
         late = {f.pc for f in faults if f.kind == "kill"} - back_in_time(names, faults)
         outcomes = {name: outcome_at(c, name) for name in list(c.processes) if name not in late}
-        return outcomes | {name: outcome_at(c, name) for name in late & c.processes.keys() if "Run began" in c.log(name)}
+        for name in late & c.processes.keys():  # It may have found no run to return to.
+            if "Run began" in c.log(name):
+                outcomes[name] = outcome_at(c, name)
+            c.kill(name)
+        return outcomes
 
 
 def accuracy_at(outcome, name):
