@@ -80,7 +80,7 @@ void RunList::refresh()
             }
             item(row, column)->setText(cells[column]);
         }
-        item(row, 0)->setToolTip(cells[0]);
+        item(row, 0)->setToolTip(QStringLiteral("<p>%1</p>").arg(cells[0].toHtmlEscaped()));
         const bool isShown = std::ranges::count(m_lab.shownRuns(), run) > 0;
         item(row, 0)->setForeground(isShown ? curveColor(run->color) : theme().muted);
         if (run == m_lab.selected() && !item(row, 0)->isSelected()) {

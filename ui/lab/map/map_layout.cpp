@@ -91,7 +91,7 @@ std::vector<QRectF> classCardPlaces(int workers, const Groups& sites, const QRec
     return places;
 }
 
-std::vector<QRectF> gridPlaces(int replicas, const QRectF& bounds, bool isTorus)
+std::vector<QRectF> gridPlaces(int replicas, const QRectF& bounds, bool isTorus, bool hasNames = false)
 {
     const bool isSquare = std::pow(std::round(std::sqrt(replicas)), 2) == replicas;
     const int columns = isTorus || isSquare
@@ -103,8 +103,8 @@ std::vector<QRectF> gridPlaces(int replicas, const QRectF& bounds, bool isTorus)
     std::vector<QRectF> places;
     for (int replica = 0; replica < replicas; ++replica) {
         const int row = replica / columns;
-        places.push_back(
-            centeredAt(first + cell * QPointF(replica % columns, row), (isTorus ? 0.55 : 0.76) * QSizeF(cell, cell)));
+        places.push_back(centeredAt(first + cell * QPointF(replica % columns, row),
+                                    (isTorus || hasNames ? 0.55 : 0.76) * QSizeF(cell, cell)));
     }
     return places;
 }
@@ -208,8 +208,11 @@ MapLayout layOutMap(const Scenario& scenario, MapLayout::Shape shape, const QRec
     if (shape == Shape::boundaryCard) {
         return {shape, boundaryCardPlaces(workers, hasServer, graph, bounds), 0.0};
     }
-    if (workers > kMaxRingWorkers || graph == "torus") {
-        return {Shape::circle, gridPlaces(workers + (hasServer ? 1 : 0), bounds, graph == "torus"), 0.0};
+    // Each student of a class looks for the name of their own PC.
+    const bool isClass = !scenario.nodes.hosts.empty() && workers > kMaxRingWorkers / 2 && workers <= kMaxMembers;
+    if (workers > kMaxRingWorkers || graph == "torus" || isClass) {
+        return {Shape::circle, gridPlaces(workers + (hasServer ? 1 : 0), bounds, graph == "torus", isClass),
+                isClass ? nameHeight : 0.0};
     }
     MapLayout layout{shape, {}, workers <= kMaxRingWorkers / 2 ? nameHeight : 0.0};
     const int around = graph == "star" ? workers - 1 : workers;

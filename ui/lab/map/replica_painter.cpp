@@ -46,9 +46,10 @@ void paintVerdict(QPainter& painter, const QPointF& center, bool isRight)
     }
 }
 
-void drawElided(QPainter& painter, const QRectF& place, int alignment, const QString& text)
+void drawElided(QPainter& painter, const QRectF& place, int alignment, const QString& text,
+                Qt::TextElideMode mode = Qt::ElideRight)
 {
-    painter.drawText(place, alignment, painter.fontMetrics().elidedText(text, Qt::ElideRight, int(place.width())));
+    painter.drawText(place, alignment, painter.fontMetrics().elidedText(text, mode, int(place.width())));
 }
 
 }  // namespace
@@ -362,7 +363,7 @@ void ReplicaPainter::paintCircle(QPainter& painter, const QRectF& place, double 
         painter.setPen(isHealthy ? theme().muted : look.color);
         drawElided(painter,
                    QRectF(place.left() - place.width() / 3.0, place.bottom(), place.width() * 5.0 / 3.0, nameHeight),
-                   Qt::AlignCenter, isHealthy ? name : name + u' ' + look.trouble);
+                   Qt::AlignCenter, isHealthy ? name : name + u' ' + look.trouble, Qt::ElideMiddle);
     } else if (!isServer && (place.width() >= kMinDiameterForName || !isHealthy)) {
         // Sentences name workers, so each needs its name. Only the corner between the circles has room for it.
         painter.setFont(unscaledFont(9));

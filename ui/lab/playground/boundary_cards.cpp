@@ -44,7 +44,7 @@ void paintBoundaryCard(QPainter& painter, const QRect& place, const PlanePicture
     painter.drawText(heading, Qt::AlignRight | Qt::AlignVCenter, card.score);
     const int room = heading.width() - painter.fontMetrics().horizontalAdvance(card.score) - 2;
     const QFontMetrics metrics = painter.fontMetrics();
-    QString title = metrics.elidedText(card.shortTitle, Qt::ElideRight, room);
+    QString title = metrics.elidedText(card.shortTitle, Qt::ElideMiddle, room);
     for (const QString& name : {card.shortTitle, card.title}) {  // The longest text that fits is shown.
         const QString whole = (name + u' ' + card.trouble).trimmed();
         title = metrics.horizontalAdvance(whole) <= room ? whole : title;

@@ -164,7 +164,7 @@ void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, 
     m_folder = folder;
     gossip::RunOptions options{QDir::toNativeSeparators(folder).toStdString(), 0, true, resume};
     options.pace = pace();
-    options.writesCheckpoints = !m_isFolderTemporary && !m_writer;
+    options.writesCheckpoints = !m_isFolderTemporary;
     options.horizonS = m_isSingleStepping ? 0.0 : options.horizonS;  // The first exchange must not be missed.
     options.tracedWorkers = timelineWorkers(scenario);
     options.drawsDecisionMaps = true;
