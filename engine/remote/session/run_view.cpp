@@ -158,9 +158,11 @@ Result<Scenario> withWorkerPerPc(const ScenarioDocument& document, const std::ve
 std::optional<std::string> RunViewWriter::add(const RunUpdate& update, Time now)
 {
     RunDelta& kept = m_frame.delta;
-    for (const Record& record : update.delta.records) {  // The latest scores stay until there are newer ones.
-        std::erase_if(kept.records,
-                      [&](const Record& old) { return record.metrics.testAccuracy || !old.metrics.testAccuracy; });
+    const auto hasResults = [](const Record& record) {
+        return std::ranges::any_of(record.workers, [](const WorkerRow& row) { return row.testAccuracy || row.value; });
+    };
+    for (const Record& record : update.delta.records) {  // The latest results stay until there are newer ones.
+        std::erase_if(kept.records, [&](const Record& old) { return hasResults(record) || !hasResults(old); });
         kept.records.push_back(record);
     }
     std::ranges::copy(update.delta.events, std::back_inserter(kept.events));

@@ -84,6 +84,20 @@ private Q_SLOTS:
         QVERIFY(!RunViewReader(example("playground").scenario()).add(frame));
     }
 
+    void aRecordWithoutValuesDoesNotDisplaceOneWithThem()
+    {
+        const Scenario scenario = example("lab-averaging", {"workers.count=1"}).scenario();
+        RunViewReader reader(scenario);
+        RunUpdate update;
+        reader.drain(update);
+        update.delta.records.resize(2, Record{{}, {WorkerRow()}, {}});
+        update.delta.records[0].workers[0].value = 7.0;
+        update.delta.records[1].metrics.timeS = 1.0;
+        QVERIFY(reader.add(RunViewWriter().add(update).value()));
+        reader.drain(update);
+        QVERIFY(update.delta.records.front().workers[0].value == 7.0);
+    }
+
     void everyKindOfFaultReachesTheMembers()
     {
         const std::string faults = R"(faults=[{"at_s": 0.1, "kind": "slow", "workers": [0], "factor": 4},

@@ -170,6 +170,8 @@ ReplicaPainter::Look ReplicaPainter::lookOf(int replica, const LabMoment* moment
         if (const double weight = std::exp2(now.log2SumWeight); std::isfinite(weight)) {
             look.weight = numberText(weight, weight < 0.01 ? 2 : 3);  // Leading zeros take room.
         }
+    } else if (!moment->measured && index < m_initialValues.size()) {
+        showValue(m_initialValues[index], look);
     }
     return look;
 }

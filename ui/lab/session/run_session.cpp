@@ -149,7 +149,6 @@ void RunSession::follow(const JoinedRun& joined, const std::shared_ptr<Node>& me
     m_reader.emplace(joined.run->scenario());
     m_folder = QString::fromStdString(joined.folder);
     m_stopRequested = m_isFolderTemporary = m_historyPending = false;
-    m_lastFrameDeadline = {};
     setFailure({});
     onPrepared({joined.run, joined.dataset, {}, {}});
 }
@@ -366,19 +365,19 @@ bool RunSession::drainRuns()
 /// \return True if this was the last update.
 bool RunSession::drainLeadersView()
 {
-    constexpr int kLastFrameMs = 3000;  // The leader tests the models of all PCs, so it ends a little later.
-    if (const std::shared_ptr<Node> member = m_node.lock()) {
-        for (const std::string& frame : member->takeShown()) {
-            m_reader->add(frame);
-        }
+    constexpr int kNextFrameMs = 3000;  // The leader tests the models of all PCs, so it ends later than this PC.
+    const std::shared_ptr<Node> member = m_node.lock();
+    const std::vector<std::string> frames = member ? member->takeShown() : std::vector<std::string>();
+    for (const std::string& frame : frames) {
+        m_reader->add(frame);
     }
     const bool hasEnded = m_run->hasEnded();
-    if (!hasEnded) {
-        m_lastFrameDeadline.setRemainingTime(m_stopRequested ? 0 : kLastFrameMs);
+    if (!hasEnded || !frames.empty()) {
+        m_nextFrameDeadline.setRemainingTime(kNextFrameMs);
     }
     const RunState shown = m_latest.status.state;
     const bool hasLastFrame = shown == RunState::finished || shown == RunState::stopped;
-    const bool over = hasEnded && (hasLastFrame || m_lastFrameDeadline.hasExpired());
+    const bool over = hasEnded && (hasLastFrame || m_stopRequested || m_nextFrameDeadline.hasExpired());
     if (over && !hasLastFrame) {
         m_reader->add(m_run->wait().final);
     }

@@ -193,7 +193,7 @@ private:
     std::weak_ptr<Node> m_node;
     std::optional<RunViewWriter> m_writer;  ///< Set while this PC leads a run.
     std::optional<RunViewReader> m_reader;  ///< Set while it follows one.
-    QDeadlineTimer m_lastFrameDeadline;
+    QDeadlineTimer m_nextFrameDeadline;
     std::shared_ptr<gossip::Run> m_run;
     gossip::FolderReservation m_rivalReservation;
     Rival m_rival;
