@@ -20,7 +20,7 @@ WatchedNode::WatchedNode(std::unique_ptr<Node> node)
 
 NodeStatus WatchedNode::report()
 {
-    const std::scoped_lock lock(m_mutex);
+    const Lock lock(m_mutex);
     NodeStatus status = m_node->status();
     if (status.isLeader) {
         const Result<std::string> address = transport::normalizeAddress(

@@ -2,11 +2,11 @@
 #pragma once
 
 #include "cli/user_data.h"
+#include "engine/core/mutex.h"
 #include "engine/remote/node/node.h"
 
 #include <map>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <string>
 #include <thread>
@@ -29,11 +29,12 @@ public:
     Result<std::vector<std::string>> waitForPcs(std::size_t count);
 
 private:
-    void printIfNew(const std::string& topic, const std::string& prefix, const std::string& text);
+    void printIfNew(const std::string& topic, const std::string& prefix, const std::string& text)
+        GOSSIP_REQUIRES(m_mutex);
 
     std::unique_ptr<Node> m_node;
-    std::mutex m_mutex;
-    std::map<std::string, std::string> m_printed;  ///< The latest text on each topic.
+    Mutex m_mutex;
+    std::map<std::string, std::string> m_printed GOSSIP_GUARDED_BY(m_mutex);  ///< The latest text on each topic.
     std::jthread m_watcher;
 };
 

@@ -246,6 +246,10 @@
         <source>%1: the mean went from %2 to %3.</source>
         <translation>%1：平均は%2から%3になりました。</translation>
     </message>
+    <message>
+        <source>on %1 PCs</source>
+        <translation>PC %1台で実行</translation>
+    </message>
 </context>
 <context>
     <name>engine</name>
@@ -854,14 +858,6 @@
         <translation>%1：「%2」は、かっこのグループを1つ含む正規表現ではありません。例の^([^_]+)_は、abc_0012.pngからabcを見つけます</translation>
     </message>
     <message>
-        <source>The data of %1 suggest other classes than dataset.import.levels or class_pattern would give. Use %2, or ask that site to list the pattern or &quot;dataset.import.levels&quot; as policy.label_columns in its node.json.</source>
-        <translation>dataset.import.levelsまたはclass_patternの指定では、%1のデータから想定されるものとは別のクラスになります。%2を指定するか、その拠点に、node.jsonのpolicy.label_columnsへのパターンまたは「dataset.import.levels」の追加を依頼してください。</translation>
-    </message>
-    <message>
-        <source>dataset.import.list names a file, and file names are not sent to other PCs. Remove it, and give each node its list with --data.</source>
-        <translation>dataset.import.listはファイル名ですが、ファイル名はほかのPCに送りません。この設定を削除し、各nodeの--dataでリストを指定してください。</translation>
-    </message>
-    <message>
         <source>Encoding</source>
         <translation>文字コード</translation>
     </message>
@@ -930,28 +926,8 @@
         <translation>テストデータ数</translation>
     </message>
     <message>
-        <source>All sites</source>
-        <translation>全拠点</translation>
-    </message>
-    <message>
-        <source>Sites that tested</source>
-        <translation>テストした拠点の合計</translation>
-    </message>
-    <message>
         <source>%1 (not included)</source>
         <translation>%1（平均化に不参加）</translation>
-    </message>
-    <message>
-        <source>No site tested these classes: %1.</source>
-        <translation>どの拠点でもテストされていないクラス：%1。</translation>
-    </message>
-    <message>
-        <source>Classes that were not tested at &quot;%1&quot;: %2.</source>
-        <translation>「%1」でテストされていないクラス：%2。</translation>
-    </message>
-    <message>
-        <source>There is no test result from %1, so the accuracy there is unknown.</source>
-        <translation>%1のテスト結果がないため、その拠点での正解率は不明です。</translation>
     </message>
     <message>
         <source>Partial model: its final averaging did not include %1.</source>
@@ -966,10 +942,6 @@
         <translation>各拠点のモデル</translation>
     </message>
     <message>
-        <source>Each site used its own test data and sent only counts.</source>
-        <translation>各拠点が自拠点のテストデータで評価し、件数だけを送りました。</translation>
-    </message>
-    <message>
         <source>The partial model is in %1, and the results per site are in sites.csv beside it.</source>
         <translation>部分モデルを%1に保存しました。拠点別の結果は、同じフォルダーのsites.csvにあります。</translation>
     </message>
@@ -980,22 +952,6 @@
     <message>
         <source>%1 is damaged, so the results per site are unknown, and the model may be partial.</source>
         <translation>%1が破損しているため、拠点別の結果は不明です。モデルは部分モデルの可能性があります。</translation>
-    </message>
-    <message>
-        <source>Each site tested its own model (%1 sites): the %2 is %3 overall and lowest at &quot;%4&quot;, with %5.</source>
-        <translation>各拠点がそれぞれのモデルをテストした結果（%1拠点）、%2は全体で%3、最も低い「%4」で%5です。</translation>
-    </message>
-    <message>
-        <source>On the sites&apos; own test data (%1 sites), the %2 is %3 overall and lowest at &quot;%4&quot;, with %5.</source>
-        <translation>各拠点のテストデータ（%1拠点）での%2は、全体で%3、最も低い「%4」で%5です。</translation>
-    </message>
-    <message>
-        <source>on the test data of %1 sites</source>
-        <translation>%1拠点のテストデータで測定</translation>
-    </message>
-    <message>
-        <source>Lowest site</source>
-        <translation>最も低い拠点</translation>
     </message>
     <message>
         <source>%1 s</source>
@@ -1326,136 +1282,12 @@
         <translation>オプティマイザー</translation>
     </message>
     <message>
-        <source>The processors of %1 and %2 lay the model out differently, and this protocol or int8 sends it in parts. Start all nodes with ONEDNN_MAX_CPU_ISA=AVX2, or send whole models by adding:%3</source>
-        <translation>%1と%2のCPUではモデルのメモリ配置が異なるため、この方式やint8による分割送信はできません。すべてのnodeをONEDNN_MAX_CPU_ISA=AVX2を付けて起動するか、次の指定を加えてモデル全体を送ってください：%3</translation>
-    </message>
-    <message>
-        <source>ready</source>
-        <translation>準備完了</translation>
-    </message>
-    <message>
-        <source>cannot take part</source>
-        <translation>参加できません</translation>
-    </message>
-    <message>
-        <source>not seen yet</source>
-        <translation>未接続</translation>
-    </message>
-    <message>
         <source>That model is on another PC, and was not sent here.</source>
         <translation>このモデルは別のPCにあり、このPCには送信されていません。</translation>
     </message>
     <message>
-        <source>%1 was invited without the role %2. Use the owner&apos;s member file, or ask the owner for a new invitation with --roles.</source>
-        <translation>%1の招待には%2の権限がありません。管理者の招待ファイルを使うか、--rolesを付けて招待し直してもらってください。</translation>
-    </message>
-    <message>
-        <source>There is no unfinished run in %1.</source>
-        <translation>%1に未完了の実行はありません。</translation>
-    </message>
-    <message>
-        <source>all with that role</source>
-        <translation>その役割を持つ全員</translation>
-    </message>
-    <message>
-        <source>not restricted</source>
-        <translation>制限なし</translation>
-    </message>
-    <message>
-        <source>only the detected one</source>
-        <translation>自動検出した列のみ</translation>
-    </message>
-    <message>
-        <source>%1 takes part only in runs that are started by %2 (policy.controllers in its node.json).</source>
-        <translation>%1は、%2が開始した実行にだけ参加します（そのPCのnode.jsonのpolicy.controllers）。</translation>
-    </message>
-    <message>
-        <source>%1 requires batches of at least %2 samples (policy.min_batch). Use %3.</source>
-        <translation>%1では、バッチサイズを%2以上にする必要があります（policy.min_batch）。%3を指定してください。</translation>
-    </message>
-    <message>
-        <source>%1 allows no label noise on its data, because that can single out a sample (policy.min_batch is %2). Use %3.</source>
-        <translation>%1は、個々のデータの特定につながるため、ラベルノイズを許可していません（policy.min_batchは%2）。%3を指定してください。</translation>
-    </message>
-    <message>
-        <source>%1 requires at least %2 steps of each worker (policy.min_steps), and this run would end earlier. Use %3.</source>
-        <translation>%1では各ワーカーに%2ステップ以上の学習が必要ですが（policy.min_steps）、この実行はその前に終わります。%3を指定してください。</translation>
-    </message>
-    <message>
-        <source>%1 requires at least %2 steps of each worker (policy.min_steps), and with this schedule and weight decay only a few of them would count. Use %3.</source>
-        <translation>%1では各ワーカーに%2ステップ以上の学習が必要ですが（policy.min_steps）、この学習率スケジュールと重み減衰では、ごく一部のステップしかモデルに残りません。%3を指定してください。</translation>
-    </message>
-    <message>
-        <source>%1 allows only the columns %2 as inputs (policy.columns). Use %3.</source>
-        <translation>%1で入力に使える列は%2だけです（policy.columns）。%3を指定してください。</translation>
-    </message>
-    <message>
-        <source>%1 has fewer than %2 training samples for this run (policy.min_batch). Leave out fewer classes, or ask that site to add data.</source>
-        <translation>%1では、この実行に使える学習データが%2件未満です（policy.min_batch）。除外するクラスを減らすか、その拠点にデータの追加を依頼してください。</translation>
-    </message>
-    <message>
-        <source>%1 requires that each worker learns from at least %2 samples (policy.min_batch), and this run would single out fewer. Use %3.</source>
-        <translation>%1では各ワーカーが%2件以上のデータから学習する必要がありますが（policy.min_batch）、この実行はそれより少ないデータに偏ります。%3を指定してください。</translation>
-    </message>
-    <message>
-        <source>Taking part in %1 with %2 of %3 workers; writing to %4</source>
-        <translation>%1に参加します（ワーカー%3台のうち%2台を担当）。保存先：%4</translation>
-    </message>
-    <message>
-        <source>Connections or messages were refused: %1</source>
-        <translation>接続またはメッセージを拒否しました：%1</translation>
-    </message>
-    <message>
-        <source>The list of members is damaged, or not signed by the cluster&apos;s owner.</source>
-        <translation>メンバー一覧が破損しているか、管理者の署名がありません。</translation>
-    </message>
-    <message>
-        <source>%1 is not the folder of a cluster&apos;s owner: it has no readable owner.key.</source>
-        <translation>%1は管理者のフォルダーではありません。読めるowner.keyがありません。</translation>
-    </message>
-    <message>
-        <source>These nodes have confirmed the new list of members: %1</source>
-        <translation>新しいメンバー一覧の受け取りを確認できたPC：%1</translation>
-    </message>
-    <message>
-        <source>Not reached: %1. They keep the old list until they meet a PC that has the new one.</source>
-        <translation>連絡できなかったPC：%1。新しい一覧を持つPCにつながるまでは、古い一覧を使います。</translation>
-    </message>
-    <message>
-        <source>The owner&apos;s list of members and that of the nodes had diverged, probably because a backup was restored. They have been merged: all invitations and all revocations of both hold.</source>
-        <translation>管理者と各PCのメンバー一覧が食い違っていました。バックアップから復元したためと考えられます。一覧を統合しました。両方の招待と取り消しは、すべて有効です。</translation>
-    </message>
-    <message>
-        <source>%1 was invited twice, and both member files are valid. Revoke it, which cancels both, and invite it again.</source>
-        <translation>%1は2回招待されており、どちらの招待ファイルも有効です。招待を取り消して両方を無効にしてから、招待し直してください。</translation>
-    </message>
-    <message>
-        <source>No node was reached, so %1 will bring them the new list of members. If the owner&apos;s folder is from a backup, the owner has to connect to a node first.</source>
-        <translation>どのPCにも連絡できなかったため、新しいメンバー一覧は%1が接続するときに届けます。管理者のフォルダーをバックアップから復元した場合は、先に管理者がいずれかのPCに接続する必要があります。</translation>
-    </message>
-    <message>
-        <source>%1 is revoked.</source>
-        <translation>%1の招待を取り消しました。</translation>
-    </message>
-    <message>
-        <source>The network interface %1 is not up or has no address. It is used as soon as it has one. If that does not happen, check its name with: ip address</source>
-        <translation>ネットワークインターフェース%1は、停止しているか、アドレスがありません。アドレスが付き次第、使用します。いつまでも変わらない場合は、ip addressコマンドで名前を確認してください。</translation>
-    </message>
-    <message>
-        <source>Cannot listen on %1: %2. A second node on the same PC needs another --port.</source>
-        <translation>%1で待ち受けできません：%2。同じPCの2つ目のnodeには、別の--portが必要です。</translation>
-    </message>
-    <message>
         <source>dataset.import.categories: the column &quot;%1&quot; also has %2. List these too, or add &quot;*&quot; for all other values</source>
         <translation>dataset.import.categories：列「%1」には%2もあります。これらを追加するか、その他の値を表す「*」を加えてください</translation>
-    </message>
-    <message>
-        <source>%1 and %2 cannot prepare their data in the same way. Give all PCs images, or all PCs tables with the same columns; %3 shows what a PC has.</source>
-        <translation>%1と%2では、データに同じ前処理をできません。すべてのPCで画像を使うか、すべてのPCで同じ列の表を使ってください。各PCのデータは%3で確認できます。</translation>
-    </message>
-    <message>
-        <source>%1 To start with the default protocol instead, add: %2</source>
-        <translation>%1既定の方式で開始するには、次の指定を加えてください：%2</translation>
     </message>
     <message>
         <source>On several PCs the real network and clock replace these settings: %1.</source>
@@ -1464,26 +1296,6 @@
     <message>
         <source>Only %1 of the %2 PCs take part, because each needs a worker. Raise workers.count to use all.</source>
         <translation>PCごとにワーカーが必要なため、%2台のうち%1台だけが参加します。すべてを使うにはworkers.countを増やしてください。</translation>
-    </message>
-    <message>
-        <source>On several PCs the scenario must list the classes and categories of a table, because every PC and every user of the model sees them. To list the values of %1 as they are on this PC, add: %2</source>
-        <translation>表のクラスとカテゴリは、すべてのPCとモデルの利用者に見えるため、複数台のPCではシナリオに書く必要があります。このPCにある%1の値を使うには、次の指定を加えてください：%2</translation>
-    </message>
-    <message>
-        <source>The scenario does not list the names in this PC&apos;s table. If the other PCs may see them, the run can be started with: %1</source>
-        <translation>このPCの表にある名前が、シナリオに指定されていません。ほかのPCに公開してよい場合は、次の指定で開始できます：%1</translation>
-    </message>
-    <message>
-        <source>%1 has a table, an image list or classes in file names, whose names it does not send. List them in dataset.classes and, for a table, dataset.import.columns: its node shows the --set options on that PC. Or let dataset.path name a copy of the data on this PC.</source>
-        <translation>%1のデータは、表、画像リスト、ファイル名にクラスを含む画像のいずれかで、その中の名前は送られません。dataset.classesと、表の場合はdataset.import.columnsに名前を書いてください。必要な--setは、そのPCのnodeに表示されます。このPCにあるデータのコピーをdataset.pathに指定することもできます。</translation>
-    </message>
-    <message>
-        <source>At %1 there is text in %2, and dataset.import.categories lists no categories for it. Its node shows the --set option with the values on that PC.</source>
-        <translation>%1では%2に文字列がありますが、dataset.import.categoriesにそのカテゴリがありません。値を含む--setは、そのPCのnodeに表示されます。</translation>
-    </message>
-    <message>
-        <source>%1 has no column &quot;%2&quot;. Give the column the same name on all PCs, or change %3.</source>
-        <translation>%1には列「%2」がありません。すべてのPCで列の名前をそろえるか、%3を変更してください。</translation>
     </message>
     <message>
         <source>yen</source>
@@ -1520,14 +1332,6 @@
     <message>
         <source>The costs assume %1 parts per month, of which %2 % are defective, %3 %5 for a missed defect and %4 %5 for a false alarm.</source>
         <translation>費用の前提は、月間の検査数%1個、不良率%2%、見逃し1件あたり%3%5、過検出1件あたり%4%5です。</translation>
-    </message>
-    <message>
-        <source>No PC has sent the model. Its model.onnx may have been moved or changed there, or the connection was lost. Try again when all PCs are connected.</source>
-        <translation>どのPCからもモデルが届きませんでした。model.onnxが移動または変更されたか、接続が切れた可能性があります。すべてのPCが接続された状態で、もう一度お試しください。</translation>
-    </message>
-    <message>
-        <source>%1 To learn the classes of all PCs as they are, add: --set %2</source>
-        <translation>%1すべてのPCのクラスをそのまま学習するには、次を追加してください：--set %2</translation>
     </message>
     <message>
         <source>The workers at each site, numbered from 0. Example: A: 0-3; B: 4-7.</source>
@@ -1974,108 +1778,8 @@
         <translation>%1がどのPCにも割り当てられていないため、学習データ%3件のうち%2件は使用されません。</translation>
     </message>
     <message>
-        <source>Stopped waiting for the other PCs.</source>
-        <translation>ほかのPCの待機を中止しました。</translation>
-    </message>
-    <message>
-        <source>Not all PCs confirmed the command in time. They forward it to each other; check their status.</source>
-        <translation>時間内に応答しなかったPCがあります。指示はPC間でも転送されます。各PCの状態を確認してください。</translation>
-    </message>
-    <message>
-        <source>No run is in progress on these PCs.</source>
-        <translation>これらのPCで進行中の実行はありません。</translation>
-    </message>
-    <message>
-        <source>Not connected: %1. Start their nodes, change nodes.hosts, or set nodes.min_peers to let them join later.</source>
-        <translation>%1が見つかりません。そのPCでnodeを起動するか、nodes.hostsを変えるか、nodes.min_peersで途中参加を許可してください。</translation>
-    </message>
-    <message>
-        <source>Invited, but not connected: %1. The model would not learn from their data and would not be tested on them. Start their nodes, or confirm with --without-absent.</source>
-        <translation>招待済みで未接続のPCがあります：%1。そのPCのデータは、学習にもテストにも使われません。nodeを起動するか、このまま開始する場合は--without-absentを付けてください。</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read, or is too large. Fix it or move it away.</source>
-        <translation>%1を読み込めないか、サイズが大きすぎます。修正するか、別の場所に移動してください。</translation>
-    </message>
-    <message>
-        <source>None of the responding PCs is still in the run. Start their nodes with --resume, or stop recording.</source>
-        <translation>この実行を続けているPCから応答がありません。各PCのnodeを--resumeを付けて起動するか、記録を終了してください。</translation>
-    </message>
-    <message>
-        <source>The PC at %1 is not a member of %2: it was revoked, belongs to another cluster, or was invited after this PC. Check the address and the member file. If it was invited later, copy its members.json into the folder of this member file.</source>
-        <translation>%1で応答しているPCは%2のメンバーではありません。招待を取り消されたPC、別のPCグループのPC、またはこのPCより後に招待されたPCです。アドレスと招待ファイルを確認してください。後から招待されたPCの場合は、そのPCのmembers.jsonを、この招待ファイルのあるフォルダーにコピーしてください。</translation>
-    </message>
-    <message>
-        <source>Two nodes use the member file of %1, and only the first is accepted. Each PC needs an invitation of its own.</source>
-        <translation>%1の招待ファイルが2か所で使われています。先に起動したほうだけが有効です。PCごとに別の招待が必要です。</translation>
-    </message>
-    <message>
-        <source>%1 uses message format %2, but %3 uses %4. Install the same version of Gossip Lab on all PCs.</source>
-        <translation>%1の通信形式は%2、%3は%4です。すべてのPCに同じバージョンのGossip Labをインストールしてください。</translation>
-    </message>
-    <message>
-        <source>No node has confirmed that %1 is revoked, so the nodes may still accept it. The revocation is saved in the owner&apos;s folder. Start a node or give the address of one, and revoke %1 again.</source>
-        <translation>%1の招待の取り消しをどのPCも確認していないため、まだ接続できる可能性があります。取り消しは管理者のフォルダーに保存しました。いずれかのPCでnodeを起動するか、そのアドレスを指定して、もう一度%1の招待を取り消してください。</translation>
-    </message>
-    <message>
-        <source>No responding PC has a trained model from the last run. Start the nodes that took part in it, with the same --out folder as before.</source>
-        <translation>応答しているPCには、前回の実行の学習済みモデルがありません。その実行に参加したPCのnodeを、前回と同じ--outを指定して起動してください。</translation>
-    </message>
-    <message>
         <source>%1 already exists and was not changed. Move it away, or choose another name.</source>
         <translation>%1はすでにあるため、変更しません。別の場所に移すか、別の名前にしてください。</translation>
-    </message>
-    <message>
-        <source>%1 is damaged or from another version. Start without --resume.</source>
-        <translation>%1は破損しているか、別のバージョンのものです。--resumeを付けずに起動してください。</translation>
-    </message>
-    <message>
-        <source>%1 cannot read its data or write its files. See the node&apos;s output on that PC.</source>
-        <translation>%1はデータを読めないか、ファイルを書けません。理由は、そのPCの画面に表示されています。</translation>
-    </message>
-    <message>
-        <source>%1 is still in another run. Stop that run first.</source>
-        <translation>%1は別の実行に参加中です。先にその実行を終了してください。</translation>
-    </message>
-    <message>
-        <source>In this run each PC trains on its own data, and %1 has none. Start its node with --data.</source>
-        <translation>この実行では各PCがそれぞれのデータで学習しますが、%1にはデータがありません。--dataを付けてnodeを起動してください。</translation>
-    </message>
-    <message>
-        <source>%1 has finished this run and is waiting for the next.</source>
-        <translation>%1ではこの実行は終了しています。次の実行を待ちます。</translation>
-    </message>
-    <message>
-        <source>%1 has no worker in this run and is waiting for the next.</source>
-        <translation>この実行には%1が担当するワーカーがありません。次の実行を待ちます。</translation>
-    </message>
-    <message>
-        <source>%1 may need %2 MB of memory for this run, but allows only %3 MB (policy.memory_mb). Use %4, or ask that site to raise the limit.</source>
-        <translation>%1ではこの実行に最大%2 MBのメモリが必要ですが、上限は%3 MBです（policy.memory_mb）。%4を指定するか、その拠点に上限の引き上げを依頼してください。</translation>
-    </message>
-    <message>
-        <source>%1 may need %2 MB of memory for this run, but allows only %3 MB (policy.memory_mb). Use smaller images or fewer samples, or ask that site to raise the limit.</source>
-        <translation>%1ではこの実行に最大%2 MBのメモリが必要ですが、上限は%3 MBです（policy.memory_mb）。画像を小さくするか、データを減らすか、その拠点に上限の引き上げを依頼してください。</translation>
-    </message>
-    <message>
-        <source>%1 has left the run, which was growing beyond its limit of %2 MB (policy.memory_mb). Delay fewer messages, or communicate less often.</source>
-        <translation>%1は、メモリの上限%2 MB（policy.memory_mb）を超えるおそれがあるため、実行から離脱しました。通信の遅延を減らすか、通信の頻度を下げてください。</translation>
-    </message>
-    <message>
-        <source>%1 cannot write its audit log. See the node&apos;s output on that PC.</source>
-        <translation>%1は監査ログに書き込めません。理由はそのPCのnodeに表示されています。</translation>
-    </message>
-    <message>
-        <source>The classes differ: %1 has %2; %3 has %4. Give them the same names, or list the classes of all PCs in dataset.classes.</source>
-        <translation>クラスが一致しません：%1には%2、%3には%4があります。名前をそろえるか、すべてのPCのクラスをdataset.classesに指定してください。</translation>
-    </message>
-    <message>
-        <source>The sample sizes differ: %1 has %2, but %3 has %4.</source>
-        <translation>データのサイズが一致しません。%1は%2、%3は%4です。</translation>
-    </message>
-    <message>
-        <source>The data differs: the built-in dataset has %2 training samples on %1, but %4 on %3.</source>
-        <translation>データが一致しません。内蔵データセットの学習データは、%1では%2件、%3では%4件です。</translation>
     </message>
     <message>
         <source>This run is not set up for several PCs.</source>
@@ -2086,42 +1790,6 @@
         <translation>この実行の操作回数が上限の%1回に達しました。</translation>
     </message>
     <message>
-        <source>%1 has a class that dataset.classes does not list. Its node shows the name on that PC; add it with %2</source>
-        <translation>%1には、dataset.classesにないクラスがあります。名前はそのPCのnodeに表示されます。次の指定で追加してください：%2</translation>
-    </message>
-    <message>
-        <source>At %1 the column &quot;%2&quot; has values that dataset.import.categories does not list. Its node shows them on that PC. List them too, or treat all other values alike with %3</source>
-        <translation>%1の列「%2」には、dataset.import.categoriesにない値があります。値はそのPCのnodeに表示されます。それらを追加するか、次の指定でその他の値を1つにまとめてください：%3</translation>
-    </message>
-    <message>
-        <source>loading data</source>
-        <translation>データ読み込み中</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation>実行中</translation>
-    </message>
-    <message>
-        <source>finished, ready</source>
-        <translation>終了・準備完了</translation>
-    </message>
-    <message>
-        <source>not responding</source>
-        <translation>応答なし</translation>
-    </message>
-    <message>
-        <source>offline</source>
-        <translation>オフライン</translation>
-    </message>
-    <message>
-        <source>revoked</source>
-        <translation>招待取り消し済み</translation>
-    </message>
-    <message>
-        <source>Recording began %1 s into the run: the target accuracy may have been reached earlier, and traffic from PCs that failed before then is not counted.</source>
-        <translation>記録は実行開始の%1秒後から始まっています。それ以前に目標正解率に達していた可能性があります。また、それ以前に停止したPCの通信量は含みません。</translation>
-    </message>
-    <message>
         <source>&quot;%1&quot; is not a valid address; it must be HOST or HOST:PORT, such as 192.168.1.20:47800 or [fd00::20]:47800</source>
         <translation>「%1」はアドレスではありません。192.168.1.20:47800や[fd00::20]:47800のように、HOSTかHOST:PORTの形で指定してください</translation>
     </message>
@@ -2130,32 +1798,8 @@
         <translation>このシステムのZeroMQは暗号化（CURVE）に対応していないため、ほかのPCとは通信しません。</translation>
     </message>
     <message>
-        <source>%1 is not a member file, or it was altered. Ask the cluster&apos;s owner for an invitation.</source>
-        <translation>%1は招待ファイルではないか、書き換えられています。管理者に招待してもらってください。</translation>
-    </message>
-    <message>
-        <source>The member file %1 cannot be read. Check that it exists and belongs to this user.</source>
-        <translation>招待ファイル%1を読み込めません。ファイルがあるか、このユーザーのものかを確認してください。</translation>
-    </message>
-    <message>
-        <source>The list of members is full (%1 at a time). Create a new cluster.</source>
-        <translation>メンバー数が上限の%1に達しました。新しいPCグループを作成してください。</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a valid PC name; use up to %2 letters, digits, - and _</source>
-        <translation>「%1」はPCの名前に使えません。文字、数字、-、_で%2文字までにしてください</translation>
-    </message>
-    <message>
-        <source>%1 is already a member. If its file is lost, revoke it and invite it again.</source>
-        <translation>%1はすでにメンバーです。ファイルをなくした場合は、招待を取り消してから招待し直してください。</translation>
-    </message>
-    <message>
         <source>%1: %2 is not valid; it must be one of %3</source>
         <translation>%1：%2は指定できません。%3のいずれかを指定してください</translation>
-    </message>
-    <message>
-        <source>No PC was invited as %1; the invited PCs are %2</source>
-        <translation>%1という名前の招待はありません。招待済み：%2</translation>
     </message>
     <message>
         <source>%1: %2 is invalid; expected a list of values such as [0.01, 0.1], or a range such as {&quot;from&quot;: 0.01, &quot;to&quot;: 1, &quot;count&quot;: 5, &quot;scale&quot;: &quot;log&quot;}</source>
@@ -2390,8 +2034,8 @@
         <translation>バッチサイズに掛ける倍率です。同じ台数で同期学習した場合と条件をそろえるために使用します。</translation>
     </message>
     <message>
-        <source>Centralized training (pooled) runs on one PC only: it needs all the data in one place, and data never leaves its PC.</source>
-        <translation>「1か所に集約して学習」（pooled）は1台のPCでのみ実行できます。複数台のPCでの実行では、データを各PCの外に送信しないためです。</translation>
+        <source>Centralized training (pooled) runs on one PC only: it needs all the data in one place.</source>
+        <translation>「1か所に集約して学習」（pooled）は1台のPCでのみ実行できます。すべてのデータを1か所に置く必要があるためです。</translation>
     </message>
     <message>
         <source>Adaptive p</source>
@@ -3002,10 +2646,6 @@
         <translation>メモリが%1 GB以上必要ですが、空きは%2 GB未満です。PCの台数かバッチサイズを減らすか、小さいモデルを選択してください。</translation>
     </message>
     <message>
-        <source>This scenario is for several PCs: start it with File ▸ Several PCs… or %1, or choose another clock.</source>
-        <translation>このシナリオは複数台のPC用です。「ファイル」▸「複数台のPCで実行…」か%1で開始するか、「時間の基準」を変更してください。</translation>
-    </message>
-    <message>
         <source>Training needs a dataset, but none was loaded.</source>
         <translation>学習に必要なデータが読み込まれていません。</translation>
     </message>
@@ -3016,10 +2656,6 @@
     <message>
         <source>The averaged model at each site</source>
         <translation>共同モデルの拠点別の結果</translation>
-    </message>
-    <message>
-        <source>The test results below were measured only on this PC&apos;s test data; other sites may get different results.</source>
-        <translation>以下はこのPCのテストデータのみで測定した結果で、ほかの拠点では異なる場合があります。</translation>
     </message>
     <message>
         <source>This PC&apos;s local model is in %1. It is not the averaged model of all sites.</source>
@@ -4386,18 +4022,6 @@
         <translation>バックボーン</translation>
     </message>
     <message>
-        <source>%1 does not have the pretrained model %2, or its copy is damaged. Run %3 on that PC.</source>
-        <translation>%1に事前学習済みモデル%2がないか、ファイルが壊れています。そのPCで%3を実行してください。</translation>
-    </message>
-    <message>
-        <source>model.backbone names a file, and file names are not sent to other PCs. Use %1, and install it on each PC with %2.</source>
-        <translation>model.backboneにファイルが指定されていますが、ファイル名はほかのPCに送信しません。%1を指定し、各PCで%2を実行してインストールしてください。</translation>
-    </message>
-    <message>
-        <source>%1 and %2 have different versions of the pretrained model %3. Install the same version of Gossip Lab on both, and run %4 there.</source>
-        <translation>%1と%2で、事前学習済みモデル%3のバージョンが異なります。両方のPCに同じバージョンのGossip Labをインストールし、%4を実行してください。</translation>
-    </message>
-    <message>
         <source>model.init: %1 was trained on data that was prepared differently. Set %2 to %3, or remove model.init.</source>
         <translation>model.init：%1 は、前処理の異なるデータで学習されています。%2 を %3 にするか、model.init を削除してください。</translation>
     </message>
@@ -4534,30 +4158,6 @@
         <translation>model.init：%1 は、このシナリオのモデルと層の構成が異なります。model.id または model.layers を同じにしてください。元の設定は、以前の実行の scenario.json で確認できます。</translation>
     </message>
     <message>
-        <source>Two lists of members have diverged, probably because a backup was restored. To merge them, run %1 with owner.member in the owner&apos;s folder.</source>
-        <translation>2つのメンバー一覧が食い違っています。バックアップから復元したためと考えられます。統合するには、管理者のフォルダーにあるowner.memberで%1を実行してください。</translation>
-    </message>
-    <message>
-        <source>No node of %1 is responding. Check that %3 is running and port %2 is open. Outside the LAN, give the address of a node.</source>
-        <translation>%1のどのPCからも応答がありません。%3が動いているか、ポート%2が開いているかを確認してください。LANをまたぐ場合は、1台のアドレスを指定します。</translation>
-    </message>
-    <message>
-        <source>The run is paused. Resume it in the window, or with %1.</source>
-        <translation>一時停止中です。ウィンドウか%1で再開できます。</translation>
-    </message>
-    <message>
-        <source>%1 was rejected by %2: it was revoked, has expired, or was invited from an old backup. Ask the owner to run %3, and if that does not help, for a new invitation.</source>
-        <translation>%1は%2に接続を拒否されました。招待が取り消されたか、期限が切れたか、古いバックアップから招待されています。管理者に%3を実行してもらい、それでも直らなければ招待し直してもらってください。</translation>
-    </message>
-    <message>
-        <source>%1 stays out of the current run, because %2, which started it, is no longer a member. Stop that run with %3, and start a new one.</source>
-        <translation>現在の実行を開始した%2がメンバーではなくなったため、%1は参加しません。%3でその実行を終了し、新しい実行を開始してください。</translation>
-    </message>
-    <message>
-        <source>%1 holds only one PC&apos;s part of a run. Use the folder written by the window or by %2.</source>
-        <translation>%1には、PC 1台分の記録しかありません。ウィンドウか%2が保存したフォルダーを使ってください。</translation>
-    </message>
-    <message>
         <source>%1: another program is writing to this file; give each run its own folder</source>
         <translation>%1：別のプログラムがこのファイルに書き込んでいます。実行ごとに別のフォルダーを指定してください</translation>
     </message>
@@ -4588,10 +4188,6 @@
     <message>
         <source>The run has no test result.</source>
         <translation>この実行にはテスト結果がありません。</translation>
-    </message>
-    <message>
-        <source>This PC&apos;s data, %1</source>
-        <translation>このPCのデータでの%1</translation>
     </message>
     <message>
         <source>for comparison</source>
@@ -4708,10 +4304,6 @@
     <message>
         <source>Number of test samples on which the models are evaluated during the run. 0 uses all, as the final evaluation does.</source>
         <translation>実行中の評価に使うテストデータの件数です。0の場合は、最後の評価と同じくすべて使います。</translation>
-    </message>
-    <message>
-        <source>%1: the list must not be empty; omit the key to use the default</source>
-        <translation>%1：空のリストは指定できません。既定値を使う場合は、このキーを省いてください</translation>
     </message>
     <message>
         <source>line %1, column %2: invalid JSON; check the commas, quotation marks, brackets and numbers up to here, remove comments, and use / in paths</source>
@@ -5250,14 +4842,6 @@
         <translation>「%1」の値「%2」は通常の数値ではないか、オーバーレンジを示す値です</translation>
     </message>
     <message>
-        <source>%1 has not allowed this label, site, part or split column. Ask that site to list it as policy.label_columns in its node.json.</source>
-        <translation>%1は、この列をラベル、拠点、部品、分割に使うことを許可していません。その拠点に、node.jsonのpolicy.label_columnsへの追加を依頼してください。</translation>
-    </message>
-    <message>
-        <source>%1 allows only %2 to be chosen as the label, site, part or split column (policy.label_columns). Use %3.</source>
-        <translation>%1でラベル、拠点、部品、分割の列に指定できるのは%2だけです（policy.label_columns）。%3を指定してください。</translation>
-    </message>
-    <message>
         <source>model.init: %1 was trained on numbers in the column %2. Write them as in the earlier table, or remove model.init.</source>
         <translation>model.init：%1は列%2を数値として学習しています。以前の表と同じ書き方にするか、model.initを削除してください。</translation>
     </message>
@@ -5518,38 +5102,6 @@
         <translation>%1はファイルロックが機能しないファイルシステム上にあります。別のファイルシステムのフォルダーを選んでください</translation>
     </message>
     <message>
-        <source>Invited, but not connected: %1. Start their nodes, or name the PCs of the study in nodes.hosts.</source>
-        <translation>招待済みで未接続のPCがあります：%1。ノードを起動するか、導入評価に使うPCをnodes.hostsで指定してください。</translation>
-    </message>
-    <message>
-        <source>A study on several PCs needs at least two nodes with their own data, and a scenario that trains on a dataset.path.</source>
-        <translation>複数台のPCでの導入評価には、データを持つ2台以上のノードと、dataset.pathで学習するシナリオが必要です。</translation>
-    </message>
-    <message>
-        <source>Site policy: controllers %1; min_batch %2; min_steps %3; columns %4; label_columns %5; memory_mb %6; share_lone_model %7</source>
-        <translation>拠点ポリシー：controllers %1、min_batch %2、min_steps %3、columns %4、label_columns %5、memory_mb %6、share_lone_model %7</translation>
-    </message>
-    <message>
-        <source>%1 has not finished a run of the study with all other PCs. See the node&apos;s output on that PC, and resume the study.</source>
-        <translation>%1は、導入評価の実行を他のすべてのPCとともに完了できませんでした。そのPCでノードの出力を確認し、導入評価を再開してください。</translation>
-    </message>
-    <message>
-        <source>%1 does not send or test this model (policy.share_lone_model in its node.json).</source>
-        <translation>%1は、このモデルの送信やテストを行いません（node.jsonのpolicy.share_lone_model）。</translation>
-    </message>
-    <message>
-        <source>Fewer than half of the models that %1 sent have arrived. If its link is too slow, raise workers.step_ms, or communicate less often.</source>
-        <translation>%1が送ったモデルは、半分も届いていません。回線が遅い場合は、workers.step_msを大きくするか、通信の頻度を下げてください。</translation>
-    </message>
-    <message>
-        <source>Another run has been started on these PCs. Resume the study when it has ended.</source>
-        <translation>これらのPCで別の実行が開始されました。終了してから導入評価を再開してください。</translation>
-    </message>
-    <message>
-        <source>%1 has left the study. Start its node, and resume the study.</source>
-        <translation>%1が導入評価から離脱しました。ノードを起動し、導入評価を再開してください。</translation>
-    </message>
-    <message>
         <source>There are %1 ranks, but this run can use at most %2. Each rank needs a worker.</source>
         <translation>ランクが%1個ありますが、この実行で使えるのは%2個までです。各ランクにワーカーが1つ以上必要です。</translation>
     </message>
@@ -5566,20 +5118,8 @@
         <translation>最初から実行し直します。未完了の実行は%1に移動しました。</translation>
     </message>
     <message>
-        <source>All-reduce</source>
-        <translation>All-reduce</translation>
-    </message>
-    <message>
         <source>This program was built without the Excel export. Export a CSV table instead.</source>
         <translation>このプログラムはExcel出力なしでビルドされています。代わりにCSV形式で保存してください。</translation>
-    </message>
-    <message>
-        <source>All-reduce:</source>
-        <translation>All-reduce：</translation>
-    </message>
-    <message>
-        <source>All sites average their models after every step. This stands in for centralized training, because the data cannot be copied to one place.</source>
-        <translation>全拠点が毎ステップでモデルを平均します。データを1か所に集められないため、集約学習の代わりに使います。</translation>
     </message>
     <message>
         <source>All sites used the same test set, so the rows are not added up.</source>
@@ -5592,10 +5132,6 @@
     <message>
         <source>Give both the cost and the miss rate of today’s inspection, or neither.</source>
         <translation>現在の検査の費用と見逃し率は、両方を入力するか、両方を空欄にしてください。</translation>
-    </message>
-    <message>
-        <source>A run of the study has made no progress for %1 s. Check the output of the nodes and the connections between them, and resume the study.</source>
-        <translation>導入評価の実行が%1秒間進んでいません。ノードの出力とノード間の接続を確認し、導入評価を再開してください。</translation>
     </message>
     <message>
         <source>Is %1 really a class?</source>
@@ -6018,10 +5554,6 @@
         <translation>信頼区間が0を上回り、上限が5ポイント以上のときに効果ありと判定します。</translation>
     </message>
     <message>
-        <source>Each site trained and tested on its own PC, which keeps its scores and images. All-reduce stands in for centralized training, and sent %1.</source>
-        <translation>各拠点が自分のPCで学習とテストを行い、スコアと画像はそのPCに残しています。集約学習の代わりにAll-reduceを使い、その通信量は%1でした。</translation>
-    </message>
-    <message>
         <source>All training ran on one PC, with a simulated network.</source>
         <translation>学習はすべて1台のPCで行い、ネットワークはシミュレーションです。</translation>
     </message>
@@ -6076,10 +5608,6 @@
     <message>
         <source>The kinds that a site has not seen were not tested.</source>
         <translation>自拠点で見たことのない種類はテストしていません。</translation>
-    </message>
-    <message>
-        <source>To test them, every site must let its own model travel: put %1 in node.json beside the member file, restart the node, and repeat the study.</source>
-        <translation>テストするには、全拠点で単独モデルの送信を許可します。メンバーファイルと同じ場所のnode.jsonに%1と書き、ノードを再起動して導入評価をやり直してください。</translation>
     </message>
     <message>
         <source>Check that the marks lie on real defects.</source>
@@ -6152,18 +5680,6 @@
     <message>
         <source>%1 is from Gossip Lab 1.0 and must be trained again for this version, but the script that was exported with its model still works.</source>
         <translation>%1はGossip Lab 1.0のもので、このバージョンでは学習し直す必要がありますが、モデルと一緒に出力したスクリプトは引き続き使えます。</translation>
-    </message>
-    <message>
-        <source>%1 has an open question about its data. The node&apos;s output on that PC says how to answer it. %2</source>
-        <translation>%1のデータに未回答の質問があります。回答方法は、そのPCのノードの出力に表示されています。%2</translation>
-    </message>
-    <message>
-        <source>This site&apos;s result, scores and models are in %1.</source>
-        <translation>この拠点の結果、スコア、モデルは%1にあります。</translation>
-    </message>
-    <message>
-        <source>Only one of %1 and %2 has a test set of its own. Give one to every site or to none.</source>
-        <translation>%1と%2の一方にだけテストデータの指定があります。全拠点で指定するか、指定をなくしてください。</translation>
     </message>
     <message>
         <source>How well can a model inspect these parts?</source>
@@ -7138,14 +6654,6 @@
         <translation>重みだけでは、このモデルの一部にしかなりません。ONNXでエクスポートしてください。</translation>
     </message>
     <message>
-        <source>The result may look better than it is, because the data of %1 give the class away. See the node&apos;s output on that PC.</source>
-        <translation>%1のデータには不良以外にクラスが分かる手がかりがあるため、結果が実際より良く見えるおそれがあります。そのPCのノードの出力を確認してください。</translation>
-    </message>
-    <message>
-        <source>%1 has warnings about its data; see the node&apos;s output on that PC.</source>
-        <translation>%1のデータに警告があります。そのPCのノードの出力を確認してください。</translation>
-    </message>
-    <message>
         <source>Models and sums travel</source>
         <translation>モデルと集計値を送信</translation>
     </message>
@@ -7281,6 +6789,346 @@
         <source>The study takes “%2” as the answer to “%1”</source>
         <translation>「%1」への答えを「%2」として評価しています。</translation>
     </message>
+    <message>
+        <source>Each site has its own answers in its file scores.csv.</source>
+        <translation>各拠点の判定は、その拠点のscores.csvにあります。</translation>
+    </message>
+    <message>
+        <source>Each site trained and tested on its own PC, which keeps its data and scores.</source>
+        <translation>各拠点が自分のPCで学習とテストを行い、データとスコアはそのPCに残しています。</translation>
+    </message>
+    <message>
+        <source>To test them, repeat the study, and have every site agree that the others test its model.</source>
+        <translation>テストするには、導入評価をやり直し、単独モデルを他拠点でテストすることに全拠点で同意してください。</translation>
+    </message>
+    <message>
+        <source>A partner with a modified program may learn about single samples, and so may any partner from two studies that differ by one sample. Take part only with sites that you would trust with the data.</source>
+        <translation>改変したプログラムを使う相手には、個々のサンプルの情報を知られるおそれがあります。また、サンプルが1件だけ異なる2回の導入評価からは、どの相手にも知られるおそれがあります。データを預けてもよいと思える拠点とだけ実施してください。</translation>
+    </message>
+    <message>
+        <source>Cannot listen on port %1: %2. Close the other program that uses it.</source>
+        <translation>ポート%1で待ち受けできません：%2。このポートを使っているほかのプログラムを終了してください。</translation>
+    </message>
+    <message>
+        <source>The leader has another version of Gossip Lab. Install the same version on all PCs.</source>
+        <translation>リーダーのGossip Labはバージョンが異なります。すべてのPCに同じバージョンをインストールしてください。</translation>
+    </message>
+    <message>
+        <source>The code has ended because a PC was removed.</source>
+        <translation>PCを削除したため、コードは無効になりました。</translation>
+    </message>
+    <message>
+        <source>A code has 16 letters and digits, such as K7QM-3XWP-9TDA-42HF. Compare it with the leader’s screen.</source>
+        <translation>コードは K7QM-3XWP-9TDA-42HF のような16文字の英数字です。リーダーの画面と見比べてください。</translation>
+    </message>
+    <message>
+        <source>The code has ended after 15 minutes.</source>
+        <translation>15分が過ぎたため、コードは無効になりました。</translation>
+    </message>
+    <message>
+        <source>The code has ended because it was entered wrongly 20 times.</source>
+        <translation>誤った入力が20回あったため、コードは無効になりました。</translation>
+    </message>
+    <message>
+        <source>%1 has removed this PC. To join again, ask there for a new code.</source>
+        <translation>%1がこのPCを削除しました。もう一度参加するには、リーダーに新しいコードを表示してもらってください。</translation>
+    </message>
+    <message>
+        <source>The last four characters of the code are wrong. Compare them with the leader’s screen.</source>
+        <translation>コードの最後の4文字が違います。リーダーの画面と見比べてください。</translation>
+    </message>
+    <message>
+        <source>This code has ended. Ask for a new one at the leader.</source>
+        <translation>このコードは無効になっています。リーダーに新しいコードを表示してもらってください。</translation>
+    </message>
+    <message>
+        <source>A wrong code was entered here five times. Ask for a new one at the leader.</source>
+        <translation>このPCから誤ったコードが5回入力されました。リーダーに新しいコードを表示してもらってください。</translation>
+    </message>
+    <message>
+        <source>The leader already has %1 PCs. Remove one there, and ask for a new code.</source>
+        <translation>リーダーにはすでに%1台のPCがあります。リーダーで1台を削除し、新しいコードを表示してもらってください。</translation>
+    </message>
+    <message>
+        <source>The leader at %1 answers, but does not let this PC connect. On the leader, allow Gossip Lab in the firewall (TCP port %2).</source>
+        <translation>%1のリーダーから応答はありますが、接続できません。リーダーのファイアウォールでGossip Labを許可してください（TCPポート%2）。</translation>
+    </message>
+    <message>
+        <source>%1 does not answer. Check the network cable or Wi-Fi of this PC, and that Gossip Lab is open on %1 and allowed in its firewall. This PC keeps trying.</source>
+        <translation>%1から応答がありません。このPCのLANケーブルやWi-Fiを確認し、%1でGossip Labが起動していて、ファイアウォールで許可されていることを確認してください。このPCは接続を試み続けます。</translation>
+    </message>
+    <message>
+        <source>A leader answers, but it shows another code. Compare the code with its screen. If your leader is on another network, enter its address.</source>
+        <translation>リーダーから応答はありますが、コードが一致しません。リーダーの画面と見比べてください。リーダーが別のネットワークにある場合は、そのアドレスを入力してください。</translation>
+    </message>
+    <message>
+        <source>No leader answers. If it is on another network, enter the address that it shows. Otherwise allow Gossip Lab in the leader’s firewall (TCP and UDP port %1).</source>
+        <translation>リーダーから応答がありません。別のネットワークにある場合は、リーダーの画面に表示されているアドレスを入力してください。同じネットワークの場合は、リーダーのファイアウォールでGossip Labを許可してください（TCPとUDPのポート%1）。</translation>
+    </message>
+    <message>
+        <source>%1 is not among the PCs that have joined this one.</source>
+        <translation>%1は、このPCに参加しているPCの中にありません。</translation>
+    </message>
+    <message>
+        <source>%1 holds only one PC&apos;s part of a run. Use the folder that the leader has written.</source>
+        <translation>%1には、実行のうちPC 1台分しか入っていません。リーダーが保存したフォルダーを使ってください。</translation>
+    </message>
+    <message>
+        <source>This scenario is for several PCs: start it with Other PCs or %1, or choose another clock.</source>
+        <translation>このシナリオは複数台のPC用です。「ほかのPC」か%1で開始するか、「時間の基準」を変更してください。</translation>
+    </message>
+    <message>
+        <source>Not connected: %1. Check their network, and that Gossip Lab is open there.</source>
+        <translation>未接続：%1。そのPCのネットワークと、Gossip Labが起動していることを確認してください。</translation>
+    </message>
+    <message>
+        <source>The PCs are busy with a study. Wait for its end, or stop it.</source>
+        <translation>PCは導入評価を実行中です。終了を待つか、停止してください。</translation>
+    </message>
+    <message>
+        <source>Stopped waiting for the other PCs.</source>
+        <translation>ほかのPCを待つのをやめました。</translation>
+    </message>
+    <message>
+        <source>%1 cannot load the dataset %2. Install it there, or choose another example.</source>
+        <translation>%1はデータセット「%2」を読み込めません。そのPCにインストールするか、別の例を選んでください。</translation>
+    </message>
+    <message>
+        <source>The processor of %1 lays the model out differently from the leader’s, and this protocol or int8 sends it in parts. Choose GoSGD without int8.</source>
+        <translation>%1のプロセッサーはモデルの配置がリーダーと異なりますが、このプロトコルやint8はモデルを分割して送ります。int8なしのGoSGDを選んでください。</translation>
+    </message>
+    <message>
+        <source>This run could take %2 on %1, which is more than half of its memory. Choose fewer workers, a smaller model or fewer images.</source>
+        <translation>この実行は%1で%2を使う可能性があり、メモリの半分を超えます。ワーカー数、モデル、画像数のいずれかを小さくしてください。</translation>
+    </message>
+    <message>
+        <source>%1 cannot write the files of the run. Check the free space on its disk.</source>
+        <translation>%1は実行のファイルを書き込めません。そのPCのディスクの空き容量を確認してください。</translation>
+    </message>
+    <message>
+        <source>%1 has left the run because of an error, which it shows.</source>
+        <translation>%1はエラーのため実行から抜けました。内容はそのPCに表示されています。</translation>
+    </message>
+    <message>
+        <source>Fewer than half of the models that %1 sent have arrived. If its link is too slow, raise workers.step_ms, or communicate less often.</source>
+        <translation>%1が送ったモデルのうち、届いたのは半分未満です。回線が遅い場合は、workers.step_ms を大きくするか、通信の頻度を下げてください。</translation>
+    </message>
+    <message>
+        <source>%1 has left the run, which was using up its memory.</source>
+        <translation>メモリが不足しそうになったため、%1は実行から抜けました。</translation>
+    </message>
+    <message>
+        <source>%1 has left the run after an hour.</source>
+        <translation>1時間が過ぎたため、%1は実行から抜けました。</translation>
+    </message>
+    <message>
+        <source>%1 does not have the pretrained model. Download it there, and try again.</source>
+        <translation>%1には事前学習済みモデルがありません。そのPCでダウンロードしてから、やり直してください。</translation>
+    </message>
+    <message>
+        <source>Only the leader can remove a PC, and this PC does not lead.</source>
+        <translation>PCを削除できるのはリーダーだけです。このPCはリーダーではありません。</translation>
+    </message>
+    <message>
+        <source>Member files are no longer used: invite with Other PCs in the window or with --pcs, and join with the code that the leader shows.</source>
+        <translation>メンバーファイルは使わなくなったため、ウィンドウの「ほかのPC」か --pcs で招待し、リーダーに表示されるコードで参加してください。</translation>
+    </message>
+    <message>
+        <source>Another Gossip Lab on this PC already works with other PCs. Close it first.</source>
+        <translation>このPCでは、別のGossip LabがすでにほかのPCと接続しています。先にそちらを終了してください。</translation>
+    </message>
+    <message>
+        <source>This PC has not joined a leader yet. Enter the code that the leader shows.</source>
+        <translation>このPCはまだリーダーに参加していません。リーダーに表示されているコードを入力してください。</translation>
+    </message>
+    <message>
+        <source>A study on several PCs needs at least one other PC. Invite one first.</source>
+        <translation>複数のPCでの導入評価には、ほかのPCが1台以上必要です。先に招待してください。</translation>
+    </message>
+    <message>
+        <source>Another PC is connected as %1, probably one that was copied from this one. Join with a code and another name.</source>
+        <translation>別のPCが%1として接続しています。このPCの複製と思われます。別の名前とコードで参加してください。</translation>
+    </message>
+    <message>
+        <source>The code has ended because a study has begun.</source>
+        <translation>導入評価が始まったため、コードは無効になりました。</translation>
+    </message>
+    <message>
+        <source>%1 has another version of Gossip Lab. Install the same version on all PCs.</source>
+        <translation>%1のGossip Labはバージョンが異なります。すべてのPCに同じバージョンをインストールしてください。</translation>
+    </message>
+    <message>
+        <source>Check that Gossip Lab is open on %1, and the network cable or Wi-Fi there and on this PC. It returns by itself.</source>
+        <translation>%1でGossip Labが起動していることと、%1とこのPCのLANケーブルやWi-Fiを確認してください。つながれば自動的に戻ります。</translation>
+    </message>
+    <message>
+        <source>Check that Gossip Lab is open on %1, and the network cable or Wi-Fi there. It returns by itself.</source>
+        <translation>%1でGossip Labが起動していることと、そのLANケーブルやWi-Fiを確認してください。つながれば自動的に戻ります。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 cannot reach each other, and this run of %3 needs that link. Choose GoSGD with all workers linked, or allow Gossip Lab in the firewall of one of the two.</source>
+        <translation>%1と%2は互いに接続できませんが、この%3の実行にはそのリンクが必要です。全ワーカーをつないだGoSGDを選ぶか、どちらかのファイアウォールでGossip Labを許可してください。</translation>
+    </message>
+    <message>
+        <source>Other PCs use their own data only in a study to which they have consented. Choose a built-in example, or ask for a study.</source>
+        <translation>ほかのPCが自分のデータを使うのは、同意した導入評価の中だけです。組み込みの例を選ぶか、導入評価を依頼してください。</translation>
+    </message>
+    <message>
+        <source>Other PCs read no files for a run. Remove these settings: %1</source>
+        <translation>ほかのPCは実行のためにファイルを読み込みません。次の設定を削除してください：%1</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>準備完了</translation>
+    </message>
+    <message>
+        <source>Is downloading the pretrained model</source>
+        <translation>事前学習済みモデルをダウンロード中</translation>
+    </message>
+    <message>
+        <source>Has not answered yet</source>
+        <translation>回答待ち</translation>
+    </message>
+    <message>
+        <source>Is preparing its data</source>
+        <translation>データを準備中</translation>
+    </message>
+    <message>
+        <source>Is waiting for the others</source>
+        <translation>ほかのPCを待っています</translation>
+    </message>
+    <message>
+        <source>Is training</source>
+        <translation>学習中</translation>
+    </message>
+    <message>
+        <source>Has finished</source>
+        <translation>完了</translation>
+    </message>
+    <message>
+        <source>Does not take part</source>
+        <translation>不参加</translation>
+    </message>
+    <message>
+        <source>Is not connected</source>
+        <translation>未接続</translation>
+    </message>
+    <message>
+        <source>Has no direct link to %1 of the other PCs. Gossip still works.</source>
+        <translation>ほかのPCのうち%1台とは直接つながっていません。ゴシップは問題なく動作します。</translation>
+    </message>
+    <message>
+        <source>Has no direct link to %1. Gossip still works.</source>
+        <translation>%1とは直接つながっていません。ゴシップは問題なく動作します。</translation>
+    </message>
+    <message>
+        <source>%2 has a class of good parts, and %1 has none. Choose the good class on %1.</source>
+        <translation>%2には良品のクラスがありますが、%1にはありません。%1で良品のクラスを選んでください。</translation>
+    </message>
+    <message>
+        <source>The class &quot;%3&quot; is the good one on %2, but not on %1. Check the good class on both.</source>
+        <translation>クラス「%3」は%2では良品ですが、%1では良品ではありません。両方で良品のクラスを確認してください。</translation>
+    </message>
+    <message>
+        <source>Only one of %1 and %2 has a test set of its own. Give one to every site or to none.</source>
+        <translation>%1と%2の一方にだけ専用のテストデータがあります。すべての拠点に用意するか、どの拠点にも用意しないでください。</translation>
+    </message>
+    <message>
+        <source>%2 uses the column &quot;%3&quot;, and %1 has no such column. Give it the same name and kind of values on both, or leave it out.</source>
+        <translation>%2は列「%3」を使っていますが、%1にはその列がありません。両方で列の名前と値の種類をそろえるか、その列を除外してください。</translation>
+    </message>
+    <message>
+        <source>No other site has any class of %1, which are %2. Give the same classes the same names on all PCs.</source>
+        <translation>%1のクラス（%2）は、ほかのどの拠点にもありません。同じクラスには、すべてのPCで同じ名前を付けてください。</translation>
+    </message>
+    <message>
+        <source>%1 has a table, and this study is on images.</source>
+        <translation>%1のデータは表ですが、この導入評価は画像が対象です。</translation>
+    </message>
+    <message>
+        <source>%1 has images, and this study is on tables.</source>
+        <translation>%1のデータは画像ですが、この導入評価は表が対象です。</translation>
+    </message>
+    <message>
+        <source>%1 has an open question about its data. Answer it there, and ask again.</source>
+        <translation>%1のデータに未回答の質問があります。そのPCで回答してから、もう一度依頼してください。</translation>
+    </message>
+    <message>
+        <source>%1 has too few good parts to take part without showing them. Add some there; it takes at least seven.</source>
+        <translation>%1は良品が少なすぎるため、参加すると個々の良品が推測されます。そのPCで良品を追加してください。7個以上必要です。</translation>
+    </message>
+    <message>
+        <source>The result may look better than it is, because the data of %1 give the class away. Its own result says how.</source>
+        <translation>%1のデータにクラスが分かってしまう手がかりがあるため、結果が実際より良く見える可能性があります。詳細はその拠点の結果に表示されます。</translation>
+    </message>
+    <message>
+        <source>%1 has warnings about its data, which its own result shows.</source>
+        <translation>%1のデータに警告があります。内容はその拠点の結果に表示されます。</translation>
+    </message>
+    <message>
+        <source>%1 has declined the study. Talk to the people there and ask again, or remove that PC.</source>
+        <translation>%1が導入評価を辞退しました。担当者と相談してからもう一度依頼するか、そのPCを削除してください。</translation>
+    </message>
+    <message>
+        <source>The consent to this study has ended. The leader has to ask for a new one.</source>
+        <translation>この導入評価への同意は終了しています。リーダーから改めて依頼してもらってください。</translation>
+    </message>
+    <message>
+        <source>%1 cannot go on with the study. Its own screen says why.</source>
+        <translation>%1は導入評価を続けられません。理由はそのPCの画面に表示されています。</translation>
+    </message>
+    <message>
+        <source>%1 was removed, so the study has ended. The leader can ask for a new one.</source>
+        <translation>%1が削除されたため、導入評価は終了しました。リーダーから改めて依頼できます。</translation>
+    </message>
+    <message>
+        <source>%1 has stopped the study. It goes on here when it is continued there.</source>
+        <translation>%1が導入評価を停止しました。リーダーが再開すると、このPCでも続行します。</translation>
+    </message>
+    <message>
+        <source>A study on several PCs trains only the models that Gossip Lab proposes.</source>
+        <translation>複数のPCでの導入評価で学習できるのは、Gossip Labが提案するモデルだけです。</translation>
+    </message>
+    <message>
+        <source>%1 asks for a study on your table</source>
+        <translation>%1から、表データでの導入評価の依頼です</translation>
+    </message>
+    <message>
+        <source>%1 asks for a study on your images</source>
+        <translation>%1から、画像での導入評価の依頼です</translation>
+    </message>
+    <message>
+        <source>Stays on this PC</source>
+        <translation>このPCから出ないもの</translation>
+    </message>
+    <message>
+        <source>The rows, the file names and the scores.</source>
+        <translation>表の行、ファイル名、スコア。</translation>
+    </message>
+    <message>
+        <source>The images, their file names, scores and heat maps.</source>
+        <translation>画像、そのファイル名、スコア、ヒートマップ。</translation>
+    </message>
+    <message>
+        <source>Is sent to %1</source>
+        <translation>%1に送るもの</translation>
+    </message>
+    <message>
+        <source>Models, class and column names, the categories of text columns, counts and sums, all encrypted.</source>
+        <translation>モデル、クラス名と列名、文字列の列のカテゴリー、件数、合計値。すべて暗号化されます。</translation>
+    </message>
+    <message>
+        <source>Models, class names, counts and sums, all encrypted.</source>
+        <translation>モデル、クラス名、件数、合計値。すべて暗号化されます。</translation>
+    </message>
+    <message>
+        <source>Your risk</source>
+        <translation>残るリスク</translation>
+    </message>
+    <message>
+        <source>Also test our model on their defects, and theirs on ours</source>
+        <translation>自拠点のモデルをほかの拠点の不良で、ほかの拠点のモデルを自拠点の不良でテストする</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -7289,20 +7137,20 @@
         <translation>Gossip Labについて</translation>
     </message>
     <message>
-        <source>Visualize, evaluate and teach decentralized training, in which workers train one model by gossip, without a server.
-
-No images, models or usage data leave this PC. Models are sent only between the PCs of a cluster that you set up. Model parameters can reveal information about the data; there is no differential privacy.</source>
-        <translation>サーバーを使わず、複数のPCがゴシップ通信で1つのモデルを学習する「分散学習」の、可視化・評価・教育用ソフトウェアです。
-
-画像と利用状況をこのPCの外に送信することはありません。モデルは、お客様が構成したPCグループ内でのみ送受信します。モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
-    </message>
-    <message>
         <source>Free software, GNU General Public License 3 or later.</source>
         <translation>フリーソフトウェア（GNU General Public License 3以降）。</translation>
     </message>
     <message>
         <source>Close</source>
         <translation>閉じる</translation>
+    </message>
+    <message>
+        <source>Visualize, evaluate and teach decentralized training, in which workers train one model by gossip, without a server.
+
+No usage data leave this PC. In a study with other PCs, models and sums are sent with your consent.</source>
+        <translation>サーバーを使わず、複数のPCがゴシップ通信で1つのモデルを学習する「分散学習」の、可視化・評価・教育用ソフトウェアです。
+
+利用状況をこのPCの外に送信することはありません。ほかのPCとの導入評価では、同意した場合にだけモデルと集計値を送信します。</translation>
     </message>
 </context>
 <context>
@@ -7451,199 +7299,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Samples</source>
         <translation>サンプル数</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::ClusterDialog</name>
-    <message>
-        <source>Member files (*.member)</source>
-        <translation>招待ファイル (*.member)</translation>
-    </message>
-    <message>
-        <source>Name the cluster</source>
-        <translation>PCグループの名前の指定</translation>
-    </message>
-    <message>
-        <source>Clusters (*.net)</source>
-        <translation>PCグループ (*.net)</translation>
-    </message>
-    <message>
-        <source>Open a member file</source>
-        <translation>招待ファイルを開く</translation>
-    </message>
-    <message>
-        <source>Several PCs</source>
-        <translation>複数台のPC</translation>
-    </message>
-    <message>
-        <source>Open a member file…</source>
-        <translation>招待ファイルを開く…</translation>
-    </message>
-    <message>
-        <source>Invite a PC…</source>
-        <translation>PCを招待…</translation>
-    </message>
-    <message>
-        <source>Without this, an invited PC only trains. With it, that PC can also fetch models, which can reveal the data of other sites.</source>
-        <translation>オフの場合、招待したPCは学習だけを行います。オンにすると、そのPCはモデルも取得できます。モデルからは、ほかの拠点のデータが分かる場合があります。</translation>
-    </message>
-    <message>
-        <source>Start on these PCs</source>
-        <translation>これらのPCで開始</translation>
-    </message>
-    <message>
-        <source>Stop watching</source>
-        <translation>監視を終了</translation>
-    </message>
-    <message>
-        <source>Fetches the model of the last finished run and its results per site. It needs no data on this PC, and also works after the PCs were restarted.</source>
-        <translation>最後に終了した実行のモデルと拠点別の結果を取得します。このPCにデータは不要で、各PCの再起動後も使えます。</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>閉じる</translation>
-    </message>
-    <message>
-        <source>Address of a PC</source>
-        <translation>PCのアドレス</translation>
-    </message>
-    <message>
-        <source>“%1” is running on these PCs.</source>
-        <translation>これらのPCで「%1」を実行しています。</translation>
-    </message>
-    <message>
-        <source>Ready to start “%1”.</source>
-        <translation>「%1」を開始できます。</translation>
-    </message>
-    <message>
-        <source>Invited, but not connected: %1. The model would not learn from their data and would not be tested on them. Start without them?</source>
-        <translation>招待済みで未接続のPCがあります：%1。そのPCのデータは、学習にもテストにも使われません。このまま開始しますか？</translation>
-    </message>
-    <message>
-        <source>Cluster %1, as %2</source>
-        <translation>PCグループ%1（%2として参加）</translation>
-    </message>
-    <message>
-        <source>No cluster yet</source>
-        <translation>PCグループはまだありません</translation>
-    </message>
-    <message>
-        <source>Enter the PC&apos;s name as the file name</source>
-        <translation>PC名をファイル名として入力してください</translation>
-    </message>
-    <message>
-        <source>Each PC trains on its own data. Only models and metrics are sent, encrypted, and only between invited PCs. Model parameters can reveal information about the data; there is no differential privacy.</source>
-        <translation>各PCは、それぞれのデータで学習します。送信するのはモデルと指標だけで、招待したPCの間で暗号化して通信します。ただし、モデルのパラメータからデータの情報が推測される可能性があります。差分プライバシーには対応していません。</translation>
-    </message>
-    <message>
-        <source>Create a cluster…</source>
-        <translation>PCグループを作成…</translation>
-    </message>
-    <message>
-        <source>Creates a folder with the key of a new cluster. Anyone with that folder can invite PCs and revoke invitations.</source>
-        <translation>新しいPCグループの鍵を保存するフォルダーを作成します。このフォルダーがあれば、PCの招待とその取り消しができます。</translation>
-    </message>
-    <message>
-        <source>Joins an existing cluster. This window monitors and controls runs; it does not train.</source>
-        <translation>既存のPCグループに参加します。このウィンドウは監視と操作だけを行い、学習は行いません。</translation>
-    </message>
-    <message>
-        <source>Saves a member file for one PC. Copy it to that PC yourself, and keep it as secret as a password.</source>
-        <translation>PC 1台分の招待ファイルを保存します。対象のPCに直接コピーし、パスワードと同様に厳重に管理してください。</translation>
-    </message>
-    <message>
-        <source>Allow the next invited PC to start and watch runs</source>
-        <translation>次に招待するPCに、実行の開始と監視も許可する</translation>
-    </message>
-    <message>
-        <source>Revoke</source>
-        <translation>招待を取り消す</translation>
-    </message>
-    <message>
-        <source>Invalidates the member file of the selected PC. The other PCs disconnect from it immediately.</source>
-        <translation>選択したPCの招待ファイルを無効にします。ほかのPCは、そのPCとの接続を直ちに切断します。</translation>
-    </message>
-    <message>
-        <source>Runs the current scenario on the PCs that are ready. Charts, faults and recording work as in any other run.</source>
-        <translation>現在のシナリオを、準備が完了したPCで実行します。表示、障害の発生、記録は通常の実行と同じです。</translation>
-    </message>
-    <message>
-        <source>Watch the run</source>
-        <translation>実行を監視</translation>
-    </message>
-    <message>
-        <source>Shows and records the current run from now on. If the run has ended, fetches its result.</source>
-        <translation>進行中の実行の表示と記録を開始します。終了している場合は、結果を取得します。</translation>
-    </message>
-    <message>
-        <source>Stops recording in this window. The run continues on the PCs.</source>
-        <translation>このウィンドウでの記録を終了します。各PCは学習を続けます。</translation>
-    </message>
-    <message>
-        <source>Save the model…</source>
-        <translation>モデルを保存…</translation>
-    </message>
-    <message>
-        <source>Closes this list. The run and its recording continue.</source>
-        <translation>この一覧を閉じます。実行と記録は継続します。</translation>
-    </message>
-    <message>
-        <source>only if no PC is found, e.g. 192.168.1.20</source>
-        <translation>PCが見つからない場合のみ（例：192.168.1.20）</translation>
-    </message>
-    <message>
-        <source>PCs on the same LAN are found automatically. Otherwise, enter the address of one PC; the others are found through it.</source>
-        <translation>同じLANのPCは自動で検出します。それ以外の場合は、1台のアドレスを入力すると、残りのPCも検出されます。</translation>
-    </message>
-    <message>
-        <source>Compares each PC&apos;s measured traffic with the simulator&apos;s estimate for the same messages. Monitoring traffic is counted separately.</source>
-        <translation>各PCの通信量の実測値と、同じメッセージに対するシミュレーションの計算値です。監視用の通信量は別に集計します。</translation>
-    </message>
-    <message>
-        <source>Create a cluster, or open the member file that you received.</source>
-        <translation>PCグループを作成するか、受け取った招待ファイルを開いてください。</translation>
-    </message>
-    <message>
-        <source>Invite each PC that will train, including this one if it takes part.</source>
-        <translation>学習に使うPCを1台ずつ招待してください。このPCも使う場合は、招待が必要です。</translation>
-    </message>
-    <message>
-        <source>No PC is responding.</source>
-        <translation>応答しているPCがありません。</translation>
-    </message>
-    <message>
-        <source>Contacting the PCs…</source>
-        <translation>各PCに問い合わせています…</translation>
-    </message>
-    <message>
-        <source>Revoke the invitation of %1? It will need a new invitation to rejoin.</source>
-        <translation>%1の招待を取り消しますか？再び参加するには、新しい招待が必要です。</translation>
-    </message>
-    <message>
-        <source>Choose where to save the model</source>
-        <translation>モデルの保存先の選択</translation>
-    </message>
-    <message>
-        <source>In this run, each PC uses its own data. First drop the images for testing the model on this window, and click “Open in the Lab”.</source>
-        <translation>この実行では、各PCがそれぞれのデータを使います。先にモデルのテスト用の画像をこのウィンドウにドロップし、「ラボで開く」をクリックしてください。</translation>
-    </message>
-    <message>
-        <source>Run the study on these PCs</source>
-        <translation>これらのPCで導入評価を実行</translation>
-    </message>
-    <message>
-        <source>Copy each member file to its PC, and run this command there. Port %1 must be open. Built-in data need no --data.
-%2</source>
-        <translation>招待ファイルを各PCにコピーし、次のコマンドを実行してください。ポート%1の開放が必要です。内蔵データの場合、--dataは不要です。
-%2</translation>
-    </message>
-    <message>
-        <source>Ready for the study.</source>
-        <translation>導入評価を開始できます。</translation>
-    </message>
-    <message>
-        <source>Each PC trains and tests on its own data, and sends only models and sums.</source>
-        <translation>各PCが自分のデータで学習とテストを行い、モデルと集計値だけを送ります。</translation>
     </message>
 </context>
 <context>
@@ -7852,6 +7507,97 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
 </context>
 <context>
+    <name>gossip::ui::ConsentScreen</name>
+    <message>
+        <source>Check the data</source>
+        <translation>データを確認</translation>
+    </message>
+    <message>
+        <source>Choose a folder…</source>
+        <translation>フォルダーを選択…</translation>
+    </message>
+    <message>
+        <source>Choose a file…</source>
+        <translation>ファイルを選択…</translation>
+    </message>
+    <message>
+        <source>Get the pretrained model…</source>
+        <translation>事前学習済みモデルを入手…</translation>
+    </message>
+    <message>
+        <source>A study is running. Wait for it to finish, or cancel it.</source>
+        <translation>導入評価を実行中です。完了を待つか、中断してください。</translation>
+    </message>
+    <message>
+        <source>Drop this site’s folder of images or its table here.</source>
+        <translation>この拠点の画像のフォルダーまたは表を、ここにドロップしてください。</translation>
+    </message>
+    <message>
+        <source>Drop this site’s table here.</source>
+        <translation>この拠点の表を、ここにドロップしてください。</translation>
+    </message>
+    <message>
+        <source>Drop this site’s folder of images here.</source>
+        <translation>この拠点の画像のフォルダーを、ここにドロップしてください。</translation>
+    </message>
+    <message>
+        <source>Reading the data…</source>
+        <translation>データを読み込んでいます…</translation>
+    </message>
+    <message>
+        <source>This study is on tables, but these are images. Drop this site’s table here.</source>
+        <translation>この導入評価は表が対象ですが、開いているのは画像です。この拠点の表をドロップしてください。</translation>
+    </message>
+    <message>
+        <source>This study is on images, but this is a table. Drop this site’s images here.</source>
+        <translation>この導入評価は画像が対象ですが、開いているのは表です。この拠点の画像をドロップしてください。</translation>
+    </message>
+    <message>
+        <source>There is a question about these data. Click “Check the data” to answer it.</source>
+        <translation>このデータについて質問があります。「データを確認」をクリックして回答してください。</translation>
+    </message>
+    <message>
+        <source>This study needs the pretrained model, which this PC does not have yet.</source>
+        <translation>この導入評価には事前学習済みモデルが必要ですが、このPCにはまだありません。</translation>
+    </message>
+    <message>
+        <source>This PC is %1.</source>
+        <translation>このPCは%1です。</translation>
+    </message>
+    <message>
+        <source>The pretrained model usually misses far fewer defects.</source>
+        <translation>事前学習済みモデルを使うと、多くの場合は見逃しが大きく減ります。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>Decline</source>
+        <translation>辞退する</translation>
+    </message>
+    <message>
+        <source>Take part and ask the others</source>
+        <translation>同意してほかのPCに依頼</translation>
+    </message>
+    <message>
+        <source>Take part</source>
+        <translation>同意して参加</translation>
+    </message>
+    <message>
+        <source>The study begins with this PC’s data and consent</source>
+        <translation>導入評価には、まずこのPCのデータと同意が必要です</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation>・</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::DataPage</name>
     <message>
         <source>Other data…</source>
@@ -7908,6 +7654,10 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>%1 parts</source>
         <translation>製品%1個</translation>
+    </message>
+    <message>
+        <source>Study with other PCs</source>
+        <translation>ほかのPCとの導入評価</translation>
     </message>
 </context>
 <context>
@@ -8222,14 +7972,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>PCが長時間応答していません。再参加は可能です</translation>
     </message>
     <message>
-        <source>Some PCs cannot reach each other</source>
-        <translation>互いに通信できないPCがあります</translation>
-    </message>
-    <message>
-        <source>All responding PCs can reach each other</source>
-        <translation>応答中のPCはすべて相互に通信できます</translation>
-    </message>
-    <message>
         <source>Paused</source>
         <translation>一時停止しました</translation>
     </message>
@@ -8276,6 +8018,14 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Event</source>
         <translation>イベント</translation>
+    </message>
+    <message>
+        <source>A direct link between PCs was lost</source>
+        <translation>PC間の直接の通信が切れました</translation>
+    </message>
+    <message>
+        <source>The lost links between PCs work again</source>
+        <translation>切れていたPC間の通信が復旧しました</translation>
     </message>
 </context>
 <context>
@@ -8345,37 +8095,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Worker %1</source>
         <translation>PC %1</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::FetchResultDialog</name>
-    <message>
-        <source>Open the folder</source>
-        <translation>フォルダーを開く</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>中断</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>閉じる</translation>
-    </message>
-    <message>
-        <source>Result of the last run</source>
-        <translation>前回の実行結果</translation>
-    </message>
-    <message>
-        <source>Fetching the result from the PCs…</source>
-        <translation>各PCから結果を取得しています…</translation>
-    </message>
-    <message>
-        <source>The model of “%1” and its results per site are in %2.</source>
-        <translation>「%1」のモデルと拠点別の結果を%2に保存しました。</translation>
-    </message>
-    <message>
-        <source>The results per site of “%1” are in %2. The model of this run stays on the PCs.</source>
-        <translation>「%1」の拠点別の結果を%2に保存しました。この実行のモデルは各PCだけに保存されています。</translation>
     </message>
 </context>
 <context>
@@ -8458,10 +8177,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>Nothing to export on this page</source>
         <translation>このページにはエクスポートできるものがありません</translation>
-    </message>
-    <message>
-        <source>Se&amp;veral PCs…</source>
-        <translation>複数台のPCで実行(&amp;V)…</translation>
     </message>
     <message>
         <source>&amp;Quit</source>
@@ -8672,14 +8387,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
         <translation>先に質問に回答してください</translation>
     </message>
     <message>
-        <source>Several PCs…</source>
-        <translation>複数台のPC…</translation>
-    </message>
-    <message>
-        <source>Runs the study on the PCs of several sites. Each keeps its data; these are this PC&apos;s.</source>
-        <translation>複数拠点のPCで導入評価を行います。データは持ち出しません。表示中のデータは、このPCの分です。</translation>
-    </message>
-    <message>
         <source>The pretrained model usually misses far fewer defects, and shows where it looked.</source>
         <translation>事前学習済みモデルを使うと、多くの場合は見逃しが大きく減り、注目箇所も表示できます。</translation>
     </message>
@@ -8698,6 +8405,10 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>cropped</source>
         <translation>切り抜きあり</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>次へ</translation>
     </message>
 </context>
 <context>
@@ -9204,25 +8915,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
 </context>
 <context>
-    <name>gossip::ui::ListedValuesDialog</name>
-    <message>
-        <source>Classes and categories</source>
-        <translation>クラスとカテゴリ</translation>
-    </message>
-    <message>
-        <source>Every PC and every user of the model will see these names. Add those that occur only at other sites, one per line. Among categories, * stands for all other values, and the first one replaces empty cells.</source>
-        <translation>これらの名前は、すべてのPCとモデルの利用者に見えます。ほかの拠点にしかない名前は、1行に1つずつ追加してください。カテゴリでは、*がその他のすべての値を表し、空のセルは先頭の値で補います。</translation>
-    </message>
-    <message>
-        <source>Classes</source>
-        <translation>クラス</translation>
-    </message>
-    <message>
-        <source>Share and start</source>
-        <translation>共有して開始</translation>
-    </message>
-</context>
-<context>
     <name>gossip::ui::MainWindow</name>
     <message>
         <source>Stop and quit</source>
@@ -9371,10 +9063,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
 <context>
     <name>gossip::ui::ModelScreen</name>
     <message>
-        <source>Train on several PCs…</source>
-        <translation>複数のPCで学習…</translation>
-    </message>
-    <message>
         <source>Export the model</source>
         <translation>モデルをエクスポート</translation>
     </message>
@@ -9401,10 +9089,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
     <message>
         <source>%1: the shared model</source>
         <translation>%1：共同モデル</translation>
-    </message>
-    <message>
-        <source>%1: the model trained by all-reduce</source>
-        <translation>%1：All-reduceで学習したモデル</translation>
     </message>
     <message>
         <source>%1: the centralized model</source>
@@ -9436,63 +9120,6 @@ No images, models or usage data leave this PC. Models are sent only between the 
     </message>
 </context>
 <context>
-    <name>gossip::ui::NodeTableModel</name>
-    <message>
-        <source>%1 + server</source>
-        <translation>%1＋サーバー</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状態</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>アドレス</translation>
-    </message>
-    <message>
-        <source>Workers</source>
-        <translation>ワーカー</translation>
-    </message>
-    <message>
-        <source>Memory</source>
-        <translation>メモリ</translation>
-    </message>
-    <message>
-        <source>Sent,
-measured</source>
-        <translation>通信量
-（実測）</translation>
-    </message>
-    <message>
-        <source>PC name</source>
-        <translation>PC名</translation>
-    </message>
-    <message>
-        <source>Last
-seen</source>
-        <translation>最終
-応答</translation>
-    </message>
-    <message>
-        <source>Sent,
-modeled</source>
-        <translation>通信量
-（計算）</translation>
-    </message>
-    <message>
-        <source>Sent for
-monitoring</source>
-        <translation>監視用の
-通信量</translation>
-    </message>
-    <message>
-        <source>Rejected
-messages</source>
-        <translation>拒否した
-メッセージ</translation>
-    </message>
-</context>
-<context>
     <name>gossip::ui::PathOpener</name>
     <message>
         <source>%1 cannot be opened. Drop a scenario file, a results folder, or your data as a folder, archive or table.</source>
@@ -9505,6 +9132,191 @@ messages</source>
     <message>
         <source>A study is running. Wait for it to finish, or cancel it.</source>
         <translation>導入評価を実行中です。完了を待つか、中断してください。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::PcBar</name>
+    <message>
+        <source>Use this PC alone</source>
+        <translation>このPCだけで使う</translation>
+    </message>
+    <message>
+        <source>On %1 real PCs</source>
+        <translation>実際のPC %1台で実行</translation>
+    </message>
+    <message>
+        <source>No other PC is connected</source>
+        <translation>ほかのPCが接続されていません</translation>
+    </message>
+    <message>
+        <source>%1 does not answer, so the picture stands still. This PC goes on training.</source>
+        <translation>%1が応答しないため、表示は止まっています。このPCは学習を続けます。</translation>
+    </message>
+    <message>
+        <source>%1 does not answer. This PC has kept its result.</source>
+        <translation>%1が応答しません。このPCの結果は保存されています。</translation>
+    </message>
+    <message>
+        <source>This PC is %1, in the blue frame.</source>
+        <translation>このPCは%1（青い枠）です。</translation>
+    </message>
+    <message>
+        <source>%1 controls the run.</source>
+        <translation>実行は%1が操作します。</translation>
+    </message>
+    <message>
+        <source>The real network replaces the simulated one.</source>
+        <translation>模擬のネットワークではなく、実際のネットワークを使います。</translation>
+    </message>
+    <message>
+        <source>%1 PCs lack a direct link to some others.</source>
+        <translation>%1台のPCは、一部のPCと直接通信できません。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have no direct link.</source>
+        <translation>%1と%2は直接通信できません。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::PcList</name>
+    <message>
+        <source>Remove</source>
+        <translation>削除</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1を削除</translation>
+    </message>
+    <message>
+        <source>%1 (this PC)</source>
+        <translation>%1（このPC）</translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation>・</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::PcsPage</name>
+    <message>
+        <source>Show a new code</source>
+        <translation>新しいコードを表示</translation>
+    </message>
+    <message>
+        <source>Continue the study</source>
+        <translation>導入評価を再開</translation>
+    </message>
+    <message>
+        <source>Ask for a study</source>
+        <translation>導入評価を依頼</translation>
+    </message>
+    <message>
+        <source>Trains the Lab’s example on these PCs, and shows it on every screen.</source>
+        <translation>ラボの例をこれらのPCで学習し、すべての画面に表示します。</translation>
+    </message>
+    <message>
+        <source>Asks these PCs to train one model together, each on its own data. Check their names first.</source>
+        <translation>各PCのデータを使って1つのモデルを共同で学習するよう依頼します。先にPCの名前を確認してください。</translation>
+    </message>
+    <message>
+        <source>Name of this PC</source>
+        <translation>このPCの名前</translation>
+    </message>
+    <message>
+        <source>Invite</source>
+        <translation>招待</translation>
+    </message>
+    <message>
+        <source>On the first PC</source>
+        <translation>1台目のPCでは</translation>
+    </message>
+    <message>
+        <source>It shows a code, starts the runs and studies, and trains too.</source>
+        <translation>このPCがリーダーとしてコードを表示し、実行や導入評価を開始します。学習にも加わります。</translation>
+    </message>
+    <message>
+        <source>Join</source>
+        <translation>参加</translation>
+    </message>
+    <message>
+        <source>Code</source>
+        <translation>コード</translation>
+    </message>
+    <message>
+        <source>Address shown below the code</source>
+        <translation>コードの下のアドレス</translation>
+    </message>
+    <message>
+        <source>On every other PC</source>
+        <translation>2台目以降のPCでは</translation>
+    </message>
+    <message>
+        <source>Type the code that the first PC shows.</source>
+        <translation>1台目のPCに表示されたコードを入力してください。</translation>
+    </message>
+    <message>
+        <source>Stop leading</source>
+        <translation>リーダーをやめる</translation>
+    </message>
+    <message>
+        <source>Leave</source>
+        <translation>退出</translation>
+    </message>
+    <message>
+        <source>Run the Lab on %1 PCs</source>
+        <translation>%1台のPCでラボを実行</translation>
+    </message>
+    <message>
+        <source>Run the Lab</source>
+        <translation>ラボを実行</translation>
+    </message>
+    <message>
+        <source>Type this code on the other PCs</source>
+        <translation>このコードをほかのPCで入力してください</translation>
+    </message>
+    <message>
+        <source>There, click Other PCs, type the code, and click Join. It is valid for another %1 min.</source>
+        <translation>各PCで「ほかのPC」を開き、コードを入力して「参加」をクリックします。コードはあと%1分間有効です。</translation>
+    </message>
+    <message>
+        <source>This PC leads</source>
+        <translation>このPCがリーダーです</translation>
+    </message>
+    <message>
+        <source>The PCs below return by themselves. Another PC needs a new code.</source>
+        <translation>下のPCは自動で再接続します。PCを追加するには、新しいコードが必要です。</translation>
+    </message>
+    <message>
+        <source>This PC has joined %1</source>
+        <translation>%1のグループに参加しています</translation>
+    </message>
+    <message>
+        <source>Keep this window open. %1 starts the runs, and you are asked before your data are used.</source>
+        <translation>このウィンドウは開いたままにしてください。実行は%1が開始します。このPCのデータを使う前には、必ず同意を求めます。</translation>
+    </message>
+    <message>
+        <source>Looking for the leading PC…</source>
+        <translation>リーダーのPCを探しています…</translation>
+    </message>
+    <message>
+        <source>Train together with other PCs</source>
+        <translation>ほかのPCと共同で学習する</translation>
+    </message>
+    <message>
+        <source>Run the Lab on real PCs, or get one shared model for several sites. Each PC needs Gossip Lab.</source>
+        <translation>実際のPCでラボを実行したり、複数の拠点で1つの共同モデルを作ったりできます。どのPCにもGossip Labが必要です。</translation>
+    </message>
+    <message>
+        <source>If no PC can join, allow Gossip Lab in this PC’s firewall, or have port %1 opened for TCP and UDP. Or let another PC invite.</source>
+        <translation>どのPCも参加できない場合は、このPCのファイアウォールでGossip Labを許可するか、ポート%1のTCPとUDPを開放してもらってください。別のPCから招待する方法もあります。</translation>
+    </message>
+    <message>
+        <source>On another network, they also need this address: %1</source>
+        <translation>別のネットワークのPCでは、このアドレスも入力します：%1</translation>
+    </message>
+    <message>
+        <source>Forgets the other PCs. Working with them again takes a new code.</source>
+        <translation>ほかのPCの登録を消去します。再び接続するには、新しいコードが必要です。</translation>
     </message>
 </context>
 <context>
@@ -10109,6 +9921,10 @@ They are preprocessed like the training data and stay on this PC.</source>
         <source>All folders</source>
         <translation>すべてのフォルダー</translation>
     </message>
+    <message>
+        <source>Your files are not touched. Corrections count in the next study with other PCs.</source>
+        <translation>元のファイルは変更されません。修正は、ほかのPCとの次回の導入評価に反映されます。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::RuleSession</name>
@@ -10359,8 +10175,8 @@ They are preprocessed like the training data and stay on this PC.</source>
 <context>
     <name>gossip::ui::RunSession</name>
     <message>
-        <source>This member file only allows observing. The run was not changed.</source>
-        <translation>この招待ファイルの権限は閲覧のみです。実行は変更されていません。</translation>
+        <source>No other PC is connected. Wait for them, or use this PC alone.</source>
+        <translation>ほかのPCが接続されていません。接続を待つか、このPCだけで使ってください。</translation>
     </message>
 </context>
 <context>
@@ -10549,6 +10365,18 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Training…</source>
         <translation>学習しています…</translation>
+    </message>
+    <message>
+        <source>Waiting for the other PCs…</source>
+        <translation>ほかのPCを待っています…</translation>
+    </message>
+    <message>
+        <source>Withdraw</source>
+        <translation>同意を撤回</translation>
+    </message>
+    <message>
+        <source>Takes back this site’s consent. The study ends for all sites.</source>
+        <translation>この拠点の同意を撤回します。導入評価はすべての拠点で終了します。</translation>
     </message>
 </context>
 <context>
@@ -10810,6 +10638,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Guided demo</source>
         <translation>ガイド付きデモ</translation>
+    </message>
+    <message>
+        <source>Other PCs</source>
+        <translation>ほかのPC</translation>
     </message>
 </context>
 <context>

@@ -17,14 +17,18 @@ std::optional<std::size_t> askOnTerminal(const std::string& question, const std:
     for (std::size_t i = 0; i < choices.size(); ++i) {
         printDiagnostic("  " + std::to_string(i + 1) + "  " + choices[i], kExitDone);
     }
-    for (std::optional<std::string> answer; std::cerr << "Number: " << std::flush, answer = readAnswer();) {
+    while (true) {
+        std::cerr << "Number: " << std::flush;
+        const std::optional<std::string> answer = readAnswer();
+        if (!answer) {
+            return std::nullopt;
+        }
         for (std::size_t i = 0; i < choices.size(); ++i) {
             if (answer == std::to_string(i + 1)) {
                 return i;
             }
         }
     }
-    return std::nullopt;
 }
 
 }  // namespace gossip::cli
