@@ -32,16 +32,19 @@ NodeStatus WatchedNode::report()
         printIfNew("problem", "", status.needsCode ? "" : status.problem.str());
         printIfNew("remedy", "", status.needsAddress ? "To give the leader's address, add --leader HOST:PORT" : "");
     }
-    for (const PcStatus& pc : status.isConnected ? status.pcs : std::vector<PcStatus>()) {
+    const bool hasHeardLeader = status.isConnected && status.pcs.front().isConnected();
+    for (const PcStatus& pc : hasHeardLeader ? status.pcs : std::vector<PcStatus>()) {
         // The other states change with every fold of a study, and a leader is never asked.
         const bool isAwaited = !pc.isConnected() || pc.metrics.state == PcState::downloading ||
                                (pc.metrics.state == PcState::asked && pc.name != status.pcs.front().name);
         if (pc.name != status.self) {
             printIfNew("state of " + pc.name, pc.name + ": ", isAwaited ? pc.stateText().str() : "Connected");
         }
-        // A problem names its PC, and a note on links does not.
-        printIfNew("detail of " + pc.name, pc.metrics.problem.text.empty() ? pc.name + ": " : "",
-                   pc.detailText().str());
+        printIfNew("problem of " + pc.name, "", pc.metrics.problem.str());
+        // The missing links of a class change with every PC that joins, so they are mentioned only once.
+        if (!pc.unreachable.empty()) {
+            printIfNew("links", "", "Some PCs have no direct link to each other. Gossip uses the links that work.");
+        }
     }
     return status;
 }

@@ -5442,18 +5442,6 @@
         <translation>過検出%1のとき</translation>
     </message>
     <message>
-        <source>sent per training</source>
-        <translation>学習1回の通信量</translation>
-    </message>
-    <message>
-        <source>sent per training; the rows are %1</source>
-        <translation>学習1回の通信量（元の表は%1）</translation>
-    </message>
-    <message>
-        <source>sent per training; the images are %1</source>
-        <translation>学習1回の通信量（元の画像は%1）</translation>
-    </message>
-    <message>
         <source>%1 min</source>
         <translation>%1分</translation>
     </message>
@@ -5491,7 +5479,7 @@
     </message>
     <message>
         <source>What it takes</source>
-        <translation>必要なもの</translation>
+        <translation>負荷の目安</translation>
     </message>
     <message>
         <source>Found, and where the model looked</source>
@@ -5611,7 +5599,7 @@
     </message>
     <message>
         <source>Check that the marks lie on real defects.</source>
-        <translation>色の付いた箇所が実際の不良と合っているか確認してください。</translation>
+        <translation>線で囲まれた箇所が実際の不良と合っているか確認してください。</translation>
     </message>
     <message>
         <source>The data name no sites, so there is no verdict on gossip.</source>
@@ -6747,7 +6735,7 @@
     </message>
     <message>
         <source>Look at the misses in Review, and add more defects like them. If they are absent or misplaced components, that will help little: this model is weak at those.</source>
-        <translation>「見直し」で見逃しを見て、同様の不良品を追加してください。ただし、欠品や位置ずれはこのモデルの苦手分野で、追加しても効果は限られます。</translation>
+        <translation>「見直し」で見逃しを見て、同様の不良品を追加してください。ただし、部品の欠落や位置ずれはこのモデルの苦手分野で、追加しても効果は限られます。</translation>
     </message>
     <message>
         <source>This model weighs each column by itself. If combinations of columns matter, repeat the study with a neural network.</source>
@@ -6860,10 +6848,6 @@
     <message>
         <source>A leader answers, but it shows another code. Compare the code with its screen. If your leader is on another network, enter its address.</source>
         <translation>リーダーから応答はありますが、コードが一致しません。リーダーの画面と見比べてください。リーダーが別のネットワークにある場合は、そのアドレスを入力してください。</translation>
-    </message>
-    <message>
-        <source>No leader answers. If it is on another network, enter the address that it shows. Otherwise allow Gossip Lab in the leader’s firewall (TCP and UDP port %1).</source>
-        <translation>リーダーから応答がありません。別のネットワークにある場合は、リーダーの画面に表示されているアドレスを入力してください。同じネットワークの場合は、リーダーのファイアウォールでGossip Labを許可してください（TCPとUDPのポート%1）。</translation>
     </message>
     <message>
         <source>%1 is not among the PCs that have joined this one.</source>
@@ -7002,10 +6986,6 @@
         <translation>学習中</translation>
     </message>
     <message>
-        <source>Has finished</source>
-        <translation>完了</translation>
-    </message>
-    <message>
         <source>Does not take part</source>
         <translation>不参加</translation>
     </message>
@@ -7015,11 +6995,11 @@
     </message>
     <message>
         <source>Has no direct link to %1 of the other PCs. Gossip still works.</source>
-        <translation>ほかのPCのうち%1台とは直接つながっていません。ゴシップは問題なく動作します。</translation>
+        <translation>ほかのPCのうち%1台とは直接つながっていません。この状態でも学習できます。</translation>
     </message>
     <message>
         <source>Has no direct link to %1. Gossip still works.</source>
-        <translation>%1とは直接つながっていません。ゴシップは問題なく動作します。</translation>
+        <translation>%1とは直接つながっていません。この状態でも学習できます。</translation>
     </message>
     <message>
         <source>%2 has a class of good parts, and %1 has none. Choose the good class on %1.</source>
@@ -7052,10 +7032,6 @@
     <message>
         <source>%1 has an open question about its data. Answer it there, and ask again.</source>
         <translation>%1のデータに未回答の質問があります。そのPCで回答してから、もう一度依頼してください。</translation>
-    </message>
-    <message>
-        <source>%1 has too few good parts to take part without showing them. Add some there; it takes at least seven.</source>
-        <translation>%1は良品が少なすぎるため、参加すると個々の良品が推測されます。そのPCで良品を追加してください。7個以上必要です。</translation>
     </message>
     <message>
         <source>The result may look better than it is, because the data of %1 give the class away. Its own result says how.</source>
@@ -7128,6 +7104,26 @@
     <message>
         <source>Also test our model on their defects, and theirs on ours</source>
         <translation>自拠点のモデルをほかの拠点の不良で、ほかの拠点のモデルを自拠点の不良でテストする</translation>
+    </message>
+    <message>
+        <source>of models sent per training</source>
+        <translation>学習1回で送るモデルの量</translation>
+    </message>
+    <message>
+        <source>of models sent per training; the rows (%1) stay</source>
+        <translation>学習1回で送るモデルの量（%1の表は送りません）</translation>
+    </message>
+    <message>
+        <source>of models sent per training; the images (%1) stay</source>
+        <translation>学習1回で送るモデルの量（%1の画像は送りません）</translation>
+    </message>
+    <message>
+        <source>%1 has too few good parts to take part without showing them. Have at least ten different ones there, and ask again.</source>
+        <translation>%1は良品が少なすぎるため、参加すると個々の良品が推測されてしまいます。異なる良品を10個以上用意して、もう一度依頼してください。</translation>
+    </message>
+    <message>
+        <source>No leader answers. If it is on another network, enter the address that it shows. Otherwise allow Gossip Lab in the leader’s firewall (TCP and UDP port %1), or let another PC invite.</source>
+        <translation>リーダーから応答がありません。別のネットワークにある場合は、リーダーの画面に表示されているアドレスを入力してください。同じネットワークの場合は、リーダーのファイアウォールでGossip Labを許可する（TCPとUDPのポート%1）か、別のPCから招待してください。</translation>
     </message>
 </context>
 <context>
@@ -7595,6 +7591,14 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source> · </source>
         <translation>・</translation>
+    </message>
+    <message>
+        <source>The leader has withdrawn its request, or is no longer connected. It can ask again.</source>
+        <translation>リーダーが依頼を取り下げたか、接続が切れました。リーダーからもう一度依頼できます。</translation>
+    </message>
+    <message>
+        <source>Study with other PCs</source>
+        <translation>ほかのPCとの導入評価</translation>
     </message>
 </context>
 <context>
@@ -9207,10 +9211,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>導入評価を再開</translation>
     </message>
     <message>
-        <source>Ask for a study</source>
-        <translation>導入評価を依頼</translation>
-    </message>
-    <message>
         <source>Trains the Lab’s example on these PCs, and shows it on every screen.</source>
         <translation>ラボの例をこれらのPCで学習し、すべての画面に表示します。</translation>
     </message>
@@ -9244,7 +9244,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>Address shown below the code</source>
-        <translation>コードの下のアドレス</translation>
+        <translation>リーダーのIPアドレス</translation>
     </message>
     <message>
         <source>On every other PC</source>
@@ -9317,6 +9317,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Forgets the other PCs. Working with them again takes a new code.</source>
         <translation>ほかのPCの登録を消去します。再び接続するには、新しいコードが必要です。</translation>
+    </message>
+    <message>
+        <source>Train a shared model</source>
+        <translation>共同モデルを学習</translation>
     </message>
 </context>
 <context>
@@ -10429,6 +10433,10 @@ They are preprocessed like the training data and stay on this PC.</source>
         <source> · </source>
         <translation>・</translation>
     </message>
+    <message>
+        <source>Ask the other PCs again</source>
+        <translation>ほかのPCにもう一度依頼</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::StudyView</name>
@@ -10754,7 +10762,7 @@ They are preprocessed like the training data and stay on this PC.</source>
     </message>
     <message>
         <source>Saved to %1.</source>
-        <translation>%1に保存しました。</translation>
+        <translation>保存しました：%1</translation>
     </message>
 </context>
 <context>

@@ -121,7 +121,8 @@ void DataPage::refresh()
                                    : QString());
         step->setFont(uiFont(13, step->isChecked()));
     }
-    m_steps->button(int(DataSession::Step::consent))->setVisible(m_session.isAsked());
+    QAbstractButton* consent = m_steps->button(int(DataSession::Step::consent));
+    consent->setVisible(m_session.isAsked() || consent->isChecked());
     m_check->footer().setLeadsToConsent(m_session.isAsked());
     m_screens->setCurrentIndex(int(m_session.step()));
     m_check->setEnabled(!isStudying);

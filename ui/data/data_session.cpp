@@ -4,6 +4,7 @@
 #include "engine/experiment/proposal/inspect.h"
 #include "engine/experiment/proposal/model_decision.h"
 #include "engine/experiment/study/more_detail.h"
+#include "engine/experiment/study/study_folder.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/session/dataset_loader.h"
@@ -26,16 +27,15 @@ DataSession::DataSession(DatasetLoader& loader, PcSession& pcs)
     connect(&pcs, &PcSession::nodeChanged, this, [this] {
         m_confirmedPcs.clear();
         m_offer = Error();
+        m_step = m_step == Step::consent ? Step::check : m_step;
         Q_EMIT stepChanged();
     });
 }
 
 DataSession::Step DataSession::step() const
 {
-    if (m_step == Step::consent) {
-        return isAsked() ? m_step : firstStep();
-    }
-    return std::clamp(m_step, firstStep(), lastStep());
+    // The consent outlasts a withdrawn request. Otherwise a click meant for it would start a study on this PC alone.
+    return m_step == Step::consent ? m_step : std::clamp(m_step, firstStep(), lastStep());
 }
 
 DataSession::Step DataSession::firstStep() const
@@ -103,6 +103,12 @@ void DataSession::followPcs()
 {
     const NodeStatus& status = m_pcs.status();
     if (status.isLeader) {
+        // A leader that was closed during a study shows it again, since the other PCs wait for it.
+        if (std::exchange(m_seenApproval, status.approvedFolder) != status.approvedFolder && m_study.isEmpty() &&
+            m_import.isEmpty() && isStudyFolder(status.approvedFolder)) {
+            openStudy(QString::fromStdString(status.approvedFolder));
+            Q_EMIT calledByOtherPcs();
+        }
         return;
     }
     const bool isOpen = status.offer && status.approvedFolder.empty() && !m_study.isActiveOnPcs();
@@ -126,8 +132,8 @@ void DataSession::fitOfferAndData()
     if (!m_confirmedPcs.empty()) {
         const Result<StudyRecipe> recipe = m_import.isReady() ? recipeOf(m_import.scenario()) : Error();
         m_offer = recipe ? m_pcs.node()->makeOffer(m_confirmedPcs, *recipe, m_import.falseAlarmRate()) : recipe.error();
-    } else if (step() == Step::consent && m_offer->needsBackbone() && m_import.isReady() && !m_study.isActive() &&
-               m_import.requested().model.backbone.empty() &&
+    } else if (step() == Step::consent && m_offer && m_offer->needsBackbone() && m_import.isReady() &&
+               !m_study.isActive() && m_import.requested().model.backbone.empty() &&
                !datasets::decideModel(m_import.found()->report, kDefaultBackbone).backbone.empty()) {
         m_import.setBackbone(kDefaultBackbone);
     }
@@ -156,7 +162,7 @@ void DataSession::takePart(bool sharesLoneModel)
 
 void DataSession::decline()
 {
-    if (std::exchange(m_confirmedPcs, {}).empty()) {
+    if (std::exchange(m_confirmedPcs, {}).empty() && m_offer) {
         m_pcs.node()->decline();
     }
     m_offer = Error();

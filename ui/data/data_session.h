@@ -17,7 +17,7 @@ namespace gossip::ui {
 class DataSession : public QObject {
     Q_OBJECT
 public:
-    enum class Step { check, result, review, exporting, consent };  ///< The last exists only while isAsked().
+    enum class Step { check, result, review, exporting, consent };  ///< The last is reached only if isAsked().
 
     /// Both arguments must outlive the session.
     DataSession(DatasetLoader& loader, PcSession& pcs);

@@ -334,7 +334,8 @@ void LabControls::refreshFromRun()
     m_restore->setEnabled(run && hasFaults(run->latest().status));
     // A replay or a schedule changes the settings by itself. The sliders follow it, and return when the run ends.
     const LabRunPtr own = run ? m_lab.shownRuns().front() : nullptr;
-    if (own && own->hasStarted() && (own->isReplay || std::ranges::any_of(own->scenario.faults, isSetting))) {
+    const auto setsAllWorkers = [](const Fault& fault) { return isSetting(fault) && fault.workers.empty(); };
+    if (own && own->hasStarted() && (own->isReplay || std::ranges::any_of(own->scenario.faults, setsAllWorkers))) {
         const RunStatus& status = own->latest().status;
         m_sliders.at("protocol.probability")->showValue(status.probability);
         m_sliders.at("network.loss")->showValue(status.network.loss);

@@ -47,7 +47,7 @@ PcsPage::PcsPage(PcSession& session, QWidget* parent)
       m_leave(new QPushButton),
       m_resume(new QPushButton(tr("Continue the study"))),
       m_lab(new QPushButton),
-      m_study(new QPushButton(tr("Ask for a study")))
+      m_study(new QPushButton(tr("Train a shared model")))
 {
     setRole(m_study, "primary");
     m_code->setAlignment(Qt::AlignCenter);

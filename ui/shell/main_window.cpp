@@ -55,7 +55,10 @@ MainWindow::MainWindow(Language& language)
     buildContent();
     m_closeTimer.setInterval(kClosePollMs);
     connect(&m_closeTimer, &QTimer::timeout, this, &MainWindow::closeWhenIdle);
-    connect(&lab(), &LabSession::leaderRunBegan, this, &MainWindow::showLeadersRun);
+    connect(&lab(), &LabSession::leaderRunBegan, this, [this] {
+        leaveDemo();
+        setPage(Page::lab);
+    });
     connect(&m_sessions->yourData, &DataSession::calledByOtherPcs, this, [this] {
         leaveDemo();
         setPage(Page::data);
@@ -163,15 +166,6 @@ void MainWindow::leaveDemo()
         m_content->setFocus();
         setWindowState(m_stateBeforeDemo);
         chooseTextSize();
-    }
-}
-
-void MainWindow::showLeadersRun()
-{
-    leaveDemo();
-    DataSession& yourData = m_sessions->yourData;
-    if (page() != Page::data || (yourData.importSession().isEmpty() && yourData.study().isEmpty())) {
-        setPage(Page::lab);
     }
 }
 

@@ -60,7 +60,6 @@ private:
     void buildContent();
     void openPaths(const QStringList& paths);
     void leaveDemo();
-    void showLeadersRun();
     void restoreSize();
     void chooseTextSize();
     [[nodiscard]] bool confirmQuit();

@@ -21,9 +21,20 @@ void Worker::mix(const Message& message, double share)
 
 std::optional<int> randomNeighbor(Worker& worker)
 {
-    const auto neighbors = worker.neighbors();
-    return neighbors.empty() ? std::nullopt
-                             : std::optional(neighbors[worker.random().below(std::uint32_t(neighbors.size()))]);
+    const auto drawFrom = [&worker](const auto& peers) {
+        return peers.empty() ? std::nullopt : std::optional(peers[worker.random().below(std::uint32_t(peers.size()))]);
+    };
+    const Neighbors neighbors = worker.neighbors();
+    if (!worker.run().isDistributed) {
+        return drawFrom(neighbors);
+    }
+    std::vector<int> reachable;
+    for (const int neighbor : neighbors) {
+        if (worker.canReach(neighbor)) {
+            reachable.push_back(neighbor);
+        }
+    }
+    return drawFrom(reachable);
 }
 
 std::optional<int> randomNeighbor(Worker& worker, double probability)

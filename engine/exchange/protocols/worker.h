@@ -155,7 +155,8 @@ private:
     Parts m_parts;
 };
 
-/// Returns a uniformly random neighbor, or nullopt if the worker has none.
+/// Returns a uniformly random neighbor, or nullopt if the worker has none. On several PCs, only the reachable ones
+/// count, because firewalls may leave a worker one link of many for good.
 std::optional<int> randomNeighbor(Worker& worker);
 /// Returns randomNeighbor() with the given probability, and otherwise nullopt.
 std::optional<int> randomNeighbor(Worker& worker, double probability);

@@ -63,9 +63,9 @@ std::vector<StudyPage::Fact> studyFacts(const Study& study)
     const StudyData& data = study.data;
     std::vector<StudyPage::Fact> facts;
     if (study.hasSites()) {
-        const char* meaning = data.sourceBytes == 0.0 ? GOSSIP_TEXT("sent per training")
-                              : data.isTable          ? GOSSIP_TEXT("sent per training; the rows are %1")
-                                                      : GOSSIP_TEXT("sent per training; the images are %1");
+        const char* meaning = data.sourceBytes == 0.0 ? GOSSIP_TEXT("of models sent per training")
+                              : data.isTable          ? GOSSIP_TEXT("of models sent per training; the rows (%1) stay")
+                                             : GOSSIP_TEXT("of models sent per training; the images (%1) stay");
         facts.push_back({{"%1", {formatBytes(study::bytesSentBy(study, StudyArm::gossip))}},
                          {meaning, {formatBytes(data.sourceBytes)}}});
     }

@@ -101,14 +101,18 @@ Result<std::unique_ptr<Run>> startLabRun(PcNetwork& network, const Scenario& sce
     if (network.leaderHeartbeat().offer) {
         return error(GOSSIP_TEXT("The PCs are busy with a study. Wait for its end, or stop it."));
     }
+    constexpr double kLinkingS = 5.0;
+    waitUntil([&] { return network.table().areLinksKnown(steadyS()) || !shouldContinue(); }, kLinkingS);
     const NodeStatus status = network.status();
     std::vector<std::string> names = status.connectedNames();
     if (scenario.nodes.minPeers > 0) {  // The others may join the run later.
         names.resize(status.pcs.size());
         std::ranges::transform(status.pcs, names.begin(), &PcStatus::name);
     }
-    const Result<Scenario> shared = makeDistributedScenario(scenario, names);
+    Result<Scenario> shared = makeDistributedScenario(scenario, names);
     GOSSIP_TRY(shared);
+    GOSSIP_TRY(checkLinks(*shared, status.pcs));
+    shared = withBalancedPushes(*shared, status.pcs);
     const Result<RunSetup> layout = layOutRun(*shared, shared->nodes.hosts.front().first, dataset);
     GOSSIP_TRY(layout);
     RunManifest manifest{toJson(*shared), {ModelCodec(layout->effective, layout->net).layout()}};
@@ -119,25 +123,16 @@ Result<std::unique_ptr<Run>> startLabRun(PcNetwork& network, const Scenario& sce
     GOSSIP_TRY(proposal);
 
     network.announceRun(*proposal);
-    const Result<void> agreed = [&]() -> Result<void> {
-        Result<std::map<std::string, ProcessId>> hosts = manifest.initialNodes;
-        Result<void> links;
-        waitUntil([&] {
-            const PcTable table = network.table();
-            hosts = shouldContinue() ? preparedHosts(table, (*proposal)->run)
-                                     : error(GOSSIP_TEXT("Stopped waiting for the other PCs."));
-            const bool areLinksKnown = table.areLinksKnown(steadyS());
-            links = checkLinks(*shared, network.status().pcs);
-            return !hosts || !links || (!hosts->empty() && areLinksKnown);
-        });
-        GOSSIP_TRY(links);
-        GOSSIP_TRY(hosts);
-        manifest.initialNodes = *hosts;
-        return {};
-    }();
+    Result<std::map<std::string, ProcessId>> hosts = manifest.initialNodes;
+    waitUntil([&] {
+        hosts = shouldContinue() ? preparedHosts(network.table(), (*proposal)->run)
+                                 : error(GOSSIP_TEXT("Stopped waiting for the other PCs."));
+        return !hosts || !hosts->empty();
+    });
+    manifest.initialNodes = hosts ? *hosts : manifest.initialNodes;
     // The run keeps the id of its proposal.
     const Result<PcNetwork::CommandLogPtr> log =
-        agreed ? CommandLog::create((*proposal)->run.id, manifest) : agreed.error();
+        hosts ? CommandLog::create((*proposal)->run.id, manifest) : hosts.error();
     const auto session =
         log ? network.createSession(PcNetwork::SessionKind::recorder, *log, network.members()) : nullptr;
     options.writesCheckpoints = false;

@@ -65,6 +65,29 @@ std::vector<std::string> dropSimulatedSettings(Scenario& scenario)
     return keys;
 }
 
+/// The links between the replicas of a distributed scenario.
+class Links {
+public:
+    Links(const Scenario& scenario, const std::vector<PcStatus>& pcs)
+    {
+        for (const auto& [name, replicas] : scenario.nodes.hosts) {
+            const auto pc = std::ranges::find(pcs, name, &PcStatus::name);
+            for (const int replica : replicas) {
+                m_pcs[replica] = pc == pcs.end() ? PcStatus{name} : *pc;
+            }
+        }
+    }
+
+    [[nodiscard]] const std::string& pcOf(int replica) const { return m_pcs.at(replica).name; }
+    [[nodiscard]] bool works(int from, int to) const
+    {
+        return std::ranges::count(m_pcs.at(from).unreachable, pcOf(to)) == 0;
+    }
+
+private:
+    std::map<int, PcStatus> m_pcs;
+};
+
 /// Fails unless the links of \p topology that \p works accepts are all of them or, if that suffices, connect all
 /// workers.
 Result<void> checkTopology(const Topology& topology, bool needsAll, const std::function<Result<void>(int, int)>& works)
@@ -143,20 +166,14 @@ std::vector<LocalizedText> distributionNotes(const Scenario& scenario, std::size
 Result<void> checkLinks(const Scenario& scenario, const std::vector<PcStatus>& pcs)
 {
     const ProtocolInfo& protocol = *findProtocol(scenario.protocol.id);
-    std::map<int, const std::string*> pcOf;
-    for (const auto& [name, replicas] : scenario.nodes.hosts) {
-        for (const int replica : replicas) {
-            pcOf[replica] = &name;
-        }
-    }
+    const Links links(scenario, pcs);
     const auto works = [&](int from, int to) -> Result<void> {
-        const auto pc = std::ranges::find(pcs, *pcOf.at(from), &PcStatus::name);
-        if (pc == pcs.end() || std::ranges::count(pc->unreachable, *pcOf.at(to)) == 0) {
+        if (links.works(from, to)) {
             return {};
         }
         return error(GOSSIP_TEXT("%1 and %2 cannot reach each other, and this run of %3 needs that link. Choose GoSGD "
                                  "with all workers linked, or allow Gossip Lab in the firewall of one of the two."),
-                     {pc->name, *pcOf.at(to), translatable(protocol.label)});
+                     {links.pcOf(from), links.pcOf(to), translatable(protocol.label)});
     };
     if (!protocol.exchanges || std::ranges::all_of(pcs, [](const PcStatus& pc) { return pc.unreachable.empty(); })) {
         return {};
@@ -172,6 +189,37 @@ Result<void> checkLinks(const Scenario& scenario, const std::vector<PcStatus>& p
         Topology::make(usesAllPairs ? TopologySpec() : scenario.topology, scenario.workers.count, scenario.seed);
     GOSSIP_TRY(topology);
     return checkTopology(*topology, usesAllPairs || protocol.needsFixedLinks, works);
+}
+
+Scenario withBalancedPushes(Scenario scenario, const std::vector<PcStatus>& pcs)
+{
+    constexpr double kTolerated = 1.5;
+    const MixingModel mixing = findProtocol(scenario.protocol.id)->mixing;
+    const std::optional<double> probability = initialExchangeProbability(scenario.protocol);
+    if ((mixing != MixingModel::pushes && mixing != MixingModel::pushesInTurn) || !probability ||
+        scenario.topology.id != TopologySpec().id) {
+        return scenario;
+    }
+    const Links links(scenario, pcs);
+    std::vector<double> received(std::size_t(scenario.workers.count));
+    for (int from = 0; from < scenario.workers.count; ++from) {
+        std::vector<int> peers(received.size());
+        std::iota(peers.begin(), peers.end(), 0);
+        std::erase_if(peers, [&](int to) { return to == from || !links.works(from, to); });
+        for (const int to : peers) {
+            received[std::size_t(to)] += 1.0 / double(peers.size());
+        }
+    }
+    for (int worker = 0; worker < scenario.workers.count; ++worker) {
+        if (const double factor = received[std::size_t(worker)]; factor > kTolerated) {
+            Fault more;
+            more.kind = FaultKind::probability;
+            more.workers = {worker};
+            more.probability = std::min(1.0, factor * *probability);
+            scenario.faults.insert(scenario.faults.begin(), more);
+        }
+    }
+    return scenario;
 }
 
 Result<void> checkUsesOnlyBuiltIns(const Scenario& scenario)

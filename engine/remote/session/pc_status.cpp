@@ -20,7 +20,7 @@ constexpr std::array<std::pair<const char*, const char*>, 9> kPcStates{
      {"preparing", GOSSIP_TEXT("Is preparing its data")},
      {"prepared", GOSSIP_TEXT("Is waiting for the others")},
      {"running", GOSSIP_TEXT("Is training")},
-     {"ended", GOSSIP_TEXT("Has finished")},
+     {"ended", GOSSIP_TEXT("Ready")},
      {"refused", GOSSIP_TEXT("Does not take part")},
      {"absent", GOSSIP_TEXT("Is not connected")}}};
 

@@ -194,8 +194,8 @@ Result<void> PcSite::checkOwnData(const Scenario& own, const DatasetPtr& data)
         }
         if (parts.size() < kMinParts) {
             return tell(
-                error(GOSSIP_TEXT("%1 has too few good parts to take part without showing them. Add some there; "
-                                  "it takes at least seven."),
+                error(GOSSIP_TEXT("%1 has too few good parts to take part without showing them. Have at least ten "
+                                  "different ones there, and ask again."),
                       {m_name}));
         }
     }
@@ -325,6 +325,16 @@ Result<PcSite::RunOutcome> PcSite::runOnce(const Study& study, int fold)
     scenario.nodes.evaluation = Evaluator::local;
     Result<Scenario> shared = makeDistributedScenario(scenario, scenario.workers.names);
     GOSSIP_TRY(shared);
+    // All sites must arrive at the same scenario, although each sees the links at another moment.
+    const std::vector<PcStatus> seen = m_network.status().pcs;
+    const auto own = std::ranges::find(seen, m_name, &PcStatus::name);
+    const auto missing = gather("missing links", own == seen.end() ? std::vector<std::string>() : own->unreachable);
+    GOSSIP_TRY(missing);
+    std::vector<PcStatus> pcs;
+    for (std::size_t site = 0; site < m_sites.size(); ++site) {
+        pcs.push_back({.name = m_sites[site].name, .unreachable = (*missing)[site]});
+    }
+    shared = withBalancedPushes(*shared, pcs);
     RunManifest manifest{toJson(*shared), *pooled, {}, true};
     for (std::size_t site = 0; site < m_sites.size(); ++site) {
         manifest.initialNodes[m_sites[site].name] = (*profiles)[site].process;

@@ -80,7 +80,8 @@ LeaderProblem LeaderSearch::problem(const std::string& leader) const
                 true};
     }
     return {.text = {GOSSIP_TEXT("No leader answers. If it is on another network, enter the address that it shows. "
-                                 "Otherwise allow Gossip Lab in the leader’s firewall (TCP and UDP port %1)."),
+                                 "Otherwise allow Gossip Lab in the leader’s firewall (TCP and UDP port %1), or let "
+                                 "another PC invite."),
                      {std::to_string(kClusterPort)}},
             .needsAddress = true};
 }

@@ -4,6 +4,7 @@
 #include "engine/remote/session/command_log.h"
 #include "engine/remote/session/distribution.h"
 #include "engine/remote/transport/socket.h"
+#include "engine/run/run.h"
 #include "engine/run/scenario/parser.h"
 
 #include <QDir>
@@ -105,6 +106,33 @@ private Q_SLOTS:
         pcs[3].unreachable = {"C"};
         QVERIFY(!check({"topology.id=ring"}));  // C has lost both of its neighbors.
         QVERIFY(check({}));
+    }
+
+    /// The simulated star stands for 29 members that reach only the leader.
+    void aClassBehindFirewallsConverges()
+    {
+        std::vector<std::string> names;
+        for (int pc = 0; pc < 30; ++pc) {
+            names.push_back("pc" + std::to_string(pc));
+        }
+        std::vector<PcStatus> pcs;
+        for (const std::string& name : names) {
+            pcs.push_back({.name = name, .unreachable = {names.begin() + (pcs.empty() ? 30 : 1), names.end()}});
+            std::erase(pcs.back().unreachable, name);
+        }
+        Scenario star = withSettings({"workload=averaging", "workers.count=30", "workers.step_ms=100",
+                                      "stop.seconds=30", "protocol.probability=0.03", "clock=simulated"});
+        const Scenario shared = *makeDistributedScenario(star, names);
+        QVERIFY(withBalancedPushes(shared, {}).faults.empty());
+        star.topology.id = "star";
+        const auto finalDistance = [&star] {
+            return *(*Run::start(star, nullptr, {}))->wait().final.metrics.consensusDistance;
+        };
+        const double unbalanced = finalDistance();
+        star.faults = withBalancedPushes(shared, pcs).faults;
+        QCOMPARE(star.faults.size(), 1U);
+        QCOMPARE(star.faults[0].probability, 29 * 0.03);
+        QVERIFY(finalDistance() < unbalanced / 10);
     }
 
     void aFullLogFitsIntoAMessageAndStillTakesAStop()

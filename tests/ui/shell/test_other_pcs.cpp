@@ -90,7 +90,7 @@ class TestOtherPcs : public QObject {
     }
     void askForAStudy()
     {
-        click(osaka(), "Ask for a study");
+        click(osaka(), "Train a shared model");
         QVERIFY(shows(osaka(), "Drop this site’s folder of images or its table here."));
         dropFiles(osaka(), {table("osaka.csv", 0)});
         QTRY_VERIFY_WITH_TIMEOUT(shows(osaka(), kRemainingRisk), kPatienceMs);
@@ -137,7 +137,7 @@ private Q_SLOTS:
 
     void aWrongCodeIsRefusedAndTheRightOneJoins()
     {
-        QVERIFY(!user::control<QPushButton>(osaka(), "Ask for a study").isEnabled());
+        QVERIFY(!user::control<QPushButton>(osaka(), "Train a shared model").isEnabled());
         type("123");
         QTRY_VERIFY_WITH_TIMEOUT(!pcsOf(nagoya()).failure().isEmpty(), kPatienceMs);
         QVERIFY(shows(nagoya(), pcsOf(nagoya()).failure()));
@@ -196,6 +196,23 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(studyOf(osaka()).failure().contains("Nagoya"), kPatienceMs);
         QVERIFY(shows(osaka(), studyOf(osaka()).failure()));
         QVERIFY(studyOf(nagoya()).isEmpty() && !nagoya().sessions().yourData.isAsked());
+
+        click(osaka(), "Ask the other PCs again");
+        click(osaka(), "Take part and ask the others");
+        QTRY_VERIFY_WITH_TIMEOUT(shows(nagoya(), kRemainingRisk), kPatienceMs);
+    }
+
+    void aWithdrawnRequestDoesNotTurnIntoAStudyAlone()
+    {
+        join();
+        askForAStudy();
+        dropFiles(nagoya(), {table("nagoya.csv", 500)});
+        QTRY_VERIFY_WITH_TIMEOUT(user::control<QPushButton>(nagoya(), "Take part").isEnabled(), kPatienceMs);
+        studyOf(osaka()).cancel();
+        QTRY_VERIFY_WITH_TIMEOUT(shows(nagoya(), "The leader has withdrawn its request"), kPatienceMs);
+        QVERIFY(!user::control<QPushButton>(nagoya(), "Take part").isEnabled());
+        click(nagoya(), "Cancel");
+        QVERIFY(user::control<QPushButton>(nagoya(), "Start the study").isEnabled());
     }
 
     void aStudyEndsWithAModelAtEverySite()
@@ -241,6 +258,22 @@ private Q_SLOTS:
         click(osaka(), "Other PCs");
         click(osaka(), "Continue the study");
         waitForResults();
+    }
+
+    void aRestartedLeaderShowsItsUnfinishedStudy()
+    {
+        join();
+        askForAStudy();
+        takePart();
+        QTRY_VERIFY_WITH_TIMEOUT(studyOf(osaka()).progress().stage == StudySession::Progress::Stage::training,
+                                 kPatienceMs);
+        m_member.reset();
+        m_rig.close();
+        m_rig.open();
+        openPage(osaka(), "Osaka");
+        pcsOf(osaka()).returnToPcs();
+        QTRY_VERIFY_WITH_TIMEOUT(studyOf(osaka()).canResume(), kPatienceMs);
+        QCOMPARE(osaka().page(), Page::data);
     }
 
     void anOldMemberFileIsExplained()

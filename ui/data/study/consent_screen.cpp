@@ -92,6 +92,9 @@ QString ConsentScreen::obstacle() const
 {
     const ImportSession& import = m_session.importSession();
     const Result<StudyOffer>& offer = m_session.offer();
+    if (!m_session.isAsked()) {
+        return tr("The leader has withdrawn its request, or is no longer connected. It can ask again.");
+    }
     if (m_session.study().isActive()) {
         return tr("A study is running. Wait for it to finish, or cancel it.");
     }
@@ -117,7 +120,7 @@ QString ConsentScreen::obstacle() const
 
 void ConsentScreen::refresh()
 {
-    if (!m_session.isAsked()) {
+    if (m_session.step() != DataSession::Step::consent) {
         return;
     }
     const ImportSession& import = m_session.importSession();
@@ -129,8 +132,9 @@ void ConsentScreen::refresh()
                      .arg(engineText(section.heading).toHtmlEscaped(), engineText(section.text).toHtmlEscaped());
     }
     m_headline->setFont(uiFont(26, true));
-    m_headline->setText(status.isLeader ? tr("The study begins with this PC’s data and consent")
-                                        : engineText(text.title));
+    m_headline->setText(status.isLeader       ? tr("The study begins with this PC’s data and consent")
+                        : m_session.isAsked() ? engineText(text.title)
+                                              : tr("Study with other PCs"));
     for (QWidget* part : std::initializer_list<QWidget*>{m_summary, m_obstacle, m_terms, m_secondTest}) {
         part->setFont(uiFont(15, part == m_obstacle));
     }
@@ -146,13 +150,13 @@ void ConsentScreen::refresh()
     const bool suggestsBackbone = status.isLeader && import.isReady() && import.offersBackbone();
     m_obstacle->setText(missing.isEmpty() ? tr("The pretrained model usually misses far fewer defects.") : missing);
     m_obstacle->parentWidget()->setVisible(!missing.isEmpty() || suggestsBackbone);
-    m_folder->setVisible(import.isEmpty() && !m_session.study().isActive());
+    m_folder->setVisible(import.isEmpty() && m_session.isAsked() && !m_session.study().isActive());
     m_file->setHidden(m_folder->isHidden());
     m_download->setVisible(m_session.lacksBackbone() || suggestsBackbone);
     m_terms->setText(terms);
     m_secondTest->setText(engineText(text.secondTest));
     m_secondTest->setVisible(bool(m_session.offer()));
-    m_decline->setText(status.isLeader ? tr("Cancel") : tr("Decline"));
+    m_decline->setText(status.isLeader || !m_session.isAsked() ? tr("Cancel") : tr("Decline"));
     m_accept->setText(status.isLeader ? tr("Take part and ask the others") : tr("Take part"));
     m_accept->setEnabled(missing.isEmpty() && !m_justShown.isActive());
 }
@@ -162,8 +166,9 @@ void ConsentScreen::refreshImages()
     delete std::exchange(m_images, nullptr);
     if (const ImportPtr& found = m_session.importSession().found(); found && found->files) {
         std::vector<std::size_t> samples;
-        for (std::size_t i = 0; i < kConsentImages; ++i) {
-            samples.push_back(i * found->report.samples.size() / kConsentImages);
+        const std::size_t count = std::min(kConsentImages, found->report.samples.size());
+        for (std::size_t i = 0; i < count; ++i) {
+            samples.push_back(i * found->report.samples.size() / count);
         }
         m_images = new ExampleStrip(m_session.importSession().examples(), samples, kConsentImageSide.rounded());
         m_imageRow->addWidget(m_images);

@@ -44,6 +44,7 @@ StudyScreen::StudyScreen(DataSession& session, QWidget* parent)
       m_failure(makePlainLabel({}, "error")),
       m_view(new StudyView),
       m_pcs(new PcList(session.pcs(), false)),
+      m_askAgain(new QPushButton(tr("Ask the other PCs again"))),
       m_watch(new QPushButton(tr("Watch it train"))),
       m_repeat(new QPushButton(tr("Repeat with a neural network"))),
       m_detail(new QPushButton),
@@ -62,6 +63,7 @@ StudyScreen::StudyScreen(DataSession& session, QWidget* parent)
     m_report->setToolTip(tr("Writes a report for management or an Excel workbook. Its first page is this page."));
     const StepLayout parts = layOutStep(this);
     parts.body->addWidget(m_failure);
+    parts.body->addWidget(m_askAgain, 0, Qt::AlignLeft);
     parts.body->addWidget(m_view);
     parts.body->addWidget(m_pcs);
     parts.body->addStretch(1);
@@ -72,6 +74,8 @@ StudyScreen::StudyScreen(DataSession& session, QWidget* parent)
     parts.footer->addWidget(m_review);
     parts.footer->addWidget(m_report);
 
+    connect(m_askAgain, &QPushButton::clicked, &session, &DataSession::askOtherPcs);
+    connect(&session.pcs(), &PcSession::changed, this, &StudyScreen::refreshPcs);
     connect(m_watch, &QPushButton::clicked, this, &StudyScreen::trainingRequested);
     connect(m_repeat, &QPushButton::clicked, &session, &DataSession::repeatWithNetwork);
     connect(m_detail, &QPushButton::clicked, &session, &DataSession::repeatInMoreDetail);
@@ -98,7 +102,7 @@ void StudyScreen::refresh()
     }
     m_failure->setText(shown.failure());
     m_failure->setVisible(!shown.failure().isEmpty());
-    m_pcs->setVisible(shown.isActiveOnPcs());
+    refreshPcs();
     m_watch->setVisible(!isOnPcs);  // The Lab has the data of one site only.
     m_watch->setEnabled(hasResults && !shown.isActive());
     m_repeat->setVisible(m_session.canRepeatWithNetwork());
@@ -112,6 +116,14 @@ void StudyScreen::refresh()
     }
     m_review->setEnabled(m_session.lastStep() >= DataSession::Step::review);
     m_report->setEnabled(hasResults);
+}
+
+void StudyScreen::refreshPcs()
+{
+    const StudySession& shown = m_session.study();
+    const NodeStatus& status = m_session.pcs().status();
+    m_pcs->setVisible(shown.isActiveOnPcs() || shown.hasFailedOnPcs());
+    m_askAgain->setVisible(shown.hasFailedOnPcs() && status.isLeader && status.connectedNames().size() > 1);
 }
 
 void StudyScreen::askForReport()

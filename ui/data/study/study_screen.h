@@ -25,12 +25,14 @@ Q_SIGNALS:
 
 private:
     void refresh();
+    void refreshPcs();
     void askForReport();
 
     DataSession& m_session;
     QLabel* m_failure;
     StudyView* m_view;
     QWidget* m_pcs;
+    QPushButton* m_askAgain;
     QPushButton* m_watch;
     QPushButton* m_repeat;
     QPushButton* m_detail;

@@ -107,6 +107,7 @@ BackgroundJob::Completion StudySession::readFolder(const QString& path, const Re
 void StudySession::open(const QString& folder)
 {
     close();
+    m_usesPcs = m_usesPcs && isActive();
     m_folder = QDir::cleanPath(QFileInfo(folder).absoluteFilePath());
     m_failure = m_reading.startCancelable(
         [this, path = m_folder](const std::stop_token&) { return readFolder(path, readStudy(path.toStdString())); });

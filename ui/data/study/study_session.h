@@ -54,6 +54,7 @@ public:
     [[nodiscard]] bool isEmpty() const { return m_folder.isEmpty() && m_failure.isEmpty() && !isActive(); }
     [[nodiscard]] bool isActive() const { return m_running.isBusy(); }
     [[nodiscard]] bool isActiveOnPcs() const { return isActive() && m_usesPcs; }
+    [[nodiscard]] bool hasFailedOnPcs() const { return m_usesPcs && !m_failure.isEmpty(); }
     /// Returns true if this is the unfinished study on several PCs that this PC has consented to.
     [[nodiscard]] bool isApproved() const;
     [[nodiscard]] bool isReading() const { return m_reading.isBusy(); }

@@ -266,18 +266,22 @@ private Q_SLOTS:
         QVERIFY(rig.models()[0] == ahead);
     }
 
-    void aPeerThatKeepsRejoiningCannotFollowAModelStepByStep()
+    void onRealPcsNoPushIsSpentOnAWorkerThatCannotBeReached()
     {
-        SplitRig rig(averaging("workers.count=2 protocol.id=gossip-average protocol.probability=0"), 2, 1, 10);
-        rig.rounds(10);
-        int replies = 0;
-        rig.beforeDelivery = [&](const SplitRig::InTransit& each) { replies += each.wireMessage.body ? 1 : 0; };
-        for (int round = 0; round < 30; ++round) {
-            rig.parts[0]->serial.applyCommand(faultOf(FaultKind::crash, {0}));
-            rig.parts[0]->serial.applyCommand(faultOf(FaultKind::rejoin, {0}));
+        Scenario scenario = averaging("workers.count=3 protocol.id=gosgd protocol.probability=1");
+        scenario.clock = Clock::distributed;
+        SplitRig rig(scenario, 3);
+        rig.rounds(1);
+        rig.parts[2]->serial.applyCommand(faultOf(FaultKind::crash, {2}));
+        rig.rounds(1);
+        rig.rest();
+        int pushes = 0;
+        rig.beforeDelivery = [&](const SplitRig::InTransit& each) { pushes += each.wireMessage.body ? 1 : 0; };
+        for (int round = 0; round < 20; ++round) {
             rig.round();
+            rig.rest();
         }
-        QCOMPARE(replies, 3);
+        QCOMPARE(pushes, 40);
     }
 
     void sumWeightsAddUpToOneUnderFaultsAndKills_data() { addRows(kWeighted, 5); }
