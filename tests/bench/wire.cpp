@@ -34,18 +34,18 @@ void middleware(benchmark::State& state)
 {
     const auto model = std::make_shared<const std::string>(std::size_t(state.range(0)), 'x');
     const auto frameBytes = std::size_t(state.range(2));
-    const std::string secret(32, 's');
+    const PcMembership keys = PcMembership::create();
     zmq::context_t ofReceiver = makeZmqContext();
     zmq::context_t ofSender = makeZmqContext();
     Socket to(ofReceiver, zmq::socket_type::dealer);
     Socket from(ofSender, zmq::socket_type::dealer);
     to.set(zmq::sockopt::curve_server, 1);
-    to.set(zmq::sockopt::curve_secretkey, secret);
+    to.set(zmq::sockopt::curve_secretkey, keys.secret);
     to.bind("tcp://127.0.0.1:*");
     from.set(zmq::sockopt::sndhwm, 0);
-    from.set(zmq::sockopt::curve_serverkey, publicKeyOf(secret));
-    from.set(zmq::sockopt::curve_publickey, publicKeyOf(secret));
-    from.set(zmq::sockopt::curve_secretkey, secret);
+    from.set(zmq::sockopt::curve_serverkey, keys.ownKey());
+    from.set(zmq::sockopt::curve_publickey, keys.ownKey());
+    from.set(zmq::sockopt::curve_secretkey, keys.secret);
     from.connect(to.lastEndpoint());
     const std::jthread receiver([&](const std::stop_token& stop) {
         for (std::string whole; !stop.stop_requested(); Socket::waitFor({&to}, 0.05)) {

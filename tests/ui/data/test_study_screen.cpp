@@ -4,6 +4,7 @@
 #include "engine/experiment/review/review.h"
 #include "engine/experiment/study/study_page.h"
 #include "tests/datasets/support/user_files.h"
+#include "tests/support/random_backbone.h"
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/engine_text.h"
