@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include <numeric>
+#include <tuple>
 
 namespace gossip {
 
@@ -14,25 +15,29 @@ namespace {
 
 constexpr std::size_t kMaxRacesBytes = 1 << 20;
 
-/// Throws if \p json lacks a value.
+/// Throws if \p json lacks a value or has an empty curve.
 Result<MeasuredRaces> measuredRacesOf(const nlohmann::json& json, const ScenarioDocument& threeFactories)
 {
-    const auto racer = [&json](std::size_t index) {
-        const nlohmann::json& own = json.at("protocols").at(index);
-        return MeasuredRaces::Racer{own.at("id"), own.at("time_to_target_s"), own.at("curve")};
+    const auto racer = [&json](const char* protocol) {
+        const nlohmann::json& curve = json.at("protocols").at(protocol).at("times_to_accuracy");
+        std::ignore = curve.at(0);
+        return MeasuredRaces::Racer{protocol, curve};
     };
+    const auto rival = [&](const char* protocol) {
+        const nlohmann::json& duel = json.at("against").at(protocol);
+        return MeasuredRaces::Rival{racer(protocol), duel.at("winner"), duel.at("won"), duel.at("lost")};
+    };
+    const MeasuredRaces::Racer gossip = racer("update-gossip");
     Settings settings = json.at("set");
-    settings.insert(settings.end(), {"protocol.id=" + racer(0).protocol, "seed=" + json.at("typical_seed").dump()});
+    settings.insert(settings.end(), {"protocol.id=" + gossip.protocol, "seed=" + json.at("typical_seed").dump()});
     const Result<ScenarioDocument> race = threeFactories.with(settings);
     GOSSIP_TRY(race);
     return MeasuredRaces{.typicalRace = *race,
-                         .gossip = racer(0),
-                         .rival = racer(1),
-                         .goSgd = racer(2),
-                         .winner = json.at("winner"),
                          .count = json.at("races"),
-                         .won = json.at("won"),
-                         .lost = json.at("lost")};
+                         .gossip = gossip,
+                         .allReduce = rival("allreduce"),
+                         .localSgd = rival("local-sgd"),
+                         .goSgd = racer("gosgd")};
 }
 
 }  // namespace
@@ -40,12 +45,13 @@ Result<MeasuredRaces> measuredRacesOf(const nlohmann::json& json, const Scenario
 Result<ScenarioDocument> demoScenario(const ScenarioDocument& threeFactories, DemoRun run)
 {
     // The factories learn slowly enough to be watched, and for as long as the presenter talks.
-    Settings settings = {"training.learning_rate=0.015", "protocol.id=update-gossip", "protocol.density=0.33",
-                         "stop.seconds=3600"};
+    const std::string slowly = "training.learning_rate=0.015";
     if (run == DemoRun::alone) {
-        settings = {settings.front(), "protocol.id=isolated", "stop.seconds=0",
-                    "stop.steps=" + std::to_string(kDemoSteps)};
-    } else if (run == DemoRun::broken) {
+        return threeFactories.with(
+            {slowly, "protocol.id=isolated", "stop.seconds=0", "stop.steps=" + std::to_string(kDemoSteps)});
+    }
+    Settings settings = {slowly, "protocol.id=update-gossip", "protocol.density=0.33", "stop.seconds=3600"};
+    if (run == DemoRun::broken) {
         static_assert(kDemoCutWorker == 1);
         settings.emplace_back(R"(faults=[{"kind": "partition", "at_s": 2, "for_s": 14, "groups": [[0, 2], [1]]}])");
     }

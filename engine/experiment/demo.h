@@ -35,22 +35,27 @@ struct DemoErrors {
 /// Tests the workers' own models as they are now, and returns their mean errors. Blocks; see Run::evaluate().
 Result<DemoErrors> demoErrors(Run& run);
 
-/// A comparison of the three factories on one network, which tests/bench/demo_races.py has run beforehand.
+/// Comparisons of the three factories on one network, which tests/bench/demo_races.py has run beforehand.
 struct MeasuredRaces {
     struct Racer {
         std::string protocol;
-        double timeToTargetS = 0.0;                ///< The mean; see VariantResult::timeToTargetS.
-        std::vector<std::array<double, 2>> curve;  ///< Mean seconds to an accuracy, and that accuracy.
+        std::vector<std::array<double, 2>> curve;  ///< See VariantResult::timesToAccuracy. It is never empty.
+
+        [[nodiscard]] double timeToTargetS() const { return curve.back().front(); }
     };
-    /// The race that is closest to the means, with the tuned settings. It is meant for raceScenarios() with `rival`.
+    /// A protocol that waits, and how its comparison with `gossip` ended.
+    struct Rival : Racer {
+        std::string winner;  ///< The protocol that the verdict names. It is empty if there is none.
+        int gossipWon = 0;   ///< The races in which `gossip` reached the target first.
+        int gossipLost = 0;
+    };
+    /// The race that is closest to the means, with the tuned settings. It is for raceScenarios() with `allReduce`.
     ScenarioDocument typicalRace;
-    Racer gossip;
-    Racer rival;
-    Racer goSgd;
-    std::string winner;  ///< The protocol that the comparison's verdict names. It is empty if there is none.
     int count = 0;
-    int won = 0;  ///< The races in which `gossip` reached the target before `rival`.
-    int lost = 0;
+    Racer gossip;
+    Rival allReduce;
+    Rival localSgd;
+    Racer goSgd;
 };
 
 /// The two networks differ only in the loss, so that they show what it causes.

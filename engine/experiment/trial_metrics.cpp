@@ -37,12 +37,24 @@ void takeEvaluation(TrialResult& row, const MetricsRow& metrics, Metric metric)
     row.testLoss = metrics.testLoss;
 }
 
-CurvePoint curvePointOf(const Record& record, Metric metric)
+CurvePoint curvePointOf(const Record& record, Metric metric, std::optional<double> trueMean = {})
 {
     constexpr double kMissing = std::numeric_limits<double>::quiet_NaN();
+    double squares = 0.0;
+    int living = 0;
+    for (const WorkerRow& worker : record.workers) {
+        if (trueMean && worker.alive && worker.value) {
+            squares += std::pow(*worker.value - *trueMean, 2);
+            ++living;
+        }
+    }
     const MetricsRow& row = record.metrics;
-    return {row.timeS, row.bytesSent, scoreOf(row, metric).value_or(kMissing), row.trainLoss.value_or(kMissing),
-            row.consensusDistance.value_or(kMissing)};
+    return {row.timeS,
+            row.bytesSent,
+            scoreOf(row, metric).value_or(kMissing),
+            row.trainLoss.value_or(kMissing),
+            row.consensusDistance.value_or(kMissing),
+            living > 0 ? std::sqrt(squares / living) : kMissing};
 }
 
 std::optional<double> shareOfTime(std::optional<double> seconds, double timeS)
@@ -110,7 +122,7 @@ std::vector<CurvePoint> curveOf(const std::vector<Record>& records, Metric metri
     std::vector<CurvePoint> curve;
     curve.reserve(records.size());
     for (const Record& record : records) {
-        curve.push_back(curvePointOf(record, metric));
+        curve.push_back(curvePointOf(record, metric, records.front().metrics.valueMean));
     }
     return curve;
 }

@@ -21,9 +21,10 @@ struct CurvePoint {
     double accuracy = 0.0;  ///< The mean over the local models, in the scenario's `evaluation.metric`.
     double loss = 0.0;      ///< The training loss.
     double consensusDistance = 0.0;
+    double averagingError = 0.0;  ///< The root mean square of WorkerRow::value minus its mean at the start.
 };
 
-/// Returns one point per record.
+/// Returns one point per record. The first record must be that of the start.
 std::vector<CurvePoint> curveOf(const std::vector<Record>& records, Metric metric);
 
 /// One run of an experiment. Once it has ended, this is read from its folder and is a row of the experiment's table.

@@ -133,30 +133,15 @@ LineFigure measureAgainstNetwork(const ComparisonResult& result, CurveMetric met
     if (result.ranksByTime) {
         const bool hasMiss = limitS > 0.0 && std::ranges::count(result.variants, 0, &VariantResult::reached) > 0;
         figure.y = {timeTitle(result)};
-        figure.targetLine =
-            hasMiss ? std::optional(TargetLine{{GOSSIP_TEXT("not reached"), {}}, limitS}) : std::nullopt;
+        figure.targetLine.reset();
+        if (hasMiss) {  // As a line, the limit is labeled beside the chart, where no other line can cross its name.
+            std::vector<Point> limit = figure.lines.front().points;
+            std::ranges::for_each(limit, [limitS](Point& point) { point = {point.x, limitS}; });
+            figure.lines.push_back({{GOSSIP_TEXT("not reached"), {}}, ColorRole::muted, limit, {2, 2}, 0.6});
+        }
     }
     figure.title = {GOSSIP_TEXT("%1 on each network"), {figure.y.title}};
     return figure;
-}
-
-/// Returns the mean time at which the runs of \p variant reach each accuracy up to \p target. Unlike their mean
-/// accuracy at each time, this meets the target at the time that the verdict gives, and no run has to go on from there.
-std::vector<Point> meanTimesToAccuracy(const VariantResult& variant, double target)
-{
-    constexpr int kLevels = 18;
-    std::vector<Point> points(kLevels);
-    for (std::vector<CurvePoint> run : variant.curves) {
-        std::erase_if(run, [](const CurvePoint& point) { return !std::isfinite(point.accuracy); });
-        for (std::size_t i = 0; i < points.size() && !run.empty(); ++i) {
-            const double level = points[i].y = target * double(i) / kLevels;
-            const auto holds = [level](auto& a, auto& b) { return std::min(a.accuracy, b.accuracy) >= level; };
-            points[i].x += std::min(std::ranges::adjacent_find(run, holds), run.end() - 1)->timeS / variant.runs;
-        }
-    }
-    std::erase_if(points, [](const Point& point) { return point.x <= 0.0; });
-    points.push_back({variant.timeToTargetS->mean, target});
-    return points;
 }
 
 /// Draws the race to the target until soon after the last arrival, since a long plateau would squeeze it.
@@ -176,7 +161,10 @@ LineFigure raceFigure(CurveSet curves, const ComparisonResult& result)
     figure.y.minimum.reset();
     for (std::size_t i = 0; i < curves.groups.size(); ++i) {
         if (result.variants[i].timeToTargetS) {
-            figure.lines[i].points = meanTimesToAccuracy(result.variants[i], curves.targetAccuracy);
+            figure.lines[i].points.clear();
+            for (const auto& [timeS, accuracy] : result.variants[i].timesToAccuracy) {
+                figure.lines[i].points.push_back({timeS, accuracy});
+            }
         }
         for (const std::vector<CurvePoint>& run : curves.groups[i].seeds) {
             const std::vector<Point> points = meanCurve({{}, {}, {run}}, CurveMetric::accuracy, CurveAxis::time);
@@ -217,11 +205,17 @@ std::vector<GridSide> gridSidesOf(const ExperimentPlan& plan)
     return sides;
 }
 
+/// Returns the curve that belongs to ComparisonResult::measureOf().
+CurveMetric measureCurve(const ComparisonResult& result)
+{
+    return result.isTraining()    ? CurveMetric::accuracy
+           : result.isAveraging() ? CurveMetric::averagingError
+                                  : CurveMetric::consensusDistance;
+}
+
 LocalizedText measureTitle(const ComparisonResult& result)
 {
-    return {result.isTraining() ? metricTitle(result.plan.firstScenario.evaluation.metric)
-                                : GOSSIP_TEXT("Consensus distance"),
-            {}};
+    return {curveMetricTitle(measureCurve(result), result.plan.firstScenario.evaluation.metric), {}};
 }
 
 /// Shades the cells from the worst to the best mean.
@@ -334,7 +328,7 @@ Table variantTable(const ComparisonResult& result)
 
 std::vector<Figure> variantFigures(const ComparisonResult& result, const std::vector<FaultSpan>& faults)
 {
-    const CurveMetric measure = result.isTraining() ? CurveMetric::accuracy : CurveMetric::consensusDistance;
+    const CurveMetric measure = measureCurve(result);
     std::vector<Figure> figures;
     const std::vector<GridSide> sides = gridSidesOf(result.plan);
     const std::string network = result.networkKeys.size() == 1 ? result.plan.keys[result.networkKeys[0]] : "";
@@ -358,10 +352,9 @@ std::vector<Figure> variantFigures(const ComparisonResult& result, const std::ve
     if (endsAtTarget(result)) {  // Means over the seeds would end with the fastest run.
         return figures;
     }
-    for (const CurveMetric metric : {CurveMetric::accuracy, CurveMetric::loss, CurveMetric::consensusDistance}) {
-        if (result.isTraining() || metric == measure) {
-            std::get<LineFigure>(figures.emplace_back(curveFigure(curves, metric))).faultSpans = faults;
-        }
+    const std::vector ofTraining{measure, CurveMetric::loss, CurveMetric::consensusDistance};
+    for (const CurveMetric metric : result.isTraining() ? ofTraining : std::vector{measure}) {
+        std::get<LineFigure>(figures.emplace_back(curveFigure(curves, metric))).faultSpans = faults;
     }
     return figures;
 }

@@ -26,7 +26,7 @@ std::vector<Point> seedCurve(const std::vector<CurvePoint>& run, CurveMetric met
     std::vector<Point> points;
     for (const CurvePoint& point : run) {
         const std::array xs{point.timeS, double(point.bytes)};
-        const std::array ys{point.accuracy, point.loss, point.consensusDistance};
+        const std::array ys{point.accuracy, point.loss, point.consensusDistance, point.averagingError};
         if (const double y = ys[std::size_t(metric)]; std::isfinite(y)) {
             points.push_back({xs[std::size_t(axis)], y});
         }
@@ -172,11 +172,17 @@ std::vector<Point> meanCurve(const CurveGroup& group, CurveMetric metric, CurveA
     return mean;
 }
 
+std::string curveMetricTitle(CurveMetric metric, Metric score)
+{
+    const std::array<std::string, 4> titles{metricTitle(score), GOSSIP_TEXT("Training loss"),
+                                            GOSSIP_TEXT("Consensus distance"),
+                                            GOSSIP_TEXT("Distance from the true mean")};
+    return titles[std::size_t(metric)];
+}
+
 LineFigure curveFigure(const CurveSet& curves, CurveMetric metric, CurveAxis axis)
 {
-    const std::string name = metric == CurveMetric::accuracy ? std::string(metricTitle(curves.metric))
-                             : metric == CurveMetric::loss   ? GOSSIP_TEXT("Training loss")
-                                                             : GOSSIP_TEXT("Consensus distance");
+    const std::string name = curveMetricTitle(metric, curves.metric);
     LineFigure figure{
         .title = {}, .x = curveAxisOf(curves, axis), .y = {{name, {}}, metric == CurveMetric::accuracy}, .lines = {}};
     int seeds = 0;

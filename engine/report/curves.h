@@ -11,7 +11,7 @@
 /// The learning curves of every kind of comparison: the mean and its 95 % confidence interval over the seeds.
 namespace gossip::report {
 
-enum class CurveMetric { accuracy, loss, consensusDistance };
+enum class CurveMetric { accuracy, loss, consensusDistance, averagingError };
 enum class CurveAxis { time, traffic };
 
 /// The runs of one protocol or setting, which differ only in the seed.
@@ -32,6 +32,9 @@ struct CurveSet {
 /// Returns the mean over the seeds, with its interval if there are enough of them. The seeds are interpolated linearly.
 /// The result covers only the range that all seeds cover, because a mean of the longer runs alone would be biased.
 std::vector<Point> meanCurve(const CurveGroup& group, CurveMetric metric, CurveAxis axis);
+
+/// Returns the translatable name of \p metric. The accuracy is named after \p score.
+std::string curveMetricTitle(CurveMetric metric, Metric score);
 
 /// Returns a chart with one line per group, in their order. The x axis is logarithmic if the lines differ so much in
 /// length that the short ones would be squeezed.

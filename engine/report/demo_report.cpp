@@ -4,48 +4,57 @@
 #include "engine/core/text/format.h"
 #include "engine/report/report_format.h"
 
+#include <algorithm>
 #include <chrono>
+#include <functional>
 
 namespace gossip::report {
 
 namespace {
 
-LocalizedText raceLoss(const MeasuredRaces& races)
+TextArgument racerName(const MeasuredRaces::Racer& racer)
 {
-    const double loss = races.typicalRace.scenario().network.loss;
-    return loss > 0.0 ? LocalizedText{GOSSIP_TEXT("With %1 of messages lost"), {formatCompactPercent(loss)}}
-                      : LocalizedText{GOSSIP_TEXT("With no message lost"), {}};
-}
-
-LocalizedText raceTimes(const MeasuredRaces& races)
-{
-    return {GOSSIP_TEXT("gossip takes %2 s to reach %1, and synchronous training %3 s"),
-            {formatCompactPercent(races.typicalRace.scenario().effectiveTargetAccuracy()),
-             formatFixed(races.gossip.timeToTargetS, 1), formatFixed(races.rival.timeToTargetS, 1)}};
+    // Beside "Local SGD" and "GoSGD", a third name with "SGD" would be hard to tell apart.
+    return racer.protocol == "allreduce" ? translatable(GOSSIP_TEXT("All-reduce")) : protocolLabel(racer.protocol);
 }
 
 }  // namespace
 
 LocalizedText raceHeadline(const MeasuredRaces& races)
 {
-    return {races.winner == races.gossip.protocol  ? GOSSIP_TEXT("%1, update gossip wins: it never waits for them.")
-            : races.winner == races.rival.protocol ? GOSSIP_TEXT("%1, synchronous training wins.")
-                                                   : GOSSIP_TEXT("%1, the race is too close to call."),
-            {raceLoss(races)}};
+    const auto against = [](const MeasuredRaces::Rival& rival) {
+        return LocalizedText{rival.winner.empty()             ? GOSSIP_TEXT("ties with %1")
+                             : rival.winner == rival.protocol ? GOSSIP_TEXT("loses to %1")
+                                                              : GOSSIP_TEXT("beats %1"),
+                             {racerName(rival)}};
+    };
+    return {GOSSIP_TEXT("At %1 loss, update gossip %2 and %3."),
+            {formatCompactPercent(races.typicalRace.scenario().network.loss), against(races.allReduce),
+             against(races.localSgd)}};
+}
+
+LocalizedText raceCause()
+{
+    return {GOSSIP_TEXT("Lost messages delay those who wait for them. All-reduce waits at every step, Local SGD now "
+                        "and then, and gossip never."),
+            {}};
 }
 
 LocalizedText raceTally(const MeasuredRaces& races)
 {
-    return {GOSSIP_TEXT("On average, %1. Of %2 races, gossip won %3, lost %4 and tied %5."),
-            {raceTimes(races), std::to_string(races.count), std::to_string(races.won), std::to_string(races.lost),
-             std::to_string(races.count - races.won - races.lost)}};
+    const auto against = [&races](const MeasuredRaces::Rival& rival) {
+        return LocalizedText{GOSSIP_TEXT("won %2, lost %3 and tied %4 against %1"),
+                             {racerName(rival), std::to_string(rival.gossipWon), std::to_string(rival.gossipLost),
+                              std::to_string(races.count - rival.gossipWon - rival.gossipLost)}};
+    };
+    return {GOSSIP_TEXT("Update gossip %1, and %2."), {against(races.allReduce), against(races.localSgd)}};
 }
 
 LocalizedText raceConditions(const MeasuredRaces& races)
 {
     const NetworkSpec& network = races.typicalRace.scenario().network;
     return {GOSSIP_TEXT("Simulated with %1 ms of latency and %2 loss, each protocol tuned. Update gossip sends to all "
-                        "peers and relays nothing. The older GoSGD pushes to one."),
+                        "peers and relays nothing. GoSGD, the original gossip, sends to one peer at a time."),
             {formatShortest(network.latencyMs), formatCompactPercent(network.loss)}};
 }
 
@@ -58,18 +67,21 @@ LineFigure measuredRacesFigure(const MeasuredRaces& races)
                       .y = {.maximum = 100.0},
                       .lines = {},
                       .targetLine = TargetLine{targetAccuracyLabel(target), 100.0 * target}};
-    const auto add = [&](const MeasuredRaces::Racer& racer, LocalizedText name, ColorRole color) {
-        const double arrivalS = racer.timeToTargetS;
+    // All lines end at the target, so only their order can put the name of the fastest on top.
+    std::vector<MeasuredRaces::Racer> racers{races.gossip, races.allReduce, races.localSgd, races.goSgd};
+    std::ranges::stable_sort(racers, std::greater(), &MeasuredRaces::Racer::timeToTargetS);
+    figure.x.maximum = 1.05 * racers.front().timeToTargetS();
+    for (const MeasuredRaces::Racer& racer : racers) {
+        const ColorRole color =
+            racer.protocol == races.goSgd.protocol ? ColorRole::resting : colorRoleOf(racer.protocol);
+        const double arrivalS = racer.timeToTargetS();
+        const LocalizedText time{GOSSIP_TEXT("%1 s"), {formatFixed(arrivalS, 1)}};
         figure.lines.push_back({{}, color, {{arrivalS, 0.0}, {arrivalS, 100.0 * target}}, {2, 2}, 0.8});
-        figure.lines.push_back({std::move(name), color, {}, {}, 1.8});
+        figure.lines.push_back({{"%1 %2", {racerName(racer), time}}, color, {}, {}, 1.8});
         for (const auto& [timeS, accuracy] : racer.curve) {
             figure.lines.back().points.push_back({timeS, 100.0 * accuracy});
-            figure.x.maximum = timeS;
         }
-    };
-    add(races.goSgd, nameMessage(protocolLabel(races.goSgd.protocol)), ColorRole::resting);
-    add(races.rival, {GOSSIP_TEXT("Synchronous"), {}}, colorRoleOf(races.rival.protocol));
-    add(races.gossip, nameMessage(protocolLabel(races.gossip.protocol)), ColorRole::gossip);
+    }
     return figure;
 }
 
@@ -98,8 +110,7 @@ DemoSummary demoSummary(const DemoRaces& races, const std::optional<DemoErrors>&
         {{{GOSSIP_TEXT("Shared knowledge."), {}}, errors},
          item(GOSSIP_TEXT("No images moved."), GOSSIP_TEXT("The PCs send only what their models have learned.")),
          item(GOSSIP_TEXT("No server."), GOSSIP_TEXT("One ordinary PC per factory is enough, without a GPU.")),
-         {{GOSSIP_TEXT("No waiting."), {}},
-          {GOSSIP_TEXT("%1, %2."), {raceLoss(races.withLoss), raceTimes(races.withLoss)}}}}};
+         {{GOSSIP_TEXT("No waiting."), {}}, raceHeadline(races.withLoss)}}};
     summary.lists[1] = {
         {GOSSIP_TEXT("What it is not for"), {}},
         {{{GOSSIP_TEXT("Speed, if the PCs are alike and the network is good."), {}}, raceHeadline(races.withoutLoss)},
@@ -127,7 +138,7 @@ Document demoHandout(const DemoSummary& summary, const MeasuredRaces& races)
     }
     addParagraph(document.blocks, Paragraph::Kind::headline, {raceHeadline(races)});
     document.blocks.emplace_back(FigureRow{{measuredRacesFigure(races)}});
-    addParagraph(document.blocks, Paragraph::Kind::note, {raceConditions(races)});
+    addParagraph(document.blocks, Paragraph::Kind::note, {raceCause(), raceConditions(races)});
     return document;
 }
 

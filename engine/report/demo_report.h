@@ -11,9 +11,11 @@
 /// What the guided demo says about its measurements, on the screen and in its handout.
 namespace gossip::report {
 
-/// Returns the comparison's verdict and its cause, in words for people who do not know the protocols.
+/// Returns the verdicts on update gossip against each of its rivals.
 LocalizedText raceHeadline(const MeasuredRaces& races);
-/// Returns the mean times to the target, and how many races each side won.
+/// Returns how the protocols differ, in words for people who do not know them.
+LocalizedText raceCause();
+/// Returns how many races update gossip won against each rival.
 LocalizedText raceTally(const MeasuredRaces& races);
 /// Returns the network, and what the protocols send.
 LocalizedText raceConditions(const MeasuredRaces& races);

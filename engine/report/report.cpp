@@ -197,9 +197,10 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
         warnings.insert(warnings.begin(), note);
         document.chartContext.push_back(note);
     }
-    const LocalizedText question{result.ranksByTime ? GOSSIP_TEXT("Which variant reaches the target accuracy first?")
-                                 : result.isTraining()
-                                     ? GOSSIP_TEXT("Which variant gives the most accurate model?")
+    const LocalizedText question{result.ranksByTime    ? GOSSIP_TEXT("Which variant reaches the target accuracy first?")
+                                 : result.isTraining() ? GOSSIP_TEXT("Which variant gives the most accurate model?")
+                                 : result.isAveraging()
+                                     ? GOSSIP_TEXT("Which variant comes closest to the true mean?")
                                      : GOSSIP_TEXT("Which variant gives the smallest consensus distance?"),
                                  {}};
     Blocks& blocks = document.blocks;

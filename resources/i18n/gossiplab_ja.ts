@@ -2310,14 +2310,6 @@
         <translation>パラメータのばらつき</translation>
     </message>
     <message>
-        <source>The %2 was measured on only %1 test samples. Its 95 % confidence interval is %3.</source>
-        <translation>%2の測定に使用したテストデータは%1件のみです。95%信頼区間は%3です。</translation>
-    </message>
-    <message>
-        <source>The %2 was measured on %1 test samples. Its 95 % confidence interval is %3.</source>
-        <translation>%2はテストデータ%1件で測定しました。95%信頼区間は%3です。</translation>
-    </message>
-    <message>
         <source>Only one seed was run, so the run-to-run variance is unknown.</source>
         <translation>試行は1回のみのため、結果のばらつきは不明です。</translation>
     </message>
@@ -2416,10 +2408,6 @@
     <message>
         <source>The training was really computed, but the durations of steps and transfers are simulated. Use them to compare protocols, not to predict the time on your PCs.</source>
         <translation>学習は実際に行っていますが、時間は仮定に基づく試算です。方式の比較を目的としており、実機での所要時間を保証するものではありません。</translation>
-    </message>
-    <message>
-        <source>Test set size.</source>
-        <translation>テストデータ数：</translation>
     </message>
     <message>
         <source>Run-to-run variance.</source>
@@ -7046,28 +7034,8 @@
         <translation>%1が見つからないか、壊れています。Gossip Labを再インストールしてください。</translation>
     </message>
     <message>
-        <source>With no message lost</source>
-        <translation>通信がすべて届く回線では</translation>
-    </message>
-    <message>
-        <source>gossip takes %2 s to reach %1, and synchronous training %3 s</source>
-        <translation>正解率%1までゴシップは%2秒、同期学習は%3秒です</translation>
-    </message>
-    <message>
-        <source>%1, %2.</source>
-        <translation>%1、%2。</translation>
-    </message>
-    <message>
-        <source>%1, the race is too close to call.</source>
-        <translation>%1、速さに明確な差はありません。</translation>
-    </message>
-    <message>
         <source>Correct answers [%]: the mean of %1 races, measured beforehand</source>
         <translation>正解率［%］：事前に測定した%1回の平均</translation>
-    </message>
-    <message>
-        <source>Synchronous</source>
-        <translation>同期学習</translation>
     </message>
     <message>
         <source>The factories are still training…</source>
@@ -7230,18 +7198,6 @@
         <translation>値は全試行の平均です。目標に達した実行は、その時点で終了します。</translation>
     </message>
     <message>
-        <source>With %1 of messages lost</source>
-        <translation>通信の%1が届かない回線では</translation>
-    </message>
-    <message>
-        <source>%1, update gossip wins: it never waits for them.</source>
-        <translation>%1、待たない更新ゴシップが先着します。</translation>
-    </message>
-    <message>
-        <source>%1, synchronous training wins.</source>
-        <translation>%1、同期学習が先着します。</translation>
-    </message>
-    <message>
         <source>Gossip shares what the factories know, but not their images.</source>
         <translation>ゴシップ学習は、画像を外に出さずに、工場の知識を共有します。</translation>
     </message>
@@ -7258,16 +7214,56 @@
         <translation>%1回試行しました。表とグラフはその平均です。</translation>
     </message>
     <message>
-        <source>On average, %1. Of %2 races, gossip won %3, lost %4 and tied %5.</source>
-        <translation>平均すると、%1。%2回の競争で、ゴシップは%3勝%4敗%5分けでした。</translation>
-    </message>
-    <message>
-        <source>Simulated with %1 ms of latency and %2 loss, each protocol tuned. Update gossip sends to all peers and relays nothing. The older GoSGD pushes to one.</source>
-        <translation>遅延%1 ms、欠落率%2のシミュレーションで、各方式とも調整済みです。更新ゴシップは全員に送り、中継はしません。従来のGoSGDは1台に送ります。</translation>
-    </message>
-    <message>
         <source>Defects taken for good: %1 alone, %2 together. False alarms: %3 and %4.</source>
         <translation>不良の見逃しは単独で%1、共同で%2です。過検出はそれぞれ%3、%4です。</translation>
+    </message>
+    <message>
+        <source>distance from the true mean</source>
+        <translation>真の平均からのずれ</translation>
+    </message>
+    <message>
+        <source>Distance from the true mean</source>
+        <translation>真の平均からのずれ</translation>
+    </message>
+    <message>
+        <source>All-reduce</source>
+        <translation>All-reduce</translation>
+    </message>
+    <message>
+        <source>ties with %1</source>
+        <translation>%1と互角</translation>
+    </message>
+    <message>
+        <source>loses to %1</source>
+        <translation>%1に負け</translation>
+    </message>
+    <message>
+        <source>beats %1</source>
+        <translation>%1に勝ち</translation>
+    </message>
+    <message>
+        <source>At %1 loss, update gossip %2 and %3.</source>
+        <translation>欠落率%1：更新ゴシップは%2、%3。</translation>
+    </message>
+    <message>
+        <source>Lost messages delay those who wait for them. All-reduce waits at every step, Local SGD now and then, and gossip never.</source>
+        <translation>通信が欠落すると、待つ方式は遅れます。All-reduceは毎回、Local SGDはときどき待ち、ゴシップは待ちません。</translation>
+    </message>
+    <message>
+        <source>won %2, lost %3 and tied %4 against %1</source>
+        <translation>%1に%2勝%3敗%4分</translation>
+    </message>
+    <message>
+        <source>Update gossip %1, and %2.</source>
+        <translation>更新ゴシップは%1、%2。</translation>
+    </message>
+    <message>
+        <source>Simulated with %1 ms of latency and %2 loss, each protocol tuned. Update gossip sends to all peers and relays nothing. GoSGD, the original gossip, sends to one peer at a time.</source>
+        <translation>遅延%1 ms、欠落率%2のシミュレーションで、各方式とも調整済みです。更新ゴシップは全員に送り、中継はしません。元祖のゴシップ方式GoSGDは、1回に1台へ送ります。</translation>
+    </message>
+    <message>
+        <source>Which variant comes closest to the true mean?</source>
+        <translation>真の平均に最も近づくのは、どの条件ですか。</translation>
     </message>
 </context>
 <context>

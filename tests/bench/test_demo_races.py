@@ -8,7 +8,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from demo_races import RACES, measure
+from demo_races import GOSSIP, RACES, measure
 
 
 class DemoRaces(unittest.TestCase):
@@ -18,15 +18,16 @@ class DemoRaces(unittest.TestCase):
             with self.subTest(network), tempfile.TemporaryDirectory() as folder:
                 measured = measure(os.environ["GOSSIP_CLI"], shown["set"], Path(folder) / network)
                 print(network, "is identical" if measured == shown else "differs", flush=True)
-                for old, new in zip(shown["protocols"], measured["protocols"], strict=True):
-                    margin = sum(each["time_to_target_s_high"] - each["time_to_target_s"] for each in (old, new))
-                    self.assertAlmostEqual(old["time_to_target_s"], new["time_to_target_s"], delta=margin, msg=old["id"])
-                    times = {level: time for time, level in reversed(new["curve"])}
-                    for time, level in old["curve"]:
-                        if level <= 0.9:
-                            self.assertAlmostEqual(time, times[level], delta=margin, msg=f"{old['id']} at {level}")
-                if shown["winner"]:
-                    self.assertEqual(min(measured["protocols"], key=lambda each: each["time_to_target_s"])["id"], shown["winner"])
+                seconds = {}
+                for name, old in shown["protocols"].items():
+                    new = measured["protocols"][name]
+                    seconds[name] = new["times_to_accuracy"][-1][0]
+                    # The curves end at the same accuracy, but need not begin at the same.
+                    for (was, level), (now, _) in zip(reversed(old["times_to_accuracy"]), reversed(new["times_to_accuracy"])):
+                        self.assertAlmostEqual(was, now, delta=old["margin_s"] + new["margin_s"], msg=f"{name} at {level}")
+                for rival, duel in shown["against"].items():
+                    if duel["winner"]:
+                        self.assertEqual(min(GOSSIP, rival, key=seconds.get), duel["winner"])
 
 
 if __name__ == "__main__":

@@ -127,13 +127,13 @@ std::optional<Estimate> meanOverSeeds(const SeedValues& values, double maximum =
     return estimate;
 }
 
-std::optional<double> lateConsensusDistance(const TrialResult& row)
+std::optional<double> meanOfLastHalf(double CurvePoint::*metric, const TrialResult& row)
 {
     double sum = 0.0;
     int count = 0;
     for (const CurvePoint& point : row.curve) {
-        if (point.timeS >= row.curve.back().timeS / 2.0 && std::isfinite(point.consensusDistance)) {
-            sum += point.consensusDistance;
+        if (point.timeS >= row.curve.back().timeS / 2.0 && std::isfinite(point.*metric)) {
+            sum += point.*metric;
             ++count;
         }
     }
@@ -198,6 +198,25 @@ void addVariantWarnings(const VariantRows& rows, VariantResult& result)
     }
 }
 
+/// See VariantResult::timesToAccuracy. Like the target, an accuracy counts once two evaluations in a row have it.
+std::vector<std::array<double, 2>> meanTimesToAccuracy(const VariantResult& variant, double target)
+{
+    constexpr int kLevels = 18;
+    std::vector<std::array<double, 2>> points(kLevels);
+    for (std::vector<CurvePoint> run : variant.curves) {
+        std::erase_if(run, [](const CurvePoint& point) { return !std::isfinite(point.accuracy); });
+        for (std::size_t i = 0; i < points.size() && !run.empty(); ++i) {
+            const double level = target * double(i) / kLevels;
+            const auto holds = [level](auto& a, auto& b) { return std::min(a.accuracy, b.accuracy) >= level; };
+            const double timeS = std::min(std::ranges::adjacent_find(run, holds), run.end() - 1)->timeS;
+            points[i] = {points[i].front() + timeS / variant.runs, level};
+        }
+    }
+    std::erase_if(points, [](const auto& point) { return point.front() <= 0.0; });
+    points.push_back({variant.timeToTargetS->mean, target});
+    return points;
+}
+
 void measureTarget(const ExperimentPlan& plan, const VariantRows& rows, VariantResult& result,
                    VariantEvidence& evidence)
 {
@@ -218,8 +237,9 @@ void measureTarget(const ExperimentPlan& plan, const VariantRows& rows, VariantR
         }
         evidence.resolutionS += intervalS / double(rows.size());
     }
-    if (result.reached > 0) {
+    if (result.reached > 0 && !evidence.timesS.empty()) {
         result.timeToTargetS = meanOverSeeds(evidence.timesS);
+        result.timesToAccuracy = meanTimesToAccuracy(result, plan.firstScenario.effectiveTargetAccuracy());
         result.resolutionS = evidence.resolutionS / std::sqrt(double(rows.size()));
         result.bytesToTarget = meanOverSeeds(valuesBySeed(rows, [](const TrialResult& row) {
             return row.bytesToTarget || row.curve.empty() ? row.bytesToTarget : double(row.curve.back().bytes);
@@ -245,8 +265,12 @@ VariantResult measureVariant(const ExperimentOutcome& outcome, const ChosenTrial
         }
     }
     result.runs = int(rows.size());
-    evidence.distances = valuesBySeed(rows, lateConsensusDistance);
+    evidence.distances = valuesBySeed(rows, std::bind_front(meanOfLastHalf, &CurvePoint::consensusDistance));
     result.consensusDistance = meanOverSeeds(evidence.distances);
+    if (plan.firstScenario.workload == Workload::averaging) {
+        evidence.distances = valuesBySeed(rows, std::bind_front(meanOfLastHalf, &CurvePoint::averagingError));
+        result.averagingError = meanOverSeeds(evidence.distances);
+    }
     result.lowestScore = meanOverSeeds(valuesBySeed(rows, &TrialResult::lowestLocalScore), 1.0);
     result.averagedScore = meanOverSeeds(valuesBySeed(rows, &TrialResult::averagedScore), 1.0);
     result.messagesSent =
@@ -333,7 +357,10 @@ LocalizedText rankedMeasure(const ComparisonResult& result)
     if (result.ranksByTime) {
         return {GOSSIP_TEXT("time to %1"), {formatCompactPercent(scenario.effectiveTargetAccuracy())}};
     }
-    return {result.isTraining() ? metricName(scenario.evaluation.metric) : GOSSIP_TEXT("consensus distance"), {}};
+    return {result.isTraining()    ? metricName(scenario.evaluation.metric)
+            : result.isAveraging() ? GOSSIP_TEXT("distance from the true mean")
+                                   : GOSSIP_TEXT("consensus distance"),
+            {}};
 }
 
 /// Returns the value by which \p variant is ranked, as the table shows it.
@@ -453,6 +480,7 @@ scenario::Json variantRowJson(const ExperimentPlan& plan, const VariantResult& r
                                        {"lowest_score", &VariantResult::lowestScore},
                                        {"averaged_score", &VariantResult::averagedScore},
                                        {"consensus_distance", &VariantResult::consensusDistance},
+                                       {"averaging_error", &VariantResult::averagingError},
                                        {"bytes_sent", &VariantResult::bytesSent},
                                        {"time_s", &VariantResult::timeS},
                                        {"waited_share", &VariantResult::waitedShare},
@@ -557,6 +585,7 @@ std::string comparisonJson(const ComparisonResult& result)
                   {"variants", Json::array()}};
     for (const VariantResult& variant : result.variants) {
         document["variants"].push_back(variantRowJson(result.plan, variant));
+        document["variants"].back()["times_to_accuracy"] = variant.timesToAccuracy;
     }
     for (const LocalizedText& note : result.plan.notes) {
         document["notes"].push_back(note.str());

@@ -5,6 +5,7 @@
 #include "engine/experiment/experiment.h"
 #include "engine/learning/scores/statistics.h"
 
+#include <array>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -29,6 +30,7 @@ struct VariantResult {
     std::optional<Estimate> lowestScore;    ///< Of the worst worker.
     std::optional<Estimate> averagedScore;  ///< Of the average of the workers' models.
     std::optional<Estimate> consensusDistance;  ///< The mean over the last half of each run.
+    std::optional<Estimate> averagingError;     ///< Likewise; see CurvePoint. Only the workload `averaging` has it.
     std::optional<Estimate> messagesSent;
     std::optional<Estimate> bytesSent;
     std::optional<Estimate> timeS;
@@ -37,6 +39,9 @@ struct VariantResult {
     /// makes them lower bounds.
     std::optional<Estimate> bytesToTarget;
     std::optional<Estimate> timeToTargetS;
+    /// Pairs of the mean seconds to an accuracy and that accuracy. Unlike the mean accuracy at each time, they meet the
+    /// target at `timeToTargetS`, where they end. Empty if no run reached the target.
+    std::vector<std::array<double, 2>> timesToAccuracy;
     double resolutionS = 0.0;  ///< Of the mean time to the target, which every further seed makes finer.
     std::vector<std::vector<CurvePoint>> curves;  ///< One per run.
     std::vector<LocalizedText> warnings;          ///< Whole sentences that name the variant.
@@ -56,11 +61,12 @@ struct ComparisonResult {
     bool hasWinner = false;  ///< True if the leader has no warning and is significantly better than all its rivals.
 
     [[nodiscard]] bool isTraining() const { return plan.firstScenario.workload == Workload::training; }
+    [[nodiscard]] bool isAveraging() const { return plan.firstScenario.workload == Workload::averaging; }
     [[nodiscard]] bool matchesTraffic() const;
-    /// Returns the score or, for workloads without data, the consensus distance.
+    /// Returns what the workload is judged by. In averaging, agreement on a wrong number must not win.
     [[nodiscard]] const std::optional<Estimate>& measureOf(const VariantResult& variant) const
     {
-        return isTraining() ? variant.score : variant.consensusDistance;
+        return isTraining() ? variant.score : isAveraging() ? variant.averagingError : variant.consensusDistance;
     }
 };
 
@@ -81,7 +87,7 @@ std::string formatEstimate(const Estimate& estimate, std::string (*format)(doubl
 /// Returns the contents of comparison.csv, which has one row per variant.
 std::string comparisonCsv(const ComparisonResult& result);
 
-/// Returns the verdict and the rows of comparisonCsv() as JSON.
+/// Returns the verdict and the rows of comparisonCsv() as JSON. Each row also has its `times_to_accuracy`.
 std::string comparisonJson(const ComparisonResult& result);
 
 }  // namespace gossip

@@ -171,7 +171,8 @@ private Q_SLOTS:
     void badInputIsRefusedWithASentence();
     void aSmallTestSetGivesNoWinner();
     void theTrafficMeetsItsBudget();
-    void workloadsWithoutDataAreComparedByConsensus();
+    void aRandomWalkIsComparedByConsensus();
+    void agreeingOnAWrongMeanDoesNotWin();
 };
 
 void TestComparisonRuns::filesDoNotDependOnThreadsOrScheduling()
@@ -536,7 +537,7 @@ void TestComparisonRuns::theTrafficMeetsItsBudget()
     QVERIFY(beyond.variants[0].warnings.back().str().find("missed its traffic budget") != std::string::npos);
 }
 
-void TestComparisonRuns::workloadsWithoutDataAreComparedByConsensus()
+void TestComparisonRuns::aRandomWalkIsComparedByConsensus()
 {
     const ScenarioDocument walk =
         documentFrom(R"({"workload": "random-walk", "clock": "simulated", "stop": {"steps": 4000},
@@ -544,6 +545,22 @@ void TestComparisonRuns::workloadsWithoutDataAreComparedByConsensus()
     const ComparisonResult result = compared({.scenario = walk, .vary = {{"protocol.probability", {"0.02", "1"}}}});
     QVERIFY(result.variants[0].consensusDistance->interval);
     QVERIFY2(result.hasWinner && result.leader == 1U, result.verdict.str().c_str());
+}
+
+void TestComparisonRuns::agreeingOnAWrongMeanDoesNotWin()
+{
+    const ScenarioDocument ramp = documentFrom(R"({"workload": "averaging", "clock": "simulated",
+        "workload_options": {"dimension": 1, "start": "ramp"}, "workers": {"count": 5, "step_ms": 10},
+        "protocol": {"probability": 0.2}, "protocol_overrides": {"gossip-average": {"probability": 0.6}},
+        "stop": {"seconds": 2}, "recording": {"every_s": 0.1}})");
+    const ComparisonResult result = compared({.scenario = ramp,
+                                              .protocols = {"gossip-average", "gosgd", "isolated"},
+                                              .seeds = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10}});
+    QVERIFY(result.variants[0].consensusDistance->mean < result.variants[1].consensusDistance->mean);
+    QVERIFY2(result.verdict.str().starts_with("GoSGD wins: its distance from the true mean"),
+             result.verdict.str().c_str());
+    // Without communication, the values stay at 0, 25, 50, 75 and 100.
+    QVERIFY(std::abs(result.variants[2].averagingError->mean - std::sqrt(1250.0)) < 1e-3);
 }
 
 QTEST_GUILESS_MAIN(TestComparisonRuns)

@@ -4,15 +4,13 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/demo.h"
 #include "engine/experiment/race.h"
+#include "engine/report/demo_report.h"
 #include "engine/run/run.h"
 #include "engine/run/scenario/parser.h"
 #include "tests/support/seeds.h"
 
 #include <QFile>
 #include <QTest>
-
-#include <algorithm>
-#include <cmath>
 
 namespace test_demo_story {
 
@@ -77,31 +75,39 @@ private Q_SLOTS:
     {
         const auto races = readDemoRaces(m_scenario);
         QVERIFY(races);
-        QCOMPARE(races->withLoss.winner, races->withLoss.gossip.protocol);
-        QVERIFY(!isGossip(races->withoutLoss.winner));
+        QCOMPARE(races->withLoss.allReduce.winner, races->withLoss.gossip.protocol);
+        QVERIFY(!isGossip(races->withoutLoss.allReduce.winner) && !isGossip(races->withoutLoss.localSgd.winner));
     }
 
     void theChartAgreesWithTheHeadline()
     {
         const auto races = readDemoRaces(m_scenario);
-        const auto crossingS = [this](const MeasuredRaces::Racer& racer) {
-            const auto first = std::ranges::find_if(racer.curve, [this](const auto& point) {
-                return point[1] >= m_scenario.scenario().effectiveTargetAccuracy();
-            });
-            return first == racer.curve.end() ? HUGE_VAL : first->front();
-        };
         for (const MeasuredRaces& each : {races->withLoss, races->withoutLoss}) {
-            for (const MeasuredRaces::Racer& racer : {each.gossip, each.rival, each.goSgd}) {
-                QVERIFY(std::abs(crossingS(racer) - racer.timeToTargetS) < 0.05);
+            for (const MeasuredRaces::Rival& rival : {each.allReduce, each.localSgd}) {
+                QCOMPARE(rival.curve.back().back(), m_scenario.scenario().effectiveTargetAccuracy());
+                if (!rival.winner.empty()) {
+                    QCOMPARE(each.gossip.timeToTargetS() < rival.timeToTargetS(), isGossip(rival.winner));
+                    QCOMPARE(rival.gossipWon > rival.gossipLost, isGossip(rival.winner));
+                }
             }
         }
+    }
+
+    void theHeadlineFollowsEachVerdict()
+    {
+        MeasuredRaces races = readDemoRaces(m_scenario)->withLoss;
+        races.allReduce.winner = "update-gossip";
+        races.localSgd.winner = "local-sgd";
+        QVERIFY(report::raceHeadline(races).str().ends_with("beats All-reduce and loses to Local SGD."));
+        races.localSgd.winner = "";
+        QVERIFY(report::raceHeadline(races).str().ends_with("ties with Local SGD."));
     }
 
     void theRivalSurvivesACutAsWellAsGossip()
     {
         const MeasuredRaces races = readDemoRaces(m_scenario)->withLoss;
         const auto cut = races.typicalRace.with({R"(faults=[{"kind": "partition", "at_s": 1, "groups": [[1]]}])"});
-        const auto race = raceScenarios(*cut, races.rival.protocol, m_data);
+        const auto race = raceScenarios(*cut, races.allReduce.protocol, m_data);
         QVERIFY(race);
         for (const Scenario& side : *race) {
             const auto run = start(ScenarioDocument(side));

@@ -35,7 +35,7 @@ using DemoScene = DemoSession::Scene;
 constexpr int kDemoRefreshMs = 100;
 constexpr int kStoppedFactory = 2;
 constexpr double kDemoMagnification = 1.5;
-constexpr int kDemoLabelWidth = 100;
+constexpr int kDemoLabelWidth = 120;
 constexpr double kDemoLineWidth = 1.8;
 
 /// Returns a figure without lines, with room for the time and the faults of \p run, which may be null.
@@ -82,6 +82,7 @@ DemoPage::DemoPage(DatasetLoader& loader, const ScenarioDocument& scenario, cons
       m_explanation(new QLabel),
       m_liveTitle(new QLabel),
       m_chartTitle(new QLabel),
+      m_tally(new QLabel),
       m_conditions(new QLabel),
       m_scenes(new QButtonGroup(this)),
       m_views(new QStackedWidget),
@@ -96,6 +97,7 @@ DemoPage::DemoPage(DatasetLoader& loader, const ScenarioDocument& scenario, cons
     setRole(this, "sheet");
     setRole(m_explanation, "muted");
     setRole(m_conditions, "muted");
+    m_tally->setWordWrap(true);
     m_conditions->setWordWrap(true);
     auto* synthetic = new QLabel(tr("Synthetic images"));
     setRole(synthetic, "badge");
@@ -174,6 +176,7 @@ QWidget* DemoPage::makeRunView()
     auto* right = new QVBoxLayout;
     right->addWidget(m_chartTitle);
     right->addWidget(m_chart, 1);
+    right->addWidget(m_tally);
     right->addWidget(m_conditions);
     right->addWidget(m_timeline);
     right->addLayout(buttons);
@@ -254,6 +257,7 @@ void DemoPage::refresh()
     }
     m_timeline->setRuns(runs);
     m_timeline->setVisible(scene == DemoScene::breakIt);
+    m_tally->setVisible(scene == DemoScene::race);
     m_conditions->setVisible(scene == DemoScene::race);
     m_result->refresh();
     refreshTexts();
@@ -333,16 +337,18 @@ void DemoPage::refreshTexts()
          tr("They start again with update gossip: each tells all others what it has just learned. There is no "
             "server.")},
         {tr("If a link fails while they learn, they go on, and catch up later."), faultSentence()},
-        {engineText(report::raceHeadline(m_demo.races())), engineText(report::raceTally(m_demo.races()))},
+        {engineText(report::raceHeadline(m_demo.races())), engineText(report::raceCause())},
         {engineText(summary.headline), engineText(summary.explanation)}};
     m_headline->setText(all[std::size_t(m_demo.scene())].first);
     m_explanation->setText(all[std::size_t(m_demo.scene())].second);
     m_liveTitle->setText(liveRaceSentence());
+    m_tally->setText(engineText(report::raceTally(m_demo.races())));
     m_conditions->setText(engineText(report::raceConditions(m_demo.races())));
     m_headline->setFont(uiFont(32, true));
     m_explanation->setFont(uiFont(19));
     m_liveTitle->setFont(uiFont(18, true));
     m_chartTitle->setFont(uiFont(18, true));
+    m_tally->setFont(uiFont(16));
     m_conditions->setFont(uiFont(14));
 }
 
@@ -359,9 +365,10 @@ void DemoPage::refreshChart()
         addNamedCurve(figure, shown->curves().score, tr("Gossip"), report::ColorRole::gossip);
     }
     // The mean would hide what a cut does to each factory.
+    constexpr std::array kColors{report::ColorRole::gossip, report::ColorRole::cut, report::ColorRole::running};
     for (int worker = 0; shown && scene == DemoScene::breakIt && worker < shown->scenario.workers.count; ++worker) {
         addNamedCurve(figure, workerCurve(*shown, worker), RunTexts::replicaTitle(shown->scenario, worker),
-                      worker == kDemoCutWorker ? report::ColorRole::cut : report::ColorRole::gossip);
+                      kColors[std::size_t(worker) % kColors.size()]);
     }
     m_chartTitle->setText(scene >= DemoScene::race ? engineText(figure.title) : tr("Correct answers [%]"));
     m_chart->setFigure(std::move(figure));

@@ -58,6 +58,7 @@ private:
     QLabel* m_explanation;
     QLabel* m_liveTitle;
     QLabel* m_chartTitle;
+    QLabel* m_tally;
     QLabel* m_conditions;
     QButtonGroup* m_scenes;
     QStackedWidget* m_views;

@@ -90,7 +90,7 @@ void DemoSession::start(LabSession& session, const Result<ScenarioDocument>& sce
         return Q_EMIT failed(engineText(scenario.error()));
     }
     session.load(*scenario);
-    session.setRivalProtocol(&session == &m_race ? races().rival.protocol : "");
+    session.setRivalProtocol(&session == &m_race ? races().allReduce.protocol : "");
     session.start();
     Q_EMIT changed();
 }
