@@ -22,15 +22,18 @@ TextArgument racerName(const MeasuredRaces::Racer& racer)
 
 LocalizedText raceHeadline(const MeasuredRaces& races)
 {
-    const auto against = [](const MeasuredRaces::Rival& rival) {
-        return LocalizedText{rival.winner.empty()             ? GOSSIP_TEXT("ties with %1")
-                             : rival.winner == rival.protocol ? GOSSIP_TEXT("loses to %1")
-                                                              : GOSSIP_TEXT("beats %1"),
-                             {racerName(rival)}};
+    const auto lead = [](const MeasuredRaces::Rival& rival) {
+        return rival.winner.empty() ? 0 : rival.winner == rival.protocol ? -1 : 1;
     };
-    return {GOSSIP_TEXT("At %1 loss, update gossip %2 and %3."),
-            {formatCompactPercent(races.typicalRace.scenario().network.loss), against(races.allReduce),
-             against(races.localSgd)}};
+    const auto [weaker, stronger] = std::ranges::minmax(races.allReduce, races.localSgd, std::greater(), lead);
+    const std::string loss = formatCompactPercent(races.typicalRace.scenario().network.loss);
+    if (lead(stronger) < 0) {
+        return {GOSSIP_TEXT("At %1 message loss, update gossip loses to %2."), {loss, racerName(stronger)}};
+    }
+    return {lead(stronger) > 0 ? GOSSIP_TEXT("At %1 message loss, update gossip beats %2 and %3.")
+            : lead(weaker) > 0 ? GOSSIP_TEXT("At %1 message loss, update gossip beats %2 but not %3.")
+                               : GOSSIP_TEXT("At %1 message loss, update gossip does not beat %2 or %3."),
+            {loss, racerName(weaker), racerName(stronger)}};
 }
 
 LocalizedText raceCause()
@@ -67,17 +70,19 @@ LineFigure measuredRacesFigure(const MeasuredRaces& races)
                       .y = {.maximum = 100.0},
                       .lines = {},
                       .targetLine = TargetLine{targetAccuracyLabel(target), 100.0 * target}};
-    // All lines end at the target, so only their order can put the name of the fastest on top.
+    // At the ends of the curves, the names would cover each other. They stand beside the chart, the fastest on top.
     std::vector<MeasuredRaces::Racer> racers{races.gossip, races.allReduce, races.localSgd, races.goSgd};
     std::ranges::stable_sort(racers, std::greater(), &MeasuredRaces::Racer::timeToTargetS);
     figure.x.maximum = 1.05 * racers.front().timeToTargetS();
+    const Point beside{*figure.x.maximum, 100.0 * target};
     for (const MeasuredRaces::Racer& racer : racers) {
         const ColorRole color =
             racer.protocol == races.goSgd.protocol ? ColorRole::resting : colorRoleOf(racer.protocol);
         const double arrivalS = racer.timeToTargetS();
         const LocalizedText time{GOSSIP_TEXT("%1 s"), {formatFixed(arrivalS, 1)}};
         figure.lines.push_back({{}, color, {{arrivalS, 0.0}, {arrivalS, 100.0 * target}}, {2, 2}, 0.8});
-        figure.lines.push_back({{"%1 %2", {racerName(racer), time}}, color, {}, {}, 1.8});
+        figure.lines.push_back({{"%1 %2", {racerName(racer), time}}, color, {beside, beside}});
+        figure.lines.push_back({{}, color, {}, {}, 1.8});
         for (const auto& [timeS, accuracy] : racer.curve) {
             figure.lines.back().points.push_back({timeS, 100.0 * accuracy});
         }

@@ -111,6 +111,15 @@ Table settingsTable(const ReproductionInfo& reproduction)
     return table;
 }
 
+LocalizedText describeSampleSize(Metric metric, std::uint64_t images, const ConfidenceInterval& interval)
+{
+    constexpr std::uint64_t kSmallTestSetSize = 300;
+    return {images < kSmallTestSetSize
+                ? GOSSIP_TEXT("The %2 was measured on only %1 test samples. Its 95 % confidence interval is %3.")
+                : GOSSIP_TEXT("The %2 was measured on %1 test samples. Its 95 % confidence interval is %3."),
+            {formatCount(images), translatable(metricName(metric)), formatPercentRange(interval.low, interval.high)}};
+}
+
 LocalizedText describeSeedCount(int seeds)
 {
     return {seeds <= 1 ? GOSSIP_TEXT("Only one seed was run, so the run-to-run variance is unknown.")
@@ -193,6 +202,12 @@ Section limitationsSection(const LimitationsInput& input)
                   GOSSIP_TEXT(
                       "The workers shared one PC's processor, so the times cannot be used to compare protocols."),
                   {}});
+    const std::optional<RunScore> score =
+        input.run != nullptr ? finalScore(scenario, input.run->summary) : std::nullopt;
+    // The accuracy of runs that end at the target says nothing, and the report does not show it.
+    if (score && score->interval && scenario.stop.targetAccuracy == 0.0) {
+        add(GOSSIP_TEXT("Test set size."), describeSampleSize(score->metric, score->samples, *score->interval));
+    }
     add(GOSSIP_TEXT("Run-to-run variance."), describeSeedCount(input.seeds));
     if (input.settings > 1) {
         add(GOSSIP_TEXT("Selection bias."),

@@ -2310,6 +2310,14 @@
         <translation>パラメータのばらつき</translation>
     </message>
     <message>
+        <source>The %2 was measured on only %1 test samples. Its 95 % confidence interval is %3.</source>
+        <translation>%2の測定に使用したテストデータは%1件のみです。95%信頼区間は%3です。</translation>
+    </message>
+    <message>
+        <source>The %2 was measured on %1 test samples. Its 95 % confidence interval is %3.</source>
+        <translation>%2はテストデータ%1件で測定しました。95%信頼区間は%3です。</translation>
+    </message>
+    <message>
         <source>Only one seed was run, so the run-to-run variance is unknown.</source>
         <translation>試行は1回のみのため、結果のばらつきは不明です。</translation>
     </message>
@@ -2408,6 +2416,10 @@
     <message>
         <source>The training was really computed, but the durations of steps and transfers are simulated. Use them to compare protocols, not to predict the time on your PCs.</source>
         <translation>学習は実際に行っていますが、時間は仮定に基づく試算です。方式の比較を目的としており、実機での所要時間を保証するものではありません。</translation>
+    </message>
+    <message>
+        <source>Test set size.</source>
+        <translation>テストデータ数：</translation>
     </message>
     <message>
         <source>Run-to-run variance.</source>
@@ -7230,20 +7242,20 @@
         <translation>All-reduce</translation>
     </message>
     <message>
-        <source>ties with %1</source>
-        <translation>%1と互角</translation>
+        <source>At %1 message loss, update gossip loses to %2.</source>
+        <translation>通信の欠落%1では、更新ゴシップは%2に負けます。</translation>
     </message>
     <message>
-        <source>loses to %1</source>
-        <translation>%1に負け</translation>
+        <source>At %1 message loss, update gossip beats %2 and %3.</source>
+        <translation>通信の欠落%1では、更新ゴシップは%2と%3に勝ちます。</translation>
     </message>
     <message>
-        <source>beats %1</source>
-        <translation>%1に勝ち</translation>
+        <source>At %1 message loss, update gossip beats %2 but not %3.</source>
+        <translation>通信の欠落%1では、更新ゴシップは%2に勝ち、%3と互角。</translation>
     </message>
     <message>
-        <source>At %1 loss, update gossip %2 and %3.</source>
-        <translation>欠落率%1：更新ゴシップは%2、%3。</translation>
+        <source>At %1 message loss, update gossip does not beat %2 or %3.</source>
+        <translation>通信の欠落%1では、更新ゴシップに%2や%3への優位なし。</translation>
     </message>
     <message>
         <source>Lost messages delay those who wait for them. All-reduce waits at every step, Local SGD now and then, and gossip never.</source>

@@ -96,11 +96,16 @@ private Q_SLOTS:
     void theHeadlineFollowsEachVerdict()
     {
         MeasuredRaces races = readDemoRaces(m_scenario)->withLoss;
-        races.allReduce.winner = "update-gossip";
-        races.localSgd.winner = "local-sgd";
-        QVERIFY(report::raceHeadline(races).str().ends_with("beats All-reduce and loses to Local SGD."));
-        races.localSgd.winner = "";
-        QVERIFY(report::raceHeadline(races).str().ends_with("ties with Local SGD."));
+        const auto says = [&races](const char* againstAllReduce, const char* againstLocalSgd, const char* ending) {
+            races.allReduce.winner = againstAllReduce;
+            races.localSgd.winner = againstLocalSgd;
+            return report::raceHeadline(races).str().ends_with(ending);
+        };
+        QVERIFY(says("update-gossip", "update-gossip", "beats All-reduce and Local SGD."));
+        QVERIFY(says("update-gossip", "", "beats All-reduce but not Local SGD."));
+        QVERIFY(says("", "update-gossip", "beats Local SGD but not All-reduce."));
+        QVERIFY(says("", "", "does not beat All-reduce or Local SGD."));
+        QVERIFY(says("allreduce", "update-gossip", "loses to All-reduce."));
     }
 
     void theRivalSurvivesACutAsWellAsGossip()

@@ -122,6 +122,7 @@ private Q_SLOTS:
     void averagingHasNoAccuracy();
     void oneWorkerOrVariantIsNotSpokenOfAsSeveral();
     void aComparisonIsReadBack();
+    void runsThatEndAtTheTargetGetNoAccuracyInterval();
     void damagedComparisonsAreReadAsFarAsTheyGo();
     void twoVariedKeysGiveAHeatMap();
     void anInterruptedComparisonGetsAWarning();
@@ -270,6 +271,14 @@ void TestReport::aComparisonIsReadBack()
     QCOMPARE(headingsOf(document), QStringList({"Results", "Setup", "Limitations"}));
     QCOMPARE(textsOf(document).filter("Only 2 seeds were run").size(), 1);
     QCOMPARE(textsOf(document).filter("test samples. Its 95 % confidence interval is").size(), 1);
+}
+
+void TestReport::runsThatEndAtTheTargetGetNoAccuracyInterval()
+{
+    const QTemporaryDir dir;
+    const std::string race =
+        easyComparison(R"("set": ["stop.target_accuracy=0.2"], "protocols": ["gosgd", "allreduce"])");
+    QCOMPARE(textsOf(read(comparisonIn(dir, race))).filter("confidence interval is"), QStringList());
 }
 
 void TestReport::damagedComparisonsAreReadAsFarAsTheyGo()
