@@ -71,7 +71,8 @@ Result<DemoErrors> demoErrors(Run& run)
             passed[label > 0 ? 1 : 0] += double(answers.front());
         }
     }
-    return DemoErrors{passed[1] / images[1], 1.0 - passed[0] / images[0]};
+    return DemoErrors{passed[1] / images[1], 1.0 - passed[0] / images[0],
+                      std::uint64_t(images[1]) / run.scenario().workers.count};
 }
 
 Result<DemoRaces> readDemoRaces(const ScenarioDocument& threeFactories)

@@ -30,6 +30,7 @@ Result<ScenarioDocument> demoScenario(const ScenarioDocument& threeFactories, De
 struct DemoErrors {
     double missed = 0.0;
     double falseAlarms = 0.0;
+    std::uint64_t defects = 0;  ///< The number of defective test images.
 };
 
 /// Tests the workers' own models as they are now, and returns their mean errors. Blocks; see Run::evaluate().

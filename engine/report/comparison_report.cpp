@@ -134,13 +134,15 @@ LineFigure measureAgainstNetwork(const ComparisonResult& result, CurveMetric met
         const bool hasMiss = limitS > 0.0 && std::ranges::count(result.variants, 0, &VariantResult::reached) > 0;
         figure.y = {timeTitle(result)};
         figure.targetLine.reset();
-        if (hasMiss) {  // As a line, the limit is labeled beside the chart, where no other line can cross its name.
-            std::vector<Point> limit = figure.lines.front().points;
-            std::ranges::for_each(limit, [limitS](Point& point) { point = {point.x, limitS}; });
-            figure.lines.push_back({{GOSSIP_TEXT("not reached"), {}}, ColorRole::muted, limit, {2, 2}, 0.6});
+        if (hasMiss) {
+            figure.targetLine = {{GOSSIP_TEXT("not reached"), {}}, limitS};
+            figure.y.maximum = 1.1 * limitS;  // This leaves room for the name.
         }
     }
-    figure.title = {GOSSIP_TEXT("%1 on each network"), {figure.y.title}};
+    figure.title = {int(result.plan.seeds.size()) >= kMinSeedsForClaim
+                        ? GOSSIP_TEXT("%1 (mean and 95 % confidence interval over seeds)")
+                        : "%1",
+                    {figure.y.title}};
     return figure;
 }
 
@@ -303,7 +305,7 @@ Table variantTable(const ComparisonResult& result)
         const std::optional<double>& rate = variant.firstRun.learningRate;
         return rate ? std::optional(verbatim(formatSignificant(*rate, 3))) : std::nullopt;
     });
-    table.note = {!showsEnd ? GOSSIP_TEXT("Means over the seeds. Runs that reach the target end there.")
+    table.note = {!showsEnd ? GOSSIP_TEXT("Means over the seeds. A run ends when two tests in a row meet the target.")
                   : result.isTraining()
                       ? GOSSIP_TEXT("Means over the seeds. From three seeds, the 95 % confidence interval in "
                                     "parentheses covers the seeds and the choice of test samples.")

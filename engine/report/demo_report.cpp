@@ -36,10 +36,13 @@ LocalizedText raceHeadline(const MeasuredRaces& races)
             {loss, racerName(weaker), racerName(stronger)}};
 }
 
-LocalizedText raceCause()
+LocalizedText raceCause(const MeasuredRaces& races)
 {
-    return {GOSSIP_TEXT("Lost messages delay those who wait for them. All-reduce waits at every step, Local SGD now "
-                        "and then, and gossip never."),
+    return {races.typicalRace.scenario().network.loss > 0.0
+                ? GOSSIP_TEXT("All-reduce waits for the others at every step, so lost messages slow it most. Local SGD "
+                              "waits only now and then.")
+                : GOSSIP_TEXT("All-reduce still waits at every step, but needs fewer steps. The differences among the "
+                              "first three may be chance."),
             {}};
 }
 
@@ -70,19 +73,17 @@ LineFigure measuredRacesFigure(const MeasuredRaces& races)
                       .y = {.maximum = 100.0},
                       .lines = {},
                       .targetLine = TargetLine{targetAccuracyLabel(target), 100.0 * target}};
-    // At the ends of the curves, the names would cover each other. They stand beside the chart, the fastest on top.
+    // All curves end at the target, so only their order can put the name of the fastest on top.
     std::vector<MeasuredRaces::Racer> racers{races.gossip, races.allReduce, races.localSgd, races.goSgd};
-    std::ranges::stable_sort(racers, std::greater(), &MeasuredRaces::Racer::timeToTargetS);
-    figure.x.maximum = 1.05 * racers.front().timeToTargetS();
-    const Point beside{*figure.x.maximum, 100.0 * target};
+    std::ranges::stable_sort(racers, {}, &MeasuredRaces::Racer::timeToTargetS);
+    figure.x.maximum = 1.05 * racers.back().timeToTargetS();
     for (const MeasuredRaces::Racer& racer : racers) {
         const ColorRole color =
             racer.protocol == races.goSgd.protocol ? ColorRole::resting : colorRoleOf(racer.protocol);
         const double arrivalS = racer.timeToTargetS();
         const LocalizedText time{GOSSIP_TEXT("%1 s"), {formatFixed(arrivalS, 1)}};
         figure.lines.push_back({{}, color, {{arrivalS, 0.0}, {arrivalS, 100.0 * target}}, {2, 2}, 0.8});
-        figure.lines.push_back({{"%1 %2", {racerName(racer), time}}, color, {beside, beside}});
-        figure.lines.push_back({{}, color, {}, {}, 1.8});
+        figure.lines.push_back({{GOSSIP_TEXT("%1: %2"), {racerName(racer), time}}, color, {}, {}, 1.8});
         for (const auto& [timeS, accuracy] : racer.curve) {
             figure.lines.back().points.push_back({timeS, 100.0 * accuracy});
         }
@@ -98,9 +99,9 @@ DemoSummary demoSummary(const DemoRaces& races, const std::optional<DemoErrors>&
     };
     LocalizedText errors{GOSSIP_TEXT("The factories are still training…"), {}};
     if (alone && together) {
-        errors = {GOSSIP_TEXT("Defects taken for good: %1 alone, %2 together. False alarms: %3 and %4."),
+        errors = {GOSSIP_TEXT("Defects taken for good: %1 alone, %2 together, out of %5. False alarms: %3 and %4."),
                   {formatPercent(alone->missed), formatPercent(together->missed), formatPercent(alone->falseAlarms),
-                   formatPercent(together->falseAlarms)}};
+                   formatPercent(together->falseAlarms), formatCount(together->defects)}};
     }
     DemoSummary summary{
         {GOSSIP_TEXT("Gossip shares what the factories know, but not their images."), {}},
@@ -143,7 +144,7 @@ Document demoHandout(const DemoSummary& summary, const MeasuredRaces& races)
     }
     addParagraph(document.blocks, Paragraph::Kind::headline, {raceHeadline(races)});
     document.blocks.emplace_back(FigureRow{{measuredRacesFigure(races)}});
-    addParagraph(document.blocks, Paragraph::Kind::note, {raceCause(), raceConditions(races)});
+    addParagraph(document.blocks, Paragraph::Kind::note, {raceCause(races), raceConditions(races)});
     return document;
 }
 

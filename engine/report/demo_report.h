@@ -13,8 +13,8 @@ namespace gossip::report {
 
 /// Returns the verdicts on update gossip against each of its rivals.
 LocalizedText raceHeadline(const MeasuredRaces& races);
-/// Returns how the protocols differ, in words for people who do not know them.
-LocalizedText raceCause();
+/// Returns why they ended so, in words for people who do not know the protocols.
+LocalizedText raceCause(const MeasuredRaces& races);
 /// Returns how many races update gossip won against each rival.
 LocalizedText raceTally(const MeasuredRaces& races);
 /// Returns the network, and what the protocols send.

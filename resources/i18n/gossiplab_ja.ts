@@ -7194,20 +7194,12 @@
         <translation>このしきい値での見逃しは、不良品%2件中%1件です。信頼区間、効果、結論には、より安定した見逃し率を使います。これは過検出率の0.5～1.5倍の範囲での平均で、%3です。</translation>
     </message>
     <message>
-        <source>%1 on each network</source>
-        <translation>回線ごとの%1</translation>
-    </message>
-    <message>
         <source>Mean time to each accuracy (thin lines: single runs)</source>
         <translation>各正解率に達するまでの平均時間（細線は各試行）</translation>
     </message>
     <message>
         <source>ends at %1</source>
         <translation>未到達（最終%1）</translation>
-    </message>
-    <message>
-        <source>Means over the seeds. Runs that reach the target end there.</source>
-        <translation>値は全試行の平均です。目標に達した実行は、その時点で終了します。</translation>
     </message>
     <message>
         <source>Gossip shares what the factories know, but not their images.</source>
@@ -7226,10 +7218,6 @@
         <translation>%1回試行しました。表とグラフはその平均です。</translation>
     </message>
     <message>
-        <source>Defects taken for good: %1 alone, %2 together. False alarms: %3 and %4.</source>
-        <translation>不良の見逃しは単独で%1、共同で%2です。過検出はそれぞれ%3、%4です。</translation>
-    </message>
-    <message>
         <source>distance from the true mean</source>
         <translation>真の平均からのずれ</translation>
     </message>
@@ -7243,27 +7231,23 @@
     </message>
     <message>
         <source>At %1 message loss, update gossip loses to %2.</source>
-        <translation>通信の欠落%1では、更新ゴシップは%2に負けます。</translation>
+        <translation>欠落率%1なら、更新ゴシップより%2が先着します。</translation>
     </message>
     <message>
         <source>At %1 message loss, update gossip beats %2 and %3.</source>
-        <translation>通信の欠落%1では、更新ゴシップは%2と%3に勝ちます。</translation>
+        <translation>欠落率%1なら、更新ゴシップが%2や%3より先に到達します。</translation>
     </message>
     <message>
         <source>At %1 message loss, update gossip beats %2 but not %3.</source>
-        <translation>通信の欠落%1では、更新ゴシップは%2に勝ち、%3と互角。</translation>
+        <translation>欠落率%1なら、更新ゴシップは%2より速く、%3と同程度です。</translation>
     </message>
     <message>
         <source>At %1 message loss, update gossip does not beat %2 or %3.</source>
-        <translation>通信の欠落%1では、更新ゴシップに%2や%3への優位なし。</translation>
-    </message>
-    <message>
-        <source>Lost messages delay those who wait for them. All-reduce waits at every step, Local SGD now and then, and gossip never.</source>
-        <translation>通信が欠落すると、待つ方式は遅れます。All-reduceは毎回、Local SGDはときどき待ち、ゴシップは待ちません。</translation>
+        <translation>欠落率%1なら、更新ゴシップは%2や%3より速くありません。</translation>
     </message>
     <message>
         <source>won %2, lost %3 and tied %4 against %1</source>
-        <translation>%1に%2勝%3敗%4分</translation>
+        <translation>%1に%2勝%3敗%4引き分け</translation>
     </message>
     <message>
         <source>Update gossip %1, and %2.</source>
@@ -7271,11 +7255,31 @@
     </message>
     <message>
         <source>Simulated with %1 ms of latency and %2 loss, each protocol tuned. Update gossip sends to all peers and relays nothing. GoSGD, the original gossip, sends to one peer at a time.</source>
-        <translation>遅延%1 ms、欠落率%2のシミュレーションで、各方式とも調整済みです。更新ゴシップは全員に送り、中継はしません。元祖のゴシップ方式GoSGDは、1回に1台へ送ります。</translation>
+        <translation>遅延%1 ms、欠落率%2のシミュレーションで、各方式とも調整済みです。更新ゴシップは全員に送り、中継はしません。従来のゴシップ方式GoSGDは、1回に1台へ送ります。</translation>
     </message>
     <message>
         <source>Which variant comes closest to the true mean?</source>
         <translation>真の平均に最も近づくのは、どの条件ですか。</translation>
+    </message>
+    <message>
+        <source>%1 reaches %2 in %3 and %4 does not, but a winner needs more seeds or longer runs.</source>
+        <translation>「%1」は%3で%2に到達し、「%4」は未到達です。結論を出すには、試行回数か制限時間を増やしてください。</translation>
+    </message>
+    <message>
+        <source>Means over the seeds. A run ends when two tests in a row meet the target.</source>
+        <translation>値は全試行の平均です。2回続けて目標に達した実行は、そこで終了します。</translation>
+    </message>
+    <message>
+        <source>All-reduce waits for the others at every step, so lost messages slow it most. Local SGD waits only now and then.</source>
+        <translation>毎回全員を待つAll-reduceは、通信が欠落すると最も大きく遅れます。Local SGDは、ときどき待つだけです。</translation>
+    </message>
+    <message>
+        <source>All-reduce still waits at every step, but needs fewer steps. The differences among the first three may be chance.</source>
+        <translation>All-reduceは毎回待ちますが、少ないステップで学習できます。上位3方式の差は、偶然でも生じる程度です。</translation>
+    </message>
+    <message>
+        <source>Defects taken for good: %1 alone, %2 together, out of %5. False alarms: %3 and %4.</source>
+        <translation>不良%5枚の見逃しは単独で%1、共同で%2です。過検出はそれぞれ%3、%4です。</translation>
     </message>
 </context>
 <context>
@@ -7927,16 +7931,8 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>欠落ありの回線へ</translation>
     </message>
     <message>
-        <source>They start again, and one of them is about to lose its link.</source>
-        <translation>最初から学習します。まもなく、1つの工場の回線が切れます。</translation>
-    </message>
-    <message>
         <source>All are back, and catch up on what the others have learned.</source>
         <translation>全工場がつながっています。遅れた工場も、ほかの工場が学んだ内容に追いつきます。</translation>
-    </message>
-    <message>
-        <source>Live: a typical one of these races.</source>
-        <translation>実演：このうち平均に近い1回を再現しています。</translation>
     </message>
     <message>
         <source>Live: a race with a fresh seed, which gossip may lose.</source>
@@ -7959,10 +7955,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>最初から学習します。学んだ内容をほかの全工場に伝える方式が「更新ゴシップ」です。サーバーはありません。</translation>
     </message>
     <message>
-        <source>If a link fails while they learn, they go on, and catch up later.</source>
-        <translation>学習中に回線が切れても止まらず、復旧後に追いつきます。</translation>
-    </message>
-    <message>
         <source>Gossip</source>
         <translation>ゴシップ</translation>
     </message>
@@ -7972,11 +7964,23 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
     <message>
         <source>No factory waits: each block below is one step. But they cannot share what the missing one knows.</source>
-        <translation>どの工場も待ちません（下のブロックが学習の1ステップ）。ただし、切れた工場とは知識を共有できません。</translation>
+        <translation>どの工場も待ちません（下のブロックが学習の1ステップ）。ただし、通信できない工場とは知識を共有できません。</translation>
     </message>
     <message>
         <source>Live: during a cut, Factory B works alone on both sides.</source>
         <translation>実演：切断中は、どちらの方式でもB工場は単独で学習します。</translation>
+    </message>
+    <message>
+        <source>One of them is about to lose its link.</source>
+        <translation>まもなく、1つの工場の回線が切れます。</translation>
+    </message>
+    <message>
+        <source>Live: a typical one of the measured races.</source>
+        <translation>実演：事前測定のうち、平均に近い1回を再現しています。</translation>
+    </message>
+    <message>
+        <source>A new start: a broken link sets them back, but they go on and catch up.</source>
+        <translation>学習をやり直し、途中で回線を切ります。一度は後退しても、追いつきます。</translation>
     </message>
 </context>
 <context>

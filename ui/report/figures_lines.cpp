@@ -82,8 +82,12 @@ private:
             drawLine(line, m_context.highlightedLine >= 0 && int(line) != m_context.highlightedLine);
         }
         drawEndLabels();
-        if (m_figure.targetLine) {  // Curves end above the target, which leaves room below its right end.
-            const QPointF end(m_layout.plot.right() - 3.0, m_layout.y.position(m_figure.targetLine->at) + 5.5);
+        if (m_figure.targetLine) {  // Its name goes to the side on which the curves do not end.
+            const double target = m_figure.targetLine->at;
+            const bool isPassed = std::ranges::any_of(m_figure.lines, [target](const report::Line& line) {
+                return !line.points.empty() && line.points.back().y > target;
+            });
+            const QPointF end(m_layout.plot.right() - 3.0, m_layout.y.position(target) + (isPassed ? 5.5 : -5.5));
             drawLabel(end, m_context.text(m_figure.targetLine->name), m_layout.plot.width(), Qt::AlignRight, m_canvas);
         }
     }

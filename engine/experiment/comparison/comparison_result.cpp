@@ -401,6 +401,11 @@ LocalizedText judgeLeader(const std::vector<std::size_t>& order, const std::vect
     if (int(result.plan.seeds.size()) < kMinSeedsForClaim) {
         return noWinner({GOSSIP_TEXT("A winner needs at least three seeds"), {}});
     }
+    const std::string target = formatCompactPercent(result.plan.firstScenario.effectiveTargetAccuracy());
+    if (unbeaten && result.ranksByTime && rival.reached == 0) {  // The time limit is close, but the rival may not be.
+        return {GOSSIP_TEXT("%1 reaches %2 in %3 and %4 does not, but a winner needs more seeds or longer runs."),
+                {leader.series, target, value, rival.series}};
+    }
     if (unbeaten || value.str() == rivalValue.str()) {
         return noWinner({GOSSIP_TEXT("Too close to call in %1 runs"), {std::to_string(result.plan.seeds.size())}});
     }
@@ -412,7 +417,6 @@ LocalizedText judgeLeader(const std::vector<std::size_t>& order, const std::vect
         return {GOSSIP_TEXT("%1 wins: its %2 is %3, against %5 for %4."),
                 {leader.series, measure, value, rival.series, rivalValue}};
     }
-    const std::string target = formatCompactPercent(result.plan.firstScenario.effectiveTargetAccuracy());
     if (rival.reached < rival.runs) {
         return {GOSSIP_TEXT("%1 wins: it reaches %2 in %3, while %4 misses it in %5 of %6 runs."),
                 {leader.series, target, value, rival.series, std::to_string(rival.runs - rival.reached),

@@ -12,6 +12,8 @@
 #include <QFile>
 #include <QTest>
 
+#include <algorithm>
+
 namespace test_demo_story {
 
 using namespace gossip;
@@ -70,13 +72,19 @@ private Q_SLOTS:
         }
     }
 
-    /// The last scene says that gossip is for networks that lose messages, and not for speed on reliable ones.
-    void theMeasuredRacesSupportTheLastScene()
+    /// The last scenes say that loss slows all-reduce most, and that nobody wins without it.
+    void theMeasuredRacesSupportTheLastScenes()
     {
         const auto races = readDemoRaces(m_scenario);
         QVERIFY(races);
         QCOMPARE(races->withLoss.allReduce.winner, races->withLoss.gossip.protocol);
-        QVERIFY(!isGossip(races->withoutLoss.allReduce.winner) && !isGossip(races->withoutLoss.localSgd.winner));
+        QVERIFY(races->withoutLoss.allReduce.winner.empty() && races->withoutLoss.localSgd.winner.empty());
+        const auto delayS = [&races](auto racer) {
+            return (races->withLoss.*racer).timeToTargetS() - (races->withoutLoss.*racer).timeToTargetS();
+        };
+        QVERIFY(delayS(&MeasuredRaces::allReduce) >
+                std::max(
+                    {delayS(&MeasuredRaces::gossip), delayS(&MeasuredRaces::localSgd), delayS(&MeasuredRaces::goSgd)}));
     }
 
     void theChartAgreesWithTheHeadline()

@@ -100,6 +100,8 @@ void TestFairComparison::theVerdictLeadsWithTime()
              "GoSGD wins: it reaches 90 % in 4.00 s, 2.0 times as fast as Local SGD (8.00 s).");
     QCOMPARE(verdictOn({2, 2, 2}, {0, 0, 0}),
              "GoSGD wins: it reaches 90 % in 2.00 s, while Local SGD misses it in 3 of 3 runs.");
+    QCOMPARE(verdictOn({5, 7, 9}, {0, 0, 0}),
+             "GoSGD reaches 90 % in 7.00 s and Local SGD does not, but a winner needs more seeds or longer runs.");
     QVERIFY(verdictOn({9, 9, 0}, {2, 2, 2}).endsWith("while GoSGD misses it in 1 of 3 runs."));
     QCOMPARE(verdictOn({1, 1, 0}, {6, 6, 6}), "The runs are too short to name a winner: the time to 90 % is at least "
                                               "4.00 s for GoSGD and 6.00 s for Local SGD.");

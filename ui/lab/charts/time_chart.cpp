@@ -187,10 +187,10 @@ void TimeChart::drawLineLabels(QPainter& painter) const
 {
     std::vector<const report::Line*> labeled;
     std::vector<double> wanted;
-    for (auto line = m_figure.lines.rbegin(); line != m_figure.lines.rend(); ++line) {
-        if (!line->name.text.empty() && !line->points.empty()) {
-            labeled.push_back(&*line);
-            wanted.push_back(m_axes.y.position(line->points.back().y) * pixelsPerPoint());
+    for (const report::Line& line : m_figure.lines) {
+        if (!line.name.text.empty() && !line.points.empty()) {
+            labeled.push_back(&line);
+            wanted.push_back(m_axes.y.position(line.points.back().y) * pixelsPerPoint());
         }
     }
     const double row = scaled(kChartRowHeight - 3.0);
@@ -207,7 +207,8 @@ void TimeChart::drawLineLabels(QPainter& painter) const
         const report::Line& line = *labeled[i];
         const QPen pen = penOf(strokeOf(line), pixelsPerPoint(), theme().dark);
         const bool isSolid = line.dashes.empty() && line.colorRole != report::ColorRole::resting;
-        double left = m_axes.x.position(line.points.back().x) * pixelsPerPoint() + scaled(6.0);
+        const double end = m_hasLabelsBeside ? m_axes.plot.right() : m_axes.x.position(line.points.back().x);
+        double left = end * pixelsPerPoint() + scaled(6.0);
         // A name that does not have the color of its line needs a sample of the line.
         if (!isSolid && line.colorRole != report::ColorRole::resting) {
             painter.setPen(pen);

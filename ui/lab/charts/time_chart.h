@@ -27,6 +27,8 @@ public:
 
     /// \param emptyText  Is shown if the figure has no line.
     void setFigure(report::LineFigure figure, const QString& emptyText = {});
+    /// Puts the names beside the plot instead of at the ends of their lines, where they could cover longer lines.
+    void setLabelsBeside(bool isBeside) { m_hasLabelsBeside = isBeside; }
     [[nodiscard]] const report::LineFigure& figure() const { return m_figure; }
     void setCursorTime(std::optional<double> timeS);
 
@@ -54,6 +56,7 @@ private:
     [[nodiscard]] QRectF plotRect() const;  ///< In pixels.
 
     int m_labelWidth;
+    bool m_hasLabelsBeside = false;
     double m_magnification;
     report::LineFigure m_figure;
     QString m_emptyText;

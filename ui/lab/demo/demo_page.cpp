@@ -35,7 +35,7 @@ using DemoScene = DemoSession::Scene;
 constexpr int kDemoRefreshMs = 100;
 constexpr int kStoppedFactory = 2;
 constexpr double kDemoMagnification = 1.5;
-constexpr int kDemoLabelWidth = 120;
+constexpr int kDemoLabelWidth = 125;
 constexpr double kDemoLineWidth = 1.8;
 
 /// Returns a figure without lines, with room for the time and the faults of \p run, which may be null.
@@ -296,7 +296,7 @@ QString DemoPage::faultSentence()
 {
     const LabRunPtr& run = m_demo.lab(DemoRun::broken).selected();
     if (!run || run->faults().empty()) {
-        return tr("They start again, and one of them is about to lose its link.");
+        return tr("One of them is about to lose its link.");
     }
     return hasFaults(run->latest().status)
                ? tr("No factory waits: each block below is one step. But they cannot share what the missing one knows.")
@@ -314,7 +314,7 @@ QString DemoPage::liveRaceSentence()
     }
     if (!std::ranges::all_of(runs, [](const LabRunPtr& run) { return run->toTarget() || run->summary; })) {
         return runs[0]->scenario.seed == m_demo.races().typicalRace.scenario().seed
-                   ? tr("Live: a typical one of these races.")
+                   ? tr("Live: a typical one of the measured races.")
                    : tr("Live: a race with a fresh seed, which gossip may lose.");
     }
     const auto timeS = [&runs](std::size_t i) { return runs[i]->toTarget() ? runs[i]->toTarget()->seconds : HUGE_VAL; };
@@ -336,8 +336,8 @@ void DemoPage::refreshTexts()
         {tr("Together, each factory recognizes defects that it has never seen."),
          tr("They start again with update gossip: each tells all others what it has just learned. There is no "
             "server.")},
-        {tr("If a link fails while they learn, they go on, and catch up later."), faultSentence()},
-        {engineText(report::raceHeadline(m_demo.races())), engineText(report::raceCause())},
+        {tr("A new start: a broken link sets them back, but they go on and catch up."), faultSentence()},
+        {engineText(report::raceHeadline(m_demo.races())), engineText(report::raceCause(m_demo.races()))},
         {engineText(summary.headline), engineText(summary.explanation)}};
     m_headline->setText(all[std::size_t(m_demo.scene())].first);
     m_explanation->setText(all[std::size_t(m_demo.scene())].second);
@@ -371,6 +371,7 @@ void DemoPage::refreshChart()
                       kColors[std::size_t(worker) % kColors.size()]);
     }
     m_chartTitle->setText(scene >= DemoScene::race ? engineText(figure.title) : tr("Correct answers [%]"));
+    m_chart->setLabelsBeside(scene >= DemoScene::race);
     m_chart->setFigure(std::move(figure));
 }
 
