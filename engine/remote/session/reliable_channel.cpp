@@ -191,10 +191,13 @@ RejectReason ReliableChannel::handleMessage(int hostIndex, ProcessId from, const
     Host& host = m_hosts[std::size_t(hostIndex)];
     PeerState& link = m_links[from];
     RejectReason refusal = nullptr;
+    bool hasMissedPushes = false;
     if (const auto* push = std::get_if<Push>(&channelMessage)) {
+        hasMissedPushes = push->number > link.ack.seen + 1;
         refusal = receivePush(hostIndex, from, *push, body, context);
         m_sender.send(from, link.ack);
     } else if (const auto* fenced = std::get_if<Fence>(&channelMessage)) {
+        hasMissedPushes = fenced->number > link.ack.seen;
         link.ack.seen = std::max(link.ack.seen, fenced->number);
         m_sender.send(from, link.ack);
     } else if (const auto* ack = std::get_if<Ack>(&channelMessage)) {
@@ -209,6 +212,9 @@ RejectReason ReliableChannel::handleMessage(int hostIndex, ProcessId from, const
         // The grant is no longer needed: skip its number to free the receiver's slot.
         link.sent += link.granted == link.sent + 1 ? 1 : 0;
         sendFence(from);
+    }
+    if (hasMissedPushes) {  // One of them may have been a model that a replica is waiting for.
+        context.group.lifecycle().repeatStateRequests(std::uint64_t{1} << hostIndex, context.nowS, context.outbox);
     }
     flush(host, context);
     sendGrants(false);

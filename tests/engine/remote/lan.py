@@ -94,6 +94,9 @@ class Switch(threading.Thread):
     def move(self, name, address):
         self.ip(name, "address flush dev lan0", f"address add {address}/24 broadcast + dev lan0")
 
+    def has_connection(self, name, source, destination):
+        return bool(subprocess.check_output([*self.plug(name), "ss", "-Htn", "state", "established", "src", source, "dst", destination]))
+
     def address(self, name):
         self.plug(name)
         return f"10.9.0.{list(self.holders).index(name) + 1}"

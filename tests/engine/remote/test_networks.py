@@ -93,11 +93,15 @@ class Networks(unittest.TestCase):
 
     def test_pcs_find_each_other_when_their_network_comes_late_and_when_it_changes(self):
         with Cluster("ABC", lines=True) as c:
+            current = {}
+
             def heals(what, **addresses):
                 c.mark()
                 for pc, address in addresses.items():
                     c.switch.move(pc, address)
-                c.says("B", "Joined A")
+                # B may connect again so soon that it has nothing to report.
+                current.update(addresses)
+                lan.until(lambda: c.switch.has_connection("B", current["B"], current["A"]), "B to connect to A")
                 delivered = int(c.alive("A", 6)["messages_delivered"])
                 c.records("A", lambda row: row["workers_alive"] == "6" and int(row["messages_delivered"]) > delivered + 20, "exchanges")
                 c.alive("B", 6)

@@ -159,6 +159,7 @@ class Outages(Schedules):
                         ("ABC", GOSGD, [Fault("A", "plug", 2, SECONDS + 3)]),
                         ("ABCD", GOSGD, [Fault("A", "kill", 1, math.inf), Fault("C", "plug", 2, 5)]),
                         # B asks D for a model just when D finds that it has fallen behind and has none to give.
+                        # Another PC may answer on the connection that B has just given up.
                         ("ABCD", GOSGD, [Fault("B", "kill", 0.3, 3.1), Fault("B", "plug", 3.8, 6), Fault("D", "freeze", 2.3, 6.1)])])
 
 

@@ -222,6 +222,31 @@ private Q_SLOTS:
         QCOMPARE(rig.account().living, 0.5);
     }
 
+    void aRequestedModelThatIsLostIsRequestedAgain()
+    {
+        Scenario scenario = averaging("workers.count=2");
+        scenario.workload = Workload::training;
+        SplitRig rig(scenario, 2);
+        int answers = 0;
+        transport::WireMessage acknowledgment;
+        rig.beforeDelivery = [&](SplitRig::InTransit& each) {
+            if (each.host == 0 && !each.wireMessage.body) {
+                acknowledgment = each.wireMessage;
+            } else if (each.host == 0 && ++answers == 1) {
+                each.wireMessage = acknowledgment;  // A duplicate has no effect, so this loses the first answer.
+            }
+        };
+        rig.parts[1]->withCallContext([](const auto& turn) {
+            turn.group.lifecycle().discardModels(0b10, turn.nowS);
+            turn.group.lifecycle().adoptModels(turn.nowS, turn.outbox);
+        });
+        rig.rest();
+        QCOMPARE(answers, 2);
+        QVERIFY(rig.holderOf(1).isAlive(1));
+        QVERIFY(rig.models()[1] == rig.models()[0]);
+        QVERIFY(std::abs(rig.account().living - 1.0) < 1e-12);
+    }
+
     void aHostThatAdoptsTheOthersModelKeepsItsWeight_data() { addRows(kWeighted.mid(0, 3), 2); }
     void aHostThatAdoptsTheOthersModelKeepsItsWeight()
     {
