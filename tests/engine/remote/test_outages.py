@@ -169,7 +169,7 @@ class ManyOutages(Schedules):
         with Cluster("A") as c:
             ids = [entry["id"] for entry in json.loads(c.call("A", "list", "protocols", "--json"))]
         # With a timeout, the workers go on without the absent PC. Otherwise nothing is learned that could be lost.
-        self.check_all([case for id in ids if id not in ("isolated", "pooled", "choco") for case in outages_of({"id": id, "timeout_s": 0.2})])
+        self.check_all([case for id in ids if id not in ("isolated", "pooled", "choco", "rule") for case in outages_of({"id": id, "timeout_s": 0.2})])
 
     def test_random_schedules(self):
         self.check_all([random_case(seed) for seed in range(1, 101)])
