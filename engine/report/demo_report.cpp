@@ -41,8 +41,8 @@ LocalizedText raceCause(const MeasuredRaces& races)
     return {races.typicalRace.scenario().network.loss > 0.0
                 ? GOSSIP_TEXT("All-reduce waits for the others at every step, so lost messages slow it most. Local SGD "
                               "waits only now and then.")
-                : GOSSIP_TEXT("All-reduce still waits at every step, but needs fewer steps. The differences among the "
-                              "first three may be chance."),
+                : GOSSIP_TEXT("All-reduce still waits at every step, but needs fewer steps. Its small lead over update "
+                              "gossip may be chance."),
             {}};
 }
 

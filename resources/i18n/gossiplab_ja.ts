@@ -7243,7 +7243,7 @@
     </message>
     <message>
         <source>At %1 message loss, update gossip does not beat %2 or %3.</source>
-        <translation>欠落率%1なら、更新ゴシップは%2や%3より速くありません。</translation>
+        <translation>欠落率%1なら、更新ゴシップは%2や%3より速いとは言えません。</translation>
     </message>
     <message>
         <source>won %2, lost %3 and tied %4 against %1</source>
@@ -7274,12 +7274,12 @@
         <translation>毎回全員を待つAll-reduceは、通信が欠落すると最も大きく遅れます。Local SGDは、ときどき待つだけです。</translation>
     </message>
     <message>
-        <source>All-reduce still waits at every step, but needs fewer steps. The differences among the first three may be chance.</source>
-        <translation>All-reduceは毎回待ちますが、少ないステップで学習できます。上位3方式の差は、偶然でも生じる程度です。</translation>
+        <source>All-reduce still waits at every step, but needs fewer steps. Its small lead over update gossip may be chance.</source>
+        <translation>All-reduceは毎回待ちますが、少ないステップで学習できます。更新ゴシップとの差は、偶然でも生じる程度です。</translation>
     </message>
     <message>
         <source>Defects taken for good: %1 alone, %2 together, out of %5. False alarms: %3 and %4.</source>
-        <translation>不良%5枚の見逃しは単独で%1、共同で%2です。過検出はそれぞれ%3、%4です。</translation>
+        <translation>不良%5枚の見逃しは単独%1、共同%2。過検出は%3と%4。</translation>
     </message>
 </context>
 <context>

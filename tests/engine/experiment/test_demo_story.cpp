@@ -79,6 +79,7 @@ private Q_SLOTS:
         QVERIFY(races);
         QCOMPARE(races->withLoss.allReduce.winner, races->withLoss.gossip.protocol);
         QVERIFY(races->withoutLoss.allReduce.winner.empty() && races->withoutLoss.localSgd.winner.empty());
+        QVERIFY(races->withoutLoss.allReduce.timeToTargetS() < races->withoutLoss.gossip.timeToTargetS());
         const auto delayS = [&races](auto racer) {
             return (races->withLoss.*racer).timeToTargetS() - (races->withoutLoss.*racer).timeToTargetS();
         };
