@@ -121,8 +121,6 @@ struct ImportSpec {
     std::vector<std::string> exclude;  ///< Files to skip, relative to the source.
     std::string goodClass;             ///< The defect-free class or kNone. If empty, it is proposed from the names.
     std::string corrections;           ///< The path of a list of corrected labels; see datasets::Corrections.
-
-    [[nodiscard]] bool namesList() const { return !list.empty() && list != kNone; }
 };
 
 /// How a user dataset is split into training, validation and test samples. A split that the source gives is kept. The

@@ -332,7 +332,7 @@ private Q_SLOTS:
 
     void editsGiveTheSameScenarioAsAFile()
     {
-        LabSession lab(m_lab->datasetLoader());
+        LabSession lab(m_loader);
         for (int seed = 0; seed < 5 * test::seeds(20); ++seed) {
             const test::RandomSettings drawn(seed);
             lab.load(test::documentFrom(drawn.file));

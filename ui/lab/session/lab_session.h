@@ -97,7 +97,6 @@ public:
     /// Gives access to the phase and failures of the active run, and pauses, stops and disturbs it.
     [[nodiscard]] RunSession& control() { return m_control; }
     [[nodiscard]] const RunSession& control() const { return m_control; }
-    [[nodiscard]] DatasetLoader& datasetLoader() const { return m_loader; }
 
     /// Lets the Lab run on the PCs of \p pcs, and follow the runs of their leader. \p pcs must outlive the session.
     void setPcs(const PcSession& pcs);
