@@ -7899,8 +7899,8 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>次へ（Space）</translation>
     </message>
     <message>
-        <source>More training would not help. A red cross is a wrong answer.</source>
-        <translation>これ以上学習しても正解率は上がりません。赤い×は誤判定です。</translation>
+        <source>More training would not help. The scores count many images; the cards show five examples.</source>
+        <translation>これ以上学習しても正解率は上がりません。正解率は多数の画像で測っており、表示の5枚はその例です。</translation>
     </message>
     <message>
         <source>The result</source>

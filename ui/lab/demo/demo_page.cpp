@@ -331,7 +331,7 @@ void DemoPage::refreshTexts()
          tr("Next month, any kind may turn up anywhere. The images may not leave their factory.")},
         {tr("Alone, each factory misses the defects that it has never seen."),
          m_demo.errors(DemoRun::alone)
-             ? tr("More training would not help. A red cross is a wrong answer.")
+             ? tr("More training would not help. The scores count many images; the cards show five examples.")
              : tr("Three models are training on this PC right now. A red cross is a wrong answer.")},
         {tr("Together, each factory recognizes defects that it has never seen."),
          tr("They start again with update gossip: each tells all others what it has just learned. There is no "
