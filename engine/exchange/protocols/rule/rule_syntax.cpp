@@ -3,10 +3,9 @@
 
 #include "engine/core/text/format.h"
 #include "engine/core/text/utf8.h"
+#include "engine/exchange/protocols/rule/lua_api.h"
 #include "engine/exchange/protocols/rule/lua_errors.h"
 #include "engine/exchange/protocols/rule/rule.h"
-
-#include <lua.hpp>
 
 #include <algorithm>
 #include <cctype>

@@ -2,8 +2,7 @@
 #pragma once
 
 #include "engine/core/result.h"
-
-#include <lua.hpp>
+#include "engine/exchange/protocols/rule/lua_api.h"
 
 #include <chrono>
 #include <cstddef>
