@@ -97,7 +97,7 @@ std::map<std::string, std::vector<std::string>> sortBySite(const std::vector<std
         for (const fs::path& entry : entries) {
             const std::array levels{entry, entry.parent_path(), entry.parent_path().parent_path()};
             const auto site = std::ranges::find_if(levels, isSite);
-            sorted[site == levels.end() ? "" : site->filename().string()].push_back(entry.string());
+            sorted[site == levels.end() ? "" : site->filename().string()].push_back(entry.generic_string());
         }
     }
     return sorted;
