@@ -8,8 +8,8 @@ if [[ $EUID -ne 0 || ! $* =~ ^(--test)?$ ]]; then
     cat >&2 <<'HELP'
 usage: sudo app/packaging/windows/make-zip.sh [--test]
 
-Cross-builds build/gossiplab-VERSION-windows-x86_64.zip on Debian or Ubuntu. On two cores, the first build takes about an
-hour and 8 GB in build/windows-system. With --test, it then tests the zip and the engine under Wine. That needs the
+Cross-builds build/gossiplab-VERSION-windows-x86_64.zip on Debian or Ubuntu. On two cores, the first build takes one to
+two hours and 8 GB in build/windows-system. With --test, it then tests the zip and the engine under Wine. That needs the
 tarball of app/packaging/make-tarball.sh for a Linux leader, and downloads the pretrained backbone.
 
 If Debian has replaced a pinned version, update build-libraries.sh, or set DEBIAN_MIRROR to a snapshot of the archive.
