@@ -26,7 +26,7 @@ set(test_environment
     TSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/support/tsan.supp:halt_on_error=1:history_size=7:atexit_sleep_ms=20
     LSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/support/lsan.supp:print_suppressions=0)
 set(test_timeout 600)
-if(GOSSIP_SANITIZE)
+if(GOSSIP_SANITIZE OR CMAKE_CROSSCOMPILING)   # Wine, too, makes some tests several times slower.
     set(test_timeout 3000)
 endif()
 

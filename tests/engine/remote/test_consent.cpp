@@ -4,6 +4,7 @@
 #include "engine/remote/study/study_exchange.h"
 #include "tests/support/pc_rig.h"
 
+#include <filesystem>
 #include <future>
 
 namespace test_consent {
@@ -167,7 +168,7 @@ private Q_SLOTS:
         QVERIFY(rig.until([&] { return leader.lead(), site.node.status().offer.has_value(); }));
         site.takePart(leader.offer);
         QVERIFY(rig.until([&] { return leader.insider.latest<StudyShare>() != nullptr; }));
-        QCOMPARE(site.node.status().approvedFolder, site.options.folder);
+        QVERIFY(std::filesystem::path(site.node.status().approvedFolder) == site.options.folder);
         if (change == 2) {
             rig.joinAsInsider("Mallory");
         }
