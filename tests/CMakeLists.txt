@@ -115,6 +115,7 @@ if(WIN32)
 endif()
 gossip_add_tests(datasets unit gossip_test)
 gossip_add_tests(app/cli command gossip_test)
+target_link_libraries(tests_app_cli PRIVATE gossip_cli_common)
 if(GOSSIP_SANITIZE STREQUAL thread)
     # test_allocations replaces operator new, and so does the sanitizer. That test starts no threads, and is not run.
     target_link_options(tests_engine_run_workers PRIVATE LINKER:--allow-multiple-definition)
@@ -236,7 +237,7 @@ set(threaded_tests ${command_tests}
 
 if(GOSSIP_GUI)
     list(APPEND threaded_tests test_background_job test_lab_page test_lab_on_pcs test_inspect test_export test_compare_page test_import_page test_study_screen
-        test_backbone_dialog test_other_pcs)
+        test_backbone_dialog test_other_pcs test_playground_page test_rule_tab)
     set_property(TEST test_package PROPERTY LABELS package)   # It checks what users install, so no sanitizer runs it.
     gossip_add_test(test_tarball package ${CMAKE_CURRENT_SOURCE_DIR}/app/test_tarball.sh ${PROJECT_BINARY_DIR})
     set_property(TEST test_tarball PROPERTY SKIP_RETURN_CODE 77)

@@ -21,7 +21,8 @@ constexpr int kSignalExitBase = 128;
 extern "C" void onSignal(int number)
 {
     // Only Ctrl-C gives up saving, because programs such as timeout send their signal twice.
-    if (g_openQuestions > 0 || (g_stopSignal.exchange(number) != 0 && number == SIGINT)) {
+    const bool isSecondCtrlC = g_stopSignal.exchange(number) != 0 && number == SIGINT;
+    if (isSecondCtrlC || g_openQuestions > 0) {
         std::_Exit(kSignalExitBase + number);
     }
 }
@@ -36,7 +37,12 @@ void installSignalHandlers()
 std::optional<std::string> readAnswer()
 {
     std::string answer;
+    // The signal may come while the question is still being printed. Like the handler, this writes its own variable
+    // before it reads the other, so that one of the two always notices.
     ++g_openQuestions;
+    if (stopRequested()) {
+        std::_Exit(kSignalExitBase + g_stopSignal);
+    }
     std::getline(std::cin, answer);
     --g_openQuestions;
     return std::cin ? std::optional(answer) : std::nullopt;

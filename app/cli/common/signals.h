@@ -10,8 +10,8 @@ namespace gossip::cli {
 /// Ctrl-C ends the process immediately with exit code 130.
 void installSignalHandlers();
 
-/// Reads a line from stdin, or returns nullopt at its end. No signal interrupts that, so meanwhile the first one ends
-/// the process.
+/// Reads a line from stdin, or returns nullopt at its end. No signal interrupts that, so one that has come before or
+/// comes meanwhile ends the process.
 std::optional<std::string> readAnswer();
 
 /// Returns true if the user or the system has asked the process to stop.
