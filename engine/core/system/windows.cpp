@@ -25,6 +25,7 @@
 #include <bit>
 #include <csignal>
 #include <cstring>
+#include <memory>
 #include <sstream>
 
 namespace gossip {
@@ -110,12 +111,23 @@ std::string toUtf8(std::wstring_view text)
     return narrow;
 }
 
+/// Keeps a socket alive even if another thread closes its descriptor. Wine's server would otherwise free the socket
+/// in the middle of a call, and crash.
+std::unique_ptr<void, decltype(&CloseHandle)> pinSocket(int descriptor)
+{
+    HANDLE copy = nullptr;
+    DuplicateHandle(GetCurrentProcess(), LongToHandle(descriptor), GetCurrentProcess(), &copy, 0, FALSE,
+                    DUPLICATE_SAME_ACCESS);
+    return {copy, CloseHandle};
+}
+
 /// Returns a hash of the addresses at both ends of a connection, or 0 if there is no connection.
 std::uint64_t identityOf(int descriptor)
 {
     std::array<sockaddr_storage, 2> ends{};
     int size = sizeof ends[0];
-    const bool isOpen = getsockname(descriptor, reinterpret_cast<sockaddr*>(&ends[0]), &size) == 0 &&
+    const auto pinned = pinSocket(descriptor);
+    const bool isOpen = pinned && getsockname(descriptor, reinterpret_cast<sockaddr*>(&ends[0]), &size) == 0 &&
                         getpeername(descriptor, reinterpret_cast<sockaddr*>(&ends[1]), &size) == 0;
     return isOpen ? std::hash<std::string_view>()({reinterpret_cast<const char*>(&ends), sizeof ends}) : 0;
 }
@@ -450,11 +462,16 @@ std::string TcpConnection::peerIp() const
     sockaddr_storage storage{};
     int size = sizeof storage;
     auto* address = reinterpret_cast<sockaddr*>(&storage);
-    return getpeername(m_descriptor, address, &size) == 0 && exists() ? ipOf(*address) : "";
+    const auto pinned = pinSocket(m_descriptor);
+    return pinned && getpeername(m_descriptor, address, &size) == 0 && exists() ? ipOf(*address) : "";
 }
 
 std::uint64_t TcpConnection::bytesRead() const
 {
+    const auto pinned = pinSocket(m_descriptor);
+    if (!pinned) {
+        return 0;
+    }
     const std::uint64_t received = askSocket<TCP_INFO_v0, DWORD>(m_descriptor, SIO_TCP_INFO, 0).BytesIn;
     u_long unread = 0;
     return ioctlsocket(m_descriptor, FIONREAD, &unread) == 0 && exists()
@@ -465,7 +482,7 @@ std::uint64_t TcpConnection::bytesRead() const
 /// In the rare case that the descriptor is reused right after the check, that peer has to connect again.
 void TcpConnection::shutDown() const
 {
-    if (exists()) {
+    if (const auto pinned = pinSocket(m_descriptor); pinned && exists()) {
         shutdown(m_descriptor, SD_BOTH);
     }
 }
