@@ -204,6 +204,8 @@ private Q_SLOTS:
         const int port = rig.join("B").status().port;
         rig.join("C");
         QVERIFY(rig.until([&] { return PcMembership::read(rig.optionsOf("C").folder)->members.size() == 3; }));
+        // B must have heard of C, or its two PCs below would not show that it has heard of the removal.
+        QVERIFY(rig.until([&] { return rig.nodes["B"]->status().pcs.size() == 3; }));
         PcMembership stolen = *PcMembership::read(rig.optionsOf("C").folder);
         QVERIFY(removePc("C", rig.optionsOf("A").folder));
         rig.nodes.erase("C");
