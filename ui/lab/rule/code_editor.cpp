@@ -144,6 +144,8 @@ void CodeEditor::resizeEvent(QResizeEvent* event)
 
 bool CodeEditor::focusNextPrevChild(bool isNext)
 {
+    // QPlainTextEdit would keep the focus in both directions.
+    // NOLINTNEXTLINE(bugprone-parent-virtual-call)
     return !(isNext && m_tabIndents) && QWidget::focusNextPrevChild(isNext);
 }
 
