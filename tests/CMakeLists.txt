@@ -226,6 +226,7 @@ set_property(TEST ${command_tests} test_many_comparison_kills test_lab_runs test
 # The longest start first.
 set_property(TEST test_demo_story test_lesson_answers test_live_protocols test_protocol_invariants test_comparison_runs test_simulated_clock
     PROPERTY COST 100)
+set_property(TEST test_demo_story PROPERTY TIMEOUT 3000)   # With all its seeds, it takes many minutes on an older PC.
 
 # The tests that start threads. ThreadSanitizer runs only these, because it finds nothing in the others.
 set(threaded_tests ${command_tests}

@@ -80,7 +80,7 @@ private Q_SLOTS:
         QVERIFY(user::visibleText(window()).contains("2 sites · 60 images"));
         QCOMPARE(countsOf("good"), QStringList({"12", "14"}));
         QCOMPARE(countsOf("dent"), QStringList({"none", "13"}));
-        QTRY_VERIFY(!session().examples().image(0).isNull());
+        QTRY_VERIFY_WITH_TIMEOUT(!session().examples().image(0).isNull(), user::kPatienceMs);
         QVERIFY(m_rig.lab().settings().dataset.path.empty());
     }
 
@@ -193,16 +193,16 @@ private Q_SLOTS:
         ImportSession import(backbone);
         const ImportPage page(import);
         import.openPath(m_folder->filePath("parts"));
-        QTRY_VERIFY(import.isReady());
+        QTRY_VERIFY_WITH_TIMEOUT(import.isReady(), user::kPatienceMs);
         QVERIFY(user::findIn<QPushButton>(page, "Get the pretrained model…") != nullptr);
 
         test::writeRandomBackbone(backbone);
         import.rescan();
-        QTRY_VERIFY(import.isReady());
+        QTRY_VERIFY_WITH_TIMEOUT(import.isReady(), user::kPatienceMs);
         QCOMPARE(import.scenario().model.backbone, backbone);
         QVERIFY(user::findIn<QPushButton>(page, "Get the pretrained model…") == nullptr);
         import.setBackbone({});
-        QTRY_VERIFY(import.isReady());
+        QTRY_VERIFY_WITH_TIMEOUT(import.isReady(), user::kPatienceMs);
         QVERIFY(import.scenario().model.backbone.empty());
     }
 
@@ -214,7 +214,7 @@ private Q_SLOTS:
         const QSignalSpy results(&import, &ImportSession::inspected);
         std::vector<int> percents;
         connect(&import, &ImportSession::progressed, [&percents](int percent) { percents.push_back(percent); });
-        QTRY_VERIFY(import.isReady());
+        QTRY_VERIFY_WITH_TIMEOUT(import.isReady(), user::kPatienceMs);
         QCOMPARE(results.size(), 1);
         QVERIFY(percents.size() > 1 && std::ranges::is_sorted(percents));
     }
@@ -228,20 +228,20 @@ private Q_SLOTS:
         page.resize(1366, 768);
         page.show();
         import.openPath(m_folder->filePath("parts"));
-        QTRY_VERIFY(import.isReady());
+        QTRY_VERIFY_WITH_TIMEOUT(import.isReady(), user::kPatienceMs);
         const ImageShape uncropped = import.found()->data->shape;
 
         user::click(page, "Crop…");
         QWidget& view = user::control<QWidget>(*page.findChild<QDialog*>(), "Crop rectangle");
         const QImage empty = view.grab().toImage();
-        QTRY_VERIFY(view.grab().toImage() != empty);
+        QTRY_VERIFY_WITH_TIMEOUT(view.grab().toImage() != empty, user::kPatienceMs);
         QTest::mousePress(&view, Qt::LeftButton, {}, {view.width() / 10, view.height() / 2});
         QTest::mouseMove(&view, {-20, -20});
         QTest::mouseRelease(&view, Qt::LeftButton, {}, {-20, -20});
         QTest::keyClick(&view, Qt::Key_Right);
         QTest::keyClick(&view, Qt::Key_Up, Qt::ShiftModifier);
         user::click(*view.window(), "Apply");
-        QTRY_VERIFY(import.isReady() && page.findChild<QDialog*>() == nullptr);
+        QTRY_VERIFY_WITH_TIMEOUT(import.isReady() && page.findChild<QDialog*>() == nullptr, user::kPatienceMs);
         const ImageArea crop = import.scenario().dataset.import.crop;
         QVERIFY(crop.left == 0.01 && crop.top == 0.0 && std::abs(crop.right - 0.11) < 0.01 &&
                 std::abs(crop.bottom - 0.49) < 0.01);
@@ -251,7 +251,7 @@ private Q_SLOTS:
         user::click(page, "Crop…");
         user::click(*page.findChild<QDialog*>(), "Whole image");
         user::click(*page.findChild<QDialog*>(), "Apply");
-        QTRY_VERIFY(import.isReady());
+        QTRY_VERIFY_WITH_TIMEOUT(import.isReady(), user::kPatienceMs);
         QVERIFY(import.scenario().dataset.import.crop.isWhole() && import.found()->data->shape == uncropped);
     }
 
