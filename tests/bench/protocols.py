@@ -37,7 +37,8 @@ CONDITIONS = {
     "non-IID, 30 ms": (WAN, 0.15, {**SHARDED, "tau": 6}),
     "non-IID, 100 ms": ([*WAN, "network.latency_ms=100"], 0.3, {"collective": "direct", "tau": 9}),
     "non-IID, straggler": (STRAGGLER, 0.2, {**SHARDED, "tau": 2}),
-    "non-IID, 30 ms, 30 % loss": ([*WAN, "network.loss=0.3"], 0.3, SHARDED),
+    # With loss, one seed is too noisy for choosing tau. This is the best of 6, 18 and 54 with either collective on seeds 1 to 3.
+    "non-IID, 30 ms, 30 % loss": ([*WAN, "network.loss=0.3"], 0.3, {"collective": "direct", "tau": 18}),
     "non-IID, 30 ms, cut in two for 1 s": ([*WAN, 'faults=[{"at_s":1,"for_s":1,"kind":"partition","groups":[[0,1,2,3]]}]',
                                             *TIMEOUTS], 0.15, {**SHARDED, "tau": 6}),
     "IID, 30 ms": (WAN + IID, 0.15, SHARDED),
