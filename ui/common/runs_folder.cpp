@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/runs_folder.h"
 
+#include "engine/core/mutex.h"
+
 #include <QDir>
 #include <QDirIterator>
 #include <QFileInfo>
@@ -24,8 +26,10 @@ constexpr auto kUnsavedRunsSettingsKey = "unsaved runs";
 /// while the folder is in use.
 void editUnsavedRuns(const std::function<void(QVariantMap&)>& edit)
 {
+    // The mutex excludes other threads, and the lock file other instances of the program.
+    static Mutex mutex;
+    const Lock guard(mutex);
     QSettings settings;
-    // Other threads and other instances of the program edit the list too.
     QLockFile lock(QDir::temp().filePath(QStringLiteral("gossiplab-%1.lock").arg(qHash(settings.fileName()))));
     lock.lock();
     settings.sync();
