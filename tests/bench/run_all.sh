@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Takes every measurement and prints them as Markdown:  tests/bench/run_all.sh > resources/docs/results/speed.md
+# Takes every measurement and prints them as Markdown.
 # Wants a machine on which nothing else runs, and the preset release, built.
 set -euo pipefail
 
