@@ -13,7 +13,8 @@
 /// Runs the built command-line program as a separate process.
 namespace gossip::test {
 
-inline constexpr int kProgramTimeoutMs = 60000;
+/// This only ends a program that hangs. Under ThreadSanitizer, a tuned comparison takes over a minute on an older PC.
+inline constexpr int kProgramTimeoutMs = 240000;
 
 struct Ended {
     int code = -1;

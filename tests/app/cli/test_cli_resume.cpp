@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/folder/run_files.h"
 #include "tests/datasets/support/idx_files.h"
+#include "tests/support/programs.h"
 
 #include <QDir>
 #include <QFile>
@@ -16,9 +17,10 @@
 
 namespace test_cli_resume {
 
+using namespace gossip::test;
+
 namespace {
 
-constexpr int kPatienceMs = 240000;
 constexpr int kSteps = 4000;
 
 /// A scenario of two seconds on an idle computer: four paced workers train, with frequent checkpoints and messages in
@@ -30,31 +32,6 @@ const char* const kScenario =
     "faults": [{"at_s": 0.3, "kind": "crash", "workers": [1], "for_s": 0.4}, {"at_s": 0.9, "kind": "partition", "groups": [[0, 1]], "for_s": 0.3}],
     "stop": {"steps": 4000}, "recording": {"every_s": 0.05}, "checkpoint": {"every_s": 0.02},
     "evaluation": {"every_s": 0.3, "samples": 100}})";
-
-struct Ended {
-    int code = -1;
-    QString err;
-    QString out = {};
-};
-
-Ended cli(const QStringList& arguments)
-{
-    QProcess process;
-    process.start(QStringLiteral(GOSSIP_BIN_DIR "/gossiplab-cli"), arguments);
-    if (!process.waitForFinished(kPatienceMs) || process.exitStatus() != QProcess::NormalExit) {
-        process.kill();
-        process.waitForFinished();
-        return {-1, QStringLiteral("crashed or never ended: ") + QString::fromUtf8(process.readAllStandardError())};
-    }
-    return {process.exitCode(), QString::fromUtf8(process.readAllStandardError()),
-            QString::fromUtf8(process.readAllStandardOutput())};
-}
-
-QByteArray contentOf(const QString& path)
-{
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-}
 
 void write(const QString& path, const QByteArray& content)
 {
@@ -114,12 +91,12 @@ void TestCliResume::init()
 void TestCliResume::runAndEnd(const QStringList& arguments, int runMs, int signal)
 {
     QProcess process;
-    process.start(QStringLiteral(GOSSIP_BIN_DIR "/gossiplab-cli"), arguments);
+    process.start(program(), arguments);
     QVERIFY(process.waitForStarted());
-    QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(at(QStringLiteral("run/checkpoint/state"))), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(at(QStringLiteral("run/checkpoint/state"))), kProgramTimeoutMs);
     if (!process.waitForFinished(runMs)) {
         ::kill(pid_t(process.processId()), signal);
-        QVERIFY(process.waitForFinished(kPatienceMs));
+        QVERIFY(process.waitForFinished(kProgramTimeoutMs));
     }
 }
 
@@ -330,8 +307,8 @@ void TestCliResume::aFolderIsLockedWhileBeingWritten()
     for (const QStringList& command : {run, compare}) {
         QDir(folder).removeRecursively();
         QProcess first;
-        first.start(QStringLiteral(GOSSIP_BIN_DIR "/gossiplab-cli"), command);
-        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(folder + QStringLiteral("/scenario.json")), kPatienceMs);
+        first.start(program(), command);
+        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(folder + QStringLiteral("/scenario.json")), kProgramTimeoutMs);
         const QString owner =
             QStringLiteral("is being written by gossiplab-cli (process %1, since ").arg(first.processId());
         for (const QStringList& second : {run, run + QStringList{QStringLiteral("--resume")}}) {
@@ -356,14 +333,14 @@ void TestCliResume::onlyOneConcurrentProcessGetsTheFolder()
     std::vector<std::unique_ptr<QProcess>> programs;
     for (int i = 0; i < kPrograms; ++i) {
         programs.push_back(std::make_unique<QProcess>());
-        programs.back()->start(QStringLiteral(GOSSIP_BIN_DIR "/gossiplab-cli"),
+        programs.back()->start(program(),
                                {QStringLiteral("run"), at(QStringLiteral("scenario.json")), QStringLiteral("--out"),
                                 at(QStringLiteral("run")), QStringLiteral("--quiet"), QStringLiteral("--seed"),
                                 QString::number(i), QStringLiteral("--set"), QStringLiteral("clock=simulated")});
     }
     QList<int> winners;
     for (int i = 0; i < kPrograms; ++i) {
-        QVERIFY(programs[std::size_t(i)]->waitForFinished(kPatienceMs));
+        QVERIFY(programs[std::size_t(i)]->waitForFinished(kProgramTimeoutMs));
         const QByteArray errorOutput = programs[std::size_t(i)]->readAllStandardError();
         if (programs[std::size_t(i)]->exitCode() == 0) {
             winners << i;
@@ -386,12 +363,11 @@ void TestCliResume::folderStateReflectsHowTheRunEnded()
     const std::string folder = at(QStringLiteral("run")).toStdString();
     QCOMPARE(gossip::runFolderState(folder), gossip::RunFolderState::none);
     QProcess process;
-    process.start(QStringLiteral(GOSSIP_BIN_DIR "/gossiplab-cli"),
-                  {QStringLiteral("run"), at(QStringLiteral("scenario.json")), QStringLiteral("--out"),
-                   at(QStringLiteral("run")), QStringLiteral("--quiet"), QStringLiteral("--set"),
-                   QStringLiteral("checkpoint.every_s=0")});
-    QTRY_COMPARE_WITH_TIMEOUT(gossip::runFolderState(folder), gossip::RunFolderState::beingWritten, kPatienceMs);
-    QTRY_VERIFY_WITH_TIMEOUT(contentOf(at(QStringLiteral("run/metrics.csv"))).count('\n') > 3, kPatienceMs);
+    process.start(program(), {QStringLiteral("run"), at(QStringLiteral("scenario.json")), QStringLiteral("--out"),
+                              at(QStringLiteral("run")), QStringLiteral("--quiet"), QStringLiteral("--set"),
+                              QStringLiteral("checkpoint.every_s=0")});
+    QTRY_COMPARE_WITH_TIMEOUT(gossip::runFolderState(folder), gossip::RunFolderState::beingWritten, kProgramTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(contentOf(at(QStringLiteral("run/metrics.csv"))).count('\n') > 3, kProgramTimeoutMs);
     process.kill();
     QVERIFY(process.waitForFinished());
     QCOMPARE(gossip::runFolderState(folder), gossip::RunFolderState::unsaved);
