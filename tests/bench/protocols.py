@@ -14,6 +14,7 @@ from tuned import compare, tune_and_compare
 NEVER_WAITS = {"gosgd", "gosgd-rr", "update-gossip"}
 NEVER_WAITS_COLOR, WAITS_COLOR, NO_WINNER_COLOR = "#bcd9f5", "#f8d3a8", "#e9e9e9"
 
+SCENARIO = json.loads(Path(__file__).with_name("which-protocol.json").read_text())
 PROTOCOLS = ["gosgd", "update-gossip", "allreduce", "local-sgd", "diloco", "sparse-broadcast", "easgd", "downpour"]
 STRAGGLER = ["workers.speed=[0.25,1,1,1,1,1,1,1]"]
 DATA = {"IID": ["evaluation.every_s=0.05"],
@@ -21,28 +22,28 @@ DATA = {"IID": ["evaluation.every_s=0.05"],
 LATENCIES_MS = [1, 30, 100]
 WORKERS = {"": [], ", straggler": STRAGGLER}
 
+SEARCH_STARTS = {"allreduce": {"learning_rate": 0.2},
+                 "local-sgd": {"learning_rate": 0.1, "tau": 18},
+                 "diloco": {**SCENARIO["protocol_overrides"]["diloco"], "tau": 18},
+                 "sparse-broadcast": {"learning_rate": 0.4, "density": 0.1}}
+# Gossip sends about 50 MB with these parameters. Its rivals may send as much as serves them.
+EQUAL_TIME_PROTOCOLS = {"update-gossip": {"density": 0.035}, "gosgd-rr": {"probability": 0.32}, **{name: {} for name in SEARCH_STARTS}}
 EQUAL_TIME = ["stop.epochs=0", "stop.seconds=3.3", "training.nesterov=true", "dataset.test_limit=2000",
               "dataset.split.validation_share=0.02", "evaluation.every_s=5", "evaluation.samples=10", "evaluation.goal=0",
-              "protocol_overrides=" + json.dumps({"allreduce": {"learning_rate": 0.2}, "sparse-broadcast": {"learning_rate": 0.2},
-                                                  "local-sgd": {"learning_rate": 0.2, "tau": 6}})]
+              "protocol_overrides=" + json.dumps(SEARCH_STARTS)]
 WAN = ["network.latency_ms=30", "network.bandwidth_mbps=100"]
 IID = ['dataset.partition={"kind":"iid"}']
 # Sparse broadcast does better if it waits for a cut to end.
-TIMEOUTS = [f"protocol_overrides.{name}.timeout_s=0.15" for name in ("allreduce", "local-sgd")]
-# Each condition has its settings, the density of sparse broadcast and the parameters of Local SGD. These keep the traffic
-# below 55 MB. A tau that is not given is tuned.
-SHARDED = {"collective": "sharded"}
+TIMEOUTS = [f"protocol_overrides.{name}.timeout_s=0.15" for name in ("allreduce", "local-sgd", "diloco")]
 CONDITIONS = {
-    "non-IID, fast network": ([], 0.05, {**SHARDED, "tau": 5}),
-    "non-IID, 30 ms": (WAN, 0.15, {**SHARDED, "tau": 6}),
-    "non-IID, 100 ms": ([*WAN, "network.latency_ms=100"], 0.3, {"collective": "direct", "tau": 9}),
-    "non-IID, straggler": (STRAGGLER, 0.2, {**SHARDED, "tau": 2}),
-    # With loss, one seed is too noisy for choosing tau. This is the best of 6, 18 and 54 with either collective on seeds 1 to 3.
-    "non-IID, 30 ms, 30 % loss": ([*WAN, "network.loss=0.3"], 0.3, {"collective": "direct", "tau": 18}),
-    "non-IID, 30 ms, cut in two for 1 s": ([*WAN, 'faults=[{"at_s":1,"for_s":1,"kind":"partition","groups":[[0,1,2,3]]}]',
-                                            *TIMEOUTS], 0.15, {**SHARDED, "tau": 6}),
-    "IID, 30 ms": (WAN + IID, 0.15, SHARDED),
-    "IID, straggler": (STRAGGLER + IID, 0.2, {**SHARDED, "tau": 2}),
+    "non-IID, fast network": [],
+    "non-IID, 30 ms": WAN,
+    "non-IID, 100 ms": [*WAN, "network.latency_ms=100"],
+    "non-IID, straggler": STRAGGLER,
+    "non-IID, 30 ms, 30 % loss": [*WAN, "network.loss=0.3"],
+    "non-IID, 30 ms, cut in two for 1 s": [*WAN, 'faults=[{"at_s":1,"for_s":1,"kind":"partition","groups":[[0,1,2,3]]}]', *TIMEOUTS],
+    "IID, 30 ms": WAN + IID,
+    "IID, straggler": STRAGGLER + IID,
 }
 
 
@@ -113,13 +114,12 @@ def draw(rows, path):
 
 
 def time_to_target(cli, out):
-    scenario = json.loads(Path(__file__).with_name("which-protocol.json").read_text())
     rows = {}
     for data, skew in DATA.items():
         for latency in LATENCIES_MS:
             for suffix, speeds in WORKERS.items():
                 folder = out / f"time-to-target-{len(rows)}"
-                result = tune_and_compare(cli, scenario, [*skew, f"network.latency_ms={latency}", *speeds],
+                result = tune_and_compare(cli, SCENARIO, [*skew, f"network.latency_ms={latency}", *speeds],
                                           {name: {} for name in PROTOCOLS}, folder)
                 rows[f"{data}, {latency} ms{suffix}"] = judge_camps(cli, result, folder)
     print_table(rows, lambda a: to_target(a, lambda: f"{seconds(a):.2f} ± {a['time_to_target_s_high'] - seconds(a):.2f}"), True)
@@ -130,10 +130,9 @@ def time_to_target(cli, out):
 
 def accuracy_at_equal_time(cli, out):
     rows = {}
-    for condition, (settings, density, local) in CONDITIONS.items():
-        protocols = {"update-gossip": {"density": 0.035}, "gosgd-rr": {"probability": 0.32}, "allreduce": {},
-                     "local-sgd": local, "sparse-broadcast": {"density": density}}
-        rows[condition] = tune_and_compare(cli, "uneven-data", EQUAL_TIME + settings, protocols, out / f"equal-time-{len(rows)}")
+    for condition, settings in CONDITIONS.items():
+        rows[condition] = tune_and_compare(cli, "uneven-data", EQUAL_TIME + settings, EQUAL_TIME_PROTOCOLS, out / f"equal-time-{len(rows)}",
+                                           with_diagonal=["local-sgd", "diloco"])
     print_table(rows, lambda a: f"{100 * a['score']:.1f} ({a['bytes_sent'] / 1e6:.0f})", True)
     print_table(rows, tuned_settings)
 
