@@ -7038,10 +7038,6 @@
         <translation>%1は良品が少なすぎるため、参加すると個々の良品が推測されてしまいます。異なる良品を10個以上用意して、もう一度依頼してください。</translation>
     </message>
     <message>
-        <source>No leader answers. If it is on another network, enter the address that it shows. Otherwise allow Gossip Lab in the leader’s firewall (TCP and UDP port %1), or let another PC invite.</source>
-        <translation>リーダーから応答がありません。別のネットワークにある場合は、リーダーの画面に表示されているアドレスを入力してください。同じネットワークの場合は、リーダーのファイアウォールでGossip Labを許可する（TCPとUDPのポート%1）か、別のPCから招待してください。</translation>
-    </message>
-    <message>
         <source>%1 is missing or damaged. Reinstall Gossip Lab.</source>
         <translation>%1が見つからないか、壊れています。Gossip Labを再インストールしてください。</translation>
     </message>
@@ -7280,6 +7276,14 @@
     <message>
         <source>Defects taken for good: %1 alone, %2 together, out of %5. False alarms: %3 and %4.</source>
         <translation>不良%5枚の見逃しは単独%1、共同%2。過検出は%3と%4。</translation>
+    </message>
+    <message>
+        <source>No leader answers at %1. Compare the address with its screen, and allow Gossip Lab in the leader’s firewall (TCP and UDP port %2). Or let another PC invite.</source>
+        <translation>%1のリーダーから応答がありません。アドレスをリーダーの画面と見比べ、リーダーのファイアウォールでGossip Labを許可してください（TCPとUDPのポート%2）。別のPCから招待する方法もあります。</translation>
+    </message>
+    <message>
+        <source>No leader answers. Enter the address that it shows with the code.</source>
+        <translation>リーダーから応答がありません。リーダーの画面でコードと一緒に表示されているアドレスを入力してください。</translation>
     </message>
 </context>
 <context>
@@ -9442,16 +9446,16 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>どのPCも参加できない場合は、このPCのファイアウォールでGossip Labを許可するか、ポート%1のTCPとUDPを開放してもらってください。別のPCから招待する方法もあります。</translation>
     </message>
     <message>
-        <source>On another network, they also need this address: %1</source>
-        <translation>別のネットワークのPCでは、このアドレスも入力します：%1</translation>
-    </message>
-    <message>
         <source>Forgets the other PCs. Working with them again takes a new code.</source>
         <translation>ほかのPCの登録を消去します。再び接続するには、新しいコードが必要です。</translation>
     </message>
     <message>
         <source>Train a shared model</source>
         <translation>共同モデルを学習</translation>
+    </message>
+    <message>
+        <source>Address of this PC: %1</source>
+        <translation>このPCのアドレス：%1</translation>
     </message>
 </context>
 <context>
@@ -10777,6 +10781,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Other PCs</source>
         <translation>ほかのPC</translation>
+    </message>
+    <message>
+        <source>Looking for the leading PC…</source>
+        <translation>リーダーのPCを探しています…</translation>
     </message>
 </context>
 <context>

@@ -126,6 +126,7 @@ std::array<MeshOptions, 2> twoPcs()
 MeshOptions dialing(MeshOptions member, const EncryptedMesh& leader)
 {
     member.membership.leaderAddress = "127.0.0.1:" + std::to_string(leader.port());
+    member.membership.isAddressGiven = true;
     return member;
 }
 

@@ -110,7 +110,7 @@ struct PcRig {
     {
         Insider& insider =
             insiders.emplace_back(transport::MeshOptions{insiderFolder(),
-                                                         {transport::PcMembership::create().secret, {}, address},
+                                                         {transport::PcMembership::create().secret, {}, address, true},
                                                          *transport::JoinCode::parse(code),
                                                          name,
                                                          0});

@@ -30,6 +30,17 @@ QFont codeFont(int size)
     return font;
 }
 
+/// A PC with several network cards cannot tell which of them the other PCs reach, so it names the first few.
+QString addressText(const std::vector<std::string>& addresses)
+{
+    constexpr std::size_t kMaxShown = 3;
+    QStringList shown;
+    for (std::size_t i = 0; i < std::min(addresses.size(), kMaxShown); ++i) {
+        shown << QString::fromStdString(addresses[i]);
+    }
+    return PcsPage::tr("Address of this PC: %1").arg(shown.join(QStringLiteral("  ·  ")));
+}
+
 }  // namespace
 
 PcsPage::PcsPage(PcSession& session, QWidget* parent)
@@ -38,6 +49,7 @@ PcsPage::PcsPage(PcSession& session, QWidget* parent)
       m_headline(makePlainLabel({})),
       m_explanation(makePlainLabel({}, "muted")),
       m_code(makePlainLabel({}, "code")),
+      m_ownAddress(makePlainLabel({})),
       m_advice(makePlainLabel({}, "muted")),
       m_failure(makePlainLabel({}, "error")),
       m_newCode(new QPushButton(tr("Show a new code"))),
@@ -51,13 +63,15 @@ PcsPage::PcsPage(PcSession& session, QWidget* parent)
 {
     setRole(m_study, "primary");
     m_code->setAlignment(Qt::AlignCenter);
+    m_ownAddress->setAlignment(Qt::AlignCenter);
     m_leave->setToolTip(tr("Forgets the other PCs. Working with them again takes a new code."));
     m_lab->setToolTip(tr("Trains the Lab’s example on these PCs, and shows it on every screen."));
     m_study->setToolTip(
         tr("Asks these PCs to train one model together, each on its own data. Check their names first."));
     const StepLayout parts = layOutStep(this);
     parts.body->addSpacing(20);
-    for (QWidget* part : std::initializer_list<QWidget*>{m_headline, m_explanation, m_choice, m_code, m_advice}) {
+    for (QWidget* part :
+         std::initializer_list<QWidget*>{m_headline, m_explanation, m_choice, m_code, m_ownAddress, m_advice}) {
         parts.body->addWidget(part);
     }
     parts.body->addWidget(m_newCode, 0, Qt::AlignLeft);
@@ -148,11 +162,13 @@ void PcsPage::refresh()
     m_headline->setFont(uiFont(26, true));
     m_explanation->setFont(uiFont(15));
     m_code->setFont(codeFont(52));
+    m_ownAddress->setFont(uiFont(18));
     m_typedCode->setFont(codeFont(16));
     m_choice->setVisible(!status.isConnected && !m_isStudying);
     setFocusProxy(m_choice->isHidden() ? nullptr : m_typedCode);
     m_address->setVisible(status.needsAddress || !m_address->text().isEmpty());
     m_code->setVisible(!status.code.empty());
+    m_ownAddress->setVisible(!status.addresses.empty());
     m_advice->setVisible(status.isLeader);
     m_newCode->setVisible(status.isLeader && status.code.empty() && !m_isStudying);
     m_failure->setVisible(!m_session.failure().isEmpty());
@@ -187,8 +203,7 @@ void PcsPage::refreshTexts()
         say(tr("This PC has joined %1").arg(leader),
             tr("Keep this window open. %1 starts the runs, and you are asked before your data are used.").arg(leader));
     } else {
-        say(m_session.node() && !status.needsCode ? tr("Looking for the leading PC…")
-                                                  : tr("Train together with other PCs"),
+        say(m_session.isLookingForLeader() ? tr("Looking for the leading PC…") : tr("Train together with other PCs"),
             tr("Run the Lab on real PCs, or get one shared model for several sites. Each PC needs Gossip Lab."));
     }
     m_code->setText(QString::fromStdString(status.code));
@@ -196,10 +211,8 @@ void PcsPage::refreshTexts()
     const QString firewall = tr("If no PC can join, allow Gossip Lab in this PC’s firewall, or have port %1 opened for "
                                 "TCP and UDP. Or let another PC invite.")
                                  .arg(status.port);
-    m_advice->setText(status.addresses.empty() ? firewall
-                                               : tr("On another network, they also need this address: %1")
-                                                         .arg(QString::fromStdString(status.addresses.front())) +
-                                                     u'\n' + firewall);
+    m_advice->setText(firewall);
+    m_ownAddress->setText(status.addresses.empty() ? QString() : addressText(status.addresses));
 }
 
 }  // namespace gossip::ui

@@ -35,6 +35,7 @@ private:
     QLabel* m_headline;
     QLabel* m_explanation;
     QLabel* m_code;
+    QLabel* m_ownAddress;
     QLabel* m_advice;
     QLabel* m_failure;
     QPushButton* m_newCode;

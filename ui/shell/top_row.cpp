@@ -17,6 +17,7 @@ TopRow::TopRow(QWidget* parent)
     : QFrame(parent),
       m_name(new QLabel(QStringLiteral("Gossip Lab"))),
       m_notice(new QLabel),
+      m_looking(new QLabel(tr("Looking for the leading PC…"))),
       m_tabs(new QButtonGroup(this)),
       m_menuBar(new QMenuBar(this))
 {
@@ -41,9 +42,12 @@ TopRow::TopRow(QWidget* parent)
     m_menuBar->setNativeMenuBar(false);
     m_menuBar->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     auto* demo = new QPushButton(themedIcon(IconShape::play), tr("Guided demo"));
+    setRole(m_looking, "muted");
+    m_looking->hide();
     m_notice->setTextFormat(Qt::PlainText);
     m_notice->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     row->addSpacing(16);
+    row->addWidget(m_looking);
     row->addWidget(m_notice, 1);
     row->addWidget(m_menuBar, 0, Qt::AlignVCenter);
     row->addSpacing(12);
@@ -64,6 +68,11 @@ void TopRow::setNotice(const QString& text)
 {
     m_notice->setText(text);
     m_notice->setToolTip(text);
+}
+
+void TopRow::setLookingForLeader(bool isLooking)
+{
+    m_looking->setVisible(isLooking);
 }
 
 void TopRow::applyTextSize()

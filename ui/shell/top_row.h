@@ -18,6 +18,8 @@ public:
     [[nodiscard]] QMenuBar& menuBar() { return *m_menuBar; }
     void setCurrentTab(int index);
     void setNotice(const QString& text);  ///< Shows a short confirmation where it moves and covers nothing.
+    /// A PC returns to its leader by itself, so every page says when it sends queries.
+    void setLookingForLeader(bool isLooking);
 
 Q_SIGNALS:
     void tabPicked(int index);
@@ -28,6 +30,7 @@ private:
 
     QLabel* m_name;
     QLabel* m_notice;
+    QLabel* m_looking;
     QButtonGroup* m_tabs;
     QMenuBar* m_menuBar;
 };

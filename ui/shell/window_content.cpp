@@ -78,6 +78,8 @@ void WindowContent::makePages()
     });
     connect(&m_sessions.yourData.study(), &StudySession::replaced, this, [this] { m_topRow->setNotice({}); });
     connect(m_dataPage, &DataPage::exported, this, [this](const QString& path) { confirmSaved(path); });
+    connect(&m_sessions.pcs, &PcSession::changed, this,
+            [this] { m_topRow->setLookingForLeader(m_sessions.pcs.isLookingForLeader()); });
     connect(&m_sessions.compare, &CompareSession::failed, m_messageBar, &MessageBar::showError);
     connect(&m_sessions.lessons, &LessonSession::begun, this, [this] {
         m_messageBar->hide();

@@ -136,7 +136,7 @@ void addJoinCommand(CLI::App& app, int& exitCode)
         ->type_name("PATH")
         ->check(CLI::ExistingPath.description(""));
     addSetOption(*join, arguments->settings, "dataset.import.good_class=OK");
-    join->add_option("--leader", arguments->leaderAddress, "The leader's address, if it is on another network")
+    join->add_option("--leader", arguments->leaderAddress, "The leader's address (default: find it by broadcast)")
         ->type_name("HOST:PORT");
     addNodeOptions(*join, arguments->node);
     join->add_flag("-y,--yes", arguments->yes,

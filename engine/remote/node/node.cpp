@@ -148,7 +148,10 @@ Result<std::unique_ptr<Node>> Node::join(const NodeOptions& options, const std::
         if (!earlier) {
             return error(GOSSIP_TEXT("This PC has not joined a leader yet. Enter the code that the leader shows."));
         }
-        earlier->leaderAddress = address->empty() ? earlier->leaderAddress : *address;
+        if (!address->empty()) {
+            earlier->leaderAddress = *address;
+            earlier->isAddressGiven = true;
+        }
         return Parts::open(options, {.folder = {}, .membership = *earlier});
     }
     const Result<transport::JoinCode> parsed = transport::JoinCode::parse(code);
@@ -156,7 +159,10 @@ Result<std::unique_ptr<Node>> Node::join(const NodeOptions& options, const std::
     // A PC that enters a code although it is a member stays the same one. A copy of it has to take another name.
     const std::string name = chosenPcName(options);
     const bool keepsKey = earlier && earlier->find(earlier->ownKey())->name == name;
-    const PcMembership joining{(keepsKey ? *earlier : PcMembership::create()).secret, {}, *address};
+    const PcMembership joining{.secret = keepsKey ? earlier->secret : PcMembership::create().secret,
+                               .members = {},
+                               .leaderAddress = *address,
+                               .isAddressGiven = !address->empty()};
     return Parts::open(options, {.folder = {}, .membership = joining, .code = *parsed, .name = name});
 }
 

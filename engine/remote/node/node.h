@@ -56,7 +56,7 @@ struct NodeStatus {
     std::string code;
     double codeLeftS = 0.0;
     LocalizedText whyCodeEnded;          ///< Empty while it is valid, and before the first one.
-    std::vector<std::string> addresses;  ///< For the leader: what PCs on another network have to enter, the best first.
+    std::vector<std::string> addresses;  ///< For the leader: what a PC enters if it finds no leader, the best first.
 
     /// For a member: true while the leader has admitted it and is connected. It is always true for the leader.
     bool isConnected = false;
@@ -101,7 +101,8 @@ public:
     /// Returns at once; status() tells how it goes. The earlier membership is replaced only when a leader admits this
     /// PC. Fails if the code or the address is malformed.
     /// \param code  Case, dashes and spaces do not matter. If it is empty, the PC returns to its leader.
-    /// \param leaderAddress  HOST[:PORT], for a leader on another network.
+    /// \param leaderAddress  HOST[:PORT]. If it is given, the PC contacts no other address to find its leader, also
+    ///                       when it returns later. Otherwise it broadcasts; see transport::BroadcastSchedule.
     static Result<std::unique_ptr<Node>> join(const NodeOptions& options, const std::string& code,
                                               const std::string& leaderAddress = {});
     ~Node();

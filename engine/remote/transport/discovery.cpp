@@ -73,23 +73,50 @@ void Responder::answer(const Announcement& announcement) const
     }
 }
 
-Finder::Finder(std::string address) : m_address(std::move(address)), m_nextNeighborsS(steadyS() + m_neighborsDelayS) {}
+bool BroadcastSchedule::takeTurn(double nowS)
+{
+    constexpr int kFirstBroadcasts = 4;
+    constexpr double kFirstIntervalS = 1.0;
+    constexpr double kLaterIntervalS = 31.0;
+    if (nowS < m_nextS) {
+        return false;
+    }
+    ++m_sent;
+    m_nextS = nowS + (m_sent < kFirstBroadcasts ? kFirstIntervalS : kLaterIntervalS);
+    return true;
+}
+
+void Finder::keepAsking(const std::string& address)
+{
+    if (address != m_address) {
+        m_address = address;
+        m_ips.clear();
+        m_lookup = {};
+    }
+}
+
+void Finder::broadcast()
+{
+    sendQuery("0.0.0.0", "127.0.0.1", kClusterPort);
+    for (const LocalAddress& local : localAddresses()) {
+        if (!local.broadcastIp.empty()) {
+            sendQuery(local.ip, local.broadcastIp, kClusterPort);
+        }
+    }
+}
 
 std::vector<Finder::Found> Finder::poll()
 {
     constexpr double kQueryEveryS = 0.5;
-    constexpr double kMaxNeighborsDelayS = 300.0;
     if (m_lookup.valid() && m_lookup.wait_for(std::chrono::seconds(0)) == std::future_status::ready) {
         m_ips = m_lookup.get();
     }
-    if (const double nowS = steadyS(); nowS >= m_nextQueryS) {
-        m_nextQueryS = nowS + kQueryEveryS;
-        const bool asksNeighbors = nowS >= m_nextNeighborsS;
-        if (asksNeighbors) {
-            m_neighborsDelayS = std::min(2.0 * m_neighborsDelayS, kMaxNeighborsDelayS);
-            m_nextNeighborsS = nowS + m_neighborsDelayS;
+    if (!m_address.empty() && steadyS() >= m_nextQueryS) {
+        m_nextQueryS = steadyS() + kQueryEveryS;
+        resolveHost();
+        for (const std::string& ip : m_ips) {
+            sendQuery(isIpv6(ip) ? "::" : "0.0.0.0", ip, std::stoi(portOf(m_address)));
         }
-        ask(asksNeighbors);
     }
     std::vector<Found> found;
     for (const auto& [ip, socket] : m_sockets) {
@@ -102,34 +129,32 @@ std::vector<Finder::Found> Finder::poll()
     return found;
 }
 
-/// A firewall on this PC may drop the answer to a broadcast, because it comes from an address that was not asked.
-/// \param asksNeighbors  Whether the 254 addresses around each of this PC's own are therefore asked one by one.
-void Finder::ask(bool asksNeighbors)
+std::vector<std::string> Finder::askedAddresses() const
 {
-    const auto query = [this](const std::string& from, const std::string& to, int port) {
-        m_sockets.try_emplace(from, from, 0).first->second.send(discoveryQuery(), to, port);
-    };
-    if (const std::string host = m_address.empty() ? "" : hostOf(m_address); !canonicalIp(host).empty()) {
+    std::vector<std::string> addresses;
+    for (const std::string& ip : m_ips) {
+        addresses.push_back(joinAddress(ip, portOf(m_address)));
+    }
+    return addresses;
+}
+
+void Finder::resolveHost()
+{
+    const std::string host = hostOf(m_address);
+    if (!canonicalIp(host).empty()) {
         m_ips = {host};
-    } else if (!host.empty() && !m_lookup.valid()) {
+    } else if (!m_lookup.valid()) {
         // The thread is detached, because a lookup can take longer than anybody would wait for this object's end.
         std::packaged_task<std::vector<std::string>()> lookUp([host] { return platform::resolveHostName(host); });
         m_lookup = lookUp.get_future();
         std::thread(std::move(lookUp)).detach();
     }
-    for (const std::string& ip : m_ips) {
-        query(isIpv6(ip) ? "::" : "0.0.0.0", ip, std::stoi(portOf(m_address)));
-    }
-    query("0.0.0.0", "127.0.0.1", kClusterPort);
-    for (const LocalAddress& local : localAddresses()) {
-        if (local.broadcastIp.empty()) {
-            continue;
-        }
-        query(local.ip, local.broadcastIp, kClusterPort);
-        for (int last = 1; asksNeighbors && !isIpv6(local.ip) && last < 255; ++last) {
-            query(local.ip, local.ip.substr(0, local.ip.rfind('.') + 1) + std::to_string(last), kClusterPort);
-        }
-    }
+}
+
+void Finder::sendQuery(const std::string& fromIp, const std::string& toIp, int port)
+{
+    const UdpSocket& socket = m_sockets.try_emplace(fromIp, fromIp, 0).first->second;
+    socket.send(discoveryQuery(), toIp, port);
 }
 
 }  // namespace gossip::transport

@@ -49,30 +49,46 @@ private:
     std::array<UdpSocket, 2> m_sockets;
 };
 
-/// Sends queries for as long as it exists: by broadcast, and to one known address.
+/// Spaces out a PC's broadcasts, which reach every device on its network: a few right after it begins to look for its
+/// leader, and then at most two a minute. One schedule serves all searches of a PC, so a link that comes and goes
+/// causes no further ones.
+class BroadcastSchedule {
+public:
+    /// Returns true if a broadcast may be sent at \p nowS, a time in seconds, and then counts it as sent.
+    [[nodiscard]] bool takeTurn(double nowS);
+
+private:
+    int m_sent = 0;
+    double m_nextS = 0.0;
+};
+
+/// Sends queries, and collects the answers.
 /// Threading: one thread at a time.
 class Finder {
 public:
-    /// \param address  A result of normalizeAddress(), or empty.
-    explicit Finder(std::string address);
-
     struct Found {
         Announcement announcement;
         std::string address;  ///< A PC listens for TCP on the port at which it answers.
     };
-    /// Sends the queries that are due, and returns the new answers. Does not block.
+
+    /// Makes poll() ask \p address twice a second. It is a result of normalizeAddress(), or empty to ask none.
+    void keepAsking(const std::string& address);
+    /// Sends one query to all PCs on the networks of this one.
+    void broadcast();
+    /// Sends the query that is due, and returns the new answers. Does not block.
     std::vector<Found> poll();
+    /// Returns the IP addresses and the port for which the address of keepAsking() stands.
+    [[nodiscard]] std::vector<std::string> askedAddresses() const;
 
 private:
-    void ask(bool asksNeighbors);
+    void resolveHost();
+    void sendQuery(const std::string& fromIp, const std::string& toIp, int port);
 
-    const std::string m_address;
+    std::string m_address;
     std::vector<std::string> m_ips;  ///< Of its host. A name is looked up again and again, because it may move.
     std::future<std::vector<std::string>> m_lookup;
     std::map<std::string, UdpSocket> m_sockets;  ///< By local address, which selects the interface of a broadcast.
     double m_nextQueryS = 0.0;
-    double m_neighborsDelayS = 1.5;
-    double m_nextNeighborsS;
 };
 
 }  // namespace gossip::transport

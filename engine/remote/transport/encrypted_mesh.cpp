@@ -247,9 +247,8 @@ void EncryptedMesh::adoptMemberList(const Connection& toLeader, const MemberList
         ++refused["malformed"];
         return;
     }
-    // A host name that the user has given outlasts the leader's address.
     const std::string& known = m_membership.leaderAddress;
-    const std::string address = !known.empty() && canonicalIp(hostOf(known)).empty() ? known : toLeader.dialedAddress;
+    const std::string address = m_membership.isAddressGiven ? known : toLeader.dialedAddress;
     if (list.members != m_membership.members || address != known) {
         m_membership.members = list.members;
         m_membership.leaderAddress = address;
@@ -331,7 +330,7 @@ void EncryptedMesh::searchForLeader()
         return;
     }
     if (!m_search) {
-        m_search.emplace(m_membership.leaderAddress, m_code);
+        m_search.emplace(m_membership, m_code, m_broadcasts);
         m_dialer.addAddress(m_membership.leaderAddress, leader);
     }
     for (const Finder::Found& found : m_search->poll(m_membership)) {

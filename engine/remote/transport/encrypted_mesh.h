@@ -86,6 +86,7 @@ private:
     PcMembership m_membership;
     const std::string m_ownKey = m_membership.ownKey();
     const std::optional<JoinCode> m_code;
+    BroadcastSchedule m_broadcasts;
     std::optional<LeaderSearch> m_search;  ///< Exists while a member is not connected to the leader.
     std::optional<Responder> m_responder;
     MemberList m_sentList;

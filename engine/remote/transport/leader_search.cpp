@@ -29,9 +29,40 @@ LocalizedText refusalText(JoinRefusal refusal, const std::string& leader)
 
 }  // namespace
 
+LeaderSearch::LeaderSearch(const PcMembership& membership, std::optional<JoinCode> code, BroadcastSchedule& broadcasts)
+    : m_broadcasts(broadcasts),
+      m_givenAddress(membership.isAddressGiven ? membership.leaderAddress : ""),
+      m_code(code)
+{
+    m_finder.keepAsking(membership.leaderAddress);
+}
+
+std::vector<Finder::Found> LeaderSearch::collectAnswers()
+{
+    if (m_givenAddress.empty()) {
+        if (!m_leaderAddress.empty()) {
+            m_finder.keepAsking(m_leaderAddress);
+        } else if (!problem({}).needsCode && m_broadcasts.takeTurn(steadyS())) {
+            m_finder.broadcast();
+        }
+        return m_finder.poll();
+    }
+    // An answer may name another sender, by a forgery or a second network card. That address is not contacted.
+    std::vector<Finder::Found> found;
+    for (const Finder::Found& answer : m_finder.poll()) {
+        for (const std::string& address : m_finder.askedAddresses()) {
+            found.push_back({answer.announcement, address});
+        }
+    }
+    return found;
+}
+
 std::vector<Finder::Found> LeaderSearch::poll(PcMembership& membership)
 {
-    std::vector<Finder::Found> found = isRefused() ? std::vector<Finder::Found>() : m_finder.poll();
+    if (isRefused()) {
+        return {};
+    }
+    std::vector<Finder::Found> found = collectAnswers();
     for (const auto& [announcement, address] : found) {
         if (membership.members.empty() && m_code && !announcement.salt.empty()) {
             if (fingerprintOf(announcement.key, announcement.salt) == m_code->fingerprint) {
@@ -79,10 +110,14 @@ LeaderProblem LeaderSearch::problem(const std::string& leader) const
                 true,
                 true};
     }
-    return {.text = {GOSSIP_TEXT("No leader answers. If it is on another network, enter the address that it shows. "
-                                 "Otherwise allow Gossip Lab in the leader’s firewall (TCP and UDP port %1), or let "
-                                 "another PC invite."),
-                     {std::to_string(kClusterPort)}},
+    if (!m_givenAddress.empty()) {
+        return {
+            .text = {GOSSIP_TEXT("No leader answers at %1. Compare the address with its screen, and allow Gossip Lab "
+                                 "in the leader’s firewall (TCP and UDP port %2). Or let another PC invite."),
+                     {hostOf(m_givenAddress), portOf(m_givenAddress)}},
+            .needsAddress = true};
+    }
+    return {.text = {GOSSIP_TEXT("No leader answers. Enter the address that it shows with the code."), {}},
             .needsAddress = true};
 }
 

@@ -14,12 +14,14 @@ struct LeaderProblem {
 };
 
 /// A PC's search for its leader, from a code or from the end of a connection until it is connected. It tells from what
-/// it hears what is wrong.
+/// it hears what is wrong. If the user has given the leader's address, it contacts only that. Otherwise it asks where
+/// the leader was last, and broadcasts until the leader answers.
 /// Threading: one thread at a time.
 class LeaderSearch {
 public:
     /// \param code  Nullopt if the leader's key is known.
-    LeaderSearch(const std::string& address, std::optional<JoinCode> code) : m_finder(address), m_code(code) {}
+    /// \param broadcasts  Must outlive this object.
+    LeaderSearch(const PcMembership& membership, std::optional<JoinCode> code, BroadcastSchedule& broadcasts);
 
     /// Returns the members that have answered since the last call. A PC that has no members yet takes the first key
     /// that fits the code as its leader's.
@@ -30,7 +32,11 @@ public:
     [[nodiscard]] LeaderProblem problem(const std::string& leader) const;
 
 private:
+    std::vector<Finder::Found> collectAnswers();
+
     Finder m_finder;
+    BroadcastSchedule& m_broadcasts;
+    const std::string m_givenAddress;  ///< Empty if the user has given none.
     const std::optional<JoinCode> m_code;
     const double m_beganS = steadyS();
     std::string m_leaderAddress;  ///< Empty unless the leader has answered lately.

@@ -87,6 +87,7 @@ try {
     constexpr std::size_t kMaxBytes = 1 << 16;
     const auto json = nlohmann::json::parse(platform::readFile(pathIn(folder), kMaxBytes).value_or(""));
     PcMembership membership{keyFromHex(json.at("secret_key").get<std::string>()), {}, json.at("leader_address")};
+    membership.isAddressGiven = json.value("address_given", false);
     for (const nlohmann::json& member : json.at("members")) {
         membership.members.push_back({member.at("name"), keyFromHex(member.at("key").get<std::string>())});
     }
@@ -99,7 +100,8 @@ try {
 
 Result<void> PcMembership::write(const std::string& folder) const
 {
-    nlohmann::json json{{"secret_key", toHex(secret)}, {"leader_address", leaderAddress}};
+    nlohmann::json json{
+        {"secret_key", toHex(secret)}, {"leader_address", leaderAddress}, {"address_given", isAddressGiven}};
     for (const Member& member : members) {
         json["members"].push_back({{"name", member.name}, {"key", toHex(member.key)}});
     }

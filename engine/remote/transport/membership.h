@@ -41,6 +41,7 @@ struct PcMembership {
     std::string secret;           ///< This PC's secret CURVE key.
     std::vector<Member> members;  ///< The leader comes first. A PC that is still joining knows only the leader's key.
     std::string leaderAddress = {};  ///< HOST:PORT at which the leader was last reached. Empty on the leader.
+    bool isAddressGiven = false;     ///< The user has entered leaderAddress, so the leader is sought nowhere else.
 
     /// Returns a membership with a new key and no members.
     static PcMembership create();

@@ -247,9 +247,18 @@ class Cluster:
         self.code = self.says(self.leader, r"Code: (\S+)\s")[1]
 
     def join(self, pc, *arguments, code=None):
-        """Uses the leader's first code, unless `code` is another one or empty. On the switch, the code has to be enough."""
+        """Uses the leader's first code, unless `code` is another one or empty.
+
+        On the loopback the PC gets the leader's address, because a broadcast would leave this computer. On the switch
+        the code has to be enough, unless the PC's firewall drops the answers to its broadcasts.
+        """
         code = self.code if code is None else code
-        finding = [] if self.switch else ["--port=0", *([f"--leader=127.0.0.1:{self.port}"] if code and "--leader" not in str(arguments) else [])]
+        needs_address = code and "--leader" not in str(arguments)
+        finding = [] if self.switch else ["--port=0"]
+        if needs_address and not self.switch:
+            finding.append(f"--leader=127.0.0.1:{self.port}")
+        elif needs_address and UDP in self.switch.firewalls.get(pc, ()) and pc not in self.switch.translations:
+            finding.append(f"--leader={self.switch.address(self.leader)}")
         self.launch(pc, "join", *([code] if code else []), f"--name={pc}", *finding, *arguments)
 
     def invite(self, scenario, *settings, out="run", pcs=None):
@@ -286,11 +295,11 @@ class Cluster:
             return match
         return until(found, f"{pc} to say {pattern}", seconds)
 
-    def took(self, what):
+    def took(self, what, limit=30):
         """Prints how long a trouble took to heal or to be explained. The aim is 15 s, but the test's PC may be busy."""
         seconds = time.monotonic() - self.marked_at
         print(f"\n{seconds:5.1f} s: {what}", flush=True)
-        assert seconds < 30, f"{what} took too long"
+        assert seconds < limit, f"{what} took too long"
 
     def ends(self, pc, code=0, seconds=90):
         assert (actual := self.processes[pc].wait(seconds)) == code, f"{pc}: exit {actual}"

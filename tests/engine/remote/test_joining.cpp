@@ -111,6 +111,22 @@ private Q_SLOTS:
         QVERIFY(isValidMemberList(door.membership.members));
     }
 
+    void broadcastsAreFewAtFirstAndThenAtMostTwoAMinute()
+    {
+        BroadcastSchedule schedule;
+        std::vector<double> timesS;
+        for (double nowS = 100.0; nowS < 700.0; nowS += 0.25) {
+            if (schedule.takeTurn(nowS)) {
+                timesS.push_back(nowS - 100.0);
+            }
+        }
+        QCOMPARE(std::ranges::count_if(timesS, [](double timeS) { return timeS < 10.0; }), 4);
+        QVERIFY(timesS.size() > 20);
+        for (std::size_t i = 5; i < timesS.size(); ++i) {
+            QVERIFY(timesS[i] - timesS[i - 2] > 60.0);
+        }
+    }
+
     void aPcJoinsByCodeAndReturnsWithoutOne()
     {
         PcRig rig;

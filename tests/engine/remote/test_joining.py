@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests codes and the list of members with real processes. Usage: test_joining.py [Class[.test]]"""
+import socket
 import unittest
 
 import lan
-from lan import Cluster, until
+from lan import ARP, IPV4, UDP, Cluster, needs_lines, until
 from test_pcs import LEARNING, VECTORS
 from test_site_study import begin_study, study_results, write_tables
 
@@ -25,6 +26,28 @@ class Quick(unittest.TestCase):
             self.assertGreater(c.result()["final"]["test_accuracy"], 0.8)
             c.assert_one_model()
             self.assertEqual(sorted(c.call("B", "pcs").splitlines()), ["A (leader)", "B (this PC)", "C"])
+
+    def search_in_vain(self, *arguments):
+        """Lets a PC look for a leader that does not exist. Returns the addresses that it contacted, and its broadcasts."""
+        with Cluster("AB", lines=True) as c:
+            c.switch.capture = []
+            c.join("B", *arguments, code="K7QM-3XWP-9TDA-42HF")
+            c.says("B", "(?s)No leader answers.*--leader")
+            frames = list(c.switch.capture)
+        asked_by_arp = [frame[38:42] for frame in frames if frame[12:14] == ARP and frame[21] == 1]
+        sent_to = [frame[30:34] for frame in frames if frame[12:15] == IPV4 and frame[23] == UDP and frame[36:38] == (47800).to_bytes(2, "big")]
+        addresses = [socket.inet_ntoa(address) for address in asked_by_arp + sent_to]
+        return set(addresses) - {"255.255.255.255"}, addresses.count("255.255.255.255")
+
+    @needs_lines
+    def test_a_pc_that_was_given_an_address_contacts_only_that(self):
+        self.assertEqual(self.search_in_vain("--leader=10.9.0.77"), ({"10.9.0.77"}, 0))
+
+    @needs_lines
+    def test_without_an_address_it_broadcasts_a_few_times_and_probes_nobody(self):
+        contacted, broadcasts = self.search_in_vain()
+        self.assertEqual(contacted, set())
+        self.assertIn(broadcasts, range(1, 5))
 
 
 class Codes(unittest.TestCase):

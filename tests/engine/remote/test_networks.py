@@ -19,7 +19,7 @@ class Networks(unittest.TestCase):
                 c.join(name)
             for name in "BC":
                 c.says(name, "Joined A")
-            c.took("PCs behind firewalls join by the code alone")
+            c.took("PCs behind firewalls join with the address")
             self.assertGreater(c.result()["final"]["test_accuracy"], 0.8)
             self.assertEqual(directions(c), {(0, 1), (1, 0), (0, 2), (2, 0)})
             c.assert_one_model()
@@ -33,7 +33,7 @@ class Networks(unittest.TestCase):
             c.join("B")
             c.mark()
             c.join("C")
-            c.says("C", "(?s)another network.*--leader")
+            c.says("C", "(?s)Enter the address.*--leader")
             c.took("a PC behind NAT is asked for the leader's address")
             c.stop("C")
             c.mark()
@@ -105,9 +105,9 @@ class Networks(unittest.TestCase):
                 delivered = int(c.alive("A", 6)["messages_delivered"])
                 c.records("A", lambda row: row["workers_alive"] == "6" and int(row["messages_delivered"]) > delivered + 20, "exchanges")
                 c.alive("B", 6)
-                c.took(what)
+                c.took(what, limit=60)  # The next broadcast may be half a minute away.
 
-            c.switch.firewall("B")
+            c.switch.firewall("B", (TCP,))
             for pc in "AB":
                 c.switch.ip(pc, "address flush dev lan0")
             c.invite(VECTORS)

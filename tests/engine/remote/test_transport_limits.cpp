@@ -27,7 +27,7 @@ struct Rig {
         leader.members = {{"A", leader.ownKey()}, {"B", b.ownKey()}, {"honest", other.ownKey()}};
         node = std::move(*EncryptedMesh::open({.folder = folder, .membership = leader, .port = 0}));
         honest = std::move(*EncryptedMesh::open(
-            {.folder = folder, .membership = {other.secret, leader.members, address()}, .port = 0}));
+            {.folder = folder, .membership = {other.secret, leader.members, address(), true}, .port = 0}));
     }
     [[nodiscard]] std::string address() const { return "127.0.0.1:" + std::to_string(node->port()); }
 

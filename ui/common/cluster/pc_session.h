@@ -19,6 +19,11 @@ public:
     [[nodiscard]] NodeOptions& options() { return m_options; }  ///< They apply to the next node.
     /// May be null. Keep a copy only within a background task, since the next node needs the folder and the port.
     [[nodiscard]] const std::shared_ptr<Node>& node() const { return m_node; }
+    /// Returns true while this PC sends queries to find its leader.
+    [[nodiscard]] bool isLookingForLeader() const
+    {
+        return m_node && !m_status.isLeader && !m_status.isConnected && !m_status.needsCode;
+    }
     [[nodiscard]] const NodeStatus& status() const { return m_status; }  ///< It is empty without a node.
     [[nodiscard]] const QString& failure() const { return m_failure; }   ///< Of the latest request; may be empty.
 
