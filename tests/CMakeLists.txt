@@ -144,7 +144,7 @@ endif()
 # Invariants over random scenarios.
 set_property(TEST
     test_checkpoint_round_trip test_gosgd test_gosgd_round_robin test_lesson_answers test_live_protocols
-    test_mean_preservation test_multi_host_cluster test_pairs test_protocol_invariants test_comparison_runs
+    test_manual_faults test_mean_preservation test_multi_host_cluster test_pairs test_protocol_invariants test_comparison_runs
     test_recent_protocols test_resumed_runs test_rounds test_runs_under_faults
     test_simulated_clock test_simulated_schedule test_experiment_runs test_topology_runs
     PROPERTY LABELS property)
@@ -234,11 +234,11 @@ set(threaded_tests ${command_tests}
     test_file_formats test_model_file test_net test_lab_runs test_platform test_run test_run_reader test_user_import
     test_live_protocols test_joining test_pairs test_comparison_runs test_resumed_runs test_byzantine_workers test_runs_under_faults
     test_simulated_clock test_experiment_runs test_failed_training test_transport_limits test_consent
-    test_rule test_industrial_images test_model_decision test_backbone test_study test_review test_stopped_runs test_playground)
+    test_manual_faults test_rule test_industrial_images test_model_decision test_backbone test_study test_review test_stopped_runs test_playground)
 
 if(GOSSIP_GUI)
     list(APPEND threaded_tests test_background_job test_lab_page test_lab_on_pcs test_inspect test_export test_compare_page test_import_page test_study_screen
-        test_backbone_dialog test_other_pcs test_playground_page test_rule_tab)
+        test_backbone_dialog test_other_pcs test_playground_page test_rule_tab test_lab_journeys)
     set_property(TEST test_package PROPERTY LABELS package)   # It checks what users install, so no sanitizer runs it.
     gossip_add_test(test_tarball package ${CMAKE_CURRENT_SOURCE_DIR}/app/test_tarball.sh ${PROJECT_BINARY_DIR})
     set_property(TEST test_tarball PROPERTY SKIP_RETURN_CODE 77)

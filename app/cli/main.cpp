@@ -4,7 +4,6 @@
 #include "cli/help_text.h"
 #include "engine/core/system/process.h"
 #include "engine/learning/nn/versions.h"
-#include "engine/remote/node/node.h"
 
 #include <CLI/CLI.hpp>
 
@@ -35,12 +34,6 @@ std::string usageErrorText(const CLI::App& app, const CLI::ParseError& stop)
 
 int dispatch(int argc, char** argv)
 {
-    for (int i = 1; i < argc; ++i) {
-        const bool isOldCommand = i == 1 && argv[i] == std::string("cluster");
-        if (const std::optional<Error> refusal = refuseOldMemberFile(isOldCommand ? "NAME.member" : argv[i])) {
-            return printDiagnostic(refusal->str(), kExitBadInput);
-        }
-    }
     CLI::App app("Run, compare and evaluate decentralized (gossip) training", "gossiplab-cli");
     // Commands inherit both settings, so these must come first.
     app.set_help_flag("-h,--help", "Show this help and exit");

@@ -160,7 +160,7 @@ Result<UserData> inspectUserData(const std::string& path, const Settings& settin
     }
     Scenario& proposal = import->report.proposal;
     ofProposal.insert(ofProposal.end(), ofModel.begin(), ofModel.end());
-    const std::string proposed = datasets::proposedDocument(proposal).json();
+    const std::string proposed = ScenarioDocument(proposal).json();
     const Result<ScenarioDocument> document = ScenarioDocument::parse(proposed, ofProposal, ".");
     GOSSIP_TRY(document);
     proposal = document->scenario();

@@ -4,7 +4,6 @@
 #include "engine/core/system/files.h"
 #include "engine/experiment/comparison/comparison_result.h"
 #include "engine/experiment/planning.h"
-#include "engine/experiment/study/study_folder.h"
 #include "engine/experiment/trial_directory.h"
 
 #include <filesystem>
@@ -34,7 +33,7 @@ Result<void> writeFileIn(const std::string& folder, const std::string& name, con
 
 bool isComparisonFolder(const std::string& folder)
 {
-    return readDocumentIn(folder, kPlanFile) && !isStudyFolder(folder);  // A study of version 1.0 has a plan too.
+    return readDocumentIn(folder, kPlanFile).has_value();
 }
 
 std::string trialFolder(const std::string& folder, const Trial& run)

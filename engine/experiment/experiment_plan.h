@@ -67,7 +67,8 @@ struct ExperimentPlan {
     std::size_t totalRuns = 0;  ///< Number of runs, including the fewest that future rounds can have.
     Scenario firstScenario;  ///< The scenario of the first run; supplies the name, clock, target accuracy and metric.
     std::string specification;  ///< JSON with the scenario embedded, every variant listed, and absolute paths.
-    /// Whole sentences on the settings that some variants cannot use, and on the tuning that the user's values replace.
+    /// Whole sentences on the settings that some variants cannot use, on the tuning that the user's values replace, and
+    /// on the differences between the variants that their names do not show.
     std::vector<LocalizedText> notes;
 
     [[nodiscard]] bool tunes() const { return searches || !learningRates.empty(); }

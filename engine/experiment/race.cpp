@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 #include <utility>
 
 namespace gossip {
@@ -44,6 +45,7 @@ std::vector<LocalizedText> raceNotes(const std::array<Scenario, 2>& racers)
             notes.push_back({kUnusedSettingsNote, {translatable(findProtocol(id)->label), settingLabels(id, keys)}});
         }
     }
+    std::ranges::copy(experiment::protocolDifferenceNotes({racers[0], racers[1]}), std::back_inserter(notes));
     if (racers[0].protocol.id == experiment::kUpdateGossipId || racers[1].protocol.id == experiment::kUpdateGossipId) {
         notes.push_back({experiment::kUpdateGossipNote, {}});
     }

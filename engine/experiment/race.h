@@ -17,7 +17,8 @@ namespace gossip {
 Result<std::array<Scenario, 2>> raceScenarios(const ScenarioDocument& scenario, const std::string& rival,
                                               const DatasetPtr& data);
 
-/// Returns a sentence for each of \p racers that cannot use some of the settings.
+/// Returns a sentence for each of \p racers that cannot use some of the settings, and for each setting in
+/// which they differ.
 std::vector<LocalizedText> raceNotes(const std::array<Scenario, 2>& racers);
 
 /// Keeps two simulated runs abreast, and gives them each command at the same instant of their clocks.

@@ -75,7 +75,8 @@ Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, con
                        .writesPredictions = scenario.workload == Workload::training,
                        .writesLocalModels = false,
                        .writesBackbone = false,
-                       .horizonS = 0.0};
+                       .horizonS = 0.0,
+                       .document = m_plan.scenario};
     const RunFolderState before = runFolderState(m_folder);
     if (before == RunFolderState::interrupted || before == RunFolderState::finished) {
         options.resume = true;

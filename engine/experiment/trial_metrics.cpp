@@ -12,6 +12,7 @@
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/learning_check.h"
 #include "engine/run/metrics/primary_metric.h"
+#include "engine/run/metrics/ranking.h"
 #include "engine/run/metrics/run_state_names.h"
 
 #include <algorithm>
@@ -40,21 +41,14 @@ void takeEvaluation(TrialResult& row, const MetricsRow& metrics, Metric metric)
 CurvePoint curvePointOf(const Record& record, Metric metric, std::optional<double> trueMean = {})
 {
     constexpr double kMissing = std::numeric_limits<double>::quiet_NaN();
-    double squares = 0.0;
-    int living = 0;
-    for (const WorkerRow& worker : record.workers) {
-        if (trueMean && worker.alive && worker.value) {
-            squares += std::pow(*worker.value - *trueMean, 2);
-            ++living;
-        }
-    }
     const MetricsRow& row = record.metrics;
     return {row.timeS,
             row.bytesSent,
             scoreOf(row, metric).value_or(kMissing),
             row.trainLoss.value_or(kMissing),
             row.consensusDistance.value_or(kMissing),
-            living > 0 ? std::sqrt(squares / living) : kMissing};
+            averagingError(record, trueMean).value_or(kMissing),
+            record.averagedModelAttainable ? averagedScore(row, metric).value_or(kMissing) : kMissing};
 }
 
 std::optional<double> shareOfTime(std::optional<double> seconds, double timeS)
@@ -227,6 +221,7 @@ void addSummary(TrialResult& row, const io::SummaryFile& file, const Scenario& s
     row.reason = summary.reason;
     row.stoppedBy = summary.stoppedBy;
     row.validationScore = summary.validationScore;
+    row.hasLostTarget = targetOutcomeOf(summary) == TargetOutcome::lost;
     row.hasNotLearned = summary.hasWarning(RunWarning::notLearned);
     for (const RunWarning warning : summary.warnings) {
         if (warning != RunWarning::notLearned) {

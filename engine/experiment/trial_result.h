@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <limits>
 #include <optional>
 #include <string>
 #include <vector>
@@ -22,6 +23,8 @@ struct CurvePoint {
     double loss = 0.0;      ///< The training loss.
     double consensusDistance = 0.0;
     double averagingError = 0.0;  ///< The root mean square of WorkerRow::value minus its mean at the start.
+    /// Like `accuracy`, for the output model, while the workers can reach each other to form it.
+    double averagedAccuracy = std::numeric_limits<double>::quiet_NaN();
 };
 
 /// Returns one point per record. The first record must be that of the start.
@@ -67,6 +70,7 @@ struct TrialResult {
     LocalizedText reason;                   ///< Summary::reason
     std::string stoppedBy;                  ///< Summary::stoppedBy
     std::optional<double> validationScore;  ///< Summary::validationScore
+    bool hasLostTarget = false;             ///< See TargetOutcome::lost.
     bool hasNotLearned = false;             ///< RunWarning::notLearned
     std::vector<LocalizedText> warnings;    ///< The other warnings of the summary.
     std::string data;                       ///< Summary::data
@@ -95,9 +99,8 @@ struct ChosenTrials {
     std::vector<std::size_t> runs;
 };
 
-/// Returns one entry per variant, in the order of the plan. Of the tuning runs, the first to reach the target on the
-/// validation set is chosen, and then the one with the best validation score. Diverged runs come last, and ties go to
-/// the earliest in the plan.
+/// Returns one entry per variant, in the order of the plan. The tuning runs are ranked by ranksBefore() on the
+/// validation set, and ties go to the earliest in the plan.
 std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::vector<TrialResult>& rows);
 
 }  // namespace gossip

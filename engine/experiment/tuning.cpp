@@ -2,11 +2,11 @@
 // Plans the runs of an experiment round by round. With tuning, the first seed chooses the settings of the others.
 #include "engine/experiment/comparison/varied_keys.h"
 #include "engine/experiment/planning.h"
+#include "engine/run/metrics/ranking.h"
 #include "engine/run/scenario/key_labels.h"
 
 #include <algorithm>
 #include <cmath>
-#include <tuple>
 #include <utility>
 
 namespace gossip {
@@ -123,22 +123,26 @@ Result<void> experiment::addFirstRound(ExperimentPlan& plan)
 
 std::vector<ChosenTrials> chosenTrials(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
-    std::vector<std::optional<std::tuple<bool, double, std::optional<double>>>> merits(plan.runs.size());
+    std::vector<std::optional<Standing>> standings(plan.runs.size());
     for (const TrialResult& row : rows) {
-        if (row.run < merits.size() && row.isDone()) {
-            merits[row.run].emplace(row.outcome != RunState::failed, -row.timeToTargetS.value_or(HUGE_VAL),
-                                    row.validationScore);
+        if (row.run < standings.size() && row.isDone()) {
+            standings[row.run] = {.hasFailed = row.outcome == RunState::failed,
+                                  .timeToTargetS = row.hasLostTarget ? std::nullopt : row.timeToTargetS,
+                                  .quality = row.validationScore};
         }
     }
+    const auto isBetter = [&standings](std::size_t run, std::size_t other) {
+        return standings[run] && (!standings[other] || ranksBefore(*standings[run], *standings[other], Quality::score));
+    };
     // The runs of the first seed come first in the plan.
     const auto tried = std::ranges::count(plan.runs, plan.seeds.front(), &Trial::seed);
-    const bool isTuned = plan.tunes() && std::count(merits.begin(), merits.begin() + tried, std::nullopt) == 0;
+    const bool isTuned = plan.tunes() && std::count(standings.begin(), standings.begin() + tried, std::nullopt) == 0;
     std::vector<ChosenTrials> all(plan.variants.size(), {isTuned, {}});
     for (std::size_t run = 0; run < plan.runs.size(); ++run) {
         std::vector<std::size_t>& chosen = all[plan.runs[run].variant].runs;
         if (chosen.empty() || run >= std::size_t(tried)) {
             chosen.push_back(run);
-        } else if (merits[run] > merits[chosen.front()]) {
+        } else if (isBetter(run, chosen.front())) {
             chosen.front() = run;
         }
     }

@@ -77,7 +77,8 @@ CurveSet emptyCurveSet(const Scenario& scenario)
 /// Returns true if the runs end at the target. The final accuracy of those that reach it then says nothing.
 bool endsAtTarget(const ComparisonResult& result)
 {
-    return result.ranksByTime && result.plan.firstScenario.stop.targetAccuracy > 0.0;
+    return result.ranksByTime && result.plan.firstScenario.stop.targetAccuracy > 0.0 &&
+           std::ranges::none_of(result.variants, &VariantResult::hasLostTarget);
 }
 
 /// Draws one line through the variants of each series. Points that are not finite are left out.
@@ -91,7 +92,7 @@ LineFigure seriesFigure(const ComparisonResult& result, CurveMetric metric,
             series.groups.push_back({variant.series, variant.variant.protocol, {}});
             points.emplace_back();
         }
-        if (const Point at = result.measureOf(variant) ? pointOf(variant) : Point{NAN}; std::isfinite(at.x + at.y)) {
+        if (const Point at = result.qualityOf(variant) ? pointOf(variant) : Point{NAN}; std::isfinite(at.x + at.y)) {
             points.back().push_back(at);
         }
     }
@@ -107,7 +108,7 @@ LineFigure seriesFigure(const ComparisonResult& result, CurveMetric metric,
 LineFigure measureAgainstTraffic(const ComparisonResult& result, CurveMetric metric)
 {
     LineFigure figure = seriesFigure(result, metric, [&](const VariantResult& variant) {
-        const Estimate& measure = *result.measureOf(variant);
+        const Estimate& measure = *result.qualityOf(variant);
         const double bytes = variant.bytesSent.value_or(Estimate()).mean;
         return Point{bytes > 0.0 ? bytes : NAN, measure.mean, measure.interval};
     });
@@ -126,12 +127,13 @@ LineFigure measureAgainstNetwork(const ComparisonResult& result, CurveMetric met
         const std::string& json = variant.variant.values[key];
         double x = NAN;
         std::from_chars(json.data(), json.data() + json.size(), x);
-        const Estimate y = result.ranksByTime ? variant.timeToTargetS.value_or(miss) : *result.measureOf(variant);
+        const Estimate y = result.rankedValueOf(variant).value_or(miss);
         return Point{field.isPercent ? 100.0 * x : x, y.mean, y.interval};
     });
     figure.x = {{"%1 [%2]", {translatable(field.label), translatable(field.isPercent ? "%" : field.unit)}}};
     if (result.ranksByTime) {
-        const bool hasMiss = limitS > 0.0 && std::ranges::count(result.variants, 0, &VariantResult::reached) > 0;
+        const auto hasKeptTarget = [](const VariantResult& variant) { return variant.timeToKeptTargetS().has_value(); };
+        const bool hasMiss = limitS > 0.0 && !std::ranges::all_of(result.variants, hasKeptTarget);
         figure.y = {timeTitle(result)};
         figure.targetLine.reset();
         if (hasMiss) {
@@ -207,17 +209,9 @@ std::vector<GridSide> gridSidesOf(const ExperimentPlan& plan)
     return sides;
 }
 
-/// Returns the curve that belongs to ComparisonResult::measureOf().
-CurveMetric measureCurve(const ComparisonResult& result)
-{
-    return result.isTraining()    ? CurveMetric::accuracy
-           : result.isAveraging() ? CurveMetric::averagingError
-                                  : CurveMetric::consensusDistance;
-}
-
 LocalizedText measureTitle(const ComparisonResult& result)
 {
-    return {curveMetricTitle(measureCurve(result), result.plan.firstScenario.evaluation.metric), {}};
+    return {curveMetricTitle(curveMetricOf(result.quality()), result.plan.firstScenario.evaluation.metric), {}};
 }
 
 /// Shades the cells from the worst to the best mean.
@@ -229,23 +223,20 @@ HeatMap gridHeatMap(const ComparisonResult& result, const GridSide& across, cons
                 .rowNames = down.names,
                 .columnNames = across.names,
                 .cells = {down.names.size(), std::vector<HeatMap::Cell>(across.names.size())}};
-    const auto rankedBy = [&](const VariantResult& variant) {
-        return result.ranksByTime ? variant.timeToTargetS : result.measureOf(variant);
-    };
+    const bool isHigherBetter = result.quality() == Quality::score && !result.ranksByTime;
     std::vector<double> means;
     for (const VariantResult& variant : result.variants) {
-        if (rankedBy(variant)) {
-            means.push_back(rankedBy(variant)->mean);
+        if (const std::optional<Estimate> value = result.rankedValueOf(variant)) {
+            means.push_back(value->mean);
         }
     }
     for (std::size_t i = 0; i < result.variants.size(); ++i) {
         HeatMap::Cell& cell = map.cells[down.placeOfVariant[i]][across.placeOfVariant[i]];
-        if (const std::optional<Estimate> measure = rankedBy(result.variants[i])) {
+        if (const std::optional<Estimate> measure = result.rankedValueOf(result.variants[i])) {
             const auto [low, high] = std::ranges::minmax(means);
-            cell = {.text =
-                        verbatim(result.isTraining() ? formatPercent(measure->mean) : formatDistance(measure->mean)),
-                    .score = result.isTraining() && !result.ranksByTime ? sharePosition(low, high, measure->mean)
-                                                                        : sharePosition(high, low, measure->mean),
+            cell = {.text = verbatim(formatQuality(measure->mean, result.quality())),
+                    .score = isHigherBetter ? sharePosition(low, high, measure->mean)
+                                            : sharePosition(high, low, measure->mean),
                     .isBest = result.hasWinner && result.leader == i};
         }
         if (result.ranksByTime) {
@@ -264,6 +255,7 @@ Table variantTable(const ComparisonResult& result)
         table.rows.push_back({{variant.name}});
     }
     const bool showsEnd = !endsAtTarget(result);
+    const bool hasScores = result.quality() == Quality::score;
     const auto addColumn = [&](LocalizedText title, const VariantCell& cellOf, bool isShown = true) {
         if (isShown && std::ranges::any_of(result.variants,
                                            [&](const VariantResult& variant) { return cellOf(variant).has_value(); })) {
@@ -282,13 +274,13 @@ Table variantTable(const ComparisonResult& result)
         addColumn({GOSSIP_TEXT("Traffic to target"), {}}, targetCell(formatBytesToTarget));
     }
     const VariantCell measureCell = [&](const VariantResult& variant) {
-        const std::optional<Estimate>& measure = result.measureOf(variant);
-        const auto format = result.isTraining() ? formatPercentagePoints : formatDistance;
+        const std::optional<Estimate>& measure = result.qualityOf(variant);
+        const auto format = hasScores ? formatPercentagePoints : formatDistance;
         return variant.hasRuleError ? LocalizedText{GOSSIP_TEXT("failed"), {}}
                : measure            ? std::optional(verbatim(formatEstimate(*measure, format)))
                                     : std::nullopt;
     };
-    addColumn({result.isTraining() ? "%1 [%]" : "%1", {measureTitle(result)}}, measureCell, showsEnd);
+    addColumn({hasScores ? "%1 [%]" : "%1", {measureTitle(result)}}, measureCell, showsEnd);
     addColumn({GOSSIP_TEXT("Share waited"), {}},
               meanCell(&VariantResult::waitedShare, [](double share) { return formatPercent(share, 0); }));
     addColumn({GOSSIP_TEXT("Averaged model"), {}}, meanCell(&VariantResult::averagedScore, formatPercentagePoints),
@@ -306,7 +298,7 @@ Table variantTable(const ComparisonResult& result)
         return rate ? std::optional(verbatim(formatSignificant(*rate, 3))) : std::nullopt;
     });
     table.note = {!showsEnd ? GOSSIP_TEXT("Means over the seeds. A run ends when two tests in a row meet the target.")
-                  : result.isTraining()
+                  : hasScores
                       ? GOSSIP_TEXT("Means over the seeds. From three seeds, the 95 % confidence interval in "
                                     "parentheses covers the seeds and the choice of test samples.")
                       : GOSSIP_TEXT("Means over the seeds and the last half of each run. From three seeds, the 95 % "
@@ -330,7 +322,7 @@ Table variantTable(const ComparisonResult& result)
 
 std::vector<Figure> variantFigures(const ComparisonResult& result, const std::vector<FaultSpan>& faults)
 {
-    const CurveMetric measure = measureCurve(result);
+    const CurveMetric measure = curveMetricOf(result.quality());
     std::vector<Figure> figures;
     const std::vector<GridSide> sides = gridSidesOf(result.plan);
     const std::string network = result.networkKeys.size() == 1 ? result.plan.keys[result.networkKeys[0]] : "";
@@ -348,14 +340,15 @@ std::vector<Figure> variantFigures(const ComparisonResult& result, const std::ve
         curves.groups.push_back(
             {result.variants[i].name, result.variants[i].variant.protocol, result.variants[i].curves});
     }
-    if (result.ranksByTime) {
+    // The chart of the race ends soon after the last arrival, and would hide that the target was lost again.
+    if (result.ranksByTime && std::ranges::none_of(result.variants, &VariantResult::hasLostTarget)) {
         figures.emplace_back(raceFigure(curves, result));
     }
     if (endsAtTarget(result)) {  // Means over the seeds would end with the fastest run.
         return figures;
     }
     const std::vector ofTraining{measure, CurveMetric::loss, CurveMetric::consensusDistance};
-    for (const CurveMetric metric : result.isTraining() ? ofTraining : std::vector{measure}) {
+    for (const CurveMetric metric : result.quality() == Quality::score ? ofTraining : std::vector{measure}) {
         std::get<LineFigure>(figures.emplace_back(curveFigure(curves, metric))).faultSpans = faults;
     }
     return figures;
@@ -377,7 +370,7 @@ Blocks comparisonOverview(const ComparisonResult& result)
     Blocks blocks{Paragraph{Paragraph::Kind::headline, {result.verdict}},
                   FigureRow{{hasRuns ? variantFigures(result).front() : Figure(HeatMap())}}, variantTable(result)};
     addParagraph(blocks, Paragraph::Kind::warning, variantWarnings(result));
-    addParagraph(blocks, Paragraph::Kind::note, result.plan.notes);
+    addParagraph(blocks, Paragraph::Kind::note, result.notes);
     return blocks;
 }
 

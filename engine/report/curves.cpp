@@ -172,6 +172,19 @@ std::vector<Point> meanCurve(const CurveGroup& group, CurveMetric metric, CurveA
     return mean;
 }
 
+CurveMetric curveMetricOf(Quality quality)
+{
+    switch (quality) {
+    case Quality::score:
+        return CurveMetric::accuracy;
+    case Quality::averagingError:
+        return CurveMetric::averagingError;
+    case Quality::consensusDistance:
+        break;
+    }
+    return CurveMetric::consensusDistance;
+}
+
 std::string curveMetricTitle(CurveMetric metric, Metric score)
 {
     const std::array<std::string, 4> titles{metricTitle(score), GOSSIP_TEXT("Training loss"),

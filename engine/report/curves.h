@@ -4,6 +4,7 @@
 #include "engine/core/spec/scenario.h"
 #include "engine/experiment/trial_result.h"
 #include "engine/report/figure.h"
+#include "engine/run/metrics/ranking.h"
 
 #include <string>
 #include <vector>
@@ -32,6 +33,8 @@ struct CurveSet {
 /// Returns the mean over the seeds, with its interval if there are enough of them. The seeds are interpolated linearly.
 /// The result covers only the range that all seeds cover, because a mean of the longer runs alone would be biased.
 std::vector<Point> meanCurve(const CurveGroup& group, CurveMetric metric, CurveAxis axis);
+
+CurveMetric curveMetricOf(Quality quality);
 
 /// Returns the translatable name of \p metric. The accuracy is named after \p score.
 std::string curveMetricTitle(CurveMetric metric, Metric score);

@@ -13,6 +13,7 @@
 #include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/metrics/fault_history.h"
 #include "engine/run/metrics/learning_check.h"
 #include "engine/run/scenario/command_line.h"
 #include "engine/run/scenario/effective_settings.h"
@@ -74,9 +75,26 @@ std::vector<LocalizedText> dataAndModelLabels(const Scenario& scenario, const st
     return labels;
 }
 
-std::string commandLineOf(const Scenario& scenario, const std::string& command)
+/// Returns the scenario with all faults that took place. The scenario.json of version 3.0 lacks those made by hand.
+Scenario scenarioAsRun(const RunFiles& files)
 {
-    return bundledScenarioCommand(scenario, command).value_or("gossiplab-cli " + command + " scenario.json");
+    Scenario scenario = files.document.scenario();
+    FaultHistory history(scenario);
+    for (const Event& event : files.events) {
+        history.add(event);
+    }
+    scenario.faults = history.schedule();
+    return scenario;
+}
+
+std::string repeatCommand(const Scenario& asRun, const RunFiles& files)
+{
+    const std::string subcommand = startSubcommand(asRun);
+    if (const std::optional<std::string> command = bundledScenarioCommand(asRun, subcommand)) {
+        return *command;
+    }
+    const std::string command = "gossiplab-cli " + subcommand + " scenario.json";
+    return asRun.faults == files.scenario.faults ? command : command + " " + formatSetOptions({faultsSetting(asRun)});
 }
 
 std::vector<LocalizedText> warningsOf(const RunReportData& run)
@@ -102,7 +120,7 @@ std::vector<LocalizedText> warningsOf(const RunReportData& run)
 
 Document buildRunReport(const RunReportData& run)
 {
-    const Scenario& scenario = run.scenario();
+    const Scenario scenario = scenarioAsRun(run.files);
     const int count = effectiveWorkerCount(scenario);
     const LocalizedText workers{count == 1 ? GOSSIP_TEXT("1 worker") : GOSSIP_TEXT("%1 workers"),
                                 {std::to_string(count)}};
@@ -128,7 +146,7 @@ Document buildRunReport(const RunReportData& run)
     addSection(blocks, settingsSection({.scenario = scenario,
                                         .versions = run.files.versions,
                                         .machine = run.files.machine,
-                                        .commandLine = commandLineOf(scenario, startSubcommand(scenario)),
+                                        .commandLine = repeatCommand(scenario, run.files),
                                         .wallSeconds = run.files.summary ? run.files.summary->wallSeconds : 0.0}));
     return document;
 }
@@ -171,6 +189,22 @@ std::vector<Table::Row> variantSettingRows(const ComparisonResult& result)
     return rows;
 }
 
+LocalizedText comparisonQuestion(const ComparisonResult& result)
+{
+    if (result.ranksByTime) {
+        return {GOSSIP_TEXT("Which variant reaches the target accuracy first?"), {}};
+    }
+    switch (result.quality()) {
+    case Quality::score:
+        return {GOSSIP_TEXT("Which variant gives the most accurate model?"), {}};
+    case Quality::averagingError:
+        return {GOSSIP_TEXT("Which variant comes closest to the true mean?"), {}};
+    case Quality::consensusDistance:
+        break;
+    }
+    return {GOSSIP_TEXT("Which variant gives the smallest consensus distance?"), {}};
+}
+
 Document buildComparisonReport(const ComparisonResult& result, const std::string& folder)
 {
     const ExperimentPlan& plan = result.plan;
@@ -197,22 +231,16 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
         warnings.insert(warnings.begin(), note);
         document.chartContext.push_back(note);
     }
-    const LocalizedText question{result.ranksByTime    ? GOSSIP_TEXT("Which variant reaches the target accuracy first?")
-                                 : result.isTraining() ? GOSSIP_TEXT("Which variant gives the most accurate model?")
-                                 : result.isAveraging()
-                                     ? GOSSIP_TEXT("Which variant comes closest to the true mean?")
-                                     : GOSSIP_TEXT("Which variant gives the smallest consensus distance?"),
-                                 {}};
     Blocks& blocks = document.blocks;
     addParagraph(blocks, Paragraph::Kind::warning, warnings);
     if (hasRivals) {
-        addParagraph(blocks, Paragraph::Kind::question, {question});
+        addParagraph(blocks, Paragraph::Kind::question, {comparisonQuestion(result)});
     }
     addParagraph(blocks, Paragraph::Kind::headline, {result.verdict});
     blocks.emplace_back(Description{scenario.description});
 
     Section results{{GOSSIP_TEXT("Results"), {}}, {variantTable(result)}};
-    addParagraph(results.blocks, Paragraph::Kind::note, plan.notes);
+    addParagraph(results.blocks, Paragraph::Kind::note, result.notes);
     for (Figure& figure : variantFigures(result, run ? run->faultSpans : std::vector<FaultSpan>())) {
         results.blocks.emplace_back(FigureRow{{std::move(figure)}});
     }

@@ -35,6 +35,30 @@ TextArgument formatReplicaNames(const std::vector<int>& replicas, const Scenario
     return replicas.size() > kShown ? names + " … (" + std::to_string(replicas.size()) + ")" : names;
 }
 
+/// Lists the values that \p fault gives to links, such as "latency 20 ms, message loss 5 %".
+LocalizedText linkSettingsText(const Fault& fault)
+{
+    LocalizedText all;
+    const auto add = [&all](const LocalizedText& setting) {
+        all = all.text.empty() ? setting : LocalizedText{GOSSIP_TEXT("%1, %2"), {all, setting}};
+    };
+    if (fault.latencyMs) {
+        add({GOSSIP_TEXT("latency %1 ms"), {formatSignificant(*fault.latencyMs, 5)}});
+    }
+    if (fault.jitterMs) {
+        add({GOSSIP_TEXT("jitter %1 ms"), {formatSignificant(*fault.jitterMs, 5)}});
+    }
+    if (fault.bandwidthMbps == 0.0) {
+        add({GOSSIP_TEXT("bandwidth unlimited"), {}});
+    } else if (fault.bandwidthMbps) {
+        add({GOSSIP_TEXT("bandwidth %1 Mbit/s"), {formatSignificant(*fault.bandwidthMbps, 7)}});
+    }
+    if (fault.loss) {
+        add({GOSSIP_TEXT("message loss %1"), {formatCompactPercent(*fault.loss)}});
+    }
+    return all;
+}
+
 }  // namespace
 
 LocalizedText verbatim(std::string text)
@@ -113,6 +137,39 @@ LocalizedText faultLabel(const Fault& fault, const Scenario& scenario)
     return {info.texts.band,
             {info.takes(FaultField::probability) ? TextArgument(formatCompactPercent(fault.probability))
                                                  : formatReplicaNames(fault.workers, scenario)}};
+}
+
+LocalizedText describeFault(const Fault& fault, Event::Phase phase)
+{
+    const FaultKindInfo& info = faultKindInfo(fault.kind);
+    const FaultTexts texts = faultTextsOf(fault);
+    const char* text = phase == Event::Phase::ends ? texts.ended : texts.began;
+    if (info.takes(FaultField::factor)) {
+        return {text, {formatSignificant(fault.factor, 3)}};
+    }
+    if (info.takes(FaultField::probability)) {
+        return {text, {formatCompactPercent(fault.probability)}};
+    }
+    return {text, {linkSettingsText(fault)}};
+}
+
+LocalizedText faultTargets(const Fault& fault, const Scenario& scenario)
+{
+    if (!fault.workers.empty()) {
+        return nameMessage(formatReplicaNames(fault.workers, scenario));
+    }
+    if (fault.from != kNoReplica) {
+        return {"%1 → %2", {formatReplicaNames({fault.from}, scenario), formatReplicaNames({fault.to}, scenario)}};
+    }
+    if (fault.groups.empty()) {
+        return {GOSSIP_TEXT("all"), {}};
+    }
+    constexpr std::size_t kMaxSides = 4;
+    LocalizedText sides = nameMessage(formatReplicaNames(fault.groups.front(), scenario));
+    for (std::size_t i = 1; i < std::min(fault.groups.size(), kMaxSides); ++i) {
+        sides = {"%1 | %2", {sides, formatReplicaNames(fault.groups[i], scenario)}};
+    }
+    return fault.groups.size() > kMaxSides ? LocalizedText{"%1 | …", {sides}} : sides;
 }
 
 ColorRole colorRoleOf(FaultKind kind)

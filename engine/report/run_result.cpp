@@ -9,6 +9,7 @@
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/learning_check.h"
 #include "engine/run/metrics/primary_metric.h"
+#include "engine/run/metrics/ranking.h"
 #include "engine/run/metrics/traffic.h"
 
 #include <algorithm>
@@ -86,14 +87,14 @@ void addRunTarget(const Scenario& scenario, const Summary& summary, RankedMetric
         return;
     }
     const LocalizedText name{GOSSIP_TEXT("Time to %1"), {formatCompactPercent(summary.target)}};
-    MetricGroup::Item time{name, {GOSSIP_TEXT("not reached"), {}}, {}};
-    if (summary.timeToTargetS) {
-        time.value = secondsMessage(*summary.timeToTargetS, evaluationIntervalS(scenario, summary.final.metrics, 0.0));
-    } else if (summary.outcome == RunState::running) {
-        time.value = verbatim("–");
-    }
-    if (summary.bytesToTarget) {
-        time.note = {GOSSIP_TEXT("after %1 sent"), {formatBytes(double(*summary.bytesToTarget))}};
+    const TargetOutcome outcome = targetOutcomeOf(summary);
+    MetricGroup::Item time{name, targetOutcomeText(outcome), {}};
+    const double intervalS = evaluationIntervalS(scenario, summary.final.metrics, 0.0);
+    if (outcome == TargetOutcome::lost) {
+        time.note = {GOSSIP_TEXT("first reached after %1"), {secondsMessage(*summary.timeToTargetS, intervalS)}};
+    } else if (outcome == TargetOutcome::reached) {
+        time.value = secondsMessage(*summary.timeToTargetS, intervalS);
+        time.note = {GOSSIP_TEXT("after %1 sent"), {formatBytes(double(summary.bytesToTarget.value_or(0)))}};
     }
     metrics.key.push_back(std::move(time));
     if (summary.usedValidation) {

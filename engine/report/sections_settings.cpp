@@ -111,6 +111,30 @@ Table settingsTable(const ReproductionInfo& reproduction)
     return table;
 }
 
+/// Lists the faults and the changes of settings in the order of their times.
+Table faultsTable(const Scenario& scenario)
+{
+    constexpr std::size_t kMaxRows = 100;
+    Table table{.title = {GOSSIP_TEXT("Faults and changes"), {}},
+                .columns = {{{GOSSIP_TEXT("Time [s]"), {}}},
+                            {{GOSSIP_TEXT("Event"), {}}},
+                            {{GOSSIP_TEXT("Workers"), {}}},
+                            {{GOSSIP_TEXT("Duration [s]"), {}}, true}},
+                .rows = {}};
+    std::vector<Fault> faults = scenario.faults;
+    std::ranges::stable_sort(faults, {}, &Fault::atS);
+    if (faults.size() > kMaxRows) {
+        table.note = {GOSSIP_TEXT("The first %1 of %2."), {std::to_string(kMaxRows), formatCount(faults.size())}};
+        faults.resize(kMaxRows);
+    }
+    for (const Fault& fault : faults) {
+        table.rows.push_back(
+            {{verbatim(formatSeconds(fault.atS)), describeFault(fault, Event::Phase::begins),
+              faultTargets(fault, scenario), verbatim(fault.forS ? formatSeconds(*fault.forS) : "–")}});
+    }
+    return table;
+}
+
 LocalizedText describeSampleSize(Metric metric, std::uint64_t images, const ConfidenceInterval& interval)
 {
     constexpr std::uint64_t kSmallTestSetSize = 300;
@@ -135,6 +159,9 @@ Section settingsSection(const ReproductionInfo& reproduction)
 {
     Section section{{GOSSIP_TEXT("Setup"), {}}, {}};
     section.blocks.emplace_back(settingsTable(reproduction));
+    if (!reproduction.scenario.faults.empty()) {
+        section.blocks.emplace_back(faultsTable(reproduction.scenario));
+    }
     Table origin{.title = {}, .columns = {{{GOSSIP_TEXT("Environment"), {}}}, {{"", {}}}}, .rows = {}};
     const auto add = [&origin](const char* name, LocalizedText value) {
         origin.rows.push_back({{{name, {}}, std::move(value)}});
@@ -154,8 +181,7 @@ Section settingsSection(const ReproductionInfo& reproduction)
     section.blocks.emplace_back(Paragraph{
         Paragraph::Kind::plain,
         {{reproduction.variantRows.empty()
-              ? GOSSIP_TEXT("The command below repeats the run, without any faults or changes that were added by hand. "
-                            "The scenario is embedded in this file.")
+              ? GOSSIP_TEXT("The command below repeats the run. The scenario is embedded in this file.")
               : GOSSIP_TEXT(
                     "The command below reproduces the comparison from the plan file in its folder. The scenario of "
                     "the leading variant is embedded in this file."),

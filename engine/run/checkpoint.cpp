@@ -3,6 +3,7 @@
 
 #include "engine/core/spec/data_path.h"
 #include "engine/core/system/files.h"
+#include "engine/run/folder/run_files.h"
 #include "engine/run/scenario/effective_settings.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/parser.h"
@@ -138,14 +139,18 @@ Result<std::unique_ptr<Checkpoint>> Checkpoint::open(const std::string& folder)
     return checkpoint;
 }
 
-Result<Scenario> Checkpoint::withSavedMeasurements(Scenario wanted) const
+Result<Scenario> Checkpoint::asStarted(Scenario wanted) const
 {
     const Result<Scenario> saved = parseScenario(m_header.scenario);
-    if (saved && wanted.workers.measureStep) {
+    GOSSIP_TRY(saved);
+    if (wanted.workers.measureStep) {
         wanted.workers.measureStep = false;
         wanted.workers.stepMs = saved->workers.stepMs;
     }
-    return saved ? Result<Scenario>(std::move(wanted)) : saved;
+    if (const Result<Scenario> ofFolder = readFolderScenario(m_folder); ofFolder && ofFolder->faults == wanted.faults) {
+        wanted.faults = saved->faults;
+    }
+    return wanted;
 }
 
 Result<void> Checkpoint::checkCompatible(const RunSetup& setup) const

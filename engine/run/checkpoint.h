@@ -70,8 +70,9 @@ public:
     /// Fails if the checkpoint is missing, damaged or in another format.
     static Result<std::unique_ptr<Checkpoint>> open(const std::string& folder);
 
-    /// Returns \p wanted with its "measure" and "auto" settings replaced by the values that the saved run determined.
-    [[nodiscard]] Result<Scenario> withSavedMeasurements(Scenario wanted) const;
+    /// Returns \p wanted as the run had it at its start: with the step time that it measured, and without the faults
+    /// that were added to its scenario.json by hand, which the saved state has already.
+    [[nodiscard]] Result<Scenario> asStarted(Scenario wanted) const;
     /// Fails unless the scenario, the data and the model layout match those with which the run started. The stop
     /// limits, the checkpoint interval and the location of the data may differ.
     [[nodiscard]] Result<void> checkCompatible(const RunSetup& setup) const;

@@ -8,6 +8,7 @@
 #include "engine/run/metrics/records.h"
 #include "engine/run/metrics/run_status.h"
 #include "engine/run/run_command.h"
+#include "engine/run/scenario/scenario_document.h"
 
 #include <cstdint>
 #include <functional>
@@ -47,6 +48,8 @@ struct RunOptions {
     std::vector<int> tracedWorkers = {};
     /// Whether the records of a run on the playground's points carry decision maps. No result depends on this.
     bool drawsDecisionMaps = false;
+    /// The document from which the scenario was made. The folder's scenario.json keeps what only the document holds.
+    std::optional<ScenarioDocument> document = {};
 };
 
 /// Selects one of the models of a run for export or evaluation.

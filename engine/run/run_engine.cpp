@@ -14,6 +14,27 @@
 
 namespace gossip {
 
+namespace {
+
+/// Returns what scenario.json holds for a run of \p scenario.
+Result<ScenarioDocument> folderDocument(const Scenario& scenario, const RunOptions& options)
+{
+    return options.document.value_or(ScenarioDocument()).withValuesOf(scenario);
+}
+
+/// Returns null if the run is not to have a folder.
+Result<std::unique_ptr<io::RunFolder>> createRunFolder(const Scenario& scenario, const RunOptions& options)
+{
+    if (options.folder.empty()) {
+        return std::unique_ptr<io::RunFolder>();
+    }
+    const Result<ScenarioDocument> document = folderDocument(scenario, options);
+    GOSSIP_TRY(document);
+    return io::RunFolder::create(options.folder, *document, options.logLevel);
+}
+
+}  // namespace
+
 Error errorOfCurrentException()
 try {
     throw;
@@ -67,9 +88,7 @@ Result<std::unique_ptr<RunEngine>> RunEngine::create(const Scenario& scenario, D
     if (!options.resume) {
         Result<RunSetup> prepared = prepareRun(scenario, std::move(dataset), options.threads, share);
         GOSSIP_TRY(prepared);
-        auto folder = options.folder.empty()
-                          ? std::unique_ptr<io::RunFolder>()
-                          : io::RunFolder::create(options.folder, prepared->scenario, options.logLevel);
+        Result<std::unique_ptr<io::RunFolder>> folder = createRunFolder(prepared->scenario, options);
         GOSSIP_TRY(folder);
         return std::unique_ptr<RunEngine>(
             new RunEngine(std::move(*prepared), std::move(*folder), options, placement, nullptr));
@@ -79,10 +98,10 @@ Result<std::unique_ptr<RunEngine>> RunEngine::create(const Scenario& scenario, D
     const Result<std::unique_ptr<Checkpoint>> opened = Checkpoint::open(options.folder);
     GOSSIP_TRY(opened);
     Checkpoint& checkpoint = **opened;
-    const Result<Scenario> measured = checkpoint.withSavedMeasurements(scenario);
-    GOSSIP_TRY(measured);
+    const Result<Scenario> asStarted = checkpoint.asStarted(scenario);
+    GOSSIP_TRY(asStarted);
     Result<RunSetup> prepared =
-        prepareRun(*measured, std::move(dataset), options.threads, share, checkpoint.initialModel());
+        prepareRun(*asStarted, std::move(dataset), options.threads, share, checkpoint.initialModel());
     GOSSIP_TRY(prepared);
     GOSSIP_TRY(checkpoint.checkCompatible(*prepared));
     std::unique_ptr<RunEngine> engine(
@@ -104,9 +123,15 @@ Result<void> RunEngine::restoreHistory(const Checkpoint& checkpoint)
                          FailureKind::alreadyFinished);
         }
     }
-    GOSSIP_TRY(m_folder->resume(checkpoint.marks(), m_setup.scenario));
+    const Result<ScenarioDocument> document = folderDocument(m_setup.scenario, m_options);
+    GOSSIP_TRY(document);
+    GOSSIP_TRY(m_folder->resume(checkpoint.marks(), *document));
     Result<RunFiles> past = readRunFolder(folder);
     GOSSIP_TRY(past);
+    for (const Event& event : past->events) {
+        m_faultHistory.add(event);
+    }
+    GOSSIP_TRY(writeManualFaults());
     if (!past->records.empty()) {
         m_recorder.resume(past->records);
     }
@@ -178,9 +203,25 @@ Result<void> RunEngine::writeEvents()
     for (const Event& event : m_updates.takeUnwrittenEvents()) {
         if (m_folder) {  // Continue after a failure, so that the log still gets the events.
             written = m_folder->append(event);
+            m_faultHistory.add(event);
         }
     }
-    return written;
+    GOSSIP_TRY(written);
+    return writeManualFaults();
+}
+
+/// Keeps scenario.json a file that repeats this run, whatever the user has done during it.
+Result<void> RunEngine::writeManualFaults()
+{
+    if (m_writtenManualChanges == m_faultHistory.manualChanges()) {
+        return {};
+    }
+    m_writtenManualChanges = m_faultHistory.manualChanges();
+    Scenario repeated = m_setup.scenario;
+    repeated.faults = m_faultHistory.schedule();
+    const Result<ScenarioDocument> document = folderDocument(repeated, m_options);
+    // A program can give commands that no schedule can hold. That is no reason to end its run.
+    return document ? m_folder->writeScenario(*document) : Result<void>();
 }
 
 bool RunEngine::prepareCheckpoint()

@@ -4,6 +4,7 @@
 #include "engine/core/mutex.h"
 #include "engine/run/checkpoint.h"
 #include "engine/run/clocks/scheduler.h"
+#include "engine/run/metrics/fault_history.h"
 #include "engine/run/recorder.h"
 #include "engine/run/run.h"
 #include "engine/run/run_command.h"
@@ -100,11 +101,14 @@ private:
     /// Keeps the first failure. Returns true if there has been none.
     bool check(const Result<void>& written);
     Result<void> writeEvents();
+    Result<void> writeManualFaults();
     Result<void> writeResults(const RunEnding& ending);
 
     const RunOptions m_options;
     const RunSetup m_setup;
     std::unique_ptr<io::RunFolder> m_folder;
+    FaultHistory m_faultHistory{m_setup.scenario};
+    int m_writtenManualChanges = 0;  // Those that the folder's scenario.json contains.
     UpdateQueue m_updates;
     LostWeightLedger m_ledger;
     std::unique_ptr<Scheduler> m_scheduler;

@@ -250,6 +250,14 @@
         <source>on %1 PCs</source>
         <translation>PC %1台で実行</translation>
     </message>
+    <message>
+        <source>%1: %2 reached, but lost again.</source>
+        <translation>%1：%2に到達しましたが、維持できませんでした。</translation>
+    </message>
+    <message>
+        <source>%1: stopped before %2.</source>
+        <translation>%1：%2に到達する前に中止しました。</translation>
+    </message>
 </context>
 <context>
     <name>engine</name>
@@ -5142,10 +5150,6 @@
         <translation>所要時間：約%1分</translation>
     </message>
     <message>
-        <source>The command below repeats the run, without any faults or changes that were added by hand. The scenario is embedded in this file.</source>
-        <translation>次のコマンドで再実行できます。実行中に手動で加えた障害や変更は含まれません。シナリオは本ファイルに埋め込まれています。</translation>
-    </message>
-    <message>
         <source>This would compare %1 variants, but the limit is %2</source>
         <translation>比較する条件が%1通りになりますが、上限は%2通りです</translation>
     </message>
@@ -5190,10 +5194,6 @@
         <translation>%1：解説のないステップは自由課題のため、limitsは指定できません</translation>
     </message>
     <message>
-        <source>There is no worker %1 among the models in %2. A single run on one PC saves the local models that it scores at its end, so none of a crashed worker. Version 1.0 saved none.</source>
-        <translation>%2には、PC %1のモデルがありません。各PCのモデルが保存されるのは、1台のPCで単独に実行し、最後に評価した場合だけです。停止中のPCのモデルと、バージョン1.0の実行のモデルは含まれません。</translation>
-    </message>
-    <message>
         <source>validation data</source>
         <translation>検証データ</translation>
     </message>
@@ -5202,20 +5202,8 @@
         <translation>拠点</translation>
     </message>
     <message>
-        <source>%1 has faults that are damaged or in the format of version 1.0. They took place, but are not shown.</source>
-        <translation>%1に、破損しているかバージョン1.0の形式で記録された障害があります。これらの障害は発生していますが、表示されません。</translation>
-    </message>
-    <message>
         <source>An error has occurred in the program: %1</source>
         <translation>プログラムの不具合により続行できません：%1</translation>
-    </message>
-    <message>
-        <source>%1: this key was removed after version 1.0; use link or slow faults instead</source>
-        <translation>%1：このキーはバージョン1.0を最後に廃止されました。代わりにlinkまたはslowの障害を指定してください</translation>
-    </message>
-    <message>
-        <source>protocol.id: %1 was removed after version %2; choose another protocol</source>
-        <translation>protocol.id：%1はバージョン%2を最後に廃止されました。別のプロトコルを選択してください</translation>
     </message>
     <message>
         <source>network: a run on multiple PCs uses the real network; set latency, jitter, bandwidth, loss and server time to 0</source>
@@ -5598,10 +5586,6 @@
         <translation>model.backboneとモデルpatch-headは組み合わせて使います。両方を設定するか、両方を外してください。</translation>
     </message>
     <message>
-        <source>%1 is from Gossip Lab 1.0 and must be trained again for this version, but the script that was exported with its model still works.</source>
-        <translation>%1はGossip Lab 1.0のもので、このバージョンでは学習し直す必要がありますが、モデルと一緒に出力したスクリプトは引き続き使えます。</translation>
-    </message>
-    <message>
         <source>How well can a model inspect these parts?</source>
         <translation>この部品をモデルでどこまで検査できるか</translation>
     </message>
@@ -5642,16 +5626,8 @@
         <translation>%1～%2</translation>
     </message>
     <message>
-        <source>%1: robust aggregation was removed after version 2.0; delete this key</source>
-        <translation>%1：ロバスト集約はバージョン2.0を最後に廃止されました。このキーを削除してください</translation>
-    </message>
-    <message>
         <source>How the gossip probability p adapts. none keeps it fixed. consensus raises it when received models are far from the worker&apos;s own. network matches it to the link capacity. tokens keeps traffic within a budget.</source>
         <translation>ゴシップ確率pの調整方法です。「コンセンサス距離」は受信したモデルとの差が大きいほどpを上げ、「回線の容量」は送信できる量に合わせます。「通信量の上限」は指定した通信量以内に抑えます。</translation>
-    </message>
-    <message>
-        <source>%1: the mode schedule was removed after version 2.0; use probability faults to change p during a run</source>
-        <translation>%1：scheduleはバージョン2.0を最後に廃止されました。実行中にpを変えるには、probabilityの障害を指定してください</translation>
     </message>
     <message>
         <source>Missed defects and false alarms follow from the confusion matrix of the exported model. To choose a threshold, make a study.</source>
@@ -5840,10 +5816,6 @@
     <message>
         <source>The learning rate never decays, because training.schedule.at_epochs is empty.</source>
         <translation>training.schedule.at_epochsが空のため、学習率は減衰しません。</translation>
-    </message>
-    <message>
-        <source>%1: this key was removed after version 2.0</source>
-        <translation>%1：このキーはバージョン2.0を最後に廃止されました</translation>
     </message>
     <message>
         <source>yellow</source>
@@ -6434,10 +6406,6 @@
         <translation>導入評価には、良品5個以上と不良品1個以上をテストできる拠点が必要です。別の部品のデータを追加してください。画像で学習済みモデルを使う場合は、不良品がなくても構いません。</translation>
     </message>
     <message>
-        <source>This study is from an earlier version of Gossip Lab and must be run again, but a model that was exported from it still works with its script.</source>
-        <translation>この導入評価は以前のバージョンのGossip Labで作成されたため、やり直す必要がありますが、書き出し済みのモデルとスクリプトは引き続き使えます。</translation>
-    </message>
-    <message>
         <source>The most unusual of the good images, and where the model looked</source>
         <translation>良品のうち特に異常度の高い画像と、モデルが注目した箇所</translation>
     </message>
@@ -6840,10 +6808,6 @@
     <message>
         <source>Only the leader can remove a PC, and this PC does not lead.</source>
         <translation>PCを削除できるのはリーダーだけです。このPCはリーダーではありません。</translation>
-    </message>
-    <message>
-        <source>Member files are no longer used: invite with Other PCs in the window or with --pcs, and join with the code that the leader shows.</source>
-        <translation>メンバーファイルは使わなくなったため、ウィンドウの「ほかのPC」か --pcs で招待し、リーダーに表示されるコードで参加してください。</translation>
     </message>
     <message>
         <source>Another Gossip Lab on this PC already works with other PCs. Close it first.</source>
@@ -7285,6 +7249,122 @@
         <source>No leader answers. Enter the address that it shows with the code.</source>
         <translation>リーダーから応答がありません。リーダーの画面でコードと一緒に表示されているアドレスを入力してください。</translation>
     </message>
+    <message>
+        <source>%1: the averaged model reaches %2 in %3 s, before the workers’ own models.</source>
+        <translation>%1：共同モデルは、各ワーカーのモデルより早く、%3秒で%2に到達します。</translation>
+    </message>
+    <message>
+        <source>%1 for %2</source>
+        <translation>%2は%1</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>%1; %2</source>
+        <translation>%1、%2</translation>
+    </message>
+    <message>
+        <source>%1: from %2 s on, a scheduled change gives all variants the same value.</source>
+        <translation>%1：%2秒以降は、予定された変更により、すべての条件で同じ値になります。</translation>
+    </message>
+    <message>
+        <source>%1 needs less traffic: %2, against %4 for %3.</source>
+        <translation>通信量は「%1」のほうが少なく、%2です（「%3」は%4）。</translation>
+    </message>
+    <message>
+        <source>%1 has no rival under this condition: its %3 is %2.</source>
+        <translation>この条件で「%1」と比べられる相手はありません。%3は%2です。</translation>
+    </message>
+    <message>
+        <source>%1: the %2 is %4 for %3, and %5 falls back to %6.</source>
+        <translation>%1。「%3」の%2は%4で、「%5」は到達後に%6まで下がります。</translation>
+    </message>
+    <message>
+        <source>%1 wins: it reaches %2 in %3 and keeps it, while %4 falls back to %5.</source>
+        <translation>「%1」が最良です。%3で%2に到達して維持し、「%4」は到達後に%5まで下がります。</translation>
+    </message>
+    <message>
+        <source>No variant keeps %1, so they are ranked by how they end.</source>
+        <translation>%1を維持できた条件がないため、終了時の値で比べます。</translation>
+    </message>
+    <message>
+        <source>This study is from another version of Gossip Lab. Open it there, or run it again.</source>
+        <translation>この導入評価は、別のバージョンのGossip Labで作成されました。そのバージョンで開くか、もう一度実行してください。</translation>
+    </message>
+    <message>
+        <source>There is no worker %1 among the models in %2. A single run on one PC saves the local models that it scores at its end, so none of a crashed worker.</source>
+        <translation>%2には、PC %1のモデルがありません。各PCのモデルが保存されるのは、1台のPCで単独に実行し、最後に評価した場合だけです。停止中のPCのモデルは含まれません。</translation>
+    </message>
+    <message>
+        <source>latency %1 ms</source>
+        <translation>遅延%1 ms</translation>
+    </message>
+    <message>
+        <source>jitter %1 ms</source>
+        <translation>ジッター%1 ms</translation>
+    </message>
+    <message>
+        <source>bandwidth unlimited</source>
+        <translation>帯域幅の制限なし</translation>
+    </message>
+    <message>
+        <source>bandwidth %1 Mbit/s</source>
+        <translation>帯域幅%1 Mbit/s</translation>
+    </message>
+    <message>
+        <source>message loss %1</source>
+        <translation>メッセージ欠落率%1</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>すべて</translation>
+    </message>
+    <message>
+        <source>first reached after %1</source>
+        <translation>%1で一度は到達</translation>
+    </message>
+    <message>
+        <source>Faults and changes</source>
+        <translation>障害と設定変更</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>イベント</translation>
+    </message>
+    <message>
+        <source>Duration [s]</source>
+        <translation>継続時間 [s]</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2.</source>
+        <translation>%2件のうち最初の%1件です。</translation>
+    </message>
+    <message>
+        <source>The command below repeats the run. The scenario is embedded in this file.</source>
+        <translation>下のコマンドで、この実行を再現できます。シナリオはこのファイルに埋め込まれています。</translation>
+    </message>
+    <message>
+        <source>%1 has faults that are damaged. They took place, but are not shown.</source>
+        <translation>%1の障害の記録が壊れています。障害は発生しましたが、表示されません。</translation>
+    </message>
+    <message>
+        <source>not yet</source>
+        <translation>未到達</translation>
+    </message>
+    <message>
+        <source>reached</source>
+        <translation>到達</translation>
+    </message>
+    <message>
+        <source>not kept</source>
+        <translation>維持できず</translation>
+    </message>
+    <message>
+        <source>stopped early</source>
+        <translation>途中で中止</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>
@@ -7643,10 +7723,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>ラボの設定：%1、%2</translation>
     </message>
     <message>
-        <source>Comparisons use the Lab&apos;s settings and scheduled faults, and run in simulated time.</source>
-        <translation>比較はラボの設定と予定された障害を使い、シミュレーション時間で実行します。</translation>
-    </message>
-    <message>
         <source>Simulated time</source>
         <translation>シミュレーション時間</translation>
     </message>
@@ -7665,6 +7741,14 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>Repeat this race with %1 seeds</source>
         <translation>この競争を%1回試行</translation>
+    </message>
+    <message>
+        <source>Comparisons repeat the Lab&apos;s selected run with its faults and slider changes, or use the settings that you have changed since. They run in simulated time.</source>
+        <translation>比較では、ラボで選択中の実行を、障害やスライダーの変更も含めて再現します。その後に設定を変更した場合は、新しい設定を使います。時間はシミュレーションです。</translation>
+    </message>
+    <message>
+        <source>Faults and changes: %1</source>
+        <translation>障害と設定変更：%1件</translation>
     </message>
 </context>
 <context>
@@ -8058,30 +8142,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
 </context>
 <context>
     <name>gossip::ui::EventLog</name>
-    <message>
-        <source>latency %1 ms</source>
-        <translation>遅延%1 ms</translation>
-    </message>
-    <message>
-        <source>jitter %1 ms</source>
-        <translation>ジッター%1 ms</translation>
-    </message>
-    <message>
-        <source>bandwidth %1 Mbit/s</source>
-        <translation>帯域幅%1 Mbit/s</translation>
-    </message>
-    <message>
-        <source>bandwidth unlimited</source>
-        <translation>帯域幅の制限なし</translation>
-    </message>
-    <message>
-        <source>message loss %1</source>
-        <translation>メッセージ欠落率%1</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>、</translation>
-    </message>
     <message>
         <source>Run started</source>
         <translation>実行を開始しました</translation>
@@ -10284,12 +10344,8 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>待ち時間</translation>
     </message>
     <message>
-        <source>not reached</source>
-        <translation>未到達</translation>
-    </message>
-    <message>
-        <source>not yet</source>
-        <translation>未到達</translation>
+        <source>Distance from the true mean</source>
+        <translation>真の平均からのずれ</translation>
     </message>
 </context>
 <context>

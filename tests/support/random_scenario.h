@@ -94,7 +94,7 @@ private:
         maybe(json, "label_noise", coin() ? Json(real(0, 1)) : Json{{"0", real(0, 1)}, {"others", real(0, 1)}});
         maybe(json, "import",
               Json{{"size", Json::array({integer(4, 1024), integer(4, 1024)})},
-                   {"colour", pick({"auto", "grey", "rgb"})},
+                   {"color", pick({"auto", "gray", "rgb"})},
                    {"classes", Json{{"NG", Json::array({"dent", "傷"})}, {"OK", Json::array({"good"})}}},
                    {"exclude", Json::array({"good/1.png"})}});
         maybe(json, "split",

@@ -10,6 +10,8 @@
 
 namespace gossip::ui {
 
+namespace {
+
 QString filledFaultText(const char* text, const QStringList& arguments)
 {
     gossip::LocalizedText translated{engineText(text).toStdString(), {}};
@@ -18,6 +20,8 @@ QString filledFaultText(const char* text, const QStringList& arguments)
     }
     return QString::fromStdString(translated.str());
 }
+
+}  // namespace
 
 QString faultText(const gossip::Fault& fault, const gossip::Scenario& scenario)
 {

@@ -4,12 +4,8 @@
 #include "engine/core/spec/scenario.h"
 
 #include <QString>
-#include <QStringList>
 
 namespace gossip::ui {
-
-/// Translates one of the FaultTexts and fills in the placeholders that it has. The arguments are not translated.
-QString filledFaultText(const char* text, const QStringList& arguments);
 
 /// Returns a short translated label of a fault for the timeline, such as "A-2 down".
 QString faultText(const gossip::Fault& fault, const gossip::Scenario& scenario);

@@ -26,7 +26,9 @@ Result<std::vector<double>> readNumberList(const QString& text, const LocalizedT
     for (const QString& part : parts) {
         bool isNumber = false;
         const double number = part.toDouble(&isNumber);
-        if (isNumber && number >= minimum && number <= maximum) {
+        // A leading zero is what remains of a decimal comma, as in 0,005.
+        const bool hasLeadingZero = part.size() > 1 && part[0] == u'0' && part[1].isDigit();
+        if (isNumber && !hasLeadingZero && number >= minimum && number <= maximum) {
             numbers.push_back(number);
         }
     }

@@ -3,6 +3,7 @@
 
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/comparison_report.h"
+#include "engine/run/scenario/rule_file.h"
 #include "ui/common/block_view.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
@@ -72,6 +73,7 @@ ComparePage::ComparePage(CompareSession& session, const LabSession& lab, QWidget
             [this](const QString& path) { m_activity->setText(tr("Saved %1").arg(QDir::toNativeSeparators(path))); });
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ComparePage::refresh);
     connect(&lab, &LabSession::settingsChanged, this, &ComparePage::showOrigin);
+    connect(&lab, &LabSession::runsChanged, this, &ComparePage::showOrigin);
     showOrigin();
 }
 
@@ -81,12 +83,7 @@ QLayout* ComparePage::makeBar()
     m_progress->setTextVisible(false);
     m_progress->setAccessibleName(tr("Progress of the comparison"));
     m_activity->setTextFormat(Qt::PlainText);
-    connect(m_start, &QPushButton::clicked, this, [this] {
-        if (CompareForm& form = m_session.form(); std::ranges::count(form.protocols, kRuleId) > 0) {
-            form.labRule = m_lab.rules().versionOf(m_lab.rules().text());
-        }
-        m_session.start(m_lab.document(), m_lab.experiment());
-    });
+    connect(m_start, &QPushButton::clicked, this, &ComparePage::start);
     connect(m_stop, &QPushButton::clicked, &m_session, &CompareSession::stop);
     connect(m_export, &QPushButton::clicked, this, &ComparePage::exportResult);
     auto* bar = new QHBoxLayout;
@@ -98,6 +95,22 @@ QLayout* ComparePage::makeBar()
     bar->addWidget(m_activity, 1);
     bar->addWidget(m_export);
     return bar;
+}
+
+void ComparePage::start()
+{
+    const LabSession::Setup setup = m_lab.shownSetup();
+    const Result<ScenarioDocument>& document = setup.document;
+    if (!document) {
+        Q_EMIT m_session.failed(engineText(document.error()));
+        return;
+    }
+    if (CompareForm& form = m_session.form(); std::ranges::count(form.protocols, kRuleId) > 0) {
+        // The Lab writes the rule into its document only while it uses it.
+        const bool isInDocument = document->scenario().protocol.id == kRuleId || setup.rival == kRuleId;
+        form.labRule = m_lab.rules().versionOf(isInDocument ? ruleOf(*document) : m_lab.rules().text());
+    }
+    m_session.start(*document, m_lab.experiment());
 }
 
 void ComparePage::exportResult()
@@ -134,15 +147,23 @@ QString ComparePage::activityText() const
                                           : tr("About %1 min left").arg(std::lround(*progress.secondsLeft / 60.0));
 }
 
+void ComparePage::showEvent(QShowEvent*)
+{
+    showOrigin();  // The run in progress may have got further faults.
+}
+
 void ComparePage::showOrigin()
 {
-    const Scenario& settings = m_lab.settings();
-    m_origin->setText(tr("From the Lab: %1, %2").arg(scenarioTitle(settings), protocolText(settings.protocol.id)));
+    const LabSession::Setup setup = m_lab.shownSetup();
+    const Scenario& settings = setup.document ? setup.document->scenario() : m_lab.settings();
+    const QString origin = setup.run ? RunTexts::name(*setup.run) : protocolText(settings.protocol.id);
+    m_origin->setText(tr("From the Lab: %1, %2").arg(scenarioTitle(settings), origin));
     m_controls->disableUnusedSettings(settings);
     // Without a rival, a protocol that waits meets gossip, and any other meets the standard method.
     const std::string standard = findProtocol(settings.protocol.id)->barrier ? "gosgd" : "allreduce";
-    m_controls->followLab({settings.protocol.id, m_lab.rivalProtocol().empty() ? standard : m_lab.rivalProtocol()});
-    m_origin->setToolTip(tr("Comparisons use the Lab's settings and scheduled faults, and run in simulated time."));
+    m_controls->followLab({settings.protocol.id, setup.rival.empty() ? standard : setup.rival});
+    m_origin->setToolTip(tr("Comparisons repeat the Lab's selected run with its faults and slider changes, or use the "
+                            "settings that you have changed since. They run in simulated time."));
 }
 
 /// If the result is based on the Lab's example, its subtitle names the settings that were changed for all variants.
@@ -159,6 +180,9 @@ void ComparePage::showResult(const ComparisonResult& result)
         namedElsewhere.insert(namedElsewhere.end(),
                               {"clock", "stop.seconds", "stop.steps", "stop.epochs", "stop.target_accuracy"});
         conditions << RunTexts::settingDifferences(common, experiment, namedElsewhere);
+    }
+    if (!scenario.faults.empty()) {
+        conditions << tr("Faults and changes: %1").arg(scenario.faults.size());
     }
     conditions << (scenario.clock == Clock::simulated ? tr("Simulated time") : tr("Real time"))
                << tr("Seeds: %1").arg(result.plan.seeds.size());

@@ -30,7 +30,11 @@ public:
     /// Asks for a file and saves the result there; see CompareSession::exportTo().
     void exportResult();
 
+protected:
+    void showEvent(QShowEvent* event) override;
+
 private:
+    void start();
     QLayout* makeBar();
     [[nodiscard]] QString activityText() const;
     void showOrigin();

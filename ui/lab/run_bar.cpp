@@ -12,6 +12,7 @@
 #include "ui/lab/session/lab_session.h"
 #include "ui/lab/session/run_texts.h"
 
+#include <QAbstractSpinBox>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
@@ -52,7 +53,13 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
     row->addWidget(m_sentence, 1);
     row->addWidget(m_synthetic, 0, Qt::AlignVCenter);
     row->addWidget(m_time);
-    connect(m_start, &QPushButton::clicked, &lab, &LabSession::startOrPause);
+    connect(m_start, &QPushButton::clicked, this, [this] {
+        // F5 leaves the focus where it is, so a number that is being typed has not been submitted yet.
+        if (auto* typing = qobject_cast<QAbstractSpinBox*>(window()->focusWidget())) {
+            typing->interpretText();
+        }
+        m_lab.startOrPause();
+    });
     connect(m_exchange, &QPushButton::clicked, &lab, &LabSession::nextExchange);
     connect(&lab.control(), &RunSession::phaseChanged, this, [this] { m_loadedShare = 0.0; });
     connect(m_stop, &QPushButton::clicked, &lab.control(), &RunSession::stop);

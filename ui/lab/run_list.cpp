@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/run_list.h"
 
-#include "engine/run/metrics/primary_metric.h"
 #include "ui/common/display_text.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/time_chart.h"
 #include "ui/lab/session/lab_session.h"
@@ -15,6 +15,34 @@ namespace gossip::ui {
 namespace {
 
 constexpr Px kRunRowHeight(21);
+
+QString qualityTitle(const Scenario& scenario)
+{
+    switch (qualityOf(scenario.workload)) {
+    case Quality::score:
+        return metricTitleText(scenario.evaluation.metric);
+    case Quality::averagingError:
+        return RunList::tr("Distance from the true mean");
+    case Quality::consensusDistance:
+        break;
+    }
+    return RunList::tr("Divergence");
+}
+
+/// Returns the time and the traffic that \p run needed for the target or, if there is none, that it has used so far.
+QStringList costCells(const LabRun& run, bool hasTarget)
+{
+    if (!hasTarget) {
+        const MetricsRow last = run.latest().measured ? run.latest().measured->metrics : MetricsRow();
+        return {secondsText(last.timeS, run.scenario.recordingEveryS), byteCountText(last.bytesSent)};
+    }
+    if (run.targetOutcome() != TargetOutcome::reached) {
+        const QString instead = engineText(targetOutcomeText(run.targetOutcome()));
+        return {instead, instead};
+    }
+    const Transfer needed = *run.toTarget();
+    return {RunTexts::evaluationTime(run, needed.seconds), byteCountText(needed.bytes)};
+}
 
 }  // namespace
 
@@ -50,8 +78,7 @@ void RunList::refresh()
     const bool isTraining = shown.workload == Workload::training;
     const bool hasTarget = isTraining && shown.effectiveTargetAccuracy() > 0.0;
     const QString target = compactPercentText(shown.effectiveTargetAccuracy());
-    setHorizontalHeaderLabels({tr("Run"), isTraining ? metricTitleText(shown.evaluation.metric) : tr("Divergence"),
-                               hasTarget ? tr("Time to %1").arg(target) : tr("Time"),
+    setHorizontalHeaderLabels({tr("Run"), qualityTitle(shown), hasTarget ? tr("Time to %1").arg(target) : tr("Time"),
                                hasTarget ? tr("Traffic to %1").arg(target) : tr("Data sent"), tr("Waiting")});
     verticalHeader()->setDefaultSectionSize(kRunRowHeight.rounded());
     setRowCount(int(m_lab.runs().size()));
@@ -62,18 +89,9 @@ void RunList::refresh()
     }
     for (int row = 0; row < rowCount(); ++row) {
         const LabRunPtr run = m_lab.runs().rbegin()[row];
-        const LabMoment& now = run->latest();
-        const MetricsRow last = now.measured ? now.measured->metrics : MetricsRow();
-        const std::optional<Transfer> spent = hasTarget ? run->toTarget() : Transfer{last.timeS, last.bytesSent};
-        const QString missing = run->summary ? tr("not reached") : tr("not yet");
-        const QStringList cells = {
-            RunTexts::name(*run),
-            isTraining ? percentText(now.scored ? scoreOf(now.scored->metrics, shown.evaluation.metric) : std::nullopt)
-                       : numberText(last.consensusDistance),
-            !spent      ? missing
-            : hasTarget ? RunTexts::evaluationTime(*run, spent->seconds)
-                        : secondsText(spent->seconds, run->scenario.recordingEveryS),
-            spent ? byteCountText(spent->bytes) : missing, percentText(run->shareWaited(), 0)};
+        QStringList cells = {RunTexts::name(*run),
+                             isTraining ? percentText(run->quality()) : numberText(run->quality())};
+        cells << costCells(*run, hasTarget) << percentText(run->shareWaited(), 0);
         for (int column = 0; column < cells.size(); ++column) {
             if (item(row, column) == nullptr) {
                 setItem(row, column, new QTableWidgetItem);

@@ -43,20 +43,27 @@ ValueSlider::ValueSlider(const QString& name, std::vector<double> values, std::f
     connect(m_slider, &QSlider::valueChanged, this, [this](int index) {
         m_value = m_values[std::size_t(index)];
         refresh();
-        if (!m_delay.isActive()) {
+        if (!m_slider->isSliderDown()) {
+            report();
+        } else if (!m_delay.isActive()) {
             m_delay.start();
         }
     });
-    connect(&m_delay, &QTimer::timeout, this, [this] {
-        if (std::exchange(m_lastReported, m_value) != m_value) {  // The slider may have returned to its previous value.
-            Q_EMIT valuePicked(m_value);
-        }
-    });
+    connect(&m_delay, &QTimer::timeout, this, &ValueSlider::report);
+    connect(m_slider, &QSlider::sliderReleased, this, &ValueSlider::report);
+}
+
+void ValueSlider::report()
+{
+    m_delay.stop();
+    if (std::exchange(m_lastReported, m_value) != m_value) {  // The slider may have returned to its previous value.
+        Q_EMIT valuePicked(m_value);
+    }
 }
 
 void ValueSlider::showValue(double value)
 {
-    if (m_slider->isSliderDown() || m_delay.isActive()) {
+    if (m_slider->isSliderDown()) {
         return;
     }
     const auto nearest = std::min_element(m_values.begin(), m_values.end(), [value](double a, double b) {

@@ -12,8 +12,8 @@
 
 namespace gossip::ui {
 
-/// A slider over a fixed list of values, with its name and current value shown above it. It emits valuePicked() at most
-/// ten times a second.
+/// A slider over a fixed list of values, with its name and current value shown above it. While it is dragged, it emits
+/// valuePicked() at most ten times a second, and otherwise at once.
 class ValueSlider : public QWidget {
     Q_OBJECT
 public:
@@ -22,14 +22,14 @@ public:
     ValueSlider(const QString& name, std::vector<double> values, std::function<QString(double)> format,
                 QWidget* parent = nullptr);
 
-    /// Displays \p value without emitting a signal. Ignored while the user is dragging or a picked value has not been
-    /// emitted yet.
+    /// Displays \p value without emitting a signal. Ignored while the user is dragging.
     void showValue(double value);
 
 Q_SIGNALS:
     void valuePicked(double value);
 
 private:
+    void report();
     void refresh();
 
     std::vector<double> m_values;

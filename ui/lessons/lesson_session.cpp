@@ -5,7 +5,28 @@
 #include "ui/common/engine_text.h"
 #include "ui/lab/session/lab_session.h"
 
+#include <QCryptographicHash>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QScopedValueRollback>
+#include <QSettings>
+
 namespace gossip::ui {
+
+namespace {
+
+/// The work on a step is a whole document, so it belongs to that step's settings. The texts may change, though.
+QString workKey(const Lesson& lesson, const LessonStep& step)
+{
+    QJsonObject settings = QJsonDocument::fromJson(QByteArray::fromStdString(step.document.json())).object();
+    settings.remove(QLatin1String("title"));
+    settings.remove(QLatin1String("description"));
+    const QByteArray identity = QByteArray::fromStdString(lesson.id + '/' + step.id) + QJsonDocument(settings).toJson();
+    const QByteArray hash = QCryptographicHash::hash(identity, QCryptographicHash::Sha256);
+    return QStringLiteral("lesson work/") + QString::fromLatin1(hash.toHex().left(16));
+}
+
+}  // namespace
 
 LessonSession::LessonSession(LabSession& lab, QObject* parent) : QObject(parent), m_lab(lab)
 {
@@ -19,6 +40,9 @@ LessonSession::LessonSession(LabSession& lab, QObject* parent) : QObject(parent)
         if (isActive() && m_lab.experiment().scenario().name != step().scenario().name) {
             forgetLesson();
         }
+        if (isActive() && !m_isLoadingStep) {
+            storeWork();
+        }
     });
 }
 
@@ -27,6 +51,7 @@ void LessonSession::begin(const Lesson& lesson)
     if (!isActive()) {
         m_labBefore = m_lab.snapshot();
     }
+    const QScopedValueRollback loading(m_isLoadingStep, true);
     m_lesson = lesson;
     m_stepIndex = 0;
     m_progress.assign(lesson.steps.size(), StepProgress());
@@ -55,15 +80,21 @@ void LessonSession::forgetLesson()
 
 void LessonSession::goToStep(std::size_t index)
 {
-    if (!step().hasAnswer()) {
-        m_progress[m_stepIndex].work = m_lab.document();
-    }
+    const QScopedValueRollback loading(m_isLoadingStep, true);
     m_stepIndex = index;
     m_lab.loadLessonStep(int(index) + 1, lesson().steps);
-    if (progress().work) {
-        m_lab.setDocument(*progress().work);
+    const QString work = QSettings().value(workKey(lesson(), step())).toString();
+    if (const Result<ScenarioDocument> document = ScenarioDocument::parse(work.toStdString())) {
+        m_lab.setDocument(*document);
     }
     Q_EMIT changed();
+}
+
+void LessonSession::storeWork() const
+{
+    if (!step().hasAnswer()) {
+        QSettings().setValue(workKey(lesson(), step()), QString::fromStdString(m_lab.document().json()));
+    }
 }
 
 bool LessonSession::isRunning() const
@@ -92,8 +123,7 @@ void LessonSession::recordResult(const LabRunPtr& run)
     if (!current.wasStopped) {
         current.metrics = lessonMetrics(run->scenario, *run->firstMetrics(), *run->summary);
         current.exchanges = run->summary->exchanges;
-        current.hasAddedFaults =
-            run->hasStarted() && run->latest().status.faults->all().size() > run->scenario.faults.size();
+        current.hasAddedFaults = run->wasChangedByHand();
         current.hasEditedRule = run->scenario.protocol.script != step().scenario().protocol.script;
         // The explanation must quote the rival that the student has just seen, even if its step was skipped.
         const LabRunPtr rival = run->opponent.lock();

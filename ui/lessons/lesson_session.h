@@ -19,12 +19,12 @@ struct StepProgress {
     std::vector<ExchangeRow> exchanges;    ///< Who sent how much to whom in that run.
     bool hasAddedFaults = false;           ///< True if the student injected faults into that run.
     bool hasEditedRule = false;            ///< True if that run had another rule than the step.
-    std::optional<ScenarioDocument> work;  ///< What the student had set up in an open question on leaving it.
     bool wasStopped = false;               ///< True if the last run ended early, and so gave no metrics.
 };
 
 /// The lesson that runs in the Lab: its current step, and the student's guesses and results. It outlives the widgets
 /// that show it. If something else loads an experiment into the Lab, the lesson ends and that experiment stays.
+/// What the student sets up in an open question, such as a rule, is stored in the application settings at every change.
 ///
 /// Threading: GUI thread only.
 class LessonSession : public QObject {
@@ -64,10 +64,12 @@ private:
     [[nodiscard]] std::optional<double> measuredIn(std::size_t index) const;
     void recordResult(const LabRunPtr& run);
     void forgetLesson();
+    void storeWork() const;
 
     LabSession& m_lab;
     std::optional<Lesson> m_lesson;
     std::size_t m_stepIndex = 0;
+    bool m_isLoadingStep = false;
     std::vector<StepProgress> m_progress;  ///< Has one element per step.
     LabSession::Snapshot m_labBefore;      ///< What the Lab returns to when the lesson ends.
 };

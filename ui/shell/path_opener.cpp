@@ -55,9 +55,6 @@ PathOpener::Outcome PathOpener::open(const QStringList& paths)
 PathOpener::Outcome PathOpener::openPath(const QString& path)
 {
     const QFileInfo info(path);
-    if (const std::optional<Error> refusal = refuseOldMemberFile(path.toStdString())) {
-        return {MainWindow::Page::pcs, engineText(*refusal)};
-    }
     if (const std::optional<Outcome> opened = openExperiment(path)) {
         return *opened;
     }

@@ -91,9 +91,9 @@ void RunMessages::offerToResume()
     }
     m_bar.showNotice(tr("The run in %1 was interrupted. It can resume from its last checkpoint.")
                          .arg(QDir::toNativeSeparators(folder)));
-    m_bar.addButton(tr("Resume the run"), [this, folder, scenario = control.scenario()] {
-        m_sessions.loadIntoLab(ScenarioDocument(scenario));
-        m_sessions.lab.control().resumeFromCheckpoint(folder, scenario);
+    m_bar.addButton(tr("Resume the run"), [this, folder, document = control.document()] {
+        m_sessions.loadIntoLab(document);
+        m_sessions.lab.control().resumeFromCheckpoint(folder, document);
     });
 }
 

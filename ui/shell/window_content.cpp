@@ -167,7 +167,7 @@ void WindowContent::fillExports(QMenu* menu)
 void WindowContent::showInLab(const Scenario& scenario)
 {
     m_messageBar->hide();
-    m_sessions.loadIntoLab(datasets::proposedDocument(scenario));
+    m_sessions.loadIntoLab(ScenarioDocument(scenario));
     setPage(MainWindow::Page::lab);
 }
 

@@ -170,7 +170,7 @@ std::string comparisonText(const ComparisonResult& result, const std::string& fo
     report::Blocks blocks{report::variantTable(result)};
     report::addParagraph(blocks, report::Paragraph::Kind::headline, {result.verdict});
     report::addParagraph(blocks, report::Paragraph::Kind::warning, report::variantWarnings(result));
-    report::addParagraph(blocks, report::Paragraph::Kind::note, result.plan.notes);
+    report::addParagraph(blocks, report::Paragraph::Kind::note, result.notes);
     // The names of variants stay whole, because they can differ anywhere.
     text += blocksText(blocks, std::numeric_limits<int>::max());
     if (!result.isComplete) {

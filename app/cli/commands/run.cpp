@@ -163,8 +163,9 @@ int printFinishedRun(const RunArguments& arguments, const Error& refusal, const 
 }
 
 /// Takes part in a run as one rank of an MPI job. Rank 0 prints for all, and its exit code is that of the job.
-Result<int> runAsRank(const RunArguments& arguments, const Scenario& scenario)
+Result<int> runAsRank(const RunArguments& arguments, const ScenarioDocument& document)
 {
+    const Scenario& scenario = document.scenario();
     const Result<std::unique_ptr<RankLink>> link = openMpiLink();
     GOSSIP_TRY(link);
     installSignalHandlers();
@@ -185,6 +186,7 @@ Result<int> runAsRank(const RunArguments& arguments, const Scenario& scenario)
                     .threads = arguments.threads,
                     .resume = arguments.resume,
                     .logLevel = arguments.logLevel,
+                    .document = document,
                     .shouldContinue = [] { return !stopRequested(); },
                     .notify = notify,
                     .onUpdate = [&progress](const RunUpdate& update) { progress.update(update); }});
@@ -279,7 +281,7 @@ Result<int> runCommand(const CLI::App& command, const RunArguments& given)
         return printOutput(document->fileText());
     }
     if (isRank) {
-        return runAsRank(arguments, scenario);
+        return runAsRank(arguments, *document);
     }
     // Not earlier: while the scenario is being read from a pipe, Ctrl-C should end the process at once.
     installSignalHandlers();
@@ -290,8 +292,11 @@ Result<int> runCommand(const CLI::App& command, const RunArguments& given)
         arguments.folder.empty() ? reservation.reserve(defaultRunFolder(scenario)) : arguments.folder;
     // A batch job that is queued again repeats its command, whether or not it got as far as a checkpoint.
     const bool resumes = arguments.resume && (given.folder.empty() || !clearForNewRun(folder));
-    const RunOptions options{
-        .folder = folder, .threads = arguments.threads, .resume = resumes, .logLevel = arguments.logLevel};
+    const RunOptions options{.folder = folder,
+                             .threads = arguments.threads,
+                             .resume = resumes,
+                             .logLevel = arguments.logLevel,
+                             .document = *document};
     if (arguments.pcs > 0) {
         return leadRun(arguments, scenario, *data, options);
     }

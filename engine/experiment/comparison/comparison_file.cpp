@@ -9,8 +9,8 @@
 #include "engine/experiment/comparison/varied_keys.h"
 #include "engine/experiment/dataset_cache.h"
 #include "engine/experiment/planning.h"
-#include "engine/run/scenario/earlier_versions.h"
 #include "engine/run/scenario/effective_settings.h"
+#include "engine/run/scenario/key_labels.h"
 #include "engine/run/scenario/keys/rows.h"
 #include "engine/run/scenario/parser.h"
 #include "engine/run/scenario/scenario_document.h"
@@ -52,7 +52,6 @@ Result<std::vector<T>> readDistinctList(const Json& file, const char* key, const
 
 Result<std::string> readProtocolId(const Json& id, const std::string& path)
 {
-    GOSSIP_TRY(scenario::refuseRemovedProtocol(id));
     GOSSIP_TRY(scenario::readChoice(id, path, scenario::idsOf(protocols())));
     return id.get<std::string>();
 }
@@ -134,7 +133,9 @@ public:
         GOSSIP_TRY(varyVariants());
         GOSSIP_TRY(findProtocols());
         GOSSIP_TRY(setOwnKeys());
+        GOSSIP_TRY(settleProbabilities());
         GOSSIP_TRY(checkEffects());
+        GOSSIP_TRY(runThroughFaults());
         GOSSIP_TRY(equalizeTime());
         GOSSIP_TRY(matchTraffic());
         GOSSIP_TRY(addVariants());
@@ -146,13 +147,6 @@ public:
 private:
     Result<void> readHeader()
     {
-        if (m_file.contains("arms") && !m_file.contains("variants")) {  // This was their name until version 2.0.
-            m_file["variants"] = Json(m_file["arms"]);
-            m_file.erase("arms");
-            if (m_file.contains("experiment") && m_file.contains("scenario")) {
-                scenario::shareParametersAsVersion2(m_file["scenario"]);
-            }
-        }
         GOSSIP_TRY(scenario::requireObject(m_file, "",
                                            {"schema_version", "experiment", "description", "scenario", "set",
                                             "protocols", "vary", "random", "variants", "match_traffic", "seeds", "tune",
@@ -380,6 +374,27 @@ private:
         return {};
     }
 
+    /// Gives each compared protocol the gossip probability that it inherits as its own. In a stored plan, a protocol
+    /// without one therefore has its default, whichever version of the program made its runs.
+    Result<void> settleProbabilities()
+    {
+        const Json document = Json::parse(m_plan.scenario.json());
+        const Json* inherited = scenario::findValue(document, scenario::kProbabilityKey);
+        Settings settled;
+        for (const std::string& id : m_plan.protocols) {
+            const scenario::Key* key = scenario::findKey(scenario::kProbabilityKey, id);
+            if (inherited == nullptr || key == nullptr || id == common().protocol.id) {
+                continue;
+            }
+            const std::string path = scenario::overridePath(id, *key);
+            const Json byDefault = key->write(Scenario());
+            if (scenario::findValue(document, path) == nullptr && *inherited != byDefault) {
+                settled.push_back(path + "=" + (isStoredPlan() ? byDefault : *inherited).dump());
+            }
+        }
+        return change(settled);
+    }
+
     /// Refuses the values that no variant can use. A variant loses those that it cannot use and need not keep, so that
     /// it does not run once for each of them.
     Result<void> checkEffects()
@@ -432,6 +447,19 @@ private:
         return {};
     }
 
+    /// A fault can take the target away again, so a run with faults only times the target, and goes on to its end.
+    Result<void> runThroughFaults()
+    {
+        const StopSpec& stop = common().stop;
+        const auto setsFaults = [](const Draft& draft) { return draft.settings.contains("faults"); };
+        const bool hasFaults = !common().faults.empty() || std::ranges::any_of(m_drafts, setsFaults);
+        const bool hasOtherEnd = stop.seconds > 0.0 || stop.epochs > 0.0 || stop.steps > 0;
+        if (isStoredPlan() || !hasFaults || !hasOtherEnd || stop.targetAccuracy == 0.0) {
+            return {};
+        }
+        return change({"evaluation.goal=" + Json(stop.targetAccuracy).dump(), "stop.target_accuracy=0"});
+    }
+
     /// See ComparisonRequest::hasEqualTime.
     Result<void> equalizeTime()
     {
@@ -481,9 +509,11 @@ private:
                                          "much it sends. Vary %1 instead."),
                              {key});
             }
-            if (draft.settings.contains(key) ||
-                draft.settings.contains("protocol_overrides." + draft.protocol + key.substr(key.find('.')))) {
-                return alreadySet(key);
+            const std::string ownKey = "protocol_overrides." + draft.protocol + key.substr(key.find('.'));
+            for (const std::string& given : {key, ownKey}) {
+                if (draft.settings.contains(given) || std::ranges::count(m_settings, given, keyOfSetting) > 0) {
+                    return alreadySet(key);
+                }
             }
             const Result<Scenario> own = experiment::variantScenario(m_plan.scenario, draft.settings);
             GOSSIP_TRY(own);
@@ -525,6 +555,7 @@ private:
             GOSSIP_TRY(requireSameMeasurement(first, document));
             if (seen.insert(draft.name + std::to_string(draft.trafficBudget) + document.dump()).second) {
                 m_drafts.push_back(draft);
+                m_scenarios.push_back(*own);
             }
         }
         for (const Draft& draft : m_drafts) {
@@ -564,6 +595,7 @@ private:
         if (!m_plan.notes.empty()) {
             all["notes"] = m_notes.json();
         }
+        addDifferenceNotes();
         if (std::ranges::count(m_plan.protocols, experiment::kUpdateGossipId) > 0) {
             m_plan.notes.push_back({experiment::kUpdateGossipNote, {}});
         }
@@ -573,6 +605,41 @@ private:
         m_plan.specification = all.dump();
         GOSSIP_TRY(scenario::parseStrictJson(m_plan.specification));  // What is too large could not be read again.
         return {};
+    }
+
+    /// Names the settings in which the variants differ, unless their names or the table's columns show those.
+    void addDifferenceNotes()
+    {
+        const auto add = [this](const std::vector<LocalizedText>& notes) {
+            m_plan.notes.insert(m_plan.notes.end(), notes.begin(), notes.end());
+        };
+        std::vector<std::string> varied;
+        for (const std::string& key : m_plan.keys) {
+            varied.push_back(describeKey(key).path);
+        }
+        if (m_plan.tunes()) {
+            varied.emplace_back(experiment::kLearningRateKey);
+        }
+        for (const std::string& id : m_plan.protocols) {
+            if (m_plan.searches && std::ranges::count(varied, exchangeRateKey(id)) == 0) {
+                varied.push_back(exchangeRateKey(id));
+            }
+        }
+        add(experiment::protocolDifferenceNotes(m_scenarios, varied));
+        add(experiment::replacedByFaultNotes(common(), varied));
+
+        // A name that the user has given to a single variant stands in place of its values.
+        std::vector<experiment::NamedScenario> named;
+        for (std::size_t i = 0; i < m_drafts.size(); ++i) {
+            const std::string& name = m_drafts[i].name;
+            if (std::ranges::count(m_drafts, name, &Draft::name) > 1) {
+                return;
+            }
+            named.push_back({experiment::variantName(m_plan, m_plan.variants[i]), m_scenarios[i]});
+        }
+        std::vector<std::string> keys = m_plan.keys;
+        std::erase(keys, "protocol.script");
+        add(experiment::differenceNotes(named, keys));
     }
 
     /// A variant while it is being put together.
@@ -594,6 +661,7 @@ private:
     Settings m_settings;  // The list `set`.
     experiment::SettingNotes m_notes;
     std::vector<Draft> m_drafts;
+    std::vector<Scenario> m_scenarios;  // One per variant of the plan.
     ExperimentPlan m_plan;
 };
 

@@ -4,9 +4,9 @@
 #include "engine/core/text/format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/comparison/measurement.h"
+#include "engine/experiment/comparison/verdict.h"
 #include "engine/experiment/planning.h"
 #include "engine/run/folder/csv_builder.h"
-#include "engine/run/metrics/primary_metric.h"
 #include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/key_labels.h"
 
@@ -21,17 +21,8 @@ namespace gossip {
 
 namespace {
 
+using experiment::VariantEvidence;
 using VariantRows = std::vector<const TrialResult*>;
-
-/// The values behind the measure of one variant, from which its differences from other variants follow.
-struct VariantEvidence {
-    experiment::MeasurementsBySeed scores;
-    std::vector<std::uint16_t> testLabels;
-    std::string testSet;  ///< The fingerprint of the test samples.
-    SeedValues distances;
-    SeedValues timesS;         ///< To the target, or to the end of a run that did not reach it.
-    double resolutionS = 0.0;  ///< The mean time between the evaluations at which the target was missed and reached.
-};
 
 LocalizedText joinedName(const LocalizedText& first, TextArgument second)
 {
@@ -217,6 +208,35 @@ std::vector<std::array<double, 2>> meanTimesToAccuracy(const VariantResult& vari
     return points;
 }
 
+/// Returns when the output model of \p row first met \p target in two evaluations in a row.
+std::optional<double> averagedTimeToTarget(const TrialResult& row, double target)
+{
+    if (row.validationScore) {
+        return std::nullopt;  // The target refers to the validation data, on which only the local models are scored.
+    }
+    std::vector<CurvePoint> evaluations = row.curve;
+    std::erase_if(evaluations, [](const CurvePoint& point) { return !std::isfinite(point.accuracy); });
+    const auto first = std::ranges::adjacent_find(evaluations, [target](const CurvePoint& a, const CurvePoint& b) {
+        return a.averagedAccuracy >= target && b.averagedAccuracy >= target;
+    });
+    return first == evaluations.end() ? std::nullopt : std::optional(first->timeS);
+}
+
+/// See VariantResult::hasLostTarget. The mean decides, so that one unlucky last evaluation does not.
+bool hasLostTarget(const VariantRows& rows, double target)
+{
+    if (std::ranges::none_of(rows, &TrialResult::hasLostTarget)) {
+        return false;
+    }
+    SeedValues finalScores;
+    for (const TrialResult* row : rows) {
+        if (row->timeToTargetS) {
+            finalScores[row->seed] = row->validationScore.value_or(row->score.value_or(0.0));
+        }
+    }
+    return isClearlyBelowTarget(estimateMean(finalScores).mean, target);
+}
+
 void measureTarget(const ExperimentPlan& plan, const VariantRows& rows, VariantResult& result,
                    VariantEvidence& evidence)
 {
@@ -237,9 +257,15 @@ void measureTarget(const ExperimentPlan& plan, const VariantRows& rows, VariantR
         }
         evidence.resolutionS += intervalS / double(rows.size());
     }
+    const double target = plan.firstScenario.effectiveTargetAccuracy();
+    result.hasLostTarget = hasLostTarget(rows, target);
+    if (target > 0.0) {
+        result.averagedTimeToTargetS = meanOverSeeds(
+            valuesBySeed(rows, [target](const TrialResult& row) { return averagedTimeToTarget(row, target); }));
+    }
     if (result.reached > 0 && !evidence.timesS.empty()) {
         result.timeToTargetS = meanOverSeeds(evidence.timesS);
-        result.timesToAccuracy = meanTimesToAccuracy(result, plan.firstScenario.effectiveTargetAccuracy());
+        result.timesToAccuracy = meanTimesToAccuracy(result, target);
         result.resolutionS = evidence.resolutionS / std::sqrt(double(rows.size()));
         result.bytesToTarget = meanOverSeeds(valuesBySeed(rows, [](const TrialResult& row) {
             return row.bytesToTarget || row.curve.empty() ? row.bytesToTarget : double(row.curve.back().bytes);
@@ -297,7 +323,7 @@ std::vector<std::size_t> rankedVariants(const ComparisonResult& result)
     std::vector<std::size_t> order;
     double budget = 0.0;
     for (std::size_t i = 0; i < result.variants.size(); ++i) {
-        if (result.measureOf(result.variants[i])) {
+        if (result.qualityOf(result.variants[i])) {
             order.push_back(i);
             budget = std::max(budget, result.variants[i].variant.trafficBudget);
         }
@@ -307,124 +333,15 @@ std::vector<std::size_t> rankedVariants(const ComparisonResult& result)
         const auto last = networkOf(result.plan, result.variants[order.back()].variant);
         std::erase_if(order, [&](std::size_t i) { return networkOf(result.plan, result.variants[i].variant) != last; });
     }
-    std::ranges::stable_sort(order, {}, [&result](std::size_t i) {
-        const VariantResult& variant = result.variants[i];
-        return std::pair(variant.timeToTargetS ? variant.timeToTargetS->mean : HUGE_VAL,
-                         (result.isTraining() ? -1.0 : 1.0) * result.measureOf(variant)->mean);
+    const auto standingOf = [&result](std::size_t i) {
+        const std::optional<Estimate> time = result.variants[i].timeToKeptTargetS();
+        return Standing{.timeToTargetS = time ? std::optional(time->mean) : std::nullopt,
+                        .quality = result.qualityOf(result.variants[i])->mean};
+    };
+    std::ranges::stable_sort(order, [&](std::size_t first, std::size_t second) {
+        return ranksBefore(standingOf(first), standingOf(second), result.quality());
     });
     return order;
-}
-
-/// Returns the logarithm of the ratio of two positive mean times, with its interval by the delta method over the paired
-/// seeds.
-Difference logTimeRatio(const VariantEvidence& slower, const VariantEvidence& faster)
-{
-    const auto linearizedLogs = [](SeedValues times) {
-        const double mean = std::max(estimateMean(times).mean, 1e-9);
-        for (auto& [seed, time] : times) {
-            time = std::log(mean) + time / mean - 1.0;
-        }
-        return times;
-    };
-    constexpr double kMargin = 1.001;  // A lead of exactly one evaluation must not depend on rounding.
-    return pairedDifference(linearizedLogs(slower.timesS), linearizedLogs(faster.timesS), 0.0,
-                            kMargin * std::log1p(faster.resolutionS / estimateMean(faster.timesS).mean));
-}
-
-/// Returns the first variant of \p order that the leader has not been shown to beat, or nullopt if it beats all.
-std::optional<std::size_t> unbeatenRival(const std::vector<std::size_t>& order,
-                                         const std::vector<VariantEvidence>& evidence, bool byTime)
-{
-    const VariantEvidence& first = evidence[order.front()];
-    std::vector<Difference> leads;
-    for (std::size_t place = 1; place < order.size(); ++place) {
-        const VariantEvidence& rival = evidence[order[place]];
-        leads.push_back(byTime ? logTimeRatio(rival, first)
-                        : first.scores.empty()
-                            ? pairedDifference(rival.distances, first.distances)
-                            : experiment::differenceOverSeeds(first.scores, rival.scores, first.testLabels));
-    }
-    applyHolmCorrection(leads, order.size() * (order.size() - 1) / 2);
-    const auto tie =
-        std::ranges::find_if(leads, [](const Difference& lead) { return !lead.isSignificant || lead.mean <= 0.0; });
-    return tie == leads.end() ? std::nullopt : std::optional(order[std::size_t(tie - leads.begin()) + 1]);
-}
-
-/// Returns the name of the value by which the variants are ranked, for use within a sentence.
-LocalizedText rankedMeasure(const ComparisonResult& result)
-{
-    const Scenario& scenario = result.plan.firstScenario;
-    if (result.ranksByTime) {
-        return {GOSSIP_TEXT("time to %1"), {formatCompactPercent(scenario.effectiveTargetAccuracy())}};
-    }
-    return {result.isTraining()    ? metricName(scenario.evaluation.metric)
-            : result.isAveraging() ? GOSSIP_TEXT("distance from the true mean")
-                                   : GOSSIP_TEXT("consensus distance"),
-            {}};
-}
-
-/// Returns the value by which \p variant is ranked, as the table shows it.
-LocalizedText rankedValue(const ComparisonResult& result, const VariantResult& variant, const VariantEvidence& evidence)
-{
-    if (result.ranksByTime) {
-        const LocalizedText time{GOSSIP_TEXT("%1 s"),
-                                 {formatSeconds(estimateMean(evidence.timesS).mean, variant.resolutionS)}};
-        return variant.reached < variant.runs ? LocalizedText{GOSSIP_TEXT("at least %1"), {time}} : time;
-    }
-    const double mean = result.measureOf(variant)->mean;
-    return {"%1", {result.isTraining() ? formatPercent(mean) : formatDistance(mean)}};
-}
-
-/// Says whether the leader wins and how it compares with its closest rival, and sets `hasWinner`.
-LocalizedText judgeLeader(const std::vector<std::size_t>& order, const std::vector<VariantEvidence>& evidence,
-                          ComparisonResult& result)
-{
-    const VariantResult& leader = result.variants[order.front()];
-    const LocalizedText value = rankedValue(result, leader, evidence[order.front()]);
-    const LocalizedText measure = rankedMeasure(result);
-    if (order.size() == 1) {
-        return {GOSSIP_TEXT("Only %1 has a result: its %3 is %2."), {leader.series, value, measure}};
-    }
-    const std::optional<std::size_t> unbeaten = unbeatenRival(order, evidence, result.ranksByTime);
-    const std::size_t closest = unbeaten.value_or(order[1]);
-    const VariantResult& rival = result.variants[closest];
-    const LocalizedText rivalValue = rankedValue(result, rival, evidence[closest]);
-    const auto noWinner = [&](const LocalizedText& reason) {
-        return LocalizedText{GOSSIP_TEXT("%1: the %2 is %4 for %3 and %6 for %5."),
-                             {reason, measure, leader.series, value, rival.series, rivalValue}};
-    };
-    // A lower bound of the leader's time bounds no ratio, and neither does a rival that was stopped earlier.
-    if (result.ranksByTime && (leader.reached < leader.runs ||
-                               estimateMean(evidence[closest].timesS).mean < 0.999 * leader.timeToTargetS->mean)) {
-        return noWinner({GOSSIP_TEXT("The runs are too short to name a winner"), {}});
-    }
-    if (int(result.plan.seeds.size()) < kMinSeedsForClaim) {
-        return noWinner({GOSSIP_TEXT("A winner needs at least three seeds"), {}});
-    }
-    const std::string target = formatCompactPercent(result.plan.firstScenario.effectiveTargetAccuracy());
-    if (unbeaten && result.ranksByTime && rival.reached == 0) {  // The time limit is close, but the rival may not be.
-        return {GOSSIP_TEXT("%1 reaches %2 in %3 and %4 does not, but a winner needs more seeds or longer runs."),
-                {leader.series, target, value, rival.series}};
-    }
-    if (unbeaten || value.str() == rivalValue.str()) {
-        return noWinner({GOSSIP_TEXT("Too close to call in %1 runs"), {std::to_string(result.plan.seeds.size())}});
-    }
-    if (!leader.warnings.empty()) {
-        return noWinner({GOSSIP_TEXT("There is no winner, because %1 has a warning"), {leader.series}});
-    }
-    result.hasWinner = true;
-    if (!result.ranksByTime) {
-        return {GOSSIP_TEXT("%1 wins: its %2 is %3, against %5 for %4."),
-                {leader.series, measure, value, rival.series, rivalValue}};
-    }
-    if (rival.reached < rival.runs) {
-        return {GOSSIP_TEXT("%1 wins: it reaches %2 in %3, while %4 misses it in %5 of %6 runs."),
-                {leader.series, target, value, rival.series, std::to_string(rival.runs - rival.reached),
-                 std::to_string(rival.runs)}};
-    }
-    const double factor = rival.timeToTargetS->mean / leader.timeToTargetS->mean;
-    return {GOSSIP_TEXT("%1 wins: it reaches %2 in %3, %6 times as fast as %4 (%5)."),
-            {leader.series, target, value, rival.series, rivalValue, formatFixed(factor, factor < 1.1 ? 2 : 1)}};
 }
 
 /// Returns the network and the traffic budget on which the leader competes. It is empty if all variants compete.
@@ -443,21 +360,23 @@ LocalizedText verdictCondition(const ComparisonResult& result)
                : condition;
 }
 
-LocalizedText judgeVariants(const std::vector<std::size_t>& order, const std::vector<VariantEvidence>& evidence,
-                            ComparisonResult& result)
+/// The target is timed on the workers' own models. Those of gossip lag behind their average, which is what gets
+/// exported, whereas in Local SGD they are the average. Where that matters, the result gives both times.
+void addAveragedModelNotes(ComparisonResult& result)
 {
-    if (order.empty()) {
-        return {GOSSIP_TEXT("There is no verdict: no variant has a result."), {}};
+    constexpr double kClearlySooner = 0.8;
+    const std::string target = formatCompactPercent(result.plan.firstScenario.effectiveTargetAccuracy());
+    for (const VariantResult& variant : result.variants) {
+        if (!variant.averagedTimeToTargetS || variant.hasLostTarget) {
+            continue;
+        }
+        const double averagedS = variant.averagedTimeToTargetS->mean;
+        if (!variant.timeToTargetS || averagedS < kClearlySooner * variant.timeToTargetS->mean) {
+            result.notes.push_back(
+                {GOSSIP_TEXT("%1: the averaged model reaches %2 in %3 s, before the workers’ own models."),
+                 {variant.name, target, formatSeconds(averagedS, variant.resolutionS)}});
+        }
     }
-    const VariantEvidence& first = evidence[order.front()];
-    if (std::ranges::any_of(order, [&](std::size_t i) {
-            return evidence[i].testSet != first.testSet || evidence[i].testLabels != first.testLabels;
-        })) {
-        return {GOSSIP_TEXT("Accuracy cannot be compared here: the models were tested on different data."), {}};
-    }
-    const LocalizedText verdict = judgeLeader(order, evidence, result);
-    const LocalizedText condition = verdictCondition(result);
-    return condition.text.empty() ? verdict : LocalizedText{GOSSIP_TEXT("%1 — %2"), {condition, verdict}};
 }
 
 /// Returns one row of comparison.csv as an object, in which a missing value is null.
@@ -480,6 +399,7 @@ scenario::Json variantRowJson(const ExperimentPlan& plan, const VariantResult& r
         result.variant.trafficBudget > 0.0 ? Json(std::uint64_t(result.variant.trafficBudget)) : Json();
     row["runs"] = result.runs;
     row["reached"] = result.reached;
+    row["lost_target"] = int(result.hasLostTarget);
     for (const auto& [name, metric] : {std::pair("score", &VariantResult::score),
                                        {"lowest_score", &VariantResult::lowestScore},
                                        {"averaged_score", &VariantResult::averagedScore},
@@ -489,7 +409,8 @@ scenario::Json variantRowJson(const ExperimentPlan& plan, const VariantResult& r
                                        {"time_s", &VariantResult::timeS},
                                        {"waited_share", &VariantResult::waitedShare},
                                        {"bytes_to_target", &VariantResult::bytesToTarget},
-                                       {"time_to_target_s", &VariantResult::timeToTargetS}}) {
+                                       {"time_to_target_s", &VariantResult::timeToTargetS},
+                                       {"averaged_time_to_target_s", &VariantResult::averagedTimeToTargetS}}) {
         const std::optional<Estimate>& value = result.*metric;
         row[name] = value ? Json(value->mean) : Json();
         row[std::string(name) + "_low"] = value && value->interval ? Json(value->interval->low) : Json();
@@ -509,6 +430,24 @@ LocalizedText experiment::variantName(const ExperimentPlan& plan, const Variant&
 {
     const LocalizedText series = seriesName(plan, variant, true);
     return variant.trafficBudget > 0.0 ? joinedName(series, formatBytes(variant.trafficBudget)) : series;
+}
+
+const std::optional<Estimate>& ComparisonResult::qualityOf(const VariantResult& variant) const
+{
+    switch (quality()) {
+    case Quality::score:
+        return variant.score;
+    case Quality::averagingError:
+        return variant.averagingError;
+    case Quality::consensusDistance:
+        break;
+    }
+    return variant.consensusDistance;
+}
+
+std::optional<Estimate> ComparisonResult::rankedValueOf(const VariantResult& variant) const
+{
+    return ranksByTime ? variant.timeToKeptTargetS() : qualityOf(variant);
 }
 
 bool ComparisonResult::matchesTraffic() const
@@ -531,21 +470,37 @@ ComparisonResult comparisonResult(const ExperimentOutcome& outcome, const std::s
     if (!order.empty()) {
         result.leader = order.front();
         // A target that the untrained model meets says nothing about speed.
-        result.ranksByTime = result.variants[order.front()].timeToTargetS.value_or(Estimate()).mean > 0.0;
+        result.ranksByTime = result.variants[order.front()].timeToKeptTargetS().value_or(Estimate()).mean > 0.0;
     }
-    result.verdict = result.isComplete
-                         ? judgeVariants(order, evidence, result)
-                         : LocalizedText{GOSSIP_TEXT("Nothing is decided yet: %1 of %2 runs have finished."),
-                                         {std::to_string(outcome.rows.size()), std::to_string(outcome.plan.totalRuns)}};
+    result.notes = outcome.plan.notes;
+    addAveragedModelNotes(result);
+    if (!result.isComplete) {
+        result.verdict = {GOSSIP_TEXT("Nothing is decided yet: %1 of %2 runs have finished."),
+                          {std::to_string(outcome.rows.size()), std::to_string(outcome.plan.totalRuns)}};
+        return result;
+    }
+    const experiment::Verdict verdict = experiment::verdictOf(result, order, evidence);
+    const LocalizedText condition = result.leader ? verdictCondition(result) : LocalizedText();
+    result.hasWinner = verdict.hasWinner;
+    result.verdict =
+        condition.text.empty() ? verdict.text : LocalizedText{GOSSIP_TEXT("%1 — %2"), {condition, verdict.text}};
     return result;
 }
 
 LocalizedText targetText(const VariantResult& variant, const LocalizedText& amount)
 {
     if (variant.reached == 0) {
-        return {GOSSIP_TEXT("not reached"), {}};
+        return targetOutcomeText(TargetOutcome::missed);
+    }
+    if (variant.hasLostTarget) {
+        return targetOutcomeText(TargetOutcome::lost);
     }
     return variant.reached < variant.runs ? LocalizedText{GOSSIP_TEXT("at least %1"), {amount}} : amount;
+}
+
+std::string formatQuality(double value, Quality quality)
+{
+    return quality == Quality::score ? formatPercent(value) : formatDistance(value);
 }
 
 std::string formatTimeToTarget(const VariantResult& variant)
@@ -591,7 +546,7 @@ std::string comparisonJson(const ComparisonResult& result)
         document["variants"].push_back(variantRowJson(result.plan, variant));
         document["variants"].back()["times_to_accuracy"] = variant.timesToAccuracy;
     }
-    for (const LocalizedText& note : result.plan.notes) {
+    for (const LocalizedText& note : result.notes) {
         document["notes"].push_back(note.str());
     }
     return document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";

@@ -2,8 +2,12 @@
 #include "engine/experiment/comparison/setting_notes.h"
 
 #include "engine/core/json/value_format.h"
+#include "engine/core/text/format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/scenario/key_labels.h"
+#include "engine/run/scenario/keys/keys.h"
+#include "engine/run/scenario/parser.h"
 
 #include <algorithm>
 #include <utility>
@@ -16,7 +20,114 @@ constexpr const char* kReplacedTuning = "replaced_tuning";
 constexpr const char* kUnusedByProtocol = "unused";
 constexpr const char* kUnusedByVariant = "partly_unused";
 
+/// The variants in which a setting has one value.
+struct ValueGroup {
+    std::string json;
+    std::vector<LocalizedText> names;
+};
+
+void addToValueGroup(std::vector<ValueGroup>& groups, const std::string& json, const LocalizedText& name)
+{
+    auto group = std::ranges::find(groups, json, &ValueGroup::json);
+    if (group == groups.end()) {
+        group = groups.insert(group, {json, {}});
+    }
+    if (std::ranges::count(group->names, name.str(), &LocalizedText::str) == 0) {
+        group->names.push_back(name);
+    }
+}
+
+/// Joins \p parts, of which there must be at least one, with a \p pattern such as "%1, %2". Very long lists are cut.
+LocalizedText joinedTexts(const char* pattern, const std::vector<LocalizedText>& parts)
+{
+    constexpr std::size_t kMaxParts = 12;
+    LocalizedText joined = parts.front();
+    for (std::size_t i = 1; i < std::min(parts.size(), kMaxParts); ++i) {
+        joined = {pattern, {joined, parts[i]}};
+    }
+    return parts.size() > kMaxParts ? LocalizedText{pattern, {joined, "…"}} : joined;
+}
+
+/// Returns true if \p fault gives all workers a new value of \p key.
+bool setsKey(const Fault& fault, const std::string& key)
+{
+    if (!isSetting(fault) || !fault.workers.empty()) {
+        return false;
+    }
+    const std::map<std::string, bool> isSet{{scenario::kProbabilityKey, fault.kind == FaultKind::probability},
+                                            {"network.latency_ms", fault.latencyMs.has_value()},
+                                            {"network.jitter_ms", fault.jitterMs.has_value()},
+                                            {"network.bandwidth_mbps", fault.bandwidthMbps.has_value()},
+                                            {"network.loss", fault.loss.has_value()}};
+    return isSet.contains(key) && isSet.at(key);
+}
+
 }  // namespace
+
+std::vector<LocalizedText> differenceNotes(const std::vector<NamedScenario>& variants,
+                                           const std::vector<std::string>& keys)
+{
+    std::vector<LocalizedText> notes;
+    for (const std::string& key : keys) {
+        // Two protocols may use one key for different things, which their labels tell apart.
+        std::map<std::string, std::vector<ValueGroup>> groupsByLabel;
+        for (const auto& [name, own] : variants) {
+            if (scenario::findKey(key, own) != nullptr && hasEffect(own, key)) {
+                addToValueGroup(groupsByLabel[settingLabel(own.protocol.id, key).text], fieldValue(own, key), name);
+            }
+        }
+        for (const auto& [label, groups] : groupsByLabel) {
+            std::vector<LocalizedText> parts;
+            for (const ValueGroup& group : groups) {
+                parts.push_back({GOSSIP_TEXT("%1 for %2"),
+                                 {valueLabel(key, group.json), joinedTexts(GOSSIP_TEXT("%1, %2"), group.names)}});
+            }
+            if (parts.size() > 1) {
+                notes.push_back(
+                    {GOSSIP_TEXT("%1: %2."), {translatable(label), joinedTexts(GOSSIP_TEXT("%1; %2"), parts)}});
+            }
+        }
+    }
+    return notes;
+}
+
+std::vector<LocalizedText> protocolDifferenceNotes(const std::vector<Scenario>& variants,
+                                                   const std::vector<std::string>& shownElsewhere)
+{
+    std::vector<NamedScenario> named;
+    std::vector<std::string> keys;
+    for (const Scenario& variant : variants) {
+        named.push_back({{findProtocol(variant.protocol.id)->label, {}}, variant});
+        for (const scenario::Key* key : scenario::overridableKeys(variant.protocol.id)) {
+            const std::string& path = key->info.path;
+            const bool isListed = std::ranges::count(keys, path) + std::ranges::count(shownElsewhere, path) > 0;
+            // A rule has a name of its own, and a default timeout is a part of its protocol and no choice.
+            const bool isChoice = key->info.type != FieldInfo::Type::text && !scenario::isLeftToProtocol(*key, variant);
+            if (!isListed && isChoice) {
+                keys.push_back(path);
+            }
+        }
+    }
+    return differenceNotes(named, keys);
+}
+
+std::vector<LocalizedText> replacedByFaultNotes(const Scenario& scenario, const std::vector<std::string>& variedKeys)
+{
+    std::vector<LocalizedText> notes;
+    for (const std::string& key : variedKeys) {
+        std::optional<double> firstS;
+        for (const Fault& fault : scenario.faults) {
+            if (setsKey(fault, key)) {
+                firstS = std::min(fault.atS, firstS.value_or(fault.atS));
+            }
+        }
+        if (firstS) {
+            notes.push_back({GOSSIP_TEXT("%1: from %2 s on, a scheduled change gives all variants the same value."),
+                             {keyLabel(key), formatSeconds(*firstS)}});
+        }
+    }
+    return notes;
+}
 
 void SettingNotes::addUnused(const std::string& protocol, const std::string& key)
 {

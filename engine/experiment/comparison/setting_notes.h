@@ -15,6 +15,24 @@ namespace gossip::experiment {
 inline constexpr const char* kUpdateGossipId = "update-gossip";
 inline constexpr const char* kUpdateGossipNote = GOSSIP_TEXT("Update gossip sends to all peers and relays nothing.");
 
+/// One of the scenarios that are compared, and what a result calls it.
+struct NamedScenario {
+    LocalizedText name;
+    Scenario scenario;
+};
+
+/// Returns one sentence for each of \p keys that has different values among the \p variants that use it, such as
+/// "Learning rate: 0.1 for GoSGD; 0.4 for All-reduce SGD."
+std::vector<LocalizedText> differenceNotes(const std::vector<NamedScenario>& variants,
+                                           const std::vector<std::string>& keys);
+
+/// Returns differenceNotes() on the keys that \p variants can have per protocol, apart from \p shownElsewhere.
+std::vector<LocalizedText> protocolDifferenceNotes(const std::vector<Scenario>& variants,
+                                                   const std::vector<std::string>& shownElsewhere = {});
+
+/// Returns a sentence for each of \p variedKeys whose value a fault of \p scenario replaces for the rest of the run.
+std::vector<LocalizedText> replacedByFaultNotes(const Scenario& scenario, const std::vector<std::string>& variedKeys);
+
 /// Collects the settings that some variants of a comparison cannot use, and the tuned values that they have lost. A
 /// plan stores them, because its scenario and variants no longer show all of them.
 class SettingNotes {

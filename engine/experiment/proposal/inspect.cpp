@@ -6,7 +6,6 @@
 #include "datasets/import/proposal.h"
 #include "datasets/import/user_dataset.h"
 #include "engine/experiment/proposal/model_decision.h"
-#include "engine/run/scenario/keys/keys.h"
 #include "engine/run/scenario/parser.h"
 
 #include <memory>
@@ -114,21 +113,6 @@ Result<ImportResult> Importer::inspect(const Scenario& scenario, const LoadProgr
 Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress& progress, ValidationPolicy policy)
 {
     return Importer().inspect(scenario, progress, policy);
-}
-
-ScenarioDocument proposedDocument(const Scenario& proposal)
-{
-    const char* key = "protocol.probability";
-    Settings tuning;
-    for (const ProtocolInfo& protocol : protocols()) {
-        if (const scenario::Key* own = scenario::findKey(key, protocol.id);
-            own != nullptr && protocol.id != proposal.protocol.id && hasEffect(proposal, key)) {
-            tuning.push_back(scenario::overridePath(protocol.id, *own) + "=" + fieldValue(proposal, key));
-        }
-    }
-    const ScenarioDocument plain(proposal);
-    const Result<ScenarioDocument> tuned = plain.with(tuning);
-    return tuned ? *tuned : plain;  // This fails only if the document has become too large.
 }
 
 Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgress& progress)

@@ -43,8 +43,4 @@ Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress
 /// Threading: blocks, so do not call it on the GUI thread.
 Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgress& progress = {});
 
-/// Returns \p proposal as a document that the user can edit. Every protocol with a gossip probability gets the proposed
-/// one, which is fitted to the length of the training.
-ScenarioDocument proposedDocument(const Scenario& proposal);
-
 }  // namespace gossip::datasets

@@ -167,9 +167,8 @@ Result<Study> parseStudyJson(const std::string& text)
     const JsonArchive::Input input = JsonArchive::Input::parse(text, isShallow, false);
     JsonArchive json(input);
     if (const JsonArchive::Input& version = json.input("schema_version");
-        version.is_number() && version < kStudySchema) {
-        return error(GOSSIP_TEXT("This study is from an earlier version of Gossip Lab and must be run again, but a "
-                                 "model that was exported from it still works with its script."));
+        version.is_number() && version != kStudySchema) {
+        return error(GOSSIP_TEXT("This study is from another version of Gossip Lab. Open it there, or run it again."));
     }
     Study study;
     studyFields(json, study);

@@ -64,16 +64,13 @@ void modelInputFields(JsonArchive& json, TrainedModel& model)
     json.optionalField("least_contrast", model.leastContrast);
 }
 
-/// Models of version 2.0 have only the probability, which cannot tell high thresholds apart.
+/// The probability is written for other programs. It cannot tell high thresholds apart, so only the score is used.
 void thresholdFields(JsonArchive& json, std::optional<double>& score)
 {
     std::optional<double> probability = score ? std::optional(1.0 / (1.0 + std::exp(-*score))) : std::nullopt;
     json.optionalField("threshold", probability);
-    if (json.isReading() && probability) {
-        const double inside = std::clamp(*probability, 1e-300, 1.0 - 1e-16);
-        score = std::log(inside / (1.0 - inside));
-    }
     json.optionalField("score_threshold", score);
+    json.require("score_threshold", score || !probability);
 }
 
 void viewRuleFields(JsonArchive& json, ViewRule& views)

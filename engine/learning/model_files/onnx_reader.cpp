@@ -3,7 +3,6 @@
 
 #include "engine/learning/model_files/onnx_metadata.h"
 #include "engine/learning/nn/shapes.h"
-#include "engine/learning/nn/table_data.h"
 
 #include <google/protobuf/io/coded_stream.h>
 
@@ -200,9 +199,6 @@ Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source)
         }
     }
     std::string invalidEntry = applyMetadata(metadata, model, std::move(backboneParameters));
-    if (model.backbone && !model.layers.empty() && model.layers.back().kind == LayerKind::linear) {
-        return retiredFormatError(source);
-    }
     if (invalidEntry.empty() && !isConsistentModel(model)) {
         invalidEntry = "parameters";
     }

@@ -71,9 +71,6 @@ Result<void> checkTableCompatibility(const Scenario& scenario)
 Result<void> checkHeadCompatibility(const Scenario& scenario)
 {
     const ModelSpec& model = scenario.model;
-    if (model.backbone == "resnet18") {
-        return retiredFormatError("model.backbone resnet18");
-    }
     const bool isPatchHead =
         model.layers.empty() ? model.id == kPatchHead : model.layers.front().kind == LayerKind::patchHead;
     if (model.backbone.empty() == isPatchHead) {
@@ -87,13 +84,6 @@ Result<void> checkHeadCompatibility(const Scenario& scenario)
             {"gossiplab-cli data"});
     }
     return {};
-}
-
-Error retiredFormatError(const std::string& what)
-{
-    return error(GOSSIP_TEXT("%1 is from Gossip Lab 1.0 and must be trained again for this version, but the script "
-                             "that was exported with its model still works."),
-                 {what});
 }
 
 }  // namespace gossip

@@ -20,7 +20,4 @@ Result<void> checkTableCompatibility(const Scenario& scenario);
 /// Fails unless a backbone and the patch head come together, and without augmentation.
 Result<void> checkHeadCompatibility(const Scenario& scenario);
 
-/// Returns the refusal of a study or of a model on ResNet-18 from version 1.0.
-Error retiredFormatError(const std::string& what);
-
 }  // namespace gossip

@@ -60,7 +60,7 @@ Result<void> RankAgent::startRecorder(const Scenario& scenario, const DatasetPtr
         m_ranks.push_back({name});
     }
     return start(m_recorder, recorderProcess(m_link), scenario, dataset,
-                 {.folder = m_options.folder, .logLevel = m_options.logLevel});
+                 {.folder = m_options.folder, .logLevel = m_options.logLevel, .document = m_options.document});
 }
 
 Result<void> RankAgent::startWorkers(const Scenario& scenario, const DatasetPtr& dataset)

@@ -18,6 +18,7 @@ struct RankRunOptions {
     /// starts again, because it has no checkpoints. A finished one gives FailureKind::alreadyFinished.
     bool resume = false;
     LogLevel logLevel = LogLevel::info;
+    std::optional<ScenarioDocument> document = {};  ///< See RunOptions::document.
     std::function<bool()> shouldContinue;  ///< Returning false on any rank stops the run and saves its results.
     std::function<void(const LocalizedText&)> notify;
     std::function<void(const RunUpdate&)> onUpdate;

@@ -5,7 +5,6 @@
 #include "engine/core/system/folder_lock.h"
 #include "engine/core/system/process.h"
 #include "engine/core/system/standard_folders.h"
-#include "engine/core/text/string_utils.h"
 #include "engine/remote/node/lab_runs.h"
 #include "engine/remote/study/site_consent.h"
 
@@ -74,15 +73,6 @@ void forgetPcs(const std::string& folder)
 {
     std::error_code ignored;
     std::filesystem::remove(PcMembership::pathIn(folder), ignored);
-}
-
-std::optional<Error> refuseOldMemberFile(const std::string& path)
-{
-    if (lowercaseExtension(path) != "member") {
-        return std::nullopt;
-    }
-    return error(GOSSIP_TEXT("Member files are no longer used: invite with Other PCs in the window or with --pcs, and "
-                             "join with the code that the leader shows."));
 }
 
 std::vector<std::string> NodeStatus::connectedNames() const

@@ -44,9 +44,6 @@ Result<void> removePc(const std::string& name, const std::string& folder = defau
 /// Deletes this PC's key and its list of members, so that it no longer returns to them. No Node may be running there.
 void forgetPcs(const std::string& folder = defaultNodeFolder());
 
-/// Returns the sentence for a member file of version 2.0, if \p path is named like one.
-std::optional<Error> refuseOldMemberFile(const std::string& path);
-
 struct NodeStatus {
     std::string self;  ///< The name of this PC. The leader may have added a number to it.
     bool isLeader = false;

@@ -153,7 +153,7 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
     if (source.empty() && model.worker >= 0 && !modelFileIn(folder, {}).empty()) {
         return error(
             GOSSIP_TEXT("There is no worker %1 among the models in %2. A single run on one PC saves the local models "
-                        "that it scores at its end, so none of a crashed worker. Version 1.0 saved none."),
+                        "that it scores at its end, so none of a crashed worker."),
             {std::to_string(model.worker), folder});
     }
     if (source.empty()) {

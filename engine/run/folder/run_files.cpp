@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/folder/run_files.h"
 
-#include "engine/core/spec/data_path.h"
 #include "engine/core/spec/fault_kinds.h"
 #include "engine/core/system/files.h"
 #include "engine/core/system/folder_lock.h"
@@ -11,7 +10,6 @@
 #include "engine/run/folder/csv_reader.h"
 #include "engine/run/folder/run_tables.h"
 #include "engine/run/folder/summary_json.h"
-#include "engine/run/scenario/parser.h"
 
 #include <algorithm>
 #include <cmath>
@@ -224,6 +222,15 @@ void addSummary(const std::string& text, RunFiles& files)
     files.machine = std::move(read->machine);
 }
 
+Result<ScenarioDocument> readFolderDocument(const std::string& folder)
+{
+    const auto json = platform::readFile((std::filesystem::path(folder) / "scenario.json").string(), kMaxScenarioBytes);
+    if (!json) {
+        return error(GOSSIP_TEXT("%1 has no scenario.json; choose a run folder."), {folder});
+    }
+    return ScenarioDocument::parse(*json, {}, folder);
+}
+
 }  // namespace
 
 RunFolderState runFolderState(const std::string& folder)
@@ -278,31 +285,24 @@ bool clearForNewRun(const std::string& folder)
 
 Result<Scenario> readFolderScenario(const std::string& folder)
 {
-    const auto json = platform::readFile((std::filesystem::path(folder) / "scenario.json").string(), kMaxScenarioBytes);
-    if (!json) {
-        return error(GOSSIP_TEXT("%1 has no scenario.json; choose a run folder."), {folder});
-    }
-    Result<Scenario> scenario = parseScenario(*json);
-    if (scenario) {
-        makePathsAbsolute(*scenario, folder);
-    }
-    return scenario;
+    const Result<ScenarioDocument> document = readFolderDocument(folder);
+    GOSSIP_TRY(document);
+    return document->scenario();
 }
 
 Result<RunFiles> readRunFolder(const std::string& folder)
 {
-    Result<Scenario> scenario = readFolderScenario(folder);
-    GOSSIP_TRY(scenario);
+    Result<ScenarioDocument> document = readFolderDocument(folder);
+    GOSSIP_TRY(document);
     RunFiles files;
-    files.scenario = std::move(*scenario);
+    files.document = std::move(*document);
+    files.scenario = files.document.scenario();
     files.scenario.workers.count = effectiveWorkerCount(files.scenario);
     GOSSIP_TRY(RunCsvLoader(folder, files).readAll());
     const auto isUnreadFault = [](const Event& event) { return findFaultKind(event.unknownKind).has_value(); };
     if (std::ranges::any_of(files.events, isUnreadFault)) {
         files.readWarnings.push_back(
-            {GOSSIP_TEXT(
-                 "%1 has faults that are damaged or in the format of version 1.0. They took place, but are not shown."),
-             {"events.csv"}});
+            {GOSSIP_TEXT("%1 has faults that are damaged. They took place, but are not shown."), {"events.csv"}});
     }
     if (const auto summary = io::readSummaryText(folder)) {
         addSummary(*summary, files);

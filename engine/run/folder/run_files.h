@@ -4,6 +4,7 @@
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/run/metrics/records.h"
+#include "engine/run/scenario/scenario_document.h"
 
 #include <optional>
 #include <string>
@@ -14,7 +15,8 @@ namespace gossip {
 
 /// The contents of a run directory, as far as they were written.
 struct RunFiles {
-    Scenario scenario;               ///< The resolved scenario.
+    ScenarioDocument document;       ///< The contents of scenario.json.
+    Scenario scenario;               ///< Its scenario, with the number of workers that really ran.
     std::vector<Record> records;     ///< In chronological order. WorkerRow::waitedS is not stored in the CSV files.
     std::size_t droppedRecords = 0;  ///< Very long runs are downsampled evenly, preferring records with an evaluation.
     std::vector<Event> events;       ///< The first 20,000 events, with their faults parsed.

@@ -8,7 +8,6 @@
 #include "engine/run/folder/run_log.h"
 #include "engine/run/folder/run_tables.h"
 #include "engine/run/folder/summary_writer.h"
-#include "engine/run/scenario/effective_settings.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -132,10 +131,10 @@ struct RunFolder::Impl {
 
     void configure(const Scenario& resolved) { hasLedger = resolved.clock == Clock::distributed; }
 
-    Result<void> createFiles(const Scenario& resolved)
+    Result<void> createFiles(const ScenarioDocument& document)
     {
-        configure(resolved);
-        const std::string scenario = toPortableJson(resolved, folder);
+        configure(document.scenario());
+        const std::string scenario = document.fileText(folder);
         Result<void> result = platform::writeFileAtomically(file("scenario.json"), scenario);
         for (const CsvFile& csvFile : files()) {
             if (result) {
@@ -181,13 +180,13 @@ RunFolder::RunFolder(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
 
 RunFolder::~RunFolder() = default;
 
-Result<std::unique_ptr<RunFolder>> RunFolder::create(const std::string& folder, const Scenario& resolved,
+Result<std::unique_ptr<RunFolder>> RunFolder::create(const std::string& folder, const ScenarioDocument& document,
                                                      LogLevel level)
 {
     Result<LockedFolder> made = createLockedFolder(folder);
     GOSSIP_TRY(made);
     auto impl = std::make_unique<Impl>(folder, std::move(made->lock), level);
-    const Result<void> begun = impl->createFiles(resolved);
+    const Result<void> begun = impl->createFiles(document);
     if (!begun) {
         impl->removeFiles(made->isNew);
         return begun.error();
@@ -232,8 +231,9 @@ Result<void> RunFolder::sync()
     return {};
 }
 
-Result<void> RunFolder::resume(Marks marks, const Scenario& resolved)
+Result<void> RunFolder::resume(Marks marks, const ScenarioDocument& document)
 {
+    const Scenario& resolved = document.scenario();
     Result<void> result;
     m_impl->configure(resolved);
     const auto files = m_impl->files();
@@ -258,9 +258,13 @@ Result<void> RunFolder::resume(Marks marks, const Scenario& resolved)
     }
     removeTemporaryFiles(path());
     removeTemporaryFiles(m_impl->file("checkpoint"));
-    const std::string scenario = toPortableJson(resolved, path());
-    m_impl->log.emplace(path(), m_impl->logLevel, scenario);
-    return writeFile("scenario.json", scenario);
+    m_impl->log.emplace(path(), m_impl->logLevel, document.fileText(path()));
+    return writeScenario(document);
+}
+
+Result<void> RunFolder::writeScenario(const ScenarioDocument& document)
+{
+    return writeFile("scenario.json", document.fileText(path()));
 }
 
 Result<void> RunFolder::append(const Record& record)

@@ -7,6 +7,7 @@
 #include "engine/core/system/folder_lock.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/run/metrics/records.h"
+#include "engine/run/scenario/scenario_document.h"
 
 #include <cstdint>
 #include <memory>
@@ -38,7 +39,7 @@ class RunFolder {
 public:
     /// Creates the directory and its parents, and writes scenario.json and the CSV headers. Fails if the directory
     /// exists and is not empty.
-    static Result<std::unique_ptr<RunFolder>> create(const std::string& folder, const Scenario& resolved,
+    static Result<std::unique_ptr<RunFolder>> create(const std::string& folder, const ScenarioDocument& document,
                                                      LogLevel level = LogLevel::info);
     /// Locks the directory of an earlier run. Call resume() before writing to it.
     static Result<std::unique_ptr<RunFolder>> reopen(const std::string& folder, LogLevel level);
@@ -52,7 +53,7 @@ public:
     Result<void> sync();
     /// Truncates the CSV files at \p marks, removes the summary and the model files of the earlier run, and continues
     /// appending from there. Fails without changing anything if a file does not match its mark.
-    Result<void> resume(Marks marks, const Scenario& resolved);
+    Result<void> resume(Marks marks, const ScenarioDocument& document);
     /// Releases the lock after everything has been written, so that the run can be resumed elsewhere.
     void unlock();
 
@@ -60,6 +61,7 @@ public:
     Result<void> append(const Event& event);    ///< Appends to events.csv. The log is written even after an error.
     /// Logs the summary of a run that cannot write its results.
     void logSummary(const Summary& summary);
+    Result<void> writeScenario(const ScenarioDocument& document);  ///< Replaces scenario.json.
     Result<void> writeExchanges(const std::vector<ExchangeRow>& rows);
     /// Writes summary.json. This is attempted even after an error, so that the directory records why the run failed.
     /// Nothing is written, not even the log, once another process has taken over the directory.

@@ -165,20 +165,4 @@ bool isSetting(const Fault& fault)
     return (fault.kind == FaultKind::network || fault.kind == FaultKind::probability) && !fault.forS;
 }
 
-Scenario replayScenario(Scenario scenario, const RunStatus& end)
-{
-    std::erase_if(scenario.faults, [&end](const Fault& fault) { return fault.atS <= end.timeS; });
-    for (const FaultInstance& each : end.faults->all()) {
-        Fault fault = each.fault;
-        if (!each.isActive() && !isSetting(fault)) {
-            fault.forS = std::max(each.endedS - fault.atS, 1e-3);
-        }
-        if (fault.kind != FaultKind::probability || initialExchangeProbability(scenario.protocol)) {
-            scenario.faults.push_back(fault);
-        }
-    }
-    std::ranges::stable_sort(scenario.faults, {}, &Fault::atS);
-    return scenario;
-}
-
 }  // namespace gossip

@@ -40,10 +40,6 @@ bool isStarved(const Scenario& scenario, const Record& earlier, const Record& la
 /// Returns true if \p fault changes the network or the gossip probability until the next such change replaces it.
 bool isSetting(const Fault& fault);
 
-/// Returns \p scenario with a fault schedule that repeats what happened in its run up to \p end, including the
-/// commands.
-Scenario replayScenario(Scenario scenario, const RunStatus& end);
-
 /// Determines when the target accuracy was reached: at the first evaluation that reaches it and whose successor also
 /// does. It judges by the mean of the local models on the validation set or, if the records have none, on the test set.
 class TargetAccuracyMonitor {

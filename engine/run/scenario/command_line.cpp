@@ -49,12 +49,19 @@ std::optional<std::string> commandFromFile(const Scenario& scenario, const std::
         return std::nullopt;
     }
     std::ranges::copy(differingSettings(tuned->scenario(), scenario), std::back_inserter(settings));
+    if (scenario.faults != tuned->scenario().faults) {
+        settings.push_back(faultsSetting(scenario));
+    }
     const Result<ScenarioDocument> repeated = ScenarioDocument::parse(json, settings, folder);
     if (!repeated || toEffectiveJson(repeated->scenario()) != toEffectiveJson(scenario)) {
         return std::nullopt;  // A list or an object differs as well.
     }
-    return "gossiplab-cli " + command + " " + shellQuoted(scenario.name) + (settings.empty() ? "" : " ") +
-           formatSetOptions(settings);
+    constexpr std::size_t kMaxOptionsLength = 1200;  // A longer command would fill a page of a report.
+    const std::string options = formatSetOptions(settings);
+    if (options.size() > kMaxOptionsLength) {
+        return std::nullopt;
+    }
+    return "gossiplab-cli " + command + " " + shellQuoted(scenario.name) + (settings.empty() ? "" : " ") + options;
 }
 
 }  // namespace
@@ -79,6 +86,11 @@ std::string formatSetOptions(const std::vector<std::string>& settings)
         options += (options.empty() ? "--set " : " --set ") + shellQuoted(setting);
     }
     return options;
+}
+
+std::string faultsSetting(const Scenario& scenario)
+{
+    return "faults=" + fieldValue(scenario, "faults");
 }
 
 std::string startSubcommand(const Scenario& scenario)

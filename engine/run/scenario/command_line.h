@@ -17,10 +17,13 @@ std::string shellQuoted(const std::string& text);
 /// Formats settings (KEY=VALUE) as options for a shell: "--set a=1 --set 'b=[]'".
 std::string formatSetOptions(const std::vector<std::string>& settings);
 
+/// Returns the setting (KEY=VALUE) that schedules the faults of \p scenario.
+std::string faultsSetting(const Scenario& scenario);
+
 /// Returns the gossiplab-cli command that reproduces \p scenario from the bundled scenario of the same name, with the
 /// differences passed as --set options.
 /// \param command  The subcommand, such as "run" or "study".
-/// \return nullopt if there is no such bundled scenario, or if the differences cannot be expressed with --set.
+/// \return nullopt if there is no such bundled scenario, or if the differences cannot be expressed briefly with --set.
 std::optional<std::string> bundledScenarioCommand(const Scenario& scenario, const std::string& command);
 
 /// Returns the subcommand that starts a single run of \p scenario: "run", or a "control" command for a distributed

@@ -121,6 +121,9 @@ std::string toEffectiveJson(const Scenario& scenario)
 {
     const Scenario defaults;
     scenario::Json document = scenario::documentOf(scenario, [&](const Key& key) {
+        if (scenario::isLeftToProtocol(key, scenario)) {
+            return false;
+        }
         // Whether an import key matters depends on the files, so it is written only if it was set.
         const bool isSet = key.write(scenario) != key.write(defaults);
         const bool isUsed = key.unmetIn(scenario) == nullptr;

@@ -39,7 +39,7 @@ std::vector<std::string> changedKeysWithin(const Scenario& scenario, const std::
 inline constexpr const char* kUnusedSettingsNote = GOSSIP_TEXT("%1 does not use: %2.");
 
 /// Like toJson(), but without the keys that have no effect and are not kept, and without the import settings that are
-/// left at their defaults. parseScenario() reads it back as a scenario that gives the same run. Run folders hold this
+/// left at their defaults. parseScenario() reads it back as a scenario that gives the same run. Exports embed this
 /// form; the protocol between PCs uses toJson(), which loses nothing.
 std::string toEffectiveJson(const Scenario& scenario);
 

@@ -139,6 +139,14 @@ Json documentOf(const Scenario& scenario, const std::function<bool(const Key&)>&
     return document;
 }
 
+bool isLeftToProtocol(const Key& key, const Scenario& scenario)
+{
+    if (key.info.path == "network.delivery") {
+        return scenario.network.delivery == Delivery::protocolDefault;
+    }
+    return key.info.path == "protocol.timeout_s" && !scenario.protocol.timeoutS;
+}
+
 }  // namespace scenario
 
 Result<Scenario> parseScenario(std::string_view json, const std::vector<std::string>& settings)

@@ -25,6 +25,10 @@ Result<Scenario> resolve(nlohmann::ordered_json document);
 /// Returns the document that holds every key of the table, or every wanted one, with its value in \p scenario.
 nlohmann::ordered_json documentOf(const Scenario& scenario, const std::function<bool(const Key&)>& isWanted = {});
 
+/// Returns true if \p scenario leaves \p key to its protocol. A file must not spell out such a value, because it would
+/// then count as the user's choice for other protocols too.
+bool isLeftToProtocol(const Key& key, const Scenario& scenario);
+
 }  // namespace scenario
 
 /// Returns the scenario of ScenarioDocument::parse().

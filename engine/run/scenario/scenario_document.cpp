@@ -5,7 +5,6 @@
 #include "engine/core/spec/data_path.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/run/scenario/earlier_versions.h"
 #include "engine/run/scenario/keys/keys.h"
 #include "engine/run/scenario/parser.h"
 
@@ -109,8 +108,37 @@ Result<void> setValue(Json& document, const std::string& path, const Json& value
     return {};
 }
 
-/// Empties the section `protocol` for another protocol. The selected one keeps its values in `protocol_overrides`.
-Result<void> putProtocolAside(Json& document)
+/// Copies the value at the path of \p key into the `protocol_overrides` of \p protocol, unless that has one already.
+Result<void> keepAsOverride(Json& document, const std::string& protocol, const Key& key)
+{
+    const std::string path = overridePath(protocol, key);
+    if (findValue(document, path) != nullptr) {
+        return {};
+    }
+    return setValue(document, path, Json(*findValue(document, key.info.path)));
+}
+
+/// The section `protocol` cannot hold a gossip probability for a protocol that has none, so the protocols that would
+/// inherit it get it as their own.
+Result<void> passOnProbability(Json& document)
+{
+    if (findValue(document, kProbabilityKey) == nullptr) {
+        return {};
+    }
+    const Json probability = *findValue(document, kProbabilityKey);
+    for (const ProtocolInfo& protocol : protocols()) {
+        const Key* key = findKey(kProbabilityKey, protocol.id);
+        if (key != nullptr && probability != key->write(Scenario())) {
+            GOSSIP_TRY(keepAsOverride(document, protocol.id, *key));
+        }
+    }
+    eraseValue(document, kProbabilityKey);
+    return {};
+}
+
+/// Prepares the section `protocol` for the protocol \p nextId. The selected one keeps its values in
+/// `protocol_overrides`.
+Result<void> putProtocolAside(Json& document, const Json& nextId)
 {
     const ProtocolInfo* protocol = selectedProtocol(document);
     if (protocol == nullptr) {
@@ -118,15 +146,14 @@ Result<void> putProtocolAside(Json& document)
         return {};
     }
     for (const Key* key : overridableKeys(protocol->id)) {
-        const Json* value = findValue(document, key->info.path);
-        if (value != nullptr && key->belongsToProtocol()) {
-            if (const std::string kept = overridePath(protocol->id, *key); findValue(document, kept) == nullptr) {
-                GOSSIP_TRY(setValue(document, kept, Json(*value)));
-            }
+        if (key->staysWithProtocol() && findValue(document, key->info.path) != nullptr) {
+            GOSSIP_TRY(keepAsOverride(document, protocol->id, *key));
             eraseValue(document, key->info.path);
         }
     }
-    return {};
+    const bool nextHasProbability =
+        nextId.is_string() && findKey(kProbabilityKey, nextId.get<std::string>()) != nullptr;
+    return nextHasProbability ? Result<void>() : passOnProbability(document);
 }
 
 /// Removes the default parameters of other protocols, which remain when the user changes only the id in a file that
@@ -149,7 +176,7 @@ void dropTuning(Json& document, const std::string& path)
     const ProtocolInfo* selected = selectedProtocol(document);
     for (const ProtocolInfo& protocol : protocols()) {
         for (const Key* key : overridableKeys(protocol.id)) {
-            if (key->info.path == path && (&protocol == selected || !key->belongsToProtocol())) {
+            if (key->info.path == path && (&protocol == selected || !key->staysWithProtocol())) {
                 eraseValue(document, overridePath(protocol.id, *key));
             }
         }
@@ -160,9 +187,13 @@ void dropTuning(Json& document, const std::string& path)
 Result<void> applyChange(Json& document, const Change& change)
 {
     const auto& [path, value] = change;
+    if (value == omitted()) {
+        eraseValue(document, path);
+        return {};
+    }
     const Json* old = findValue(document, path);
     if (path == "protocol.id" && value != (old != nullptr ? *old : Json(ProtocolSpec().id))) {
-        GOSSIP_TRY(putProtocolAside(document));
+        GOSSIP_TRY(putProtocolAside(document, value));
     } else if (path == "topology.id" && old != nullptr && value != *old) {
         document.erase("topology");
     } else if (path == "model.id" || path == "model.layers") {
@@ -185,7 +216,6 @@ Result<Scenario> applyChanges(Json& document, const std::vector<Change>& changes
     for (const Change& change : changes) {
         GOSSIP_TRY(applyChange(document, change));
     }
-    GOSSIP_TRY(dropRemovedFeatures(document));
     return resolve(document);
 }
 
@@ -210,6 +240,30 @@ std::vector<Change> withFollowingChanges(const Scenario& before, const std::vect
     }
     all.insert(all.end(), changes.begin(), changes.end());
     return all;
+}
+
+/// Returns the changes that turn the values of \p from into those of \p to, which has the same protocol. The value
+/// omitted() stands for a key that has to be erased.
+std::vector<Change> changesBetween(const Scenario& from, const Scenario& to)
+{
+    std::vector<const Key*> compared;
+    for (const Key& key : keys()) {
+        if (key.info.path != "protocol") {
+            compared.push_back(&key);
+        }
+    }
+    for (const Key* key : overridableKeys(to.protocol.id)) {
+        if (!key->owner.empty()) {
+            compared.push_back(key);
+        }
+    }
+    std::vector<Change> changes;
+    for (const Key* key : compared) {
+        if (Json value = key->write(to); value != key->write(from)) {
+            changes.push_back({key->info.path, std::move(value)});
+        }
+    }
+    return changes;
 }
 
 std::string dump(const Json& document, int indent = -1)
@@ -240,9 +294,11 @@ void changePaths(Json& object, std::string (*change)(const std::string&, const s
 
 ScenarioDocument::ScenarioDocument() : ScenarioDocument(*parse("{}")) {}
 
-ScenarioDocument::ScenarioDocument(const Scenario& scenario)
-    : ScenarioDocument(scenario::dump(scenario::documentOf(scenario)), scenario)
-{}
+ScenarioDocument::ScenarioDocument(const Scenario& scenario) : m_scenario(scenario)
+{
+    const auto isChosen = [&scenario](const scenario::Key& key) { return !scenario::isLeftToProtocol(key, scenario); };
+    m_json = scenario::dump(scenario::documentOf(scenario, isChosen));
+}
 
 ScenarioDocument::ScenarioDocument(std::string json, Scenario scenario)
     : m_json(std::move(json)),
@@ -261,8 +317,6 @@ Result<ScenarioDocument> ScenarioDocument::parse(std::string_view json, const Se
     }
     const Result<std::vector<Change>> changes = parseSettings(settings);
     GOSSIP_TRY(changes);
-    static_cast<void>(dropRemovedFeatures(*original));  // The settings may replace what this refuses.
-    dropSpelledOutDefaults(*original);
     dropDefaultsOfOtherProtocols(*original);
     if (!folder.empty()) {
         changePaths(*original, absolutePath, folder);
@@ -289,6 +343,31 @@ Result<ScenarioDocument> ScenarioDocument::with(const Settings& settings) const
     return parse(m_json, settings);
 }
 
+Result<ScenarioDocument> ScenarioDocument::withValuesOf(const Scenario& wanted) const
+{
+    using namespace scenario;
+    Json document = Json::parse(m_json);
+    Result<Scenario> resolved = applyChanges(document, {{"protocol.id", wanted.protocol.id}});
+    // A change can move the default of another key, as the clock does for the step time. The second pass sets those.
+    for (int pass = 0; pass < 2 && resolved; ++pass) {
+        resolved = applyChanges(document, changesBetween(*resolved, wanted));
+    }
+    if (resolved && changesBetween(*resolved, wanted).empty()) {
+        return ScenarioDocument(dump(document), std::move(*resolved));
+    }
+    // The document's other values do not fit the wanted protocol.
+    const Result<Scenario> checked = checkScenario(wanted);
+    GOSSIP_TRY(checked);
+    return ScenarioDocument(*checked);
+}
+
+Result<ScenarioDocument> ScenarioDocument::withFaults(std::vector<Fault> faults) const
+{
+    Scenario changed = m_scenario;
+    changed.faults = std::move(faults);
+    return withValuesOf(changed);
+}
+
 std::string ScenarioDocument::fileText(const std::string& folder) const
 {
     using namespace scenario;
@@ -301,7 +380,7 @@ std::string ScenarioDocument::fileText(const std::string& folder) const
     // The selected protocol's own values are all shown in its section, but the general keys keep their general values.
     for (const Key* key : overridableKeys(m_scenario.protocol.id)) {
         const std::string tuned = overridePath(m_scenario.protocol.id, *key);
-        if (const Json* value = findValue(given, tuned); value != nullptr && key->belongsToProtocol()) {
+        if (const Json* value = findValue(given, tuned); value != nullptr && key->staysWithProtocol()) {
             setValueAtPath(given, key->info.path, Json(*value));
             eraseValue(given, tuned);
         }
@@ -320,6 +399,11 @@ std::string ScenarioDocument::fileText(const std::string& folder) const
         } else if (key.isPerProtocol && findValue(file, path) != nullptr) {
             setValueAtPath(file, path, key.write(Scenario()));
         }
+    }
+    if (const Json* general = findValue(given, kProbabilityKey)) {
+        setValueAtPath(file, kProbabilityKey, *general);
+    } else if (std::ranges::count(tunedKeys(), kProbabilityKey) > 0) {
+        eraseValue(file, kProbabilityKey);  // The other protocols would inherit it.
     }
     for (const auto& [protocol, values] : given[kOverridesKey].items()) {
         if (!values.empty()) {
@@ -349,9 +433,6 @@ std::vector<std::string> ScenarioDocument::tunedKeys() const
 Result<void> refuseUnusedChoices(const std::vector<UnusedSetting>& unused, std::string_view json,
                                  const Settings& settings)
 {
-    for (const std::string& setting : settings) {
-        GOSSIP_TRY(scenario::refuseRemovedParameter(keyOfSetting(setting)));
-    }
     Settings protocol = settings;
     std::erase_if(protocol, [](const std::string& setting) { return keyOfSetting(setting) != "protocol.id"; });
     const Result<ScenarioDocument> file = ScenarioDocument::parse(json, protocol);
@@ -368,7 +449,7 @@ Result<void> refuseUnusedChoices(const std::vector<UnusedSetting>& unused, std::
 
 std::string keyOfSetting(const std::string& setting)
 {
-    return scenario::currentSpelling(setting.substr(0, setting.find('=')));
+    return setting.substr(0, setting.find('='));
 }
 
 }  // namespace gossip

@@ -20,13 +20,13 @@ using Settings = std::vector<std::string>;
 ///
 /// One rule decides every value: a key has its default, unless the document sets it, unless `protocol_overrides` sets
 /// it for the selected protocol. The parameters and the timeout in the section `protocol` belong to the protocol that
-/// is named there.
+/// is named there, except for the gossip probability, which every protocol that has one inherits.
 ///
 /// Threading: an immutable value.
 class ScenarioDocument {
 public:
     ScenarioDocument();  ///< Sets no key.
-    /// Spells out a scenario that has no document, such as that of a finished run. It must be valid.
+    /// Spells out a scenario that a program has made, and that never had a document. It must be valid.
     explicit ScenarioDocument(const Scenario& scenario);
 
     /// Reads a document and applies \p settings as with() does; only the result has to be valid. An error states the
@@ -44,6 +44,10 @@ public:
     /// - If the result would be invalid, the values that depend on a changed key follow it, as the names and sites of
     ///   the workers follow their number.
     [[nodiscard]] Result<ScenarioDocument> with(const Settings& settings) const;
+    /// Returns the document whose scenario is \p wanted, which was derived from this one's. It keeps what a scenario
+    /// cannot hold, such as the tuning of other protocols. Fails if \p wanted is not valid.
+    [[nodiscard]] Result<ScenarioDocument> withValuesOf(const Scenario& wanted) const;
+    [[nodiscard]] Result<ScenarioDocument> withFaults(std::vector<Fault> faults) const;
 
     [[nodiscard]] const Scenario& scenario() const { return m_scenario; }
     [[nodiscard]] const std::string& json() const { return m_json; }  ///< One line, from which parse() restores it.
@@ -67,7 +71,7 @@ private:
 Result<void> refuseUnusedChoices(const std::vector<UnusedSetting>& unused, std::string_view json,
                                  const Settings& settings);
 
-/// Returns the key of \p setting, in today's spelling.
+/// Returns the part of \p setting before the equals sign.
 std::string keyOfSetting(const std::string& setting);
 
 namespace scenario {

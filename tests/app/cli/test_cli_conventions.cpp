@@ -66,7 +66,6 @@ private Q_SLOTS:
     void userDataAreNotRecordedAsABuiltInDataset();
     void thePythonExampleOfTheManualRuns();
     void commandsThatMessagesNameExist();
-    void theOldClusterCommandsSayWhatToDoInstead();
     void aStudyOnSeveralPcsRefusesToChangeItsRecipe();
     void allTextsStateTheRemainingRiskInTheSameWords();
 
@@ -322,16 +321,6 @@ void TestCliConventions::commandsThatMessagesNameExist()
     QVERIFY(names.contains("run"));
     for (const QString& name : names) {
         QVERIFY2(command(name + " --help").out.contains("Usage: gossiplab-cli " + name + " "), qPrintable(name));
-    }
-}
-
-void TestCliConventions::theOldClusterCommandsSayWhatToDoInstead()
-{
-    const QString sentence = QString::fromStdString(gossip::refuseOldMemberFile("NAME.member")->str());
-    for (const QString line : {"cluster", "cluster init x.net A", "cluster node --join NAME.member",
-                               "study small.json --join NAME.member", "join NAME.member"}) {
-        const Ended ended = command(line);
-        QVERIFY2(ended.code == 2 && ended.err == "gossiplab-cli: " + sentence + "\n", qPrintable(line + ended.err));
     }
 }
 

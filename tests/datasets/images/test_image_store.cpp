@@ -516,7 +516,7 @@ void TestImageStore::onlyTheOwnerCanReadTheCache()
     QVERIFY(datasets::writeImageCache(kSource, 1, {}));
     QVERIFY(fs::status(folder).permissions() == fs::perms::owner_all);
 
-    fs::permissions(folder, fs::perms::all);  // Version 1.0 left the folder open.
+    fs::permissions(folder, fs::perms::all);
     QVERIFY(!datasets::readImageCache(kSource, 2, 0));
     QVERIFY(fs::status(folder).permissions() == fs::perms::owner_all);
 }

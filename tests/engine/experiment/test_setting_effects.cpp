@@ -123,8 +123,6 @@ void TestSettingEffects::aFileMayKeepValuesForOtherProtocols()
     QCOMPARE(refusalOf("{}", {"protocol_overrides.easgd.tau=3"}), std::string());
     QCOMPARE(refusalOf(R"({"protocol": {"id": "allreduce", "adapt": "none"}})"), std::string());
     QCOMPARE(refusalOf(R"({"clock": "live", "workers": {"step_jitter": 0.1}})"), std::string());
-    QCOMPARE(refusalOf("{}", {"protocol.p_end=0.1"}),
-             std::string("protocol.p_end: this key was removed after version 2.0"));
     const char* ring = R"({"topology": {"id": "ring"}})";
     for (const std::string id : {"update-gossip", "allreduce"}) {
         QVERIFY(refusalOf(ring, {"protocol.id=" + id}).starts_with("topology.id has no effect. This protocol"));

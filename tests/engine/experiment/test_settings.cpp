@@ -21,14 +21,19 @@ private Q_SLOTS:
     void aFileASettingAndAComparisonAgree();
     void aWrittenFileRepeatsTheRunAndTheComparison();
     void theRuleDecidesEachValue();
-    void noParameterPassesBetweenAnyTwoProtocols();
+    void noOtherParameterPassesBetweenAnyTwoProtocols();
     void aProtocolGetsItsParametersBack();
     void theOrderOfSettingsDoesNotMatter();
     void aComparisonSaysWhichTuningItReplaces();
     void aComparisonSaysWhichVariantsIgnoreASetting();
-    void aPlanOfVersion2StillDescribesItsRuns();
-    void aSpelledOutDeliveryDoesNotReachTheRivals();
-    void theOldSpellingsStillLoad();
+    void everyProtocolInheritsTheGossipProbability();
+    void aNewProbabilityReplacesTheTunedOnes();
+    void aStoredPlanStillDescribesItsRuns();
+    void aComparisonNamesTheSettingsThatDiffer();
+    void aSetProbabilityIsNotReplacedToMatchTraffic();
+    void aComparisonWithFaultsGoesOnToItsEnd();
+    void onlyAChosenDeliveryReachesTheRivals();
+    void aDerivedScenarioKeepsTheRestOfItsDocument();
     void malformedSectionsAreRefused();
 };
 
@@ -105,12 +110,12 @@ void TestSettings::theRuleDecidesEachValue()
     QCOMPARE(file.with({R"(training={"learning_rate": 0.3})"})->scenario().training.learningRate, 0.3);
 }
 
-void TestSettings::noParameterPassesBetweenAnyTwoProtocols()
+void TestSettings::noOtherParameterPassesBetweenAnyTwoProtocols()
 {
     for (const ProtocolInfo& from : protocols()) {
         Settings settings{"protocol.id=" + from.id, "protocol.timeout_s=7"};
         for (const ParameterInfo& parameter : from.parameters) {
-            if (parameter.choices.empty()) {
+            if (parameter.choices.empty() && parameter.key != "probability") {
                 settings.push_back("protocol." + parameter.key + "=" + Json(parameter.maximum).dump());
             }
         }
@@ -148,7 +153,8 @@ void TestSettings::aComparisonSaysWhichTuningItReplaces()
 {
     const ScenarioDocument tuned = documentFrom(kSmallScenario, {"protocol_overrides.easgd.learning_rate=0.01"});
     const std::string expected = "EASGD does not run with its tuned values of: Learning rate.\n";
-    QCOMPARE(notesOf(*comparisonOf(tuned.json(), {"gosgd", "easgd"})), std::string());
+    QCOMPARE(notesOf(*comparisonOf(tuned.json(), {"gosgd", "easgd"})),
+             std::string("Learning rate: 0.05 for GoSGD; 0.01 for EASGD.\n"));
     const ExperimentPlan set = *comparisonOf(tuned.json(), {"gosgd", "easgd"}, {"training.learning_rate=0.2"});
     QCOMPARE(notesOf(set), expected);
     QCOMPARE(notesOf(planOf(experimentJson(set, "."))), expected);
@@ -185,33 +191,102 @@ void TestSettings::aComparisonSaysWhichVariantsIgnoreASetting()
     QCOMPARE(notesOf(*planComparison({.scenario = back, .protocols = {"gosgd", "easgd"}})), std::string());
 }
 
-void TestSettings::aPlanOfVersion2StillDescribesItsRuns()
+double probabilityOf(const Scenario& scenario)
 {
-    const ExperimentPlan plan = planOf(smallComparison(R"("experiment": "comparison", "arms": [
-        {"set": {"protocol.id": "gosgd-rr"}}, {"set": {"protocol.id": "allreduce", "topology.id": "ring"}},
-        {"set": {"protocol.id": "allreduce", "topology.id": "complete"}}])"));
-    QCOMPARE(plan.firstScenario.protocol.parameters.at("probability"), 0.2);
-    QCOMPARE(plan.variants.size(), std::size_t(3));
-    QCOMPARE(planOf(experimentJson(plan, ".")).specification, plan.specification);
+    return scenario.protocol.parameters.at("probability");
 }
 
-void TestSettings::aSpelledOutDeliveryDoesNotReachTheRivals()
+void TestSettings::everyProtocolInheritsTheGossipProbability()
 {
-    const auto deliveryOfRival = [](const std::string& json) {
-        return scenarioFrom(json, {"protocol.id=allreduce"}).network.delivery;
+    const ScenarioDocument document =
+        documentFrom(kSmallScenario, {"protocol_overrides.elastic-gossip.probability=0.7"});
+    for (const ProtocolInfo& between : protocols()) {
+        const ScenarioDocument saved = documentFrom(document.with({"protocol.id=" + between.id})->fileText());
+        for (const std::string id : {"gosgd", "gosgd-rr", "gossip-average", "rule"}) {
+            QCOMPARE(probabilityOf(saved.with({"protocol.id=" + id})->scenario()), 0.2);
+        }
+        QCOMPARE(probabilityOf(saved.with({"protocol.id=elastic-gossip"})->scenario()), 0.7);
+    }
+}
+
+void TestSettings::aNewProbabilityReplacesTheTunedOnes()
+{
+    const ScenarioDocument tuned = documentFrom(kSmallScenario, {"protocol_overrides.rule.probability=0.7"});
+    QCOMPARE(probabilityOf(tuned.with({"protocol.probability=0.4"})->with({"protocol.id=rule"})->scenario()), 0.4);
+}
+
+void TestSettings::aStoredPlanStillDescribesItsRuns()
+{
+    const ExperimentPlan plan = planOf(smallComparison(R"("protocols": ["rule", "gosgd"])"));
+    const ExperimentPlan stored = planOf(experimentJson(plan, "."));
+    QCOMPARE(probabilityOf(plan.firstScenario), 0.2);
+    QCOMPARE(probabilityOf(stored.firstScenario), 0.2);
+    QCOMPARE(stored.specification, plan.specification);
+
+    // The runs in a folder of version 3.0 were made with the rival's default, and the result now says so.
+    const ExperimentPlan older = planOf(smallComparison(R"("experiment": "comparison", "variants": [
+        {"set": {"protocol.id": "rule"}}, {"set": {"protocol.id": "gosgd"}}])"));
+    QCOMPARE(probabilityOf(older.firstScenario), 0.02);
+    QCOMPARE(notesOf(older), std::string("Gossip probability: 2 % for Your rule; 20 % for GoSGD.\n"));
+}
+
+void TestSettings::aComparisonNamesTheSettingsThatDiffer()
+{
+    QCOMPARE(notesOf(planOf(smallComparison(R"("protocols": ["gosgd", "rule", "gosgd-rr"])"))), std::string());
+    QCOMPARE(notesOf(planOf(smallComparison(R"("vary": {"protocol.probability": [0.1, 0.5]})"))), std::string());
+    QCOMPARE(notesOf(planOf(smallComparison(R"("variants": [{"name": "often", "set": {"protocol.probability": 0.5}},
+                                                            {"name": "usual"}])"))),
+             std::string("Gossip probability: 50 % for often; 20 % for usual.\n"));
+    QCOMPARE(notesOf(planOf(smallComparison(R"("vary": {"network.loss": [0, 0.5]},
+        "set": ["faults=[{\"at_s\": 0.25, \"kind\": \"network\", \"loss\": 0.1}]"])"))),
+             std::string("Message loss: from 0.25 s on, a scheduled change gives all variants the same value.\n"));
+}
+
+void TestSettings::aSetProbabilityIsNotReplacedToMatchTraffic()
+{
+    for (const std::string key : {"protocol.probability", "protocol_overrides.gosgd.probability"}) {
+        const auto plan = tryPlan(smallComparison(R"("match_traffic": "1MB", "set": [")" + key + R"(=0.3"])"));
+        QCOMPARE(plan.error().str(), std::string("protocol.probability is set in two ways; remove one of them"));
+    }
+}
+
+void TestSettings::aComparisonWithFaultsGoesOnToItsEnd()
+{
+    Settings settings{"stop.target_accuracy=0.7"};
+    QCOMPARE(comparisonOf(kSmallScenario, {"gosgd"}, settings)->firstScenario.stop.targetAccuracy, 0.7);
+    settings.emplace_back(R"(faults=[{"at_s": 0.3, "kind": "crash", "workers": [0]}])");
+    const Scenario withFault = comparisonOf(kSmallScenario, {"gosgd"}, settings)->firstScenario;
+    QCOMPARE(withFault.stop.targetAccuracy, 0.0);
+    QCOMPARE(withFault.effectiveTargetAccuracy(), 0.7);
+}
+
+void TestSettings::onlyAChosenDeliveryReachesTheRivals()
+{
+    const auto deliveryOf = [](const std::string& id, const std::string& json) {
+        return scenarioFrom(json, {"protocol.id=" + id}).network.delivery;
     };
-    QVERIFY(deliveryOfRival(toJson(Scenario())) == Delivery::protocolDefault);
-    QVERIFY(deliveryOfRival(ScenarioDocument().fileText()) == Delivery::protocolDefault);
-    QVERIFY(deliveryOfRival(R"({"network": {"delivery": "best-effort"}})") == Delivery::bestEffort);
+    QVERIFY(deliveryOf("allreduce", ScenarioDocument(Scenario()).json()) == Delivery::protocolDefault);
+    QVERIFY(deliveryOf("allreduce", toEffectiveJson(Scenario())) == Delivery::protocolDefault);
+    QVERIFY(deliveryOf("allreduce", ScenarioDocument().fileText()) == Delivery::protocolDefault);
+    QVERIFY(deliveryOf("allreduce", R"({"network": {"delivery": "best-effort"}})") == Delivery::bestEffort);
+    const char* chosen =
+        R"({"protocol": {"id": "allreduce", "timeout_s": 2}, "network": {"loss": 0.2, "delivery": "reliable"}})";
+    QVERIFY(deliveryOf("gosgd", chosen) == Delivery::reliable);
+    QVERIFY(deliveryOf("gosgd", documentFrom(chosen).fileText()) == Delivery::reliable);
 }
 
-void TestSettings::theOldSpellingsStillLoad()
+void TestSettings::aDerivedScenarioKeepsTheRestOfItsDocument()
 {
-    const char* old = R"({"dataset": {"path": "images", "import": {"colour": "grey"}}})";
-    QVERIFY(scenarioFrom(old).dataset.import.color == ImportColor::gray);
-    QVERIFY(scenarioFrom(old, {"dataset.import.color=rgb"}).dataset.import.color == ImportColor::rgb);
-    QVERIFY(scenarioFrom("{}", {"dataset.import.colour=grey"}).dataset.import.color == ImportColor::gray);
-    QVERIFY(documentFrom(old).fileText().find(R"("color": "gray")") != std::string::npos);
+    for (int seed = 0; seed < 5 * seeds(20); ++seed) {
+        const RandomSettings drawn(seed);
+        const ScenarioDocument document = documentFrom(drawn.file, {"protocol_overrides.diloco.tau=77"});
+        const Scenario derived = scenarioFrom(drawn.file, drawn.all());
+        const ScenarioDocument merged = documentFrom(document.withValuesOf(derived)->json());
+        QCOMPARE(toJson(merged.scenario()), toJson(derived));
+        if (derived.protocol.id != "diloco") {
+            QCOMPARE(Json::parse(merged.json())["protocol_overrides"]["diloco"]["tau"], Json(77));
+        }
+    }
 }
 
 void TestSettings::malformedSectionsAreRefused()

@@ -143,7 +143,11 @@ class TestLessons : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void initTestCase();
-    void init() { m_language->setChoice("en"); }
+    void init()
+    {
+        QSettings().remove("lesson work");
+        m_language->setChoice("en");
+    }
     void theListStartsALesson();
     void aStudentGoesThroughALesson();
     void theGapFollowsTheGraph();

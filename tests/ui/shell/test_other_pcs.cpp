@@ -275,15 +275,6 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(studyOf(osaka()).canResume(), kPatienceMs);
         QCOMPARE(osaka().page(), Page::data);
     }
-
-    void anOldMemberFileIsExplained()
-    {
-        user_files::write(m_folder->path(), {{"B.member", "{}"}});
-        osaka().setPage(Page::lab);
-        dropFiles(osaka(), {m_folder->filePath("B.member")});
-        QCOMPARE(osaka().page(), Page::pcs);
-        QVERIFY(shows(osaka(), engineText(*refuseOldMemberFile(m_folder->filePath("B.member").toStdString()))));
-    }
 };
 
 QTEST_MAIN(TestOtherPcs)

@@ -61,10 +61,8 @@ QString editableTextOf(const FieldInfo& field, const std::string& json)
     if (!value.isDouble() || field.type == FieldInfo::Type::integer) {
         return value.toString(QString::fromStdString(json));  // A compound value is shown as it appears in a file.
     }
-    QLocale locale;
-    locale.setNumberOptions(QLocale::OmitGroupSeparator);
     // Twelve digits keep 0.07 · 100 from appearing as 7.000000000000001.
-    return locale.toString(value.toDouble() * displayScaleOf(field), 'g', 12);
+    return QString::number(value.toDouble() * displayScaleOf(field), 'g', 12);
 }
 
 }  // namespace
@@ -226,6 +224,11 @@ void FieldEditor::showError(const QString& message)
     showChoices();
 }
 
+bool FieldEditor::hasRejectedText() const
+{
+    return m_lineEdit != nullptr && m_lineEdit->isEnabled() && !m_error->isHidden();
+}
+
 void FieldEditor::setUnavailable(const QString& reason)
 {
     m_entry->setEnabled(reason.isEmpty());
@@ -290,16 +293,11 @@ void FieldEditor::commitNumber(const QString& text)
     if (text.startsWith(u'{')) {
         return Q_EMIT edited(m_field.path, text.toStdString());
     }
-    const QString plain = QString(text).remove(u'%').trimmed();
-    bool isReadable = false;
-    double number = QLocale().toDouble(plain, &isReadable);
-    if (!isReadable) {
-        number = QLocale::c().toDouble(plain, &isReadable);
-    }
-    number /= displayScaleOf(m_field);
+    const std::optional<double> typed = parseTypedNumber(QString(text).remove(u'%'));
+    const double number = typed.value_or(0.0) / displayScaleOf(m_field);
     const bool isInteger = m_field.type == FieldInfo::Type::integer;
     const bool isInRange = number >= m_field.minimum && number <= m_field.maximum;
-    if (isReadable && isInRange && (!isInteger || number == std::floor(number))) {
+    if (typed && isInRange && (!isInteger || number == std::floor(number))) {
         const QString json = isInteger ? QString::number(qlonglong(number)) : QString::number(number, 'g', 15);
         return Q_EMIT edited(m_field.path, json.toStdString());
     }

@@ -33,6 +33,7 @@ public:
     [[nodiscard]] QWidget* editor() const;   ///< The input widget.
     void setValue(const std::string& json);  ///< Displays the value and clears any error.
     void showError(const QString& message);
+    [[nodiscard]] bool hasRejectedText() const;  ///< True if the field shows a text that is not its value.
     /// Disables the input and shows \p reason below it. An empty reason enables it again.
     void setUnavailable(const QString& reason);
     void commit();  ///< Submits the text that is being typed.

@@ -60,11 +60,22 @@ QStringList splitEntries(const QString& text, QStringView separators)
     return entries;
 }
 
+std::optional<double> parseTypedNumber(const QString& typed)
+{
+    static const QRegularExpression kGroupedDigits(QStringLiteral(R"(^[+-]?[1-9]\d{0,2}(,\d{3})+(\.\d*)?$)"));
+    QString text = typed.normalized(QString::NormalizationForm_KC).trimmed();
+    if (kGroupedDigits.match(text).hasMatch()) {
+        text.remove(u',');
+    }
+    bool isNumber = false;
+    const double number = text.toDouble(&isNumber);
+    return isNumber && std::isfinite(number) ? std::optional(number) : std::nullopt;
+}
+
 QJsonValue numberOrWord(const QString& text)
 {
-    bool isNumber = false;
-    const double number = text.normalized(QString::NormalizationForm_KC).toDouble(&isNumber);
-    return isNumber && std::isfinite(number) ? QJsonValue(number) : QJsonValue(text);
+    const std::optional<double> number = parseTypedNumber(text);
+    return number ? QJsonValue(*number) : QJsonValue(text);
 }
 
 QString indicesText(const QJsonArray& indices)

@@ -8,6 +8,7 @@
 #include <QString>
 #include <QStringList>
 
+#include <optional>
 #include <string>
 
 /// Converts between the JSON values of scenario keys and the text that the user edits. Nothing is validated here:
@@ -19,6 +20,10 @@ std::string toJsonString(const QJsonValue& value);
 
 /// Splits \p text at any of \p separators, and returns the trimmed parts that are not empty.
 QStringList splitEntries(const QString& text, QStringView separators = u",，、");
+
+/// Reads a number that the user has typed, with a decimal point and possibly with full-width digits. Commas may group
+/// its thousands. With any other comma, as in 0,005, it is no number.
+std::optional<double> parseTypedNumber(const QString& typed);
 
 /// Returns a number, which may have full-width digits, or else \p text as a string.
 QJsonValue numberOrWord(const QString& text);

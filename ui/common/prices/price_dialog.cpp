@@ -5,6 +5,7 @@
 #include "engine/experiment/study/study.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/forms/value_text.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/theme/role.h"
 
@@ -81,9 +82,8 @@ std::optional<double> parsePriceNumber(const QString& typed)
     // A Japanese input method types full-width digits, which the compatibility form turns into ASCII.
     const QString text = typed.normalized(QString::NormalizationForm_KC);
     const double factor = text.endsWith(u'万') ? 1e4 : text.endsWith(u'億') ? 1e8 : 1.0;
-    bool isNumber = false;
-    const double number = QLocale().toDouble(factor > 1.0 ? text.chopped(1) : text, &isNumber);
-    return isNumber ? std::optional(factor * number) : std::nullopt;
+    const std::optional<double> number = parseTypedNumber(factor > 1.0 ? text.chopped(1) : text);
+    return number ? std::optional(factor * *number) : std::nullopt;
 }
 
 QString usualCurrency()

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/inspect/event_log.h"
 
-#include "engine/core/spec/fault_kinds.h"
 #include "engine/exchange/network/event_format.h"
+#include "engine/report/report_format.h"
 #include "ui/common/display_text.h"
-#include "ui/common/fault_text.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/theme/theme.h"
 
 #include <QHeaderView>
@@ -16,36 +16,6 @@ namespace {
 constexpr Px kEventLogHeight(240);
 constexpr Px kEventTimeWidth(70);
 constexpr Px kEventSourceWidth(110);
-
-QString loggedNetworkChangeText(const Fault& fault)
-{
-    QStringList changes;
-    if (fault.latencyMs) {
-        changes << EventLog::tr("latency %1 ms").arg(numberText(fault.latencyMs));
-    }
-    if (fault.jitterMs) {
-        changes << EventLog::tr("jitter %1 ms").arg(numberText(fault.jitterMs));
-    }
-    if (fault.bandwidthMbps) {
-        changes << (*fault.bandwidthMbps > 0.0
-                        ? EventLog::tr("bandwidth %1 Mbit/s").arg(numberText(fault.bandwidthMbps))
-                        : EventLog::tr("bandwidth unlimited"));
-    }
-    if (fault.loss) {
-        changes << EventLog::tr("message loss %1").arg(percentText(fault.loss, 0));
-    }
-    return changes.join(EventLog::tr(", "));
-}
-
-QString loggedFaultText(const Fault& fault, Event::Phase phase)
-{
-    const FaultKindInfo& info = faultKindInfo(fault.kind);
-    const FaultTexts texts = faultTextsOf(fault);
-    const QString settings = info.takes(FaultField::factor)        ? numberText(fault.factor)
-                             : info.takes(FaultField::probability) ? percentText(fault.probability, 0)
-                                                                   : loggedNetworkChangeText(fault);
-    return filledFaultText(phase == Event::Phase::ends ? texts.ended : texts.began, {settings});
-}
 
 QString loggedEventKindText(const Event& event)
 {
@@ -91,7 +61,7 @@ QString loggedEventKindText(const Event& event)
 
 QString loggedEventText(const Event& event)
 {
-    return event.fault ? loggedFaultText(*event.fault, event.phase) : loggedEventKindText(event);
+    return event.fault ? engineText(report::describeFault(*event.fault, event.phase)) : loggedEventKindText(event);
 }
 
 QString loggedEventSubject(const Event& event, const Scenario& scenario)

@@ -192,7 +192,9 @@ DrawingDialog::DrawingDialog(std::vector<LabeledPoint> points, QWidget* parent)
     setRole(use, "primary");
     column->addWidget(buttons);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &DrawingDialog::canceled);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_canvas, &PointCanvas::changed, this, &DrawingDialog::changed);
 
     const auto refresh = [this, hint, use] {
         const std::size_t count = m_canvas->points().size();

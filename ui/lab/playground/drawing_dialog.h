@@ -51,6 +51,10 @@ public:
 
     [[nodiscard]] const std::vector<LabeledPoint>& points() const { return m_canvas->points(); }
 
+Q_SIGNALS:
+    void changed();
+    void canceled();  ///< The user has clicked Cancel. Closing the dialog in another way keeps the strokes for later.
+
 private:
     PointCanvas* m_canvas;
 };

@@ -2,11 +2,11 @@
 #include "ui/lab/playground/playground_bar.h"
 
 #include "engine/core/spec/enum_names.h"
-#include "engine/run/scenario/fields.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/theme/role.h"
 #include "ui/lab/playground/drawing_dialog.h"
+#include "ui/lab/playground/stored_drawing.h"
 #include "ui/lab/session/lab_session.h"
 
 #include <QBoxLayout>
@@ -83,12 +83,20 @@ void PlaygroundBar::refresh()
 void PlaygroundBar::draw()
 {
     refresh();  // The chip is checked only once there is a drawing.
-    auto* dialog = new DrawingDialog(m_lab.settings().dataset.points.drawn, this);
+    const Drawing ofScenario = m_lab.settings().dataset.points.drawn;
+    const Drawing before = drawingToContinue(ofScenario);
+    auto* dialog = new DrawingDialog(before, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &DrawingDialog::changed, this,
+            [dialog, ofScenario] { storeDrawing(dialog->points(), ofScenario); });
+    connect(dialog, &DrawingDialog::canceled, this, [dialog, before, ofScenario] {
+        if (drawingSetting(dialog->points()) != drawingSetting(before)) {
+            storeDrawing(before, ofScenario);
+        }
+    });
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
-        Scenario drawn;
-        drawn.dataset.points.drawn = dialog->points();
-        apply({"dataset.points.shape=drawn", "dataset.points.drawn=" + fieldValue(drawn, "dataset.points.drawn")});
+        storeDrawing(dialog->points(), dialog->points());
+        apply({"dataset.points.shape=drawn", drawingSetting(dialog->points())});
     });
     dialog->open();
 }

@@ -33,6 +33,7 @@ void LabRun::add(const RunUpdate& update)
 {
     if (!hasStarted()) {
         m_outages = OutageTracker(scenario);
+        m_faultHistory = FaultHistory(scenario);
         m_target = TargetAccuracyMonitor(scenario);
     }
     m_newMessages = update.delta.messages;
@@ -45,6 +46,7 @@ void LabRun::add(const RunUpdate& update)
     }
     for (const Event& event : update.delta.events) {
         m_outages.update(event);
+        m_faultHistory.add(event);
     }
     m_latest.status = update.status;
     for (const Record& record : update.delta.records) {
@@ -115,7 +117,7 @@ void LabRun::addLessonCourse(const Record& record)
     for (const auto& [metric, value] : lessonCourse(scenario, *m_firstMetrics, record, m_modelBytes)) {
         appendPercent(m_curves.measured[metric], timeS, value);
     }
-    if (faults().size() <= scenario.faults.size()) {  // The formulas know nothing of what the student does meanwhile.
+    if (!wasChangedByHand()) {  // The formulas know nothing of what the student does meanwhile.
         for (const auto& [metric, value] : m_formulas(timeS)) {
             appendPercent(m_curves.predicted[metric], timeS, value);
         }
@@ -160,6 +162,23 @@ std::vector<FaultInstance> LabRun::faults() const
     return hasStarted() ? m_outages.combinedWith(*m_latest.status.faults) : std::vector<FaultInstance>();
 }
 
+Scenario LabRun::repeatedScenario() const
+{
+    Scenario repeated = scenario;
+    if (wasChangedByHand()) {
+        repeated.faults = m_faultHistory.schedule();
+    }
+    return repeated;
+}
+
+Result<ScenarioDocument> LabRun::repeatedDocument() const
+{
+    // A run misses the commands that came after its end, and those for a server that it does not have.
+    const LabRunPtr other = opponent.lock();
+    const bool hasOtherSeenMore = other && other->m_faultHistory.manualChanges() > m_faultHistory.manualChanges();
+    return document.withFaults((hasOtherSeenMore ? *other : *this).repeatedScenario().faults);
+}
+
 const LabMoment& LabRun::momentAt(double timeS) const
 {
     if (m_moments.empty() || timeS >= m_latest.status.timeS) {
@@ -177,6 +196,22 @@ std::optional<Transfer> LabRun::toTarget() const
     }
     const std::optional<MetricsRow> row = m_target.reached();
     return row ? std::optional(Transfer{row->timeS, row->bytesSent}) : std::nullopt;
+}
+
+TargetOutcome LabRun::targetOutcome() const
+{
+    // The summary of a run that was killed is empty, but its records may show that it got there.
+    const bool isKnownFromRecordsOnly = m_target.reached() && !(summary && summary->timeToTargetS);
+    if (isKnownFromRecordsOnly) {
+        return TargetOutcome::reached;
+    }
+    return summary ? targetOutcomeOf(*summary) : TargetOutcome::pending;
+}
+
+std::optional<double> LabRun::quality() const
+{
+    const auto& record = scenario.workload == Workload::training ? m_latest.scored : m_latest.measured;
+    return record ? qualityAt(*record, scenario, m_curves.trueMean) : std::nullopt;
 }
 
 std::optional<double> LabRun::shareWaited() const

@@ -4,7 +4,9 @@
 #include "engine/experiment/lesson/lesson.h"
 #include "engine/report/figure.h"
 #include "engine/run/metrics/derived_metrics.h"
+#include "engine/run/metrics/fault_history.h"
 #include "engine/run/metrics/outage_tracker.h"
+#include "engine/run/metrics/ranking.h"
 #include "engine/run/run.h"
 #include "ui/lab/session/rule_session.h"
 #include "ui/lab/session/series_buffer.h"
@@ -49,8 +51,9 @@ struct LabCurves {
 /// Threading: GUI thread only. A background task may use copies of `engine`, `dataset`, `scenario` and `folder`.
 class LabRun {
 public:
-    int number = 0;     ///< Counts from 1 within one experiment. In a lesson, it is the number of the step.
-    Scenario scenario;  ///< As the run started.
+    int number = 0;             ///< Counts from 1 within one experiment. In a lesson, it is the number of the step.
+    ScenarioDocument document;  ///< What the user set up. Both runs of a race have the same.
+    Scenario scenario;          ///< As the run started.
     QString folder;
     DatasetPtr dataset;              ///< Null for a workload without data and for a run that was read from a folder.
     std::shared_ptr<Run> engine;     ///< Holds the models, also after the end. Null for a run read from a folder.
@@ -73,6 +76,11 @@ public:
     [[nodiscard]] const std::vector<Event>& events() const { return m_events; }  ///< The most recent few thousand.
     /// Returns the past and present faults: the injected ones, followed by the real outages of other PCs.
     [[nodiscard]] std::vector<FaultInstance> faults() const;
+    [[nodiscard]] bool wasChangedByHand() const { return m_faultHistory.manualChanges() > 0; }
+    /// Returns `scenario` with the faults and the slider changes that the user has made so far.
+    [[nodiscard]] Scenario repeatedScenario() const;
+    /// Like repeatedScenario(), for `document`. In a race, it has what the user did to either run.
+    [[nodiscard]] Result<ScenarioDocument> repeatedDocument() const;
     /// Returns the first row of the metrics, which lessons compare with the last.
     [[nodiscard]] const std::optional<MetricsRow>& firstMetrics() const { return m_firstMetrics; }
     /// Returns the latest activities by worker, oldest first.
@@ -81,6 +89,8 @@ public:
     [[nodiscard]] const std::vector<MessageTrace>& newMessages() const { return m_newMessages; }
     /// Returns the time and the traffic to the target, once it has been reached.
     [[nodiscard]] std::optional<Transfer> toTarget() const;
+    [[nodiscard]] TargetOutcome targetOutcome() const;
+    [[nodiscard]] std::optional<double> quality() const;  ///< See qualityAt(). It is that of the latest measurement.
     [[nodiscard]] std::optional<double> shareWaited() const;
     [[nodiscard]] bool lacksCpu() const { return m_lacksCpu; }  ///< See isStarved().
 
@@ -104,6 +114,7 @@ private:
     Record m_paceReference;
     bool m_lacksCpu = false;
     OutageTracker m_outages;
+    FaultHistory m_faultHistory;
     std::optional<MetricsRow> m_firstMetrics;
 };
 

@@ -175,6 +175,7 @@ void LabSession::saveSettings() const
 void LabSession::setDocument(const ScenarioDocument& document)
 {
     m_document = document;
+    m_hasNewSettings = true;
     if (!m_active) {
         m_selected.reset();
     }
@@ -211,13 +212,16 @@ QString LabSession::setField(const std::string& path, const std::string& json)
         return {};
     }
     m_control.post(*command);
-    adjustDocument(*edited);
+    m_document = *edited;
+    m_hasNewSettings = m_hasNewSettings || !m_control.isInProgress();  // Otherwise the change is a part of the run.
+    Q_EMIT settingsChanged();
     return {};
 }
 
 void LabSession::adjustDocument(const ScenarioDocument& document)
 {
     m_document = document;
+    m_hasNewSettings = true;
     Q_EMIT settingsChanged();
 }
 
@@ -306,11 +310,11 @@ void LabSession::start()
             }
             if (rivalStep() > 0) {
                 const std::array both = {settings(), m_steps[std::size_t(rivalStep() - 1)].scenario()};
-                return m_control.startRace(settings(), [both](const DatasetPtr&) { return both; });
+                return m_control.startRace(m_document, [both](const DatasetPtr&) { return both; });
             }
             rivalProtocol().empty()
-                ? m_control.start(settings())
-                : m_control.startRace(settings(), std::bind_front(raceScenarios, m_document, m_rivalProtocol));
+                ? m_control.start(m_document)
+                : m_control.startRace(m_document, std::bind_front(raceScenarios, m_document, m_rivalProtocol));
         });
     }
 }
@@ -362,6 +366,7 @@ const Mix* LabSession::shownMix() const
 void LabSession::setRivalProtocol(const std::string& id)
 {
     m_rivalProtocol = id;
+    m_hasNewSettings = true;
     Q_EMIT settingsChanged();
 }
 
@@ -374,12 +379,38 @@ bool LabSession::canReplay() const
 void LabSession::replay()
 {
     const std::vector<LabRunPtr> shown = shownRuns();
-    const std::array scenarios = {replayScenario(shown.front()->scenario, shown.front()->latest().status),
-                                  replayScenario(shown.back()->scenario, shown.back()->latest().status)};
+    const Result<ScenarioDocument> document = shown.front()->repeatedDocument();
+    if (!document) {
+        Q_EMIT m_control.failed(engineText(document.error()));
+        return;
+    }
     m_changedKeys = shown.front()->changedKeys;
     m_isReplaying = true;
-    shown.size() == 1 ? m_control.start(scenarios.front())
-                      : m_control.startRace(scenarios.front(), [scenarios](const DatasetPtr&) { return scenarios; });
+    if (shown.size() == 2) {
+        const std::array both = {shown.front()->repeatedScenario(), shown.back()->repeatedScenario()};
+        m_control.startRace(*document, [both](const DatasetPtr&) { return both; });
+        return;
+    }
+    // The opponent of this run may have left the list, and the document may be the opponent's.
+    const Result<ScenarioDocument> own = document->withValuesOf(shown.front()->repeatedScenario());
+    m_control.start(own ? *own : *document);
+}
+
+LabSession::Setup LabSession::shownSetup() const
+{
+    // The workers and the faults of a run on several PCs belong to those PCs.
+    if (!m_selected || m_hasNewSettings || m_selected->scenario.clock == Clock::distributed) {
+        return {m_document, rivalProtocol(), nullptr};
+    }
+    const std::vector<LabRunPtr> shown = shownRuns();
+    const std::string& ownProtocol = m_selected->document.scenario().protocol.id;
+    const std::string& lastProtocol = shown.back()->scenario.protocol.id;
+    const bool isFromFolder = m_selected->engine == nullptr;  // A folder does not know the rival of its run.
+    std::string rival = isFromFolder ? rivalProtocol() : lastProtocol;
+    if (rival == ownProtocol) {
+        rival.clear();
+    }
+    return {shown.front()->repeatedDocument(), rival, shown.front()};
 }
 
 std::vector<LabRunPtr> LabSession::shownRuns() const
@@ -407,7 +438,7 @@ void LabSession::onStarted()
     if (isFromFolder) {
         m_runs.clear();
         m_lessonStep = 0;
-        m_experiment = m_document = ScenarioDocument(m_control.scenario());
+        m_experiment = m_document = m_control.document();
         m_changedKeys.clear();
         m_isReplaying = false;
         Q_EMIT settingsChanged();
@@ -436,8 +467,8 @@ void LabSession::forgetSupersededRuns()
     const bool racesRule = rival != nullptr && (own.protocol.id == kRuleId || rival->protocol.id == kRuleId);
     std::erase_if(m_runs, [&](const LabRunPtr& run) {
         const std::string settings = toJson(run->scenario);
-        const bool isRepeated = racesRule && (settings == toJson(own) || settings == toJson(*rival)) &&
-                                run->faults().size() <= run->scenario.faults.size();
+        const bool isRepeated =
+            racesRule && (settings == toJson(own) || settings == toJson(*rival)) && !run->wasChangedByHand();
         return !isInLesson() && (isRepeated || (run->summary && run->summary->failure == FailureKind::rule));
     });
 }
@@ -447,6 +478,7 @@ std::shared_ptr<LabRun> LabSession::addRun(int step, const Scenario& scenario, c
 {
     const auto run = std::make_shared<LabRun>();
     run->number = m_runs.empty() ? 1 : m_runs.back()->number + 1;
+    run->document = m_control.document();
     run->scenario = scenario;
     run->folder = folder;
     run->dataset = m_control.dataset();
@@ -510,6 +542,7 @@ void LabSession::awaitEnd(const std::shared_ptr<Run>& engine, const std::weak_pt
 void LabSession::select(const LabRunPtr& run)
 {
     m_selected = run;
+    m_hasNewSettings = false;
     Q_EMIT runsChanged();
 }
 

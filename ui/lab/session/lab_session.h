@@ -94,6 +94,15 @@ public:
     void replay();
     /// Returns the selected run and its opponent in a race, in the order of runs().
     [[nodiscard]] std::vector<LabRunPtr> shownRuns() const;
+    /// What the Lab has set up, for repeating it elsewhere.
+    struct Setup {
+        Result<ScenarioDocument> document;
+        std::string rival;  ///< The protocol that the document's races against, or an empty string.
+        LabRunPtr run;      ///< The run that it repeats, or null if it is the next run's.
+    };
+    /// Returns the selected run or race with everything that the user did during it, unless the user has set up
+    /// something else since then.
+    [[nodiscard]] Setup shownSetup() const;
     /// Gives access to the phase and failures of the active run, and pauses, stops and disturbs it.
     [[nodiscard]] RunSession& control() { return m_control; }
     [[nodiscard]] const RunSession& control() const { return m_control; }
@@ -153,6 +162,7 @@ private:
     std::vector<LessonStep> m_steps;
     std::deque<Mix> m_mixes;  ///< Those of one instant are shown one after the other.
     LabRunPtr m_selected;
+    bool m_hasNewSettings = false;       ///< True if the next run has been changed since m_selected was selected.
     std::shared_ptr<LabRun> m_active;    ///< Receives the updates. Null if they belong to an earlier experiment.
     std::function<void()> m_nextAction;  ///< Waits for the active run to end.
     std::string m_rivalProtocol;

@@ -86,6 +86,7 @@ struct RunSession::PreparedRun {
     gossip::DatasetPtr dataset;
     std::optional<gossip::Error> error;
     Rival rival;
+    ScenarioDocument document;
 };
 
 RunSession::RunSession(DatasetLoader& data, QObject* parent) : QObject(parent), m_datasetLoader(data)
@@ -113,34 +114,35 @@ QString RunSession::reserveFolder(FolderReservation& reservation, const Scenario
     return reserveRunFolder(reservation, scenario, prefix, m_areRunsTemporary ? QDir::tempPath() : runsFolder());
 }
 
-void RunSession::start(const gossip::Scenario& scenario)
+void RunSession::start(const ScenarioDocument& document)
 {
-    begin(scenario, reserveFolder(m_reservation, scenario, ""), false);
+    begin(document, reserveFolder(m_reservation, document.scenario(), ""), false);
 }
 
-void RunSession::startRace(const gossip::Scenario& scenario, const RacePlanner& plan)
+void RunSession::startRace(const ScenarioDocument& document, const RacePlanner& plan)
 {
-    begin(scenario, reserveFolder(m_reservation, scenario, ""), false, plan);
+    begin(document, reserveFolder(m_reservation, document.scenario(), ""), false, plan);
 }
 
-void RunSession::resumeFromCheckpoint(const QString& folder, const gossip::Scenario& scenario)
+void RunSession::resumeFromCheckpoint(const QString& folder, const ScenarioDocument& document)
 {
-    begin(scenario, folder, true);
+    begin(document, folder, true);
 }
 
 void RunSession::startOnPcs(const ScenarioDocument& document, const std::shared_ptr<Node>& leader)
 {
     const std::vector<std::string> pcs = leader->status().connectedNames();
     const Result<Scenario> scenario = withWorkerPerPc(document, pcs);
-    if (pcs.size() < 2 || !scenario) {
+    const Result<ScenarioDocument> onPcs = scenario ? document.withValuesOf(*scenario) : scenario.error();
+    if (pcs.size() < 2 || !onPcs) {
         setFailure({});
-        Q_EMIT failed(scenario ? tr("No other PC is connected. Wait for them, or use this PC alone.")
-                               : engineText(scenario.error()));
+        Q_EMIT failed(onPcs ? tr("No other PC is connected. Wait for them, or use this PC alone.")
+                            : engineText(onPcs.error()));
         return;
     }
     m_node = leader;
     m_writer.emplace();
-    start(*scenario);
+    start(*onPcs);
 }
 
 void RunSession::follow(const JoinedRun& joined, const std::shared_ptr<Node>& member)
@@ -149,12 +151,14 @@ void RunSession::follow(const JoinedRun& joined, const std::shared_ptr<Node>& me
     m_reader.emplace(joined.run->scenario());
     m_folder = QString::fromStdString(joined.folder);
     m_stopRequested = m_isFolderTemporary = m_historyPending = false;
+    m_earlyCommands.clear();
     setFailure({});
-    onPrepared({joined.run, joined.dataset, {}, {}});
+    onPrepared({joined.run, joined.dataset, {}, {}, ScenarioDocument(joined.run->scenario())});
 }
 
-void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, bool resume, const RacePlanner& plan)
+void RunSession::begin(const ScenarioDocument& document, const QString& folder, bool resume, const RacePlanner& plan)
 {
+    const Scenario& scenario = document.scenario();
     m_stopRequested = false;
     m_historyPending = resume;
     m_isFolderTemporary = m_areRunsTemporary && !resume;
@@ -167,6 +171,7 @@ void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, 
     options.horizonS = m_isSingleStepping ? 0.0 : options.horizonS;  // The first exchange must not be missed.
     options.tracedWorkers = timelineWorkers(scenario);
     options.drawsDecisionMaps = true;
+    options.document = document;
     const QString rivalFolder = plan ? reserveFolder(m_rivalReservation, scenario, "rival-") : QString();
     load([=, this](const std::stop_token& stop) { return prepare(stop, options, plan, rivalFolder); });
 }
@@ -174,6 +179,7 @@ void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, 
 void RunSession::load(const BackgroundJob::CancelableWork& work)
 {
     setFailure({});
+    m_earlyCommands.clear();
     setPhase(Phase::loading);
     if (const QString threadError = m_preparation.startCancelable(work); !threadError.isEmpty()) {
         restorePreviousRun();
@@ -188,6 +194,7 @@ BackgroundJob::Completion RunSession::prepare(const std::stop_token& stop, const
 {
     PreparedRun prepared;
     prepared.rival.folder = rivalFolder;
+    prepared.document = *options.document;
     if (m_scenario.workload == gossip::Workload::training) {
         const auto loaded = m_datasetLoader.load(m_scenario, [this, stop](double share) {
             m_preparation.post([this, share] { Q_EMIT loadProgress(share); });
@@ -280,6 +287,7 @@ void RunSession::onPrepared(PreparedRun prepared)
     m_dataset = std::move(prepared.dataset);
     m_latest = {};
     m_summary.reset();
+    m_document = std::move(prepared.document);
     m_scenario = m_run->scenario();
     m_rival = std::move(prepared.rival);
     m_run->setSingleStepping(m_isSingleStepping);
@@ -290,6 +298,9 @@ void RunSession::onPrepared(PreparedRun prepared)
     }
     setPace(m_pace);  // The pace may have changed during loading.
     setPhase(Phase::running);
+    for (const Fault& command : std::exchange(m_earlyCommands, {})) {
+        post(command);
+    }
     Q_EMIT started();
     m_timer.start();
 }
@@ -320,6 +331,7 @@ void RunSession::showRunFiles(gossip::RunFiles files)
     m_dataset.reset();
     m_latest = {};
     m_summary.reset();
+    m_document = files.document;
     m_scenario = files.scenario;
     Q_EMIT started();
     gossip::Summary summary = files.summary.value_or(gossip::Summary());
@@ -550,7 +562,9 @@ bool RunSession::releaseEndingRuns()
 
 void RunSession::post(const gossip::Fault& command)
 {
-    if (isInProgress()) {
+    if (m_phase == Phase::loading) {
+        m_earlyCommands.push_back(command);
+    } else if (isInProgress()) {
         submit([command](Run& run, const RunStatus&) { run.post(command); });
     }
 }

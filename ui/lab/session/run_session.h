@@ -76,6 +76,8 @@ public:
 
     // The following accessors refer to the current or last run.
     [[nodiscard]] const gossip::Scenario& scenario() const { return m_scenario; }
+    /// Returns what the user set up. scenario() follows from it, as do those of a race and of a run on several PCs.
+    [[nodiscard]] const ScenarioDocument& document() const { return m_document; }
     [[nodiscard]] const gossip::RunUpdate& latest() const { return m_latest; }
     /// Null until the run has ended.
     [[nodiscard]] const gossip::Summary* summary() const { return m_summary ? &*m_summary : nullptr; }
@@ -106,13 +108,13 @@ public:
 
     /// Loads the data if necessary and starts a run. This and the next five functions must not be called while a run
     /// is active.
-    void start(const gossip::Scenario& scenario);
+    void start(const ScenarioDocument& document);
     /// Makes the scenarios of a race once the data are loaded. It is called on a background thread.
     using RacePlanner = std::function<Result<std::array<Scenario, 2>>(const DatasetPtr&)>;
-    /// Starts two runs on the data of \p scenario. All commands go to both, and the session ends when both have.
-    void startRace(const gossip::Scenario& scenario, const RacePlanner& plan);
+    /// Starts two runs on the data of \p document. All commands go to both, and the session ends when both have.
+    void startRace(const ScenarioDocument& document, const RacePlanner& plan);
     /// Resumes the run in \p folder from its latest checkpoint. Its earlier history is emitted first.
-    void resumeFromCheckpoint(const QString& folder, const gossip::Scenario& scenario);
+    void resumeFromCheckpoint(const QString& folder, const ScenarioDocument& document);
     /// Starts \p document on the PCs that \p leader leads, and sends them the live view.
     void startOnPcs(const ScenarioDocument& document, const std::shared_ptr<Node>& leader);
     /// Shows the leader's view of a run in which \p member trains. The summary and the models are the member's own.
@@ -126,7 +128,8 @@ public:
     /// Clears failure(), whose remedy does not apply to another scenario.
     void clearFailure() { setFailure({}); }
 
-    // These forward to the corresponding functions of gossip::Run. If no run is in progress, they do nothing.
+    // These forward to the corresponding functions of gossip::Run. If no run is in progress, they do nothing, except
+    // that a run that is still loading its data gets the commands of post() when it starts.
     void post(const gossip::Fault& command);
     void endFaults(const std::function<bool(const Fault&)>& shouldEnd);
 
@@ -149,7 +152,7 @@ private:
     struct PreparedRun;
     void setPhase(Phase next);
     [[nodiscard]] double pace() const { return m_pace.value_or(m_scenario.dataset.isPoints() ? 1.0 : 0.0); }
-    void begin(const gossip::Scenario& scenario, const QString& folder, bool resume, const RacePlanner& plan = {});
+    void begin(const ScenarioDocument& document, const QString& folder, bool resume, const RacePlanner& plan = {});
     QString reserveFolder(FolderReservation& reservation, const Scenario& scenario, const std::string& prefix) const;
     void submit(const Race::Action& action);
     void end(void (Run::*request)());
@@ -174,6 +177,7 @@ private:
 
     DatasetLoader& m_datasetLoader;
     Phase m_phase = Phase::idle;
+    ScenarioDocument m_document;
     gossip::Scenario m_scenario;
     gossip::RunUpdate m_latest;
     std::optional<gossip::Summary> m_summary;
@@ -189,6 +193,7 @@ private:
     bool m_isFolderTemporary = false;  ///< For the latest run, or the one that is starting.
     bool m_stopRequested = false;
     bool m_historyPending = false;  ///< True if the history of a resumed run has not been emitted yet.
+    std::vector<Fault> m_earlyCommands;
     QTimer m_timer;
     std::weak_ptr<Node> m_node;
     std::optional<RunViewWriter> m_writer;  ///< Set while this PC leads a run.

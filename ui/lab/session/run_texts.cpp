@@ -236,10 +236,22 @@ QString RunTexts::standing(const LabRun& run)
                 .arg(shortName(run), fixedText(*run.curves().trueMean, 1), fixedText(*mean, 1));
         }
     }
-    if (const std::optional<Transfer> needed = run.toTarget()) {
-        return tr("%1: %2 after %3.").arg(shortName(run), target, evaluationTime(run, needed->seconds));
+    if (run.scenario.workload != Workload::training || run.scenario.effectiveTargetAccuracy() <= 0.0) {
+        return {};
     }
-    return run.summary && run.summary->target > 0.0 ? tr("%1: %2 not reached.").arg(shortName(run), target) : QString();
+    switch (run.targetOutcome()) {
+    case TargetOutcome::reached:
+        return tr("%1: %2 after %3.").arg(shortName(run), target, evaluationTime(run, run.toTarget()->seconds));
+    case TargetOutcome::lost:
+        return tr("%1: %2 reached, but lost again.").arg(shortName(run), target);
+    case TargetOutcome::missed:
+        return tr("%1: %2 not reached.").arg(shortName(run), target);
+    case TargetOutcome::stopped:
+        return tr("%1: stopped before %2.").arg(shortName(run), target);
+    case TargetOutcome::pending:
+        break;
+    }
+    return {};
 }
 
 QString RunTexts::state(const LabRun& run)

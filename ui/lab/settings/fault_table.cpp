@@ -105,6 +105,11 @@ void FaultTable::showError(const QString& message)
     m_error->setVisible(!message.isEmpty());
 }
 
+bool FaultTable::hasError() const
+{
+    return !m_error->isHidden();
+}
+
 /// Existing cells are reused, because the signal of one of them may be the cause of this call.
 void FaultTable::showRow(int row)
 {

@@ -23,6 +23,7 @@ public:
     [[nodiscard]] const std::string& value() const { return m_value; }
     void setValue(const std::string& json);  ///< Displays the faults and clears any error.
     void showError(const QString& message);
+    [[nodiscard]] bool hasError() const;
 
 Q_SIGNALS:
     void edited(const std::string& json);

@@ -43,6 +43,7 @@ SettingsSheet::SettingsSheet(LabSession& lab, QWidget* parent)
     : QDialog(parent),
       m_lab(lab),
       m_search(new QLineEdit(this)),
+      m_scroll(new QScrollArea(this)),
       m_faults(new FaultTable(this)),
       m_noMatch(new QLabel(tr("No setting of this experiment matches the search."), this))
 {
@@ -50,11 +51,10 @@ SettingsSheet::SettingsSheet(LabSession& lab, QWidget* parent)
     m_search->setPlaceholderText(tr("Search settings"));
     m_search->setAccessibleName(tr("Search settings"));
     m_search->setClearButtonEnabled(true);
-    auto* scroll = new QScrollArea(this);
-    scroll->setWidgetResizable(true);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setWidget(makeSections());
-    scroll->widget()->setAutoFillBackground(false);
+    m_scroll->setWidgetResizable(true);
+    m_scroll->setFocusPolicy(Qt::NoFocus);
+    m_scroll->setWidget(makeSections());
+    m_scroll->widget()->setAutoFillBackground(false);
 
     auto* note = new QLabel(tr("Changes apply to the next run. Those that have a slider also act on this one."), this);
     setRole(note, "muted");
@@ -74,7 +74,7 @@ SettingsSheet::SettingsSheet(LabSession& lab, QWidget* parent)
     column->setContentsMargins(20, 16, 20, 16);
     column->setSpacing(10);
     column->addWidget(m_search);
-    column->addWidget(scroll, 1);
+    column->addWidget(m_scroll, 1);
     column->addLayout(bottom);
 
     const auto showNote = [this, note] { note->setVisible(m_lab.control().isActive()); };
@@ -97,6 +97,37 @@ SettingsSheet::~SettingsSheet()
     for (QWidget* child : findChildren<QWidget*>()) {
         child->disconnect(this);
     }
+}
+
+void SettingsSheet::done(int result)
+{
+    const QWidget* const alreadyShown = firstRejectedRow();
+    for (FieldEditor* editor : findChildren<FieldEditor*>()) {
+        editor->commit();
+    }
+    QWidget* const rejected = firstRejectedRow();
+    if (rejected == nullptr || (result == Rejected && rejected == alreadyShown)) {
+        QDialog::done(result);
+        return;
+    }
+    if (rejected->isHidden()) {
+        m_search->clear();
+    }
+    m_scroll->ensureWidgetVisible(rejected);
+    if (const auto* editor = qobject_cast<FieldEditor*>(rejected)) {
+        editor->editor()->setFocus();
+    }
+}
+
+QWidget* SettingsSheet::firstRejectedRow() const
+{
+    for (const Section& section : m_sections) {
+        const auto editor = std::ranges::find_if(section.editors, &FieldEditor::hasRejectedText);
+        if (editor != section.editors.end()) {
+            return *editor;
+        }
+    }
+    return m_faults->hasError() ? m_faults : nullptr;
 }
 
 QWidget* SettingsSheet::makeSections()

@@ -10,6 +10,7 @@
 
 class QLabel;
 class QLineEdit;
+class QScrollArea;
 class QVBoxLayout;
 
 namespace gossip::ui {
@@ -27,6 +28,10 @@ public:
     SettingsSheet(LabSession& lab, QWidget* parent);
     ~SettingsSheet() override;
 
+    /// Stays open at a text that was rejected, because the run would use another value than the one that was typed.
+    /// Esc discards such a text once the user has seen its error.
+    void done(int result) override;
+
 private:
     struct Section {
         QLabel* heading;
@@ -42,11 +47,13 @@ private:
     void updateEditors(Section& section, const std::vector<FieldInfo>& fields);
     FieldEditor* makeEditor(const FieldInfo& field);
     void updateTabOrder();
+    [[nodiscard]] QWidget* firstRejectedRow() const;
     void filter();
     void reset();
 
     LabSession& m_lab;
     QLineEdit* m_search;
+    QScrollArea* m_scroll;
     FaultTable* m_faults;
     QLabel* m_noMatch;
     std::vector<Section> m_sections;

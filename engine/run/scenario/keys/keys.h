@@ -20,6 +20,7 @@
 namespace gossip::scenario {
 
 inline constexpr const char* kOverridesKey = "protocol_overrides";
+inline constexpr const char* kProbabilityKey = "protocol.probability";
 
 using Condition = std::function<bool(const Scenario&)>;
 
@@ -61,6 +62,9 @@ struct Key {
     [[nodiscard]] std::string name() const;  ///< Returns the last part of the path.
     /// Returns true for the parameters and the timeout, of which each protocol has its own.
     [[nodiscard]] bool belongsToProtocol() const { return isPerProtocol && info.path.starts_with("protocol."); }
+    /// Returns true if the value in the section `protocol` holds only for the protocol that is named there. The gossip
+    /// probability means the same in every protocol, so all inherit it.
+    [[nodiscard]] bool staysWithProtocol() const { return belongsToProtocol() && info.path != kProbabilityKey; }
     /// Returns the first requirement that \p scenario does not meet, or null if the key has an effect.
     [[nodiscard]] const Requirement* unmetIn(const Scenario& scenario) const;
     /// Returns true if the key meets all requirements but those that let a scenario keep its value.

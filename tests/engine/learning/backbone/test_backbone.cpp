@@ -255,7 +255,6 @@ private Q_SLOTS:
             return parseScenario(R"({"model": {"backbone": "dinov2-small"}})", {setting});
         };
         QVERIFY(failsWith(parse("model.id=compact-cnn"), "patch-head"));
-        QVERIFY(failsWith(parse("model.backbone=resnet18"), "still works"));
         QVERIFY(failsWith(parse("training.augment.flip=true"), "training.augment"));
         QVERIFY(failsWith(Run::start(headScenario(), stripes(), {}), "model.backbone"));
 

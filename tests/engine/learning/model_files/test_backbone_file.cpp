@@ -153,13 +153,13 @@ private Q_SLOTS:
         QVERIFY(!ModelFile::read(path("head.onnx")));
     }
 
-    void aModelOnResNetIsRefusedInOneSentence()
+    void aBackboneWithoutItsHeadIsRefused()
     {
         onnx::ModelProto change;
         change.add_metadata_props()->set_key("layers");
         change.mutable_metadata_props(0)->set_value(R"([{"kind": "linear", "units": 3}])");
         const std::string bytes = contentOf(path("model.onnx")) + change.SerializeAsString();
-        QVERIFY(io::fromOnnx(bytes + io::checksumTrailer(bytes), "old.onnx").error().str().ends_with("still works."));
+        QVERIFY(!io::fromOnnx(bytes + io::checksumTrailer(bytes), "other.onnx"));
     }
 
     void weightsThatAreNotFiniteAreRefused()

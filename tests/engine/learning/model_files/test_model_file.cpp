@@ -111,7 +111,7 @@ private Q_SLOTS:
     void predictionsMatchThoseOfTheRun();
     void theModelOfARunHasAGoodClassButNoThreshold();
     void anotherThresholdLeavesTheRestAlone();
-    void highThresholdsAndThoseOfVersion2AreRead();
+    void highThresholdsAreReadFromTheScore();
     void theDescriptionStatesTheContract();
     void aTablesDescriptionListsItsColumns();
     void unrelatedFilesAreNotReplaced();
@@ -252,13 +252,13 @@ void TestModelFile::anotherThresholdLeavesTheRestAlone()
     QVERIFY(!ModelFile::convert(file() + "x", file()));
 }
 
-void TestModelFile::highThresholdsAndThoseOfVersion2AreRead()
+void TestModelFile::highThresholdsAreReadFromTheScore()
 {
     TrainedModel model = linearModel();
     model.inspection.threshold = 60.5;
     QCOMPARE(*fromOnnx(bytesOf(model), "m.onnx")->inspection.threshold, 60.5);
     const auto change = [](auto& proto) { entryOf(proto, "inspection") = R"({"good_class":"good","threshold":0.75})"; };
-    QCOMPARE(*fromOnnx(changed(bytesOf(model), change, true), "m.onnx")->inspection.threshold, std::log(3.0));
+    QVERIFY(!fromOnnx(changed(bytesOf(model), change, true), "m.onnx"));
 }
 
 void TestModelFile::theDescriptionStatesTheContract()

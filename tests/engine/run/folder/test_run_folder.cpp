@@ -137,7 +137,8 @@ private:
     {
         Scenario scenario;
         scenario.name = "test";
-        auto folder = RunFolder::create((m_base->path() + QStringLiteral("/run")).toStdString(), scenario);
+        auto folder = RunFolder::create((m_base->path() + QStringLiteral("/run")).toStdString(),
+                                        gossip::ScenarioDocument(scenario));
         return folder ? std::move(*folder) : nullptr;
     }
     std::unique_ptr<QTemporaryDir> m_base;
@@ -395,7 +396,7 @@ void TestRunFolder::resumingTruncatesTheLedger()
     const std::string path = file("").toStdString();
     Record record = someRecord();
     record.weights = WeightAccount{.living = 1.0};
-    auto folder = RunFolder::create(path, scenario);
+    auto folder = RunFolder::create(path, gossip::ScenarioDocument(scenario));
     QVERIFY(folder);
     QVERIFY((*folder)->append(record));
     const QByteArray ledger = content("ledger.csv");
@@ -404,7 +405,7 @@ void TestRunFolder::resumingTruncatesTheLedger()
     folder->reset();
 
     const auto reopened = RunFolder::reopen(path, LogLevel::off);
-    QVERIFY(reopened && (*reopened)->resume(marks, scenario));
+    QVERIFY(reopened && (*reopened)->resume(marks, gossip::ScenarioDocument(scenario)));
     QCOMPARE(content("ledger.csv"), ledger);
 }
 

@@ -91,7 +91,7 @@ private Q_SLOTS:
     void anInterruptedRunHasNoSummary();
     void ofVeryLongRunsEvaluationsAreKept();
     void malformedEventsAreNotParsedAsFaults();
-    void faultsOfVersion1GiveAWarning();
+    void damagedFaultsGiveAWarning();
 };
 
 void TestRunReader::whatAWatcherGotIsReadBack()
@@ -299,14 +299,14 @@ void TestRunReader::malformedEventsAreNotParsedAsFaults()
     QVERIFY(!fault("finished", R"({"by":"epochs"})").has_value());
 }
 
-void TestRunReader::faultsOfVersion1GiveAWarning()
+void TestRunReader::damagedFaultsGiveAWarning()
 {
     const ObservedRun observedRun(scenarioWithFaults());
     observedRun.write("events.csv",
                       "time_s,kind,subject,detail\n0,started,run,protocol=gosgd;seed=1\n1,crash,3,for_s=5;id=1\n");
     const auto read = readRunFolder(observedRun.folder);
     QCOMPARE(read->readWarnings.size(), std::size_t(1));
-    QVERIFY(read->readWarnings.front().str().find("version 1.0") != std::string::npos);
+    QVERIFY(read->readWarnings.front().str().find("damaged") != std::string::npos);
 }
 
 QTEST_GUILESS_MAIN(TestRunReader)

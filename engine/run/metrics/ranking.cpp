@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/run/metrics/ranking.h"
+
+#include "engine/run/metrics/primary_metric.h"
+
+#include <cmath>
+#include <tuple>
+
+namespace gossip {
+
+Quality qualityOf(Workload workload)
+{
+    if (workload == Workload::training) {
+        return Quality::score;
+    }
+    return workload == Workload::averaging ? Quality::averagingError : Quality::consensusDistance;
+}
+
+std::optional<double> averagingError(const Record& record, std::optional<double> trueMean)
+{
+    double squares = 0.0;
+    int living = 0;
+    for (const WorkerRow& worker : record.workers) {
+        if (trueMean && worker.alive && worker.value) {
+            squares += std::pow(*worker.value - *trueMean, 2);
+            ++living;
+        }
+    }
+    return living > 0 ? std::optional(std::sqrt(squares / living)) : std::nullopt;
+}
+
+std::optional<double> qualityAt(const Record& record, const Scenario& scenario, std::optional<double> trueMean)
+{
+    switch (qualityOf(scenario.workload)) {
+    case Quality::score:
+        return scoreOf(record.metrics, scenario.evaluation.metric);
+    case Quality::averagingError:
+        return averagingError(record, trueMean);
+    case Quality::consensusDistance:
+        break;
+    }
+    return record.metrics.consensusDistance;
+}
+
+bool isClearlyBelowTarget(double score, double target)
+{
+    constexpr double kUsualFluctuation = 0.05;
+    return score < target - kUsualFluctuation;
+}
+
+TargetOutcome targetOutcomeOf(const Summary& summary)
+{
+    const bool hasDiverged = summary.failure == FailureKind::diverged;
+    if (summary.timeToTargetS) {
+        // A run that ends at the target has had no time to lose it. Its last test merely uses more samples.
+        const bool hasEndedAtTarget = summary.stoppedBy == "target_accuracy";
+        const std::optional<double> score = summary.validationScore ? summary.validationScore : summary.score;
+        const bool hasFallenBack = score && !hasEndedAtTarget && isClearlyBelowTarget(*score, summary.target);
+        return hasDiverged || hasFallenBack ? TargetOutcome::lost : TargetOutcome::reached;
+    }
+    if (summary.outcome == RunState::running) {
+        return TargetOutcome::pending;
+    }
+    const bool wasCutShort =
+        summary.outcome == RunState::stopped || (summary.outcome == RunState::failed && !hasDiverged);
+    return wasCutShort ? TargetOutcome::stopped : TargetOutcome::missed;
+}
+
+LocalizedText targetOutcomeText(TargetOutcome outcome)
+{
+    switch (outcome) {
+    case TargetOutcome::pending:
+        return {GOSSIP_TEXT("not yet"), {}};
+    case TargetOutcome::reached:
+        return {GOSSIP_TEXT("reached"), {}};
+    case TargetOutcome::lost:
+        return {GOSSIP_TEXT("not kept"), {}};
+    case TargetOutcome::stopped:
+        return {GOSSIP_TEXT("stopped early"), {}};
+    case TargetOutcome::missed:
+        break;
+    }
+    return {GOSSIP_TEXT("not reached"), {}};
+}
+
+bool ranksBefore(const Standing& first, const Standing& second, Quality quality)
+{
+    const double sign = quality == Quality::score ? -1.0 : 1.0;
+    const auto lowerIsBetter = [sign](const Standing& standing) {
+        const double shortfall = standing.quality ? sign * *standing.quality : HUGE_VAL;
+        return std::tuple(standing.hasFailed, standing.timeToTargetS.value_or(HUGE_VAL), shortfall);
+    };
+    return lowerIsBetter(first) < lowerIsBetter(second);
+}
+
+}  // namespace gossip

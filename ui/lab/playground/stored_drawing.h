@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/spec/dataset_spec.h"
+
+#include <string>
+#include <vector>
+
+/// Keeps the user's latest drawing in the application settings, so that neither another example nor the end of the
+/// program erases it.
+/// Threading: GUI thread only.
+namespace gossip::ui {
+
+using Drawing = std::vector<LabeledPoint>;
+
+/// Returns the setting (KEY=VALUE) that gives a scenario the points of \p drawing.
+std::string drawingSetting(const Drawing& drawing);
+
+/// \param ofScenario  The points that the Lab's scenario has meanwhile.
+void storeDrawing(const Drawing& drawing, const Drawing& ofScenario);
+
+/// Returns the drawing that the user continues. That is the stored one, unless the scenario has brought its own.
+Drawing drawingToContinue(const Drawing& ofScenario);
+
+}  // namespace gossip::ui
