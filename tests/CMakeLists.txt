@@ -220,7 +220,7 @@ endforeach()
 # These depend on real time on all cores: a node that is kept from the processor counts as silent, for example.
 set(command_tests
     test_bench test_cli test_cli_conventions test_cli_data test_cli_export test_cli_predict test_cli_process
-    test_cli_reports test_cli_resume test_cli_compare test_exported_script test_onnx_runtime)
+    test_cli_reports test_cli_resume test_cli_compare test_cli_shortfalls test_exported_script test_onnx_runtime)
 set_property(TEST ${command_tests} test_many_comparison_kills test_lab_runs test_consent test_transport_limits
     PROPERTY RUN_SERIAL ON)
 # The longest start first.

@@ -8,6 +8,7 @@
 #include "datasets/catalog/catalog.h"
 #include "engine/core/system/process.h"
 #include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/experiment/lesson/lesson_catalog.h"
@@ -93,6 +94,22 @@ Result<std::string> readTextFile(const std::string& path)
     return text;
 }
 
+Result<std::string> readLessonStep(const std::string& folderOrId, const std::string& stepId)
+{
+    const Result<Lesson> lesson = findLesson(folderOrId);
+    if (!lesson) {
+        return error("The lesson %1 cannot be read: %2", {folderOrId, lesson.error().message});
+    }
+    std::vector<std::string> ids;
+    for (const LessonStep& step : lesson->steps) {
+        if (step.id == stepId) {
+            return step.document.json();
+        }
+        ids.push_back(step.id);
+    }
+    return error("The lesson %1 has no step \"%2\". Its steps are: %3", {folderOrId, stepId, formatNameList(ids)});
+}
+
 }  // namespace
 
 std::map<std::string, std::string> builtInScenarioFiles()
@@ -115,12 +132,8 @@ Result<std::string> readScenarioText(const std::string& nameOrPath)
     if (const fs::path shipped = builtInScenarioFile(nameOrPath); !shipped.empty()) {
         return readTextFile(shipped.string());
     }
-    if (const Result<Lesson> lesson = findLesson(fs::path(nameOrPath).parent_path().string())) {
-        for (const LessonStep& step : lesson->steps) {
-            if (step.id == fs::path(nameOrPath).filename()) {
-                return step.document.json();
-            }
-        }
+    if (const fs::path path = nameOrPath; namesLesson(path.parent_path().string())) {
+        return readLessonStep(path.parent_path().string(), path.filename().string());
     }
     if (fs::is_directory(status)) {
         return error("%1 is a folder; give a scenario file (JSON), such as the scenario.json in a run folder",

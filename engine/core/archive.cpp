@@ -96,6 +96,19 @@ void Archive::section(std::string_view name)
     require(stored == name);
 }
 
+bool Archive::optionalSection(std::string_view name)
+{
+    if (m_isLoading) {
+        Archive expected(false);
+        expected.section(name);
+        if (!m_remaining.starts_with(expected.m_saved)) {
+            return false;
+        }
+    }
+    section(name);
+    return true;
+}
+
 bool Archive::flag(bool value)
 {
     auto byte = std::uint8_t(value);

@@ -233,6 +233,7 @@ void addSummary(TrialResult& row, const io::SummaryFile& file, const Scenario& s
             row.warnings.push_back(describeWarning(warning, scenario, summary));
         }
     }
+    row.notes = shortfallNotes(scenario, summary);
     row.data = summary.data;
     std::tie(row.busiestReplica, row.busiestReplicaBytes) = busiestOf(summary.bytesByReplica, scenario);
     const auto [bottleneck, busyS] = busiestOf(summary.busySByReplica, scenario);

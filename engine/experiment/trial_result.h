@@ -69,6 +69,7 @@ struct TrialResult {
     std::optional<double> validationScore;  ///< Summary::validationScore
     bool hasNotLearned = false;             ///< RunWarning::notLearned
     std::vector<LocalizedText> warnings;    ///< The other warnings of the summary.
+    std::vector<LocalizedText> notes;       ///< See shortfallNotes().
     std::string data;                       ///< Summary::data
     std::string busiestReplica;             ///< The replica that handled the most bytes: a worker's index or "server".
     std::optional<double> busiestReplicaBytes;

@@ -365,7 +365,8 @@ std::vector<LocalizedText> variantWarnings(const ComparisonResult& result)
 {
     std::vector<LocalizedText> warnings;
     for (const VariantResult& variant : result.variants) {
-        warnings.insert(warnings.end(), variant.warnings.begin(), variant.warnings.end());
+        const std::vector<LocalizedText> remarks = variant.remarks();
+        warnings.insert(warnings.end(), remarks.begin(), remarks.end());
     }
     return warnings;
 }

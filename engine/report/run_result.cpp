@@ -12,6 +12,7 @@
 #include "engine/run/metrics/traffic.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace gossip::report {
@@ -164,6 +165,15 @@ void addRunNotes(const Scenario& scenario, const Summary& summary, std::vector<L
 {
     if (const std::optional<LocalizedText> note = evaluatedWorkerNote(scenario, summary)) {
         notes.push_back(*note);
+    }
+    if (summary.score && summary.unscoredAttackers > 0) {
+        notes.push_back({GOSSIP_TEXT("The scores are those of the honest workers. Byzantine workers left out: %1."),
+                         {std::to_string(summary.unscoredAttackers)}});
+    }
+    std::ranges::move(shortfallNotes(scenario, summary), std::back_inserter(notes));
+    const bool wasToCommunicate = communicates(scenario.protocol) && effectiveWorkerCount(scenario) > 1;
+    if (wasToCommunicate && summary.outcome == RunState::finished && summary.final.metrics.messagesSent == 0) {
+        notes.push_back({GOSSIP_TEXT("The workers never communicated."), {}});
     }
     // Lost weight shifts the mean that plain averaging must find, but says little about a trained model.
     if (scenario.workload != Workload::training && summary.sumWeightLost + summary.sumWeightWaiting > 0.0) {

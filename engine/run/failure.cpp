@@ -269,7 +269,8 @@ std::vector<Remedy> remediesFor(RunWarning warning, const Scenario& scenario, co
     case RunWarning::classOrder:
     case RunWarning::undelivered:
     case RunWarning::partialAveraging:
-        break;  // These need other data or another network, not other training settings.
+    case RunWarning::ruleWithoutEffect:
+        break;  // These need other data, another network or another rule, not other training settings.
     }
     return {};
 }

@@ -73,7 +73,9 @@ void summarizeWorkerScores(Record& record)
     const auto summarize = [&record](const std::vector<int>& workers, Metric metric) {
         MeanAndLowest scores;
         for (const int worker : workers) {
-            scores.add(scoreOf(record.workers[std::size_t(worker)], metric));
+            if (const WorkerRow& row = record.workers[std::size_t(worker)]; row.isScored) {
+                scores.add(scoreOf(row, metric));
+            }
         }
         return scores;
     };
@@ -179,7 +181,10 @@ std::pair<Record, FinalModels> Recorder::finish(const std::optional<FlatArray>& 
                                                 const std::atomic<bool>& isStopped)
 {
     constexpr double kAfterAllS = 1e-9;  // One tick later, as for commands: each instant has at most one record.
-    const double nowS = m_scheduler.now();
+    double nowS = m_scheduler.now();
+    if (m_scheduler.endReason() == EndReason::stalled) {  // The live clock does not sit out the rest of the time.
+        nowS = std::max(nowS, m_scenario.stop.seconds);
+    }
     const bool isTaken = nowS <= m_lastRecordS && !m_net && !isDistributed();
     if (!isTaken) {
         takeFinalRecord(nowS > m_lastRecordS ? nowS : m_lastRecordS + kAfterAllS, outputModel, remote, isStopped);
@@ -367,13 +372,19 @@ void Recorder::planOutputModel(const GroupSnapshot& snapshot, PendingRecord& pen
 
 void Recorder::planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending) const
 {
-    const std::size_t living = snapshot.living.size();
-    const std::size_t count =
-        std::min(living, pending.scope == Scope::whole ? kMaxScoredWorkersAtEnd : m_maxScoredWorkers);
+    const std::size_t limit = pending.scope == Scope::whole ? kMaxScoredWorkersAtEnd : m_maxScoredWorkers;
+    std::vector<std::size_t> candidates;  // Indices into snapshot.living.
+    for (std::size_t i = 0; i < snapshot.living.size(); ++i) {
+        if (snapshot.living.size() <= limit || snapshot.rows[std::size_t(snapshot.living[i])].isScored) {
+            candidates.push_back(i);
+        }
+    }
+    const std::size_t count = std::min(candidates.size(), limit);
     const FlatArray* previous = nullptr;
     for (std::size_t i = 0; i < count; ++i) {
-        const int worker = snapshot.living[i * living / count];
-        const FlatArray& model = snapshot.scoredModels()[i * living / count];
+        const std::size_t chosen = candidates[i * candidates.size() / count];
+        const int worker = snapshot.living[chosen];
+        const FlatArray& model = snapshot.scoredModels()[chosen];
         // The workers of a synchronous protocol hold the same model, which is evaluated only once.
         const bool isSame = previous != nullptr && model == *previous;
         pending.workers.push_back(isSame ? pending.workers.back() : planModel(worker, model, pending));
@@ -423,11 +434,15 @@ void Recorder::complete(PendingRecord& pending)
     MeanAndLowest loss;
     MeanAndLowest onValidation;
     for (const PlannedModel& planned : pending.workers) {
-        const ScoredModel& own = models.local.emplace_back(scored(planned));
+        ScoredModel& own = models.local.emplace_back(scored(planned));
         record.workers[std::size_t(own.worker)].testAccuracy = own.test.accuracy;
         record.workers[std::size_t(own.worker)].balancedAccuracy = own.test.balancedAccuracy;
         record.workers[std::size_t(own.worker)].exampleAnswers = answersOnExamples(own.test);
         record.workers[std::size_t(own.worker)].decisionMap = job.decisionMap(planned.test);
+        own.isScored = record.workers[std::size_t(own.worker)].isScored;
+        if (!own.isScored) {
+            continue;
+        }
         loss.add(own.test.loss);
         if (planned.validation) {
             onValidation.add(scoreOf(own.validation, m_scenario.evaluation.metric));

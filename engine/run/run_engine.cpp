@@ -239,6 +239,10 @@ RunEnding RunEngine::conclude(const std::optional<RemoteSnapshot>& remote)
     std::tie(history.final, ending.models) = m_recorder.finish(m_models.finalOutputModel(), remote, m_stopRequested);
     check(m_recorder.writeStatus());
     history.end = m_scheduler->endReason();
+    // On several PCs, no process can tell whether a message for its workers is on the way.
+    if (history.end == EndReason::seconds && m_scheduler->isStalled() && m_setup.scenario.clock != Clock::distributed) {
+        history.end = EndReason::stalled;
+    }
     if (ending.models.isBrief && history.end != EndReason::diverged) {
         history.end = EndReason::requested;  // Without its whole evaluation, a run at its limit is not finished.
     }
@@ -267,6 +271,9 @@ RunEnding RunEngine::conclude(const std::optional<RemoteSnapshot>& remote)
     history.bytesByReplica = m_group.network().bytesByReplica();
     history.busySByReplica = m_group.network().busyByReplica(history.final.metrics.timeS);
     history.rejectedMessages = m_group.rejectedCount();
+    history.deliveryObstacle = m_group.mainDeliveryObstacle();
+    history.sendAttempts = m_group.sendAttempts();
+    history.isRuleWithoutEffect = m_group.isRuleWithoutEffect();
     history.halfExchanges = m_group.incompleteExchanges();
     history.meanMoved = m_group.meanDrift();
     history.sumWeightLost = m_ledger.lostWeight();

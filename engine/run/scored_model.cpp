@@ -45,10 +45,14 @@ std::vector<ClassScore> classScoresOf(const FinalModels& models, const std::vect
     std::vector<ClassScore> scores = classScores(models.exported()->test.confusion, classNames);
     for (std::size_t k = 0; k < scores.size(); ++k) {
         std::uint64_t correct = 0;
+        std::uint64_t answers = 0;
         for (const ScoredModel& model : models.local) {
-            correct += model.test.confusion[k][k];
+            if (model.isScored) {
+                correct += model.test.confusion[k][k];
+                answers += scores[k].samples;
+            }
         }
-        if (const std::uint64_t answers = scores[k].samples * models.local.size(); answers > 0) {
+        if (answers > 0) {
             scores[k].localRecall = double(correct) / double(answers);
         }
     }
@@ -66,7 +70,11 @@ std::vector<ModelPredictions> predictionsOf(const FinalModels& models, const Dat
     if (models.output) {
         add(*models.output);
     }
-    std::ranges::for_each(models.local, add);
+    for (const ScoredModel& model : models.local) {
+        if (model.isScored) {
+            add(model);
+        }
+    }
     return all;
 }
 

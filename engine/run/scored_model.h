@@ -18,6 +18,7 @@ struct ScoredModel {
     Evaluation test;
     Evaluation validation;  ///< Empty if there is no validation set.
     FlatArray parameters = {};
+    bool isScored = true;  ///< See WorkerRow::isScored.
 };
 
 /// The models at the end of a run.
@@ -34,7 +35,8 @@ struct FinalModels {
 /// Returns the scores of the exported model for each class, with the local models' mean recall beside them.
 std::vector<ClassScore> classScoresOf(const FinalModels& models, const std::vector<std::string>& classNames);
 
-/// Returns the answers of the output model and then of each local model. The evaluations must include probabilities.
+/// Returns the answers of the output model and then of each scored local model. The evaluations must include
+/// probabilities.
 std::vector<ModelPredictions> predictionsOf(const FinalModels& models, const Dataset& data,
                                             std::optional<int> goodClass);
 

@@ -35,8 +35,11 @@ void addInitialModelWarnings(const RunSetup& setup, Summary& summary)
 }
 
 /// Adds the warnings, the most serious first.
-void addWarnings(const RunSetup& setup, const FinalModels& models, Summary& summary)
+void addWarnings(const RunSetup& setup, const History& history, const FinalModels& models, Summary& summary)
 {
+    if (history.isRuleWithoutEffect) {
+        summary.warnings.push_back(RunWarning::ruleWithoutEffect);
+    }
     if (models.exported() != nullptr) {
         const auto learned = [](const ScoredModel& model) { return !failedToLearn(model.test.confusion); };
         const bool areSeparate = !summary.final.averagedModelAttainable;
@@ -49,6 +52,7 @@ void addWarnings(const RunSetup& setup, const FinalModels& models, Summary& summ
     const MetricsRow& end = summary.final.metrics;
     if (end.messagesSent >= kMinMessages && 2 * end.messagesDelivered < end.messagesSent) {
         summary.warnings.push_back(RunWarning::undelivered);
+        summary.deliveryObstacle = history.deliveryObstacle;
     }
     // A run on several PCs averages over the real network, and its result names the sites that are missing.
     if (setup.scenario.clock != Clock::distributed && summary.averagedWorkers > 0 &&
@@ -120,6 +124,7 @@ void addCommunication(const RunSetup& setup, const History& history, Summary& su
     summary.bytesByReplica = history.bytesByReplica;
     summary.busySByReplica = history.busySByReplica;
     summary.rejectedMessages = history.rejectedMessages;
+    summary.sendAttempts = history.sendAttempts;
     summary.halfExchanges = history.halfExchanges;
     summary.meanMoved = history.meanMoved;
     summary.weights = history.final.weights;
@@ -188,7 +193,9 @@ Summary summarize(const RunSetup& setup, const History& history, const FinalMode
     if (summary.outcome != RunState::failed) {
         summary.score = scoreOf(summary.final.metrics, setup.scenario.evaluation.metric);
         summary.validationScore = summary.final.metrics.validationScore;
-        addWarnings(setup, models, summary);
+        summary.unscoredAttackers = int(std::ranges::count_if(
+            summary.final.workers, [](const WorkerRow& row) { return row.alive && !row.isScored; }));
+        addWarnings(setup, history, models, summary);
     }
     return summary;
 }

@@ -39,6 +39,9 @@ struct History {
     std::vector<std::uint64_t> bytesByReplica;
     std::vector<double> busySByReplica;
     std::uint64_t rejectedMessages = 0;
+    std::optional<DeliveryObstacle> deliveryObstacle;
+    SendAttempts sendAttempts;
+    bool isRuleWithoutEffect = false;
     std::uint64_t halfExchanges = 0;
     std::optional<double> meanMoved;
     double sumWeightLost = 0.0;  ///< In this process.

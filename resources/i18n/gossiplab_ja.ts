@@ -4254,10 +4254,6 @@
         <translation>日本語フォントがインストールされていないため、日本語を描画できません。fonts-noto-cjkパッケージをインストールしてください。</translation>
     </message>
     <message>
-        <source>Only %1 of %2 messages were delivered. Reduce the message loss, or send less than the links can carry.</source>
-        <translation>%2件のメッセージのうち、届いたのは%1件だけです。メッセージの欠落を減らすか、送信量を回線の容量以下にしてください。</translation>
-    </message>
-    <message>
         <source>The final averaging failed, because no two workers were connected at the end. The exported model is that of one worker.</source>
         <translation>終了時に通信できるPCがなかったため、最終平均化に失敗しました。エクスポートされるのは1台のPCのモデルです。</translation>
     </message>
@@ -7280,6 +7276,58 @@
     <message>
         <source>Defects taken for good: %1 alone, %2 together, out of %5. False alarms: %3 and %4.</source>
         <translation>不良%5枚の見逃しは単独%1、共同%2。過検出は%3と%4。</translation>
+    </message>
+    <message>
+        <source>The rule keeps too much in memory: each of the %1 workers has room for %2 models, including intermediate results. Keep fewer, or use fewer workers or a smaller model.</source>
+        <translation>ルールがメモリを使いすぎています。PCが%1台のとき、1台が保持できるモデルは計算の途中結果を含めて%2個です。保持する数を減らすか、PCの台数を減らすか、小さいモデルを使ってください。</translation>
+    </message>
+    <message>
+        <source>The rule does too much work per step. Shorten its loops, or send fewer messages.</source>
+        <translation>ルールの1ステップあたりの処理量が多すぎます。ループを短くするか、送るメッセージを減らしてください。</translation>
+    </message>
+    <message>
+        <source>%1 is left out, because it cannot be read as a rule.</source>
+        <translation>%1はルールとして読めないため、除外しました。</translation>
+    </message>
+    <message>
+        <source>The scores are those of the honest workers. Byzantine workers left out: %1.</source>
+        <translation>成績は正常なPCだけで集計しています。除外した異常PC：%1台。</translation>
+    </message>
+    <message>
+        <source>The workers never communicated.</source>
+        <translation>PCは一度も通信しませんでした。</translation>
+    </message>
+    <message>
+        <source>Full links allowed only %1 of %2 attempts to send (%3).</source>
+        <translation>回線がいっぱいだったため、%2回の送信のうち実行できたのは%1回（%3）だけです。</translation>
+    </message>
+    <message>
+        <source>The run ended after %1 s, before %2 of its scheduled faults and changes.</source>
+        <translation>実行は%1秒で終了したため、予定していた障害や変更のうち%2件は発生しませんでした。</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 messages were delivered, mainly because of a network partition.</source>
+        <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因はネットワークの分断です。</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 messages were delivered, mainly because their receivers had crashed.</source>
+        <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因は受信側のPCの停止です。</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 messages were delivered, mainly because of message loss on the links.</source>
+        <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因は回線でのメッセージの欠落です。</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 messages were delivered, mainly because the run ended while they were on their way. Run for longer, or use faster links.</source>
+        <translation>%2件のメッセージのうち、届いたのは%1件だけです。主な原因は、届く前に実行が終了したことです。実行時間を延ばすか、より速い回線にしてください。</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 messages were delivered.</source>
+        <translation>%2件のメッセージのうち、届いたのは%1件だけです。</translation>
+    </message>
+    <message>
+        <source>Messages arrived, but the rule never changed x. Assign the result, as in x = (x + x_j) / 2, without “local” or “return”.</source>
+        <translation>メッセージは届きましたが、ルールはxを一度も変更しませんでした。「local」や「return」を付けずに、x = (x + x_j) / 2のように結果を代入してください。</translation>
     </message>
 </context>
 <context>

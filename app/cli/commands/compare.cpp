@@ -10,6 +10,7 @@
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/comparison/named_rules.h"
+#include "engine/experiment/comparison/setting_notes.h"
 #include "engine/report/comparison_report.h"
 #include "engine/run/scenario/rule_file.h"
 
@@ -64,19 +65,40 @@ Json variedValuesJson(const std::string& list)
     return values;
 }
 
-/// Reads the rules and names them after their files, or after their whole paths if two files have the same name.
-Result<std::vector<NamedRule>> readRuleFiles(const std::vector<std::string>& paths)
+/// The files of --rule.
+struct RuleFiles {
+    std::vector<NamedRule> rules;       ///< Named after their files, or their whole paths if two have the same name.
+    std::vector<std::string> unusable;  ///< The files that hold no rule.
+};
+
+/// Fails only if none of the files holds a rule, so that one wrong file does not keep a class from being marked.
+Result<RuleFiles> readRuleFiles(const std::vector<std::string>& paths)
 {
     constexpr std::size_t kMaxNameLength = 99;
-    const auto stemOf = [](const std::string& path) { return std::filesystem::path(path).stem().string(); };
-    std::vector<NamedRule> rules;
+    RuleFiles files;
+    std::vector<std::pair<std::string, std::string>> scripts;  // With their paths.
+    std::vector<Error> errors;
     for (const std::string& path : paths) {
-        const Result<std::string> script = readRuleFile(path);
-        GOSSIP_TRY(script);
-        const bool isUnique = std::ranges::count(paths, stemOf(path), stemOf) == 1;
-        rules.push_back({truncateForDisplay(isUnique ? stemOf(path) : path, kMaxNameLength), *script});
+        if (const Result<std::string> script = readRuleFile(path)) {
+            scripts.emplace_back(path, *script);
+        } else {
+            errors.push_back(script.error());
+            files.unusable.push_back(truncateForDisplay(path, kMaxNameLength));
+        }
     }
-    return rules;
+    if (scripts.empty() && !errors.empty()) {
+        return errors.front();
+    }
+    for (const Error& reason : errors) {
+        printDiagnostic(reason.str(), 0);
+    }
+    const auto stemOf = [](const auto& script) { return std::filesystem::path(script.first).stem().string(); };
+    for (const auto& script : scripts) {
+        const bool isUnique = std::ranges::count(scripts, stemOf(script), stemOf) == 1;
+        files.rules.push_back(
+            {truncateForDisplay(isUnique ? stemOf(script) : script.first, kMaxNameLength), script.second});
+    }
+    return files;
 }
 
 /// Puts the options into a comparison file. They replace its values, except that --set and --vary add to them.
@@ -108,12 +130,15 @@ Result<void> addOptionsToFile(const CompareArguments& arguments, Json& file)
     } else if (!arguments.protocols.empty()) {
         file["protocols"] = arguments.protocols;
     }
-    const Result<std::vector<NamedRule>> rules = readRuleFiles(arguments.ruleFiles);
-    GOSSIP_TRY(rules);
-    if (!rules->empty() && file.contains("variants")) {
+    const Result<RuleFiles> given = readRuleFiles(arguments.ruleFiles);
+    GOSSIP_TRY(given);
+    if (!given->rules.empty() && file.contains("variants")) {
         return error("--rule cannot be added to a comparison that lists its variants; add the rule to that list");
     }
-    experiment::addRules(file, *rules);
+    experiment::addRules(file, given->rules);
+    if (!given->unusable.empty()) {
+        file["notes"] = {{experiment::kUnusableFiles, {{kRuleId, given->unusable}}}};
+    }
     if (!arguments.trafficBudgets.empty()) {
         file["match_traffic"] = arguments.trafficBudgets;
     }

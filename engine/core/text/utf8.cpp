@@ -32,6 +32,31 @@ void appendUtf8(std::string& text, char32_t character)
     text.append(bytes.begin(), bytes.begin() + length);
 }
 
+/// An unpaired surrogate becomes U+FFFD, and an odd last byte is dropped.
+std::string utf8FromUtf16(std::string_view bytes, bool isBigEndian)
+{
+    const auto unitAt = [&](std::size_t index) {
+        const auto first = char32_t(static_cast<unsigned char>(bytes[2 * index]));
+        const auto second = char32_t(static_cast<unsigned char>(bytes[2 * index + 1]));
+        return char32_t(isBigEndian ? first << 8U | second : second << 8U | first);
+    };
+    const auto isHighSurrogate = [](char32_t unit) { return unit >= 0xD800 && unit < 0xDC00; };
+    const auto isLowSurrogate = [](char32_t unit) { return unit >= 0xDC00 && unit < 0xE000; };
+    const std::size_t units = bytes.size() / 2;
+    std::string text;
+    for (std::size_t i = 0; i < units; ++i) {
+        char32_t character = unitAt(i);
+        if (isHighSurrogate(character) && i + 1 < units && isLowSurrogate(unitAt(i + 1))) {
+            ++i;
+            character = 0x10000 + ((character - 0xD800) << 10U) + (unitAt(i) - 0xDC00);
+        } else if (isHighSurrogate(character) || isLowSurrogate(character)) {
+            character = kReplacement;
+        }
+        appendUtf8(text, character);
+    }
+    return text;
+}
+
 }  // namespace
 
 std::optional<std::vector<char32_t>> decodeUtf8(std::string_view text)
@@ -59,6 +84,18 @@ std::size_t validUtf8Length(std::string_view text)
         valid += first.length;
     }
     return valid;
+}
+
+std::string textFromFile(std::string_view bytes)
+{
+    const bool isBigEndian = bytes.starts_with("\xFE\xFF");
+    if (isBigEndian || bytes.starts_with("\xFF\xFE")) {
+        return utf8FromUtf16(bytes.substr(2), isBigEndian);
+    }
+    if (constexpr std::string_view kUtf8Mark = "\xEF\xBB\xBF"; bytes.starts_with(kUtf8Mark)) {
+        bytes.remove_prefix(kUtf8Mark.size());
+    }
+    return std::string(bytes);
 }
 
 bool isControl(char32_t character)

@@ -51,6 +51,8 @@ struct ProtocolState {
     const MixingBalance* balance = nullptr;  ///< Set by protocols in which neighbors wait for each other.
     /// If set, the engine scores and exports these models instead of the parameters.
     std::optional<SynchronizedModels> synchronized = {};
+    bool ruleGotMessages = false;   ///< True once the user's rule has been handed a message.
+    bool ruleChangedModel = false;  ///< True once the user's rule has given x another value.
 };
 
 /// Something that has happened to a worker, other than a step or a usable message. The last four kinds only inform:

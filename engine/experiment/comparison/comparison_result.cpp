@@ -166,6 +166,20 @@ Result<void> readScores(const ExperimentPlan& plan, const VariantRows& rows, con
     return {};
 }
 
+/// Adds each kind of sentence that any of \p rows has, with the numbers of the first run that has it.
+void addFirstOfEachKind(const VariantRows& rows, std::vector<LocalizedText> TrialResult::*sentences,
+                        const LocalizedText& variantName, std::vector<LocalizedText>& all)
+{
+    std::set<std::string> kinds;
+    for (const TrialResult* row : rows) {
+        for (const LocalizedText& sentence : row->*sentences) {
+            if (kinds.insert(sentence.text).second) {
+                all.push_back({GOSSIP_TEXT("%1: %2"), {variantName, sentence}});
+            }
+        }
+    }
+}
+
 void addVariantWarnings(const VariantRows& rows, VariantResult& result)
 {
     const auto warnIf = [&](const char* text, const std::function<bool(const TrialResult&)>& holds) {
@@ -186,10 +200,8 @@ void addVariantWarnings(const VariantRows& rows, VariantResult& result)
     warnIf(GOSSIP_TEXT("%1 never communicated in %2 of %3 runs."), [](const TrialResult& row) {
         return row.outcome != RunState::failed && findProtocol(row.protocol)->exchanges && row.messages == 0;
     });
-    const auto warned = std::ranges::find_if(rows, [](const TrialResult* row) { return !row->warnings.empty(); });
-    for (std::size_t i = 0; warned != rows.end() && i < (*warned)->warnings.size(); ++i) {
-        result.warnings.push_back({GOSSIP_TEXT("%1: %2"), {result.name, (*warned)->warnings[i]}});
-    }
+    addFirstOfEachKind(rows, &TrialResult::warnings, result.name, result.warnings);
+    addFirstOfEachKind(rows, &TrialResult::notes, result.name, result.notes);
     const double budget = result.variant.trafficBudget;
     if (budget > 0.0 && result.bytesSent && std::abs(result.bytesSent->mean - budget) > kTrafficTolerance * budget) {
         result.warnings.push_back(
@@ -496,7 +508,7 @@ scenario::Json variantRowJson(const ExperimentPlan& plan, const VariantResult& r
         row[std::string(name) + "_high"] = value && value->interval ? Json(value->interval->high) : Json();
     }
     std::string warnings;
-    for (const LocalizedText& warning : result.warnings) {
+    for (const LocalizedText& warning : result.remarks()) {
         warnings += (warnings.empty() ? "" : " ") + warning.str();
     }
     row["warnings"] = warnings;

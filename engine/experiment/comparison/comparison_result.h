@@ -45,6 +45,14 @@ struct VariantResult {
     double resolutionS = 0.0;  ///< Of the mean time to the target, which every further seed makes finer.
     std::vector<std::vector<CurvePoint>> curves;  ///< One per run.
     std::vector<LocalizedText> warnings;          ///< Whole sentences that name the variant.
+    std::vector<LocalizedText> notes;             ///< Like `warnings`, but they cast no doubt on the variant's result.
+    /// Returns the warnings and then the notes.
+    [[nodiscard]] std::vector<LocalizedText> remarks() const
+    {
+        std::vector<LocalizedText> all = warnings;
+        all.insert(all.end(), notes.begin(), notes.end());
+        return all;
+    }
 };
 
 /// A comparison as far as it has run.

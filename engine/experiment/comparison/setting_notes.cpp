@@ -72,7 +72,7 @@ Result<void> SettingNotes::read(const scenario::Json& json, const std::string& p
 {
     using namespace scenario;
     constexpr std::size_t kMaxNameLength = 200;
-    GOSSIP_TRY(requireObject(json, path, {kReplacedTuning, kUnusedByProtocol, kUnusedByVariant}));
+    GOSSIP_TRY(requireObject(json, path, {kReplacedTuning, kUnusedByProtocol, kUnusedByVariant, kUnusableFiles}));
     const auto format = mapOf<std::map<std::string, std::vector<std::string>>>(
         listOf(textOf(1, kMaxNameLength), kMaxKeys), kMaxNameLength);
     for (const auto& [kind, value] : json.items()) {
@@ -97,6 +97,13 @@ std::vector<LocalizedText> SettingNotes::sentences(const std::vector<std::string
                 const std::set<std::string>& keys = m_keys.at(kind).at(id);
                 all.push_back(
                     {text, {translatable(findProtocol(id)->label), settingLabels(id, {keys.begin(), keys.end()})}});
+            }
+        }
+    }
+    if (const auto unusable = m_keys.find(kUnusableFiles); unusable != m_keys.end()) {
+        for (const auto& [protocol, files] : unusable->second) {
+            for (const std::string& file : files) {
+                all.push_back({GOSSIP_TEXT("%1 is left out, because it cannot be read as a rule."), {file}});
             }
         }
     }

@@ -15,6 +15,9 @@ namespace gossip::experiment {
 inline constexpr const char* kUpdateGossipId = "update-gossip";
 inline constexpr const char* kUpdateGossipNote = GOSSIP_TEXT("Update gossip sends to all peers and relays nothing.");
 
+/// In the "notes" of a comparison file: the files that were given as rules but hold none, listed under kRuleId.
+inline constexpr const char* kUnusableFiles = "unusable_files";
+
 /// Collects the settings that some variants of a comparison cannot use, and the tuned values that they have lost. A
 /// plan stores them, because its scenario and variants no longer show all of them.
 class SettingNotes {

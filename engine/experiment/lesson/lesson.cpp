@@ -3,6 +3,7 @@
 
 #include "engine/core/json/simple_values.h"
 #include "engine/core/system/files.h"
+#include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/experiment/lesson/lesson_markdown.h"
 #include "engine/experiment/lesson/lesson_metric_names.h"
@@ -53,7 +54,7 @@ Result<std::string> readLessonFile(const fs::path& folder, const std::string& na
             GOSSIP_TEXT("%1 cannot be read. A lesson folder needs lesson.json, scenario.json, and en.md or ja.md."),
             {name});
     }
-    return *bytes;
+    return textFromFile(*bytes);
 }
 
 Error errorInFile(const std::string& place, const Error& reason)

@@ -46,6 +46,17 @@ std::vector<fs::path> lessonFolders()
     return folders;
 }
 
+bool namesLesson(const std::string& folderOrId)
+{
+    std::error_code missing;
+    if (fs::is_directory(folderOrId, missing)) {
+        const auto exists = [&](const char* file) { return fs::exists(fs::path(folderOrId) / file, missing); };
+        return exists("lesson.json") || exists("en.md") || exists("ja.md");
+    }
+    return std::ranges::any_of(lessonFolders(),
+                               [&](const fs::path& folder) { return folder.filename() == folderOrId; });
+}
+
 Result<Lesson> findLesson(const std::string& folderOrId)
 {
     if (std::error_code missing; fs::is_directory(folderOrId, missing)) {

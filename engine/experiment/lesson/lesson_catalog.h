@@ -16,6 +16,9 @@ std::filesystem::path userLessonsFolder();
 /// Returns all lesson directories in teaching order: the bundled lessons, then the user's.
 std::vector<std::filesystem::path> lessonFolders();
 
+/// Returns true if \p folderOrId is a directory with the files of a lesson, or the id of one, even if it is invalid.
+bool namesLesson(const std::string& folderOrId);
+
 /// Reads the lesson in the directory \p folderOrId or, if there is no such directory, the lesson with that id.
 Result<Lesson> findLesson(const std::string& folderOrId);
 

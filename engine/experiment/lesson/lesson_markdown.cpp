@@ -4,6 +4,7 @@
 #include "engine/core/text/utf8.h"
 
 #include <algorithm>
+#include <cctype>
 #include <numeric>
 #include <optional>
 #include <tuple>
@@ -47,6 +48,33 @@ std::string_view trimMarkdownLine(std::string_view line)
     return line.substr(first, line.find_last_not_of(kBlanks) + 1 - first);
 }
 
+/// Returns true for "<b>", "</b>" or "<a href=x>", but not for "p < 0.5" or "p<q and q>r".
+bool hasHtmlTag(std::string_view line)
+{
+    for (std::size_t open = line.find('<'); open != std::string_view::npos; open = line.find('<', open + 1)) {
+        const std::size_t close = line.find('>', open);
+        if (close == std::string_view::npos) {
+            return false;
+        }
+        const std::string_view inside = line.substr(open + 1, close - open - 1);
+        const char first = line[open + 1];
+        const bool beginsLikeTag = first == '/' || std::isalpha(static_cast<unsigned char>(first)) != 0;
+        const bool isOneWord = inside.find(' ') == std::string_view::npos;
+        const bool hasAttribute = inside.find('=') != std::string_view::npos;
+        if (beginsLikeTag && (isOneWord || hasAttribute)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/// Returns true if \p line has markup, which would be shown as it is written. A single * may stand for a product.
+bool hasMarkup(std::string_view line)
+{
+    const auto contains = [line](std::string_view mark) { return line.find(mark) != std::string_view::npos; };
+    return contains("**") || contains("`") || contains("](") || hasHtmlTag(line);
+}
+
 /// A line-by-line parser for a lesson's Markdown file.
 class LessonMarkdownParser {
 public:
@@ -60,7 +88,7 @@ public:
             return errorAtLine(
                 GOSSIP_TEXT("%1, line %2: this is not plain text; save the file as UTF-8 without control characters"));
         }
-        if (line.find_first_of("*`<>") != std::string_view::npos || line.find("](") != std::string_view::npos) {
+        if (hasMarkup(line)) {
             return errorAtLine(GOSSIP_TEXT("%1, line %2: emphasis, code, links and HTML are not supported; use only "
                                            "headings, paragraphs and lists"));
         }

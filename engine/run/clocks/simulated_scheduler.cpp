@@ -20,6 +20,7 @@ SimulatedScheduler::SimulatedScheduler(const GroupSetup& setup, std::shared_ptr<
     : Scheduler(setup),
       m_jitterSigma(setup.scenario.workers.stepJitter),
       m_waitWhenStalled(options.waitWhenStalled),
+      m_hasTimeLimit(setup.scenario.stop.seconds > 0.0),
       m_stepS(setup.scenario.workers.stepMs * 1e-3 / maxWorkerSpeed(setup.scenario.workers)),
       m_pool(m_group, std::move(net), options.threads),
       m_calendar(m_group)
@@ -112,8 +113,9 @@ bool SimulatedScheduler::endsNow()
 /// Returns true if time may advance to \p next, or to \p until if that is earlier.
 bool SimulatedScheduler::mayAdvanceTime(Ticks next, Ticks until)
 {
-    // Retransmissions that cannot succeed do not advance time, unless it follows the wall clock.
-    if (m_clockStopped || ((m_calendar.isIdle() || m_stalled) && m_paceNow <= 0.0)) {
+    // While a user may still end a stall, time passes only if it follows the wall clock.
+    const bool isStuck = m_calendar.isIdle() || m_stalled;
+    if (m_clockStopped || (isStuck && m_waitWhenStalled && m_paceNow <= 0.0)) {
         waitForRequest(kTimeSlice);
         return false;
     }
@@ -131,7 +133,9 @@ EndReason SimulatedScheduler::currentEndReason() const
     if (m_timeIsOver) {
         return EndReason::seconds;
     }
-    return m_stalled && !m_waitWhenStalled ? EndReason::stalled : EndReason::none;
+    // The workers of a stalled run wait for the rest of its time, as they do while a user watches.
+    const bool givesUp = m_stalled && !m_waitWhenStalled && !m_hasTimeLimit;
+    return givesUp ? EndReason::stalled : EndReason::none;
 }
 
 bool SimulatedScheduler::cannotProgress() const
@@ -163,8 +167,7 @@ void SimulatedScheduler::handleEvent(const SimEvent& entry)
         break;
     case EventType::expiry:
         gossip::dispatch(entry, m_group, now(), m_outbox, m_withCalendar);
-        updateSlowFactors();
-        m_mayHaveEnded = true;
+        onFaultsChanged();
         break;
     case EventType::rejoinTimeout:
     case EventType::resend:
@@ -226,8 +229,14 @@ void SimulatedScheduler::endStep(int worker, bool dropped)
 void SimulatedScheduler::applyCommand(const PostedCommand& command)
 {
     apply(command, m_group, now(), m_outbox, m_withCalendar);
+    onFaultsChanged();
+    flushOutbox();
+}
+
+void SimulatedScheduler::onFaultsChanged()
+{
     updateSlowFactors();
-    // A crash takes effect immediately, so drop invalidated steps without waiting for their end.
+    // A crash or a restart takes effect immediately, so drop invalidated steps without waiting for their end.
     for (int worker = 0; worker < m_group.workers(); ++worker) {
         const WorkerSchedule& slot = m_schedules[std::size_t(worker)];
         if (slot.phase == WorkerPhase::stepping && !m_group.isCurrent(slot.ticket)) {
@@ -235,7 +244,6 @@ void SimulatedScheduler::applyCommand(const PostedCommand& command)
         }
     }
     m_mayHaveEnded = true;
-    flushOutbox();
 }
 
 void SimulatedScheduler::flushOutbox()

@@ -84,6 +84,7 @@ private:
     void setTime(Ticks instant);
     [[nodiscard]] bool isMidInstant() const { return m_calendar.nextTime() <= m_now.load(std::memory_order_relaxed); }
     void drawJitter(WorkerSchedule& slot) const;
+    void onFaultsChanged();
     void updateSlowFactors();
     [[nodiscard]] EndReason currentEndReason() const;
     [[nodiscard]] bool cannotProgress() const;
@@ -93,6 +94,7 @@ private:
 
     const double m_jitterSigma;
     const bool m_waitWhenStalled;
+    const bool m_hasTimeLimit;
     const double m_stepS;  // Step duration of the fastest worker.
     StepPool m_pool;
 

@@ -246,6 +246,10 @@ void diagnosticFields(JsonArchive& json, Summary& summary)
     json.field("dropped_classes", summary.droppedClasses);
     json.field("assumed_classes", summary.assumedClasses);
     json.field("rejected_messages", summary.rejectedMessages);
+    json.field("delivery_obstacle", summary.deliveryObstacle);
+    json.field("send_attempts", summary.sendAttempts.all);
+    json.field("blocked_send_attempts", summary.sendAttempts.blocked);
+    json.field("unscored_attackers", summary.unscoredAttackers);
     json.field("sum_weight_lost", summary.sumWeightLost);
     json.optionalField("sum_weights", summary.weights, sumWeightFields);
     json.field("mean_moved", summary.meanMoved);

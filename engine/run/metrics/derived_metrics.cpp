@@ -108,6 +108,28 @@ std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const
         {scenario.workerName(*summary.evaluatedWorker)}};
 }
 
+std::vector<LocalizedText> shortfallNotes(const Scenario& scenario, const Summary& summary)
+{
+    constexpr double kNotableBlockedShare = 0.1;
+    std::vector<LocalizedText> notes;
+    const auto [attempts, blocked] = summary.sendAttempts;
+    if (blocked <= attempts && double(blocked) > kNotableBlockedShare * double(attempts)) {
+        const std::uint64_t allowed = attempts - blocked;
+        notes.push_back(
+            {GOSSIP_TEXT("Full links allowed only %1 of %2 attempts to send (%3)."),
+             {formatCount(allowed), formatCount(attempts), formatPercent(double(allowed) / double(attempts))}});
+    }
+    const double endS = summary.final.metrics.timeS;
+    const auto isLate = [endS](const auto& scheduled) { return scheduled.atS > endS; };
+    const auto missed =
+        std::ranges::count_if(scenario.faults, isLate) + std::ranges::count_if(scenario.topologyChanges, isLate);
+    if (missed > 0 && summary.outcome == RunState::finished) {
+        notes.push_back({GOSSIP_TEXT("The run ended after %1 s, before %2 of its scheduled faults and changes."),
+                         {formatSeconds(endS), std::to_string(missed)}});
+    }
+    return notes;
+}
+
 TargetAccuracyMonitor::TargetAccuracyMonitor(const Scenario& scenario)
     : m_target(scenario.workload == Workload::training ? scenario.effectiveTargetAccuracy() : 0.0),
       m_metric(scenario.evaluation.metric)

@@ -30,6 +30,10 @@ std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const Da
 /// Says whose model the detailed results belong to, or returns nullopt unless Summary::evaluatedWorker is set.
 std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary);
 
+/// Returns one sentence for each thing that \p scenario asked for and that did not happen: messages for which the links
+/// had no room, and scheduled faults and changes that the run did not live to see.
+std::vector<LocalizedText> shortfallNotes(const Scenario& scenario, const Summary& summary);
+
 /// Returns the mean share of the time up to \p record that the workers have waited, or nullopt at time 0.
 std::optional<double> waitedShare(const Record& record);
 

@@ -109,6 +109,24 @@ LocalizedText describeNotLearned(const Scenario& scenario, const Summary& summar
              formatPercent(1.0 / double(totals.classes))}};
 }
 
+const char* undeliveredText(std::optional<DeliveryObstacle> obstacle)
+{
+    if (obstacle == DeliveryObstacle::partition) {
+        return GOSSIP_TEXT("Only %1 of %2 messages were delivered, mainly because of a network partition.");
+    }
+    if (obstacle == DeliveryObstacle::crash) {
+        return GOSSIP_TEXT("Only %1 of %2 messages were delivered, mainly because their receivers had crashed.");
+    }
+    if (obstacle == DeliveryObstacle::loss) {
+        return GOSSIP_TEXT("Only %1 of %2 messages were delivered, mainly because of message loss on the links.");
+    }
+    if (obstacle == DeliveryObstacle::delay) {
+        return GOSSIP_TEXT("Only %1 of %2 messages were delivered, mainly because the run ended while they were on "
+                           "their way. Run for longer, or use faster links.");
+    }
+    return GOSSIP_TEXT("Only %1 of %2 messages were delivered.");
+}
+
 }  // namespace
 
 bool failedToLearn(const std::vector<std::vector<std::uint64_t>>& confusion)
@@ -127,10 +145,13 @@ LocalizedText describeWarning(RunWarning warning, const Scenario& scenario, cons
     const MetricsRow& end = summary.final.metrics;
     switch (warning) {
     case RunWarning::undelivered:
+        return {undeliveredText(summary.deliveryObstacle),
+                {formatCount(end.messagesDelivered), formatCount(end.messagesSent)}};
+    case RunWarning::ruleWithoutEffect:
         return {
-            GOSSIP_TEXT("Only %1 of %2 messages were delivered. Reduce the message loss, or send less than the links "
-                        "can carry."),
-            {formatCount(end.messagesDelivered), formatCount(end.messagesSent)}};
+            GOSSIP_TEXT("Messages arrived, but the rule never changed x. Assign the result, as in x = (x + x_j) / 2, "
+                        "without “local” or “return”."),
+            {}};
     case RunWarning::partialAveraging:
         if (summary.averagedWorkers == 1) {
             return {GOSSIP_TEXT("The final averaging failed, because no two workers were connected at the end. The "

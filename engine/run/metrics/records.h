@@ -24,7 +24,7 @@ namespace gossip {
 struct DecisionMap;
 
 /// One row of metrics.csv. An unset optional means that the value was not measured. The test loss and the scores are
-/// means over the local models, which the workers really hold, unless their names say otherwise.
+/// means over the local models, which the honest workers really hold, unless their names say otherwise.
 struct MetricsRow {
     double timeS = 0.0;
     std::uint64_t steps = 0;  ///< Summed over all workers.
@@ -83,6 +83,9 @@ struct WorkerRow {
     std::map<std::uint32_t, int> exampleAnswers = {};
     /// Set at evaluations with RunOptions::drawsDecisionMaps, and not written to the file.
     std::shared_ptr<const DecisionMap> decisionMap = {};
+    /// False for a Byzantine worker, whose model enters no mean score as long as an honest worker is alive. It is not
+    /// written to the file.
+    bool isScored = true;
 };
 
 /// One row of groups.csv: a set of workers that can currently reach each other, and the mean over their local models.
@@ -150,7 +153,22 @@ enum class RunWarning {
     notLearned,        ///< The final model is no better than guessing, or answers one class for nearly everything.
     seenTestImages,    ///< The model of `model.init` was trained on some of the test images.
     droppedClasses,    ///< The model of `model.init` has classes that the data lacks.
-    classOrder         ///< The outputs of `model.init` have no names, and other programs sort the classes differently.
+    classOrder,        ///< The outputs of `model.init` have no names, and other programs sort the classes differently.
+    ruleWithoutEffect  ///< Messages arrived, but the user's rule never changed a model.
+};
+
+/// Why a message has not arrived.
+enum class DeliveryObstacle {
+    partition,
+    crash,  ///< Its receiver was down.
+    loss,
+    delay  ///< It is still on its way.
+};
+
+/// How often protocols were about to send, and how often a full link prevented that; see Worker::linkIsFree().
+struct SendAttempts {
+    std::uint64_t all = 0;
+    std::uint64_t blocked = 0;
 };
 
 /// Communication besides the protocol's own messages. It is computed, not simulated.
@@ -193,7 +211,10 @@ struct Summary {
     double evaluationShare = 0.0;  ///< Fraction of the cores' time spent on evaluations (live clock).
     double wallSeconds = 0.0;
     std::uint64_t rejectedMessages = 0;
-    double sumWeightLost = 0.0;            ///< GoSGD: weight that was lost, rejected or destroyed by a crash.
+    std::optional<DeliveryObstacle> deliveryObstacle;  ///< The main reason for RunWarning::undelivered, if it is known.
+    SendAttempts sendAttempts;                         ///< On several PCs, those of this process.
+    int unscoredAttackers = 0;   ///< The live Byzantine workers that `score` leaves out; see WorkerRow::isScored.
+    double sumWeightLost = 0.0;  ///< GoSGD: weight that was lost, rejected or destroyed by a crash.
     std::optional<WeightAccount> weights;  ///< Set for protocols with sum-weights in distributed runs.
     double sumWeightWaiting = 0.0;         ///< GoSGD: weight that is waiting at its senders for retransmission.
     /// For pairwise protocols: the number of exchanges that only one side has applied, because the reply was lost or is

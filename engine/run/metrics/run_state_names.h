@@ -22,13 +22,23 @@ struct EnumNames<RunState> {
 
 template <>
 struct EnumNames<RunWarning> {
-    static constexpr std::array<std::pair<RunWarning, const char*>, 6> kAll{
+    static constexpr std::array<std::pair<RunWarning, const char*>, 7> kAll{
         {{RunWarning::undelivered, "undelivered"},
          {RunWarning::partialAveraging, "partial-averaging"},
          {RunWarning::notLearned, "not-learned"},
          {RunWarning::seenTestImages, "seen-test-images"},
          {RunWarning::droppedClasses, "dropped-classes"},
-         {RunWarning::classOrder, "class-order"}}};
+         {RunWarning::classOrder, "class-order"},
+         {RunWarning::ruleWithoutEffect, "rule-without-effect"}}};
+};
+
+template <>
+struct EnumNames<DeliveryObstacle> {
+    static constexpr std::array<std::pair<DeliveryObstacle, const char*>, 4> kAll{
+        {{DeliveryObstacle::partition, "partition"},
+         {DeliveryObstacle::crash, "crash"},
+         {DeliveryObstacle::loss, "loss"},
+         {DeliveryObstacle::delay, "delay"}}};
 };
 
 }  // namespace gossip

@@ -104,6 +104,9 @@ struct GroupState {
     std::atomic<double> lastProgressS{0.0};  ///< Time of the latest step end or message arrival.
     std::atomic<std::uint64_t> rejected{0};  ///< Number of messages with non-finite values.
     std::atomic<std::uint64_t> lostExchangeReplies{0};
+    std::atomic<std::uint64_t> lostToPartitions{0};  ///< This and the next two count this process's lost messages.
+    std::atomic<std::uint64_t> lostToCrashes{0};
+    std::atomic<std::uint64_t> lostAtRandom{0};
     std::atomic<std::uint64_t> outdatedHosts{0};  ///< Bit mask; see ReplicaLifecycle::discardModels().
     /// Held while the faults change and replicas are updated. Acquired before any other lock.
     mutable Mutex faultChangeMutex;

@@ -14,6 +14,22 @@
 
 namespace gossip {
 
+namespace {
+
+/// Sets WorkerRow::isScored.
+void excludeAttackers(const ActiveFaults& faults, std::vector<WorkerRow>& rows)
+{
+    const auto isHonest = [&faults](const WorkerRow& row) { return row.alive && !faults.corruption(row.worker); };
+    if (std::ranges::none_of(rows, isHonest)) {
+        return;
+    }
+    for (WorkerRow& row : rows) {
+        row.isScored = !faults.corruption(row.worker);
+    }
+}
+
+}  // namespace
+
 bool GroupView::allDiverged() const
 {
     return std::all_of(m_shared.workerReplicas().begin(), m_shared.workerReplicas().end(),
@@ -114,6 +130,45 @@ std::uint64_t GroupView::incompleteExchanges() const
     return count;
 }
 
+SendAttempts GroupView::sendAttempts() const
+{
+    SendAttempts sum;
+    for (const auto& replica : m_shared.replicas) {
+        const Lock lock(replica->mutex);
+        sum.all += replica->sendAttempts.all;
+        sum.blocked += replica->sendAttempts.blocked;
+    }
+    return sum;
+}
+
+std::optional<DeliveryObstacle> GroupView::mainDeliveryObstacle() const
+{
+    const Network::Totals totals = m_shared.network.totals();
+    const std::uint64_t underWay = totals.sent - std::min(totals.sent, totals.delivered + totals.lost);
+    using Count = std::pair<std::uint64_t, DeliveryObstacle>;
+    const auto [count, obstacle] = std::max({Count(m_shared.lostToPartitions.load(), DeliveryObstacle::partition),
+                                             Count(m_shared.lostToCrashes.load(), DeliveryObstacle::crash),
+                                             Count(m_shared.lostAtRandom.load(), DeliveryObstacle::loss),
+                                             Count(underWay, DeliveryObstacle::delay)});
+    // The most frequent of four reasons explains at least a quarter, unless other processes have lost the messages.
+    const bool isKnown = count > 0 && 4 * count >= totals.lost + underWay;
+    return isKnown ? std::optional(obstacle) : std::nullopt;
+}
+
+bool GroupView::isRuleWithoutEffect() const
+{
+    bool gotMessages = false;
+    for (const auto& worker : m_shared.workerReplicas()) {
+        const Lock lock(worker->mutex);
+        const ProtocolState shown = worker->protocol->state();
+        if (shown.ruleChangedModel) {
+            return false;
+        }
+        gotMessages = gotMessages || shown.ruleGotMessages;
+    }
+    return gotMessages;
+}
+
 void GroupView::visitWeights(const WeightVisitor& visit) const
 {
     for (const auto& worker : m_shared.replicas) {
@@ -197,6 +252,7 @@ GroupSnapshot GroupView::snapshot(double nowS)
         }
         result.rows.push_back(row);
     }
+    excludeAttackers(*activeFaults(), result.rows);
     // On the live clock, a worker may have crashed since the islands were computed.
     for (std::vector<int>& island : result.islands) {
         std::erase_if(island, [&](int worker) { return !result.rows[std::size_t(worker)].alive; });

@@ -75,6 +75,11 @@ public:
     /// Returns the number of pairwise exchanges applied on one side only, because the reply was lost permanently or
     /// awaits retransmission.
     [[nodiscard]] std::uint64_t incompleteExchanges() const;
+    [[nodiscard]] SendAttempts sendAttempts() const;  ///< Summed over the replicas of this process.
+    /// Returns the most frequent reason why messages have not arrived, or nullopt if this process does not know it.
+    [[nodiscard]] std::optional<DeliveryObstacle> mainDeliveryObstacle() const;
+    /// Returns true if the user's rule has been handed messages, but has not changed any worker's model.
+    [[nodiscard]] bool isRuleWithoutEffect() const;
     /// Calls \p visit with every sum-weight that the replicas hold and its parameters: their models, inboxes and
     /// pending retransmissions (see ProtocolState::conserved). Used to check the weight invariant. \p visit runs under
     /// each replica's lock.

@@ -11,6 +11,14 @@ namespace gossip {
 
 namespace {
 
+bool isLinkOpen(const GroupState& shared, const ActiveFaults& faults, int from, int to)
+{
+    // Beyond this loss, a connection that tries 16 times, as TCP does, fails more often than it succeeds.
+    constexpr double kMaxUsableLoss = 0.958;
+    return !faults.isPartitionedBetween(from, to) && faults.link(from, to).loss <= kMaxUsableLoss &&
+           shared.receivesFrom(from, to) && shared.receivesFrom(to, from);
+}
+
 /// Reachability between workers at one instant.
 class Reachability {
 public:
@@ -73,19 +81,12 @@ private:
     }
     [[nodiscard]] bool passes(int sender, int receiver) const
     {
-        return m_shared.server() ? isConnectedToServer(receiver) : isOpen(sender, receiver);
-    }
-    [[nodiscard]] bool isOpen(int from, int to) const
-    {
-        // Beyond this loss, a connection that tries 16 times, as TCP does, fails more often than it succeeds.
-        constexpr double kMaxUsableLoss = 0.958;
-        return !m_faults->isPartitionedBetween(from, to) && m_faults->link(from, to).loss <= kMaxUsableLoss &&
-               m_shared.receivesFrom(from, to) && m_shared.receivesFrom(to, from);
+        return m_shared.server() ? isConnectedToServer(receiver) : isLinkOpen(m_shared, *m_faults, sender, receiver);
     }
     [[nodiscard]] bool isConnectedToServer(int worker) const
     {
         const int server = *m_shared.server();
-        return m_shared.at(server).isAlive() && isOpen(worker, server) && isOpen(server, worker);
+        return m_shared.at(server).isAlive() && networkConnects(m_shared, *m_faults, worker, server);
     }
 
     const GroupState& m_shared;
@@ -120,6 +121,34 @@ std::vector<std::vector<int>> islandsOf(const GroupState& shared)
         }
     }
     return islands;
+}
+
+bool networkConnects(const GroupState& shared, const ActiveFaults& faults, int a, int b)
+{
+    return isLinkOpen(shared, faults, a, b) && isLinkOpen(shared, faults, b, a);
+}
+
+std::vector<std::vector<int>> networkComponentsOf(const GroupState& shared)
+{
+    const std::shared_ptr<const ActiveFaults> faults = shared.activeFaults();
+    std::vector<int> unplaced;
+    for (const auto& replica : shared.replicas) {
+        if (replica->isAlive()) {
+            unplaced.push_back(replica->id);
+        }
+    }
+    std::vector<std::vector<int>> components;
+    while (!unplaced.empty()) {
+        std::vector<int>& component = components.emplace_back(1, unplaced.back());
+        unplaced.pop_back();
+        for (std::size_t next = 0; next < component.size(); ++next) {
+            const auto isApart = [&](int other) { return !networkConnects(shared, *faults, component[next], other); };
+            const auto reached = std::partition(unplaced.begin(), unplaced.end(), isApart);
+            component.insert(component.end(), reached, unplaced.end());
+            unplaced.erase(reached, unplaced.end());
+        }
+    }
+    return components;
 }
 
 }  // namespace gossip

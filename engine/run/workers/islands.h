@@ -12,4 +12,11 @@ namespace gossip {
 /// each worker is its own island.
 std::vector<std::vector<int>> islandsOf(const GroupState& shared);
 
+/// Returns true if the network carries messages between the replicas \p a and \p b in both directions, whatever the
+/// topology and their states.
+bool networkConnects(const GroupState& shared, const ActiveFaults& faults, int a, int b);
+
+/// Returns the groups of live replicas, including a server, that the network connects directly or through each other.
+std::vector<std::vector<int>> networkComponentsOf(const GroupState& shared);
+
 }  // namespace gossip

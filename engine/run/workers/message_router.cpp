@@ -51,7 +51,7 @@ std::optional<Flight> MessageRouter::send(RoutedMessage&& message, double nowS)
 
 void MessageRouter::onLost(RoutedMessage&& message, double nowS)
 {
-    m_shared.network.countLost(message.from, message.to);
+    countLost(message);
     const double doubled = std::ldexp(message.retryS, int(std::min(message.attempts, 20U)) - 1);
     const double atS = std::max(nowS, message.sentS + std::max(message.retryS, std::min(doubled, kMaxRetryDelayS)));
     if (!message.weight.isZero() && message.deadlineS > 0.0 && atS > message.deadlineS) {
@@ -84,7 +84,7 @@ void MessageRouter::onUndeliverable(RoutedMessage&& message, double nowS)
         m_shared.at(message.from).mayGetNoState = true;
     }
     if ((!m_reliable || isWeightPerishable(message, nowS)) && reclaim(message, nowS)) {
-        m_shared.network.countLost(message.from, message.to);
+        countLost(message);
     } else {
         onLost(std::move(message), nowS);
     }
@@ -126,7 +126,19 @@ void MessageRouter::onReceiverLost(RoutedMessage&& message, double nowS)
         return onUndeliverable(std::move(message), nowS);
     }
     trace(message, MessageStatus::lost, nowS);
+    countLost(message);
+}
+
+void MessageRouter::countLost(const RoutedMessage& message)
+{
     m_shared.network.countLost(message.from, message.to);
+    if (!m_shared.network.connected(message.from, message.to)) {
+        ++m_shared.lostToPartitions;
+    } else if (!m_shared.at(message.to).isAlive()) {
+        ++m_shared.lostToCrashes;
+    } else {
+        ++m_shared.lostAtRandom;
+    }
 }
 
 /// Parks a mergeable message at its sender and turns \p message into a placeholder. Merged weighted messages go to the

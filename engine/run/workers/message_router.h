@@ -48,6 +48,7 @@ public:
     void serialize(Archive& archive) { archive(m_ids); }
 
 private:
+    void countLost(const RoutedMessage& message);
     bool reclaim(RoutedMessage& message, double nowS);
     bool parkAtSender(RoutedMessage& message);
     bool takeParked(RoutedMessage& message);

@@ -6,6 +6,7 @@
 #include "engine/core/philox.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/exchange/protocols/protocol.h"
+#include "engine/run/metrics/records.h"
 #include "engine/run/workers/routed_message.h"
 #include "engine/run/workers/work.h"
 
@@ -82,6 +83,7 @@ struct alignas(64) Replica {
     float newestLoss GOSSIP_GUARDED_BY(mutex) = std::numeric_limits<float>::quiet_NaN();
     StepStatistics tally GOSSIP_GUARDED_BY(mutex);  ///< Since the last snapshot.
     RandomStream exchangeRandom GOSSIP_GUARDED_BY(mutex);
+    SendAttempts sendAttempts GOSSIP_GUARDED_BY(mutex);
 
     // Rarely used fields follow, so that the fields above share few cache lines.
     FlatArray separatePoint GOSSIP_GUARDED_BY(mutex);      ///< See Worker::setGradientPoint().
@@ -94,7 +96,7 @@ struct alignas(64) Replica {
     double waitedS GOSSIP_GUARDED_BY(mutex) = 0.0;  ///< Total duration of earlier suspensions.
     /// A state reply that is deferred because the rejoining worker's dropped step is still computing.
     std::optional<RoutedMessage> pendingRestore GOSSIP_GUARDED_BY(mutex);
-    /// Messages of earlier incarnations carry a model that was discarded; see ReplicaLifecycle::discardModels().
+    /// Messages of earlier incarnations carry a model that was discarded; see ReplicaLifecycle.
     std::atomic<std::uint64_t> firstCurrentIncarnation{0};
     /// While the replica replaces a discarded model: the sum-weight that it gets back afterward.
     std::optional<double> keptWeight GOSSIP_GUARDED_BY(mutex);

@@ -77,7 +77,14 @@ bool ReplicaContext::linkIsFree(std::size_t receivers) const
     constexpr std::size_t kMaxInFlight = 2;  // Per receiver: one message on the link and one queued behind it.
     const Transport* transport = m_shared.placement.transport;
     const int queued = transport ? transport->queuedCount(id()) : 0;
-    return std::size_t(m_shared.network.messagesInFlight(id(), nowS()) + queued) < kMaxInFlight * receivers;
+    const bool isFree =
+        std::size_t(m_shared.network.messagesInFlight(id(), nowS()) + queued) < kMaxInFlight * receivers;
+    m_replica.mutex.assertHeld();
+    ++m_replica.sendAttempts.all;
+    if (!isFree) {
+        ++m_replica.sendAttempts.blocked;
+    }
+    return isFree;
 }
 
 void ReplicaContext::send(const OutgoingMessage& outgoing)

@@ -3,6 +3,7 @@
 
 #include "engine/exchange/network/event_format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/run/workers/islands.h"
 
 #include <algorithm>
 #include <memory>
@@ -35,6 +36,7 @@ ActiveFaults::Change ReplicaLifecycle::changeFaults(const Act& mutate, const std
                                                     Outbox& outbox)
 {
     const Lock changing(m_shared.faultChangeMutex);
+    m_progress.creditSteps();
     auto next = std::make_shared<ActiveFaults>(*m_shared.activeFaults());
     ActiveFaults::Change change = mutate(*next);
     if (!change.isEmpty()) {
@@ -70,6 +72,13 @@ void ReplicaLifecycle::setAway(bool isAway, double nowS, Outbox& outbox)
 {
     const Lock changing(m_shared.faultChangeMutex);
     m_isAway = isAway;
+    if (isAway) {  // A process that joins late cannot know how its checkpoint compares with the others' models.
+        for (const auto& replica : m_shared.replicas) {
+            m_progress.forget(replica->id);
+        }
+    } else {
+        m_progress.creditSteps();
+    }
     // Synchronous protocols must agree on a round.
     m_skipStateRequests = !findProtocol(m_shared.scenario.protocol.id)->barrier &&
                           std::ranges::none_of(m_shared.replicas, [](const auto& each) { return each->isAlive(); });
@@ -88,6 +97,7 @@ void ReplicaLifecycle::discardModels(std::uint64_t outdatedHosts, double nowS)
         }
         replica->keptWeight = takeDown(*replica, ReplicaState::crashed, nowS);
         replica->firstCurrentIncarnation = replica->incarnation.load();
+        m_progress.forget(replica->id);
     }
 }
 
@@ -97,7 +107,7 @@ void ReplicaLifecycle::adoptModels(double nowS, Outbox& outbox)
     syncReplicasWithFaults({}, nowS, outbox);
 }
 
-/// Crashes the live replicas that are now down and rejoins those that no longer are.
+/// Crashes the live replicas that are now down, and rejoins those that no longer are or that can now catch up.
 void ReplicaLifecycle::syncReplicasWithFaults(const std::vector<int>& revived, double nowS, Outbox& outbox)
 {
     const std::shared_ptr<const ActiveFaults> now = m_shared.activeFaults();
@@ -119,6 +129,7 @@ void ReplicaLifecycle::syncReplicasWithFaults(const std::vector<int>& revived, d
             if (isDown && worker->state != ReplicaState::crashed) {
                 takeDown(*worker, ReplicaState::crashed, nowS);
             }
+            dropStaleModel(*worker, nowS);
         }
         const bool isRevived =
             std::find(revived.begin(), revived.end(), m_shared.scenarioId(worker->id)) != revived.end();
@@ -157,20 +168,63 @@ double ReplicaLifecycle::takeDown(Replica& worker, ReplicaState newState, double
     return held;
 }
 
+/// Takes a live replica down if it is behind and can reach a more trained model, so that it rejoins with that one.
+void ReplicaLifecycle::dropStaleModel(Replica& worker, double nowS)
+{
+    if (!worker.isAlive() || !m_progress.isBehind(worker.id)) {
+        return;
+    }
+    if (mostStepsInReach(worker, Sources::liveOrReturning) > m_progress.stepsOf(worker.id)) {
+        takeDown(worker, ReplicaState::crashed, nowS);
+        worker.firstCurrentIncarnation = worker.incarnation.load();
+    }
+}
+
+std::uint64_t ReplicaLifecycle::mostStepsInReach(const Replica& worker, Sources sources) const
+{
+    const std::shared_ptr<const ActiveFaults> faults = m_shared.activeFaults();
+    std::uint64_t most = m_progress.stepsOf(worker.id);
+    for (const auto& peer : m_shared.replicas) {
+        if (m_progress.stepsOf(peer->id) <= most) {
+            continue;
+        }
+        const bool isSource = !faults->isDown(peer->id) && (peer->isAlive() || sources == Sources::liveOrReturning);
+        const bool sendsUsableModels = faults->corruption(peer->id) != CorruptMode::nan;
+        if (isSource && sendsUsableModels && m_shared.mayAdoptFrom(worker, peer->id) &&
+            networkConnects(m_shared, *faults, worker.id, peer->id)) {
+            most = m_progress.stepsOf(peer->id);
+        }
+    }
+    return most;
+}
+
+bool ReplicaLifecycle::mayAdopt(const Replica& rejoiner, int peer) const
+{
+    return m_shared.mayAdoptFrom(rejoiner, peer) &&
+           m_progress.stepsOf(peer) >= mostStepsInReach(rejoiner, Sources::live);
+}
+
 void ReplicaLifecycle::diverge(Replica& worker, double nowS)
 {
+    m_progress.forget(worker.id);
     takeDown(worker, ReplicaState::diverged, nowS);
     m_shared.listener.onEvent(makeWorkerEvent(nowS, EventKind::diverged, m_shared.scenarioId(worker.id)));
 }
 
 void ReplicaLifecycle::rejoin(Replica& worker, double nowS, Outbox& outbox)
 {
+    bool awaitsBetterPeer = false;
     {
         const Lock lock(worker.mutex);
         worker.state = ReplicaState::rejoining;
         worker.askedPeers.clear();
+        awaitsBetterPeer = mostStepsInReach(worker, Sources::liveOrReturning) > mostStepsInReach(worker, Sources::live);
     }
-    askNextPeer(worker, nowS, outbox);
+    if (awaitsBetterPeer) {  // That peer restarts at the same time, and cannot answer yet.
+        m_shared.driver.scheduleRejoinTimeout({worker.id, worker.incarnation}, nowS + kRejoinTimeoutS);
+    } else {
+        askNextPeer(worker, nowS, outbox);
+    }
 }
 
 void ReplicaLifecycle::retryRejoin(const RejoinTicket& ticket, double nowS, Outbox& outbox)
@@ -230,6 +284,7 @@ void ReplicaLifecycle::askNextPeer(Replica& rejoiner, double nowS, Outbox& outbo
             rejoiner.mayGetNoState = false;
             view.send({.to = *peer, .content = MessageContent::stateRequest, .deliveryTimeoutS = timeoutS});
         } else {  // With no peer to ask, the replica continues from its own last state.
+            m_progress.onRestart(rejoiner.id, rejoiner.id);
             rejoiner.state = ReplicaState::running;
             m_shared.ledger.restore(rejoiner.weightAtCrash, rejoiner.x);
             rejoiner.protocol->handle(view, {.kind = Notice::rejoined, .weight = rejoiner.weightAtCrash});
@@ -255,20 +310,33 @@ std::vector<int> ReplicaLifecycle::peersToAsk(int rejoiner) const
 
 std::optional<int> ReplicaLifecycle::nextPeerToAsk(Replica& rejoiner)
 {
+    const std::uint64_t wantedSteps = mostStepsInReach(rejoiner, Sources::live);
+    const bool needsOtherModel = wantedSteps > m_progress.stepsOf(rejoiner.id);
     // A failed connection is detected immediately, so only peers that could reply are asked.
     const auto isIneligible = [&](int peer) {
         rejoiner.mutex.assertHeld();
-        return std::ranges::count(rejoiner.askedPeers, peer) > 0 || !m_shared.at(peer).isAlive() ||
+        return !m_shared.at(peer).isAlive() || m_progress.stepsOf(peer) < wantedSteps ||
                !m_shared.network.connected(rejoiner.id, peer) || !m_shared.mayAdoptFrom(rejoiner, peer) ||
                (rejoiner.keptWeight && !m_shared.receivesFrom(peer, rejoiner.id));
     };
-    std::vector<int> candidates = peersToAsk(rejoiner.id);
-    std::erase_if(candidates, isIneligible);
-    // Its neighbors and its own state may have been lost with its process.
-    if (candidates.empty() && m_shared.placement.transport) {
-        candidates.resize(std::size_t(m_shared.workers()));
-        std::iota(candidates.begin(), candidates.end(), 0);
-        std::erase_if(candidates, isIneligible);
+    const auto eligibleAmong = [&](std::vector<int> peers) {
+        rejoiner.mutex.assertHeld();
+        std::erase_if(peers, isIneligible);
+        for (const int asked : rejoiner.askedPeers) {
+            std::erase(peers, asked);
+        }
+        return peers;
+    };
+    std::vector<int> candidates = eligibleAmong(peersToAsk(rejoiner.id));
+    // Its neighbors may be down too. On a real PC, its own state may also have been lost with its process.
+    if (candidates.empty() && (needsOtherModel || m_shared.placement.transport)) {
+        std::vector<int> workers(std::size_t(m_shared.workers()));
+        std::iota(workers.begin(), workers.end(), 0);
+        candidates = eligibleAmong(std::move(workers));
+    }
+    if (candidates.empty() && needsOtherModel && !rejoiner.askedPeers.empty()) {  // All requests or replies were lost.
+        rejoiner.askedPeers.clear();
+        return nextPeerToAsk(rejoiner);
     }
     if (candidates.empty()) {
         return std::nullopt;
@@ -278,6 +346,7 @@ std::optional<int> ReplicaLifecycle::nextPeerToAsk(Replica& rejoiner)
 
 void ReplicaLifecycle::restoreState(Replica& worker, RoutedMessage& message, ReplicaContext& view)
 {
+    m_progress.onRestart(worker.id, message.from);
     worker.state = ReplicaState::running;
     std::ranges::copy(message.values(), worker.x.begin());
     worker.protocol->handle(view, {.kind = Notice::rejoined, .message = &message, .weight = message.weight});

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/run/workers/command.h"
+#include "engine/run/workers/model_progress.h"
 #include "engine/run/workers/replica_context.h"
 
 #include <atomic>
@@ -12,10 +13,15 @@
 namespace gossip {
 
 /// Applies changes to the active faults and makes replicas crash, diverge and rejoin accordingly.
+///
+/// A restarted replica copies the most trained model that it can reach, and continues from its own if none is better.
+/// As long as it is behind (see ModelProgress), it restarts again whenever a more trained model comes within reach. Its
+/// stale model is thus gone before any protocol could merge it, whatever weight or rank that would give it.
+///
 /// Threading: thread-safe. The caller must not hold a replica's lock, except where a function requires it.
 class ReplicaLifecycle {
 public:
-    explicit ReplicaLifecycle(GroupState& shared) : m_shared(shared) {}
+    explicit ReplicaLifecycle(GroupState& shared) : m_shared(shared), m_progress(shared) {}
 
     /// Applies and logs a command.
     /// \return The faults that started and ended. The caller must later call expire() for those that started with a
@@ -43,16 +49,28 @@ public:
 
     /// Marks a replica whose parameters are no longer finite as diverged.
     void diverge(Replica& replica, double nowS) GOSSIP_REQUIRES(replica.mutex);
+    /// Returns true if a rejoining replica may continue from the model of \p peer.
+    [[nodiscard]] bool mayAdopt(const Replica& rejoiner, int peer) const GOSSIP_REQUIRES(rejoiner.mutex);
     /// Completes a rejoin with the model that a peer has sent.
     void restoreState(Replica& replica, RoutedMessage& message, ReplicaContext& view) GOSSIP_REQUIRES(replica.mutex);
 
+    [[nodiscard]] const ModelProgress& progress() const { return m_progress; }
+    void serialize(Archive& archive) { archive(m_progress); }
+
 private:
+    /// Which replicas count as sources of a model.
+    enum class Sources { live, liveOrReturning };
+
     template <class Act>
     ActiveFaults::Change changeFaults(const Act& mutate, const std::vector<int>& revived, double nowS, Outbox& outbox);
     ActiveFaults::Change injectFault(const Fault& fault, double nowS, Outbox& outbox);
     void syncReplicasWithFaults(const std::vector<int>& revived, double nowS, Outbox& outbox);
     /// \return The sum-weight that the replica held, with its inbox.
     double takeDown(Replica& replica, ReplicaState newState, double nowS) GOSSIP_REQUIRES(replica.mutex);
+    void dropStaleModel(Replica& replica, double nowS) GOSSIP_REQUIRES(replica.mutex);
+    /// Returns the highest count of ModelProgress among \p replica and the sources that it can reach.
+    [[nodiscard]] std::uint64_t mostStepsInReach(const Replica& replica, Sources sources) const
+        GOSSIP_REQUIRES(replica.mutex);
     void rejoin(Replica& replica, double nowS, Outbox& outbox);
     void askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox);
     [[nodiscard]] std::optional<int> nextPeerToAsk(Replica& rejoiner) GOSSIP_REQUIRES(rejoiner.mutex);
@@ -60,6 +78,7 @@ private:
     void finishRejoin(Replica& replica, ReplicaContext& view, std::optional<int> helper) GOSSIP_REQUIRES(replica.mutex);
 
     GroupState& m_shared;
+    ModelProgress m_progress;
     std::atomic<bool> m_isAway{false};
     std::atomic<bool> m_skipStateRequests{false};
 };

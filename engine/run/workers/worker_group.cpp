@@ -127,11 +127,11 @@ bool WorkerGroup::receive(RoutedMessage& message, double nowS, Outbox& outbox)
     {
         const Lock lock(worker.mutex);
         const bool adoptable = worker.state == ReplicaState::rejoining && message.content == MessageContent::model &&
-                               m_shared.mayAdoptFrom(worker, message.from);
+                               m_lifecycle.mayAdopt(worker, message.from);
         const bool listens =
             worker.isAlive() && (message.content != MessageContent::stateRequest || maySendState(worker, message.from));
         // A message is counted in its sender's process.
-        arrives = (listens || adoptable) &&
+        arrives = (listens || adoptable) && !m_router.isOutdated(message) &&
                   (m_shared.placement.isLocal(message.from)
                        ? m_shared.network.deliver(message.from, message.to, message.payloadBytes + kHeaderBytes)
                        : m_shared.network.connected(message.from, message.to));
@@ -160,6 +160,9 @@ void WorkerGroup::handleMessage(Replica& worker, RoutedMessage&& message, Replic
     } else if (message.content == MessageContent::stateRequest) {
         worker.protocol->sendState(view, message.from);
     } else if (worker.state == ReplicaState::running) {
+        if (m_lifecycle.progress().isStaleFor(message.from, worker.id)) {  // The link may work in one direction only.
+            m_shared.ledger.add(std::exchange(message.weight, SumWeight()), message.values());
+        }
         view.reportingMix([&, &protocol = *worker.protocol] { protocol.receive(view, std::move(message)); });
     } else if (worker.pendingRestore) {  // Only the first reply is used; a second one is lost along with its weight.
         m_shared.ledger.add(message.weight, message.values());
@@ -227,6 +230,13 @@ void WorkerGroup::serialize(Archive& archive)
             replica->serialize(archive);
         } else {
             archive(replica->steps);
+        }
+    }
+    if (archive.optionalSection("restarts and obstacles")) {
+        archive(m_lifecycle, m_shared.lostToPartitions, m_shared.lostToCrashes, m_shared.lostAtRandom);
+        for (const auto& replica : m_shared.replicas) {
+            const Lock lock(replica->mutex);
+            archive(replica->firstCurrentIncarnation, replica->sendAttempts.all, replica->sendAttempts.blocked);
         }
     }
 }

@@ -18,6 +18,8 @@ private Q_SLOTS:
     void aRuleFromWindowsRunsAndPrints();
     void badInputIsRefusedBeforeAnythingRuns();
     void rulesAreComparedUnderTheirNamesEvenIfOneFails();
+    void filesWithoutARuleAreNamedAndLeftOut();
+    void aStepOfAnInvalidLessonGivesTheReason();
 
 private:
     [[nodiscard]] QString at(const QString& name) const { return m_folder.filePath(name); }
@@ -31,6 +33,7 @@ void TestCliRule::initTestCase()
          {std::pair("alice.lua", "\xEF\xBB\xBF-- By Alice\r\nfunction on_start()\r\n\tprint('hello', id)\r\nend\r\n"),
           {"bob.lua", "-- By Bob\nwhile true do end"},
           {"carol.JSON", R"json({"schema_version": 1, "protocol": {"id": "rule", "script": "io.open()"}})json"},
+          {"essay.pdf", "%PDF-1.4\n\x01\x02"},
           {"none.json", R"({"schema_version": 1})"},
           {"typo.lua", "n = 0\nn += 1"}}) {
         QFile file(at(name));
@@ -87,6 +90,29 @@ void TestCliRule::rulesAreComparedUnderTheirNamesEvenIfOneFails()
         return warning.arguments.size() == 2 && warning.arguments[1].text == "Line %1 of the rule: %2" &&
                warning.arguments[1].arguments.at(1).isTranslatable;
     }));
+}
+
+void TestCliRule::filesWithoutARuleAreNamedAndLeftOut()
+{
+    const Ended ended = cli({"compare", "averaging", "--rule", at("essay.pdf"), at("alice.lua"), m_folder.path(),
+                             "--seeds", "1", "--set", "stop.steps=80", "-o", at("class")});
+    for (const Ended& shown : {ended, cli({"compare", at("class")})}) {
+        QVERIFY2(shown.code == 0 && shown.out.simplified().contains("essay.pdf is left out"),
+                 qPrintable(shown.out + shown.err));
+    }
+    QVERIFY(contentOf(at("class/runs.csv")).contains("alice,"));
+    QCOMPARE(cli({"compare", "averaging", "--rule", at("essay.pdf"), "--dry-run"}).code, 2);
+}
+
+void TestCliRule::aStepOfAnInvalidLessonGivesTheReason()
+{
+    QVERIFY(QDir().mkpath(at("lesson")));
+    QVERIFY(QFile::copy(at("none.json"), at("lesson/scenario.json")));
+    QVERIFY(QFile::copy(at("none.json"), at("lesson/lesson.json")));
+    const Ended invalid = cli({"run", at("lesson/first"), "--dry-run"});
+    QVERIFY2(invalid.code == 2 && invalid.err.contains("lesson.json: steps"), qPrintable(invalid.err));
+    const Ended mistyped = cli({"run", "08-rule/atack", "--dry-run"});
+    QVERIFY2(mistyped.code == 2 && mistyped.err.contains("attack"), qPrintable(mistyped.err));
 }
 
 QTEST_GUILESS_MAIN(TestCliRule)

@@ -103,6 +103,8 @@ public:
     void beforeStep(Worker& worker) override
     {
         m_sends = 0;
+        setVectorSize(worker.parameters().size());
+        grantStep();
         if (std::exchange(m_hasCrashed, false)) {
             const std::optional<double> rejoinedWeight = m_weight;
             runTopLevel();
@@ -113,6 +115,7 @@ public:
         }
         for (const Message& message : m_inbox) {
             if (message.header.is<Header>()) {
+                m_gotMessages = true;
                 const ShareEstimate estimate(worker.parameters());
                 callHook(worker, "on_receive", &message);
                 worker.recordMix(message.from, message.senderStep,
@@ -177,7 +180,10 @@ public:
 
     [[nodiscard]] ProtocolState state() const override
     {
-        ProtocolState shown{.inbox = int(m_inbox.size()), .probability = m_probability};
+        ProtocolState shown{.inbox = int(m_inbox.size()),
+                            .probability = m_probability,
+                            .ruleGotMessages = m_gotMessages,
+                            .ruleChangedModel = m_changedModel};
         if (m_weight) {
             shown.weight = SumWeight(*m_weight);
             for (const Message& message : m_inbox) {
@@ -199,6 +205,10 @@ public:
         archive.require(m_lines.size() <= kMaxPrintedLines / std::size_t(m_workers));
         if (m_weight) {
             archive.bounded(*m_weight, 0.0, kMaxWeight);
+        }
+        if (archive.optionalSection("work of the rule")) {
+            serializeBudget(archive);
+            archive(m_gotMessages, m_changedModel);
         }
         setVectorSize(archive.arrayPool().arraySize());
         try {
@@ -251,9 +261,8 @@ private:
     {
         m_worker = &worker;
         m_sender = message != nullptr ? message->from : -1;
-        setVectorSize(worker.parameters().size());
         showLines();
-        run([&] {
+        runOnBudget([&] {
             if (pushVariable(kCodeTable, hook)) {
                 lua_call(lua(), message != nullptr ? pushArguments(*message) : 0, 0);
             } else if (message != nullptr) {
@@ -352,7 +361,9 @@ private:
         const char* name = luaL_checkstring(lua(), 2);
         if (isOneOf(name, {"x"})) {
             const std::span<float> x = workerFor(name).parameters();
-            std::copy_n(finiteVectorAt(*this, 3, name).data(), x.size(), x.data());
+            const std::span<const float> assigned = finiteVectorAt(*this, 3, name).first(x.size());
+            m_changedModel = m_changedModel || !std::ranges::equal(assigned, x);
+            std::ranges::copy(assigned, x.begin());
         } else if (isOneOf(name, {"w"})) {
             if (!m_weight && m_worker != nullptr) {
                 fail(GOSSIP_TEXT("Give the weight w its first value at the top of the rule: w = 1 / workers."));
@@ -549,6 +560,8 @@ private:
     std::uint64_t m_steps = 0;
     bool m_hasStarted = false;
     bool m_hasCrashed = false;  ///< True while the interpreter still has the variables from before a crash.
+    bool m_gotMessages = false;
+    bool m_changedModel = false;
     std::vector<Message> m_inbox;
     int m_sends = 0;      ///< In this step.
     int m_mostSends = 0;  ///< In any step. The link counts as free while it has room for that many messages.

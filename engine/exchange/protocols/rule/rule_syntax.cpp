@@ -126,10 +126,9 @@ Result<void> checkRuleOf(const ProtocolSpec& spec)
     return mistake ? mistake->toError() : Result<void>();
 }
 
-std::string scriptFromFile(std::string text)
+std::string scriptFromFile(std::string_view bytes)
 {
-    constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
-    text.erase(0, text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0);
+    std::string text = textFromFile(bytes);
     std::erase(text, '\r');
     return text;
 }

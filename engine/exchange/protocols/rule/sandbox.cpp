@@ -24,15 +24,32 @@ constexpr int kInstructionsPerCheck = 100;
 constexpr int kMaxCallDepth = 200;
 constexpr std::size_t kMaxTextBytes = 1024;  // Copying and comparing a text counts as one instruction.
 
-constexpr const char* kTooMuchMemory =
-    GOSSIP_TEXT("The rule keeps too much in memory. Look for a table that grows without end.");
+constexpr std::int64_t kMaxBudget = std::int64_t{1} << 60;
 
 }  // namespace
 
 Sandbox::Sandbox(int workers)
-    : m_instructionsPerCall(std::min(kMaxInstructions, kMaxRunInstructions / workers)),
-      m_ownBytes(std::min(kMaxOwnBytes, kMaxRunBytes / std::size_t(workers)))
+    : m_sharingWorkers(workers),
+      m_instructionsPerCall(std::min(kMaxInstructions, kMaxRunInstructions / workers)),
+      m_ownBytes(std::min(kMaxOwnBytes, kMaxRunBytes / std::size_t(workers))),
+      m_budget(2 * m_instructionsPerCall)
 {}
+
+void Sandbox::grantStep()
+{
+    constexpr std::int64_t kInstructionsPerStep = 20'000;
+    // These suffice to send to every worker and to merge what each of them sends.
+    constexpr int kOwnOperations = 50;
+    constexpr int kOperationsPerPeer = 10;
+    constexpr int kMaxPeers = 128;
+    const int operations = kOwnOperations + kOperationsPerPeer * std::min(m_sharingWorkers, kMaxPeers);
+    m_budget = std::min(m_budget + kInstructionsPerStep + operations * vectorOperationCost(), kMaxBudget);
+}
+
+void Sandbox::serializeBudget(Archive& archive)
+{
+    archive.bounded(m_budget, 0, kMaxBudget);
+}
 
 void Sandbox::reset()
 {
@@ -106,11 +123,26 @@ void Sandbox::explainFailure(int status) const
     if (m_failure) {
         std::rethrow_exception(m_failure);
     }
+    if (status == LUA_ERRMEM && m_hasRefusedText) {
+        fail(GOSSIP_TEXT("A text in a rule can have about 1,000 bytes at most."));
+    }
     if (status == LUA_ERRMEM) {
-        fail(m_hasRefusedText ? GOSSIP_TEXT("A text in a rule can have about 1,000 bytes at most.") : kTooMuchMemory);
+        failForMemory();
     }
     const LocalizedText why = explainRuntimeError(lua_type(lua(), -1) == LUA_TSTRING ? lua_tostring(lua(), -1) : "");
     fail(why.text.c_str(), why.arguments);
+}
+
+void Sandbox::failForMemory() const
+{
+    constexpr std::size_t kPlentyOfModels = 1000;  // A rule that keeps more has hardly meant to.
+    const std::size_t modelBytes = m_vectorSize * sizeof(float);
+    if (modelBytes == 0 || memoryLimit() / modelBytes > kPlentyOfModels) {
+        fail(GOSSIP_TEXT("The rule keeps too much in memory. Look for a table that grows without end."));
+    }
+    fail(GOSSIP_TEXT("The rule keeps too much in memory: each of the %1 workers has room for %2 models, including "
+                     "intermediate results. Keep fewer, or use fewer workers or a smaller model."),
+         {std::to_string(m_sharingWorkers), std::to_string(memoryLimit() / modelBytes)});
 }
 
 void Sandbox::fail(const char* text, std::vector<TextArgument> arguments, int line) const
@@ -138,16 +170,27 @@ void Sandbox::spend(std::int64_t instructions)
     if (m_instructionsLeft < 0 || isOutOfTime()) {
         fail(GOSSIP_TEXT("The rule does too much work at once. Look for a loop that never ends."));
     }
+    if (m_isOnBudget) {
+        if (instructions > m_budget) {
+            fail(GOSSIP_TEXT("The rule does too much work per step. Shorten its loops, or send fewer messages."));
+        }
+        m_budget -= instructions;
+    }
     checkMemory();
 }
 
 void Sandbox::spendVectorOperation()
 {
+    spend(vectorOperationCost());
+}
+
+std::int64_t Sandbox::vectorOperationCost() const
+{
     constexpr std::int64_t kOverhead = 10;
     constexpr std::size_t kFloatsPerInstruction = 128;
     constexpr std::int64_t kMinOperations = 50;  // Even the largest model gets enough for a sensible rule.
-    spend(std::min(kOverhead + std::int64_t(m_vectorSize / kFloatsPerInstruction),
-                   m_instructionsPerCall / kMinOperations));
+    return std::min(kOverhead + std::int64_t(m_vectorSize / kFloatsPerInstruction),
+                    m_instructionsPerCall / kMinOperations);
 }
 
 /// Only CPU time counts, because a busy or suspended PC is not the rule's fault. It is slow to read, so a call that is
@@ -177,7 +220,7 @@ void Sandbox::checkMemory()
     if (const std::size_t limit = memoryLimit(); m_bytes > limit + limit / 8) {
         collectGarbage();
         if (m_bytes > limit) {
-            fail(kTooMuchMemory);
+            failForMemory();
         }
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/archive.h"
 #include "engine/core/result.h"
 #include "engine/exchange/protocols/rule/lua_api.h"
 
@@ -19,7 +20,8 @@ namespace gossip::rule {
 /// One worker's Lua interpreter, which has no library at all, and limits on its work and its memory.
 ///
 /// Work is counted in Lua instructions, so that a rule fails at the same place on every PC. A few instructions can be
-/// made arbitrarily slow, for example by colliding table keys, so the CPU time of a call is limited as well.
+/// made arbitrarily slow, for example by colliding table keys, so the CPU time of a call is limited as well. A limit
+/// per call alone would let a run take hours, so all hooks also share a budget that grows with every step.
 ///
 /// Threading: use from one thread at a time.
 class Sandbox {
@@ -41,6 +43,17 @@ public:
     {
         runErased(std::cref(body));  // A reference needs no allocation.
     }
+    /// Like run(), but the work also counts against the budget that lasts for the whole run.
+    template <class Body>
+    void runOnBudget(const Body& body)
+    {
+        m_isOnBudget = true;
+        run(body);
+        m_isOnBudget = false;
+    }
+    /// Adds the work that one step may take on average to the budget.
+    void grantStep();
+    void serializeBudget(Archive& archive);
     [[nodiscard]] lua_State* lua() const { return m_lua.get(); }
 
     /// Makes a function that takes an \p Owner, or a member function of it, callable from Lua. Lua would swallow its
@@ -76,13 +89,18 @@ private:
     int callBody();
     int countInstructions();
     void explainFailure(int status) const;
+    [[noreturn]] void failForMemory() const;
+    [[nodiscard]] std::int64_t vectorOperationCost() const;
     [[nodiscard]] bool isOutOfTime();
     [[nodiscard]] std::size_t memoryLimit() const;
     void collectGarbage();
 
+    const int m_sharingWorkers;
     const std::int64_t m_instructionsPerCall;
     const std::size_t m_ownBytes;
     std::size_t m_vectorSize = 0;
+    std::int64_t m_budget;  ///< In instructions.
+    bool m_isOnBudget = false;
 
     const std::function<void()>* m_body = nullptr;
     std::int64_t m_instructionsLeft = 0;

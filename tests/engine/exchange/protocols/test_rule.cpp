@@ -103,6 +103,8 @@ private Q_SLOTS:
     void mistakesAreExplainedAtTheirLine();
     void hostileRulesEndSoon_data();
     void hostileRulesEndSoon();
+    void aRuleMaySaveItsWorkForRareSteps();
+    void aFileMayBeInUtf16();
     void variablesSurviveACheckpoint();
     void aDamagedCheckpointIsRefusedOrHarmless();
     void threadsChangeNeitherResultsNorErrors();
@@ -304,6 +306,13 @@ void TestRule::hostileRulesEndSoon_data()
     add("doubling text", inHook("local s = 'a' while true do s = s .. s end"), 3, 4, "1,000 bytes");
     add("tables", "t = {} " + inHook("for i = 1, 5000 do t = {t} end"), 1000, 4, "memory");
     add("vectors", "t = {} " + inHook("for i = 1, 9 do t[#t + 1] = x end"), 2, kLarge / 10, "memory");
+    add("a model per neighbor", "t = {} " + inHook("t[step] = x"), 32, kLarge / 10,
+        "32 workers has room for 13 models");
+    add("long loop in every step", inHook("for i = 1, 900000 do end"), 8, 4, "work per step");
+    add("long loop for every message",
+        "function after_step() for i = 1, 128 do send(random_neighbor(), x) end end\n"
+        "function on_receive() for i = 1, 900000 do end end",
+        8, 4, "work per step");
     add("messages at once", inHook("while true do send(random_neighbor(), x) end"), 3, 4, "128 messages");
     add("messages in all", inHook("for i = 1, 99 do send(random_neighbor(), x) end"), 100, 4, "on their way");
 }
@@ -315,12 +324,32 @@ void TestRule::hostileRulesEndSoon()
     QFETCH(int, dimension);
     QFETCH(std::string, words);
     Scenario scenario = smallRule(script, workers, dimension);
-    scenario.network.latencyMs = 60'000.0;  // Keeps all messages on their way.
+    if (words == "on their way") {
+        scenario.network.latencyMs = 60'000.0;
+    }
     const double startS = platform::threadCpuSeconds();
     const Error failure = failureOf(scenario);
     qInfo("%.2f CPU seconds", platform::threadCpuSeconds() - startS);
     QVERIFY2(failure.str().find(words) != std::string::npos, failure.str().c_str());
     QCOMPARE(failure.ruleLine, 2);
+}
+
+void TestRule::aRuleMaySaveItsWorkForRareSteps()
+{
+    QCOMPARE(failureOf(smallRule(inHook("if step % 25 == 0 then for i = 1, 900000 do end end"))).str(), "no failure");
+}
+
+void TestRule::aFileMayBeInUtf16()
+{
+    const std::u16string text = u"\uFEFFn = 1 -- \u8AB2\U00020BB7\r\n";
+    std::string littleEndian;
+    std::string bigEndian;
+    for (const char16_t unit : text) {
+        littleEndian += {char(unit & 0xFF), char(unit >> 8)};
+        bigEndian += {char(unit >> 8), char(unit & 0xFF)};
+    }
+    QCOMPARE(scriptFromFile(littleEndian), "n = 1 -- 課𠮷\n");
+    QCOMPARE(scriptFromFile(bigEndian), "n = 1 -- 課𠮷\n");
 }
 
 void TestRule::variablesSurviveACheckpoint()

@@ -23,6 +23,7 @@ private Q_SLOTS:
     void aStepIsTheExperimentWithItsChanges();
     void errorsAreReportedWithTheirLocation_data();
     void errorsAreReportedWithTheirLocation();
+    void comparisonsAndAByteOrderMarkAreAllowed();
     void oneLanguageIsEnough();
     void onlyRegularFilesAreRead();
     void placeholdersAreFilled();
@@ -163,6 +164,7 @@ void TestLesson::errorsAreReportedWithTheirLocation_data()
     row("unknown placeholder", "en.md", "{pairs}", "{couples}", "unknown placeholder {couples}");
     row("a later step", "en.md", "{pairs}", "{crowd}", "unknown placeholder {crowd}");
     row("link", "en.md", "Now each", "[Now](http://x) each", "links and HTML are not supported");
+    row("tag", "en.md", "Now each", "<b>Now</b> each", "links and HTML are not supported");
     row("too long", "ja.md", "自分から行う交換の回数を2倍の約6回にします。", QByteArray("長").repeated(60).constData(),
         "is 120 columns wide but must be 1 to 100");
     row("Shift_JIS", "ja.md", "交換の回数", "\x8d\xa1", "ja.md, line 39: this is not plain text");
@@ -178,6 +180,16 @@ void TestLesson::errorsAreReportedWithTheirLocation()
     const Result<Lesson> lesson = read();
     QVERIFY(!lesson);
     QVERIFY2(lesson.error().str().find(told.toStdString()) != std::string::npos, lesson.error().str().c_str());
+}
+
+void TestLesson::comparisonsAndAByteOrderMarkAreAllowed()
+{
+    const QByteArray setup = "With p < 0.5, p<q and q>r, or 2 * p > 1.";
+    replace("en.md", "### setup", "### setup\n" + setup);
+    replace("en.md", "# ", "\xEF\xBB\xBF# ");
+    const Result<Lesson> lesson = read();
+    QVERIFY2(lesson, lesson ? "" : lesson.error().str().c_str());
+    QVERIFY(lesson->setup.at("en").starts_with(setup.toStdString()));
 }
 
 void TestLesson::oneLanguageIsEnough()

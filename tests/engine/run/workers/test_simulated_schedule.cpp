@@ -73,7 +73,10 @@ void TestSimulatedSchedule::runsStopExactlyAtTheirLimits()
     scenario.faults = {crash};
     const auto stalled = startRun(scenario);
     QCOMPARE(stalled->wait().outcome, RunState::stalled);
-    QCOMPARE(stalled->wait().final.metrics.timeS, 0.25);
+    QCOMPARE(stalled->wait().final.metrics.timeS, 1.0);
+    scenario.stop.seconds = 0.0;
+    scenario.stop.steps = 1000;
+    QCOMPARE(startRun(scenario)->wait().final.metrics.timeS, 0.25);  // Without a time limit, it ends at the stall.
 
     const auto byTarget = startRun(scenarioFrom(kTraining, {"stop.seconds=0", "stop.target_accuracy=0.6"}));
     const Summary& summary = byTarget->wait();
