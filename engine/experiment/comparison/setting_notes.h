@@ -33,6 +33,9 @@ std::vector<LocalizedText> protocolDifferenceNotes(const std::vector<Scenario>& 
 /// Returns a sentence for each of \p variedKeys whose value a fault of \p scenario replaces for the rest of the run.
 std::vector<LocalizedText> replacedByFaultNotes(const Scenario& scenario, const std::vector<std::string>& variedKeys);
 
+/// In the "notes" of a comparison file: the files that were given as rules but hold none, listed under kRuleId.
+inline constexpr const char* kUnusableFiles = "unusable_files";
+
 /// Collects the settings that some variants of a comparison cannot use, and the tuned values that they have lost. A
 /// plan stores them, because its scenario and variants no longer show all of them.
 class SettingNotes {
