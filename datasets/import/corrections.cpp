@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/corrections.h"
 
-#include "datasets/io/text_encoding.h"
 #include "datasets/tables/csv_table.h"
 #include "engine/core/system/atomic_file.h"
 #include "engine/core/text/class_names.h"
+#include "engine/core/text/csv_header.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 
@@ -77,7 +77,7 @@ Result<Corrections> readCorrections(const std::string& path)
 
 Result<void> writeCorrections(const Corrections& corrections, const std::string& path)
 {
-    std::string text = std::string(kByteOrderMark) + "sample,class,was,source,site,content\n";
+    std::string text = csvHeader({"sample", "class", "was", "source", "site", "content"});
     for (const auto& [key, each] : corrections) {
         for (const std::string& cell : {each.location.name, each.label, each.was, each.location.source, each.site}) {
             text += csvField(cell) + ",";

@@ -6,9 +6,9 @@
 #include "datasets/io/file_kind.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/file_tree.h"
-#include "datasets/io/text_encoding.h"
 #include "engine/core/mutex.h"
 #include "engine/core/system/atomic_file.h"
+#include "engine/core/text/csv_header.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/learning/backbone/heat_map.h"
@@ -416,12 +416,12 @@ Result<LabeledSamples> Predictor::samplesOf(std::size_t file) const
 
 std::string predictionCsvHeader(const Predictor& predictor)
 {
-    std::string line(kByteOrderMark);
-    line += "file,row,class,probability,verdict,error";
+    std::vector<std::string> columns{"file", "row", "class", "probability", "verdict", "error"};
     for (const std::string& name : predictor.model().classNames()) {
-        line += ',' + csvField("p(" + name + ")");
+        columns.push_back("p(" + name + ")");
     }
-    return line + ",warning,score,threshold\n";
+    columns.insert(columns.end(), {"warning", "score", "threshold"});
+    return csvHeader(columns);
 }
 
 std::string predictionCsvLines(const Predictor& predictor, const std::vector<SamplePrediction>& predictions)

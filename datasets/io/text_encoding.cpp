@@ -2,6 +2,7 @@
 #include "datasets/io/text_encoding.h"
 
 #include "engine/core/system/system_info.h"
+#include "engine/core/text/csv_header.h"
 #include "engine/core/text/utf8.h"
 
 #include <algorithm>

@@ -11,9 +11,6 @@
 /// Converts text of unknown encoding, such as spreadsheet exports and names in archives, to UTF-8.
 namespace gossip::datasets {
 
-/// In UTF-8. CSV files for spreadsheets begin with it, because Excel otherwise misreads Japanese text.
-inline constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
-
 /// Returns a positive value if the bytes look like Japanese in CP932, and a negative one if they do not. Western text
 /// can be valid CP932 by chance, but its accented letters then become isolated characters or rare kanji.
 std::int64_t scoreAsJapanese(std::span<const std::uint8_t> bytes);

@@ -7,6 +7,7 @@
 #include "datasets/tables/formats/text_grid.h"
 #include "datasets/tables/formats/workbook.h"
 #include "engine/core/inflate.h"
+#include "engine/core/text/csv_header.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 

@@ -3,14 +3,17 @@
 
 #include "engine/core/system/atomic_file.h"
 #include "engine/core/system/files.h"
+#include "engine/core/text/csv_header.h"
 
 namespace gossip {
 
-Result<void> writeLongTable(const std::string& path, const std::string& header, const std::string& table,
+Result<void> writeLongTable(const std::string& path, std::vector<std::string> labelNames,
+                            const std::vector<std::string>& columns, const std::string& table,
                             const std::vector<LabeledRun>& runs)
 {
     constexpr std::size_t kMaxTableBytes = std::size_t{1} << 30U;
-    std::string text = header + '\n';
+    labelNames.insert(labelNames.end(), columns.begin(), columns.end());
+    std::string text = csvHeader(labelNames);
     for (const LabeledRun& run : runs) {
         // A table that the user has deleted has no rows, and a last line without its ending is still being written.
         const std::string rows = platform::readFile(run.folder + '/' + table, kMaxTableBytes).value_or("");

@@ -16,8 +16,9 @@ struct LabeledRun {
 
 /// Writes the rows of the CSV file \p table of all \p runs to \p path, each after the labels of its run. This long
 /// format is the one that data frames expect. The runs may be in progress.
-/// \param header  The names of the labels, followed by the columns of \p table.
-Result<void> writeLongTable(const std::string& path, const std::string& header, const std::string& table,
+/// \param columns  Those of \p table.
+Result<void> writeLongTable(const std::string& path, std::vector<std::string> labelNames,
+                            const std::vector<std::string>& columns, const std::string& table,
                             const std::vector<LabeledRun>& runs);
 
 }  // namespace gossip

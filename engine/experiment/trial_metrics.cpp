@@ -3,6 +3,7 @@
 
 #include "engine/core/json/json_document.h"
 #include "engine/core/spec/enum_names.h"
+#include "engine/core/text/csv_header.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/experiment.h"
 #include "engine/experiment/long_table.h"
@@ -76,20 +77,17 @@ std::pair<std::string, std::optional<double>> busiestOf(const std::vector<Value>
 }
 
 /// Returns the names of the columns that identify a run, with which runs.csv and curves.csv both begin.
-io::CsvBuilder trialLabelNames(const ExperimentPlan& plan)
+std::vector<std::string> trialLabelNames(const ExperimentPlan& plan)
 {
-    io::CsvBuilder csv;
-    csv.field("run").field("variant").field("protocol").field("seed");
-    for (const std::string& key : plan.keys) {
-        csv.field(key);
-    }
+    std::vector<std::string> names{"run", "variant", "protocol", "seed"};
+    names.insert(names.end(), plan.keys.begin(), plan.keys.end());
     if (plan.tunes()) {
-        csv.field("chosen").field(experiment::kLearningRateKey);
+        names.insert(names.end(), {"chosen", experiment::kLearningRateKey});
     }
     if (plan.searches) {
-        csv.field("exchange_rate");
+        names.emplace_back("exchange_rate");
     }
-    return csv;
+    return names;
 }
 
 /// Returns the values of trialLabelNames() for each of \p rows.
@@ -129,12 +127,12 @@ std::vector<CurvePoint> curveOf(const std::vector<Record>& records, Metric metri
 
 std::string trialsCsv(const ExperimentPlan& plan, const std::vector<TrialResult>& rows)
 {
-    io::CsvBuilder header = trialLabelNames(plan);
-    header.field("outcome").field("stopped_by").field("busiest_node").field("bottleneck_node");
+    std::vector<std::string> columns = trialLabelNames(plan);
+    columns.insert(columns.end(), {"outcome", "stopped_by", "busiest_node", "bottleneck_node"});
     for (const experiment::MetricColumn& column : experiment::kMetricColumns) {
-        header.field(column.name);
+        columns.emplace_back(column.name);
     }
-    std::string text = header.text() + '\n';
+    std::string text = csvHeader(columns);
     std::vector<io::CsvBuilder> lines = trialLabels(plan, rows);
     for (std::size_t i = 0; i < rows.size(); ++i) {
         const TrialResult& row = rows[i];
@@ -157,7 +155,7 @@ Result<void> writeCurves(const ExperimentPlan& plan, const std::vector<TrialResu
     for (std::size_t i = 0; i < rows.size(); ++i) {
         runs.push_back({trialFolder(folder, plan.runs[rows[i].run]), labels[i].text()});
     }
-    return writeLongTable(folder + "/curves.csv", trialLabelNames(plan).text() + ',' + io::metricsTable().header(),
+    return writeLongTable(folder + "/curves.csv", trialLabelNames(plan), io::metricsTable().columnNames(),
                           io::metricsTable().fileName, runs);
 }
 

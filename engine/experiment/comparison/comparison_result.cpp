@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/experiment/comparison/comparison_result.h"
 
+#include "engine/core/text/csv_header.h"
 #include "engine/core/text/format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/comparison/measurement.h"
@@ -561,20 +562,20 @@ std::string formatEstimate(const Estimate& estimate, std::string (*format)(doubl
 
 std::string comparisonCsv(const ComparisonResult& result)
 {
-    io::CsvBuilder csv;
     const scenario::Json header =
         variantRowJson(result.plan, result.variants.empty() ? VariantResult() : result.variants.front());
+    std::vector<std::string> columns;
     for (const auto& column : header.items()) {
-        csv.field(column.key());
+        columns.push_back(column.key());
     }
-    csv.endLine();
+    io::CsvBuilder csv;
     for (const VariantResult& variant : result.variants) {
         for (const scenario::Json& value : variantRowJson(result.plan, variant)) {
             csv.field(value.is_null() ? std::string() : value.is_string() ? value.get<std::string>() : value.dump());
         }
         csv.endLine();
     }
-    return csv.text();
+    return csvHeader(columns) + csv.text();
 }
 
 std::string comparisonJson(const ComparisonResult& result)

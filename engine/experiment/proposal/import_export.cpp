@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/experiment/proposal/import_export.h"
 
-#include "datasets/io/text_encoding.h"
+#include "engine/core/text/csv_header.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/run/scenario/effective_settings.h"
 
@@ -96,8 +96,7 @@ Json sampleJson(const Sample& sample, const ImportReport& report)
 
 std::string splitAssignmentCsv(const ImportReport& report)
 {
-    std::string csv(kByteOrderMark);
-    csv += "name,class,site,part,split,reason\n";
+    std::string csv = csvHeader({"name", "class", "site", "part", "split", "reason"});
     for (const Sample& sample : report.samples) {
         for (const std::string& cell : {sample.name, classNameOf(sample, report), sample.site, sample.part}) {
             csv += csvField(cell) + ',';

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/experiment/review/review.h"
 
-#include "datasets/io/text_encoding.h"
 #include "engine/core/system/atomic_file.h"
 #include "engine/core/text/class_names.h"
+#include "engine/core/text/csv_header.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 
@@ -178,7 +178,7 @@ RepeatComparison::Counts Review::trial() const
 
 std::string Review::csv(std::span<const std::size_t> indices) const
 {
-    std::string text = std::string(datasets::kByteOrderMark) + "sample,site,class,model,score,threshold,warning\n";
+    std::string text = csvHeader({"sample", "site", "class", "model", "score", "threshold", "warning"});
     for (const std::size_t i : indices) {
         const JudgedSample& each = sample(i);
         for (const std::string& cell :

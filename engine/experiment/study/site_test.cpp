@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/experiment/study/site_test.h"
 
+#include "engine/core/text/csv_header.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/experiment/study/study_training.h"
@@ -177,13 +178,17 @@ Result<SiteTally> SiteTest::run()
 
 std::string scoresCsvHeader(const Study& study)
 {
-    std::string line = "\xEF\xBB\xBFsample,site,part,class,fold";  // Excel needs the byte order mark.
-    line += study.hasArm(StudyArm::centralized) ? ",centralized" : "";
-    line += study.hasSites() ? ",gossip" : "";
-    for (const SiteCounts& site : study.data.sites) {
-        line += study.hasSites() ? "," + csvField("local:" + site.name) : "";
+    std::vector<std::string> columns{"sample", "site", "part", "class", "fold"};
+    if (study.hasArm(StudyArm::centralized)) {
+        columns.emplace_back("centralized");
     }
-    return line + "\n";
+    if (study.hasSites()) {
+        columns.emplace_back("gossip");
+        for (const SiteCounts& site : study.data.sites) {
+            columns.push_back("local:" + site.name);
+        }
+    }
+    return csvHeader(columns);
 }
 
 std::string SiteTest::csvLines() const

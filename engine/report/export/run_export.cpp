@@ -3,6 +3,7 @@
 
 #include "engine/core/system/atomic_file.h"
 #include "engine/core/system/files.h"
+#include "engine/core/text/csv_header.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/learning/model_files/model_file.h"
 #include "engine/report/export/tensorboard_writer.h"
@@ -37,6 +38,16 @@ Result<ExportNotes> writeUntranslated(const std::string& folder, const std::stri
     return Write(folder, path);
 }
 
+/// Writes the complete lines of a CSV file to \p path. A run that was killed may have left half a line.
+Result<void> writeTableCopy(std::string table, const std::string& path)
+{
+    table.erase(table.rfind('\n') + 1);
+    if (!table.starts_with(kByteOrderMark)) {  // Version 3.0 wrote most tables without it.
+        table.insert(0, kByteOrderMark);
+    }
+    return platform::writeFileAtomically(path, table);
+}
+
 /// Copies the main table of the folder: the metrics of a run, or the runs of an experiment. The events of a run,
 /// without which its curves cannot be understood, and the curves of a comparison go into a second file.
 Result<ExportNotes> writeMainTable(const std::string& folder, const std::string& path)
@@ -45,13 +56,11 @@ Result<ExportNotes> writeMainTable(const std::string& folder, const std::string&
     for (const char* name : {"metrics.csv", "runs.csv", "scores.csv"}) {
         const std::string source = (std::filesystem::path(folder) / name).string();
         if (std::optional<std::string> table = platform::readFile(source, kMaxTableBytes)) {
-            table->erase(table->rfind('\n') + 1);  // A run that was killed may have left half a line.
-            GOSSIP_TRY(platform::writeFileAtomically(path, *table));
+            GOSSIP_TRY(writeTableCopy(std::move(*table), path));
             for (const std::string second : {"events.csv", "curves.csv"}) {
-                if (const auto rows = platform::readFile(folder + '/' + second, kMaxTableBytes)) {
-                    GOSSIP_TRY(
-                        platform::writeFileAtomically(std::filesystem::path(path).replace_extension(second).string(),
-                                                      rows->substr(0, rows->rfind('\n') + 1)));
+                if (std::optional<std::string> rows = platform::readFile(folder + '/' + second, kMaxTableBytes)) {
+                    const std::string secondPath = std::filesystem::path(path).replace_extension(second).string();
+                    GOSSIP_TRY(writeTableCopy(std::move(*rows), secondPath));
                 }
             }
             return ExportNotes();

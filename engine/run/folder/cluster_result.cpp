@@ -4,6 +4,7 @@
 #include "engine/core/json/json_archive.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/core/system/files.h"
+#include "engine/core/text/csv_header.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 #include "engine/run/folder/csv_builder.h"
@@ -93,12 +94,12 @@ std::string sitesJson(ClusterResult result)
 
 std::string sitesCsv(const ClusterResult& result)
 {
-    io::CsvBuilder csv;
-    csv.field("site").field("contributed").field("test_samples").field("test_accuracy").field("balanced_accuracy");
+    std::vector<std::string> columns{"site", "contributed", "test_samples", "test_accuracy", "balanced_accuracy"};
     if (result.goodClass) {
-        csv.field("defects").field("missed_defects").field("good_samples").field("false_alarms");
+        columns.insert(columns.end(), {"defects", "missed_defects", "good_samples", "false_alarms"});
     }
-    csv.field("untested_classes").endLine();
+    columns.emplace_back("untested_classes");
+    io::CsvBuilder csv;
     for (const SiteMetrics& row : siteMetrics(result)) {
         csv.field(printableName(row.site));
         csv.field(int(row.contributed)).field(row.testSamples).field(row.accuracy).field(row.balancedAccuracy);
@@ -115,7 +116,7 @@ std::string sitesCsv(const ClusterResult& result)
         }
         csv.field(untested).endLine();
     }
-    return csv.text();
+    return csvHeader(columns) + csv.text();
 }
 
 SiteMetrics metricsOfSite(const SiteResult& site, const ClusterResult& result)

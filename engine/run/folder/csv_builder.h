@@ -8,9 +8,9 @@
 
 namespace gossip::io {
 
-/// Builds CSV text with RFC 4180 quoting, UTF-8, a decimal point and "\n" line endings. A number is written as the
-/// shortest text that round-trips exactly, or as "nan", "inf" or "-inf". An empty field means that the value was not
-/// measured.
+/// Builds the rows that follow csvHeader(), with RFC 4180 quoting, UTF-8, a decimal point and "\n" line endings. A
+/// number is written as the shortest text that round-trips exactly, or as "nan", "inf" or "-inf". An empty field means
+/// that the value was not measured.
 class CsvBuilder {
 public:
     CsvBuilder& field(std::string_view text);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/folder/csv_reader.h"
 
+#include "engine/core/text/csv_header.h"
 #include "engine/core/text/csv_splitter.h"
 #include "engine/core/text/string_utils.h"
 
@@ -11,8 +12,6 @@
 namespace gossip::io {
 
 namespace {
-
-constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 
 template <class Integer>
 bool parseWholeInteger(const std::string& field, Integer& value)

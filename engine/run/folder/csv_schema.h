@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/text/csv_header.h"
 #include "engine/run/folder/csv_builder.h"
 #include "engine/run/folder/csv_reader.h"
 
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -41,14 +41,13 @@ struct CsvSchema {
     const char* fileName;
     std::vector<CsvColumn<Row>> columns;
 
-    /// Returns the header line without its line ending.
-    [[nodiscard]] std::string header() const
+    [[nodiscard]] std::vector<std::string> columnNames() const
     {
-        CsvBuilder csv;
+        std::vector<std::string> names;
         for (const CsvColumn<Row>& column : columns) {
-            csv.field(column.name);
+            names.emplace_back(column.name);
         }
-        return csv.text();
+        return names;
     }
 
     /// Appends \p row as one line.
@@ -74,13 +73,10 @@ struct CsvSchema {
         for (const Row& row : rows) {
             append(csv, row);
         }
-        return header() + "\n" + csv.text();
+        return csvHeader(columnNames()) + csv.text();
     }
 
-    [[nodiscard]] bool isHeader(const std::vector<std::string>& fields) const
-    {
-        return std::ranges::equal(fields, columns, {}, {}, [](const auto& column) { return std::string(column.name); });
-    }
+    [[nodiscard]] bool isHeader(const std::vector<std::string>& fields) const { return fields == columnNames(); }
 
     /// Parses one untrusted line. Returns nullopt if a field or the number of fields is invalid.
     [[nodiscard]] std::optional<Row> parse(const std::vector<std::string>& fields) const

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/folder/predictions.h"
 
+#include "engine/core/text/csv_header.h"
 #include "engine/run/folder/csv_builder.h"
 #include "engine/run/folder/csv_reader.h"
 
@@ -85,15 +86,11 @@ bool shareTheirSamples(const std::vector<ModelPredictions>& models)
 std::string predictionsCsv(const std::vector<ModelPredictions>& models)
 {
     io::CsvBuilder csv;
-    for (const std::string_view column : kPredictionColumns) {
-        csv.field(column);
-    }
-    csv.endLine();
     for (const ModelPredictions& model : models) {
         addPredictionRows(csv, model.worker, kTestSplitName, model.test);
         addPredictionRows(csv, model.worker, kValidationSplitName, model.validation);
     }
-    return csv.text();
+    return csvHeader({kPredictionColumns.begin(), kPredictionColumns.end()}) + csv.text();
 }
 
 Result<std::vector<ModelPredictions>> readPredictions(const std::string& folder)

@@ -104,7 +104,7 @@ struct RunFolder::Impl {
         template <class Row>
         CsvFile(const CsvSchema<Row>& table, std::optional<platform::AppendFile>& target)
             : name(table.fileName),
-              header(table.header()),
+              header(csvHeader(table.columnNames())),
               file(&target)
         {}
 
@@ -142,7 +142,7 @@ struct RunFolder::Impl {
                 result = storeOpenedFile(platform::AppendFile::create(file(csvFile.name)), *csvFile.file);
             }
             if (result) {
-                result = (*csvFile.file)->append(csvFile.header + "\n");
+                result = (*csvFile.file)->append(csvFile.header);
             }
         }
         if (result) {

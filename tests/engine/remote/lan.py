@@ -52,7 +52,7 @@ def until(condition, what, seconds=60):
 
 
 def rows(path):
-    return list(csv.DictReader(path.read_text().split("\n")[:-1])) if path.exists() else []
+    return list(csv.DictReader(path.read_text(encoding="utf-8-sig").split("\n")[:-1])) if path.exists() else []
 
 
 def spawn(command, **how):

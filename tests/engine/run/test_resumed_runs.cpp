@@ -260,20 +260,20 @@ void TestResumedRuns::aLimitThatShapesTheLearningRateCannotChange()
 void TestResumedRuns::aFileSavedByAnotherProgramIsRefusedAndLeftIntact_data()
 {
     QTest::addColumn<QString>("name");
-    QTest::addColumn<bool>("withMark");
+    QTest::addColumn<bool>("losesMark");
     QTest::newRow("CR LF") << QStringLiteral("metrics.csv") << false;
-    QTest::newRow("byte order mark") << QStringLiteral("metrics.csv") << true;
+    QTest::newRow("no byte order mark") << QStringLiteral("metrics.csv") << true;
     QTest::newRow("the last of the files") << QStringLiteral("groups.csv") << false;
 }
 
 void TestResumedRuns::aFileSavedByAnotherProgramIsRefusedAndLeftIntact()
 {
     QFETCH(QString, name);
-    QFETCH(bool, withMark);
+    QFETCH(bool, losesMark);
     startRun(scenarioFrom(kTraining, {"stop.seconds=0.6"}), {.folder = folder(), .threads = 1})->wait();
     const std::size_t records = readRunFolder(folder())->records.size();
     QByteArray content = contentOf(folder() + "/" + name.toStdString());
-    content = withMark ? "\xEF\xBB\xBF" + content : content.replace("\n", "\r\n");
+    content = losesMark ? content.replace("\uFEFF", "") : content.replace("\n", "\r\n");
     QFile file(m_dir->filePath(QStringLiteral("run/") + name));
     QVERIFY(file.open(QIODevice::WriteOnly));
     QVERIFY(file.write(content) == content.size());

@@ -87,8 +87,8 @@ QStringList columnsOfComparison()
 QMap<QString, QStringList> writtenFiles()
 {
     using namespace gossip::io;
-    return {{QStringLiteral("metrics.csv"), columnsOf(metricsTable().header())},
-            {QStringLiteral("workers.csv"), columnsOf(workersTable().header())},
+    return {{QStringLiteral("metrics.csv"), columnsOf(metricsTable().text({}))},
+            {QStringLiteral("workers.csv"), columnsOf(workersTable().text({}))},
             {QStringLiteral("comparison.csv"), columnsOfComparison()}};
 }
 

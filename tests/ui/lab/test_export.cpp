@@ -102,7 +102,8 @@ private Q_SLOTS:
         QCOMPARE(exportTo(Kind::csv, run, lab.path("race.csv")).message, QString());
         for (const auto& [exported, table] :
              {std::pair("race.csv", "/metrics.csv"), {"race.events.csv", "/events.csv"}}) {
-            QByteArray expected = "run,variant,protocol," + contentOf(run->folder + table).split('\n').front() + '\n';
+            QByteArray expected = contentOf(run->folder + table).split('\n').front() + '\n';
+            expected.replace("\uFEFF", "\uFEFFrun,variant,protocol,");
             for (const auto& [each, labels] :
                  {std::pair(run, "1,GoSGD,gosgd,"), {run->opponent.lock(), "2,All-reduce SGD,allreduce,"}}) {
                 for (const QByteArray& line : contentOf(each->folder + table).trimmed().split('\n').mid(1)) {

@@ -147,7 +147,7 @@ void TestReportFiles::anExtensionInCapitalsSelectsTheSameFormat()
     const QTemporaryDir dir;
     const QString folder = QString::fromStdString(runIn(dir, crashing()));
     for (const auto& [name, start] : {std::pair("A.PDF", "%PDF-"), std::pair("A.PNG", "\x89PNG"),
-                                      std::pair("A.Svg", "<?xml"), std::pair("A.CSV", "time_s,")}) {
+                                      std::pair("A.Svg", "<?xml"), std::pair("A.CSV", "\uFEFFtime_s,")}) {
         const Ended ended = cli({"export", folder, dir.filePath(name)});
         QVERIFY2(ended.code == 0, qPrintable(ended.err));
         QVERIFY2(contentOf(dir.filePath(name).toStdString()).startsWith(start), name);

@@ -49,7 +49,7 @@ ExportTask makeRaceTablesTask(const LabRun& first, const LabRun& second, const s
             GOSSIP_TRY(checkKeepsSources(path, run.folder));
         }
         const auto write = [&runs](const std::string& to, const auto& table) {
-            return writeLongTable(to, "run,variant,protocol," + table.header(), table.fileName, runs);
+            return writeLongTable(to, {"run", "variant", "protocol"}, table.columnNames(), table.fileName, runs);
         };
         // A workbook is made from a folder, and gets one sheet per table.
         const QTemporaryDir tables;

@@ -163,16 +163,17 @@ void TestRunFolder::columnsHaveTheOrderOfTheContract()
     QVERIFY(folder->writeExchanges({}));
     QCOMPARE(
         content("metrics.csv"),
-        QByteArray("time_s,steps,epochs,train_loss,test_loss,test_accuracy,worker_accuracy_min,averaged_model_accuracy,"
-                   "consensus_distance,relative_consensus_distance,messages_sent,messages_delivered,messages_lost,"
-                   "bytes_sent,staleness_mean,workers_alive,samples_per_second,balanced_accuracy,value_mean,"
-                   "validation_score,worker_balanced_accuracy_min,averaged_model_balanced_accuracy,repeats_scores\n"));
+        QByteArray(
+            "\uFEFFtime_s,steps,epochs,train_loss,test_loss,test_accuracy,worker_accuracy_min,averaged_model_accuracy,"
+            "consensus_distance,relative_consensus_distance,messages_sent,messages_delivered,messages_lost,"
+            "bytes_sent,staleness_mean,workers_alive,samples_per_second,balanced_accuracy,value_mean,"
+            "validation_score,worker_balanced_accuracy_min,averaged_model_balanced_accuracy,repeats_scores\n"));
     QCOMPARE(content("workers.csv"),
-             QByteArray("time_s,worker,steps,train_loss,distance_to_mean,sum_weight,inbox,staleness,"
+             QByteArray("\uFEFFtime_s,worker,steps,train_loss,distance_to_mean,sum_weight,inbox,staleness,"
                         "alive,speed,log2_sum_weight,test_accuracy,probability,value,balanced_accuracy\n"));
-    QCOMPARE(content("events.csv"), QByteArray("time_s,kind,subject,detail\n"));
-    QCOMPARE(content("groups.csv"), QByteArray("time_s,group,workers,test_accuracy,balanced_accuracy\n"));
-    QCOMPARE(content("exchanges.csv"), QByteArray("from,to,sent,delivered,lost,bytes\n"));
+    QCOMPARE(content("events.csv"), QByteArray("\uFEFFtime_s,kind,subject,detail\n"));
+    QCOMPARE(content("groups.csv"), QByteArray("\uFEFFtime_s,group,workers,test_accuracy,balanced_accuracy\n"));
+    QCOMPARE(content("exchanges.csv"), QByteArray("\uFEFFfrom,to,sent,delivered,lost,bytes\n"));
 }
 
 void TestRunFolder::filesDocumentListsEveryColumn()
@@ -181,11 +182,10 @@ void TestRunFolder::filesDocumentListsEveryColumn()
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QByteArray document = file.readAll();
     using namespace io;
-    std::string trials = trialsCsv({}, {});
-    trials.pop_back();
-    for (const std::string& header : {metricsTable().header(), workersTable().header(), eventsTable().header(),
-                                      groupsTable().header(), exchangesTable().header(), trials}) {
-        QVERIFY2(document.contains(QByteArray::fromStdString(header).replace(",", ", ")), header.c_str());
+    for (const std::string& empty : {metricsTable().text({}), workersTable().text({}), eventsTable().text({}),
+                                     groupsTable().text({}), exchangesTable().text({}), trialsCsv({}, {})}) {
+        const QByteArray header = QByteArray::fromStdString(empty.substr(kByteOrderMark.size())).trimmed();
+        QVERIFY2(document.contains(QByteArray(header).replace(",", ", ")), header.constData());
     }
 }
 
@@ -237,7 +237,7 @@ void TestRunFolder::exchangesNameTheServer()
     QVERIFY(
         folder->writeExchanges({{0, 1, 5, 4, 1, 640}, {kServerReplica, 2, 1, 1, 0, 64}, {3, kAllPeers, 2, 2, 0, 9}}));
     QCOMPARE(content("exchanges.csv"),
-             QByteArray("from,to,sent,delivered,lost,bytes\n0,1,5,4,1,640\nserver,2,1,1,0,64\n3,,2,2,0,9\n"));
+             QByteArray("\uFEFFfrom,to,sent,delivered,lost,bytes\n0,1,5,4,1,640\nserver,2,1,1,0,64\n3,,2,2,0,9\n"));
 }
 
 void TestRunFolder::folderThatHoldsSomethingIsRefusedUntouched()
@@ -375,7 +375,7 @@ void TestRunFolder::tablesReadWhatTheyWrite()
     std::vector<std::string> fields{"0.5", "north", "0 12", "0.25", "0.125"};
     const std::optional<GroupRow> row = table.parse(fields);
     QVERIFY(row);
-    QCOMPARE(table.text({*row}), std::string("time_s,group,workers,test_accuracy,balanced_accuracy\n"
+    QCOMPARE(table.text({*row}), std::string("\uFEFFtime_s,group,workers,test_accuracy,balanced_accuracy\n"
                                              "0.5,north,0 12,0.25,0.125\n"));
     fields.emplace_back("1");
     QVERIFY(!table.parse(fields));

@@ -263,8 +263,7 @@ void TestRunReader::anInterruptedRunHasNoSummary()
 void TestRunReader::ofVeryLongRunsEvaluationsAreKept()
 {
     const ObservedRun observedRun(scenarioWithFaults());
-    QByteArray bytes = QByteArray::fromStdString(io::metricsTable().header());
-    bytes += '\n';
+    QByteArray bytes = QByteArray::fromStdString(io::metricsTable().text({}));
     constexpr int kRows = 90000;
     for (int i = 0; i < kRows; ++i) {
         bytes += QByteArray::number(i) + ",1,0,,," + (i % 16 == 3 ? "0.5" : "") + ",,,,,0,0,0,0,,4,,,,,,,0\n";
