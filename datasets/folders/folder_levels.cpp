@@ -4,6 +4,7 @@
 #include "datasets/common/label_names.h"
 #include "datasets/io/ascii.h"
 #include "datasets/io/file_names.h"
+#include "engine/core/spec/enum_names.h"
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/string_utils.h"
 
@@ -50,18 +51,12 @@ std::string levelsSetting(std::span<const FolderRole> roles)
 {
     std::string list;
     for (const FolderRole role : roles) {
-        list += (list.empty() ? "" : ",") + folderRoleName(role);
+        list += (list.empty() ? "" : ",") + nameOf(role);
     }
     return "dataset.import.levels=[" + list + "]";
 }
 
 }  // namespace
-
-std::string folderRoleName(FolderRole role)
-{
-    constexpr std::array kNames{"site", "split", "class", "part", "ignore"};
-    return kNames.at(std::size_t(role));
-}
 
 FolderLevels::FolderLevels(std::span<const Sample> samples, const std::vector<FolderRole>& given, ClassPattern inNames)
     : m_inNames(std::move(inNames))

@@ -13,9 +13,6 @@
 
 namespace gossip::datasets {
 
-/// Returns the name of a role in `dataset.import.levels`.
-std::string folderRoleName(FolderRole role);
-
 /// Gives each level of folders a role. The settings give the roles of the outermost levels, and the rest is proposed:
 /// 1. A level with one name, or with names that repeat the classes, sites or views of a list or pattern, is ignored.
 ///    A single name such as OK is the class, and folders that each hold the views of one part are parts.

@@ -107,7 +107,7 @@ void parseCacheJson(const std::string& text, DecodedImages& images)
         for (const nlohmann::json& argument : file.at(1)) {
             rejection.arguments.emplace_back(argument.at(0).get<std::string>()).isTranslatable = argument.at(1);
         }
-        const auto type = PixelType(jsonUnsigned(file.at(7)) % kPixelTypeNames.size());
+        const auto type = PixelType(jsonUnsigned(file.at(7)) % enumeratorCount<PixelType>());
         const PixelProperties pixels{type, file.at(8), file.at(9), file.at(10), file.at(11), file.at(12)};
         images.metadata.push_back({rejection, int(jsonUnsigned(file.at(2))), int(jsonUnsigned(file.at(3))),
                                    jsonUnsigned(file.at(4)), file.at(5), file.at(6), pixels});

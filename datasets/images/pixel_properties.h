@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/spec/enum_names.h"
+
 #include <array>
 #include <cstddef>
 
@@ -9,14 +11,6 @@ namespace gossip::datasets {
 /// The kind of number that the pixels of a file are. Each also stands for the narrower numbers of its kind, so packed
 /// 12-bit values are `uint16`. All but `uint8` need PixelLevels to become a sample.
 enum class PixelType { uint8, uint16, uint32, int16, int32, floatingPoint };
-
-/// The names of the types in their order, for messages and for model files.
-inline constexpr std::array kPixelTypeNames{"uint8", "uint16", "uint32", "int16", "int32", "float"};
-
-inline const char* pixelTypeName(PixelType type)
-{
-    return kPixelTypeNames.at(std::size_t(type));
-}
 
 /// Larger magnitudes are no measurements; programs write them for pixels without a value.
 inline constexpr double kMaxPixelValue = 1e15;
@@ -33,3 +27,19 @@ struct PixelProperties {
 };
 
 }  // namespace gossip::datasets
+
+namespace gossip {
+
+/// The names are for messages and for model files.
+template <>
+struct EnumNames<datasets::PixelType> {
+    using enum datasets::PixelType;
+    static constexpr std::array<std::pair<datasets::PixelType, const char*>, 6> kAll{{{uint8, "uint8"},
+                                                                                      {uint16, "uint16"},
+                                                                                      {uint32, "uint32"},
+                                                                                      {int16, "int16"},
+                                                                                      {int32, "int32"},
+                                                                                      {floatingPoint, "float"}}};
+};
+
+}  // namespace gossip

@@ -14,16 +14,10 @@
 namespace gossip::datasets {
 namespace {
 
-const char* fitName(ImportFit fit)
+template <class E>
+std::optional<E> enumeratorIn(const nlohmann::json& name)
 {
-    switch (fit) {
-    case ImportFit::stretch:
-        return "stretch";
-    case ImportFit::cut:
-        return "cut";
-    default:
-        return "pad";
-    }
+    return name.is_string() ? enumFromName<E>(name.get<std::string>()) : std::nullopt;
 }
 
 nlohmann::json levelToJson(double level)
@@ -37,10 +31,10 @@ nlohmann::json imagePreprocessingToJson(const ImagePreprocessing& settings)
                             {"height", settings.shape.height},
                             {"width", settings.shape.width},
                             {"colour", settings.shape.channels == 1 ? "grey" : "rgb"},
-                            {"fit", fitName(settings.fit)},
+                            {"fit", nameOf(settings.fit)},
                             {"range", {levelToJson(settings.levels.black), levelToJson(settings.levels.white)}}};
     for (const PixelType type : settings.types) {
-        document["pixel_types"].push_back(pixelTypeName(type));
+        document["pixel_types"].push_back(nameOf(type));
     }
     if (settings.hasMissingPixels) {
         document["missing_pixels"] = true;
@@ -66,15 +60,11 @@ ImagePreprocessing imagePreprocessingFromJson(const nlohmann::json& document)
     settings.shape.channels = document.at("colour") == "rgb" ? 3 : 1;
     settings.shape.height = int(jsonUnsigned(document.at("height")));
     settings.shape.width = int(jsonUnsigned(document.at("width")));
-    for (const ImportFit fit : {ImportFit::stretch, ImportFit::cut}) {
-        settings.fit = document.at("fit") == fitName(fit) ? fit : settings.fit;
-    }
+    settings.fit = enumeratorIn<ImportFit>(document.at("fit")).value_or(settings.fit);
     settings.levels = {document.at("range").at(0).get<double>(), document.at("range").at(1).get<double>()};
     for (const nlohmann::json& name : document.value("pixel_types", nlohmann::json::array())) {
-        for (std::size_t type = 0; type < kPixelTypeNames.size(); ++type) {
-            if (name == kPixelTypeNames[type]) {
-                settings.types.insert(PixelType(type));
-            }
+        if (const std::optional<PixelType> type = enumeratorIn<PixelType>(name)) {
+            settings.types.insert(*type);
         }
     }
     settings.hasMissingPixels = document.value("missing_pixels", false);
@@ -100,10 +90,21 @@ bool hasUnfamiliarType(const ProcessedImage& image, const ImagePreprocessing& se
 
 const char* describePixelType(PixelType type)
 {
-    static constexpr std::array<const char*, kPixelTypeNames.size()> kTexts{
-        GOSSIP_TEXT("8 bits"),          GOSSIP_TEXT("10 to 16 bits"),   GOSSIP_TEXT("32 bits"),
-        GOSSIP_TEXT("16 bits, signed"), GOSSIP_TEXT("32 bits, signed"), GOSSIP_TEXT("floating-point numbers")};
-    return kTexts.at(std::size_t(type));
+    switch (type) {
+    case PixelType::uint8:
+        return GOSSIP_TEXT("8 bits");
+    case PixelType::uint16:
+        return GOSSIP_TEXT("10 to 16 bits");
+    case PixelType::uint32:
+        return GOSSIP_TEXT("32 bits");
+    case PixelType::int16:
+        return GOSSIP_TEXT("16 bits, signed");
+    case PixelType::int32:
+        return GOSSIP_TEXT("32 bits, signed");
+    case PixelType::floatingPoint:
+        return GOSSIP_TEXT("floating-point numbers");
+    }
+    return "";
 }
 
 /// Returns true if many adjacent rows or columns of one channel have a single value that is rare in training. A region

@@ -65,7 +65,7 @@ void addMixedTypeWarning(ImportReport& report, const DecodedImages& images, cons
     }
     std::string list;
     for (const auto& [type, count] : counts) {
-        list += (list.empty() ? "" : ", ") + formatCount(count) + " × " + pixelTypeName(type);
+        list += (list.empty() ? "" : ", ") + formatCount(count) + " × " + nameOf(type);
     }
     const PixelType usual = std::ranges::max_element(counts, {}, [](const auto& each) { return each.second; })->first;
     AffectedImages others = findAffectedImages(

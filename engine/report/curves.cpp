@@ -21,14 +21,27 @@ constexpr double kDivergedPeakRatio = 20.0;   // Of the peak of a line to the ne
 constexpr double kSqueezedLengthRatio = 5.0;  // Of the longest to the shortest line.
 constexpr double kZoomedAccuracy = 0.6;
 
+double curveValueOf(const CurvePoint& point, CurveMetric metric)
+{
+    switch (metric) {
+    case CurveMetric::accuracy:
+        return point.accuracy;
+    case CurveMetric::loss:
+        return point.loss;
+    case CurveMetric::consensusDistance:
+        return point.consensusDistance;
+    case CurveMetric::averagingError:
+        return point.averagingError;
+    }
+    return std::nan("");
+}
+
 std::vector<Point> seedCurve(const std::vector<CurvePoint>& run, CurveMetric metric, CurveAxis axis)
 {
     std::vector<Point> points;
     for (const CurvePoint& point : run) {
-        const std::array xs{point.timeS, double(point.bytes)};
-        const std::array ys{point.accuracy, point.loss, point.consensusDistance, point.averagingError};
-        if (const double y = ys[std::size_t(metric)]; std::isfinite(y)) {
-            points.push_back({xs[std::size_t(axis)], y});
+        if (const double y = curveValueOf(point, metric); std::isfinite(y)) {
+            points.push_back({axis == CurveAxis::traffic ? double(point.bytes) : point.timeS, y});
         }
     }
     return points;
@@ -44,9 +57,10 @@ double interpolateCurve(const std::vector<Point>& points, double x)
 
 Axis curveAxisOf(const CurveSet& curves, CurveAxis axis)
 {
-    const std::array titles{curves.isSimulated ? GOSSIP_TEXT("Simulated time [s]") : GOSSIP_TEXT("Time [s]"),
-                            GOSSIP_TEXT("Data sent")};
-    return {.title = {titles[std::size_t(axis)], {}}, .isBytes = axis == CurveAxis::traffic};
+    if (axis == CurveAxis::traffic) {
+        return {.title = {GOSSIP_TEXT("Data sent"), {}}, .isBytes = true};
+    }
+    return {.title = {curves.isSimulated ? GOSSIP_TEXT("Simulated time [s]") : GOSSIP_TEXT("Time [s]"), {}}};
 }
 
 /// The first line of a protocol has that protocol's style. Further lines get a style that is still free. Protocols of
@@ -174,10 +188,17 @@ std::vector<Point> meanCurve(const CurveGroup& group, CurveMetric metric, CurveA
 
 std::string curveMetricTitle(CurveMetric metric, Metric score)
 {
-    const std::array<std::string, 4> titles{metricTitle(score), GOSSIP_TEXT("Training loss"),
-                                            GOSSIP_TEXT("Consensus distance"),
-                                            GOSSIP_TEXT("Distance from the true mean")};
-    return titles[std::size_t(metric)];
+    switch (metric) {
+    case CurveMetric::accuracy:
+        return metricTitle(score);
+    case CurveMetric::loss:
+        return GOSSIP_TEXT("Training loss");
+    case CurveMetric::consensusDistance:
+        return GOSSIP_TEXT("Consensus distance");
+    case CurveMetric::averagingError:
+        return GOSSIP_TEXT("Distance from the true mean");
+    }
+    return {};
 }
 
 LineFigure curveFigure(const CurveSet& curves, CurveMetric metric, CurveAxis axis)

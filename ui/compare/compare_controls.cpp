@@ -67,11 +67,14 @@ CompareControls::CompareControls(CompareForm& form, QWidget* origin, QWidget* pa
     column->addWidget(origin);
 
     auto* vary = new QComboBox;
-    vary->addItems({tr("Protocol"), tr("One setting"), tr("Two settings"), tr("Protocol and latency"),
-                    tr("Protocol and message loss")});
-    vary->setCurrentIndex(int(form.vary));
-    connect(vary, &QComboBox::activated, this, [this](int index) {
-        m_form.vary = CompareForm::Vary(index);
+    vary->addItem(tr("Protocol"), int(CompareForm::Vary::protocol));
+    vary->addItem(tr("One setting"), int(CompareForm::Vary::oneSetting));
+    vary->addItem(tr("Two settings"), int(CompareForm::Vary::twoSettings));
+    vary->addItem(tr("Protocol and latency"), int(CompareForm::Vary::protocolAndLatency));
+    vary->addItem(tr("Protocol and message loss"), int(CompareForm::Vary::protocolAndLoss));
+    vary->setCurrentIndex(vary->findData(int(form.vary)));
+    connect(vary, &QComboBox::activated, this, [this, vary](int index) {
+        m_form.vary = CompareForm::Vary(vary->itemData(index).toInt());
         refresh();
     });
     column->addWidget(makeFormField(tr("What to vary"), vary, QBoxLayout::TopToBottom));

@@ -6,19 +6,22 @@
 
 #include <QActionGroup>
 
-#include <functional>
+#include <utility>
 
 namespace gossip::ui {
 
 namespace {
 
-void addExclusiveItems(QMenu* menu, const QStringList& texts, int current, const std::function<void(int)>& choose)
+/// \param items  Each value with the text of its menu item.
+template <class Value, class Choose>
+void addExclusiveItems(QMenu* menu, const QList<std::pair<Value, QString>>& items, const Value& current,
+                       const Choose& choose)
 {
     auto* group = new QActionGroup(menu);
-    for (int index = 0; index < texts.size(); ++index) {
-        QAction* item = menu->addAction(texts[index], menu, [choose, index] { choose(index); });
+    for (const auto& [value, text] : items) {
+        QAction* item = menu->addAction(text, menu, [choose, chosen = value] { choose(chosen); });
         item->setCheckable(true);
-        item->setChecked(index == current);
+        item->setChecked(value == current);
         group->addAction(item);
     }
 }
@@ -27,13 +30,16 @@ void addExclusiveItems(QMenu* menu, const QStringList& texts, int current, const
 
 ViewMenu::ViewMenu(Language& language, QWidget* parent) : QMenu(tr("&View"), parent)
 {
-    addExclusiveItems(addMenu(tr("&Theme")), {tr("&System default"), tr("&Light"), tr("&Dark")},
-                      int(ThemeStore::instance().choice()),
-                      [](int index) { ThemeStore::instance().setChoice(ThemeChoice(index)); });
-    const QStringList codes = {QStringLiteral("system"), QStringLiteral("ja"), QStringLiteral("en")};
-    addExclusiveItems(
-        addMenu(tr("&Language")), {tr("&System default"), QStringLiteral("日本語"), QStringLiteral("English")},
-        int(codes.indexOf(language.choice())), [&language, codes](int index) { language.setChoice(codes[index]); });
+    const QList<std::pair<ThemeChoice, QString>> themes{{ThemeChoice::system, tr("&System default")},
+                                                        {ThemeChoice::light, tr("&Light")},
+                                                        {ThemeChoice::dark, tr("&Dark")}};
+    addExclusiveItems(addMenu(tr("&Theme")), themes, ThemeStore::instance().choice(),
+                      [](ThemeChoice choice) { ThemeStore::instance().setChoice(choice); });
+    const QList<std::pair<QString, QString>> languages{{QStringLiteral("system"), tr("&System default")},
+                                                       {QStringLiteral("ja"), QStringLiteral("日本語")},
+                                                       {QStringLiteral("en"), QStringLiteral("English")}};
+    addExclusiveItems(addMenu(tr("&Language")), languages, language.choice(),
+                      [&language](const QString& code) { language.setChoice(code); });
     QAction* fullScreen = addAction(tr("&Full screen"), QKeySequence(Qt::Key_F11), this, [parent] {
         parent->window()->setWindowState(parent->window()->windowState() ^ Qt::WindowFullScreen);
     });

@@ -6,7 +6,6 @@
 #include "cli/data_notes.h"
 #include "cli/shared_options.h"
 #include "cli/user_data.h"
-#include "datasets/folders/folder_levels.h"
 #include "datasets/import/import.h"
 #include "engine/core/system/atomic_file.h"
 #include "engine/core/system/files.h"
@@ -19,8 +18,8 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -79,7 +78,7 @@ std::string levelsText(const datasets::Layout& layout)
     std::string text;
     for (std::size_t i = 0; i < layout.levels.size(); ++i) {
         const auto& [role, distinct, examples] = layout.levels[i];
-        text += wrapWithPrefix(padded("Level " + std::to_string(i + 1), 10) + padded(datasets::folderRoleName(role), 8),
+        text += wrapWithPrefix(padded("Level " + std::to_string(i + 1), 10) + padded(nameOf(role), 8),
                                withCommas(examples) +
                                    (distinct > examples.size() ? ", … (" + formatCount(distinct) + ")" : ""));
     }
@@ -91,18 +90,13 @@ std::string levelsText(const datasets::Layout& layout)
 /// Lists all columns by their roles, and the format in which the file was read.
 std::string columnsText(const datasets::Layout& layout)
 {
-    // These are in the order of Column::Role.
-    constexpr std::array kRoles{"number", "category", "product", "class", "file", "site", "part", "split", "unused"};
-    std::array<std::vector<std::string>, kRoles.size()> names;
+    std::map<datasets::Column::Role, std::vector<std::string>> namesByRole;
     for (const auto& [name, role, reason] : layout.columns) {
-        names.at(std::size_t(role)).push_back(elided(name) + (reason.text.empty() ? "" : " (" + reason.str() + ")"));
+        namesByRole[role].push_back(elided(name) + (reason.text.empty() ? "" : " (" + reason.str() + ")"));
     }
     std::string text;
-    for (std::size_t role = 0; role < kRoles.size(); ++role) {
-        if (!names[role].empty()) {
-            text += wrapWithPrefix(padded(text.empty() ? "Columns" : "", 10) + padded(kRoles[role], 10),
-                                   withCommas(names[role]));
-        }
+    for (const auto& [role, names] : namesByRole) {
+        text += wrapWithPrefix(padded(text.empty() ? "Columns" : "", 10) + padded(nameOf(role), 10), withCommas(names));
     }
     const auto& [encoding, separator, decimal, headerRow, sheet] = layout.text;
     const std::string format = layout.sheets.empty()

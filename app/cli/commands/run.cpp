@@ -12,6 +12,7 @@
 #include "cli/scenario_file.h"
 #include "cli/several_pcs.h"
 #include "cli/shared_options.h"
+#include "engine/core/spec/enum_names.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/protocols/rule/rule.h"
@@ -37,6 +38,17 @@
 #include <system_error>
 #include <utility>
 #include <vector>
+
+namespace gossip {
+
+template <>
+struct EnumNames<LogLevel> {
+    using enum LogLevel;
+    static constexpr std::array<std::pair<LogLevel, const char*>, 5> kAll{
+        {{debug, "debug"}, {info, "info"}, {warning, "warning"}, {error, "error"}, {off, "off"}}};
+};
+
+}  // namespace gossip
 
 namespace gossip::cli {
 namespace {
@@ -311,18 +323,12 @@ Result<int> runCommand(const CLI::App& command, const RunArguments& given)
 
 LogLevel parseLogLevel(const std::string& name)
 {
-    constexpr std::array<std::pair<std::string_view, LogLevel>, 5> kLevels{{{"debug", LogLevel::debug},
-                                                                            {"info", LogLevel::info},
-                                                                            {"warning", LogLevel::warning},
-                                                                            {"error", LogLevel::error},
-                                                                            {"off", LogLevel::off}}};
-    const auto found =
-        std::find_if(kLevels.begin(), kLevels.end(), [&name](const auto& level) { return level.first == name; });
-    if (found == kLevels.end()) {
+    const std::optional<LogLevel> level = enumFromName<LogLevel>(name);
+    if (!level) {
         throw CLI::ValidationError("--log-level",
                                    name + " is not allowed; expected debug, info, warning, error or off");
     }
-    return found->second;
+    return *level;
 }
 
 }  // namespace

@@ -4,16 +4,38 @@
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
 
+#include <algorithm>
 #include <array>
+#include <cstddef>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 /// The string names of enumerators, as used in JSON and in the files of a run folder.
 namespace gossip {
 
-/// Specialized for each enumeration; `kAll` lists its enumerators with their names.
+/// Returns true if \p Value has a name in the source code. GCC and Clang print any other value as a cast: "(Color)3".
+template <auto Value>
+constexpr bool isEnumerator()
+{
+    return std::string_view(__PRETTY_FUNCTION__).find("Value = (") == std::string_view::npos;
+}
+
+/// Returns the number of enumerators of the scoped enumeration \p E, which must be numbered from 0 without gaps.
+template <class E, std::size_t Counted = 0>
+constexpr std::size_t enumeratorCount()
+{
+    if constexpr (isEnumerator<E(Counted)>()) {
+        return enumeratorCount<E, Counted + 1>();
+    } else {
+        return Counted;
+    }
+}
+
+/// Specialized for each enumeration; `kAll` lists its enumerators with their names. The functions below do not compile
+/// if one is missing.
 template <class E>
 struct EnumNames;
 
@@ -157,10 +179,23 @@ struct EnumNames<Evaluator> {
         {{Evaluator::observer, "observer"}, {Evaluator::local, "local"}}};
 };
 
-/// Returns the name of an enumerator, or an empty string if it has none.
+/// Returns true if EnumNames has exactly one entry for each enumerator of \p E.
+template <class E>
+constexpr bool namesAllEnumerators()
+{
+    for (std::size_t number = 0; number < enumeratorCount<E>(); ++number) {
+        if (std::ranges::count(EnumNames<E>::kAll, E(number), &std::pair<E, const char*>::first) != 1) {
+            return false;
+        }
+    }
+    return EnumNames<E>::kAll.size() == enumeratorCount<E>();
+}
+
+/// Returns the name of an enumerator, or an empty string if \p value is none.
 template <class E>
 std::string nameOf(E value)
 {
+    static_assert(namesAllEnumerators<E>());
     for (const auto& [each, name] : EnumNames<E>::kAll) {
         if (each == value) {
             return name;
@@ -173,6 +208,7 @@ std::string nameOf(E value)
 template <class E>
 std::optional<E> enumFromName(const std::string& name)
 {
+    static_assert(namesAllEnumerators<E>());
     for (const auto& [each, eachName] : EnumNames<E>::kAll) {
         if (name == eachName) {
             return each;
@@ -185,6 +221,7 @@ std::optional<E> enumFromName(const std::string& name)
 template <class E>
 std::vector<std::string> allEnumNames()
 {
+    static_assert(namesAllEnumerators<E>());
     std::vector<std::string> names;
     for (const auto& [each, name] : EnumNames<E>::kAll) {
         names.emplace_back(name);

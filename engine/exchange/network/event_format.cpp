@@ -3,6 +3,7 @@
 
 #include "engine/core/json/fault_detail.h"
 #include "engine/core/json/json_document.h"
+#include "engine/core/spec/enum_names.h"
 #include "engine/core/spec/fault_kinds.h"
 #include "engine/core/text/utf8.h"
 
@@ -38,6 +39,8 @@ constexpr std::array<std::pair<EventKind, std::string_view>, 16> kEventKindNames
      {EventKind::pcDead, "pc-dead"},
      {EventKind::pcCut, "pc-cut"},
      {EventKind::pcHealed, "pc-healed"}}};
+static_assert(kEventKindNames.size() + 2 == enumeratorCount<EventKind>(),
+              "Only `unknown` and `fault` have no name here.");
 
 std::string replicaText(int replica)
 {

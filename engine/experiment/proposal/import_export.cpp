@@ -9,21 +9,57 @@
 
 #include <array>
 
+namespace gossip {
+
+template <>
+struct EnumNames<datasets::Split> {
+    using enum datasets::Split;
+    static constexpr std::array<std::pair<datasets::Split, const char*>, 4> kAll{
+        {{training, "training"}, {validation, "validation"}, {test, "test"}, {excluded, "left out"}}};
+};
+
+template <>
+struct EnumNames<datasets::SourceKind> {
+    using enum datasets::SourceKind;
+    static constexpr std::array<std::pair<datasets::SourceKind, const char*>, 4> kAll{
+        {{folders, "folders"}, {list, "list"}, {table, "table"}, {known, "known"}}};
+};
+
+template <>
+struct EnumNames<datasets::Question::Kind> {
+    using enum datasets::Question::Kind;
+    static constexpr std::array<std::pair<datasets::Question::Kind, const char*>, 9> kAll{
+        {{classes, "classes"},
+         {sites, "sites"},
+         {goodClass, "good_class"},
+         {timeOrder, "time_order"},
+         {part, "part"},
+         {masks, "masks"},
+         {similarImages, "similar_images"},
+         {leak, "leak"},
+         {format, "format"}}};
+};
+
+template <>
+struct EnumNames<datasets::DataWarning::Kind> {
+    using enum datasets::DataWarning::Kind;
+    static constexpr std::array<std::pair<datasets::DataWarning::Kind, const char*>, 8> kAll{
+        {{leak, "leak"},
+         {conflict, "conflict"},
+         {shortcut, "shortcut"},
+         {unusedSamples, "unused_samples"},
+         {tooFewSamples, "too_few_samples"},
+         {shrunkImages, "shrunk_images"},
+         {changedData, "changed_data"},
+         {unusedData, "unused_data"}}};
+};
+
+}  // namespace gossip
+
 namespace gossip::datasets {
 namespace {
 
 using Json = nlohmann::ordered_json;
-
-// Each list follows the order of its enumeration.
-constexpr std::array kSplitNames{"training", "validation", "test", "left out"};
-constexpr std::array kSourceKindNames{"folders", "list", "table", "known"};
-constexpr std::array kLevelRoleNames{"site", "split", "class", "part", "ignore"};
-constexpr std::array kColumnRoleNames{"number", "category", "class", "file", "site", "part", "split", "unused"};
-constexpr std::array kQuestionKindNames{"classes", "sites",          "good_class", "time_order", "part",
-                                        "masks",   "similar_images", "leak",       "format"};
-constexpr std::array kWarningKindNames{"leak",           "conflict",        "shortcut",
-                                       "unused_samples", "too_few_samples", "shrunk_images",
-                                       "changed_data",   "unused_data"};
 
 const std::string& classNameOf(const Sample& sample, const ImportReport& report)
 {
@@ -33,17 +69,15 @@ const std::string& classNameOf(const Sample& sample, const ImportReport& report)
 void addLayout(Json& json, const Layout& layout)
 {
     for (const FolderLevel& level : layout.levels) {
-        json["levels"].push_back({{"role", kLevelRoleNames.at(std::size_t(level.role))},
-                                  {"distinct", level.distinct},
-                                  {"examples", level.examples}});
+        json["levels"].push_back(
+            {{"role", nameOf(level.role)}, {"distinct", level.distinct}, {"examples", level.examples}});
     }
     if (!layout.classPattern.empty()) {
         json["class_pattern"] = layout.classPattern;
     }
     for (const Column& column : layout.columns) {
-        json["columns"].push_back({{"name", column.name},
-                                   {"role", kColumnRoleNames.at(std::size_t(column.role))},
-                                   {"reason", column.reason.str()}});
+        json["columns"].push_back(
+            {{"name", column.name}, {"role", nameOf(column.role)}, {"reason", column.reason.str()}});
     }
     if (!layout.columns.empty()) {
         json["text"] = {{"encoding", layout.text.encoding},
@@ -56,7 +90,7 @@ void addLayout(Json& json, const Layout& layout)
 
 Json questionJson(const Question& question)
 {
-    Json json{{"kind", kQuestionKindNames.at(std::size_t(question.kind))},
+    Json json{{"kind", nameOf(question.kind)},
               {"safe", question.isSafe},
               {"text", question.text.str()},
               {"detail", question.detail.str()}};
@@ -68,7 +102,7 @@ Json questionJson(const Question& question)
 
 Json warningJson(const DataWarning& warning, const ImportReport& report)
 {
-    Json json{{"kind", kWarningKindNames.at(std::size_t(warning.kind))},
+    Json json{{"kind", nameOf(warning.kind)},
               {"serious", warning.serious},
               {"text", warning.text.str()},
               {"samples", Json::array()}};
@@ -85,7 +119,7 @@ Json sampleJson(const Sample& sample, const ImportReport& report)
               {"class", classNameOf(sample, report)},
               {"site", sample.site},
               {"part", sample.part},
-              {"split", kSplitNames.at(std::size_t(sample.split))}};
+              {"split", nameOf(sample.split)}};
     if (!sample.isUsable()) {
         json["reason"] = sample.reason.str();
     }
@@ -101,19 +135,16 @@ std::string splitAssignmentCsv(const ImportReport& report)
         for (const std::string& cell : {sample.name, classNameOf(sample, report), sample.site, sample.part}) {
             csv += csvField(cell) + ',';
         }
-        csv += kSplitNames.at(std::size_t(sample.split)) + (',' + csvField(sample.reason.str())) + '\n';
+        csv += nameOf(sample.split) + ',' + csvField(sample.reason.str()) + '\n';
     }
     return csv;
 }
 
 std::string toJson(const ImportReport& report)
 {
-    Json json{{"kind", kSourceKindNames.at(std::size_t(report.layout.kind))},
-              {"source", report.source},
-              {"summary", report.summary.str()},
-              {"good_class", report.goodClass},
-              {"found_classes", report.foundClasses},
-              {"sites", report.sites}};
+    Json json{{"kind", nameOf(report.layout.kind)},   {"source", report.source},
+              {"summary", report.summary.str()},      {"good_class", report.goodClass},
+              {"found_classes", report.foundClasses}, {"sites", report.sites}};
     for (const char* list : {"classes", "sizes", "levels", "columns", "questions", "warnings", "samples"}) {
         json[list] = Json::array();
     }

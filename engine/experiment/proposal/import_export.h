@@ -2,8 +2,27 @@
 #pragma once
 
 #include "datasets/common/import_report.h"
+#include "engine/core/spec/enum_names.h"
 
 #include <string>
+
+namespace gossip {
+
+template <>
+struct EnumNames<datasets::Column::Role> {
+    using enum datasets::Column::Role;
+    static constexpr std::array<std::pair<datasets::Column::Role, const char*>, 9> kAll{{{number, "number"},
+                                                                                         {category, "category"},
+                                                                                         {product, "product"},
+                                                                                         {label, "class"},
+                                                                                         {file, "file"},
+                                                                                         {site, "site"},
+                                                                                         {part, "part"},
+                                                                                         {split, "split"},
+                                                                                         {unused, "unused"}}};
+};
+
+}  // namespace gossip
 
 namespace gossip::datasets {
 

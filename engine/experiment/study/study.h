@@ -18,7 +18,9 @@ namespace gossip {
 /// the share of missed defects or, without a good class, 1 minus the balanced accuracy.
 enum class StudyArm { local, gossip, centralized };
 inline constexpr std::array kStudyArms = {StudyArm::local, StudyArm::gossip, StudyArm::centralized};
-inline constexpr std::array kStudyArmIds = {"local", "gossip", "centralized"};
+
+/// Returns the name of an arm in files.
+const char* studyArmId(StudyArm arm);
 
 inline constexpr int kStudyFolds = 5;
 inline constexpr int kAllData = kStudyFolds;  ///< As a fold, it leaves no sample out of the training.

@@ -136,9 +136,9 @@ void studyFields(JsonArchive& json, Study& study)
     }
     json.field("arms", study, [errorKey](JsonArchive& arms, Study& whole) {
         for (std::size_t i = 0; i < whole.arms.size(); ++i) {
-            arms.optionalField(kStudyArmIds[i], whole.arms[i], [errorKey](JsonArchive& entry, StudyArmResult& arm) {
-                studyArmFields(entry, arm, errorKey);
-            });
+            arms.optionalField(
+                studyArmId(StudyArm(i)), whole.arms[i],
+                [errorKey](JsonArchive& entry, StudyArmResult& arm) { studyArmFields(entry, arm, errorKey); });
         }
     });
     json.optionalField("repeat", study.repeat, repeatFields);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/nn/layer_descriptor.h"
 
+#include "engine/core/spec/enum_names.h"
 #include "engine/learning/nn/layer_table.h"
 
 #include <functional>
@@ -62,6 +63,7 @@ OnnxOperator onnxWindowOperator(const char* type, const std::vector<OnnxAttribut
 
 const std::vector<LayerDescriptor>& layerDescriptors()
 {
+    static_assert(kLayerTable.size() == enumeratorCount<LayerKind>());
     static const std::vector<LayerDescriptor> all = [] {
         std::vector<LayerDescriptor> descriptors;
         descriptors.reserve(kLayerTable.size());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/session/pc_status.h"
 
+#include "engine/core/spec/enum_names.h"
 #include "engine/core/spec/fault.h"
 #include "engine/core/text/string_utils.h"
 
@@ -10,25 +11,43 @@
 #include <array>
 
 namespace gossip {
-namespace {
 
-/// The identifier in files and the text of each PcState.
-constexpr std::array<std::pair<const char*, const char*>, 9> kPcStates{
-    {{"idle", GOSSIP_TEXT("Ready")},
-     {"downloading", GOSSIP_TEXT("Is downloading the pretrained model")},
-     {"asked", GOSSIP_TEXT("Has not answered yet")},
-     {"preparing", GOSSIP_TEXT("Is preparing its data")},
-     {"prepared", GOSSIP_TEXT("Is waiting for the others")},
-     {"running", GOSSIP_TEXT("Is training")},
-     {"ended", GOSSIP_TEXT("Ready")},
-     {"refused", GOSSIP_TEXT("Does not take part")},
-     {"absent", GOSSIP_TEXT("Is not connected")}}};
-
-}  // namespace
+template <>
+struct EnumNames<PcState> {
+    using enum PcState;
+    static constexpr std::array<std::pair<PcState, const char*>, 9> kAll{{{idle, "idle"},
+                                                                          {downloading, "downloading"},
+                                                                          {asked, "asked"},
+                                                                          {preparing, "preparing"},
+                                                                          {prepared, "prepared"},
+                                                                          {running, "running"},
+                                                                          {ended, "ended"},
+                                                                          {refused, "refused"},
+                                                                          {absent, "absent"}}};
+};
 
 LocalizedText PcStatus::stateText() const
 {
-    return {kPcStates[std::size_t(metrics.state)].second, {}};
+    switch (metrics.state) {
+    case PcState::idle:
+    case PcState::ended:
+        return {GOSSIP_TEXT("Ready"), {}};
+    case PcState::downloading:
+        return {GOSSIP_TEXT("Is downloading the pretrained model"), {}};
+    case PcState::asked:
+        return {GOSSIP_TEXT("Has not answered yet"), {}};
+    case PcState::preparing:
+        return {GOSSIP_TEXT("Is preparing its data"), {}};
+    case PcState::prepared:
+        return {GOSSIP_TEXT("Is waiting for the others"), {}};
+    case PcState::running:
+        return {GOSSIP_TEXT("Is training"), {}};
+    case PcState::refused:
+        return {GOSSIP_TEXT("Does not take part"), {}};
+    case PcState::absent:
+        return {GOSSIP_TEXT("Is not connected"), {}};
+    }
+    return {};
 }
 
 LocalizedText PcStatus::detailText() const
@@ -58,7 +77,7 @@ std::string toJson(const std::vector<PcStatus>& pcs)
     for (const PcStatus& pc : pcs) {
         Json workers = pc.workers;
         std::replace(workers.begin(), workers.end(), Json(kServerReplica), Json("server"));
-        all[pc.name] = {{"state", kPcStates[std::size_t(pc.metrics.state)].first},
+        all[pc.name] = {{"state", nameOf(pc.metrics.state)},
                         {"problem", pc.metrics.problem.str()},
                         {"host", pc.host},
                         {"unreachable", pc.unreachable},

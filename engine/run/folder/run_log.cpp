@@ -14,7 +14,6 @@
 #include <spdlog/sinks/rotating_file_sink.h>
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
 #include <string_view>
 #include <utility>
@@ -26,7 +25,22 @@ namespace {
 using Json = nlohmann::ordered_json;
 using spdlog::level::level_enum;
 
-constexpr std::array kLevels{level_enum::debug, level_enum::info, level_enum::warn, level_enum::err, level_enum::off};
+level_enum levelOf(LogLevel level)
+{
+    switch (level) {
+    case LogLevel::debug:
+        return level_enum::debug;
+    case LogLevel::info:
+        return level_enum::info;
+    case LogLevel::warning:
+        return level_enum::warn;
+    case LogLevel::error:
+        return level_enum::err;
+    case LogLevel::off:
+        return level_enum::off;
+    }
+    return level_enum::off;
+}
 
 bool endsRun(EventKind kind)
 {
@@ -58,7 +72,7 @@ struct RunLog::Impl {
         }
         logger->set_formatter(std::make_unique<spdlog::pattern_formatter>(
             R"({"at":"%Y-%m-%dT%H:%M:%S.%eZ","level":"%l",%v)", spdlog::pattern_time_type::utc, "\n"));
-        logger->set_level(kLevels[std::size_t(level)]);
+        logger->set_level(levelOf(level));
         // Flush every entry, so that the log is complete if the process is killed.
         logger->flush_on(level_enum::trace);
         logger->set_error_handler([](const std::string&) {});

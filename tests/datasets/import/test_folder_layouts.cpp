@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/folders/folder_levels.h"
 #include "datasets/images/image_source.h"
 #include "engine/run/scenario/parser.h"
 #include "tests/datasets/support/memory_tree.h"
@@ -71,7 +70,7 @@ QString summaryOf(const Reading& reading)
 {
     QStringList roles;
     for (const datasets::FolderLevel& level : reading.layout.levels) {
-        roles << QString::fromStdString(datasets::folderRoleName(level.role));
+        roles << QString::fromStdString(nameOf(level.role));
     }
     std::set<QString> classes;
     std::set<QString> sites;
@@ -301,4 +300,5 @@ QTEST_GUILESS_MAIN(TestFolderLayouts)
 
 }  // namespace test_folder_layouts
 
+#include "engine/core/spec/enum_names.h"
 #include "test_folder_layouts.moc"

@@ -68,10 +68,19 @@ ModelScreen::ModelScreen(StudySession& session, ModelChoice& choice, QWidget* pa
 QString ModelScreen::modelName(const StudyModel& model) const
 {
     const Study& study = *m_session.study();
-    const std::array names{tr("%1: its own model"), tr("%1: the shared model"), tr("%1: the centralized model")};
-    return study.hasSites()
-               ? names[std::size_t(model.arm)].arg(QString::fromStdString(study.data.sites[model.site].name))
-               : tr("Your model");
+    if (!study.hasSites()) {
+        return tr("Your model");
+    }
+    const QString site = QString::fromStdString(study.data.sites[model.site].name);
+    switch (model.arm) {
+    case StudyArm::local:
+        return tr("%1: its own model").arg(site);
+    case StudyArm::gossip:
+        return tr("%1: the shared model").arg(site);
+    case StudyArm::centralized:
+        return tr("%1: the centralized model").arg(site);
+    }
+    return {};
 }
 
 void ModelScreen::refresh()

@@ -80,8 +80,19 @@ QString StudyProgress::activityText() const
     if (isWaiting()) {
         return tr("Waiting for the other PCs…");
     }
-    const std::array activities{tr("Reading the data…"), tr("Training…"), tr("Saving what has been trained so far…")};
-    return activities[std::size_t(stage)] + u' ' +
+    QString activity;
+    switch (stage) {
+    case StudySession::Progress::Stage::reading:
+        activity = tr("Reading the data…");
+        break;
+    case StudySession::Progress::Stage::training:
+        activity = tr("Training…");
+        break;
+    case StudySession::Progress::Stage::stopping:
+        activity = tr("Saving what has been trained so far…");
+        break;
+    }
+    return activity + u' ' +
            (!seconds          ? QString()
             : *seconds < 60.0 ? tr("Less than a minute left")
                               : tr("About %1 min left").arg(std::lround(*seconds / 60.0)));

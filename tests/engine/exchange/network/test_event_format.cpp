@@ -15,6 +15,14 @@ class TestEventFormat : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void everyFaultKindHasItsRow()
+    {
+        QCOMPARE(faultKinds().size(), enumeratorCount<FaultKind>());
+        for (const FaultKindInfo& info : faultKinds()) {
+            QCOMPARE(&faultKindInfo(info.kind), &info);
+        }
+    }
+
     void fixedKindsKeepTheirNames()
     {
         int next = int(EventKind::started);
@@ -72,4 +80,5 @@ QTEST_GUILESS_MAIN(TestEventFormat)
 
 }  // namespace test_event_format
 
+#include "engine/core/spec/enum_names.h"
 #include "test_event_format.moc"
