@@ -5,15 +5,15 @@ find_package(Qt6 6.4 QUIET COMPONENTS Gui)
 gossip_add_module(gossip_datasets_io common io HOT
     MODULES gossip_learning
     LIBRARIES LibArchive::LibArchive EXPAT::EXPAT gossip::utf8proc)
+gossip_add_module(gossip_datasets_folders folders
+    MODULES gossip_datasets_io)
 gossip_add_module(gossip_datasets_tables tables tables/formats HOT
-    MODULES gossip_datasets_io
+    MODULES gossip_datasets_folders
     LIBRARIES gossip::utf8proc gossip::xxhash)
 gossip_add_module(gossip_datasets_builtin builtin HOT
     MODULES gossip_datasets_tables)
-gossip_add_module(gossip_datasets_folders folders
-    MODULES gossip_datasets_io)
 gossip_add_module(gossip_datasets_images images images/lists HOT
-    MODULES gossip_datasets_tables gossip_datasets_folders
+    MODULES gossip_datasets_tables
     LIBRARIES PNG::PNG TIFF::TIFF ZLIB::ZLIB gossip::xxhash)
 gossip_add_module(gossip_datasets_import import HOT
     MODULES gossip_datasets_images)

@@ -22,7 +22,7 @@ inline constexpr const char* kContradictionReason =
 /// The user is asked about masks, so there is no warning about them.
 inline constexpr const char* kMaskReason = GOSSIP_TEXT("it is the mask of another image");
 /// Competitions withhold the classes of their test images, so leaving those out distorts nothing.
-inline constexpr const char* kUnlabeledTestReason = GOSSIP_TEXT("it is a test image that the list gives no class");
+inline constexpr const char* kUnlabeledTestReason = GOSSIP_TEXT("it is a test image without a class");
 
 /// The names of the classes of data that have only good images, and no name for them.
 inline constexpr const char* kDefaultGoodClass = "OK";

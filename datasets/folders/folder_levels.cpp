@@ -82,6 +82,7 @@ FolderLevels::FolderLevels(std::span<const Sample> samples, const std::vector<Fo
             level.role = FolderRole::part;
         } else if (level.isComplete && !m_hasSites && !levelOf(FolderRole::site)) {
             level.role = FolderRole::site;
+            level.isInDoubt = !std::ranges::all_of(level.names, hasSiteWord);
         }
     }
 }

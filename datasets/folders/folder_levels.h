@@ -19,7 +19,8 @@ namespace gossip::datasets {
 /// 2. A level with a training folder beside a test or validation folder is the split.
 /// 3. Of the other levels, the class is the one with a name such as OK or NG, or else the innermost that all images
 ///    have and that is not named like sites or lots.
-/// 4. Any further level is asked about, as is a class level that is named like something else.
+/// 4. Any further level is asked about, as is a class level that is named like something else. Only sites
+///    that are all called so, such as site_A and site_B, are not.
 class FolderLevels {
 public:
     /// \param samples  Only the usable ones count. If a list or pattern has given them classes, no level is the class.

@@ -70,6 +70,45 @@ std::vector<std::string> fieldsOfPath(std::string path)
     return fields;
 }
 
+/// Returns true if \p field is a word of a class name, as "lead" is of "bent_lead". A bare number may be there by
+/// chance.
+bool isWordOfClassName(std::string_view field, std::string_view className)
+{
+    const std::vector<std::string> words = fieldsOfPath(foldCaseAndWidth(className));
+    return !std::ranges::all_of(field, isAsciiDigit) && std::ranges::count(words, foldCaseAndWidth(field)) > 0;
+}
+
+/// The file names without their extensions, by folder and class.
+using StemsByPlace = std::map<std::pair<std::string_view, std::string_view>, std::vector<std::string_view>>;
+
+/// Returns the number of small groups of images that share a value of a field. It is 0 if the field is no part number,
+/// because somewhere it holds a word of the class name, or one value for most of a large folder.
+std::size_t countPartsByField(const StemsByPlace& stemsByPlace, int field)
+{
+    constexpr std::size_t kMaxViews = 16;
+    std::size_t parts = 0;
+    for (const auto& [place, stems] : stemsByPlace) {
+        std::unordered_map<std::string_view, std::size_t> counts;
+        for (const std::string_view stem : stems) {
+            ++counts[fieldOfStem(stem, field)];
+        }
+        for (const auto& [value, count] : counts) {
+            if (value.empty() || count < 2) {
+                continue;
+            }
+            const bool isSmall = count <= kMaxViews;
+            const bool isMostOfFolder = count > stems.size() / 2;
+            if (isWordOfClassName(value, place.second) || (isMostOfFolder && !isSmall)) {
+                return 0;
+            }
+            if (isSmall && !isMostOfFolder) {
+                ++parts;
+            }
+        }
+    }
+    return parts;
+}
+
 Result<std::regex> compilePattern(const std::string& pattern, const char* key, std::regex::flag_type flags)
 {
 #ifdef __GLIBCXX__
@@ -295,8 +334,7 @@ std::string proposePartField(std::span<const Sample> samples)
 {
     constexpr int kMaxFields = 8;
     constexpr std::size_t kMinParts = 10;
-    constexpr std::size_t kMaxViews = 16;
-    std::map<std::pair<std::string_view, std::string_view>, std::vector<std::string_view>> stemsByPlace;
+    StemsByPlace stemsByPlace;
     for (const Sample& sample : samples) {
         if (sample.isUsable()) {
             stemsByPlace[{folderPartOf(sample.name), sample.foundClass}].push_back(stemOf(sample.name));
@@ -306,16 +344,7 @@ std::string proposePartField(std::span<const Sample> samples)
     // A few repeats among many names are chance, so a part is needed for every twenty images.
     std::size_t needed = std::max(kMinParts, samples.size() / 20);
     for (int field = 0; field < kMaxFields; ++field) {
-        std::size_t parts = 0;
-        for (const auto& [place, stems] : stemsByPlace) {
-            std::unordered_map<std::string_view, std::size_t> counts;
-            for (const std::string_view stem : stems) {
-                ++counts[fieldOfStem(stem, field)];
-            }
-            for (const auto& [value, count] : counts) {
-                parts += !value.empty() && count > 1 && count <= std::min(kMaxViews, stems.size() / 2) ? 1U : 0U;
-            }
-        }
+        const std::size_t parts = countPartsByField(stemsByPlace, field);
         if (parts >= needed) {
             needed = parts + 1;
             best = "^(?:[^_. -]*[_. -]){" + std::to_string(field) + "}([^_. -]+)[_. -]";

@@ -66,7 +66,7 @@ std::string proposePartPattern(ImagePaths paths);
 
 /// Splits the file names at _ - . and blanks, and returns a pattern for the field that forms the most small groups
 /// of images, or an empty string if none forms many. A group lies within one folder and class,
-/// because counters usually restart in each.
+/// because counters usually restart in each. A field that holds a word of a class name is no part number.
 std::string proposePartField(std::span<const Sample> samples);
 
 }  // namespace gossip::datasets

@@ -72,15 +72,30 @@ Result<void> readLists(ImageScan& scan, const std::vector<std::size_t>& tables, 
     });
 }
 
-/// Puts the list of the training images first, or else the longest. Lists that give no classes, such as the form in
-/// which a competition wants its answers, are dropped if there is another.
+/// Drops the forms in which a competition wants its answers. Their classes are placeholders.
+void dropAnswerForms(ImageScan& scan)
+{
+    const auto isForm = [](const std::shared_ptr<const ImageList>& list) {
+        return hasWordAmong(stemOf(list->name), "submission/submit/提出");
+    };
+    if (!scan.lists.empty() && std::ranges::all_of(scan.lists, isForm)) {
+        scan.listProblem = {
+            GOSSIP_TEXT("%1 is not used as a list, because it is named like the form for the answers to a "
+                        "competition. If its classes are real, rename it"),
+            {scan.lists.front()->name}};
+    }
+    std::erase_if(scan.lists, isForm);
+}
+
+/// Puts the list of the training images first, or else the longest. Lists of names alone are dropped if there is
+/// another.
 void rankLists(std::vector<std::shared_ptr<const ImageList>>& lists)
 {
-    const auto isBlankForm = [](const std::shared_ptr<const ImageList>& list) {
-        return hasWordAmong(stemOf(list->name), "submission/submit/提出") || list->table.columns.size() < 2;
+    const auto hasOnlyNames = [](const std::shared_ptr<const ImageList>& list) {
+        return list->table.columns.size() < 2;
     };
-    if (!std::ranges::all_of(lists, isBlankForm)) {
-        std::erase_if(lists, isBlankForm);
+    if (!std::ranges::all_of(lists, hasOnlyNames)) {
+        std::erase_if(lists, hasOnlyNames);
     }
     std::ranges::stable_sort(lists, std::greater(), [](const auto& list) {
         return std::pair(splitOfFolder(stemOf(list->name)) == Split::training, list->table.rowCount());
@@ -106,6 +121,9 @@ Result<ImageScan> scanImages(const Source& source, const DatasetSpec& spec)
     }
     if (!tables.empty()) {
         GOSSIP_TRY(readLists(scan, tables, spec.import.text));
+    }
+    if (!scan.isListChosen) {
+        dropAnswerForms(scan);
         rankLists(scan.lists);
     }
     if (scan.isListChosen && scan.lists.empty()) {

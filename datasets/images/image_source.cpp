@@ -44,6 +44,57 @@ bool hasColumnPerClass(const CsvTable& list)
     return flags > 1 && flags + 1 == list.columns.size();
 }
 
+/// Returns true if folders that a list does not mention sort their images into good and defective ones, or into any
+/// classes while the list has only one. Using the list would throw those labels away.
+/// \param all     The images before the list was applied.
+/// \param listed  The same afterward.
+bool skipsClassFolders(std::vector<Sample> all, std::span<const Sample> listed, const std::vector<FolderRole>& roles)
+{
+    std::set<std::string_view> listedFolders;
+    std::set<std::string_view> listedClasses;
+    for (const Sample& sample : listed) {
+        if (sample.isUsable()) {
+            listedFolders.insert(folderPartOf(sample.name));
+            listedClasses.insert(sample.foundClass);
+        }
+    }
+    std::erase_if(all, [&](const Sample& sample) { return listedFolders.contains(folderPartOf(sample.name)); });
+    const FolderLevels skipped(all, roles, {});
+    return skipped.offersClasses() && (skipped.namesVerdicts() || listedClasses.size() < 2);
+}
+
+/// Leaves out the test images if they are not sorted into classes, as in test/images beside train/OK and train/NG.
+void leaveOutUnsortedTestImages(std::span<Sample> samples)
+{
+    std::set<std::string> tested;
+    std::set<std::string> trained;
+    for (const Sample& sample : samples) {
+        if (sample.givenSplit == Split::test) {
+            tested.insert(sample.foundClass);
+        } else if (sample.isUsable()) {
+            trained.insert(sample.foundClass);
+        }
+    }
+    if (tested.size() != 1 || trained.empty()) {
+        return;
+    }
+    const std::string& folder = *tested.begin();
+    const bool isTrained = std::ranges::count(trained, classKey(folder), classKey) > 0;
+    const bool isKnownClass = isTrained || meaningOfClassName(folder) != ClassMeaning::unknown;
+    // Sets for anomaly detection train on good images alone, and have their defects only among the test images.
+    const bool mayBeDefect =
+        trained.size() == 1 && !folder.empty() && !hasWordAmong(folder, "images/image/img/test/画像");
+    if (isKnownClass || mayBeDefect) {
+        return;
+    }
+    for (Sample& sample : samples) {
+        if (sample.givenSplit == Split::test) {
+            sample.foundClass.clear();
+            sample.reason = {kUnlabeledTestReason, {}};
+        }
+    }
+}
+
 /// Applies the roles to a scan, with one member function per step.
 class ImageReading {
 public:
@@ -155,7 +206,8 @@ Result<void> ImageReading::readList()
     std::vector<Sample> listed = manifest.samples;
     const Result<void> applied = columns.applyTo(listed);
     const bool isWanted = m_scan.isListChosen || !m_options.labelColumn.empty();
-    const bool foldersGiveClasses = !isWanted && FolderLevels(listed, m_options.levels, {}).offersClasses();
+    const bool foldersGiveClasses = !isWanted && (FolderLevels(listed, m_options.levels, {}).offersClasses() ||
+                                                  skipsClassFolders(manifest.samples, listed, m_options.levels));
     if (foldersGiveClasses || m_scan.lists.size() > 1) {
         askAboutLists(foldersGiveClasses);
     }
@@ -267,6 +319,9 @@ Result<void> ImageReading::readFolders()
             sample.foundClass = kDefaultGoodClass;  // A factory begins with good parts. The summary says so.
         }
         hasClasses |= sample.isUsable() && !sample.foundClass.empty();
+    }
+    if (layout.kind == SourceKind::folders) {
+        leaveOutUnsortedTestImages(manifest.samples);
     }
     // In a set for object detection, all images lie in folders of one name, and each has a file of annotations.
     const auto isAlike = [this](const Sample& each) { return each.foundClass == manifest.samples[0].foundClass; };

@@ -186,7 +186,8 @@ DataDoubts doubtsAbout(const ImportReport& report, const DatasetSpec& spec)
         using enum DataWarning::Kind;
         const LocalizedText sentence{GOSSIP_TEXT("%1."), {TextArgument(warning.text)}};
         if (warning.kind == shortcut || (warning.kind == leak && warning.serious)) {
-            doubts.shortcut = doubts.shortcut.text.empty() ? sentence : doubts.shortcut;
+            const LocalizedText both{GOSSIP_TEXT("%1 %2"), {doubts.shortcut, sentence}};
+            doubts.shortcut = doubts.shortcut.text.empty() ? sentence : both;
         } else if (warning.kind == shrunkImages) {
             doubts.shrinking = sentence;
         }

@@ -280,6 +280,9 @@ Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> s
     if (keepsSimilar == Answer::unanswered && !similar.empty()) {
         appendIfAny(report.questions, askAboutSimilarImages(report.samples, similar));
     }
+    if (!hasGivenTest) {
+        blockGuessesThatJoinAClass(report.questions, report.samples, parts);
+    }
     return data;
 }
 

@@ -2,8 +2,11 @@
 #include "datasets/import/parts.h"
 
 #include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
 
 #include <algorithm>
+#include <iterator>
+#include <map>
 #include <numeric>
 #include <set>
 #include <string_view>
@@ -20,6 +23,28 @@ std::uint32_t rootOf(PartNumbers& parents, std::size_t sample)
         sample = parents[sample];
     }
     return parents[sample];
+}
+
+/// Returns the classes of which one part holds at least nine tenths. Those too small to fill five folds are left out.
+std::set<std::string> findClassesInOnePart(std::span<const Sample> samples, const PartNumbers& parts)
+{
+    constexpr std::size_t kMinClassSize = 5;
+    std::map<std::string_view, std::size_t> classSizes;
+    std::map<std::pair<std::string_view, std::uint32_t>, std::size_t> countsByClassAndPart;
+    for (std::size_t i = 0; i < samples.size(); ++i) {
+        if (samples[i].label >= 0) {
+            ++classSizes[samples[i].foundClass];
+            ++countsByClassAndPart[{samples[i].foundClass, parts[i]}];
+        }
+    }
+    std::set<std::string> classes;
+    for (const auto& [classAndPart, count] : countsByClassAndPart) {
+        const std::size_t size = classSizes[classAndPart.first];
+        if (size >= kMinClassSize && 10 * count >= 9 * size) {
+            classes.emplace(classAndPart.first);
+        }
+    }
+    return classes;
 }
 
 }  // namespace
@@ -85,6 +110,30 @@ std::optional<DataWarning> findDividedParts(std::span<const Sample> samples, con
         {formatCount(divided.size()), samples[pairs[0]].name, samples[pairs[1]].name}};
     const auto tested = double(std::ranges::count(samples, Split::test, &Sample::split));
     return DataWarning{DataWarning::Kind::leak, leaked > kSeriousShare * tested, text, std::move(pairs)};
+}
+
+void blockGuessesThatJoinAClass(std::span<Question> questions, std::span<const Sample> samples,
+                                const PartNumbers& parts)
+{
+    for (Question& question : questions) {
+        const bool isAboutSimilarity = question.kind == Question::Kind::similarImages;
+        if (!question.isSafe || !(isAboutSimilarity || question.kind == Question::Kind::part)) {
+            continue;
+        }
+        const std::set<std::string> byNames = findClassesInOnePart(samples, findParts(samples, {}));
+        std::vector<std::string> joined;
+        if (isAboutSimilarity) {
+            std::ranges::set_difference(findClassesInOnePart(samples, parts), byNames, std::back_inserter(joined));
+        } else {
+            joined.assign(byNames.begin(), byNames.end());
+        }
+        if (!joined.empty()) {
+            question.isSafe = false;
+            question.detail = {GOSSIP_TEXT("%1 However, nearly all samples of %2 would then count as one part, so that "
+                                           "no model could be both trained and tested on them."),
+                               {question.detail, formatNameList(joined)}};
+        }
+    }
 }
 
 std::optional<Question> askAboutSimilarImages(std::span<const Sample> samples, std::span<const SamplePair> similar)

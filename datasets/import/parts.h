@@ -24,6 +24,12 @@ PartNumbers findParts(std::span<const Sample> samples, std::span<const SamplePai
 /// if they hold more than 2 % of the test samples.
 std::optional<DataWarning> findDividedParts(std::span<const Sample> samples, const PartNumbers& parts);
 
+/// Makes the open questions about parts block if their assumed answer joins nearly a whole class into one part. That
+/// class would fall into one fold, and be tested only by a model that has never seen it.
+/// \param parts  With the similar images joined, if they are kept together.
+void blockGuessesThatJoinAClass(std::span<Question> questions, std::span<const Sample> samples,
+                                const PartNumbers& parts);
+
 /// Returns the question whether the \p similar pairs show the same parts, unless they are known to do so.
 std::optional<Question> askAboutSimilarImages(std::span<const Sample> samples, std::span<const SamplePair> similar);
 

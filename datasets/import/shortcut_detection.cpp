@@ -6,7 +6,11 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <functional>
+#include <map>
 #include <numeric>
+#include <string_view>
+#include <tuple>
 
 namespace gossip::datasets {
 namespace {
@@ -17,6 +21,7 @@ constexpr int kFolds = 5;
 constexpr int kShortcutTrainingSteps = 150;
 constexpr double kShortcutLearningRate = 0.5;
 constexpr double kSharpnessLead = 0.03;  ///< In balanced accuracy.
+constexpr double kSiteLead = 0.1;  ///< What the result within the sites must gain to replace that over all of them.
 
 /// Number of features per image; the size trait uses two.
 constexpr std::size_t kTraitFeatureCount = 5;
@@ -54,6 +59,7 @@ struct TraitExample {
     TraitFeatures features{};
     std::size_t label = 0;
     int fold = 0;
+    std::string_view site;
 };
 
 TraitFeatures featuresOf(const ImageTraits& traits)
@@ -66,21 +72,22 @@ TraitFeatures featuresOf(const ImageTraits& traits)
 }
 
 /// Draws a deterministic subset of the used samples and assigns each class's samples to the folds in turn.
+/// It follows from the contents, so that moving the files into other folders does not change the result.
 std::vector<TraitExample> drawTraitExamples(const ImportReport& report, std::span<const ImageTraits> traits)
 {
-    std::vector<std::pair<std::uint64_t, std::size_t>> drawn;
+    std::vector<std::tuple<std::uint64_t, std::uint64_t, std::size_t>> drawn;
     for (std::size_t i = 0; i < report.samples.size(); ++i) {
         if (report.samples[i].label >= 0) {
-            drawn.emplace_back(samplingRank(report.samples[i].name, 0), i);
+            drawn.emplace_back(report.samples[i].contentHash, samplingRank(report.samples[i].name, 0), i);
         }
     }
     std::sort(drawn.begin(), drawn.end());
     drawn.resize(std::min(drawn.size(), kMaxShortcutSamples));
     std::vector<int> next(report.classes.size(), 0);
     std::vector<TraitExample> examples;
-    for (const auto& [rank, i] : drawn) {
+    for (const auto& [content, rank, i] : drawn) {
         const auto label = std::size_t(report.samples[i].label);
-        examples.push_back({featuresOf(traits[i]), label, next[label]++ % kFolds});
+        examples.push_back({featuresOf(traits[i]), label, next[label]++ % kFolds, report.samples[i].site});
     }
     return examples;
 }
@@ -216,15 +223,37 @@ std::size_t dropRareClasses(std::vector<TraitExample>& examples, std::size_t cla
     return kept;
 }
 
-}  // namespace
-
-std::optional<ShortcutFinding> findShortcut(const ImportReport& report, std::span<const ImageTraits> traits)
+/// Subtracts from each example what is usual at its site: the mean of the largest class, or of all classes where that
+/// is missing. The mean of all classes alone would shift with the share of defects.
+void centerOnSites(std::vector<TraitExample>& examples, std::size_t classes)
 {
-    std::vector<TraitExample> examples = drawTraitExamples(report, traits);
-    const std::size_t classes = dropRareClasses(examples, report.classes.size());
-    if (classes < 2 || classes > kMaxTraitClasses) {
-        return std::nullopt;
+    std::vector<std::size_t> sizes(classes);
+    std::map<std::string_view, std::vector<TraitExample>> examplesBySite;
+    for (const TraitExample& example : examples) {
+        ++sizes[example.label];
+        examplesBySite[example.site].push_back(example);
     }
+    const auto largest = std::size_t(std::ranges::max_element(sizes) - sizes.begin());
+    std::map<std::string_view, TraitFeatures> centers;
+    for (auto& [site, usual] : examplesBySite) {
+        if (std::ranges::count(usual, largest, &TraitExample::label) > 0) {
+            std::erase_if(usual, [largest](const TraitExample& example) { return example.label != largest; });
+        }
+        for (std::size_t f = 0; f < kTraitFeatureCount; ++f) {
+            double sum = 0.0;
+            for (const TraitExample& example : usual) {
+                sum += example.features[f];
+            }
+            centers[site][f] = sum / double(usual.size());
+        }
+    }
+    for (TraitExample& example : examples) {
+        std::ranges::transform(example.features, centers[example.site], example.features.begin(), std::minus());
+    }
+}
+
+std::optional<ShortcutFinding> findTellingTrait(std::vector<TraitExample> examples, std::size_t classes)
+{
     standardizeFeatures(examples);
     const double chance = 1.0 / double(classes);
     // Allow three standard deviations for chance, assuming classes of equal size.
@@ -245,6 +274,27 @@ std::optional<ShortcutFinding> findShortcut(const ImportReport& report, std::spa
         }
     }
     return found;
+}
+
+}  // namespace
+
+std::optional<ShortcutFinding> findShortcut(const ImportReport& report, std::span<const ImageTraits> traits)
+{
+    std::vector<TraitExample> examples = drawTraitExamples(report, traits);
+    const std::size_t classes = dropRareClasses(examples, report.classes.size());
+    if (classes < 2 || classes > kMaxTraitClasses) {
+        return std::nullopt;
+    }
+    const std::optional<ShortcutFinding> overall = findTellingTrait(examples, classes);
+    if (report.sites.size() < 2) {
+        return overall;
+    }
+    centerOnSites(examples, classes);
+    const std::optional<ShortcutFinding> withinSites = findTellingTrait(examples, classes);
+    if (!overall || (withinSites && withinSites->balancedAccuracy > overall->balancedAccuracy + kSiteLead)) {
+        return withinSites;
+    }
+    return overall;
 }
 
 }  // namespace gossip::datasets

@@ -27,7 +27,8 @@ struct ShortcutFinding {
 };
 
 /// Cross-validates a small model that sees only brightness, sharpness, size and date. If it does well, a network may
-/// learn the lighting instead of the defect (shortcut learning).
+/// learn the lighting instead of the defect (shortcut learning). It also looks within the sites, because differences
+/// between their cameras can hide that.
 /// \param traits  One entry per sample of \p report, up to the last that is used. Excluded samples are ignored.
 /// \return nullopt if the accuracy is within the range of chance or closes less than half of the gap between chance and
 /// 100 %.

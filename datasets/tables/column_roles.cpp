@@ -84,6 +84,7 @@ private:
     }
     [[nodiscard]] bool names(std::size_t column, ColumnWord word) const;
     [[nodiscard]] bool holdsNames(std::size_t column) const;
+    [[nodiscard]] bool isIdentifier(std::size_t column) const;
     [[nodiscard]] bool isLot(std::size_t column) const;
     [[nodiscard]] bool mayBePart(std::size_t column) const;
     [[nodiscard]] double separation(std::size_t column) const;
@@ -238,6 +239,15 @@ bool RoleChooser::holdsNames(std::size_t column) const
     return !m_cells[column].isNumeric() || (isNamed && !m_cells[column].hasFractions);
 }
 
+/// Recognizes "job no", and also "job number" and "job code" if they have too many values for a category.
+bool RoleChooser::isIdentifier(std::size_t column) const
+{
+    const CellSummary& cells = m_cells[column];
+    const bool hasManyNumbers = cells.isNumeric() && cells.distinct > kMaxCategories;
+    return match(column, ColumnWord::identifier) >= WordMatch::last ||
+           (hasManyNumbers && match(column, ColumnWord::code) >= WordMatch::last);
+}
+
 bool RoleChooser::isLot(std::size_t column) const
 {
     const CellSummary& cells = m_cells[column];
@@ -250,8 +260,7 @@ bool RoleChooser::mayBePart(std::size_t column) const
     constexpr std::size_t kMinParts = 10;
     constexpr std::size_t kMinRuns = 5;
     const CellSummary& cells = m_cells[column];
-    const bool isNamed =
-        std::max(match(column, ColumnWord::part), match(column, ColumnWord::identifier)) >= WordMatch::last;
+    const bool isNamed = match(column, ColumnWord::part) >= WordMatch::last || isIdentifier(column);
     const bool hasManyValues = cells.isFreeText() && cells.distinct > kMaxCategories && !cells.isDate();
     // A name that never returns tells nothing about new rows.
     const bool neverReturns = cells.runs == cells.distinct && cells.runs >= kMinRuns && holdsNames(column) &&
@@ -336,9 +345,10 @@ void RoleChooser::proposePart()
 bool RoleChooser::isTime(std::size_t column) const
 {
     const CellSummary& cells = m_cells[column];
+    const bool isCalledDate = match(column, ColumnWord::date) >= WordMatch::last;
     // A duration has the same names as a point in time, but it does not keep rising.
-    return cells.isDate() ||
-           (match(column, ColumnWord::time) != WordMatch::none && 10 * cells.rises > 9 * cells.filled);
+    const bool isRisingTime = match(column, ColumnWord::time) != WordMatch::none && 10 * cells.rises > 9 * cells.filled;
+    return cells.isDate() || isCalledDate || isRisingTime;
 }
 
 LocalizedText RoleChooser::reasonToSkip(std::size_t column) const
@@ -346,7 +356,7 @@ LocalizedText RoleChooser::reasonToSkip(std::size_t column) const
     const CellSummary& cells = m_cells[column];
     const bool hasManyValues =
         !cells.hasRepeats() || (cells.distinct > kMaxCategories && !names(column, ColumnWord::kind));
-    const bool isNumbered = match(column, ColumnWord::identifier) >= WordMatch::last || names(column, ColumnWord::lot);
+    const bool isNumbered = isIdentifier(column) || names(column, ColumnWord::lot);
     const bool isSerial = (isNumbered && hasManyValues && !cells.hasFractions) || isLot(column);
     // A column with one value and blanks, such as a check mark, still tells the rows apart.
     const bool isConstant =
@@ -423,7 +433,8 @@ std::vector<std::pair<const char*, std::string>> columnsNamedIn(const ImportSpec
         }
     }
     for (const auto& [key, names] :
-         {std::pair("leave_out", &options.leaveOut), std::pair("columns", &options.columns)}) {
+         {std::pair("leave_out", &options.leaveOut), std::pair("confirmed", &options.confirmed),
+          std::pair("columns", &options.columns)}) {
         for (const std::string& name : *names) {
             named.emplace_back(key, name);
         }

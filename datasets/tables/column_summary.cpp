@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <numeric>
@@ -42,6 +43,8 @@ const std::vector<std::string>& usualColumnWords(ColumnWord word)
           "recipe",  "号機", "機械",    "設備",   "装置", "ライン",   "金型",     "キャビティ", "スロット", "作業者"}},
         {ColumnWord::code, {"code", "name", "number", "type", "コード", "名"}},
         {ColumnWord::identifier, {"id", "no", "nr", "serial", "serial number", "sn", "番号", "連番", "シリアル"}},
+        {ColumnWord::date,
+         {"date", "datetime", "timestamp", "日付", "日時", "年月日", "製造日", "生産日", "検査日", "測定日"}},
         {ColumnWord::time, {"time", "t", "date", "datetime", "timestamp", "elapsed", "日時", "日付", "時刻", "時間"}}};
     return kWords.at(word);
 }
@@ -84,6 +87,23 @@ bool isDatePattern(std::string_view pattern)
     const auto begins = [pattern](const char* start) { return pattern.starts_with(start); };
     return pattern.find("0:0") != std::string_view::npos ||
            std::ranges::any_of(std::array{"0-0-0", "0/0/0", "0年0月"}, begins);
+}
+
+/// Returns true for YYYYMMDD, which the time of day may follow as hhmm or hhmmss.
+bool isNumericDate(double number)
+{
+    if (number != std::floor(number) || number < 1e7 || number >= 1e14) {
+        return false;
+    }
+    const std::string digits = std::to_string(std::int64_t(number));
+    if (digits.size() != 8 && digits.size() != 12 && digits.size() != 14) {
+        return false;
+    }
+    const auto hasBetween = [&digits](std::size_t start, std::string_view first, std::string_view last) {
+        const std::string_view field = std::string_view(digits).substr(start, first.size());
+        return first <= field && field <= last;
+    };
+    return hasBetween(0, "1950", "2099") && hasBetween(4, "01", "12") && hasBetween(6, "01", "31");
 }
 
 /// Returns true for one number with at most a sign or currency before it and a short unit after it.
@@ -156,6 +176,7 @@ CellSummary summarizeCells(const TableRows& rows, std::span<const std::size_t> u
         const bool isNew = ++counts[cell] == 1;
         if (const std::optional<double> number = rows.number(row, column)) {
             ++summary.numbers;
+            summary.numericDates += isNumericDate(*number) ? 1U : 0U;
             summary.distinctAmounts += isNew ? 1U : 0U;
             summary.rises += *number > previous ? 1U : 0U;
             summary.risesByOne += *number - previous == 1.0 ? 1U : 0U;

@@ -11,7 +11,7 @@
 namespace gossip::datasets {
 
 /// `kind` is anything else that a column names, such as a machine, and `code` is a word such as "code" or "name".
-enum class ColumnWord { label, site, split, part, lot, product, kind, identifier, code, time };
+enum class ColumnWord { label, site, split, part, lot, product, kind, identifier, code, date, time };
 /// How a name contains one of the usual words for a role, from the weakest evidence to the strongest.
 enum class WordMatch { none, inside, last, whole };
 
@@ -26,9 +26,10 @@ struct CellSummary {
     std::size_t numbers = 0;       ///< Plain numbers.
     /// The distinct values that are plain or nearly plain numbers, such as "49.7 mm", ">64" or "1,152".
     std::size_t distinctAmounts = 0;
-    std::size_t dates = 0;       ///< Dates and times of day.
-    std::size_t splitNames = 0;  ///< Counted only if the column has few values.
-    std::size_t rises = 0;       ///< The numbers that are greater than the one before.
+    std::size_t dates = 0;         ///< Dates and times of day.
+    std::size_t numericDates = 0;  ///< The numbers that can be read as a date, such as 19910108.
+    std::size_t splitNames = 0;    ///< Counted only if the column has few values.
+    std::size_t rises = 0;         ///< The numbers that are greater than the one before.
     std::size_t risesByOne = 0;
     std::size_t runs = 0;  ///< The stretches of equal cells.
     bool hasFractions = false;
@@ -37,7 +38,8 @@ struct CellSummary {
     [[nodiscard]] bool isNumeric() const;
     /// Returns true for text whose values hardly repeat, such as serial numbers and comments.
     [[nodiscard]] bool isFreeText() const;
-    [[nodiscard]] bool isDate() const { return 2 * dates > filled; }
+    /// Returns true if most cells are dates. Numbers may look like one by chance, so nearly all of them must.
+    [[nodiscard]] bool isDate() const { return 2 * dates > filled || 20 * numericDates > 19 * filled; }
     [[nodiscard]] bool isRowCounter() const;
     [[nodiscard]] bool hasRepeats() const { return 10 * distinct < 9 * filled; }
 };

@@ -2,6 +2,7 @@
 #include "datasets/tables/table_source.h"
 
 #include "datasets/common/label_names.h"
+#include "datasets/folders/name_rules.h"
 #include "datasets/io/fast_hash.h"
 #include "datasets/io/file_names.h"
 #include "datasets/tables/column_roles.h"
@@ -58,7 +59,8 @@ std::vector<TableOrigin> originsOf(const std::vector<const TableFile*>& files)
     return origins;
 }
 
-/// Decides whether the files are sites, and asks unless the settings say so. Otherwise their sites are cleared.
+/// Decides whether the files are sites, and asks unless the settings or their names say so. Otherwise their sites are
+/// cleared.
 void settleFileSites(std::vector<TableOrigin>& origins, const TableRows& rows, Answer answer, Manifest& manifest)
 {
     const bool areDistinct = std::ranges::any_of(origins, [](const TableOrigin& each) { return !each.site.empty(); });
@@ -72,7 +74,7 @@ void settleFileSites(std::vector<TableOrigin>& origins, const TableRows& rows, A
             sites.insert(site);
         }
     }
-    if (!sites.empty() && answer == Answer::unanswered) {
+    if (answer == Answer::unanswered && !std::ranges::all_of(sites, hasSiteWord)) {
         manifest.questions.push_back({Question::Kind::sites,
                                       {GOSSIP_TEXT("Is each file one site?"), {}},
                                       {GOSSIP_TEXT("The sites would be %1. Otherwise the rows are combined."),

@@ -291,10 +291,12 @@ LocalizedText warning(const Study& study)
 {
     constexpr double kPoorError = 0.3;
     const StudyData& data = study.data;
-    LocalizedText text = data.doubts.shortcut;
+    LocalizedText text;
     if (!data.doubts.toFix.empty()) {
         text = joined(plain(GOSSIP_TEXT("Check the data before you trust this result.")), data.doubts.toFix.front());
-    } else if (hasNotableError(study) || data.scoredDefects() == 0.0) {
+    }
+    text = joined(text, data.doubts.shortcut);
+    if (hasNotableError(study) || data.scoredDefects() == 0.0) {
         text = joined(text, data.doubts.shrinking);
     }
     for (std::size_t site = 0; study.hasSites() && site < data.sites.size(); ++site) {
