@@ -232,6 +232,15 @@ Result<LoadedData> UserSource::read(const DatasetSpec& spec, const LoadProgress&
     return m_images ? readImages(spec, progress) : readTables(spec);
 }
 
+bool UserSource::mixesTableFormats() const
+{
+    if (!m_tables) {
+        return false;
+    }
+    const auto isText = [](const TableFile& file) { return file.table.sheets.empty(); };
+    return std::ranges::any_of(m_tables->files, isText) && !std::ranges::all_of(m_tables->files, isText);
+}
+
 Layout UserSource::takeLayout()
 {
     return std::exchange(m_layout, {});

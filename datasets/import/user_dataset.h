@@ -34,6 +34,8 @@ public:
     Result<LoadedData> read(const DatasetSpec& spec, const LoadProgress& progress);
     /// Returns the layout that the last call found, even if it failed, and forgets it.
     Layout takeLayout();
+    /// Returns true if the last call found both workbooks and text tables. A Layout describes only the first table.
+    [[nodiscard]] bool mixesTableFormats() const;
 
 private:
     Result<void> scan(const DatasetSpec& spec, const LoadProgress& progress);

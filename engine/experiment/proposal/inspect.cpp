@@ -41,30 +41,75 @@ void describeStandardDataset(const Dataset& data, ImportReport& report)
         {data.shape.height, data.shape.width, data.train.count() + data.validation.count() + data.test.count()}};
 }
 
-/// Refuses the settings for images if the data have turned out to be a table, and the other way round.
-Result<void> refuseSettingsOfOtherKind(const DatasetSpec& spec, SourceKind kind)
+/// Settings below `dataset` that have no effect on some data.
+struct IdleSettings {
+    bool areIdle;
+    const char* reason;
+    std::vector<std::string> keys;
+};
+
+std::vector<IdleSettings> idleSettingsFor(const LoadedData& loaded, const UserSource& source)
 {
-    const auto firstChanged = [&spec](const char* reason, std::vector<std::string> keys) -> Result<void> {
-        Scenario scenario;
-        scenario.dataset = spec;
-        for (std::string& key : keys) {
-            key.insert(0, "dataset.");
-        }
-        const std::vector<std::string> changed = changedKeysWithin(scenario, keys);
-        return changed.empty() ? Result<void>() : Error{UnusedSetting{changed.front(), {reason, {}}}.text()};
-    };
+    const Layout& layout = loaded.report.layout;
+    if (loaded.report.samples.empty()) {
+        return {{true,
+                 GOSSIP_TEXT("These data have a standard format, which is read as it is."),
+                 {"import", "split.test_share", "split.keep_similar_together", "split.time_order"}}};
+    }
+    const bool isTable = layout.kind == SourceKind::table;
+    const bool hasOneFormat = !source.mixesTableFormats();
+    return {{isTable,
+             GOSSIP_TEXT("It applies only to images, and these data are a table."),
+             {"import.size", "import.color", "import.crop", "import.fit", "import.range", "import.pixel_range",
+              "import.levels", "import.list", "import.file_column", "import.class_pattern", "import.part_pattern",
+              "import.view_pattern", "import.skip_masks", "split.keep_similar_together"}},
+            {!isTable,
+             GOSSIP_TEXT("It applies only to a table, and these data are images."),
+             {"import.missing", "import.leave_out", "import.confirmed", "import.columns", "import.categories",
+              "import.fill", "import.product_column", "import.decimal", "import.files_are_sites", "split.time_order"}},
+            {layout.kind == SourceKind::folders,
+             GOSSIP_TEXT("It applies only to a list or table, and none is read."),
+             {"import.file_column", "import.label_column", "import.site_column", "import.part_column",
+              "import.split_column", "import.encoding", "import.separator", "import.header_row", "import.sheet"}},
+            {hasOneFormat && layout.sheets.empty(),
+             GOSSIP_TEXT("It applies only to an Excel workbook, and this is a text file."),
+             {"import.sheet"}},
+            {hasOneFormat && !layout.sheets.empty(),
+             GOSSIP_TEXT("It applies only to a text file, and this is an Excel workbook."),
+             {"import.encoding", "import.separator", "import.decimal"}},
+            {!loaded.data.has16BitImages,
+             GOSSIP_TEXT("It applies only to images of more than 8 bits, and there are none."),
+             {"import.range", "import.pixel_range"}}};
+}
+
+/// Refuses the settings that have no effect on what the user's data have turned out to be.
+Result<void> refuseIdleSettings(const DatasetSpec& spec, const LoadedData& loaded, const UserSource& source)
+{
     if (spec.path.empty()) {
         return {};
     }
-    if (kind == SourceKind::table) {
-        return firstChanged(GOSSIP_TEXT("It applies only to images, and these data are a table."),
-                            {"import.size", "import.color", "import.crop", "import.fit", "import.range",
-                             "import.pixel_range", "import.class_pattern", "import.part_pattern", "import.view_pattern",
-                             "import.skip_masks"});
+    Scenario scenario;
+    scenario.dataset = spec;
+    scenario.dataset.import.goodClass.clear();  // It applies to all data.
+    for (IdleSettings& settings : idleSettingsFor(loaded, source)) {
+        if (!settings.areIdle) {
+            continue;
+        }
+        for (std::string& key : settings.keys) {
+            key.insert(0, "dataset.");
+        }
+        for (const std::string& key : changedKeysWithin(scenario, settings.keys)) {
+            // To say that there is no such column or list is true of these data as well.
+            if (fieldValue(scenario, key) != '"' + std::string(kNone) + '"') {
+                return Error{UnusedSetting{key, {settings.reason, {}}}.text()};
+            }
+        }
     }
-    return firstChanged(GOSSIP_TEXT("It applies only to a table, and these data are images."),
-                        {"import.missing", "import.leave_out", "import.columns", "import.categories", "import.fill",
-                         "import.files_are_sites", "split.time_order"});
+    if (spec.import.filesAreSites == Answer::yes && loaded.report.sites.empty()) {
+        const LocalizedText reason{GOSSIP_TEXT("It needs several tables with different names."), {}};
+        return Error{UnusedSetting{"dataset.import.files_are_sites", reason}.text()};
+    }
+    return {};
 }
 
 ImportResult resultOf(LoadedData loaded)
@@ -82,7 +127,7 @@ Result<ImportResult> Importer::inspect(const Scenario& scenario, const LoadProgr
     Result<LoadedData> loaded = loadWithReport(scenario.dataset, *m_source, progress);
     m_layout = m_source->takeLayout();
     GOSSIP_TRY(loaded);
-    GOSSIP_TRY(refuseSettingsOfOtherKind(scenario.dataset, loaded->report.layout.kind));
+    GOSSIP_TRY(refuseIdleSettings(scenario.dataset, *loaded, *m_source));
     if (const double share = proposedValidationShare(loaded->report);
         policy == ValidationPolicy::proposed && share != scenario.dataset.split.validationShare) {
         *loaded = {};  // Free the first copy; two may not fit into memory.
@@ -136,7 +181,7 @@ Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgres
     UserSource source;
     Result<LoadedData> loaded = loadWithReport(spec, source, progress);
     GOSSIP_TRY(loaded);
-    GOSSIP_TRY(refuseSettingsOfOtherKind(spec, loaded->report.layout.kind));
+    GOSSIP_TRY(refuseIdleSettings(spec, *loaded, source));
     return resultOf(std::move(*loaded));
 }
 

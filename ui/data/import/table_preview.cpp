@@ -148,7 +148,7 @@ void TablePreview::showFormat()
     m_sheet.group->setVisible(isWorkbook);
     m_separator.group->setVisible(!isWorkbook);
     m_encoding.group->setVisible(!isWorkbook);
-    m_decimal.group->setVisible(source.kind == datasets::SourceKind::table);
+    m_decimal.group->setVisible(source.kind == datasets::SourceKind::table && !isWorkbook);
     const QSignalBlocker blocker(m_headerRow);
     m_headerRow->setValue(asked.headerRow);
 }
@@ -251,7 +251,8 @@ void TablePreview::setColumnRole(const datasets::Column& column, ColumnRole role
     }
     std::erase(import.leaveOut, column.name);
     std::erase(import.confirmed, column.name);
-    if (role == ColumnRole::unused) {
+    // A list has no inputs, so its columns are unused unless they have a role.
+    if (role == ColumnRole::unused && m_session.layout().kind == datasets::SourceKind::table) {
         import.leaveOut.push_back(column.name);
     } else if (role == ColumnRole::number || role == ColumnRole::category) {
         import.confirmed.push_back(column.name);
