@@ -6366,10 +6366,6 @@
         <translation>次のコマンドで、フォルダー内の提出ファイルを受講者と同じシードでまとめて採点できます。シナリオのファイルが提出された場合は、その中のルールだけを使います。</translation>
     </message>
     <message>
-        <source>it is a test image that the list gives no class</source>
-        <translation>一覧にクラスの記載がないテスト画像です</translation>
-    </message>
-    <message>
         <source>Are these several views of one part?</source>
         <translation>これらは1つの製品を複数の面から撮影した画像ですか？</translation>
     </message>
@@ -7280,6 +7276,42 @@
     <message>
         <source>Defects taken for good: %1 alone, %2 together, out of %5. False alarms: %3 and %4.</source>
         <translation>不良%5枚の見逃しは単独%1、共同%2。過検出は%3と%4。</translation>
+    </message>
+    <message>
+        <source>it is a test image without a class</source>
+        <translation>クラスのないテスト画像です</translation>
+    </message>
+    <message>
+        <source>%1 is not used as a list, because it is named like the form for the answers to a competition. If its classes are real, rename it</source>
+        <translation>%1はコンペティションの解答用紙のような名前のため、一覧として使いません。記載されたクラスが正しい場合は、名前を変更してください</translation>
+    </message>
+    <message>
+        <source>%1 However, nearly all samples of %2 would then count as one part, so that no model could be both trained and tested on them.</source>
+        <translation>%1ただしその場合、%2のほぼすべてのサンプルが1つの製品として扱われ、学習とテストの両方に使うことができません。</translation>
+    </message>
+    <message>
+        <source>These data have a standard format, which is read as it is.</source>
+        <translation>このデータは標準形式のため、そのまま読み込みます。</translation>
+    </message>
+    <message>
+        <source>It applies only to a list or table, and none is read.</source>
+        <translation>一覧か表を読み込む場合だけの設定ですが、どちらも読み込んでいません。</translation>
+    </message>
+    <message>
+        <source>It applies only to an Excel workbook, and this is a text file.</source>
+        <translation>Excelブックだけの設定ですが、これはテキストファイルです。</translation>
+    </message>
+    <message>
+        <source>It applies only to a text file, and this is an Excel workbook.</source>
+        <translation>テキストファイルだけの設定ですが、これはExcelブックです。</translation>
+    </message>
+    <message>
+        <source>It applies only to images of more than 8 bits, and there are none.</source>
+        <translation>8ビットを超える画像だけの設定ですが、該当する画像がありません。</translation>
+    </message>
+    <message>
+        <source>It needs several tables with different names.</source>
+        <translation>名前の異なる複数の表が必要です。</translation>
     </message>
 </context>
 <context>

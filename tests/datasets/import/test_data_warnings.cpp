@@ -56,6 +56,10 @@ private Q_SLOTS:
     void aSiteThatRepeatsOthersIsSerious();
     void oneContradictionInAListIsSerious();
     void aDividedPartIsSeriousOnlyInASmallTestSet();
+    void aGuessThatJoinsAWholeClassBlocks();
+    void aShortcutIsFoundHoweverTheImagesAreDivided();
+    void settingsWithoutAnEffectOnTheDataAreRefused_data();
+    void settingsWithoutAnEffectOnTheDataAreRefused();
 
 private:
     [[nodiscard]] ImportResult inspected(const std::vector<std::string>& settings = {}) const
@@ -229,6 +233,93 @@ void TestDataWarnings::aDividedPartIsSeriousOnlyInASmallTestSet()
         const auto warning = findDividedParts(samples, findParts(samples, std::vector<SamplePair>{{0, 1}}));
         QVERIFY(warning);
         QCOMPARE(warning->serious, tested == 20);
+    }
+}
+
+void TestDataWarnings::aGuessThatJoinsAWholeClassBlocks()
+{
+    const auto writeCopies = [this](const QByteArray& part, int count, int seed) {
+        for (int i = 0; i < count; ++i) {
+            user_files::write(path(),
+                              {{part + "_aug" + QByteArray::number(i) + ".pgm", user_files::image(100 * seed + i)}});
+        }
+    };
+    for (int part = 0; part < 12; ++part) {
+        writeCopies("good/" + QByteArray::number(part), 2, part);
+    }
+    writeCopies("dent/50", 8, 50);
+    const Question joining = inspected().report.questions.at(0);
+    QVERIFY(joining.kind == Question::Kind::part && !joining.isSafe);
+    QVERIFY(joining.detail.str().find("nearly all samples of \"dent\"") != std::string::npos);
+    QVERIFY(inspected(joining.choices.front().settings).report.questions.empty());
+
+    writeCopies("dent/51", 8, 51);
+    QVERIFY(inspected().report.questions.at(0).isSafe);
+}
+
+void TestDataWarnings::aShortcutIsFoundHoweverTheImagesAreDivided()
+{
+    const auto warningOf = [this](const QByteArrayList& sites, int defectStep, int siteStep) {
+        init();
+        for (int i = 0; i < 180; ++i) {
+            const int site = i % 3;
+            const bool isDefect = i >= 120;
+            const int brightness = siteStep * site + (isDefect ? defectStep : 0);
+            const QByteArray name = sites[site] + (isDefect ? "NG/" : "OK/") + QByteArray::number(i) + ".pgm";
+            user_files::write(path(), {{name, user_files::image(i, brightness)}});
+        }
+        return textsOf(inspected().report, Kind::shortcut);
+    };
+    const QByteArrayList sites{"A/", "B/", "C/"};
+    const QString undivided = warningOf({"", "", ""}, 6, 0);
+    QVERIFY2(undivided.contains("Brightness alone"), qPrintable(undivided));
+    QCOMPARE(warningOf(sites, 6, 0), undivided);
+    QVERIFY(warningOf(sites, 15, 50).startsWith("! Brightness alone"));
+    QCOMPARE(warningOf(sites, 0, 50), QString());
+}
+
+void TestDataWarnings::settingsWithoutAnEffectOnTheDataAreRefused_data()
+{
+    QTest::addColumn<QString>("source");
+    QTest::addColumn<QString>("setting");
+    QTest::addColumn<bool>("isRefused");
+    const auto rows = [](const char* source, bool isRefused, const QStringList& settings) {
+        for (const QString& setting : settings) {
+            QTest::addRow("%s %s", source, qPrintable(setting)) << source << "dataset." + setting << isRefused;
+        }
+    };
+    rows("table.csv", true,
+         {"import.sheet=June", "import.levels=[class]", "import.list=a.csv", "import.file_column=x",
+          "import.files_are_sites=yes", "split.keep_similar_together=no"});
+    rows("table.csv", false, {"import.encoding=UTF-8", "import.decimal=.", "import.label_column=result"});
+    rows("folders", true,
+         {"import.sheet=June", "import.header_row=2", "import.encoding=CP932", "import.site_column=x",
+          "import.product_column=x", "import.confirmed=[x]", "import.pixel_range=[0,4095]"});
+    rows("folders", false, {"import.site_column=(none)", "import.levels=[class]"});
+    rows("listed", true, {"import.sheet=June", "import.decimal=."});
+    rows("listed", false, {"import.encoding=UTF-8", "import.label_column=label"});
+}
+
+void TestDataWarnings::settingsWithoutAnEffectOnTheDataAreRefused()
+{
+    QFETCH(QString, source);
+    QFETCH(QString, setting);
+    QFETCH(bool, isRefused);
+    QByteArray table = "x,result\n";
+    QByteArray list = "file,label\n";
+    for (int i = 0; i < 20; ++i) {
+        const QByteArray verdict = i % 2 == 0 ? ",OK\n" : ",NG\n";
+        table += QByteArray::number(i * 7 % 23 + 0.5) + verdict;
+        list += QByteArray::number(i) + ".pgm" + verdict;
+    }
+    user_files::write(path(), user_files::images("folders/OK", 10, 1) + user_files::images("folders/NG", 10, 2) +
+                                  user_files::images("listed", 20, 3) +
+                                  Files{{"table.csv", table}, {"listed/a.csv", list}});
+    Result<Scenario> scenario = parseScenario("{}", {setting.toStdString()});
+    scenario->dataset.path = (path() + u'/' + source).toStdString();
+    for (const Result<ImportResult>& import : {inspectDataset(*scenario), loadWithWarnings(scenario->dataset)}) {
+        const QString refusal = import ? QString() : QString::fromStdString(import.error().str());
+        QCOMPARE(refusal.section(u'.', 0, 2), isRefused ? setting.section(u'=', 0, 0) + " has no effect" : QString());
     }
 }
 

@@ -134,6 +134,8 @@ void TestFolderLayouts::answersLeadToTheReading_data()
     row("sites", boards, {"They are sites"}, "site,class|pit,rust|board00041,board00042|0|0");
     row("parts", boards, {"They are parts or lots"}, "part,class|pit,rust||2|0");
     row("neither", boards, {"Ignore these folders"}, "ignore,class|pit,rust||0|0");
+    row("sites that are called so", "site_A/OK site_A/NG site_B/OK", {}, "site,class|NG,OK|site_A,site_B|0|0");
+    row("sites that are called so in Japanese", "A工場/OK B工場/NG", {}, "site,class|NG,OK|A工場,B工場|0|0");
     row("sites below classes", "OK/A OK/B NG/A NG/B", {"They are sites"}, "class,site|NG,OK|A,B|0|0");
     row("swapped", "pit/A pit/B rust/A rust/B", {"Swap classes and sites"}, "class,site|pit,rust|A,B|0|0");
     row("each level is asked about", "A/OK/x A/NG/y B/OK/x B/NG/x", {"They are sites", "They are parts or lots"},
@@ -181,6 +183,11 @@ void TestFolderLayouts::answersLeadToTheReading_data()
         "|不合格,合格||0|0");
     row("overlays", "OK/1#.png NG/1#.png NG/2#.png NG/1#_result.png NG/2#_result.png", {"Keep them together"},
         "class|NG,OK||12|0");
+    const QString goodPairs = "good/train_0#.png good/train_1#.png good/test_0#.png good/test_1#.png ";
+    row("a word of the class name", goodPairs + "bent_lead/bent_lead_0#.png cut_lead/cut_lead_0#.png", {},
+        "class|bent_lead,cut_lead,good||0|0");
+    row("a word of most names", goodPairs + "NG/a_img_0#.png NG/b_img_1#.png NG/c_img_2#.png", {},
+        "class|NG,good||0|0");
     row("counters that restart", "a/a_1#.png a/a_2#.png b/b_1#.png b/b_2#.png", {}, "class|a,b||0|0");
     row("counters in one folder", "a_1#.png a_2#.png b_1#.png b_2#.png", {"Use the file names"}, "|a,b||0|0");
 
@@ -200,6 +207,14 @@ void TestFolderLayouts::answersLeadToTheReading_data()
     row("a list beside the form for answers",
         "train/1#.png train/2#.png test/1#.png train.csv=id,label|1#,0|2#,1 sample_submission.csv=id,label|1#,0", {},
         "ignore|0,1||0|6");
+    const QString sorted = "train/OK/a#.png train/NG/b#.png ";
+    row("folders beside the form for answers", sorted + "test/images/t#.png sample_submission.csv=id,label|t#,0", {},
+        "split,class|NG,OK||0|6");
+    row("folders beside a list of the test images", sorted + "test/images/t#.png answers.csv=id,label|t#,0",
+        {"Use the folders"}, "split,class|NG,OK||0|6");
+    row("unsorted test images", sorted + "test/public", {}, "split,class|NG,OK||0|6");
+    row("unsorted test images beside good ones", "train/good test/images", {}, "split,class|good||0|6");
+    row("defects among the test images only", "train/good test/bent", {}, "split,class|bent,good||0|0");
     row("views in a list", flat + "file,sn,camera,label|a#.png,S#,1,OK|b#.png,S#,2,NG", {},
         "ignore|NG,OK||6|0|6 viewed");
 }

@@ -84,6 +84,14 @@ private Q_SLOTS:
         QVERIFY(manifestFor(plain().replace("result", "z"))->questions.empty());
     }
 
+    void filesThatAreCalledSitesAreNotAskedAbout()
+    {
+        const auto scan = test::scanOfTables({{"site_A.csv", plain()}, {"site_B.csv", plain()}});
+        const Result<Manifest> manifest = manifestOf(scan, DatasetSpec());
+        QVERIFY(manifest->questions.empty());
+        QCOMPARE(manifest->samples.back().site, std::string("site_B"));
+    }
+
     void columnsGetTheirRoles_data()
     {
         QTest::addColumn<QByteArray>("csv");
@@ -113,6 +121,16 @@ private Q_SLOTS:
         for (const char* name : {"lot size", "time in machine", "製品重量", "setting"}) {
             row(name, Role::number, [](int i) { return text(10 + i / 25); });
         }
+        row("made", Role::unused, [](int i) { return text(19910101 + i * 5 % 12 * 100 + i % 28); });
+        row("stamp", Role::unused, [](int i) { return text(20260301 + i * 5 % 28) + "0830"; });
+        row("frequency", Role::number, [](int i) { return text(20000100 + i * 37 % 101); });
+        for (const char* name : {"date", "Inspection date", "製造日"}) {
+            row(name, Role::unused, [](int i) { return text(45000 + i * 7 % 60); });
+        }
+        row("job number", Role::part, [](int i) { return text(23040 + i * 7 % 60 * 13); });
+        row("order number", Role::unused, [](int i) { return text(23040 + i * 7 % 200 * 13); });
+        row("job code", Role::part, [](int i) { return text(23040 + i * 7 % 60 * 13); });
+        row("number of turns", Role::number, [](int i) { return text(i * 7 % 60); });
         row("usage", Role::split, [](int i) { return QByteArray(i < 150 ? "train" : "test"); });
     }
 
