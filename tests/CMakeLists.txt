@@ -169,9 +169,10 @@ gossip_add_test(test_start cli ${CMAKE_CURRENT_SOURCE_DIR}/app/test_start.sh)
 gossip_add_test(test_cli_study cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_study.py)
 gossip_add_test(test_prediction_warnings cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_prediction_warnings.py)
 gossip_add_test(test_terminal_consent cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_terminal_consent.py)
+gossip_add_test(test_cli_outputs cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_outputs.py)
 gossip_add_test(test_cli_notebook cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_notebook.py)
 gossip_add_test(test_demo_races cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/bench/test_demo_races.py)
-set_property(TEST test_cli_study test_prediction_warnings test_terminal_consent test_cli_notebook test_demo_races
+set_property(TEST test_cli_study test_prediction_warnings test_terminal_consent test_cli_outputs test_cli_notebook test_demo_races
     APPEND PROPERTY ENVIRONMENT GOSSIP_CLI=$<TARGET_FILE:gossiplab-cli>)
 
 # Several PCs as processes, in network namespaces where those can be created.

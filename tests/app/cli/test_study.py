@@ -333,6 +333,21 @@ class Images(InFolder):
         pathlib.Path("new/phone.heic").write_bytes(b"\0\0\0\x18ftypheic")
         self.assertRegex(run(sys.executable, "m.onnx.py", "new", code=1), "(?s)^\ufefffile.*phone.heic")
 
+    def test_an_open_question_about_sites_does_not_hide_a_shortcut(self):
+        draw = np.random.default_rng(1)
+        for number in range(120):
+            is_bad = number < 45
+            pixels = draw.normal(80 if is_bad else 140, 12, (16, 16)).astype(np.uint8)
+            for sites in "open/", "named/site_":
+                path = pathlib.Path(sites + "ABC"[number % 3], "NG" if is_bad else "OK", f"{number}.png")
+                path.parent.mkdir(parents=True, exist_ok=True)
+                Image.fromarray(pixels).save(path)
+        for folder, is_asked in ("open", True), ("named", False):
+            text = run(CLI, "study", folder, "-o", f"{folder}-study", "--set=model.id=softmax", "--set=stop.steps=30")
+            top = " ".join(text.split("Next step")[0].split())
+            self.assertIn("Brightness alone", top)
+            self.assertEqual("Are these folders sites?" in top, is_asked)
+
     def test_a_refusal_says_what_was_found(self):
         for split in "train", "valid":
             write_images(f"text/{split}/images", 6)
