@@ -13,16 +13,14 @@
 
 namespace gossip::datasets {
 
-/// Returns the name of a role in `dataset.import.levels`.
-std::string folderRoleName(FolderRole role);
-
 /// Gives each level of folders a role. The settings give the roles of the outermost levels, and the rest is proposed:
 /// 1. A level with one name, or with names that repeat the classes, sites or views of a list or pattern, is ignored.
 ///    A single name such as OK is the class, and folders that each hold the views of one part are parts.
 /// 2. A level with a training folder beside a test or validation folder is the split.
 /// 3. Of the other levels, the class is the one with a name such as OK or NG, or else the innermost that all images
 ///    have and that is not named like sites or lots.
-/// 4. Any further level is asked about, as is a class level that is named like something else.
+/// 4. Any further level is asked about, as is a class level that is named like something else. Only sites
+///    that are all called so, such as site_A and site_B, are not.
 class FolderLevels {
 public:
     /// \param samples  Only the usable ones count. If a list or pattern has given them classes, no level is the class.
