@@ -237,7 +237,7 @@ set(threaded_tests ${command_tests}
     test_rule test_industrial_images test_model_decision test_backbone test_study test_review test_stopped_runs test_playground)
 
 if(GOSSIP_GUI)
-    list(APPEND threaded_tests test_background_job test_lab_page test_lab_on_pcs test_inspect test_export test_compare_page test_import_page test_study_screen
+    list(APPEND threaded_tests test_background_job test_lab_page test_lab_on_pcs test_inspect test_export test_compare_page test_import_page test_study_screen test_study_journey
         test_backbone_dialog test_other_pcs test_playground_page test_rule_tab)
     set_property(TEST test_package PROPERTY LABELS package)   # It checks what users install, so no sanitizer runs it.
     gossip_add_test(test_tarball package ${CMAKE_CURRENT_SOURCE_DIR}/app/test_tarball.sh ${PROJECT_BINARY_DIR})

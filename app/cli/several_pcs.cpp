@@ -92,11 +92,14 @@ Result<UserData> inspectSiteData(const std::string& path, Settings& settings, bo
 
 Result<void> checkSiteSettings(const Settings& settings, bool isLeader)
 {
+    constexpr std::array kArrangedKeys{"dataset.split.test_share", "dataset.split.validation_share"};
     for (const std::string& setting : settings) {
-        if (!isImportSetting(setting) && !(isLeader && keyOfSetting(setting) == "model.id")) {
+        const std::string key = keyOfSetting(setting);
+        const bool isAboutReading = isImportSetting(setting) && std::ranges::count(kArrangedKeys, key) == 0;
+        if (!isAboutReading && !(isLeader && key == "model.id")) {
             return error("%1 has no effect. A study on several PCs trains by a fixed recipe: each site sets how its "
                          "data are read, and the leader may set model.id to mlp or compact-cnn.",
-                         {keyOfSetting(setting)});
+                         {key});
         }
     }
     return {};

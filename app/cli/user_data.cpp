@@ -137,6 +137,9 @@ Result<UserData> inspectUserData(const std::string& path, const Settings& settin
     GOSSIP_TRY(allSettings);
     Result<Scenario> scenario = parseScenario(kEmptyScenario, *allSettings);
     GOSSIP_TRY(scenario);
+    if (!scenario->dataset.path.empty()) {
+        return error("dataset.path has no effect. The data are those of PATH.");
+    }
     scenario->dataset.path = path;
     makePathsAbsolute(*scenario, ".");
     Result<datasets::ImportResult> import =

@@ -97,15 +97,6 @@ bool hasOnlyGoodImages(const ImportReport& report, const std::vector<std::string
            findGoodClass(classes, spec.import.goodClass) && (report.foundClasses.size() == 1 || !hasLostSamples);
 }
 
-bool suggestsMissingLabel(const std::string& className)
-{
-    constexpr auto kWords = std::to_array<std::string_view>(
-        {"unlabel", "unsorted", "unknown", "unclassified", "uncategori", "undecided", "unchecked", "未分類", "未判定",
-         "未確認", "未検査", "未選別", "未整理", "不明", "保留", "ラベルなし"});
-    const std::string key = classKey(className);
-    return std::ranges::any_of(kWords, [&key](std::string_view word) { return key.find(word) != std::string::npos; });
-}
-
 /// Returns the setting that uses each of \p names as a class and leaves out all others.
 /// \param merged  These become one class, with the name of the first.
 std::string settingToKeepClasses(const std::vector<std::string>& names, const std::vector<std::string>& merged = {})
@@ -188,6 +179,15 @@ Question askAboutGoodClass(std::vector<ClassReport> classes)
 }
 
 }  // namespace
+
+bool suggestsMissingLabel(const std::string& className)
+{
+    constexpr auto kWords = std::to_array<std::string_view>(
+        {"unlabel", "unsorted", "unknown", "unclassified", "uncategori", "undecided", "unchecked", "未分類", "未判定",
+         "未確認", "未検査", "未選別", "未整理", "不明", "保留", "ラベルなし"});
+    const std::string key = classKey(className);
+    return std::ranges::any_of(kWords, [&key](std::string_view word) { return key.find(word) != std::string::npos; });
+}
 
 void excludeSample(Sample& sample, const char* reason)
 {

@@ -7,6 +7,9 @@
 
 namespace gossip::datasets {
 
+/// Returns true for a name such as "unsorted", which says that its samples have not been inspected yet.
+bool suggestsMissingLabel(const std::string& className);
+
 /// Takes a sample out of the dataset.
 /// \param reason  A GOSSIP_TEXT.
 void excludeSample(Sample& sample, const char* reason);

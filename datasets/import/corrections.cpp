@@ -24,12 +24,22 @@ std::string correctionCell(const CsvTable& table, std::size_t row, const char* c
     return !text.empty() && withoutFormula(text.substr(1)) == text ? text.substr(1) : text;
 }
 
-/// Returns the class that the samples of \p found become.
-std::string mergedClassOf(const std::string& found, const MergedClasses& merged)
+/// Returns the class that a correction's \p label stands for. It may have been given before the classes were merged.
+std::string classOfLabel(const std::string& label, const MergedClasses& merged)
 {
-    const auto holdsIt = [&found](const auto& each) { return findClassName(each.second, found).has_value(); };
-    const auto entry = std::ranges::find_if(merged, holdsIt);
-    return entry == merged.end() ? found : entry->first;
+    const bool isMergedClass = std::ranges::count(merged, label, &MergedClasses::value_type::first) > 0;
+    return isMergedClass ? label : mergedClassOf(label, merged);
+}
+
+/// Returns true if a sample that was left out may be in use again, although no sample fits its correction. An image
+/// that has been deleted is gone, but an edited one keeps its name, and a row may have moved anywhere.
+bool mayHaveReturned(const Correction& leftOut, const ImportReport& report)
+{
+    if (report.layout.kind == SourceKind::table) {
+        return true;
+    }
+    const auto sample = std::ranges::find(report.samples, leftOut.location.name, &Sample::name);
+    return leftOut.location.source.empty() && sample != report.samples.end() && sample->isUsable();
 }
 
 /// Returns a found class that becomes \p label. If \p merged has no such class, it is added.
@@ -46,6 +56,13 @@ std::string foundClassFor(const std::string& label, MergedClasses& merged)
 }
 
 }  // namespace
+
+std::string mergedClassOf(const std::string& found, const MergedClasses& merged)
+{
+    const auto holdsIt = [&found](const auto& each) { return findClassName(each.second, found).has_value(); };
+    const auto entry = std::ranges::find_if(merged, holdsIt);
+    return entry == merged.end() ? found : entry->first;
+}
 
 Result<Corrections> readCorrections(const std::string& path)
 {
@@ -131,10 +148,12 @@ CorrectionCounts applyCorrections(const Corrections& corrections, ImportReport& 
         } else if (entry != nullptr && entry->second.label == kNone) {
             ++counts.leftOut;
             options.exclude.push_back(sample.name);
-        } else if (entry != nullptr && (isNew || classKey(entry->second.label) !=
-                                                     classKey(mergedClassOf(sample.foundClass, options.classes)))) {
-            ++(isNew ? counts.added : counts.changed);
-            sample.foundClass = foundClassFor(entry->second.label, options.classes);
+        } else if (entry != nullptr) {
+            const std::string corrected = classOfLabel(entry->second.label, options.classes);
+            if (isNew || classKey(corrected) != classKey(mergedClassOf(sample.foundClass, options.classes))) {
+                ++(isNew ? counts.added : counts.changed);
+                sample.foundClass = foundClassFor(corrected, options.classes);
+            }
         }
         classes.insert(classKey(sample.foundClass));
     }
@@ -147,7 +166,7 @@ CorrectionCounts applyCorrections(const Corrections& corrections, ImportReport& 
         if (!each.location.source.empty() && each.isChange() && (each.label == kNone || applied.contains(key))) {
             ++(each.label == kNone ? counts.leftOut : counts.changed);
         }
-        if (!applied.contains(key) && each.label != kNone) {
+        if (!applied.contains(key) && (each.label != kNone || mayHaveReturned(each, report))) {
             unused.push_back(each.location.name.empty() ? each.location.source : each.location.name);
         }
     }

@@ -34,6 +34,9 @@ Result<void> writeCorrections(const Corrections& corrections, const std::string&
 const Corrections::value_type* findCorrection(const Corrections& corrections, std::uint64_t content,
                                               const std::string& name);
 
+/// Returns the class that the samples of the class \p found become, which is \p found unless it is merged.
+std::string mergedClassOf(const std::string& found, const MergedClasses& merged);
+
 /// Appends the confirmed new images to \p scan.
 void addNewImages(ImageScan& scan, const Corrections& corrections);
 /// Changes the found classes of the samples, which must have their hashes, and warns of corrections that fit none.

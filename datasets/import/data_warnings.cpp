@@ -2,6 +2,7 @@
 #include "datasets/import/data_warnings.h"
 
 #include "engine/core/text/format.h"
+#include "engine/core/text/key_hint.h"
 #include "engine/core/text/string_utils.h"
 
 #include <algorithm>
@@ -79,8 +80,8 @@ void addSiteWarnings(ImportReport& report)
     if (report.sites.size() > 1 && std::ranges::none_of(report.classes, isShared)) {
         const char* text =
             GOSSIP_TEXT("No two sites have a class in common, so the model may learn the site instead. If "
-                        "they only name their classes differently, rename or merge them (dataset.import.classes)");
-        report.warnings.push_back({DataWarning::Kind::conflict, true, {text, {}}});
+                        "they only name their classes differently, rename or merge them%1");
+        report.warnings.push_back({DataWarning::Kind::conflict, true, {text, {keyHint("dataset.import.classes")}}});
     }
     std::unordered_map<std::uint64_t, std::set<std::string_view>> sitesOfContent;
     for (const Sample& sample : report.samples) {

@@ -3,6 +3,7 @@
 
 #include "datasets/import/shortcut_detection.h"
 #include "engine/core/text/format.h"
+#include "engine/core/text/key_hint.h"
 
 #include <algorithm>
 #include <cmath>
@@ -120,9 +121,8 @@ void addPixelWarnings(ImportReport& report, const DecodedImages& images)
     const AffectedImages clipped = having(&PixelProperties::isClipped);
     warn(Kind::changedData, clipped.marksAClass(),
          {GOSSIP_TEXT("Images with values outside %2 to %3, such as hot pixels or tiny defects: %1. These values are "
-                      "clipped to black or white. If the differences among them matter, widen "
-                      "dataset.import.pixel_range"),
-          {clipped.count(), black, white}},
+                      "clipped to black or white. If the differences among them matter, widen the pixel range%4"),
+          {clipped.count(), black, white, keyHint("dataset.import.pixel_range")}},
          clipped);
     // In dark-field images, good parts look blank and defects are a few extreme pixels. If every class has such pixels,
     // they are rather a reflection or a flaw of the sensor.
@@ -130,8 +130,8 @@ void addPixelWarnings(ImportReport& report, const DecodedImages& images)
     const AffectedImages flattened = dominated.lowestShare >= 0.5 ? dominated : having(&PixelProperties::isFlattened);
     warn(Kind::changedData, flattened.highestDefectShare >= 0.5,
          {GOSSIP_TEXT("Images with almost no contrast in the range %2 to %3: %1. Faint defects in them are lost. Check "
-                      "that all images use the same unit and offset, or set dataset.import.pixel_range"),
-          {flattened.count(), black, white}},
+                      "that all images use the same unit and offset, or set the pixel range%4"),
+          {flattened.count(), black, white, keyHint("dataset.import.pixel_range")}},
          flattened);
 }
 

@@ -5,6 +5,7 @@
 #include "datasets/tables/column_summary.h"
 #include "datasets/tables/table_preprocessing.h"
 #include "datasets/tables/target_leakage.h"
+#include "engine/core/text/key_hint.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 
@@ -239,8 +240,8 @@ std::vector<DataWarning> blankErrorCodes(TableRows& rows, const ColumnRoles& rol
         if (!found.empty()) {
             const LocalizedText text{
                 GOSSIP_TEXT("In the column \"%1\", %2 is read as a code for a missing value. If it "
-                            "was measured, list the column in dataset.import.confirmed"),
-                {name, std::string(rows.cell(found.front(), column))}};
+                            "was measured, list the column as confirmed%3"),
+                {name, std::string(rows.cell(found.front(), column)), keyHint("dataset.import.confirmed")}};
             warnings.push_back({DataWarning::Kind::changedData, false, text, found});
         }
         for (const std::size_t row : found) {

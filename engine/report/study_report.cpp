@@ -2,6 +2,7 @@
 #include "engine/report/study_report.h"
 
 #include "datasets/catalog/catalog.h"
+#include "engine/core/text/key_hint.h"
 #include "engine/core/text/utf8.h"
 #include "engine/experiment/study/study_page.h"
 #include "engine/report/report_format.h"
@@ -19,40 +20,71 @@ namespace {
 // These limits keep the report within five pages. Lengths are in characters.
 constexpr std::size_t kMaxStudySiteRows = 12;
 constexpr std::size_t kMaxStudyEvidence = 14;
-constexpr std::size_t kMaxStudyArgumentLength = 40;
-constexpr std::size_t kMaxStudyTitleLength = 80;
+constexpr std::size_t kMaxStudyEvidenceLength = 4000;
+constexpr std::size_t kMaxStudyNameLength = 60;
+constexpr std::size_t kMaxStudyNameListLength = 500;
+constexpr std::size_t kMaxStudyTitleLength = 160;
 
-/// Shortens the user's names among the arguments of a text.
-void shortenNames(std::vector<TextArgument>& arguments)
+/// Shortens those of the user's names among the arguments of a text that are longer than \p length.
+void shortenNames(std::vector<TextArgument>& arguments, std::size_t length)
 {
     for (TextArgument& argument : arguments) {
-        shortenNames(argument.arguments);
+        shortenNames(argument.arguments, length);
         if (!argument.isTranslatable) {
-            argument.text = truncateForDisplay(argument.text, kMaxStudyArgumentLength);
+            argument.text = truncateForDisplay(argument.text, length);
         }
     }
 }
 
-/// Returns the page of \p study, without what would make the report too long.
+/// The readers of the report do not edit scenarios.
+void removeKeyHints(std::vector<TextArgument>& arguments)
+{
+    for (TextArgument& argument : arguments) {
+        if (argument.isTranslatable && argument.text == kKeyHint) {
+            argument = {};
+        }
+        removeKeyHints(argument.arguments);
+    }
+}
+
+/// Returns the topics that fit into the report. A topic is left out as a whole, so that no sentence is cut off.
+std::vector<StudyPage::Topic> topicsThatFit(const std::vector<StudyPage::Topic>& topics)
+{
+    std::vector<StudyPage::Topic> kept;
+    std::size_t total = 0;
+    for (const StudyPage::Topic& topic : topics) {
+        const std::size_t length = topic.text.str().size();
+        if (kept.size() < kMaxStudyEvidence && total + length <= kMaxStudyEvidenceLength) {
+            kept.push_back(topic);
+            total += length;
+        }
+    }
+    return kept;
+}
+
+/// Returns the page of \p study, without scenario keys and without what would make the report too long.
 StudyPage abridgedPage(const Study& study)
 {
     StudyPage page = studyPage(study);
-    if (page.sites.size() > kMaxStudySiteRows || page.evidence.size() > kMaxStudyEvidence) {
-        page.evidence.resize(std::min(page.evidence.size(), kMaxStudyEvidence));
+    removeKeyHints(page.warning.arguments);
+    removeKeyHints(page.nextStep.arguments);
+    for (StudyPage::Topic& topic : page.evidence) {
+        removeKeyHints(topic.text.arguments);
+    }
+    const std::size_t allTopics = page.evidence.size();
+    page.evidence = topicsThatFit(page.evidence);
+    if (page.sites.size() > kMaxStudySiteRows || page.evidence.size() < allTopics) {
         page.evidence.push_back(
             {{GOSSIP_TEXT("Scope:"), {}},
              {GOSSIP_TEXT("This report is abridged. The study’s workbook lists every site and warning."), {}}});
     }
     page.sites.resize(std::min(page.sites.size(), kMaxStudySiteRows));
     for (std::vector<LocalizedText>& row : page.sites) {
-        shortenNames(row.front().arguments);
+        shortenNames(row.front().arguments, kMaxStudyNameLength);
     }
-    shortenNames(page.warning.arguments);
-    shortenNames(page.kinds.text.arguments);
-    shortenNames(page.nextStep.arguments);
-    for (StudyPage::Topic& topic : page.evidence) {
-        shortenNames(topic.text.arguments);
-    }
+    shortenNames(page.warning.arguments, kMaxStudyNameListLength);
+    shortenNames(page.kinds.text.arguments, kMaxStudyNameLength);
+    shortenNames(page.nextStep.arguments, kMaxStudyNameLength);
     return page;
 }
 
@@ -65,7 +97,7 @@ TextArgument studyDataName(const Study& study)
     }
     const std::filesystem::path path(data.path);
     return truncateForDisplay((path.has_filename() ? path : path.parent_path()).filename().string(),
-                              kMaxStudyArgumentLength);
+                              kMaxStudyNameLength);
 }
 
 Section gossipExplanation(const StudyData& data)

@@ -758,10 +758,6 @@
         <translation>8ビットを超える画像では、画素値%1を黒、%2を白とします</translation>
     </message>
     <message>
-        <source>Images with almost no contrast in the range %2 to %3: %1. Faint defects in them are lost. Check that all images use the same unit and offset, or set dataset.import.pixel_range</source>
-        <translation>%2～%3の範囲ではコントラストがほとんど残らない画像：%1枚。薄い欠陥は見えなくなります。すべての画像で単位とオフセットが同じか確認するか、dataset.import.pixel_rangeを指定してください</translation>
-    </message>
-    <message>
         <source>The file is empty</source>
         <translation>ファイルが空です</translation>
     </message>
@@ -5054,20 +5050,12 @@
         <translation>リストにありません。行を追加してください</translation>
     </message>
     <message>
-        <source>No two sites have a class in common, so the model may learn the site instead. If they only name their classes differently, rename or merge them (dataset.import.classes)</source>
-        <translation>拠点間に共通のクラスがないため、モデルが拠点の違いを学習するおそれがあります。呼び方が違うだけであれば、名前をそろえるかクラスを統合してください（dataset.import.classes）</translation>
-    </message>
-    <message>
         <source>Sites that share most of their samples with other sites: %1. Remove any file or folder that repeats others, such as a total</source>
         <translation>サンプルの大半がほかの拠点と重複している拠点：%1。全体の集計など、内容が重複するファイルやフォルダーを取り除いてください</translation>
     </message>
     <message>
         <source>Too few classes or samples are left in %1. %2</source>
         <translation>%1には、使用できるクラスまたはサンプルが足りません。%2</translation>
-    </message>
-    <message>
-        <source>Images with values outside %2 to %3, such as hot pixels or tiny defects: %1. These values are clipped to black or white. If the differences among them matter, widen dataset.import.pixel_range</source>
-        <translation>ホットピクセルや微小な欠陥など、%2～%3の範囲外の値を含む画像：%1枚。範囲外の値は黒または白になります。その値の違いが重要な場合は、dataset.import.pixel_rangeを広げてください</translation>
     </message>
     <message>
         <source>Archives inside the data are not read: %1. Unpack them, or move them elsewhere</source>
@@ -6410,10 +6398,6 @@
         <translation>%1枚の画像が、ほかの画像とほぼ同じです（%2グループ）。学習に使った部品でテストすると、結果が実際より良く見えます。</translation>
     </message>
     <message>
-        <source>In the column &quot;%1&quot;, %2 is read as a code for a missing value. If it was measured, list the column in dataset.import.confirmed</source>
-        <translation>列「%1」の%2は、欠損値を表すコードとして扱います。測定値の場合は、この列をdataset.import.confirmedに指定してください</translation>
-    </message>
-    <message>
         <source>%1: most rows do not have as many cells as row %2. Row %3 is an example: %4. Add any missing name, such as that of a first column with row names, or set the header row (dataset.import.header_row) to the row that names all columns</source>
         <translation>%1：ほとんどの行で、セルの数が%2行目と異なります。例：%3行目（%4）。行名の列などの見出しが欠けていれば追加するか、すべての列名がある行を見出し行（dataset.import.header_row）に指定してください</translation>
     </message>
@@ -6630,16 +6614,8 @@
         <translation>確定した新しい画像は%1枚です。</translation>
     </message>
     <message>
-        <source>Crop the images to the area that matters, with “Crop…” in step 1 or dataset.import.crop, and repeat the study.</source>
-        <translation>ステップ1の「切り抜き…」かdataset.import.cropで画像を必要な範囲に切り抜いて、導入評価をやり直してください。</translation>
-    </message>
-    <message>
         <source>A study needs a site that can test at least five good parts and one defect, and a lot counts as one part. Add other parts or lots. If the lots do not differ, set dataset.import.part_column to (none).</source>
         <translation>導入評価には、良品5個以上と不良1個以上をテストできる拠点が必要です。1ロットは1個と数えます。別の部品やロットを追加してください。ロット間に差がない場合は、dataset.import.part_columnを(none)にしてください。</translation>
-    </message>
-    <message>
-        <source>Repeat the study in more detail (dataset.import.size=[%1,%2]). If defects occur in one area only, crop the images to it, with “Crop…” in step 1 or dataset.import.crop.</source>
-        <translation>高解像度で再評価してください（dataset.import.size=[%1,%2]）。欠陥の出る場所が限られている場合は、ステップ1の「切り抜き…」またはdataset.import.cropで、その範囲を切り抜いてください。</translation>
     </message>
     <message>
         <source>Of %3 defects, the model missed %1 before and %2 now.</source>
@@ -7280,6 +7256,66 @@
     <message>
         <source>Defects taken for good: %1 alone, %2 together, out of %5. False alarms: %3 and %4.</source>
         <translation>不良%5枚の見逃しは単独%1、共同%2。過検出は%3と%4。</translation>
+    </message>
+    <message>
+        <source>No two sites have a class in common, so the model may learn the site instead. If they only name their classes differently, rename or merge them%1</source>
+        <translation>拠点間に共通のクラスがないため、モデルが拠点の違いを学習するおそれがあります。呼び方が違うだけであれば、名前をそろえるかクラスを統合してください%1</translation>
+    </message>
+    <message>
+        <source>Images with values outside %2 to %3, such as hot pixels or tiny defects: %1. These values are clipped to black or white. If the differences among them matter, widen the pixel range%4</source>
+        <translation>ホットピクセルや微小な欠陥など、%2～%3の範囲外の値を含む画像：%1枚。範囲外の値は黒または白になります。その値の違いが重要な場合は、画素値の範囲%4を広げてください</translation>
+    </message>
+    <message>
+        <source>Images with almost no contrast in the range %2 to %3: %1. Faint defects in them are lost. Check that all images use the same unit and offset, or set the pixel range%4</source>
+        <translation>%2～%3の範囲ではコントラストがほとんど残らない画像：%1枚。薄い欠陥は見えなくなります。すべての画像で単位とオフセットが同じか確認するか、画素値の範囲%4を指定してください</translation>
+    </message>
+    <message>
+        <source>In the column &quot;%1&quot;, %2 is read as a code for a missing value. If it was measured, list the column as confirmed%3</source>
+        <translation>列「%1」の%2は、欠損値を表すコードとして扱います。測定値の場合は、この列を確認済みの列%3に指定してください</translation>
+    </message>
+    <message>
+        <source> (%1)</source>
+        <translation>（%1）</translation>
+    </message>
+    <message>
+        <source>Repeat the study in more detail%1. If defects occur in one area only, crop the images to it, with “Crop…” in step 1%2.</source>
+        <translation>高解像度で再評価してください%1。欠陥の出る場所が限られている場合は、ステップ1の「切り抜き…」%2で、その範囲を切り抜いてください。</translation>
+    </message>
+    <message>
+        <source>Crop the images to the area that matters, with “Crop…” in step 1%1, and repeat the study.</source>
+        <translation>ステップ1の「切り抜き…」%1で画像を必要な範囲に切り抜いて、導入評価をやり直してください。</translation>
+    </message>
+    <message>
+        <source>The share of rejected good parts is a setting; on new parts, expect %1 to %2.</source>
+        <translation>過検出率は設定値で、新しい部品では%1～%2が見込まれます。</translation>
+    </message>
+    <message>
+        <source>Add good %1 to narrow that: only %2 set one site’s threshold, and %3 are advisable.</source>
+        <translation>しきい値を決めた良品が%2件だけの拠点があります。この幅を狭めるには、良品の%1を追加してください（目安は%3件）。</translation>
+    </message>
+    <message>
+        <source>Add good %1 to narrow that: only %2 set the threshold, and %3 are advisable.</source>
+        <translation>しきい値を決めた良品は%2件だけです。この幅を狭めるには、良品の%1を追加してください（目安は%3件）。</translation>
+    </message>
+    <message>
+        <source>rows</source>
+        <translation>行</translation>
+    </message>
+    <message>
+        <source>images</source>
+        <translation>画像</translation>
+    </message>
+    <message>
+        <source>A study merges the workers of each site into one.</source>
+        <translation>導入評価では、各拠点のワーカーを1つにまとめます。</translation>
+    </message>
+    <message>
+        <source>A study divides the data only by their sites, and trains one model if they name none.</source>
+        <translation>導入評価では、データを拠点だけで分けます。拠点の情報がなければ、モデルを1つだけ学習します。</translation>
+    </message>
+    <message>
+        <source>Without sites, a study trains one model, and nothing is exchanged.</source>
+        <translation>拠点がない場合、導入評価はモデルを1つだけ学習し、通信は行いません。</translation>
     </message>
 </context>
 <context>
@@ -8050,6 +8086,33 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>%1 of at most %2 points. Every fifth is kept back for testing.</source>
         <translation>%1点（上限%2点）。5点に1点はテスト用に取っておきます。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::EarlierWork</name>
+    <message>
+        <source>Your earlier settings for these data are in use.</source>
+        <translation>このデータで前回行った設定を使用しています。</translation>
+    </message>
+    <message>
+        <source>Use the proposed settings</source>
+        <translation>提案された設定に戻す</translation>
+    </message>
+    <message>
+        <source>Ignore the corrections</source>
+        <translation>修正を適用しない</translation>
+    </message>
+    <message>
+        <source>Apply the corrections</source>
+        <translation>修正を適用する</translation>
+    </message>
+    <message>
+        <source>Your corrections from “%1” are ignored.</source>
+        <translation>「%1」で行った修正は適用していません。</translation>
+    </message>
+    <message>
+        <source>Your corrections from “%1” are applied. %2</source>
+        <translation>「%1」で行った修正を適用しています。%2</translation>
     </message>
 </context>
 <context>
@@ -9865,10 +9928,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>導入評価をやり直す</translation>
     </message>
     <message>
-        <source>Accepts the model’s answer for the selected images that have no label yet. Ctrl+A selects all.</source>
-        <translation>選択した画像のうちラベルのないものに、モデルの判定を採用します。Ctrl+Aですべて選択できます。</translation>
-    </message>
-    <message>
         <source>Site</source>
         <translation>拠点</translation>
     </message>
@@ -10033,10 +10092,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>良品%L2枚中%L1枚を過検出</translation>
     </message>
     <message>
-        <source>Confirmed new images: %1</source>
-        <translation>確定した新しい画像：%1</translation>
-    </message>
-    <message>
         <source>Folder</source>
         <translation>フォルダー</translation>
     </message>
@@ -10051,6 +10106,14 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Your files are not touched. Corrections count in the next study with other PCs.</source>
         <translation>元のファイルは変更されません。修正は、ほかのPCとの次回の導入評価に反映されます。</translation>
+    </message>
+    <message>
+        <source>Labeled new images: %1</source>
+        <translation>ラベル付きの新しい画像：%1</translation>
+    </message>
+    <message>
+        <source>Adds the selected images to the next study, with the label of their folder or else the model’s answer. Ctrl+A selects all.</source>
+        <translation>選択した画像を次の導入評価に加えます。ラベルはフォルダーに従い、なければモデルの判定を採用します。Ctrl+Aですべて選択できます。</translation>
     </message>
 </context>
 <context>

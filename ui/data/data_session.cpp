@@ -20,7 +20,7 @@ DataSession::DataSession(DatasetLoader& loader, PcSession& pcs)
       m_import(kDefaultBackbone),
       m_study(loader, pcs)
 {
-    connect(&m_import, &ImportSession::changed, &m_study, &StudySession::close);
+    connect(&m_import, &ImportSession::edited, &m_study, &StudySession::close);
     connect(&m_import, &ImportSession::changed, this, &DataSession::fitOfferAndData);
     connect(&pcs, &PcSession::changed, this, &DataSession::followPcs);
     connect(&pcs, &PcSession::nodeChanged, this, [this] {
@@ -53,6 +53,9 @@ void DataSession::setStep(Step next)
         m_study.close();
     }
     m_step = next;
+    if (!showsStudy() && !m_study.isActive()) {
+        m_import.refreshCorrections();
+    }
     fitOfferAndData();
     Q_EMIT stepChanged();
 }
@@ -89,13 +92,13 @@ void DataSession::startStudy()
 
 void DataSession::repeatWithCorrections()
 {
-    m_study.start(m_study.study()->scenario, m_study.study()->falseAlarmRate);
+    m_study.repeat(m_study.study()->scenario);
     setStep(Step::result);
 }
 
 void DataSession::repeatInMoreDetail()
 {
-    m_study.start(*inMoreDetail(*m_study.study()), m_study.study()->falseAlarmRate);
+    m_study.repeat(*inMoreDetail(*m_study.study()));
 }
 
 void DataSession::followPcs()
@@ -183,14 +186,15 @@ void DataSession::resumeOnPcs()
 
 bool DataSession::canRepeatWithNetwork() const
 {
-    return m_study.hasResults() && !m_study.isActive() && m_import.isReady() &&
-           !m_study.study()->data.isOnSeveralPcs() && m_study.study()->data.isTable && m_study.study()->isLinear();
+    return m_study.hasResults() && !m_study.isActive() && !m_study.study()->data.isOnSeveralPcs() &&
+           m_study.study()->data.isTable && m_study.study()->isLinear();
 }
 
 void DataSession::repeatWithNetwork()
 {
-    (void)m_import.choose("model.id", R"("mlp")");  // Every table allows it.
-    startStudy();
+    Scenario scenario = m_study.study()->scenario;
+    scenario.model.id = "mlp";  // Every table allows it.
+    m_study.repeat(scenario);
 }
 
 }  // namespace gossip::ui

@@ -39,7 +39,7 @@ public:
     bool openStudy(const QString& folder);
 
     void startStudy();  ///< The checked data must be ready, and no study may be active.
-    /// Returns true if the study of a table has used the proposed linear model and the table is still open.
+    /// Returns true if the study of a table has used the proposed linear model.
     [[nodiscard]] bool canRepeatWithNetwork() const;
     void repeatWithNetwork();
     void repeatInMoreDetail();     ///< inMoreDetail() must offer it.

@@ -7,6 +7,7 @@
 #include "cli/document_file.h"
 #include "cli/shared_options.h"
 #include "engine/core/text/class_names.h"
+#include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/experiment/experiment.h"
 #include "engine/experiment/study/study_folder.h"
@@ -103,6 +104,23 @@ Result<StudyModel> chooseStudyModel(const Study& study, const ExportArguments& a
     return model;
 }
 
+/// Says so if \p model rejects more good parts than was asked for.
+void printRaisedFalseAlarmRate(const Study& study, const StudyModel& model)
+{
+    const double asked = study.stops()[model.stop];
+    const double inUse = falseAlarmRateOf(study, model);
+    if (!study.data.goodClass || inUse <= asked) {
+        return;
+    }
+    const std::uint32_t goodSamples = study.arm(model.arm)->bySite[model.site].thresholdSamples;
+    const auto [low, high] = expectedFalseAlarms(study, model);
+    printDiagnostic("Note: the model is set to " + formatCompactPercent(inUse) + " false alarms instead of " +
+                        formatCompactPercent(asked) + ", because only " + formatCount(goodSamples) +
+                        " good samples set its threshold. On new parts, expect " + formatPercent(low) + " to " +
+                        formatPercent(high) + ".",
+                    kExitDone);
+}
+
 Result<int> exportFromStudy(const Study& study, const ExportArguments& arguments)
 {
     if (arguments.heatMap && !study.hasHeatMaps()) {
@@ -113,6 +131,7 @@ Result<int> exportFromStudy(const Study& study, const ExportArguments& arguments
     GOSSIP_TRY(model);
     model->outputsHeatMap = arguments.heatMap;
     GOSSIP_TRY(io::writeModel(*model, arguments.file));
+    printRaisedFalseAlarmRate(study, *chosen);
     if (study.verdict == StudyVerdict::checkData || study.verdict == StudyVerdict::notUsable) {
         printDiagnostic("Warning: " + studyPage(study).headline.str() + " " + studyPage(study).explanation.str(),
                         kExitDone);

@@ -70,16 +70,56 @@ int printStudy(const Study& study, const std::string& folder, const StudyArgumen
     return printed;
 }
 
+/// A scenario may keep values for its other uses, so they are named and not refused.
+void printUnusedValues(const Scenario& scenario)
+{
+    std::vector<std::string> paths;
+    std::ranges::transform(unusedInStudy(scenario), std::back_inserter(paths), &UnusedSetting::path);
+    if (const std::vector<std::string> keys = changedKeysWithin(scenario, paths); !keys.empty()) {
+        printDiagnostic("Note: this study does not use the scenario's " + formatNameList(keys) + ".", kExitDone);
+    }
+}
+
+/// Without sites, one model does the work of all workers, so it does not train with the numbers that were set.
+void printBudgetOfSingleModel(const Scenario& scenario, const Settings& settings)
+{
+    const auto concernsBudget = [](const std::string& setting) {
+        const std::string key = keyOfSetting(setting);
+        return key == "training.batch" || key == "stop.steps" || key == "workers.count";
+    };
+    if (mayHaveSites(scenario) || std::ranges::none_of(settings, concernsBudget)) {
+        return;
+    }
+    const Scenario single = study::armScenario(studyScenario(scenario), StudyArm::centralized, false);
+    if (single.training.batch == scenario.training.batch) {
+        return;
+    }
+    std::string inUse = "training.batch=" + std::to_string(single.training.batch);
+    if (single.stop.steps > 0) {
+        inUse += " and stop.steps=" + std::to_string(single.stop.steps);
+    }
+    printDiagnostic("Note: without sites, one model takes the batches of " + std::to_string(scenario.workers.count) +
+                        " workers, so it trains with " + inUse + ".",
+                    kExitDone);
+}
+
 /// Returns the scenario of a new study.
 Result<ScenarioDocument> scenarioOfNewStudy(const CLI::App& command, StudyArguments& arguments)
 {
     const bool isUserData = namesUserData(arguments.path);
+    if (std::ranges::count(arguments.settings, "seed", keyOfSetting) > 0) {
+        GOSSIP_TRY(refuseOptions(command, {"--seed"}, "does not go with --set seed"));
+    }
     if (arguments.pcs > 0) {
         GOSSIP_TRY(refuseOptions(command, {"--seed"}, "does not go with --pcs"));
         GOSSIP_TRY(isUserData ? Result<void>() : refuseOptions(command, {"--pcs"}, "needs this PC's data as PATH"));
         GOSSIP_TRY(checkSiteSettings(arguments.settings, true));
     } else if (!isUserData) {
-        return readScenario(arguments.path, arguments.settings, unusedInStudy);
+        Result<ScenarioDocument> document = readScenario(arguments.path, arguments.settings, unusedInStudy);
+        if (document && !arguments.quiet) {
+            printUnusedValues(document->scenario());
+        }
+        return document;
     }
     const Result<UserData> data =
         arguments.pcs > 0 ? inspectSiteData(arguments.path, arguments.settings, arguments.quiet)
@@ -170,6 +210,9 @@ Result<int> studyCommand(const CLI::App& command, StudyArguments arguments)
         GOSSIP_TRY(document);
         options.scenario = document->scenario();
         options.scenario->seed = arguments.seed.value_or(options.scenario->seed);
+        if (!arguments.quiet) {
+            printBudgetOfSingleModel(*options.scenario, arguments.settings);
+        }
     }
     if (!isOnSeveralPcs) {
         GOSSIP_TRY(refuseOptions(command, {"--name", "--port"}, "applies only with --pcs"));

@@ -6,6 +6,7 @@
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
+#include "engine/experiment/review/folder_labels.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -28,7 +29,7 @@ Result<datasets::Corrections> readCorrectionsIn(const std::string& folder)
 
 Review::Review(const Study& study, std::string folder)
     : m_data(study.data),
-      m_source(study.scenario.dataset.path),
+      m_dataset(study.scenario.dataset),
       m_folder(std::move(folder)),
       m_judged(study::readJudgedSamples(m_folder + study::kJudgedFile)),
       m_studied(m_judged.samples.size()),
@@ -62,7 +63,7 @@ datasets::FileLocation Review::locationOf(std::size_t index) const
     }
     // The import names an image that has joined the study by its path.
     const bool hasJoined = correction != nullptr && correction->location.path() == sample(index).name;
-    return hasJoined ? correction->location : datasets::FileLocation{m_source, sample(index).name};
+    return hasJoined ? correction->location : datasets::FileLocation{m_dataset.path, sample(index).name};
 }
 
 const datasets::Correction* Review::correctionOf(std::size_t index) const
@@ -85,6 +86,9 @@ std::vector<std::string> Review::classes() const
     std::set<std::string> named;
     for (const auto& [key, each] : m_corrections) {
         named.insert({each.label, each.was});
+    }
+    for (std::size_t i = m_studied; i < m_judged.samples.size(); ++i) {
+        named.insert(sample(i).label);
     }
     std::erase_if(named, [&](const auto& name) { return name.empty() || name == kNone || findClassName(names, name); });
     names.insert(names.end(), named.begin(), named.end());
@@ -165,15 +169,15 @@ CorrectionCounts Review::correctionCounts() const
 
 RepeatComparison::Counts Review::trial() const
 {
-    std::vector<JudgedSample> confirmed;
+    std::vector<JudgedSample> labeled;
     for (std::size_t i = m_studied; i < m_judged.samples.size(); ++i) {
         if (labelOf(i) != kNone) {
             const JudgedSample& each = sample(i);
-            confirmed.push_back(
+            labeled.push_back(
                 {.name = {}, .part = each.part, .label = labelOf(i), .answer = each.answer, .score = each.score});
         }
     }
-    return countMistakes(confirmed, goodClassOf(m_data));
+    return countMistakes(labeled, goodClassOf(m_data));
 }
 
 std::string Review::csv(std::span<const std::size_t> indices) const
@@ -221,13 +225,16 @@ Result<void> Review::correct(std::span<const std::size_t> indices, const std::st
         const JudgedSample& each = sample(i);
         const datasets::Correction* old = correctionOf(i);
         datasets::Correction next =
-            old != nullptr ? *old : datasets::Correction{{each.source, each.name}, {}, each.label, each.site};
+            old != nullptr ? *old : datasets::Correction{{each.source, each.name}, {}, {}, each.site};
         next.label = spelling             ? known[*spelling]
                      : !label.empty()     ? label
                      : labelOf(i).empty() ? each.answer
                                           : labelOf(i);
-        next.was = next.was.empty() ? each.label : next.was;  // A new image has one once it has been studied.
-        if (next.label != labelOf(i)) {
+        if (next.was.empty() && i < m_studied) {
+            next.was = each.label;
+        }
+        const bool confirmsNewImage = old == nullptr && isNew(i);
+        if (confirmsNewImage || next.label != labelOf(i)) {
             if (old != nullptr && each.source.empty()) {  // The row may have been written by hand, without the hash.
                 edits.emplace_back(datasets::CorrectionKey(0, each.name), std::nullopt);
             }
@@ -252,6 +259,11 @@ Result<void> Review::undo()
 
 Result<std::size_t> Review::addNew(JudgedSamples added)
 {
+    if (!m_data.isTable) {
+        KnownLabels known{classes(), goodClassOf(m_data), {}, m_dataset.import};
+        std::ranges::transform(m_data.sites, std::back_inserter(known.sites), &SiteCounts::name);
+        labelByFolders(added.samples, known);
+    }
     std::map<std::uint64_t, std::size_t> places;
     for (std::size_t i = 0; i < m_judged.samples.size(); ++i) {
         places.emplace(sample(i).content, i);

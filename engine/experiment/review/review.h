@@ -33,9 +33,10 @@ public:
     [[nodiscard]] const JudgedSample& sample(std::size_t index) const { return m_judged.samples[index]; }
     [[nodiscard]] datasets::FileLocation locationOf(std::size_t index) const;
     [[nodiscard]] const datasets::Correction* correctionOf(std::size_t index) const;  ///< Null if there is none.
-    /// Returns the corrected class, kNone if the sample is left out, or an empty string if it is new and unconfirmed.
+    /// Returns the corrected class, kNone if the sample is left out, or an empty string if it is new and neither its
+    /// folder nor the user has labeled it.
     [[nodiscard]] const std::string& labelOf(std::size_t index) const;
-    /// Returns the good class, the study's other classes, and the kinds that the user has named.
+    /// Returns the good class, the study's other classes, and the kinds that the user or a new folder has named.
     [[nodiscard]] std::vector<std::string> classes() const;
     /// Returns the folders that hold new samples. A user who has sorted them can then label a folder at once.
     [[nodiscard]] std::vector<std::string> newFolders() const;
@@ -45,16 +46,17 @@ public:
     /// Returns the length of that list. An outcome is counted in parts, as in the study's result.
     [[nodiscard]] std::size_t count(const ReviewFilter& filter) const;
     [[nodiscard]] CorrectionCounts correctionCounts() const;
-    /// Returns the exported model's mistakes on the new images that have been confirmed, counted in parts.
+    /// Returns the exported model's mistakes on the new images that have a label, counted in parts.
     [[nodiscard]] RepeatComparison::Counts trial() const;
     [[nodiscard]] std::string csv(std::span<const std::size_t> indices) const;
 
-    /// Gives the samples \p label, which may be kNone or a new kind. An empty one confirms the model's answer for those
-    /// that have no label yet.
+    /// Gives the samples \p label, which may be kNone or a new kind. An empty one confirms the label that a new image
+    /// has from its folder or, if it has none, the model's answer.
     Result<void> correct(std::span<const std::size_t> indices, const std::string& label);
     [[nodiscard]] bool canUndo() const { return !m_history.empty(); }
     Result<void> undo();  ///< Takes back the latest correct() since addNew(), of which there must be one.
     /// Adds the result of judgeFiles(), except for the study's own images. An image that is known is judged anew.
+    /// Images get their labels from labelByFolders(), but join the next study only once correct() has confirmed them.
     /// They are shown even if they cannot be stored, because nothing of the user's is lost with them.
     /// \return The number of images that were left off.
     Result<std::size_t> addNew(JudgedSamples added);
@@ -67,7 +69,7 @@ private:
     [[nodiscard]] bool matches(std::size_t index, const ReviewFilter& filter) const;
 
     StudyData m_data;
-    std::string m_source;
+    DatasetSpec m_dataset;
     std::string m_folder;
     JudgedSamples m_judged;
     std::size_t m_studied = 0;            ///< The number of the study's own samples.

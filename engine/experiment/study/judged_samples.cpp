@@ -109,7 +109,10 @@ Scenario withCorrectionsOf(Scenario scenario, const Study& study, const std::str
     ImportSpec& import = scenario.dataset.import;
     import.corrections = absolutePath(folder + study::kCorrectionsFile, ".");
     // If the study had good images only, their class need not have a name that tells it from the added defects.
-    import.goodClass = import.goodClass.empty() ? goodClassOf(study.data) : import.goodClass;
+    const bool hasSameClasses = import.classes == study.scenario.dataset.import.classes;
+    if (import.goodClass.empty() && hasSameClasses) {
+        import.goodClass = goodClassOf(study.data);
+    }
     return scenario;
 }
 

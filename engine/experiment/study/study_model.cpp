@@ -36,10 +36,16 @@ double thresholdOf(const Study& study, const StudyModel& model)
     return study.arm(model.arm)->bySite[model.site].curve[model.stop].threshold + kAboveTies;
 }
 
+double falseAlarmRateOf(const Study& study, const StudyModel& model)
+{
+    return study::actualFalseAlarmRate(study.stops()[model.stop],
+                                       study.arm(model.arm)->bySite[model.site].thresholdSamples);
+}
+
 ConfidenceInterval expectedFalseAlarms(const Study& study, const StudyModel& model)
 {
     const std::uint64_t samples = study.arm(model.arm)->bySite[model.site].thresholdSamples;
-    const double rate = study::actualFalseAlarmRate(study.stops()[model.stop], samples);
+    const double rate = falseAlarmRateOf(study, model);
     // The images of one part tend to pass or fail together.
     const double parts = study.data.sites[model.site].testParts[std::size_t(*study.data.goodClass)];
     return wilsonInterval(rate, double(samples) * parts / study.data.goodSamples(model.site) + 1.0);

@@ -21,6 +21,9 @@ std::vector<StudyModel> studyModels(const Study& study, const std::string& folde
 
 /// Returns the defectScore() from which the model rejects.
 double thresholdOf(const Study& study, const StudyModel& model);
+/// Returns the false-alarm rate to which the model is set. It is above that of its stop if too few good samples have
+/// set the threshold.
+double falseAlarmRateOf(const Study& study, const StudyModel& model);
 /// Returns the false-alarm rate that the site must expect on new parts, given how few have set the threshold.
 ConfidenceInterval expectedFalseAlarms(const Study& study, const StudyModel& model);
 /// Reads the model with its backbone. A shared model also carries the settings of the other sites. Blocks.

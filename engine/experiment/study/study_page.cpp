@@ -161,7 +161,8 @@ StudyPage studyPage(const Study& study)
     }
     page.warning = wording::warning(study);
     page.headline = wording::headline(study);
-    page.explanation = wording::withCorrections(wording::explanation(study), study);
+    const LocalizedText verdict = wording::withFalseAlarmRange(wording::explanation(study), study);
+    page.explanation = wording::withCorrections(verdict, study);
     page.mainArm = study.mainArm();
     page.factsTitle.text = GOSSIP_TEXT("What it takes");
     page.facts = studyFacts(study);

@@ -33,7 +33,7 @@ struct StudyPage {
 
     LocalizedText warning;                ///< What must be known before the result is read.
     LocalizedText headline;               ///< How good the model is.
-    LocalizedText explanation;            ///< The verdict.
+    LocalizedText explanation;            ///< The verdict, and what to expect on new parts.
     StudyArm mainArm = StudyArm::gossip;  ///< The bar to emphasize.
     std::vector<Chart> charts;            ///< Own kinds and, if tested, unseen kinds. Empty without defects.
     Topic kinds;                          ///< The misses of each kind.

@@ -2,9 +2,11 @@
 #include "engine/experiment/study/study_sentences.h"
 
 #include "engine/core/text/format.h"
+#include "engine/core/text/key_hint.h"
 #include "engine/experiment/study/bootstrap.h"
 #include "engine/experiment/study/judged_samples.h"
 #include "engine/experiment/study/more_detail.h"
+#include "engine/experiment/study/study_model.h"
 #include "engine/experiment/study/study_training.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/run/scenario/model_label.h"
@@ -117,13 +119,16 @@ LocalizedText weakKindAdvice(const Study& study)
 LocalizedText limitAdvice(const Study& study)
 {
     if (const std::optional<Scenario> detailed = inMoreDetail(study)) {
-        return {GOSSIP_TEXT("Repeat the study in more detail (dataset.import.size=[%1,%2]). If defects occur in one "
-                            "area only, crop the images to it, with “Crop…” in step 1 or dataset.import.crop."),
-                {std::to_string(detailed->dataset.import.height), std::to_string(detailed->dataset.import.width)}};
+        const ImportSpec& import = detailed->dataset.import;
+        const std::string size = "[" + std::to_string(import.height) + "," + std::to_string(import.width) + "]";
+        return {GOSSIP_TEXT("Repeat the study in more detail%1. If defects occur in one area only, crop the images to "
+                            "it, with “Crop…” in step 1%2."),
+                {keyHint("dataset.import.size=" + size), keyHint("dataset.import.crop")}};
     }
     if (!study.data.doubts.shrinking.text.empty()) {
-        return plain(GOSSIP_TEXT("Crop the images to the area that matters, with “Crop…” in step 1 or "
-                                 "dataset.import.crop, and repeat the study."));
+        return {
+            GOSSIP_TEXT("Crop the images to the area that matters, with “Crop…” in step 1%1, and repeat the study."),
+            {keyHint("dataset.import.crop")}};
     }
     if (const LocalizedText weak = weakKindAdvice(study); !weak.text.empty()) {
         return weak;
@@ -332,6 +337,40 @@ LocalizedText headline(const Study& study)
     return {study.data.goodClass ? GOSSIP_TEXT("%1 misses %2 of the defects and rejects %3 of the good parts.")
                                  : GOSSIP_TEXT("%1 has a balanced accuracy of %2."),
             {translatable(model), shownPercent(study, shownError(study, arm).mean), falseAlarmsText(study)}};
+}
+
+LocalizedText withFalseAlarmRange(const LocalizedText& verdict, const Study& study)
+{
+    constexpr std::uint32_t kAdvisedGoodSamples = 300;
+    if (!study.data.goodClass) {
+        return verdict;
+    }
+    ConfidenceInterval range{1.0, 0.0};
+    std::vector<std::uint32_t> goodSamples;
+    for (std::size_t site = 0; site < study.data.sites.size(); ++site) {
+        const std::uint32_t count = study.arm(study.mainArm())->bySite[site].thresholdSamples;
+        if (study.data.hasThreshold(site) && count > 0) {
+            const ConfidenceInterval ofSite = expectedFalseAlarms(study, {study.mainArm(), site, study.ownStop()});
+            range = {std::min(range.low, ofSite.low), std::max(range.high, ofSite.high)};
+            goodSamples.push_back(count);
+        }
+    }
+    if (goodSamples.empty()) {
+        return verdict;
+    }
+    const LocalizedText text =
+        joined(verdict, {GOSSIP_TEXT("The share of rejected good parts is a setting; on new parts, expect %1 to %2."),
+                         {formatPercent(range.low), formatPercent(range.high)}});
+    const std::uint32_t fewest = std::ranges::min(goodSamples);
+    if (fewest >= kAdvisedGoodSamples) {
+        return text;
+    }
+    const char* advice =
+        study.hasSites()
+            ? GOSSIP_TEXT("Add good %1 to narrow that: only %2 set one site’s threshold, and %3 are advisable.")
+            : GOSSIP_TEXT("Add good %1 to narrow that: only %2 set the threshold, and %3 are advisable.");
+    const char* unit = study.data.isTable ? GOSSIP_TEXT("rows") : GOSSIP_TEXT("images");
+    return joined(text, {advice, {translatable(unit), formatCount(fewest), formatCount(kAdvisedGoodSamples)}});
 }
 
 LocalizedText withCorrections(const LocalizedText& verdict, const Study& study)

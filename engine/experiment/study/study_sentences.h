@@ -21,6 +21,9 @@ std::string shownPercent(const Study& study, double error);
 LocalizedText warning(const Study& study);
 LocalizedText headline(const Study& study);
 LocalizedText explanation(const Study& study);
+/// Appends the range of expectedFalseAlarms() over all sites, and advises more good samples if few have set a
+/// threshold.
+LocalizedText withFalseAlarmRange(const LocalizedText& verdict, const Study& study);
 /// Appends how many samples were corrected, and how the study compares with the one that it repeats.
 LocalizedText withCorrections(const LocalizedText& verdict, const Study& study);
 LocalizedText nextStep(const Study& study);

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <memory>
 #include <thread>
 
@@ -38,6 +39,67 @@ void mergeWorkersOfEachSite(Scenario& scenario)
     }
 }
 
+/// Appends the changed values in the sections or keys \p paths, and each of \p keys even if it has its default.
+void appendUnused(std::vector<UnusedSetting>& unused, const Scenario& scenario, const char* reason,
+                  const std::vector<std::string>& paths, std::vector<std::string> keys = {})
+{
+    std::ranges::copy(changedKeysWithin(scenario, paths), std::back_inserter(keys));
+    for (const std::string& key : keys) {
+        unused.push_back({key, {reason, {}}, true});
+    }
+}
+
+void appendArrangedByStudy(std::vector<UnusedSetting>& unused, const Scenario& scenario)
+{
+    std::vector<std::string> paths{"dataset.split.validation_share", "stop.target_accuracy", "recording", "evaluation",
+                                   "checkpoint"};
+    paths.emplace_back("dataset.split.test_share");  // The folds test every sample.
+    // The budget is the first of the limits in steps, epochs and seconds.
+    if (scenario.stop.steps > 0) {
+        paths.emplace_back("stop.epochs");
+    }
+    if (scenario.stop.steps > 0 || scenario.stop.epochs > 0.0) {
+        paths.emplace_back("stop.seconds");
+    }
+    if (!scenario.dataset.labelNoiseByWorker.empty()) {
+        paths.emplace_back("dataset.label_noise");
+    }
+    const Scenario studied = studyScenario(scenario);
+    if (studied.workers.names != scenario.workers.names) {
+        paths.emplace_back("workers.names");
+    }
+    std::vector<std::string> keys;
+    if (studied.clock != scenario.clock) {
+        keys.emplace_back("clock");
+    }
+    if (studied.workers.stepMs != scenario.workers.stepMs) {
+        keys.emplace_back("workers.step_ms");
+    }
+    appendUnused(unused, scenario, GOSSIP_TEXT("A study arranges this itself; it is meant for single runs."), paths,
+                 keys);
+    if (studied.workers.count != scenario.workers.count) {
+        appendUnused(unused, scenario, GOSSIP_TEXT("A study merges the workers of each site into one."),
+                     {"topology", "topology_changes", "workers.speed"}, {"workers.count", "topology.id"});
+    }
+}
+
+/// These are the settings that armScenario() does not pass on to the one model of a study without sites.
+void appendUnusedWithoutSites(std::vector<UnusedSetting>& unused, const Scenario& scenario)
+{
+    appendUnused(unused, scenario,
+                 GOSSIP_TEXT("A study divides the data only by their sites, and trains one model if they name none."),
+                 {"dataset.partition"}, {"dataset.partition.kind"});
+    std::vector<std::string> paths{"protocol",       "topology",      "topology_changes",    "network",
+                                   "workers.groups", "workers.speed", "workers.step_jitter", "workers.names"};
+    if (scenario.stop.steps > 0 || scenario.stop.epochs > 0.0) {
+        paths.emplace_back("workers.step_ms");
+    }
+    std::vector<std::string> keys = activeParameterKeys(scenario.protocol);
+    keys.insert(keys.end(), {"protocol.id", "topology.id"});
+    appendUnused(unused, scenario, GOSSIP_TEXT("Without sites, a study trains one model, and nothing is exchanged."),
+                 paths, keys);
+}
+
 }  // namespace
 
 Scenario studyScenario(Scenario scenario)
@@ -63,27 +125,21 @@ Scenario studyScenario(Scenario scenario)
     return scenario;
 }
 
+bool mayHaveSites(const Scenario& scenario)
+{
+    const PartitionKind kind = scenario.dataset.partition.kind;
+    return kind == PartitionKind::sites || kind == PartitionKind::groups;
+}
+
 std::vector<UnusedSetting> unusedInStudy(Scenario scenario)
 {
-    std::vector<std::string> arranged{
-        "clock", "dataset.split.validation_share", "stop.target_accuracy", "recording", "evaluation", "checkpoint"};
-    if (scenario.clock == Clock::simulated) {
-        arranged.erase(arranged.begin());
+    std::vector<UnusedSetting> unused;
+    if (!mayHaveSites(scenario)) {
+        appendUnusedWithoutSites(unused, scenario);
     }
-    arranged.emplace_back("dataset.split.test_share");  // The folds test every sample.
-    // The budget is the first of the limits in steps, epochs and seconds.
-    if (scenario.stop.steps > 0) {
-        arranged.emplace_back("stop.epochs");
-    }
-    if (scenario.stop.steps > 0 || scenario.stop.epochs > 0.0) {
-        arranged.emplace_back("stop.seconds");
-    }
-    const std::vector<std::string> ignored = changedKeysWithin(scenario, arranged);
+    appendArrangedByStudy(unused, scenario);
     scenario.clock = Clock::simulated;
-    std::vector<UnusedSetting> unused = unusedSettings(scenario);
-    for (const std::string& key : ignored) {
-        unused.push_back({key, {GOSSIP_TEXT("A study arranges this itself; it is meant for single runs."), {}}, true});
-    }
+    std::ranges::copy(unusedSettings(scenario), std::back_inserter(unused));
     return unused;
 }
 

@@ -229,6 +229,44 @@ class Tables(InFolder):
         os.rename("second", "moved-too")
         self.assertEqual(study("moved-too", "third", "--repeat")["repeat"]["before"], second["repeat"]["after"])
 
+    def test_a_left_out_row_does_not_return_unnoticed(self):
+        """Many rows have the same measurements, so the correction cannot follow its row when the table is sorted."""
+        draw, rows = random.Random(1), []
+        for number in range(600):
+            diameter, length = draw.gauss(0, 1), draw.gauss(0, 1)
+            rows.append([f"SN{number:04}", f"{20 + 0.02 * diameter:.2f}", f"{5 + 0.1 * length:.1f}",
+                         "NG" if diameter + draw.gauss(0, 0.6) > 1.4 else "OK"])
+        header = "serial", "diameter", "length", "result"
+        write_csv("t.csv", rows, header)
+        study("t.csv", "r", "--set=stop.steps=300")
+        write_csv("r/corrections.csv", [["row 380", "(none)", "NG", "xd4987f79958823e8"]], ["sample", "class", "was", "content"])
+        self.assertEqual(sum(study("r", "control", "--repeat")["data"]["sites"][0]["test_samples"]), 599)
+        write_csv("t.csv", rows[::-1], header)
+        self.assertRegex(" ".join(run(CLI, "study", "r", "--repeat", "-o", "sorted").split()), "Corrections that were not used.* row 380")
+
+    def test_a_setting_is_used_refused_or_its_replacement_printed(self):
+        def notes(*command):
+            return " ".join(subprocess.run([CLI, *command], capture_output=True, text=True, check=True).stderr.split())
+
+        good, bad = ([row[1:] for row in parts("A") if (row[-1] == "good") == wanted] for wanted in (True, False))
+        write_csv("one.csv", good[:80] + bad[:40], ["w", "h", "d", "result"])
+        write_csv("sites.csv", parts("A") + parts("B"))
+        refused = {"one.csv": ["network.loss=0.5", "topology.id=ring", "protocol.id=gosgd", "protocol.probability=0.3", "clock=live",
+                               "network.compression=bf16", "workers.speed=[1,1,2]", "dataset.partition.kind=dirichlet", "dataset.path=sites.csv"],
+                   "sites.csv": ["dataset.partition.kind=dirichlet", "dataset.partition.kind=iid", "workers.step_ms=0", "workers.count=4"]}
+        for data, settings in refused.items():
+            for setting in settings:
+                self.assertIn(setting.split("=")[0] + " has no effect", run(CLI, "study", data, "-o", "n", "--set", setting, code=2), setting)
+        study("sites.csv", "lossy", "--set=network.loss=0.1", "--set=stop.steps=100")
+
+        self.assertIn("training.batch=96 and stop.steps=100", notes("study", "one.csv", "-o", "r", "--set=training.batch=32", "--set=stop.steps=300"))
+        self.assertIn("set to 2.5 % false alarms instead of 0.1 %", notes("export", "r", "m.onnx", "--false-alarms=0.001"))
+        self.assertNotIn("instead of", notes("export", "r", "m.onnx"))
+        scenario = json.loads(pathlib.Path("r/scenario.json").read_text())
+        scenario["network"]["loss"] = 0.5
+        pathlib.Path("r/lossy.json").write_text(json.dumps(scenario))
+        self.assertRegex(notes("study", "r/lossy.json", "-o", "file"), "does not use .*network.loss")
+
     def test_rows_in_time_order_make_one_fold(self):
         write_csv("t.csv", parts("A") + parts("B"))
         self.assertEqual(study("t.csv", "r", "--set=dataset.split.time_order=yes")["data"]["folds"], 1)

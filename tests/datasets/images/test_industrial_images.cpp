@@ -310,7 +310,7 @@ void TestIndustrialImages::hotPixel()
     };
     const ImportResult result = import(encode);
     QVERIFY(spanOf(sampleOf(result, encode(sharesOf(1), 1))) >= 100);
-    QCOMPARE(warningOf(result, "widen dataset.import.pixel_range"), "mild 2");
+    QCOMPARE(warningOf(result, "widen the pixel range (dataset.import.pixel_range)"), "mild 2");
     QCOMPARE(predictionWarning(result.data->preprocessing, encode(sharesOf(0), 0)), "");
 }
 

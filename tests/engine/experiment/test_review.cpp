@@ -2,6 +2,7 @@
 // Tests corrections from the review of a study to its repetition, on small images and tables.
 #include "datasets/catalog/catalog.h"
 #include "engine/experiment/proposal/inspect.h"
+#include "engine/experiment/review/folder_labels.h"
 #include "engine/experiment/review/review_files.h"
 #include "engine/experiment/study/study_driver.h"
 #include "engine/experiment/study/study_page.h"
@@ -256,6 +257,56 @@ private Q_SLOTS:
         QCOMPARE(next.correctionCounts(), doubts.corrections);
     }
 
+    void foldersLabelNewImagesAndConfirmingKeepsThoseLabels()
+    {
+        Review review = study(twoSites());
+        user_files::write(m_root->filePath("new"), user_files::images("good", 5, 8, kGood) +
+                                                       user_files::images("defect", 4, 9, kDefect) +
+                                                       user_files::images("defect/faint", 2, 10, kGood));
+        addNew(review, "new", 0);
+        const auto defectsAndMisses = [this] { return std::array{reopen().trial().defects, reopen().trial().missed}; };
+        QCOMPARE(defectsAndMisses(), (std::array{6U, 2U}));
+        QVERIFY(!review.hasCorrections());
+
+        QVERIFY(review.correct(review.list({List::newSamples}), {}));
+        QCOMPARE(defectsAndMisses(), (std::array{6U, 2U}));
+        QCOMPARE(review.correctionCounts(), (CorrectionCounts{0, 0, 11}));
+        QCOMPARE(importedLabels().at(path("new/defect/faint/0.pgm")), "defect");
+    }
+
+    void onlyFoldersThatNameAClassGiveALabel()
+    {
+        KnownLabels known{{"good", "crack", "NG"}, "good", {"Osaka"}, {}};
+        known.import.classes = {{"crack", {"crack", "split"}}};
+        known.import.classPattern = "^([a-z]+)_";
+        struct Case {
+            const char* source;
+            const char* name;
+            const char* label;
+        };
+        const std::vector<Case> cases{{"/x/new", "OK/1.png", "good"},
+                                      {"/x/new", "不良/1.png", "NG"},
+                                      {"/x/new", "NG/Crack/1.png", "crack"},
+                                      {"/x/new", "split/1.png", "crack"},
+                                      {"/x/new", "chip/1.png", "chip"},
+                                      {"/x/new", "unsorted/1.png", ""},
+                                      {"/x/new", "Osaka/1.png", ""},
+                                      {"/x/new", "crack/1_mask.png", ""},
+                                      {"/x/new", "1.png", ""},
+                                      {"/x/new", "crack_1.png", "crack"},
+                                      {"/x/new/良品", "1.png", "good"},
+                                      {"/x/new/crack/1.png", "", "crack"},
+                                      {"/x/y/z/good/monday", "1.png", ""}};
+        std::vector<JudgedSample> images;
+        for (const Case& each : cases) {
+            images.push_back({.name = each.name, .source = each.source});
+        }
+        labelByFolders(images, known);
+        for (std::size_t i = 0; i < cases.size(); ++i) {
+            QVERIFY2(images[i].label == cases[i].label, (images[i].source + "/" + images[i].name).c_str());
+        }
+    }
+
     void theTrialCountsPartsAndNotTheirViews()
     {
         // Only the first camera sees the defect.
@@ -314,6 +365,29 @@ private Q_SLOTS:
                 relabel(review, "A/good/2.pgm", "dent"));
         const auto labels = importedLabels();
         QCOMPARE(labels.at("A/rare/0.pgm") + labels.at("A/good/1.pgm") + labels.at("A/good/2.pgm"), "OKNGdent");
+    }
+
+    void aCorrectionDoesNotUndoALaterMerge()
+    {
+        Review review = study(twoSites());
+        QVERIFY(relabel(review, "A/good/1.pgm", "crack"));
+        m_study.scenario.dataset.import.classes = {{"OK", {"good"}}, {"NG", {"crack"}}};
+        m_study.scenario.dataset.import.goodClass = "OK";
+        const auto labels = importedLabels();
+        QCOMPARE(labels.at("A/good/1.pgm") + labels.at("A/crack/1.pgm"), "NGNG");
+    }
+
+    void aLeftOutImageIsMentionedOnlyIfItReturns()
+    {
+        Review review = study(twoSites());
+        QVERIFY(relabel(review, "A/good/1.pgm", kNone) && relabel(review, "A/good/2.pgm", kNone));
+        fs::remove(path("data/A/good/1.pgm"));
+        user_files::write(m_root->filePath("data"), {{"A/good/2.pgm", user_files::image(77, kGood)}});
+        DataDoubts doubts;
+        importedLabels(&doubts);
+        QVERIFY(std::ranges::any_of(doubts.warnings, [](const LocalizedText& each) {
+            return each.str().find("has changed: 1, such as A/good/2.pgm") != std::string::npos;
+        }));
     }
 
     void aCorrectionFollowsARowThatMoves()

@@ -50,6 +50,17 @@ private Q_SLOTS:
         }
     }
 
+    void theResultGivesTheRangeOfFalseAlarmsAndAsksForGoodImages()
+    {
+        const auto says = [](std::uint32_t goodImages, const std::string& text) {
+            const Study study = sampleStudy({.defects = goodImages, .sites = 1});
+            return studyPage(study).explanation.str().find(text) != std::string::npos;
+        };
+        QVERIFY(says(100, "is a setting; on new parts, expect 2.2 % to 11.1 %."));  // Wilson's interval for 5 % of 101.
+        QVERIFY(says(299, "Add good images"));
+        QVERIFY(says(300, "is a setting") && !says(300, "Add good images"));
+    }
+
     void moreDetailIsOfferedOnlyWhereItMayHelp()
     {
         const auto offered = [](double missed, const char* shrinking, int height, int width) {

@@ -537,7 +537,7 @@ void TestStudyScreen::keysCorrectLabelsAndAReopenedStudyIsRepeated()
     QVERIFY(QTest::qWaitForWindowActive(&window()));
     QTest::keyClick(list, Qt::Key_A, Qt::ControlModifier);
     QTest::keyClick(list, Qt::Key_C);
-    QVERIFY(shows("Confirmed new images: 0 of"));
+    QVERIFY(shows("Labeled new images: 0 of"));
     m_rig.language().setChoice("ja");
     processPendingEvents();
     QCOMPARE(clippedTexts(&window()), QStringList());

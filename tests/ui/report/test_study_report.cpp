@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the report and the workbook of a study by reading them back with poppler and openpyxl.
 #include "datasets/catalog/catalog.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/experiment/experiment.h"
 #include "engine/experiment/study/study_driver.h"
 #include "engine/experiment/study/study_page.h"
 #include "engine/report/study_report.h"
+#include "tests/datasets/support/user_files.h"
 #include "tests/support/programs.h"
 #include "tests/support/run_files.h"
 #include "tests/support/sample_studies.h"
@@ -111,6 +113,7 @@ private Q_SLOTS:
     void initTestCase();
     void thePageComesFirstThenGossipThenTheEvidence();
     void fivePagesSufficeForAnyData();
+    void thereAreNoScenarioKeysAndNoCutOffSentences();
     void aStudyOnSeveralPcsMentionsNoCentralizedModel();
     void imagesAreLargeAndNamed();
     void theCommandAddsImagesOnlyOnRequest();
@@ -195,6 +198,39 @@ void TestStudyReport::fivePagesSufficeForAnyData()
         const report::Document document = report::buildStudyReport(largeStudy(name), nineImages(64, 64), options);
         const QStringList pages = pagesOf(write(document, "large.pdf", code));
         QVERIFY2(pages.size() <= 5, qPrintable(QString::number(pages.size())));
+    }
+}
+
+void TestStudyReport::thereAreNoScenarioKeysAndNoCutOffSentences()
+{
+    // The import warns that these sites have no class in common.
+    user_files::write(m_dir.filePath("parts"), user_files::images("A/OK", 8, 1) + user_files::images("A/NG", 8, 2) +
+                                                   user_files::images("B/good", 8, 3) +
+                                                   user_files::images("B/dent", 8, 4));
+    DatasetSpec dataset;
+    dataset.path = m_dir.filePath("parts").toStdString();
+    dataset.import.levels = {FolderRole::site, FolderRole::label};
+    std::vector<LocalizedText> warnings = (*datasets::load(dataset))->doubts.warnings;
+    QVERIFY(warnings.front().str().find("dataset.import.classes") != std::string::npos);
+    const std::vector<std::string> columns{"temperature of the mold", "pressure of the second stage", "repair code"};
+    warnings.push_back({"These columns give the class away: %1.", {formatNameList(columns)}});
+
+    for (const int imageSide : {0, 196}) {  // The advice is to crop the images, or to repeat the study in more detail.
+        Study study = sampleStudy({.alone = 0.4, .together = 0.4});
+        study.prices.todaysMonthlyCost = 1e8;
+        study.prices.todaysMissRate = 0.1;
+        study.scenario.model.backbone = "dinov2-small";
+        study.scenario.dataset.import.height = study.scenario.dataset.import.width = imageSide;
+        study.data.doubts = {.warnings = warnings, .shortcut = warnings.back(), .shrinking = {"Shrunk.", {}}};
+        const StudyPage page = studyPage(study);
+        QVERIFY(page.nextStep.str().find("dataset.import.crop") != std::string::npos);
+        for (const char* code : {"en", "ja"}) {
+            const QString pdf = write(report::buildStudyReport(study, {}, {}), "plain.pdf", code);
+            const QString text = withoutSpaces(pagesOf(pdf).join(u' '));
+            QVERIFY2(!text.contains(QRegularExpression("dataset\\.|%[1-9]|[(（][)）]")), qPrintable(text));
+            QCOMPARE(text.count(withoutSpaces(QString::fromStdString(warnings.back().str()))), 2);
+            QVERIFY(text.contains(withoutSpaces(ReportLanguage(code).text(page.explanation))));
+        }
     }
 }
 

@@ -246,6 +246,31 @@ private Q_SLOTS:
         }
     }
 
+    void correctionsCountInTheNextStudyWithOtherPcs()
+    {
+        join();
+        askForAStudy();
+        takePart();
+        waitForResults();
+        for (MainWindow* window : {&osaka(), &nagoya()}) {
+            click(*window, "3 Review");
+            click(*window, "All rows");
+            click(*window, "Leave out");
+        }
+        startMember();  // The leader keeps its data open, and the member is started again.
+        pcsOf(nagoya()).returnToPcs();
+        QTRY_VERIFY_WITH_TIMEOUT(shows(nagoya(), "This PC has joined Osaka"), kPatienceMs);
+        click(osaka(), "Other PCs");
+        click(osaka(), "Train a shared model");
+        click(osaka(), "Take part and ask the others");
+        QTRY_VERIFY_WITH_TIMEOUT(shows(nagoya(), "Drop this site’s table here."), kPatienceMs);
+        takePart();
+        waitForResults();
+        for (MainWindow* window : {&osaka(), &nagoya()}) {
+            QVERIFY2(shows(*window, "Left out: 2."), qPrintable(user::visibleText(*window)));
+        }
+    }
+
     void aMemberFollowsWhenTheLeaderResumes()
     {
         join();

@@ -6,6 +6,7 @@
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/import/class_table.h"
+#include "ui/data/import/earlier_work.h"
 #include "ui/data/import/folder_roles.h"
 #include "ui/data/import/import_findings.h"
 #include "ui/data/import/import_footer.h"
@@ -37,7 +38,8 @@ ImportPage::ImportPage(ImportSession& session, QWidget* parent)
     auto* content = new QVBoxLayout(body);
     content->setContentsMargins(48, 0, 48, 0);
     content->setSpacing(10);
-    for (QWidget* part : std::initializer_list<QWidget*>{m_headline, m_failure, m_folderRoles, m_preview, m_findings}) {
+    for (QWidget* part : std::initializer_list<QWidget*>{m_headline, m_failure, new EarlierWork(session, body),
+                                                         m_folderRoles, m_preview, m_findings}) {
         content->addWidget(part);
     }
     content->addWidget(m_classes, 1000);

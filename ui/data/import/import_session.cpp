@@ -2,10 +2,12 @@
 #include "ui/data/import/import_session.h"
 
 #include "engine/experiment/proposal/model_decision.h"
+#include "engine/experiment/study/judged_samples.h"
 #include "engine/run/scenario/parser.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/scenario_form.h"
 
+#include <QDir>
 #include <QFileInfo>
 
 #include <algorithm>
@@ -20,17 +22,20 @@ ImportSession::ImportSession(std::string backbone, QObject* parent) : QObject(pa
 
 void ImportSession::openPath(const QString& path, const QStringList& folders)
 {
-    Settings settings;
+    ImportSettings settings;
     settings.pendingBackbone = m_backbone;
     DatasetSpec& dataset = settings.requested.dataset;
-    dataset.path = QFileInfo(path).absoluteFilePath().toStdString();
+    dataset.path = QDir::cleanPath(QFileInfo(path).absoluteFilePath()).toStdString();
     for (const QString& folder : folders) {
         dataset.import.classes.push_back({folder.toStdString(), {folder.toStdString()}});
     }
     if (const Result<Scenario> resolved = checkScenario(settings.requested)) {
         settings.requested = *resolved;
     }
-    reset(std::move(settings));
+    m_proposed = std::move(settings);
+    const std::optional<ImportSettings> earlier = rememberedImportSettings(m_proposed);
+    m_hasEarlierSettings = earlier.has_value();
+    reset(earlier.value_or(m_proposed));
 }
 
 void ImportSession::rescan()
@@ -52,8 +57,41 @@ void ImportSession::undo()
     if (canUndo()) {
         m_settings = std::move(m_history.back());
         m_history.pop_back();
+        noteEdit();
         requestInspection();
     }
+}
+
+void ImportSession::useProposedSettings()
+{
+    m_hasEarlierSettings = false;
+    change(m_proposed);
+}
+
+bool ImportSession::appliesCorrections() const
+{
+    return m_correctedStudy && m_correctedStudy->folder != m_settings.declinedCorrections;
+}
+
+void ImportSession::setAppliesCorrections(bool applies)
+{
+    ImportSettings next = m_settings;
+    next.declinedCorrections = applies ? QString() : m_correctedStudy->folder;
+    change(std::move(next));
+}
+
+void ImportSession::refreshCorrections()
+{
+    const auto versionOf = [](const std::optional<EarlierStudy>& study) {
+        return study ? std::pair(study->folder, study->changed) : std::pair(QString(), QDateTime());
+    };
+    std::optional<EarlierStudy> latest = findLatestCorrections(path());
+    if (versionOf(latest) == versionOf(m_correctedStudy)) {
+        return;
+    }
+    m_correctedStudy = std::move(latest);
+    m_importer = std::make_shared<datasets::Importer>();  // The old one has kept the list that it read.
+    requestInspection();
 }
 
 bool ImportSession::canStart() const
@@ -81,14 +119,14 @@ Scenario ImportSession::scenario() const
 
 void ImportSession::setImport(const ImportSpec& import)
 {
-    Settings next = m_settings;
+    ImportSettings next = m_settings;
     next.requested.dataset.import = import;
     change(std::move(next));
 }
 
 void ImportSession::setCrop(const ImageArea& crop)
 {
-    Settings next = m_settings;
+    ImportSettings next = m_settings;
     if (!requested().model.backbone.empty()) {
         next.pendingBackbone = requested().model.backbone;
         next.requested = datasets::requestModel(requested(), m_found->report, {});
@@ -103,7 +141,7 @@ Result<void> ImportSession::assign(const std::vector<std::string>& assignments)
     plain.model.backbone.clear();  // Only the proposal has the head that a backbone needs to be valid.
     const Result<Scenario> assigned = parseScenario(toJson(plain), assignments);
     GOSSIP_TRY(assigned);
-    Settings next = m_settings;
+    ImportSettings next = m_settings;
     next.requested.dataset = assigned->dataset;
     change(std::move(next));
     return {};
@@ -111,13 +149,15 @@ Result<void> ImportSession::assign(const std::vector<std::string>& assignments)
 
 void ImportSession::setFalseAlarmRate(double rate)
 {
-    m_falseAlarmRate = rate;
+    m_history.push_back(m_settings);
+    m_settings.falseAlarmRate = rate;
+    noteEdit();
     Q_EMIT changed();
 }
 
 void ImportSession::setBackbone(const std::string& backbone)
 {
-    Settings next = m_settings;
+    ImportSettings next = m_settings;
     next.requested = datasets::requestModel(requested(), m_found->report, backbone);
     next.choices.erase("model.id");
     next.pendingBackbone.clear();
@@ -129,28 +169,38 @@ Result<void> ImportSession::choose(const std::string& key, const std::string& js
     GOSSIP_TRY(withField(ScenarioDocument(scenario()), key, json));
     m_history.push_back(m_settings);
     m_settings.choices[key] = json;
+    noteEdit();
     Q_EMIT changed();
     return {};
 }
 
-void ImportSession::reset(Settings settings)
+void ImportSession::reset(ImportSettings settings)
 {
     m_settings = std::move(settings);
     m_history.clear();
+    m_correctedStudy = findLatestCorrections(path());
     m_importer = std::make_shared<datasets::Importer>();
     m_found.reset();
     m_layout = {};
     m_failure.clear();
     m_examples.setImport(nullptr);
     m_isInspecting = false;
+    Q_EMIT edited();
     Q_EMIT inspected();
     requestInspection();
 }
 
-void ImportSession::change(Settings next)
+void ImportSession::change(ImportSettings next)
 {
     m_history.push_back(std::exchange(m_settings, std::move(next)));
+    noteEdit();
     requestInspection();
+}
+
+void ImportSession::noteEdit()
+{
+    rememberImportSettings(m_proposed, m_settings);
+    Q_EMIT edited();
 }
 
 void ImportSession::requestInspection()
@@ -170,8 +220,9 @@ void ImportSession::startInspection()
     if (isEmpty()) {
         return;
     }
-    const auto inspect = [this, importer = m_importer, asked = requested(), pending = m_settings.pendingBackbone](
-                             const std::stop_token& stop) -> BackgroundJob::Completion {
+    const std::optional<EarlierStudy> corrected = appliesCorrections() ? m_correctedStudy : std::nullopt;
+    const auto inspect = [this, importer = m_importer, asked = requested(), pending = m_settings.pendingBackbone,
+                          corrected](const std::stop_token& stop) -> BackgroundJob::Completion {
         std::atomic<int> reported = 0;
         const datasets::LoadProgress reportProgress = [&](double share) {
             if (const int percent = int(100.0 * share); reported.exchange(percent) != percent) {
@@ -179,7 +230,10 @@ void ImportSession::startInspection()
             }
             return !stop.stop_requested();
         };
-        const auto read = [&](const Scenario& scenario, double from, double to) {
+        const auto read = [&](Scenario scenario, double from, double to) {
+            if (corrected) {
+                scenario = withCorrectionsOf(scenario, corrected->study, corrected->folder.toStdString());
+            }
             return importer->inspect(scenario, datasets::progressSubrange(reportProgress, from, to),
                                      datasets::ValidationPolicy::proposed);
         };

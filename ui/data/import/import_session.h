@@ -5,20 +5,23 @@
 #include "engine/experiment/proposal/inspect.h"
 #include "engine/experiment/study/study.h"
 #include "ui/common/background_job.h"
+#include "ui/data/earlier_studies.h"
 #include "ui/data/import/example_images.h"
+#include "ui/data/import/import_settings.h"
 
 #include <QObject>
 #include <QStringList>
 
-#include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 namespace gossip::ui {
 
 /// The state of checking a user's data: the settings, what the import makes of them, and the earlier settings. Every
-/// change of the settings starts another inspection.
+/// change of the settings is stored at once and starts another inspection. The data are read with the latest
+/// corrections that the user has made in a study of them.
 ///
 /// Threading: lives on the GUI thread. Inspections run on a background thread, one at a time.
 class ImportSession : public QObject {
@@ -27,13 +30,22 @@ public:
     /// \param backbone  Images are trained with it if it is installed, until the user chooses another model.
     explicit ImportSession(std::string backbone, QObject* parent = nullptr);
 
-    /// Starts importing the data at \p path with proposed settings.
+    /// Starts importing the data at \p path, with the settings that the user last gave them or else proposed ones.
     /// \param folders  The subfolders to use as classes; empty for all.
     void openPath(const QString& path, const QStringList& folders = {});
     void close() { reset({}); }
     void rescan();  ///< Reads the files again and keeps the settings.
     void cancel();  ///< Takes back the latest change or, if there is none, closes the data.
     void undo();    ///< Takes back the latest change, if there is one.
+
+    /// Returns true if the data were opened with the user's earlier settings, and those have not been given up.
+    [[nodiscard]] bool hasEarlierSettings() const { return m_hasEarlierSettings; }
+    void useProposedSettings();
+    /// Returns the study that holds the latest corrections of these data.
+    [[nodiscard]] const std::optional<EarlierStudy>& correctedStudy() const { return m_correctedStudy; }
+    [[nodiscard]] bool appliesCorrections() const;
+    void setAppliesCorrections(bool applies);  ///< There must be a correctedStudy().
+    void refreshCorrections();                 ///< Reads the data again if their corrections have changed.
 
     [[nodiscard]] const Scenario& requested() const { return m_settings.requested; }
     [[nodiscard]] QString path() const { return QString::fromStdString(requested().dataset.path); }
@@ -56,7 +68,7 @@ public:
     [[nodiscard]] Scenario scenario() const;
     [[nodiscard]] ExampleImages& examples() { return m_examples; }
 
-    [[nodiscard]] double falseAlarmRate() const { return m_falseAlarmRate; }
+    [[nodiscard]] double falseAlarmRate() const { return m_settings.falseAlarmRate; }
     void setFalseAlarmRate(double rate);
     void setImport(const ImportSpec& import);
     /// An image size that was proposed is proposed anew. There must be a found().
@@ -70,25 +82,24 @@ public:
 
 Q_SIGNALS:
     void changed();
+    void edited();     ///< Other data or other settings have been chosen. It is followed by changed().
     void inspected();  ///< found(), layout() or failure() have been replaced. It is followed by changed().
     void progressed(int percent);
 
 private:
-    struct Settings {
-        Scenario requested;
-        std::map<std::string, std::string> choices;  ///< Maps a scenario key to its value as JSON.
-        std::string pendingBackbone;  ///< The next inspection switches to it if it is installed and finds images.
-    };
-    void reset(Settings settings);
-    void change(Settings next);
+    void reset(ImportSettings settings);
+    void change(ImportSettings next);
+    void noteEdit();
     void requestInspection();
     void startInspection();
     void finish(Result<datasets::ImportResult> outcome, const datasets::Layout& shown);
 
     std::string m_backbone;
-    double m_falseAlarmRate = kDefaultFalseAlarmRate;
-    Settings m_settings;
-    std::vector<Settings> m_history;
+    ImportSettings m_proposed;
+    ImportSettings m_settings;
+    std::vector<ImportSettings> m_history;
+    bool m_hasEarlierSettings = false;
+    std::optional<EarlierStudy> m_correctedStudy;
     std::shared_ptr<datasets::Importer> m_importer;  ///< Only the running task may call it.
     bool m_isInspecting = false;
     ImportPtr m_found;

@@ -65,7 +65,7 @@ QString trialHeadline(const RepeatComparison::Counts& trial, const StudyData& da
         counts << ReviewScreen::tr("%L1 of %L2 good ones rejected").arg(trial.falseAlarms).arg(trial.good);
     }
     return counts.isEmpty() ? ReviewScreen::tr("Try the model on new samples.")
-                            : ReviewScreen::tr("Confirmed new images: %1").arg(counts.join(QStringLiteral(" · ")));
+                            : ReviewScreen::tr("Labeled new images: %1").arg(counts.join(QStringLiteral(" · ")));
 }
 
 QString missesByKindHtml(const Study& study)
@@ -130,8 +130,8 @@ ReviewScreen::ReviewScreen(DataSession& session, QWidget* parent)
 {
     setAcceptDrops(true);
     m_confirm->setFocusPolicy(Qt::TabFocus);
-    m_confirm->setToolTip(
-        tr("Accepts the model’s answer for the selected images that have no label yet. Ctrl+A selects all."));
+    m_confirm->setToolTip(tr("Adds the selected images to the next study, with the label of their folder or else the "
+                             "model’s answer. Ctrl+A selects all."));
     connect(m_confirm->addAction({}, Qt::Key_C), &QAction::triggered, m_confirm, &QPushButton::click);
     QSizePolicy keepsItsPlace = m_panel->sizePolicy();
     keepsItsPlace.setRetainSizeWhenHidden(true);

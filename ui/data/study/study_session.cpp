@@ -6,6 +6,7 @@
 #include "ui/common/recent_files.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
+#include "ui/data/earlier_studies.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -16,19 +17,24 @@ namespace gossip::ui {
 
 StudySession::StudySession(DatasetLoader& loader, PcSession& pcs) : m_loader(loader), m_pcs(pcs) {}
 
-void StudySession::start(Scenario scenario, double falseAlarmRate, const std::optional<Consent>& consent)
+void StudySession::start(const Scenario& scenario, double falseAlarmRate, const std::optional<Consent>& consent)
+{
+    begin({{}, scenario, falseAlarmRate, findLatestPrices(QString::fromStdString(scenario.dataset.path))}, consent);
+}
+
+void StudySession::repeat(Scenario scenario)
+{
+    if (review() && review()->canRepeat() && review()->hasCorrections()) {
+        scenario = withCorrectionsOf(scenario, *study(), m_folder.toStdString());
+    }
+    begin({{}, scenario, study()->falseAlarmRate, study()->prices}, std::nullopt);
+}
+
+void StudySession::begin(const StudyOptions& options, const std::optional<Consent>& consent)
 {
     close();
-    const auto labelsOf = [](const DatasetSpec& data) {
-        return std::tie(data.path, data.import.list, data.import.levels, data.import.classPattern,
-                        data.import.labelColumn);
-    };
-    if (m_corrected && labelsOf(m_corrected->scenario.dataset) == labelsOf(scenario.dataset) &&
-        QFileInfo::exists(QString::fromStdString(m_correctedFolder))) {
-        scenario = withCorrectionsOf(scenario, *m_corrected, m_correctedFolder);
-    }
-    m_folder = reserveRunFolder(m_reservation, scenario, "study-");
-    run({{}, scenario, falseAlarmRate, m_pricesByDataPath[scenario.dataset.path]}, consent.has_value(), consent);
+    m_folder = reserveRunFolder(m_reservation, *options.scenario, "study-");
+    run(options, consent.has_value(), consent);
 }
 
 void StudySession::run(StudyOptions options, bool usesPcs, const std::optional<Consent>& consent)
@@ -116,11 +122,6 @@ void StudySession::open(const QString& folder)
 
 void StudySession::close()
 {
-    if (review() && review()->canRepeat() && review()->hasCorrections()) {
-        m_corrected = study();
-        m_correctedFolder = m_folder.toStdString();
-        m_pricesByDataPath[study()->scenario.dataset.path] = study()->prices;
-    }
     m_folder.clear();
     m_failure.clear();
     m_contents = {};
@@ -164,7 +165,6 @@ void StudySession::resumeOnPcs()
 
 void StudySession::setPrices(const ProductionAssumptions& prices)
 {
-    m_pricesByDataPath[study()->scenario.dataset.path] = prices;
     m_failure = m_reading.startCancelable([this, path = m_folder, prices](const std::stop_token&) {
         return readFolder(path, setStudyPrices(path.toStdString(), prices));
     });

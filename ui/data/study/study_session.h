@@ -13,7 +13,6 @@
 #include <QString>
 
 #include <cstddef>
-#include <map>
 #include <memory>
 #include <optional>
 
@@ -61,11 +60,12 @@ public:
     [[nodiscard]] const Progress& progress() const { return m_progress; }
     [[nodiscard]] bool canResume() const;
 
-    /// The next three replace the study, which must not be active.
-    /// A study starts with the prices that were entered for the previous study of the same data. It also
-    /// takes over the corrections of the latest study that had any, if it reads the same labels.
+    /// The next four replace the study, which must not be active.
+    /// A study starts with the prices that were entered for the previous study of the same data.
     /// \param consent  For a study on several PCs, which needs a node.
-    void start(Scenario scenario, double falseAlarmRate, const std::optional<Consent>& consent = {});
+    void start(const Scenario& scenario, double falseAlarmRate, const std::optional<Consent>& consent = {});
+    /// Starts a study of \p scenario with the false-alarm rate, the prices and the corrections of study().
+    void repeat(Scenario scenario);
     void open(const QString& folder);  ///< Needs neither the data nor permission to write.
     void close();
 
@@ -87,6 +87,7 @@ private:
         std::vector<StudyModel> models;
         std::shared_ptr<Review> review = {};
     };
+    void begin(const StudyOptions& options, const std::optional<Consent>& consent);
     void run(StudyOptions options, bool usesPcs, const std::optional<Consent>& consent = {});
     void setProgress(Progress::Stage stage, double share);
     BackgroundJob::Completion readFolder(const QString& path, const Result<Study>& outcome);
@@ -97,9 +98,6 @@ private:
     QString m_folder;
     QString m_failure;
     Contents m_contents;
-    std::map<std::string, ProductionAssumptions> m_pricesByDataPath;
-    std::optional<Study> m_corrected;  ///< The latest study that was closed with corrections.
-    std::string m_correctedFolder;
     Progress m_progress;
     QElapsedTimer m_stageClock;
     double m_firstShare = 0.0;  ///< Where m_stageClock started.

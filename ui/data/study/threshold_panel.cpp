@@ -98,7 +98,7 @@ void ThresholdPanel::refreshSlider()
     const Study& study = *m_session.study();
     const StudyModel model = *m_choice.model();
     const std::vector<OperatingPoint>& curve = study.arm(model.arm)->bySite[model.site].curve;
-    const QString rate = compactPercentText(curve[model.stop].falseAlarms);
+    const QString rate = compactPercentText(falseAlarmRateOf(study, model));
     const QSignalBlocker blocker(m_slider);
     m_slider->setRange(0, int(curve.size()) - 1);
     m_slider->setValue(int(model.stop));
