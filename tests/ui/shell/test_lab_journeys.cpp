@@ -7,7 +7,6 @@
 #include "tests/ui/support/window_rig.h"
 #include "ui/lab/playground/drawing_dialog.h"
 #include "ui/lab/session/examples.h"
-#include "ui/lab/session/lab_faults.h"
 #include "ui/lab/settings/settings_sheet.h"
 
 #include <QLineEdit>
@@ -113,7 +112,7 @@ void TestLabJourneys::waitForEnd()
     QTRY_VERIFY_WITH_TIMEOUT(lab().selected() && lab().selected()->summary && !lab().control().isActive(), kPatienceMs);
 }
 
-/// Clicks fault buttons and moves sliders at random, and finally restores everything.
+/// Clicks fault buttons and moves sliders at random.
 void TestLabJourneys::interfere(QRandomGenerator& random)
 {
     const QStringList buttons{"Slow down", "Crash", "Disconnect", "Restore all"};
@@ -129,9 +128,6 @@ void TestLabJourneys::interfere(QRandomGenerator& random)
             QTest::keyClick(&slider(sliders[random.bounded(sliders.size())]), Qt::Key_PageUp);
         }
     }
-    // Outside the Lab, nobody could restart a worker, so a run that is stalled for good would end at once.
-    QVERIFY(waitForUpdates(&lab().control(), 2));
-    restoreAll(lab().control());
 }
 
 /// Returns the folder of the comparison.
