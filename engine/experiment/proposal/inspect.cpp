@@ -6,6 +6,7 @@
 #include "datasets/import/proposal.h"
 #include "datasets/import/user_dataset.h"
 #include "engine/experiment/proposal/model_decision.h"
+#include "engine/run/scenario/fields.h"
 #include "engine/run/scenario/parser.h"
 
 #include <memory>

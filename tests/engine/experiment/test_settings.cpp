@@ -234,11 +234,12 @@ void TestSettings::aComparisonNamesTheSettingsThatDiffer()
 {
     QCOMPARE(notesOf(planOf(smallComparison(R"("protocols": ["gosgd", "rule", "gosgd-rr"])"))), std::string());
     QCOMPARE(notesOf(planOf(smallComparison(R"("vary": {"protocol.probability": [0.1, 0.5]})"))), std::string());
-    QCOMPARE(notesOf(planOf(smallComparison(R"("variants": [{"name": "often", "set": {"protocol.probability": 0.5}},
-                                                            {"name": "usual"}])"))),
+    const char* named = R"("variants": [{"name": "often", "set": {"protocol.probability": 0.5}}, {"name": "usual"}])";
+    QCOMPARE(notesOf(planOf(smallComparison(named))),
              std::string("Gossip probability: 50 % for often; 20 % for usual.\n"));
-    QCOMPARE(notesOf(planOf(smallComparison(R"("vary": {"network.loss": [0, 0.5]},
-        "set": ["faults=[{\"at_s\": 0.25, \"kind\": \"network\", \"loss\": 0.1}]"])"))),
+    const char* overruled = R"("vary": {"network.loss": [0, 0.5]},
+        "set": ["faults=[{\"at_s\": 0.25, \"kind\": \"network\", \"loss\": 0.1}]"])";
+    QCOMPARE(notesOf(planOf(smallComparison(overruled))),
              std::string("Message loss: from 0.25 s on, a scheduled change gives all variants the same value.\n"));
 }
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/spec/enum_names.h"
 #include "engine/core/spec/fault_kinds.h"
 #include "engine/exchange/network/event_format.h"
 
