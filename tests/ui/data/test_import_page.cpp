@@ -163,6 +163,20 @@ private Q_SLOTS:
         QVERIFY(report().sites.empty());
     }
 
+    void aColumnOfAListCanLoseItsRole()
+    {
+        QByteArray list = "file,site,class\n";
+        for (int i = 0; i < 40; ++i) {
+            list += QByteArray::number(i) + (i < 20 ? ".pgm,A," : ".pgm,B,") + (i % 2 == 0 ? "OK\n" : "NG\n");
+        }
+        drop(images("all", 40, 1) + user_files::Files{{"all/list.csv", list}});
+        QCOMPARE(report().sites.size(), std::size_t(2));
+        user::choose(window(), "Role of site", "not used");
+        settle();
+        QCOMPARE(session().failure(), QString());
+        QVERIFY(report().sites.empty());
+    }
+
     void theDialogChangesTrainingAndMergesClasses()
     {
         drop(images("good", 20, 1) + images("scratch", 20, 2) + images("dent", 20, 3));
