@@ -135,7 +135,7 @@ void TestVerdicts::aStoppedRunHasNotMissedTheTarget()
 {
     const Scenario scenario = scenarioFrom(kDigits, {"evaluation.goal=0.999"});
     const auto timeToTargetText = [&scenario](double stopS) {
-        const auto run = std::move(*Run::start(scenario, *load(scenario), {.horizonS = 0.0}));
+        const auto run = std::move(*Run::start(scenario, *load(scenario), {.folder = {}, .horizonS = 0.0}));
         if (run->runUntil(stopS)) {
             run->requestStop();
         }
