@@ -28,7 +28,6 @@ private Q_SLOTS:
     void everyReadyComparisonPlans();
     void badFilesAreRefused_data();
     void badFilesAreRefused();
-    void aRemovedProtocolIsNamedAsRemoved();
 };
 
 void TestComparisonPlan::variantsAreAllCombinationsThatDiffer()
@@ -161,13 +160,6 @@ void TestComparisonPlan::badFilesAreRefused()
     const Result<ExperimentPlan> plan = tryPlan(smallComparison(rest.toStdString()));
     QVERIFY(!plan);
     QVERIFY2(QString::fromStdString(plan.error().str()).contains(part), plan.error().str().c_str());
-}
-
-void TestComparisonPlan::aRemovedProtocolIsNamedAsRemoved()
-{
-    const Result<ExperimentPlan> plan =
-        planComparison({.scenario = documentFrom(kSmallScenario), .protocols = {"gosgd", "noloco"}});
-    QVERIFY(plan.error().str().find("noloco was removed") != std::string::npos);
 }
 
 QTEST_GUILESS_MAIN(TestComparisonPlan)

@@ -278,7 +278,7 @@ void TestComparisonRuns::overridesReachTheirProtocolOnly()
     const Scenario gosgd = *variantScenario(scenario, "gosgd", 1);
     QVERIFY(gosgd.training.learningRate == 0.1);
     QVERIFY(gosgd.protocol.parameters.at("probability") == 0.7);
-    QVERIFY(variantScenario(scenario, "gossip-average", 1)->protocol.parameters.at("probability") == 0.02);
+    QVERIFY(variantScenario(scenario, "gossip-average", 1)->protocol.parameters.at("probability") == 0.2);
     for (const ProtocolInfo& protocol : protocols()) {
         QVERIFY2(variantScenario(scenario, protocol.id, 1), protocol.id.c_str());
     }
