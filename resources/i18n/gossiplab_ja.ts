@@ -7218,10 +7218,6 @@
         <translation>リーダーから応答がありません。リーダーの画面でコードと一緒に表示されているアドレスを入力してください。</translation>
     </message>
     <message>
-        <source>%1: the averaged model reaches %2 in %3 s, before the workers’ own models.</source>
-        <translation>%1：共同モデルは、各ワーカーのモデルより早く、%3秒で%2に到達します。</translation>
-    </message>
-    <message>
         <source>%1 for %2</source>
         <translation>%2は%1</translation>
     </message>
@@ -7480,6 +7476,10 @@
     <message>
         <source>Without sites, a study trains one model, and nothing is exchanged.</source>
         <translation>拠点がない場合、導入評価はモデルを1つだけ学習し、通信は行いません。</translation>
+    </message>
+    <message>
+        <source>The averaged model reaches %1 before the workers’ own models: %2.</source>
+        <translation>共同モデルは、各ワーカーのモデルより早く%1に到達します（%2）。</translation>
     </message>
 </context>
 <context>

@@ -86,7 +86,13 @@ struct RandomSettings {
     {
         Json json = Json::parse(file);
         if (json["protocol"]["id"] != protocol) {
+            const Json probability = json["protocol"]["probability"];
             json["protocol"] = {{"id", protocol}};
+            const bool hasProbability =
+                std::ranges::count(findProtocol(protocol)->parameters, "probability", &ParameterInfo::key) > 0;
+            if (hasProbability && !probability.is_null()) {
+                json["protocol"]["probability"] = probability;
+            }
         }
         for (const std::string& setting : values) {
             std::string pointer = "/" + keyOf(setting);

@@ -3,6 +3,7 @@
 
 #include "engine/core/text/csv_header.h"
 #include "engine/core/text/format.h"
+#include "engine/core/text/joined_texts.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/experiment/comparison/measurement.h"
 #include "engine/experiment/comparison/verdict.h"
@@ -375,20 +376,26 @@ LocalizedText verdictCondition(const ComparisonResult& result)
 
 /// The target is timed on the workers' own models. Those of gossip lag behind their average, which is what gets
 /// exported, whereas in Local SGD they are the average. Where that matters, the result gives both times.
-void addAveragedModelNotes(ComparisonResult& result)
+void addAveragedModelNote(ComparisonResult& result, const std::vector<VariantEvidence>& evidence)
 {
     constexpr double kClearlySooner = 0.8;
-    const std::string target = formatCompactPercent(result.plan.firstScenario.effectiveTargetAccuracy());
-    for (const VariantResult& variant : result.variants) {
+    std::vector<LocalizedText> times;
+    for (std::size_t i = 0; i < result.variants.size(); ++i) {
+        const VariantResult& variant = result.variants[i];
         if (!variant.averagedTimeToTargetS || variant.hasLostTarget) {
             continue;
         }
         const double averagedS = variant.averagedTimeToTargetS->mean;
-        if (!variant.timeToTargetS || averagedS < kClearlySooner * variant.timeToTargetS->mean) {
-            result.notes.push_back(
-                {GOSSIP_TEXT("%1: the averaged model reaches %2 in %3 s, before the workers’ own models."),
-                 {variant.name, target, formatSeconds(averagedS, variant.resolutionS)}});
+        const double ownS = variant.timeToTargetS ? variant.timeToTargetS->mean : HUGE_VAL;
+        if (averagedS < kClearlySooner * ownS && ownS - averagedS > evidence[i].resolutionS) {
+            const LocalizedText time{GOSSIP_TEXT("%1 s"), {formatSeconds(averagedS, variant.resolutionS)}};
+            times.push_back({GOSSIP_TEXT("%1 for %2"), {time, variant.name}});
         }
+    }
+    if (!times.empty()) {
+        const std::string target = formatCompactPercent(result.plan.firstScenario.effectiveTargetAccuracy());
+        result.notes.push_back({GOSSIP_TEXT("The averaged model reaches %1 before the workers’ own models: %2."),
+                                {target, joinedTexts(GOSSIP_TEXT("%1; %2"), times)}});
     }
 }
 
@@ -486,7 +493,7 @@ ComparisonResult comparisonResult(const ExperimentOutcome& outcome, const std::s
         result.ranksByTime = result.variants[order.front()].timeToKeptTargetS().value_or(Estimate()).mean > 0.0;
     }
     result.notes = outcome.plan.notes;
-    addAveragedModelNotes(result);
+    addAveragedModelNote(result, evidence);
     if (!result.isComplete) {
         result.verdict = {GOSSIP_TEXT("Nothing is decided yet: %1 of %2 runs have finished."),
                           {std::to_string(outcome.rows.size()), std::to_string(outcome.plan.totalRuns)}};

@@ -3,6 +3,7 @@
 
 #include "engine/core/json/value_format.h"
 #include "engine/core/text/format.h"
+#include "engine/core/text/joined_texts.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/scenario/key_labels.h"
@@ -35,17 +36,6 @@ void addToValueGroup(std::vector<ValueGroup>& groups, const std::string& json, c
     if (std::ranges::count(group->names, name.str(), &LocalizedText::str) == 0) {
         group->names.push_back(name);
     }
-}
-
-/// Joins \p parts, of which there must be at least one, with a \p pattern such as "%1, %2". Very long lists are cut.
-LocalizedText joinedTexts(const char* pattern, const std::vector<LocalizedText>& parts)
-{
-    constexpr std::size_t kMaxParts = 12;
-    LocalizedText joined = parts.front();
-    for (std::size_t i = 1; i < std::min(parts.size(), kMaxParts); ++i) {
-        joined = {pattern, {joined, parts[i]}};
-    }
-    return parts.size() > kMaxParts ? LocalizedText{pattern, {joined, "…"}} : joined;
 }
 
 /// Returns true if \p fault gives all workers a new value of \p key.

@@ -128,7 +128,7 @@ void TestVerdicts::theAveragedModelGetsItsOwnTime()
     const VariantResult& allReduce = result.variants[1];
     QCOMPARE(allReduce.averagedTimeToTargetS->mean, allReduce.timeToTargetS->mean);
     QCOMPARE(result.notes.size(), std::size_t(1));
-    QVERIFY(says(result.notes.front(), "^GoSGD: the averaged model reaches 60 % in"));
+    QVERIFY(says(result.notes.front(), "^The averaged model reaches 60 % before .*: [0-9.]+ s for GoSGD.$"));
 }
 
 void TestVerdicts::aStoppedRunHasNotMissedTheTarget()
@@ -167,23 +167,25 @@ void TestVerdicts::goSgdAndTheUnchangedRuleTieInEveryExample_data()
     }
 }
 
-/// Returns the example as the Lab has it after the user has chosen \p protocol, with a short time limit.
+/// Returns the example as the Lab has it after the user has chosen \p protocol, for two simulated seconds.
 ScenarioDocument exampleWith(const QString& file, const std::string& protocol)
 {
-    return documentFrom(contentOf(file.toStdString()).toStdString(), {"stop.seconds=2", "protocol.id=" + protocol});
+    return documentFrom(contentOf(file.toStdString()).toStdString(),
+                        {"clock=simulated", "stop.seconds=2", "protocol.id=" + protocol});
 }
 
 /// Returns the accuracy, the consensus distance and the number of messages at every record.
-std::vector<std::optional<double>> courseOf(const Scenario& scenario, const DatasetPtr& data)
+std::vector<double> courseOf(const Scenario& scenario, const DatasetPtr& data)
 {
     const auto run = std::move(*Run::start(scenario, data, {}));
     run->wait();
     RunUpdate update;
     run->drain(update);
-    std::vector<std::optional<double>> course;
+    std::vector<double> course;
     for (const Record& record : update.delta.records) {
-        course.insert(course.end(), {record.metrics.testAccuracy, record.metrics.consensusDistance,
-                                     double(record.metrics.messagesSent)});
+        course.insert(course.end(),
+                      {record.metrics.testAccuracy.value_or(0.0), record.metrics.consensusDistance.value_or(0.0),
+                       double(record.metrics.messagesSent)});
     }
     return course;
 }
@@ -199,7 +201,9 @@ void TestVerdicts::goSgdAndTheUnchangedRuleTieInEveryExample()
     const ScenarioDocument afterSlider = *example.with({"protocol.probability=0.37"});
     for (const ScenarioDocument& document : {example, afterSlider}) {
         const auto [goSgd, rule] = *raceScenarios(document, "rule", *data);
-        QVERIFY(courseOf(goSgd, *data) == courseOf(rule, *data));
+        // The rule computes the same mean in three operations, so it rounds differently.
+        const auto isSame = [](double a, double b) { return std::abs(a - b) <= 1e-3 * std::max(1.0, std::abs(a)); };
+        QVERIFY(std::ranges::equal(courseOf(goSgd, *data), courseOf(rule, *data), isSame));
     }
 }
 
