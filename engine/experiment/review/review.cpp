@@ -25,6 +25,25 @@ Result<datasets::Corrections> readCorrectionsIn(const std::string& folder)
                                                                    : datasets::Corrections();
 }
 
+/// Returns true if \p list holds the studied samples that have this \p outcome.
+bool listsOutcome(ReviewFilter::List list, PartOutcome::Kind outcome)
+{
+    switch (list) {
+    case ReviewFilter::List::missed:
+        return outcome == PartOutcome::Kind::missed;
+    case ReviewFilter::List::falseAlarms:
+        return outcome == PartOutcome::Kind::falseAlarm;
+    case ReviewFilter::List::found:
+        return outcome == PartOutcome::Kind::found;
+    case ReviewFilter::List::all:
+        return true;
+    case ReviewFilter::List::newSamples:
+    case ReviewFilter::List::changed:
+        break;
+    }
+    return false;
+}
+
 }  // namespace
 
 Review::Review(const Study& study, std::string folder)
@@ -126,11 +145,10 @@ bool Review::matches(std::size_t index, const ReviewFilter& filter) const
         const bool isOnlyNamed = index >= m_studied && !isNew(index);
         return correction != nullptr && (correction->isChange() || isOnlyNamed);
     }
-    constexpr std::array kOutcomes{PartOutcome::Kind::missed, PartOutcome::Kind::falseAlarm, PartOutcome::Kind::found};
-    return filter.list == newSamples
-               ? isNew(index) && (filter.folder.empty() || folderOf(index) == filter.folder)
-               : index < m_studied &&
-                     (filter.list == all || m_outcomes[index].kind == kOutcomes[std::size_t(filter.list)]);
+    if (filter.list == newSamples) {
+        return isNew(index) && (filter.folder.empty() || folderOf(index) == filter.folder);
+    }
+    return index < m_studied && listsOutcome(filter.list, m_outcomes[index].kind);
 }
 
 std::vector<std::size_t> Review::list(const ReviewFilter& filter) const

@@ -2,6 +2,7 @@
 #include "engine/experiment/study/study_page.h"
 
 #include "engine/core/text/format.h"
+#include "engine/experiment/study/study_folder.h"
 #include "engine/experiment/study/study_sentences.h"
 #include "engine/experiment/study/study_training.h"
 
@@ -168,9 +169,13 @@ StudyPage studyPage(const Study& study)
     page.facts = studyFacts(study);
     page.nextStep = wording::nextStep(study);
     page.evidence = wording::evidence(study);
-    page.imageTitles[2].text = GOSSIP_TEXT("False alarms");
+    const auto titleOf = [&page](StudyImage::Outcome outcome) -> std::string& {
+        return page.imageTitles.at(std::size_t(outcome)).text;
+    };
+    titleOf(StudyImage::Outcome::falseAlarm) = GOSSIP_TEXT("False alarms");
     if (study.data.scoredDefects() == 0.0) {
-        page.imageTitles[0].text = GOSSIP_TEXT("The most unusual of the good images, and where the model looked");
+        titleOf(StudyImage::Outcome::found) =
+            GOSSIP_TEXT("The most unusual of the good images, and where the model looked");
         return page;
     }
     page.kinds = wording::missesByKind(study);
@@ -185,10 +190,10 @@ StudyPage studyPage(const Study& study)
         }
     }
     page.charts.front().axisMax = page.charts.back().axisMax = longest;
-    page.imageTitles[0].text = study.hasHeatMaps()    ? GOSSIP_TEXT("Found, and where the model looked")
-                               : study.data.goodClass ? GOSSIP_TEXT("Found")
-                                                      : GOSSIP_TEXT("Classified correctly");
-    page.imageTitles[1].text = study.data.goodClass ? GOSSIP_TEXT("Missed") : GOSSIP_TEXT("Misclassified");
+    titleOf(StudyImage::Outcome::found) = study.hasHeatMaps()    ? GOSSIP_TEXT("Found, and where the model looked")
+                                          : study.data.goodClass ? GOSSIP_TEXT("Found")
+                                                                 : GOSSIP_TEXT("Classified correctly");
+    titleOf(StudyImage::Outcome::missed) = study.data.goodClass ? GOSSIP_TEXT("Missed") : GOSSIP_TEXT("Misclassified");
     if (study.hasSites()) {
         page.sites = studySiteTable(study);
     }

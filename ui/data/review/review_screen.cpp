@@ -104,6 +104,36 @@ void offerInFilter(QComboBox* box, const QString& all, const std::vector<std::st
     box->setVisible(names.size() > 1);
 }
 
+/// Returns an empty text if a study of these data has no such list.
+QString reviewListTitle(ReviewListKind list, const StudyData& studied)
+{
+    const bool hasDefects = studied.scoredDefects() > 0.0;
+    switch (list) {
+    case ReviewListKind::missed:
+        if (!hasDefects) {
+            return {};
+        }
+        return studied.goodClass ? ReviewScreen::tr("Missed") : ReviewScreen::tr("Wrong");
+    case ReviewListKind::falseAlarms:
+        if (!studied.goodClass) {
+            return {};
+        }
+        return hasDefects ? ReviewScreen::tr("False alarms") : ReviewScreen::tr("Rejected");
+    case ReviewListKind::found:
+        if (!hasDefects) {
+            return {};
+        }
+        return studied.goodClass ? ReviewScreen::tr("Found") : ReviewScreen::tr("Right");
+    case ReviewListKind::all:
+        return studied.isTable ? ReviewScreen::tr("All rows") : ReviewScreen::tr("All images");
+    case ReviewListKind::newSamples:
+        return studied.isTable ? ReviewScreen::tr("New rows") : ReviewScreen::tr("New images");
+    case ReviewListKind::changed:
+        return ReviewScreen::tr("Changed by you");
+    }
+    return {};
+}
+
 }  // namespace
 
 ReviewScreen::ReviewScreen(DataSession& session, QWidget* parent)
@@ -335,22 +365,9 @@ void ReviewScreen::refresh()
     offerInFilter(m_kind, tr("All kinds"), m_review->classes());
     offerInFilter(m_folder, tr("All folders"),
                   filter().list == ReviewListKind::newSamples ? m_review->newFolders() : std::vector<std::string>());
-    const bool hasDefects = studied.scoredDefects() > 0.0;
-    const QStringList titles{!hasDefects         ? QString()
-                             : studied.goodClass ? tr("Missed")
-                                                 : tr("Wrong"),
-                             !studied.goodClass ? QString()
-                             : hasDefects       ? tr("False alarms")
-                                                : tr("Rejected"),
-                             !hasDefects         ? QString()
-                             : studied.goodClass ? tr("Found")
-                                                 : tr("Right"),
-                             studied.isTable ? tr("All rows") : tr("All images"),
-                             studied.isTable ? tr("New rows") : tr("New images"),
-                             tr("Changed by you")};
     for (ReviewFilter each = filter(); QAbstractButton * button : m_lists->buttons()) {
         each.list = ReviewListKind(m_lists->id(button));
-        button->setText(titles[int(each.list)]);
+        button->setText(reviewListTitle(each.list, studied));
         button->setVisible(!button->text().isEmpty() &&
                            (m_review->canRepeat() || each.list >= ReviewListKind::newSamples));
         button->findChild<QLabel*>()->setText(QLocale().toString(qulonglong(m_review->count(each))));
