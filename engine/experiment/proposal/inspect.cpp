@@ -99,8 +99,10 @@ Result<void> refuseIdleSettings(const DatasetSpec& spec, const LoadedData& loade
             key.insert(0, "dataset.");
         }
         for (const std::string& key : changedKeysWithin(scenario, settings.keys)) {
-            // To say that there is no such column or list is true of these data as well.
-            if (fieldValue(scenario, key) != '"' + std::string(kNone) + '"') {
+            // To say that there is no such column, or to turn something off, is true of these data as well.
+            const std::string value = fieldValue(scenario, key);
+            const bool isDenial = value == '"' + std::string(kNone) + '"' || value == R"("no")";
+            if (!isDenial) {
                 return Error{UnusedSetting{key, {settings.reason, {}}}.text()};
             }
         }

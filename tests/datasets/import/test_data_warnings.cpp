@@ -290,8 +290,9 @@ void TestDataWarnings::settingsWithoutAnEffectOnTheDataAreRefused_data()
     };
     rows("table.csv", true,
          {"import.sheet=June", "import.levels=[class]", "import.list=a.csv", "import.file_column=x",
-          "import.files_are_sites=yes", "split.keep_similar_together=no"});
-    rows("table.csv", false, {"import.encoding=UTF-8", "import.decimal=.", "import.label_column=result"});
+          "import.files_are_sites=yes", "split.keep_similar_together=yes"});
+    rows("table.csv", false,
+         {"split.keep_similar_together=no", "import.encoding=UTF-8", "import.decimal=.", "import.label_column=result"});
     rows("folders", true,
          {"import.sheet=June", "import.header_row=2", "import.encoding=CP932", "import.site_column=x",
           "import.product_column=x", "import.confirmed=[x]", "import.pixel_range=[0,4095]"});
