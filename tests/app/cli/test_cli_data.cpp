@@ -94,7 +94,7 @@ void TestCliData::aSettingReachesTheProposalOrIsRefused()
     QCOMPARE(run({"data", m_data, "--set", "training.batch=5", "--scenario", scenario}).code, 0);
     const QJsonObject proposal = test::jsonFile(scenario);
     QCOMPARE(proposal["training"]["batch"].toInt(), 5);
-    QCOMPARE(proposal["protocol_overrides"]["gosgd"]["probability"], proposal["protocol"]["probability"]);
+    QVERIFY(!proposal.contains("protocol_overrides"));  // Other protocols inherit the gossip probability.
 
     QByteArray rows = "width,class\n";
     for (int i = 0; i < 60; ++i) {
