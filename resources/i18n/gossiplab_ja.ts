@@ -7451,7 +7451,7 @@
     </message>
     <message>
         <source>The share of rejected good parts is a setting; on new parts, expect %1 to %2.</source>
-        <translation>過検出率は設定値で、新しい部品では%1～%2が見込まれます。</translation>
+        <translation>過検出率は設定値で、新しい部品では%1から%2になる見込みです。</translation>
     </message>
     <message>
         <source>Add good %1 to narrow that: only %2 set one site’s threshold, and %3 are advisable.</source>

@@ -253,7 +253,7 @@ class Tables(InFolder):
         write_csv("sites.csv", parts("A") + parts("B"))
         refused = {"one.csv": ["network.loss=0.5", "topology.id=ring", "protocol.id=gosgd", "protocol.probability=0.3", "clock=live",
                                "network.compression=bf16", "workers.speed=[1,1,2]", "dataset.partition.kind=dirichlet", "dataset.path=sites.csv"],
-                   "sites.csv": ["dataset.partition.kind=dirichlet", "dataset.partition.kind=iid", "workers.step_ms=0", "workers.count=4"]}
+                   "sites.csv": ["dataset.partition.kind=dirichlet", "dataset.partition.kind=iid", "workers.step_ms=measure", "workers.count=4"]}
         for data, settings in refused.items():
             for setting in settings:
                 self.assertIn(setting.split("=")[0] + " has no effect", run(CLI, "study", data, "-o", "n", "--set", setting, code=2), setting)

@@ -114,7 +114,9 @@ class TestReview : public QObject {
         Scenario requested;
         requested.dataset.path = path("data" + source);
         requested.dataset.import = import;
-        requested.dataset.split.keepSimilarTogether = Answer::no;
+        if (!source.endsWith(".csv")) {
+            requested.dataset.split.keepSimilarTogether = Answer::no;
+        }
         Scenario scenario = orAbort(datasets::inspectDataset(requested)).report.proposal;
         if (!source.endsWith(".csv")) {
             scenario.dataset.import.height = scenario.dataset.import.width = 4;

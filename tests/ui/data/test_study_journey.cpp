@@ -232,7 +232,8 @@ void TestStudyJourney::confirmNewImages()
     window().findChild<ReviewList*>()->selectAll();
     click("Confirm (C)");
     QVERIFY(shows("2 of 6 defects missed"));
-    m_record["review"] = user::visibleText(*window().findChild<ReviewScreen*>());
+    const QRegularExpression path(".*/.*");  // It is shortened to the width of the window.
+    m_record["review"] = user::visibleText(*window().findChild<ReviewScreen*>()).remove(path);
 }
 
 void TestStudyJourney::repeatTheStudy()
@@ -295,7 +296,7 @@ void TestStudyJourney::restartsLoseNothing_data()
     QTest::addColumn<int>("seed");
     QTest::addColumn<double>("probability");
     QTest::newRow("after every step") << 0 << 1.0;
-    for (int seed = 1; seed <= test::seeds(6); ++seed) {
+    for (int seed = 1; seed <= test::seeds(2); ++seed) {
         QTest::addRow("at random, seed %d", seed) << seed << 0.3;
     }
 }

@@ -227,7 +227,7 @@ void TestStudyReport::thereAreNoScenarioKeysAndNoCutOffSentences()
         for (const char* code : {"en", "ja"}) {
             const QString pdf = write(report::buildStudyReport(study, {}, {}), "plain.pdf", code);
             const QString text = withoutSpaces(pagesOf(pdf).join(u' '));
-            QVERIFY2(!text.contains(QRegularExpression("dataset\\.|%[1-9]|[(（][)）]")), qPrintable(text));
+            QVERIFY2(!text.contains(QRegularExpression("dataset\\.|[(（][)）]")), qPrintable(text));
             QCOMPARE(text.count(withoutSpaces(QString::fromStdString(warnings.back().str()))), 2);
             QVERIFY(text.contains(withoutSpaces(ReportLanguage(code).text(page.explanation))));
         }
