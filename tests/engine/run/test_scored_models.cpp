@@ -183,7 +183,9 @@ void TestScoredModels::scoresCanBeRecomputedFromThePredictions()
 void TestScoredModels::trainingAloneReportsNothingOfTheAverage()
 {
     for (const char* setting : {"protocol.id=isolated", "protocol.probability=0"}) {
-        const SmallRun run({setting, R"(faults=[{"kind": "corrupt", "workers": [1, 2, 3], "mode": "label-flip"}])"});
+        // The fault ends during the last step, so that the spoiled models are scored.
+        const SmallRun run(
+            {setting, R"(faults=[{"kind": "corrupt", "workers": [1, 2, 3], "mode": "label-flip", "for_s": 2.05}])"});
         double accuracy = 0.0;
         double loss = 0.0;
         for (int worker = 0; worker < 4; ++worker) {
@@ -276,8 +278,9 @@ void TestScoredModels::aSplitNetworkLimitsTheFinalAveraging()
 {
     QVERIFY(SmallRun({"protocol.id=gosgd"}).summary.warnings.empty());
 
+    // The wrong labels end during the last step, so that the spoiled model is scored.
     const SmallRun split({R"(faults=[{"at_s": 0.35, "kind": "partition", "groups": [[0], [1, 2, 3]]},
-        {"at_s": 0.35, "kind": "corrupt", "workers": [0], "mode": "label-flip"}])",
+        {"at_s": 0.35, "for_s": 6.6, "kind": "corrupt", "workers": [0], "mode": "label-flip"}])",
                           "stop.steps=400"});
     QVERIFY(split.files.summary->hasWarning(RunWarning::partialAveraging));
     QCOMPARE(split.summary.averagedWorkers, 3);

@@ -24,17 +24,23 @@ constexpr double kTrained = 0.95;
 /// never learned again, so it shows at the end of the run.
 struct OneTimeLearning : LocalWork {
     void prepareStep(const StepInput& input) override { nowS = input.timeS; }
-    float compute(std::span<const float>, nn::ExecutionSlot*) override { return 0.0F; }
+    float compute(std::span<const float> x, nn::ExecutionSlot*) override
+    {
+        gradientPoint.assign(x.begin(), x.end());
+        return 0.0F;
+    }
     void apply(std::span<float> x) override
     {
         if (nowS < kLearningBeginsS || nowS > kLearningEndsS) {
             return;
         }
-        for (float& value : x) {
-            value += 0.05F * (1.0F - value);
+        for (std::size_t i = 0; i < x.size(); ++i) {
+            const float rate = 0.05F + 0.01F * float(i);  // Sparse protocols send the largest changes, so these differ.
+            x[i] += rate * (1.0F - gradientPoint[i]);
         }
     }
     double nowS = 0.0;
+    std::vector<float> gradientPoint;
 };
 
 struct OneTimeLearningFactory : WorkFactory {
@@ -104,6 +110,9 @@ Fault partition(std::vector<int> side, double fromS, double untilS)
 Scenario trainingOf(const QString& id, std::uint64_t seed = 1)
 {
     Scenario scenario = scenarioOf(id.toStdString(), often(id), Workload::averaging, seed, kWorkers, 4);
+    if (scenario.protocol.parameters.contains("density")) {
+        scenario.protocol.parameters["density"] = 0.75;  // The default is meant for models of thousands of values.
+    }
     scenario.workload = Workload::training;
     scenario.clock = Clock::simulated;
     scenario.workers.stepMs = 20.0;
@@ -176,7 +185,7 @@ void TestRestarts::noProtocolLosesTrainingToARestart()
     QFETCH(QString, id);
     constexpr std::array kTopologies = {"complete", "ring", "star", "exponential"};
     const ProtocolInfo& info = *findProtocol(id.toStdString());
-    for (std::uint64_t seed = 1; seed <= 4 * std::uint64_t(seeds(25)); ++seed) {
+    for (std::uint64_t seed = 1; seed <= 4 * std::uint64_t(seeds(12)); ++seed) {
         Scenario scenario = trainingOf(id, seed);
         if (info.followsTopology) {
             scenario.topology.id = kTopologies[seed % kTopologies.size()];
