@@ -162,6 +162,16 @@ class Outages(Schedules):
                         # Another PC may answer on the connection that B has just given up.
                         ("ABCD", GOSGD, [Fault("B", "kill", 0.3, 3.1), Fault("B", "plug", 3.8, 6), Fault("D", "freeze", 2.3, 6.1)])])
 
+    def test_a_worker_that_restarts_while_cut_off_takes_the_trained_model(self):
+        faults = [{"at_s": 0.2, "kind": "crash", "workers": [2], "for_s": 7.8},
+                  {"at_s": 7.5, "kind": "partition", "groups": [[0, 1], [2]], "for_s": 1}]
+        with Cluster("ABC", lines=True) as c:
+            c.start({**SLOW_LEARNING, "protocol": GOSGD, "workers": {"count": 3, "step_ms": 20}, "faults": faults})
+            outcome_at(c, "C")
+            events = (c.part("C") / "events.csv").read_text(encoding="utf-8-sig").splitlines()
+        restarts = [line for line in events if ",rejoined," in line]
+        self.assertEqual(["from" in line for line in restarts], [False, True], restarts)
+
 
 @needs_lines
 class ManyOutages(Schedules):
