@@ -290,8 +290,8 @@ class Tables(InFolder):
         for command, words in {"export r t.csv": "input", "export r ./link.csv": "input", "data t.csv --csv t.csv": "input",
                                "data t.csv --scenario t.csv": "input", "export r r/models/centralized-all.onnx": "input",
                                "predict r t.csv": "gossiplab-cli export", "study t.csv -o r": "--resume", "study r --set seed=2": "existing",
-                               "study t.csv --set model.init=m.onnx -o n": "model.init", "study old": "still works",
-                               "export old m.onnx": "still works"}.items():
+                               "study t.csv --set model.init=m.onnx -o n": "model.init", "study old": "another version",
+                               "export old m.onnx": "another version"}.items():
             self.assertIn(words, run(CLI, *command.split(), code=2), command)
         self.assertEqual({path: path.read_bytes() for path in pathlib.Path().rglob("*.*")}, before)
 

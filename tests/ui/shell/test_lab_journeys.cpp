@@ -196,7 +196,8 @@ void TestLabJourneys::whatWasDoneByHandTravelsWithTheRace()
         QVERIFY(std::ranges::any_of(report, listsFaults));
         QString command = QString::fromStdString(std::get<report::Paragraph>(report.back()).sentences.front().str());
         command.replace("gossiplab-cli", "cd '" + folder + "' && \"$0\"");
-        QCOMPARE(test::shell(command + " -q -o " + results.filePath("report")).code, 0);
+        const test::Ended repeated = test::shell(command + " -q -o " + results.filePath("report"));
+        QVERIFY2(repeated.code == 0, qPrintable(repeated.err + command));
         QCOMPARE(curvesIn(results.filePath("report")), curves[side]);
     }
 
@@ -303,9 +304,11 @@ void TestLabJourneys::aFolderKeepsTheTuningOfOtherProtocols()
     const QString folder = m_files.filePath("tuned");
     QCOMPARE(test::cli({"run", "lab-factories", "--set", "stop.steps=8", "-q", "-o", folder}).code, 0);
     const auto settingsWithEasgd = [](const QString& scenario) {
-        return test::cli({"run", scenario, "--set", "stop.steps=0", "--set", "protocol.id=easgd", "--dry-run"}).out;
+        const test::Ended printed =
+            test::cli({"run", scenario, "--set", "stop.steps=0", "--set", "protocol.id=easgd", "--dry-run"});
+        return toJson(test::scenarioFrom(printed.out.toStdString()));
     };
-    QVERIFY(settingsWithEasgd("lab-factories").contains("\"tau\": 4"));
+    QCOMPARE(test::scenarioFrom(settingsWithEasgd("lab-factories")).protocol.parameters.at("tau"), 4.0);
     QCOMPARE(settingsWithEasgd(folder + "/scenario.json"), settingsWithEasgd("lab-factories"));
 
     window().open(folder);

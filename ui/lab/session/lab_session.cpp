@@ -398,11 +398,11 @@ void LabSession::replay()
 
 LabSession::Setup LabSession::shownSetup() const
 {
+    const std::vector<LabRunPtr> shown = shownRuns();
     // The workers and the faults of a run on several PCs belong to those PCs.
-    if (!m_selected || m_hasNewSettings || m_selected->scenario.clock == Clock::distributed) {
+    if (shown.empty() || m_hasNewSettings || m_selected->scenario.clock == Clock::distributed) {
         return {m_document, rivalProtocol(), nullptr};
     }
-    const std::vector<LabRunPtr> shown = shownRuns();
     const std::string& ownProtocol = m_selected->document.scenario().protocol.id;
     const std::string& lastProtocol = shown.back()->scenario.protocol.id;
     const bool isFromFolder = m_selected->engine == nullptr;  // A folder does not know the rival of its run.
