@@ -259,10 +259,13 @@ void TestCliConventions::settingsWithoutEffectAreNotRecorded()
     const std::string embedded = gossip::io::initialModelProvenance("a/model.onnx");
     for (const QByteArray& written : {contentOf("a/scenario.json"), QByteArray::fromStdString(embedded)}) {
         QVERIFY(written.contains("adamw"));
-        for (const char* key : {"momentum", "alpha", "surface", "p_min", "easgd", "workload_options", "test_share"}) {
+        for (const char* key : {"momentum", "alpha", "surface", "p_min", "workload_options", "test_share"}) {
             QVERIFY2(!written.contains(key), key);
         }
     }
+    // The folder keeps the tuning of other protocols for a later run, but the model has no use for it.
+    QVERIFY(contentOf("a/scenario.json").contains("easgd"));
+    QVERIFY(embedded.find("easgd") == std::string::npos);
     QCOMPARE(command("run a/scenario.json -q -o b").code, 0);
     QCOMPARE(contentOf("b/metrics.csv"), contentOf("a/metrics.csv"));
     const Ended resumed = command("run a --resume -q --set stop.steps=60");
