@@ -306,10 +306,10 @@ void TestLabJourneys::aFolderKeepsTheTuningOfOtherProtocols()
     const auto settingsWithEasgd = [](const QString& scenario) {
         const test::Ended printed =
             test::cli({"run", scenario, "--set", "stop.steps=0", "--set", "protocol.id=easgd", "--dry-run"});
-        return toJson(test::scenarioFrom(printed.out.toStdString()));
+        return *parseScenario(printed.out.toStdString());
     };
-    QCOMPARE(test::scenarioFrom(settingsWithEasgd("lab-factories")).protocol.parameters.at("tau"), 4.0);
-    QCOMPARE(settingsWithEasgd(folder + "/scenario.json"), settingsWithEasgd("lab-factories"));
+    QCOMPARE(settingsWithEasgd("lab-factories").protocol.parameters.at("tau"), 4.0);
+    QCOMPARE(toJson(settingsWithEasgd(folder + "/scenario.json")), toJson(settingsWithEasgd("lab-factories")));
 
     window().open(folder);
     waitForEnd();
