@@ -56,6 +56,10 @@ std::optional<std::string> commandFromFile(const Scenario& scenario, const std::
     if (!repeated || toEffectiveJson(repeated->scenario()) != toEffectiveJson(scenario)) {
         return std::nullopt;  // A list or an object differs as well.
     }
+    // The rival in a race also gets changes that mean nothing to it. A file may hold those, but a command may not.
+    if (!refuseUnusedChoices(unusedSettings(repeated->scenario()), json, settings)) {
+        return std::nullopt;
+    }
     constexpr std::size_t kMaxOptionsLength = 1200;  // A longer command would fill a page of a report.
     const std::string options = formatSetOptions(settings);
     if (options.size() > kMaxOptionsLength) {

@@ -215,8 +215,10 @@ private Q_SLOTS:
         server.configureForNetwork();
         QVERIFY(server.bind("tcp://127.0.0.1:*"));
         const PcMembership own = PcMembership::create();
-        const PcMembership ofB{
-            own.secret, {{"B", rig.b.ownKey()}, {"A", own.ownKey()}}, "127.0.0.1:" + portOf(server.lastEndpoint())};
+        const PcMembership ofB{.secret = own.secret,
+                               .members = {{"B", rig.b.ownKey()}, {"A", own.ownKey()}},
+                               .leaderAddress = "127.0.0.1:" + portOf(server.lastEndpoint()),
+                               .isAddressGiven = true};
         rig.node = std::move(*EncryptedMesh::open({.folder = rig.folder, .membership = ofB, .port = 0}));
         QVERIFY(rig.until([&] { return !server.receive().empty(); }));
         server.send(std::vector(200, std::string(kMiB, 'x')));

@@ -218,7 +218,7 @@ void TestReport::aFaultInjectedByHandIsReported()
     run->wait();
     const report::Document document = read(folder);
     QCOMPARE(faultSpansOf(document).size(), std::size_t(1));
-    QCOMPARE(textsOf(document).filter(QStringLiteral("Faults and changes")).size(), 1);
+    QCOMPARE(textsOf(document).filter(QStringLiteral("Duration [s]")).size(), 1);
 }
 
 void TestReport::averagingHasNoAccuracy()
