@@ -97,6 +97,12 @@ std::string repeatCommand(const Scenario& asRun, const RunFiles& files)
     return asRun.faults == files.scenario.faults ? command : command + " " + formatSetOptions({faultsSetting(asRun)});
 }
 
+std::optional<double> stoppedAtS(const RunFiles& files)
+{
+    const bool wasStopped = files.summary && files.summary->outcome == RunState::stopped;
+    return wasStopped ? std::optional(files.summary->final.metrics.timeS) : std::nullopt;
+}
+
 std::vector<LocalizedText> warningsOf(const RunReportData& run)
 {
     std::vector<LocalizedText> warnings;
@@ -147,7 +153,8 @@ Document buildRunReport(const RunReportData& run)
                                         .versions = run.files.versions,
                                         .machine = run.files.machine,
                                         .commandLine = repeatCommand(scenario, run.files),
-                                        .wallSeconds = run.files.summary ? run.files.summary->wallSeconds : 0.0}));
+                                        .wallSeconds = run.files.summary ? run.files.summary->wallSeconds : 0.0,
+                                        .stoppedAtS = stoppedAtS(run.files)}));
     return document;
 }
 

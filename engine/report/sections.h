@@ -44,6 +44,7 @@ struct ReproductionInfo {
     std::string commandLine;  ///< Shell command that repeats the experiment.
     bool isSingleProtocol = true;
     double wallSeconds = 0.0;
+    std::optional<double> stoppedAtS = {};  ///< When the user stopped the run, in its own time.
     /// The effective settings of the variants of a comparison, shown in place of the scenario's values.
     std::vector<Table::Row> variantRows = {};
 };

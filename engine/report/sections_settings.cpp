@@ -69,11 +69,12 @@ void addProtocolParameterRows(const ReproductionInfo& reproduction, std::vector<
     }
 }
 
-/// Returns true for a target or an epoch limit that the scenario does not have, and that would be listed as "0".
+/// Returns true for a target or a limit that the scenario does not have, and that would be listed as "0".
 bool isUnsetLimit(const Scenario& scenario, const std::string& path)
 {
     return (path == "evaluation.goal" && scenario.effectiveTargetAccuracy() <= 0.0) ||
-           (path == "stop.epochs" && scenario.stop.epochs <= 0.0);
+           (path == "stop.epochs" && scenario.stop.epochs <= 0.0) ||
+           (path == "evaluation.samples" && scenario.evaluation.samples == 0);
 }
 
 Table settingsTable(const ReproductionInfo& reproduction)
@@ -112,9 +113,10 @@ Table settingsTable(const ReproductionInfo& reproduction)
 }
 
 /// Lists the faults and the changes of settings in the order of their times.
-Table faultsTable(const Scenario& scenario)
+Table faultsTable(const ReproductionInfo& reproduction)
 {
     constexpr std::size_t kMaxRows = 100;
+    const Scenario& scenario = reproduction.scenario;
     Table table{.title = {GOSSIP_TEXT("Faults and changes"), {}},
                 .columns = {{{GOSSIP_TEXT("Time [s]"), {}}},
                             {{GOSSIP_TEXT("Event"), {}}},
@@ -122,6 +124,9 @@ Table faultsTable(const Scenario& scenario)
                             {{GOSSIP_TEXT("Duration [s]"), {}}, true}},
                 .rows = {}};
     std::vector<Fault> faults = scenario.faults;
+    if (const std::optional<double> endS = reproduction.stoppedAtS) {
+        std::erase_if(faults, [endS](const Fault& fault) { return fault.atS > *endS; });
+    }
     std::ranges::stable_sort(faults, {}, &Fault::atS);
     if (faults.size() > kMaxRows) {
         table.note = {GOSSIP_TEXT("The first %1 of %2."), {std::to_string(kMaxRows), formatCount(faults.size())}};
@@ -135,13 +140,36 @@ Table faultsTable(const Scenario& scenario)
     return table;
 }
 
-LocalizedText describeSampleSize(Metric metric, std::uint64_t images, const ConfidenceInterval& interval)
+LocalizedText describeCommand(const ReproductionInfo& reproduction)
+{
+    if (!reproduction.variantRows.empty()) {
+        return {GOSSIP_TEXT("The command below reproduces the comparison from the plan file in its folder. The "
+                            "scenario of the leading variant is embedded in this file."),
+                {}};
+    }
+    if (reproduction.stoppedAtS) {
+        return {GOSSIP_TEXT("In the run’s folder, the command below repeats the run, and goes on after %1 s, where it "
+                            "was stopped. The scenario is embedded in this file."),
+                {formatSeconds(*reproduction.stoppedAtS)}};
+    }
+    return {
+        GOSSIP_TEXT("In the run’s folder, the command below repeats the run. The scenario is embedded in this file."),
+        {}};
+}
+
+/// \param score  That of one run. Its interval does not belong to the mean of several \p seeds.
+LocalizedText describeSampleSize(const RunScore& score, int seeds)
 {
     constexpr std::uint64_t kSmallTestSetSize = 300;
-    return {images < kSmallTestSetSize
+    const std::string samples = formatCount(score.samples);
+    const TextArgument metric = translatable(metricName(score.metric));
+    if (seeds > 1) {
+        return {GOSSIP_TEXT("The %2 was measured on %1 test samples."), {samples, metric}};
+    }
+    return {score.samples < kSmallTestSetSize
                 ? GOSSIP_TEXT("The %2 was measured on only %1 test samples. Its 95 % confidence interval is %3.")
                 : GOSSIP_TEXT("The %2 was measured on %1 test samples. Its 95 % confidence interval is %3."),
-            {formatCount(images), translatable(metricName(metric)), formatPercentRange(interval.low, interval.high)}};
+            {samples, metric, formatPercentRange(score.interval->low, score.interval->high)}};
 }
 
 LocalizedText describeSeedCount(int seeds)
@@ -159,8 +187,8 @@ Section settingsSection(const ReproductionInfo& reproduction)
 {
     Section section{{GOSSIP_TEXT("Setup"), {}}, {}};
     section.blocks.emplace_back(settingsTable(reproduction));
-    if (!reproduction.scenario.faults.empty()) {
-        section.blocks.emplace_back(faultsTable(reproduction.scenario));
+    if (Table faults = faultsTable(reproduction); !faults.rows.empty()) {
+        section.blocks.emplace_back(std::move(faults));
     }
     Table origin{.title = {}, .columns = {{{GOSSIP_TEXT("Environment"), {}}}, {{"", {}}}}, .rows = {}};
     const auto add = [&origin](const char* name, LocalizedText value) {
@@ -178,14 +206,7 @@ Section settingsSection(const ReproductionInfo& reproduction)
     if (!origin.rows.empty()) {
         section.blocks.emplace_back(std::move(origin));
     }
-    section.blocks.emplace_back(Paragraph{
-        Paragraph::Kind::plain,
-        {{reproduction.variantRows.empty()
-              ? GOSSIP_TEXT("The command below repeats the run. The scenario is embedded in this file.")
-              : GOSSIP_TEXT(
-                    "The command below reproduces the comparison from the plan file in its folder. The scenario of "
-                    "the leading variant is embedded in this file."),
-          {}}}});
+    section.blocks.emplace_back(Paragraph{Paragraph::Kind::plain, {describeCommand(reproduction)}});
     section.blocks.emplace_back(Paragraph{Paragraph::Kind::code, {verbatim(reproduction.commandLine)}});
     return section;
 }
@@ -232,7 +253,7 @@ Section limitationsSection(const LimitationsInput& input)
         input.run != nullptr ? finalScore(scenario, input.run->summary) : std::nullopt;
     // The accuracy of runs that end at the target says nothing, and the report does not show it.
     if (score && score->interval && scenario.stop.targetAccuracy == 0.0) {
-        add(GOSSIP_TEXT("Test set size."), describeSampleSize(score->metric, score->samples, *score->interval));
+        add(GOSSIP_TEXT("Test set size."), describeSampleSize(*score, input.seeds));
     }
     add(GOSSIP_TEXT("Run-to-run variance."), describeSeedCount(input.seeds));
     if (input.settings > 1) {

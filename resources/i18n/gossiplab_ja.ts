@@ -7306,10 +7306,6 @@
         <translation>%2件のうち最初の%1件です。</translation>
     </message>
     <message>
-        <source>The command below repeats the run. The scenario is embedded in this file.</source>
-        <translation>下のコマンドで、この実行を再現できます。シナリオはこのファイルに埋め込まれています。</translation>
-    </message>
-    <message>
         <source>%1 has faults that are damaged. They took place, but are not shown.</source>
         <translation>%1の障害の記録が壊れています。障害は発生しましたが、表示されません。</translation>
     </message>
@@ -7480,6 +7476,18 @@
     <message>
         <source>The averaged model reaches %1 before the workers’ own models: %2.</source>
         <translation>共同モデルは、各ワーカーのモデルより早く%1に到達します（%2）。</translation>
+    </message>
+    <message>
+        <source>In the run’s folder, the command below repeats the run, and goes on after %1 s, where it was stopped. The scenario is embedded in this file.</source>
+        <translation>結果フォルダーで下のコマンドを実行すると、この実行を再現し、止めた時点（%1秒）の先も続けます。シナリオはこのファイルに埋め込まれています。</translation>
+    </message>
+    <message>
+        <source>In the run’s folder, the command below repeats the run. The scenario is embedded in this file.</source>
+        <translation>結果フォルダーで下のコマンドを実行すると、この実行を再現できます。シナリオはこのファイルに埋め込まれています。</translation>
+    </message>
+    <message>
+        <source>The %2 was measured on %1 test samples.</source>
+        <translation>%2は、%1件のテストデータで測定しました。</translation>
     </message>
 </context>
 <context>

@@ -212,6 +212,10 @@ std::optional<Fault> ActiveFaults::restrictedToExistingReplicas(const Fault& fau
     for (std::vector<int>& group : fitted.groups) {
         std::erase_if(group, missing);
     }
+    std::erase(fitted.groups, std::vector<int>());
+    if (!fault.groups.empty() && fitted.groups.empty()) {
+        return std::nullopt;
+    }
     const bool named = !fault.workers.empty();
     const bool oneLink = faultKindInfo(fault.kind).takes(FaultField::direction) && !named;
     if ((named && fitted.workers.empty()) || (oneLink && (missing(fault.from) || missing(fault.to)))) {

@@ -52,6 +52,7 @@ FaultHistory::Entry& FaultHistory::entryForBegin(const Event& event)
         }
         Fault due = entry.fault;
         due.atS = event.fault->atS;
+        due.forS = event.fault->forS;  // The schedule of a past run already knows when the user ended the fault.
         return m_active.restrictedToExistingReplicas(due) == event.fault;
     };
     if (const auto scheduled = std::ranges::find_if(m_entries, isBegunByEvent); scheduled != m_entries.end()) {

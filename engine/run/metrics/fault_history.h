@@ -11,7 +11,7 @@ namespace gossip {
 
 /// Turns the events of a run into the fault schedule that repeats it. That is the scenario's own schedule together with
 /// what the user did meanwhile: faults, changed settings, and faults that were ended early. On the simulated clock, a
-/// run with that schedule has the same results to the byte.
+/// run with that schedule has the same results to the byte. Adding the same events to that schedule changes nothing.
 ///
 /// Threading: a plain value.
 class FaultHistory {

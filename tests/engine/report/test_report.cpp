@@ -119,6 +119,7 @@ private Q_SLOTS:
     void anInterruptedRunGetsAWarning();
     void aModelThatHasNotLearnedIsNamedFirst();
     void aFaultInjectedByHandIsReported();
+    void aStoppedRunListsOnlyTheFaultsThatHappened();
     void averagingHasNoAccuracy();
     void oneWorkerOrVariantIsNotSpokenOfAsSeveral();
     void aComparisonIsReadBack();
@@ -221,6 +222,20 @@ void TestReport::aFaultInjectedByHandIsReported()
     QCOMPARE(textsOf(document).filter(QStringLiteral("Duration [s]")).size(), 1);
 }
 
+void TestReport::aStoppedRunListsOnlyTheFaultsThatHappened()
+{
+    const QTemporaryDir dir;
+    const Scenario scenario = crashing();
+    const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
+    const auto run = startRun(scenario, {.folder = folder, .horizonS = 0.0});
+    run->runUntil(scenario.faults.front().atS / 2);
+    run->requestStop();
+    run->wait();
+    const QStringList texts = textsOf(read(folder));
+    QCOMPARE(texts.filter(QStringLiteral("Duration [s]")).size(), 0);
+    QCOMPARE(texts.filter(QStringLiteral("where it was stopped")).size(), 1);
+}
+
 void TestReport::averagingHasNoAccuracy()
 {
     const QTemporaryDir dir;
@@ -270,7 +285,7 @@ void TestReport::aComparisonIsReadBack()
     QCOMPARE(firstBlock<report::Table>(sectionOf(document, "Results"))->rows.size(), std::size_t(2));
     QCOMPARE(headingsOf(document), QStringList({"Results", "Setup", "Limitations"}));
     QCOMPARE(textsOf(document).filter("Only 2 seeds were run").size(), 1);
-    QCOMPARE(textsOf(document).filter("test samples. Its 95 % confidence interval is").size(), 1);
+    QCOMPARE(textsOf(document).filter(QRegularExpression("test samples.$")).size(), 1);  // Without one run's interval.
 }
 
 void TestReport::runsThatEndAtTheTargetGetNoAccuracyInterval()

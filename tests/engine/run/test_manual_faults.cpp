@@ -2,6 +2,7 @@
 // Tests that a run's folder repeats the run, whatever was done to it by hand.
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/run_files.h"
+#include "engine/run/metrics/fault_history.h"
 #include "tests/support/random_fault.h"
 #include "tests/support/run_files.h"
 #include "tests/support/seeds.h"
@@ -88,7 +89,16 @@ private Q_SLOTS:
         run->runUntil(100.0);
         run->wait();
 
-        QVERIFY(readFolderScenario(folder)->faults.size() > document.scenario().faults.size());
+        const RunFiles files = *readRunFolder(folder);
+        const std::vector<Fault>& saved = files.document.scenario().faults;
+        QVERIFY(saved.size() > document.scenario().faults.size());
+        for (const Scenario& start : {document.scenario(), files.document.scenario()}) {
+            FaultHistory history(start);
+            for (const Event& event : files.events) {
+                history.add(event);
+            }
+            QVERIFY(history.schedule() == saved);
+        }
         const CsvFiles repeated = curvesOfRepeat(folder);
         for (const auto& [name, content] : curvesIn(folder)) {
             QVERIFY2(repeated.at(name) == content, name.c_str());

@@ -146,7 +146,7 @@ void TestLabJourneys::whatWasDoneByHandTravelsWithTheRace_data()
 {
     QTest::addColumn<int>("seed");
     QTest::addColumn<QString>("rival");
-    const QStringList rivals{"allreduce", "easgd", "rule", "local-sgd", "update-gossip", "gosgd-rr"};
+    const QStringList rivals{"allreduce", "easgd", "rule", "pooled", "local-sgd", "update-gossip", "gosgd-rr"};
     for (int seed = 0; seed < test::seeds(12); ++seed) {
         QTest::addRow("seed %d", seed) << seed << rivals[seed % rivals.size()];
     }
