@@ -7487,7 +7487,7 @@
     </message>
     <message>
         <source>The %2 was measured on %1 test samples.</source>
-        <translation>%2は、%1件のテストデータで測定しました。</translation>
+        <translation>%2はテストデータ%1件で測定しました。</translation>
     </message>
 </context>
 <context>
