@@ -24,8 +24,8 @@ class ModelProgress {
 public:
     explicit ModelProgress(const GroupState& shared) : m_shared(shared), m_entries(shared.replicas.size()) {}
 
-    /// Credits the steps since the previous call. Call it before the faults change.
-    void creditSteps() GOSSIP_REQUIRES(m_shared.faultChangeMutex);
+    /// Credits the steps since the previous call. Call it before the faults change, with `faultChangeMutex` held.
+    void creditSteps();
     /// Records that \p replica runs again with the model of \p source, which may be the replica itself.
     void onRestart(int replica, int source);
     /// Records that the model of \p replica is worthless, so that any other is preferred.
