@@ -94,7 +94,11 @@ std::string repeatCommand(const Scenario& asRun, const RunFiles& files)
         return *command;
     }
     const std::string command = "gossiplab-cli " + subcommand + " scenario.json";
-    return asRun.faults == files.scenario.faults ? command : command + " " + formatSetOptions({faultsSetting(asRun)});
+    if (asRun.faults == files.scenario.faults) {
+        return command;
+    }
+    // The command would refuse a fault that means nothing to this protocol.
+    return command + " " + formatSetOptions({faultsSetting(withoutUnusedFaults(asRun))});
 }
 
 std::optional<double> stoppedAtS(const RunFiles& files)

@@ -7489,6 +7489,14 @@
         <source>The %2 was measured on %1 test samples.</source>
         <translation>%2はテストデータ%1件で測定しました。</translation>
     </message>
+    <message>
+        <source>dataset.partition.kind: a study divides the data only by their sites, and they name no site “%1”. Choose &quot;iid&quot; for one model, or compare protocols instead.</source>
+        <translation>dataset.partition.kind: 導入評価ではデータを拠点だけで分けますが、データに拠点「%1」はありません。モデルを1つだけ学習するには "iid" を選ぶか、代わりにプロトコルを比較してください。</translation>
+    </message>
+    <message>
+        <source>A study uses only the protocol of protocol.id.</source>
+        <translation>導入評価では、protocol.id のプロトコルだけを使います。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AboutDialog</name>

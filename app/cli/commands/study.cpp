@@ -87,7 +87,7 @@ void printBudgetOfSingleModel(const Scenario& scenario, const Settings& settings
         const std::string key = keyOfSetting(setting);
         return key == "training.batch" || key == "stop.steps" || key == "workers.count";
     };
-    if (mayHaveSites(scenario) || std::ranges::none_of(settings, concernsBudget)) {
+    if (isDividedBySites(scenario) || std::ranges::none_of(settings, concernsBudget)) {
         return;
     }
     const Scenario single = study::armScenario(studyScenario(scenario), StudyArm::centralized, false);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/text/utf8.h"
 
+#include "engine/core/text/csv_header.h"
+
 #include <utf8proc.h>
 
 #include <algorithm>
@@ -92,8 +94,8 @@ std::string textFromFile(std::string_view bytes)
     if (isBigEndian || bytes.starts_with("\xFF\xFE")) {
         return utf8FromUtf16(bytes.substr(2), isBigEndian);
     }
-    if (constexpr std::string_view kUtf8Mark = "\xEF\xBB\xBF"; bytes.starts_with(kUtf8Mark)) {
-        bytes.remove_prefix(kUtf8Mark.size());
+    if (bytes.starts_with(kByteOrderMark)) {
+        bytes.remove_prefix(kByteOrderMark.size());
     }
     return std::string(bytes);
 }

@@ -2,6 +2,7 @@
 #include "engine/experiment/study/folds.h"
 
 #include "engine/core/philox.h"
+#include "engine/experiment/study/study_training.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/learning/data/batches.h"
 #include "engine/learning/nn/table_data.h"
@@ -16,13 +17,21 @@ namespace gossip::study {
 
 namespace {
 
-/// Returns true if the workers stand for sites that the data name.
-bool hasRealSites(const Scenario& scenario, const Dataset& data)
+/// Fails if the scenario's groups of workers are not sites that the data name. A study of invented sites would say
+/// nothing about training together.
+Result<void> checkGroupsAreSites(const Scenario& scenario, const Dataset& data)
 {
-    const auto isSite = [&data](const std::string& name) { return std::ranges::count(data.groupNames, name) > 0; };
-    const PartitionKind kind = scenario.dataset.partition.kind;
-    return kind == PartitionKind::sites ||
-           (kind == PartitionKind::groups && std::ranges::all_of(scenario.workers.names, isSite));
+    if (scenario.dataset.partition.kind != PartitionKind::groups) {
+        return {};
+    }
+    for (const std::string& name : scenario.workers.names) {
+        if (std::ranges::count(data.groupNames, name) == 0) {
+            return error(GOSSIP_TEXT("dataset.partition.kind: a study divides the data only by their sites, and they "
+                                     "name no site “%1”. Choose \"iid\" for one model, or compare protocols instead."),
+                         {name});
+        }
+    }
+    return {};
 }
 
 Folds::Member memberOf(const Dataset& data, LabeledSamples Dataset::*split, std::uint32_t index)
@@ -128,7 +137,8 @@ void Folds::addGaussians()
 Result<void> Folds::collectSites(const Scenario& scenario)
 {
     const Dataset& all = *m_data;
-    const bool hasSites = hasRealSites(scenario, all);
+    GOSSIP_TRY(checkGroupsAreSites(scenario, all));
+    const bool hasSites = isDividedBySites(scenario);
     const std::vector<std::string> names = hasSites ? scenario.workers.names : std::vector<std::string>(1);
     const Result<data::WorkerParts> shards = data::partition(hasSites ? scenario : Scenario(), all, int(names.size()));
     GOSSIP_TRY(shards);

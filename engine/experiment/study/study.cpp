@@ -9,19 +9,6 @@
 
 namespace gossip {
 
-const char* studyArmId(StudyArm arm)
-{
-    switch (arm) {
-    case StudyArm::local:
-        return "local";
-    case StudyArm::gossip:
-        return "gossip";
-    case StudyArm::centralized:
-        return "centralized";
-    }
-    return "";
-}
-
 bool StudyData::isConsistent() const
 {
     const auto coversClasses = [this](const SiteCounts& site) {

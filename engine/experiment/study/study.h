@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/core/result.h"
+#include "engine/core/spec/enum_names.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/experiment/study/prices.h"
 #include "engine/learning/data/dataset.h"
@@ -19,8 +20,12 @@ namespace gossip {
 enum class StudyArm { local, gossip, centralized };
 inline constexpr std::array kStudyArms = {StudyArm::local, StudyArm::gossip, StudyArm::centralized};
 
-/// Returns the name of an arm in files.
-const char* studyArmId(StudyArm arm);
+/// The names of the arms in files.
+template <>
+struct EnumNames<StudyArm> {
+    static constexpr std::array<std::pair<StudyArm, const char*>, 3> kAll{
+        {{StudyArm::local, "local"}, {StudyArm::gossip, "gossip"}, {StudyArm::centralized, "centralized"}}};
+};
 
 inline constexpr int kStudyFolds = 5;
 inline constexpr int kAllData = kStudyFolds;  ///< As a fold, it leaves no sample out of the training.

@@ -85,7 +85,7 @@ Result<void> study::writeStudy(const Study& study, const std::string& folder)
 
 std::string study::modelPath(const std::string& folder, Training training, std::size_t site)
 {
-    return folder + "/models/" + studyArmId(training.arm) +
+    return folder + "/models/" + nameOf(training.arm) +
            (training.arm == StudyArm::local ? std::to_string(site + 1) : "") +
            (training.fold == kAllData ? "-all" : "-fold" + std::to_string(training.fold + 1)) + ".onnx";
 }

@@ -137,7 +137,7 @@ void studyFields(JsonArchive& json, Study& study)
     json.field("arms", study, [errorKey](JsonArchive& arms, Study& whole) {
         for (std::size_t i = 0; i < whole.arms.size(); ++i) {
             arms.optionalField(
-                studyArmId(StudyArm(i)), whole.arms[i],
+                nameOf(StudyArm(i)).c_str(), whole.arms[i],
                 [errorKey](JsonArchive& entry, StudyArmResult& arm) { studyArmFields(entry, arm, errorKey); });
         }
     });

@@ -117,6 +117,14 @@ std::vector<std::vector<LocalizedText>> studySiteTable(const Study& study)
     return rows;
 }
 
+const char* titleOfFoundImages(const Study& study)
+{
+    if (study.hasHeatMaps()) {
+        return GOSSIP_TEXT("Found, and where the model looked");
+    }
+    return study.data.goodClass ? GOSSIP_TEXT("Found") : GOSSIP_TEXT("Classified correctly");
+}
+
 }  // namespace
 
 LocalizedText roundedAmount(double amount, const std::string& currency)
@@ -190,9 +198,7 @@ StudyPage studyPage(const Study& study)
         }
     }
     page.charts.front().axisMax = page.charts.back().axisMax = longest;
-    titleOf(StudyImage::Outcome::found) = study.hasHeatMaps()    ? GOSSIP_TEXT("Found, and where the model looked")
-                                          : study.data.goodClass ? GOSSIP_TEXT("Found")
-                                                                 : GOSSIP_TEXT("Classified correctly");
+    titleOf(StudyImage::Outcome::found) = titleOfFoundImages(study);
     titleOf(StudyImage::Outcome::missed) = study.data.goodClass ? GOSSIP_TEXT("Missed") : GOSSIP_TEXT("Misclassified");
     if (study.hasSites()) {
         page.sites = studySiteTable(study);

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/experiment/study/study_training.h"
 
+#include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/model_files/onnx_reader.h"
 #include "engine/run/run.h"
+#include "engine/run/scenario/keys/keys.h"
 
 #include <algorithm>
 #include <chrono>
@@ -39,21 +41,22 @@ void mergeWorkersOfEachSite(Scenario& scenario)
     }
 }
 
-/// Appends the changed values in the sections or keys \p paths, and each of \p keys even if it has its default.
-void appendUnused(std::vector<UnusedSetting>& unused, const Scenario& scenario, const char* reason,
-                  const std::vector<std::string>& paths, std::vector<std::string> keys = {})
+/// Appends the sections or keys \p paths, whatever their values are.
+void appendUnused(std::vector<UnusedSetting>& unused, const char* reason, const std::vector<std::string>& paths)
 {
-    std::ranges::copy(changedKeysWithin(scenario, paths), std::back_inserter(keys));
-    for (const std::string& key : keys) {
-        unused.push_back({key, {reason, {}}, true});
+    for (const std::string& path : paths) {
+        unused.push_back({path, {reason, {}}, true});
     }
 }
 
 void appendArrangedByStudy(std::vector<UnusedSetting>& unused, const Scenario& scenario)
 {
-    std::vector<std::string> paths{"dataset.split.validation_share", "stop.target_accuracy", "recording", "evaluation",
+    std::vector<std::string> paths{"dataset.split.validation_share",
+                                   "dataset.split.test_share",
+                                   "stop.target_accuracy",
+                                   "recording",
+                                   "evaluation",
                                    "checkpoint"};
-    paths.emplace_back("dataset.split.test_share");  // The folds test every sample.
     // The budget is the first of the limits in steps, epochs and seconds.
     if (scenario.stop.steps > 0) {
         paths.emplace_back("stop.epochs");
@@ -68,36 +71,47 @@ void appendArrangedByStudy(std::vector<UnusedSetting>& unused, const Scenario& s
     if (studied.workers.names != scenario.workers.names) {
         paths.emplace_back("workers.names");
     }
-    std::vector<std::string> keys;
     if (studied.clock != scenario.clock) {
-        keys.emplace_back("clock");
+        paths.emplace_back("clock");
     }
     if (studied.workers.stepMs != scenario.workers.stepMs) {
-        keys.emplace_back("workers.step_ms");
+        paths.emplace_back("workers.step_ms");
     }
-    appendUnused(unused, scenario, GOSSIP_TEXT("A study arranges this itself; it is meant for single runs."), paths,
-                 keys);
+    appendUnused(unused, GOSSIP_TEXT("A study arranges this itself; it is meant for single runs."), paths);
     if (studied.workers.count != scenario.workers.count) {
-        appendUnused(unused, scenario, GOSSIP_TEXT("A study merges the workers of each site into one."),
-                     {"topology", "topology_changes", "workers.speed"}, {"workers.count", "topology.id"});
+        appendUnused(unused, GOSSIP_TEXT("A study merges the workers of each site into one."),
+                     {"topology", "topology_changes", "workers.speed", "workers.count"});
     }
 }
 
 /// These are the settings that armScenario() does not pass on to the one model of a study without sites.
 void appendUnusedWithoutSites(std::vector<UnusedSetting>& unused, const Scenario& scenario)
 {
-    appendUnused(unused, scenario,
+    appendUnused(unused,
                  GOSSIP_TEXT("A study divides the data only by their sites, and trains one model if they name none."),
-                 {"dataset.partition"}, {"dataset.partition.kind"});
+                 {"dataset.partition"});
     std::vector<std::string> paths{"protocol",       "topology",      "topology_changes",    "network",
                                    "workers.groups", "workers.speed", "workers.step_jitter", "workers.names"};
     if (scenario.stop.steps > 0 || scenario.stop.epochs > 0.0) {
         paths.emplace_back("workers.step_ms");
     }
-    std::vector<std::string> keys = activeParameterKeys(scenario.protocol);
-    keys.insert(keys.end(), {"protocol.id", "topology.id"});
-    appendUnused(unused, scenario, GOSSIP_TEXT("Without sites, a study trains one model, and nothing is exchanged."),
-                 paths, keys);
+    for (const scenario::Key* key : scenario::overridableKeys(scenario.protocol.id)) {
+        if (key->belongsToProtocol()) {
+            paths.push_back(scenario::overridePath(scenario.protocol.id, *key));
+        }
+    }
+    appendUnused(unused, GOSSIP_TEXT("Without sites, a study trains one model, and nothing is exchanged."), paths);
+}
+
+void appendTuningOfOtherProtocols(std::vector<UnusedSetting>& unused, const Scenario& scenario)
+{
+    std::vector<std::string> paths;
+    for (const ProtocolInfo& protocol : protocols()) {
+        if (protocol.id != scenario.protocol.id) {
+            paths.push_back(scenario::pathTo(scenario::kOverridesKey, protocol.id));
+        }
+    }
+    appendUnused(unused, GOSSIP_TEXT("A study uses only the protocol of protocol.id."), paths);
 }
 
 }  // namespace
@@ -125,7 +139,7 @@ Scenario studyScenario(Scenario scenario)
     return scenario;
 }
 
-bool mayHaveSites(const Scenario& scenario)
+bool isDividedBySites(const Scenario& scenario)
 {
     const PartitionKind kind = scenario.dataset.partition.kind;
     return kind == PartitionKind::sites || kind == PartitionKind::groups;
@@ -134,10 +148,11 @@ bool mayHaveSites(const Scenario& scenario)
 std::vector<UnusedSetting> unusedInStudy(Scenario scenario)
 {
     std::vector<UnusedSetting> unused;
-    if (!mayHaveSites(scenario)) {
+    if (!isDividedBySites(scenario)) {
         appendUnusedWithoutSites(unused, scenario);
     }
     appendArrangedByStudy(unused, scenario);
+    appendTuningOfOtherProtocols(unused, scenario);
     scenario.clock = Clock::simulated;
     std::ranges::copy(unusedSettings(scenario), std::back_inserter(unused));
     return unused;

@@ -13,11 +13,11 @@ namespace gossip {
 /// to the end of its budget.
 Scenario studyScenario(Scenario scenario);
 
-/// Returns false if a study of \p scenario trains a single model, whatever the data are.
-bool mayHaveSites(const Scenario& scenario);
+/// Returns true if a study of \p scenario divides the data by their sites. Otherwise it trains a single model.
+bool isDividedBySites(const Scenario& scenario);
 
 /// Like unusedSettings(), with the values that a study ignores or replaces because it arranges its trainings itself.
-/// Those include defaults, such as the live clock, and a key may be listed for several reasons.
+/// Those are listed even at their defaults, some as whole sections, and a key may be listed for several reasons.
 std::vector<UnusedSetting> unusedInStudy(Scenario scenario);
 
 namespace study {

@@ -111,7 +111,6 @@ std::string sitesCsv(const ClusterResult& result)
         // Spreadsheets in many countries split at semicolons, so each name is guarded by itself.
         std::string untested;
         for (const std::string& name : row.untestedClasses) {
-            // In many countries, spreadsheets split the field at its semicolons.
             untested += untested.empty() ? printableName(name) : ';' + withoutFormula(printableName(name));
         }
         csv.field(untested).endLine();

@@ -106,6 +106,13 @@ std::vector<UnusedSetting> unusedSettings(const Scenario& scenario)
     return unused;
 }
 
+Scenario withoutUnusedFaults(const Scenario& scenario)
+{
+    Scenario trimmed = scenario;
+    std::erase_if(trimmed.faults, [&](const Fault& fault) { return whyFaultIsUnused(fault, scenario) != nullptr; });
+    return trimmed;
+}
+
 std::vector<std::string> changedKeysWithin(const Scenario& scenario, const std::vector<std::string>& paths)
 {
     std::vector<std::string> found;

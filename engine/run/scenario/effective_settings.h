@@ -19,9 +19,9 @@ bool hasEffect(const Scenario& scenario, std::string_view path);
 /// Returns the sentence that says why hasEffect() is false, or nullopt if it is true.
 std::optional<LocalizedText> whyNoEffect(const Scenario& scenario, std::string_view path);
 
-/// A value that differs from its default, but cannot change the run.
+/// A value that cannot change the run.
 struct UnusedSetting {
-    std::string path;      ///< A key, or an element of a list such as "faults[0]".
+    std::string path;      ///< A key, a section, or an element of a list such as "faults[0]".
     LocalizedText reason;  ///< A whole sentence.
     /// True if a scenario may keep the value for its other uses, as it keeps the latency for the protocols that send.
     bool isKept = false;
@@ -29,8 +29,11 @@ struct UnusedSetting {
     /// Returns the sentences that name the key and give the reason.
     [[nodiscard]] LocalizedText text() const;
 };
-/// Returns the unused values of \p scenario, in document order.
+/// Returns the unused values of \p scenario that differ from their defaults, in document order.
 std::vector<UnusedSetting> unusedSettings(const Scenario& scenario);
+
+/// Returns \p scenario without the faults that cannot change its run.
+Scenario withoutUnusedFaults(const Scenario& scenario);
 
 /// Returns the values of \p scenario that differ from their defaults in the sections or keys \p paths.
 std::vector<std::string> changedKeysWithin(const Scenario& scenario, const std::vector<std::string>& paths);

@@ -266,6 +266,25 @@ std::vector<Change> changesBetween(const Scenario& from, const Scenario& to)
     return changes;
 }
 
+/// Returns the path of what \p setting (KEY=VALUE, or only KEY) gives to the key or section \p path, if anything.
+std::optional<std::string> overlapOf(const std::string& setting, const std::string& path)
+{
+    const std::string key = keyOfSetting(setting);
+    if (isWithin(key, path)) {
+        return key;
+    }
+    if (!isWithin(path, key)) {
+        return std::nullopt;
+    }
+    const bool givesSection = key != setting && path[key.size()] == '.';
+    if (!givesSection) {
+        return path;
+    }
+    const Json section = Json::parse(setting.substr(key.size() + 1), nullptr, false);
+    const bool holdsPath = findValue(section, path.substr(key.size() + 1)) != nullptr;
+    return holdsPath ? std::optional(path) : std::nullopt;
+}
+
 std::string dump(const Json& document, int indent = -1)
 {
     return document.dump(indent, ' ', false, Json::error_handler_t::replace);
@@ -438,9 +457,12 @@ Result<void> refuseUnusedChoices(const std::vector<UnusedSetting>& unused, std::
     const Result<ScenarioDocument> file = ScenarioDocument::parse(json, protocol);
     const std::vector<UnusedSetting> inFile = file ? unusedSettings(file->scenario()) : unused;
     for (const UnusedSetting& each : unused) {
-        const bool isSet = std::ranges::any_of(
-            settings, [&](const std::string& setting) { return scenario::isWithin(each.path, keyOfSetting(setting)); });
-        if (isSet || (!each.isKept && std::ranges::count(inFile, each.path, &UnusedSetting::path) > 0)) {
+        for (const std::string& setting : settings) {
+            if (const std::optional<std::string> path = scenario::overlapOf(setting, each.path)) {
+                return Error{UnusedSetting{*path, each.reason}.text()};
+            }
+        }
+        if (!each.isKept && std::ranges::count(inFile, each.path, &UnusedSetting::path) > 0) {
             return Error{each.text()};
         }
     }

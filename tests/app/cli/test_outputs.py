@@ -3,8 +3,8 @@
 
 Usage: test_outputs.py [Outputs.test]
 
-A command that gains --json or --csv needs a test here that is named after it. Only sites.csv and ledger.csv, which need
-several PCs, and the files of the window are left to other tests.
+A command that gains --json or --csv needs a test here that is named after it. sites.csv and ledger.csv need several PCs,
+and are read in test_joining.py. The tests of the window read its files with readCsvWithPython().
 """
 import codecs
 import collections

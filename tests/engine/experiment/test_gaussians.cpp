@@ -51,7 +51,7 @@ private Q_SLOTS:
         const std::vector sites{imagesOf(0), imagesOf(1)};
         const Gaussians gaussians(sites);
         for (const StudyArm arm : {StudyArm::local, StudyArm::gossip}) {
-            const nlohmann::json& expected = golden[studyArmId(arm)];
+            const nlohmann::json& expected = golden[nameOf(arm)];
             const PatchFeatures& image = gaussians.judged(1, arm, kFold, sites[1][kFold].features);
             for (std::size_t i = 0; i < kPatches; ++i) {
                 QVERIFY(std::abs(image.heat[i] - expected["heat"][i].get<float>()) < 2e-3F);

@@ -190,10 +190,24 @@ void TestSettingEffects::aStudyRefusesWhatItCannotUse()
             {.folder = dir.filePath("study").toStdString(), .scenario = scenarioFrom(kSmallScenario, {setting})});
         QVERIFY(!study && study.error().str().starts_with(keyOfSetting(setting) + ": a study"));
     }
+    const Result<Study> ofInventedSites =
+        runStudy({.folder = dir.filePath("invented").toStdString(),
+                  .scenario = scenarioFrom(
+                      kSmallScenario, {"workers.count=2", R"(workers.groups={"X": [0], "Y": [1]})",
+                                       R"(dataset.partition={"kind": "groups", "classes": {"X": [0], "Y": [1]}})"})});
+    QVERIFY(!ofInventedSites && ofInventedSites.error().str().find("name no site “X”") != std::string::npos);
+
     for (const std::string setting :
-         {"evaluation.goal=0.9", "dataset.split.validation_share=0.2", "nodes.silent_s=5", "stop.seconds=3"}) {
+         {"training.batch=8", "protocol_overrides.gosgd.learning_rate=0.2", R"(stop={"steps": 50})"}) {
+        QVERIFY2(refuseUnusedChoices(unusedInStudy(scenarioFrom(kSmallScenario, {setting})), kSmallScenario, {setting}),
+                 setting.c_str());
+    }
+    for (const std::string setting :
+         {"evaluation.goal=0.9", "dataset.split.validation_share=0.2", "nodes.silent_s=5", "stop.seconds=3",
+          "dataset.split.test_share=0.2", R"(dataset.split={"test_share": 0.2})", "network.latency_ms=0",
+          "protocol_overrides.easgd.tau=3", "protocol_overrides.gosgd.probability=0.3"}) {
         const Scenario scenario = scenarioFrom(kSmallScenario, {setting});
-        QVERIFY(!refuseUnusedChoices(unusedInStudy(scenario), kSmallScenario, {setting}));
+        QVERIFY2(!refuseUnusedChoices(unusedInStudy(scenario), kSmallScenario, {setting}), setting.c_str());
         QVERIFY(refuseUnusedChoices(unusedInStudy(scenario), toJson(scenario), {}));
     }
 }

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests codes and the list of members with real processes. Usage: test_joining.py [Class[.test]]"""
+import codecs
 import socket
 import unittest
 
@@ -23,9 +24,25 @@ class Quick(unittest.TestCase):
             begin_study(c)
             self.assertLess(study_results(c)["arms"]["gossip"]["own"]["missed"]["mean"], 0.5)
             c.start(LEARNING, "stop.steps=900")
-            self.assertGreater(c.result()["final"]["test_accuracy"], 0.8)
+            summary = c.result()
+            self.assertGreater(summary["final"]["test_accuracy"], 0.8)
+            self.check_tables_of_several_pcs(c, summary)
             c.assert_one_model()
             self.assertEqual(sorted(c.call("B", "pcs").splitlines()), ["A (leader)", "B (this PC)", "C"])
+
+    def check_tables_of_several_pcs(self, c, summary):
+        """The two tables that only a run on several PCs has agree with its printed result and its summary."""
+        for table in "sites.csv", "ledger.csv":
+            self.assertTrue((c.run / table).read_bytes().startswith(codecs.BOM_UTF8), table)
+        sites = c.table(c.leader, "sites")
+        self.assertEqual([row["site"] for row in sites], list(c.names))
+        for row in sites:
+            samples, accuracy = c.says(c.leader, rf"(?m)^{row['site']} +([\d,]+) +([\d.]+) %").groups()
+            self.assertEqual(samples.replace(",", ""), row["test_samples"])
+            self.assertAlmostEqual(float(accuracy), 100 * float(row["test_accuracy"]), delta=0.0501)
+        last = c.table(c.leader, "ledger")[-1]
+        for column, weight in summary["sum_weights"].items():
+            self.assertAlmostEqual(float(last[column]), weight, 5, column)
 
     def search_in_vain(self, *arguments):
         """Lets a PC look for a leader that does not exist. Returns the addresses that it contacted, and its broadcasts."""

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/report/comparison_report.h"
 #include "engine/run/scenario/parser.h"
+#include "tests/support/python_csv.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
@@ -326,6 +327,18 @@ void TestComparePage::anEarlierComparisonOpensAndExports()
         QTRY_VERIFY_WITH_TIMEOUT(user::visibleText(*rig.page).contains(path), user::kPatienceMs);
         QVERIFY(QFileInfo(path).size() > 0);
     }
+    const QList<test::CsvRow> runs = test::readCsvWithPython(m_folder.filePath("a.csv"));
+    QCOMPARE(runs.size(), 2);
+    for (const VariantResult& shown : rig.session.result()->variants) {
+        const auto isOwn = [&shown](const test::CsvRow& run) {
+            return run["variant"].toStdString() == shown.name.str();
+        };
+        const auto run = std::find_if(runs.begin(), runs.end(), isOwn);
+        QVERIFY(run != runs.end());
+        QCOMPARE((*run)["accuracy"].toDouble(), shown.score->mean);
+        QCOMPARE((*run)["bytes_sent"].toDouble(), shown.bytesSent->mean);
+    }
+    QVERIFY(!test::readCsvWithPython(m_folder.filePath("a.curves.csv")).isEmpty());
 
     rig.session.open(m_folder.filePath("missing"));
     QTRY_COMPARE(rig.failures.size(), 1);

@@ -3,6 +3,7 @@
 #include "engine/experiment/review/review.h"
 #include "engine/learning/model_files/onnx_reader.h"
 #include "tests/datasets/support/user_files.h"
+#include "tests/support/python_csv.h"
 #include "tests/support/seeds.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/recent_files.h"
@@ -62,6 +63,7 @@ private:
     void click(const QString& name) { user::click(window(), name); }
     void waitForData() { QTRY_VERIFY_WITH_TIMEOUT(import().isReady(), kPatienceMs); }
     void waitForStudy();
+    void save(const QString& button, const QString& path);
     /// These two go to a step. After a restart, they open the data or the latest study again, as a user would.
     void showData();
     void showStudy(const QString& step);
@@ -123,6 +125,17 @@ void TestStudyJourney::showStudy(const QString& step)
     }
     click(step);
     processPendingEvents();
+}
+
+void TestStudyJourney::save(const QString& button, const QString& path)
+{
+    QTimer::singleShot(0, this, [&path] {
+        auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+        dialog->findChild<QLineEdit*>("fileNameEdit")->setText(path);
+        static_cast<QDialog*>(dialog)->accept();
+    });
+    click(button);
+    QTRY_VERIFY_WITH_TIMEOUT(shows(QFileInfo(path).path()), kPatienceMs);
 }
 
 void TestStudyJourney::recordStudy(const QString& name)
@@ -234,6 +247,18 @@ void TestStudyJourney::confirmNewImages()
     QVERIFY(shows("2 of 6 defects missed"));
     const QRegularExpression path(".*/.*");  // It is shortened to the width of the window.
     m_record["review"] = user::visibleText(*window().findChild<ReviewScreen*>()).remove(path);
+
+    const QTemporaryDir target;
+    save("Save as CSV", target.filePath("new.csv"));
+    int defects = 0;
+    int missed = 0;
+    for (const test::CsvRow& row : test::readCsvWithPython(target.filePath("new.csv"))) {
+        const bool isDefect = row["class"] != "good";
+        defects += int(isDefect);
+        missed += int(isDefect && row["model"] == "good");
+    }
+    QCOMPARE(defects, 6);
+    QCOMPARE(missed, 2);
 }
 
 void TestStudyJourney::repeatTheStudy()
@@ -264,13 +289,7 @@ void TestStudyJourney::exportTheModel()
     showStudy("4 Export");
     const QTemporaryDir target;
     const QString path = target.filePath("model.onnx");
-    QTimer::singleShot(0, this, [&path] {
-        auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
-        dialog->findChild<QLineEdit*>("fileNameEdit")->setText(path);
-        static_cast<QDialog*>(dialog)->accept();
-    });
-    click("Export the model");
-    QTRY_VERIFY_WITH_TIMEOUT(shows(target.path()), kPatienceMs);
+    save("Export the model", path);
     const Result<io::TrainedModel> model = io::readModel(path.toStdString());
     QVERIFY(model);
     m_record["exported threshold"] = QString::number(model->inspection.threshold.value(), 'g', 17);

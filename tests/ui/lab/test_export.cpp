@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/model_files/model_file.h"
 #include "tests/support/cluster_results.h"
+#include "tests/support/python_csv.h"
 #include "tests/ui/support/tiny_lab.h"
 #include "ui/lab/inspect/run_exporter.h"
 
@@ -93,6 +94,27 @@ private Q_SLOTS:
         }
         QVERIFY(contentOf(lab.path("a.events.csv")).contains("time_s"));
         QCOMPARE(contentOf(lab.path("a.events.csv")), contentOf(run->folder + "/events.csv"));
+    }
+
+    void anotherReaderFindsWhatTheLabShows_data()
+    {
+        QTest::addColumn<QString>("rival");
+        QTest::newRow("one run") << "";
+        QTest::newRow("a race") << "allreduce";
+    }
+
+    void anotherReaderFindsWhatTheLabShows()
+    {
+        QFETCH(QString, rival);
+        TinyLab lab;
+        const LabRunPtr first = lab.finishedRun(TinyLab::training(200), rival.toStdString());
+        const LabRunPtr last = rival.isEmpty() ? first : first->opponent.lock();
+        QCOMPARE(exportTo(Kind::csv, first, lab.path("shown.csv")).message, QString());
+        const QList<test::CsvRow> metrics = test::readCsvWithPython(lab.path("shown.csv"));
+        QVERIFY(!metrics.isEmpty());
+        QCOMPARE(metrics.back()["test_accuracy"].toDouble(), *last->quality());
+        QCOMPARE(metrics.back()["bytes_sent"].toULongLong(), last->latest().measured->metrics.bytesSent);
+        QCOMPARE(test::readCsvWithPython(lab.path("shown.events.csv")).value(0)["kind"], "started");
     }
 
     void theCsvOfARaceHasBothRuns()
