@@ -194,7 +194,8 @@ void TestSettingEffects::aStudyRefusesWhatItCannotUse()
         runStudy({.folder = dir.filePath("invented").toStdString(),
                   .scenario = scenarioFrom(
                       kSmallScenario, {"workers.count=2", R"(workers.groups={"X": [0], "Y": [1]})",
-                                       R"(dataset.partition={"kind": "groups", "classes": {"X": [0], "Y": [1]}})"})});
+                                       R"(dataset.partition={"kind": "groups", "classes": {"X": [0], "Y": [1]}})"}),
+                  .load = [](const Scenario&) { return stripes(); }});
     QVERIFY(!ofInventedSites && ofInventedSites.error().str().find("name no site “X”") != std::string::npos);
 
     for (const std::string setting :
