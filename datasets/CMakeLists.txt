@@ -4,7 +4,7 @@ find_package(Qt6 6.4 QUIET COMPONENTS Gui)
 
 gossip_add_module(gossip_datasets_io common io HOT
     MODULES gossip_learning
-    LIBRARIES LibArchive::LibArchive EXPAT::EXPAT gossip::utf8proc)
+    LIBRARIES LibArchive::LibArchive gossip::zip EXPAT::EXPAT gossip::utf8proc)
 gossip_add_module(gossip_datasets_folders folders
     MODULES gossip_datasets_io)
 gossip_add_module(gossip_datasets_tables tables tables/formats HOT

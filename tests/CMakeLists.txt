@@ -146,7 +146,7 @@ set_property(TEST
     test_checkpoint_round_trip test_gosgd test_gosgd_round_robin test_lesson_answers test_live_protocols
     test_manual_faults test_mean_preservation test_multi_host_cluster test_pairs test_protocol_invariants test_comparison_runs
     test_recent_protocols test_resumed_runs test_rounds test_runs_under_faults
-    test_simulated_clock test_simulated_schedule test_experiment_runs test_topology_runs
+    test_simulated_clock test_simulated_schedule test_trials test_topology_runs
     PROPERTY LABELS property)
 # Comparisons with naive implementations and with PyTorch's results.
 set_property(TEST test_golden test_image_variants test_layers test_no_reference_impl PROPERTY LABELS differential)
@@ -234,7 +234,7 @@ set(threaded_tests ${command_tests}
     test_allreduce_pooled test_executor test_failure test_image_store test_live_schedule
     test_file_formats test_model_file test_net test_lab_runs test_platform test_run test_run_reader test_user_import
     test_live_protocols test_joining test_pairs test_comparison_runs test_resumed_runs test_byzantine_workers test_runs_under_faults
-    test_simulated_clock test_experiment_runs test_failed_training test_transport_limits test_consent
+    test_simulated_clock test_trials test_failed_training test_transport_limits test_consent
     test_manual_faults test_rule test_industrial_images test_model_decision test_backbone test_study test_review test_stopped_runs test_playground)
 
 if(GOSSIP_GUI)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/data_notes.h"
 
-#include "engine/run/scenario/command_line.h"
+#include "engine/scenario/command_line.h"
 
 namespace gossip::cli {
 namespace {

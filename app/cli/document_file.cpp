@@ -3,7 +3,7 @@
 
 #ifdef GOSSIP_REPORTS
 
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/system_info.h"
 #include "ui/report/report_file.h"
 
 namespace gossip::cli {

@@ -2,7 +2,7 @@
 #include "cli/commands.h"
 #include "cli/common/output.h"
 #include "cli/help_text.h"
-#include "engine/core/system/process.h"
+#include "engine/core/platform/process.h"
 #include "engine/learning/nn/versions.h"
 
 #include <CLI/CLI.hpp>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/mpi_module.h"
 
-#include "engine/core/system/process.h"
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/process.h"
+#include "engine/core/platform/system_info.h"
 
 #include <cstdlib>
 #include <filesystem>

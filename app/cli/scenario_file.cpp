@@ -6,14 +6,14 @@
 #include "cli/data_notes.h"
 #include "cli/status_line.h"
 #include "datasets/catalog/catalog.h"
-#include "engine/core/system/process.h"
+#include "engine/core/platform/process.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/rule/rule.h"
-#include "engine/experiment/lesson/lesson_catalog.h"
-#include "engine/experiment/proposal/inspect.h"
-#include "engine/run/scenario/fields.h"
+#include "engine/lessons/lesson_catalog.h"
+#include "engine/scenario/fields.h"
+#include "engine/study/proposal/inspect.h"
 
 #include <cerrno>
 #include <filesystem>
@@ -47,16 +47,15 @@ fs::path builtInScenarioFile(const std::string& name)
 /// Loads a dataset, then clears \p status and prints the open questions and serious warnings.
 Result<DatasetPtr> loadAndWarn(const DatasetSpec& spec, const datasets::LoadProgress& progress, StatusLine& status)
 {
-    const Result<datasets::ImportResult> loaded = datasets::loadWithWarnings(spec, progress);
-    GOSSIP_TRY(loaded);
+    GOSSIP_TRY_ASSIGN(const datasets::ImportResult loaded, datasets::loadWithWarnings(spec, progress));
     status.clear();
-    for (const DataNote& note : dataNotes(loaded->report, true)) {
+    for (const DataNote& note : dataNotes(loaded.report, true)) {
         printDiagnostic((note.isSerious ? "Warning: " : "Note: ") + note.text, kExitDone);
         for (const std::string& answer : note.answers) {
             printDiagnostic("  " + answer, kExitDone);
         }
     }
-    return loaded->data;
+    return loaded.data;
 }
 
 std::map<std::string, std::string> jsonFilesByName(const fs::path& folder)
@@ -149,11 +148,10 @@ Result<std::string> readScenarioText(const std::string& nameOrPath)
 Result<ScenarioDocument> readScenario(const std::string& nameOrPath, const Settings& settings,
                                       const UnusedFinder& findUnused)
 {
-    const Result<std::string> text = readScenarioText(nameOrPath);
-    GOSSIP_TRY(text);
-    Result<ScenarioDocument> document = ScenarioDocument::parse(*text, settings, scenarioFolder(nameOrPath));
+    GOSSIP_TRY_ASSIGN(const std::string text, readScenarioText(nameOrPath));
+    Result<ScenarioDocument> document = ScenarioDocument::parse(text, settings, scenarioFolder(nameOrPath));
     GOSSIP_TRY(document);
-    GOSSIP_TRY(refuseUnusedChoices(findUnused(document->scenario()), *text, settings));
+    GOSSIP_TRY(refuseUnusedChoices(findUnused(document->scenario()), text, settings));
     GOSSIP_TRY(checkRuleOf(document->scenario().protocol));
     return document;
 }

@@ -3,7 +3,7 @@
 
 #include "engine/core/result.h"
 #include "engine/learning/data/dataset.h"
-#include "engine/run/scenario/scenario_document.h"
+#include "engine/scenario/scenario_document.h"
 
 #include <functional>
 #include <map>

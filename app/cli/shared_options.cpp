@@ -3,7 +3,7 @@
 
 #include "cli/common/number_options.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/experiment/study/study.h"
+#include "engine/study/study.h"
 
 namespace gossip::cli {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/study/prices.h"
 #include "engine/remote/node/node.h"
+#include "engine/study/prices.h"
 
 #include <CLI/CLI.hpp>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/study/study_driver.h"
+#include "engine/study/study_driver.h"
 
 namespace gossip::cli {
 

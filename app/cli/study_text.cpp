@@ -4,7 +4,7 @@
 #include "cli/common/terminal_format.h"
 #include "cli/result_text.h"
 #include "engine/core/text/format.h"
-#include "engine/experiment/study/study_page.h"
+#include "engine/study/study_page.h"
 
 #include <vector>
 

@@ -7,13 +7,13 @@
 #include "cli/status_line.h"
 #include "engine/core/spec/data_path.h"
 #include "engine/core/text/format.h"
-#include "engine/experiment/proposal/inspect.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/learning/model_files/initial_model.h"
 #include "engine/run/folder/run_files.h"
-#include "engine/run/scenario/fields.h"
-#include "engine/run/scenario/parser.h"
-#include "engine/run/scenario/provenance.h"
+#include "engine/scenario/fields.h"
+#include "engine/scenario/parser.h"
+#include "engine/scenario/provenance.h"
+#include "engine/study/proposal/inspect.h"
 
 #include <algorithm>
 #include <chrono>
@@ -42,7 +42,7 @@ std::optional<Scenario> scenarioOfModel(const std::string& path)
     if (const Result<Scenario> ofFolder = readFolderScenario(path)) {
         return *ofFolder;
     }
-    std::optional<Scenario> embedded = scenarioInProvenance(io::initialModelProvenance(path));
+    std::optional<Scenario> embedded = scenarioInProvenance(initialModelProvenance(path));
     if (embedded) {
         makePathsAbsolute(*embedded, std::filesystem::path(path).parent_path().string());
     }
@@ -52,13 +52,12 @@ std::optional<Scenario> scenarioOfModel(const std::string& path)
 /// Returns \p settings, preceded by those that the model of `model.init` needs if Gossip Lab trained it.
 Result<std::vector<std::string>> withSettingsOfInitialModel(const std::vector<std::string>& settings)
 {
-    const Result<Scenario> asked = parseScenario(kEmptyScenario, settings);
-    GOSSIP_TRY(asked);
-    if (asked->model.init.empty()) {
+    GOSSIP_TRY_ASSIGN(const Scenario asked, parseScenario(kEmptyScenario, settings));
+    if (asked.model.init.empty()) {
         return settings;
     }
     std::vector<std::string> all;
-    if (const std::optional<Scenario> earlier = scenarioOfModel(absolutePath(asked->model.init, "."))) {
+    if (const std::optional<Scenario> earlier = scenarioOfModel(absolutePath(asked.model.init, "."))) {
         const std::string layersKey = earlier->model.layers.empty() ? "model.id" : "model.layers";
         all.push_back(layersKey + "=" + fieldValue(*earlier, layersKey));
         for (const std::string key : {"model.backbone", "dataset.import.size", "dataset.import.color",
@@ -133,30 +132,27 @@ Result<UserData> inspectUserData(const std::string& path, const Settings& settin
     for (const std::string& setting : settings) {
         (isImportSetting(setting) || isModelSetting(setting) ? ofImport : ofProposal).push_back(setting);
     }
-    const Result<Settings> allSettings = withSettingsOfInitialModel(ofImport);
-    GOSSIP_TRY(allSettings);
-    Result<Scenario> scenario = parseScenario(kEmptyScenario, *allSettings);
-    GOSSIP_TRY(scenario);
-    if (!scenario->dataset.path.empty()) {
+    GOSSIP_TRY_ASSIGN(const Settings allSettings, withSettingsOfInitialModel(ofImport));
+    GOSSIP_TRY_ASSIGN(Scenario scenario, parseScenario(kEmptyScenario, allSettings));
+    if (!scenario.dataset.path.empty()) {
         return error("dataset.path has no effect. The data are those of PATH.");
     }
-    scenario->dataset.path = path;
-    makePathsAbsolute(*scenario, ".");
+    scenario.dataset.path = path;
+    makePathsAbsolute(scenario, ".");
     Result<datasets::ImportResult> import =
-        inspectWithProgress("Checking the data", *scenario, validationPolicyFor(settings), quiet);
+        inspectWithProgress("Checking the data", scenario, validationPolicyFor(settings), quiet);
     GOSSIP_TRY(import);
     Settings ofModel;
-    std::ranges::copy_if(*allSettings, std::back_inserter(ofModel), isModelSetting);
+    std::ranges::copy_if(allSettings, std::back_inserter(ofModel), isModelSetting);
     const datasets::ModelDecision decision =
         ofModel.empty() ? datasets::decideModel(import->report, kDefaultBackbone) : datasets::ModelDecision();
-    if (const std::string backbone = ofModel.empty() ? decision.backbone : scenario->model.backbone;
-        !backbone.empty()) {
+    if (const std::string backbone = ofModel.empty() ? decision.backbone : scenario.model.backbone; !backbone.empty()) {
         import->report.proposal.model.backbone.clear();  // So far, the images were read as without one.
         Scenario requested = datasets::requestModel(import->report.proposal, import->report, backbone);
-        if (!scenario->model.init.empty() || std::ranges::any_of(settings, [](const std::string& each) {
+        if (!scenario.model.init.empty() || std::ranges::any_of(settings, [](const std::string& each) {
                 return each.starts_with("dataset.import.fit");
             })) {
-            requested.dataset.import.fit = scenario->dataset.import.fit;
+            requested.dataset.import.fit = scenario.dataset.import.fit;
         }
         import = inspectWithProgress("Scaling the images", requested, datasets::ValidationPolicy::fromScenario, quiet);
         GOSSIP_TRY(import);
@@ -164,11 +160,10 @@ Result<UserData> inspectUserData(const std::string& path, const Settings& settin
     Scenario& proposal = import->report.proposal;
     ofProposal.insert(ofProposal.end(), ofModel.begin(), ofModel.end());
     const std::string proposed = ScenarioDocument(proposal).json();
-    const Result<ScenarioDocument> document = ScenarioDocument::parse(proposed, ofProposal, ".");
-    GOSSIP_TRY(document);
-    proposal = document->scenario();
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument document, ScenarioDocument::parse(proposed, ofProposal, "."));
+    proposal = document.scenario();
     GOSSIP_TRY(refuseUnusedChoices(findUnused(proposal), proposed, settings));
-    return UserData{std::move(*import), *document, decision};
+    return UserData{std::move(*import), document, decision};
 }
 
 Result<UserData> inspectAfterQuestions(const std::string& path, Settings& settings, bool quiet,

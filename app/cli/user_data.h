@@ -4,7 +4,7 @@
 #include "cli/scenario_file.h"
 #include "datasets/import/import.h"
 #include "engine/core/result.h"
-#include "engine/experiment/proposal/model_decision.h"
+#include "engine/study/proposal/model_decision.h"
 
 #include <string>
 #include <vector>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/core/system/process.h"
-#include "engine/experiment/lesson/lesson_catalog.h"
+#include "engine/core/platform/process.h"
+#include "engine/lessons/lesson_catalog.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/language.h"

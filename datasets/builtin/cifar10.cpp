@@ -101,10 +101,9 @@ Result<void> CifarAssembler::readBatch(std::size_t index, const std::string& whe
             return loadCancelled();
         }
         const std::size_t wanted = std::min(kRecordsPerRead, most - images.count()) * kCifarRecordBytes;
-        const Result<std::size_t> got = read(std::span(bytes).first(wanted));
-        GOSSIP_TRY(got);
-        const std::size_t records = *got / kCifarRecordBytes;
-        if (*got % kCifarRecordBytes != 0 || images.count() + records > kMaxRecordsPerFile ||
+        GOSSIP_TRY_ASSIGN(const std::size_t got, read(std::span(bytes).first(wanted)));
+        const std::size_t records = got / kCifarRecordBytes;
+        if (got % kCifarRecordBytes != 0 || images.count() + records > kMaxRecordsPerFile ||
             (images.count() + records == 0)) {
             return error(GOSSIP_TEXT("%1 is not a CIFAR-10 batch: it must hold 1 to %2 whole records of %3 bytes; copy "
                                      "or download it again"),
@@ -116,7 +115,7 @@ Result<void> CifarAssembler::readBatch(std::size_t index, const std::string& whe
             images.pixels.insert(images.pixels.end(), record + 1, record + kCifarRecordBytes);
         }
         m_records += records;
-        if (*got < wanted) {
+        if (got < wanted) {
             break;
         }
     }
@@ -190,27 +189,23 @@ Result<Dataset> readCifarFolder(const fs::path& folder, const DatasetSpec& spec,
         if (std::error_code unreadable; !fs::exists(path, unreadable)) {
             continue;
         }
-        auto source = ByteSource::open(path);
-        GOSSIP_TRY(source);
-        GOSSIP_TRY(
-            collector.addFile(name, path, [&](std::span<std::uint8_t> bytes) { return (*source)->read(bytes); }));
+        GOSSIP_TRY_ASSIGN(auto source, ByteSource::open(path));
+        GOSSIP_TRY(collector.addFile(name, path, [&](std::span<std::uint8_t> bytes) { return source->read(bytes); }));
     }
     return collector.finish(folder.string());
 }
 
 Result<Dataset> readCifarArchive(const std::string& path, const DatasetSpec& spec, const LoadProgress& progress)
 {
-    auto archive = TarReader::open(path);
-    GOSSIP_TRY(archive);
+    GOSSIP_TRY_ASSIGN(auto archive, TarReader::open(path));
     CifarAssembler collector(spec, progress);
     for (;;) {
-        const Result<std::optional<std::string>> name = (*archive)->nextFile();
-        GOSSIP_TRY(name);
-        if (!*name) {
+        GOSSIP_TRY_ASSIGN(const std::optional<std::string> name, archive->nextFile());
+        if (!name) {
             return collector.finish(path);
         }
-        GOSSIP_TRY(collector.addFile(**name, path + ": " + **name,
-                                     [&](std::span<std::uint8_t> bytes) { return (*archive)->read(bytes); }));
+        GOSSIP_TRY(collector.addFile(*name, path + ": " + *name,
+                                     [&](std::span<std::uint8_t> bytes) { return archive->read(bytes); }));
     }
 }
 

@@ -50,18 +50,16 @@ Result<IdxSplit> readIdxSplit(const std::string& imagesFile, const std::string& 
 {
     IdxSplit part;
     part.labelsFile = labelsFile;
-    Result<std::vector<std::uint16_t>> labels = readIdxLabels(labelsFile);
-    GOSSIP_TRY(labels);
-    Result<IdxImages> images = readIdxImages(imagesFile, limit, progress);
-    GOSSIP_TRY(images);
-    if (images->total != labels->size()) {
+    GOSSIP_TRY_ASSIGN(std::vector<std::uint16_t> labels, readIdxLabels(labelsFile));
+    GOSSIP_TRY_ASSIGN(IdxImages images, readIdxImages(imagesFile, limit, progress));
+    if (images.total != labels.size()) {
         return error(GOSSIP_TEXT("%1 holds %2 images but %3 holds %4 labels; they do not belong together"),
-                     {imagesFile, std::to_string(images->total), labelsFile, std::to_string(labels->size())});
+                     {imagesFile, std::to_string(images.total), labelsFile, std::to_string(labels.size())});
     }
-    part.shape = images->shape;
-    part.classes = *std::max_element(labels->begin(), labels->end()) + 1;
-    part.images.pixels = std::move(images->pixels);
-    part.images.labels = std::move(*labels);
+    part.shape = images.shape;
+    part.classes = *std::max_element(labels.begin(), labels.end()) + 1;
+    part.images.pixels = std::move(images.pixels);
+    part.images.labels = std::move(labels);
     return part;
 }
 
@@ -104,28 +102,26 @@ Result<Dataset> readIdxFolder(const fs::path& folder, const DatasetSpec& spec, s
             return error(GOSSIP_TEXT("There is no file %1 or %1.gz in %2"), {name, folder.string()});
         }
     }
-    Result<IdxSplit> train = readIdxSplit(files[trainImages], files[trainLabels], spec.trainLimit,
-                                          progressSubrange(progress, 0.0, kTrainShare));
-    GOSSIP_TRY(train);
-    Result<IdxSplit> test = readIdxSplit(files[testImages], files[testLabels], spec.testLimit,
-                                         progressSubrange(progress, kTrainShare, 1.0));
-    GOSSIP_TRY(test);
-    if (train->shape != test->shape) {
+    GOSSIP_TRY_ASSIGN(IdxSplit train, readIdxSplit(files[trainImages], files[trainLabels], spec.trainLimit,
+                                                   progressSubrange(progress, 0.0, kTrainShare)));
+    GOSSIP_TRY_ASSIGN(IdxSplit test, readIdxSplit(files[testImages], files[testLabels], spec.testLimit,
+                                                  progressSubrange(progress, kTrainShare, 1.0)));
+    if (train.shape != test.shape) {
         return error(GOSSIP_TEXT("%1: training and test images differ in size"), {folder.string()});
     }
     if (classNames.empty()) {
-        for (int c = 0; c < train->classes; ++c) {
+        for (int c = 0; c < train.classes; ++c) {
             classNames.push_back(std::to_string(c));
         }
     }
-    for (const IdxSplit* part : {&*train, &*test}) {
+    for (const IdxSplit* part : {&train, &test}) {
         GOSSIP_TRY(checkLabels(part->images.labels, int(classNames.size()), part->labelsFile));
     }
     Dataset dataset;
-    dataset.shape = train->shape;
+    dataset.shape = train.shape;
     dataset.classNames = std::move(classNames);
-    dataset.train = std::move(train->images);
-    dataset.test = std::move(test->images);
+    dataset.train = std::move(train.images);
+    dataset.test = std::move(test.images);
     return dataset;
 }
 

@@ -47,9 +47,8 @@ std::string formatMagicNumber(std::uint32_t value)
 Result<std::uint32_t> readBigEndian32(ByteSource& source, const std::string& path)
 {
     std::array<std::uint8_t, 4> bytes{};
-    const Result<std::size_t> got = source.read(bytes);
-    GOSSIP_TRY(got);
-    if (*got < bytes.size()) {
+    GOSSIP_TRY_ASSIGN(const std::size_t got, source.read(bytes));
+    if (got < bytes.size()) {
         return truncatedIdxError(path);
     }
     return std::uint32_t(bytes[0]) << 24U | std::uint32_t(bytes[1]) << 16U | std::uint32_t(bytes[2]) << 8U | bytes[3];
@@ -88,21 +87,18 @@ Result<void> dropChannels(std::vector<std::uint32_t>& sizes, const std::string& 
 /// Opens a file and validates its header against the accepted \p magicNumbers.
 Result<IdxFile> openIdx(const std::string& path, std::span<const std::uint32_t> magicNumbers)
 {
-    auto source = ByteSource::open(path);
-    GOSSIP_TRY(source);
-    IdxFile idx{std::move(*source), {}};
-    const Result<std::uint32_t> found = readBigEndian32(*idx.source, path);
-    GOSSIP_TRY(found);
-    if (std::find(magicNumbers.begin(), magicNumbers.end(), *found) == magicNumbers.end()) {
+    GOSSIP_TRY_ASSIGN(auto source, ByteSource::open(path));
+    IdxFile idx{std::move(source), {}};
+    GOSSIP_TRY_ASSIGN(const std::uint32_t found, readBigEndian32(*idx.source, path));
+    if (std::find(magicNumbers.begin(), magicNumbers.end(), found) == magicNumbers.end()) {
         return error(magicNumbers.front() == kMagicImages.front()
                          ? GOSSIP_TEXT("%1 is not an IDX file of images: it starts with %2 instead of %3")
                          : GOSSIP_TEXT("%1 is not an IDX file of labels: it starts with %2 instead of %3"),
-                     {path, formatMagicNumber(*found), formatMagicNumber(magicNumbers.front())});
+                     {path, formatMagicNumber(found), formatMagicNumber(magicNumbers.front())});
     }
-    for (std::uint32_t i = 0; i < (*found & 0xFFU); ++i) {
-        const Result<std::uint32_t> size = readBigEndian32(*idx.source, path);
-        GOSSIP_TRY(size);
-        idx.sizes.push_back(*size);
+    for (std::uint32_t i = 0; i < (found & 0xFFU); ++i) {
+        GOSSIP_TRY_ASSIGN(const std::uint32_t size, readBigEndian32(*idx.source, path));
+        idx.sizes.push_back(size);
     }
     if (idx.sizes.size() == 4) {
         GOSSIP_TRY(dropChannels(idx.sizes, path));
@@ -129,9 +125,8 @@ Result<std::vector<std::uint8_t>> readItems(IdxFile& idx, std::size_t count, con
             return loadCancelled();
         }
         const std::size_t step = std::min(kIdxProgressStepBytes, std::size_t(size) - done);
-        const Result<std::size_t> got = idx.source->read(std::span(bytes).subspan(done, step));
-        GOSSIP_TRY(got);
-        if (*got < step) {
+        GOSSIP_TRY_ASSIGN(const std::size_t got, idx.source->read(std::span(bytes).subspan(done, step)));
+        if (got < step) {
             return truncatedIdxError(path);
         }
         done += step;
@@ -143,9 +138,8 @@ Result<std::vector<std::uint8_t>> readItems(IdxFile& idx, std::size_t count, con
 Result<void> expectEnd(ByteSource& source, const std::string& path)
 {
     std::array<std::uint8_t, 1> extra{};
-    const Result<std::size_t> got = source.read(extra);
-    GOSSIP_TRY(got);
-    if (*got > 0) {
+    GOSSIP_TRY_ASSIGN(const std::size_t got, source.read(extra));
+    if (got > 0) {
         return error(GOSSIP_TEXT("%1 is longer than its header says; it is damaged or the wrong file"), {path});
     }
     return {};
@@ -155,29 +149,25 @@ Result<void> expectEnd(ByteSource& source, const std::string& path)
 
 Result<IdxImages> readIdxImages(const std::string& path, int limit, const LoadProgress& progress)
 {
-    Result<IdxFile> idx = openIdx(path, kMagicImages);
-    GOSSIP_TRY(idx);
+    GOSSIP_TRY_ASSIGN(IdxFile idx, openIdx(path, kMagicImages));
     IdxImages images;
-    images.shape = {1, int(idx->sizes[1]), int(idx->sizes[2])};
-    images.total = idx->sizes[0];
+    images.shape = {1, int(idx.sizes[1]), int(idx.sizes[2])};
+    images.total = idx.sizes[0];
     const std::size_t count = limit > 0 ? std::min(images.total, std::size_t(limit)) : images.total;
-    Result<std::vector<std::uint8_t>> pixels = readItems(*idx, count, path, progress);
-    GOSSIP_TRY(pixels);
+    GOSSIP_TRY_ASSIGN(std::vector<std::uint8_t> pixels, readItems(idx, count, path, progress));
     if (count == images.total) {
-        GOSSIP_TRY(expectEnd(*idx->source, path));
+        GOSSIP_TRY(expectEnd(*idx.source, path));
     }
-    images.pixels = std::move(*pixels);
+    images.pixels = std::move(pixels);
     return images;
 }
 
 Result<std::vector<std::uint16_t>> readIdxLabels(const std::string& path)
 {
-    Result<IdxFile> idx = openIdx(path, kMagicLabels);
-    GOSSIP_TRY(idx);
-    const Result<std::vector<std::uint8_t>> bytes = readItems(*idx, idx->sizes[0], path, {});
-    GOSSIP_TRY(bytes);
-    GOSSIP_TRY(expectEnd(*idx->source, path));
-    return std::vector<std::uint16_t>(bytes->begin(), bytes->end());
+    GOSSIP_TRY_ASSIGN(IdxFile idx, openIdx(path, kMagicLabels));
+    GOSSIP_TRY_ASSIGN(const std::vector<std::uint8_t> bytes, readItems(idx, idx.sizes[0], path, {}));
+    GOSSIP_TRY(expectEnd(*idx.source, path));
+    return std::vector<std::uint16_t>(bytes.begin(), bytes.end());
 }
 
 Result<void> checkLabels(const std::vector<std::uint16_t>& labels, int classes, const std::string& path)

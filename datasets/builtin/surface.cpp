@@ -293,17 +293,16 @@ Result<Dataset> makeSurface(const SurfaceSpec& spec, const LoadProgress& progres
 {
     const int training = surfaceTrainCount(spec);
     const double trainShare = double(training) / spec.count;
-    Result<LabeledSamples> train = makeSurfaceImages(training, spec, 1, progressSubrange(progress, 0.0, trainShare));
-    GOSSIP_TRY(train);
-    Result<LabeledSamples> test =
-        makeSurfaceImages(spec.count - training, spec, 2, progressSubrange(progress, trainShare, 1.0));
-    GOSSIP_TRY(test);
+    GOSSIP_TRY_ASSIGN(LabeledSamples train,
+                      makeSurfaceImages(training, spec, 1, progressSubrange(progress, 0.0, trainShare)));
+    GOSSIP_TRY_ASSIGN(LabeledSamples test,
+                      makeSurfaceImages(spec.count - training, spec, 2, progressSubrange(progress, trainShare, 1.0)));
     Dataset surface;
     surface.id = "surface";
     surface.shape = kSurfaceShape;
     surface.classNames = surfaceClassNames();
-    surface.train = std::move(*train);
-    surface.test = std::move(*test);
+    surface.train = std::move(train);
+    surface.test = std::move(test);
     for (int site = 0; site < spec.sites; ++site) {
         surface.groupNames.emplace_back(1, char('A' + site));
     }

@@ -11,9 +11,9 @@
 #include "datasets/import/data_warnings.h"
 #include "datasets/import/user_dataset.h"
 #include "datasets/import/validation_holdout.h"
+#include "engine/core/platform/process.h"
+#include "engine/core/platform/standard_folders.h"
 #include "engine/core/spec/data_path.h"
-#include "engine/core/system/process.h"
-#include "engine/core/system/standard_folders.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/learning/backbone/backbone.h"
 
@@ -329,12 +329,11 @@ Result<LoadedData> loadAnyDataset(const DatasetSpec& spec, UserSource& source, c
     if (!spec.path.empty() && !isStandardFormat(spec.path)) {
         return source.read(spec, progress);
     }
-    Result<Dataset> data = spec.path.empty() ? loadById(spec, progress) : loadStandardFormat(spec, progress);
-    GOSSIP_TRY(data);
-    truncateToLimit(data->train, data->shape, spec.trainLimit);
-    truncateToLimit(data->test, data->shape, spec.testLimit);
-    holdOutValidationSet(*data, spec.split);
-    return LoadedData{std::move(*data)};
+    GOSSIP_TRY_ASSIGN(Dataset data, spec.path.empty() ? loadById(spec, progress) : loadStandardFormat(spec, progress));
+    truncateToLimit(data.train, data.shape, spec.trainLimit);
+    truncateToLimit(data.test, data.shape, spec.testLimit);
+    holdOutValidationSet(data, spec.split);
+    return LoadedData{std::move(data)};
 }
 
 /// Derives a dataset's name from its path: the folder name, or the file name without extensions.
@@ -413,16 +412,16 @@ Result<DatasetPtr> load(const DatasetSpec& spec, const LoadProgress& progress)
 
 Result<DatasetPtr> withFeatures(const DatasetPtr& dataset, const ModelSpec& model, const LoadProgress& progress)
 try {
-    const Result<BackbonePtr> backbone = model.backbone.empty() ? BackbonePtr() : loadBackbone(model.backbone);
-    GOSSIP_TRY(backbone);
+    GOSSIP_TRY_ASSIGN(const BackbonePtr backbone,
+                      model.backbone.empty() ? BackbonePtr() : loadBackbone(model.backbone));
     const auto checksumOf = [](const BackbonePtr& each) { return each ? each->checksum : std::string(); };
-    if (checksumOf(*backbone) == checksumOf(dataset->backbone)) {
+    if (checksumOf(backbone) == checksumOf(dataset->backbone)) {
         return dataset;
     }
     const auto copy = std::make_shared<Dataset>(*dataset);
     copy->backbone = nullptr;
     copy->features = nullptr;
-    GOSSIP_TRY(*backbone ? addFeatures(*copy, *backbone, progress) : Result<void>());
+    GOSSIP_TRY(backbone ? addFeatures(*copy, backbone, progress) : Result<void>());
     return DatasetPtr(copy);
 } catch (const std::bad_alloc&) {
     return error(GOSSIP_TEXT("Not enough memory for the dataset; set dataset.train_limit"));
@@ -431,9 +430,8 @@ try {
 Result<DatasetPtr> loadForTraining(const Scenario& scenario, const LoadProgress& progress)
 {
     const double ofImages = scenario.model.backbone.empty() ? 1.0 : 0.1;  // The features take much longer.
-    const Result<DatasetPtr> dataset = load(scenario.dataset, progressSubrange(progress, 0.0, ofImages));
-    GOSSIP_TRY(dataset);
-    return withFeatures(*dataset, scenario.model, progressSubrange(progress, ofImages, 1.0));
+    GOSSIP_TRY_ASSIGN(const DatasetPtr dataset, load(scenario.dataset, progressSubrange(progress, 0.0, ofImages)));
+    return withFeatures(dataset, scenario.model, progressSubrange(progress, ofImages, 1.0));
 }
 
 }  // namespace gossip::datasets

@@ -207,13 +207,12 @@ std::vector<std::size_t> findMasks(ImagePaths paths)
 
 Result<std::vector<std::string>> captureInFileNames(ImagePaths paths, const std::string& pattern, const char* key)
 {
-    const Result<std::regex> expression = compilePattern(pattern, key, std::regex::optimize);
-    GOSSIP_TRY(expression);
+    GOSSIP_TRY_ASSIGN(const std::regex expression, compilePattern(pattern, key, std::regex::optimize));
     std::vector<std::string> captured;
     for (const std::string_view path : paths) {
         const std::string file(fileNameOf(path));
         std::smatch match;
-        std::string name = std::regex_search(file, match, *expression) ? match[1].str() : "";
+        std::string name = std::regex_search(file, match, expression) ? match[1].str() : "";
         name.resize(validUtf8Length(name));  // The expression counts bytes, so it can cut a character in two.
         captured.push_back(std::move(name));
     }
@@ -256,8 +255,8 @@ ClassPattern proposeClassPattern(ImagePaths paths)
 
 Result<std::vector<View>> findViews(ImagePaths paths, const std::string& pattern, std::span<const std::string> classes)
 {
-    const Result<std::regex> expression = compilePattern(pattern, "dataset.import.view_pattern", std::regex::icase);
-    GOSSIP_TRY(expression);
+    GOSSIP_TRY_ASSIGN(const std::regex expression,
+                      compilePattern(pattern, "dataset.import.view_pattern", std::regex::icase));
     std::set<std::string> classFields;
     for (const std::string& name : classes) {
         std::ranges::move(fieldsOfPath(foldCaseAndWidth(name)), std::inserter(classFields, classFields.end()));
@@ -268,7 +267,7 @@ Result<std::vector<View>> findViews(ImagePaths paths, const std::string& pattern
     std::set<std::string> ambiguous;
     for (std::size_t i = 0; i < paths.size(); ++i) {
         const std::string path = foldCaseAndWidth(std::string(folderPartOf(paths[i])).append(stemOf(paths[i])));
-        for (std::sregex_iterator match(path.begin(), path.end(), *expression), end; match != end; ++match) {
+        for (std::sregex_iterator match(path.begin(), path.end(), expression), end; match != end; ++match) {
             views[i] = {classKey(match->str(1)),
                         std::string(path.begin(), (*match)[1].first) + "/" + match->suffix().str()};
         }

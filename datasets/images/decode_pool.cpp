@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/decode_pool.h"
 
-#include "engine/core/system/process.h"
+#include "engine/core/platform/process.h"
 
 #include <algorithm>
 #include <memory>

@@ -4,7 +4,7 @@
 #include "datasets/images/image_sample.h"
 #include "datasets/io/fast_hash.h"
 #include "datasets/io/json_numbers.h"
-#include "engine/core/system/standard_folders.h"
+#include "engine/core/platform/standard_folders.h"
 
 #include <nlohmann/json.hpp>
 #include <zlib.h>

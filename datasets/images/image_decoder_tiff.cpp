@@ -276,11 +276,10 @@ Result<void> TiffDecoder::open()
     if (isCameraRaw()) {
         return unsupportedFormatError("RAW");
     }
-    const Result<bool> hasMorePages = selectFirstPage();
-    GOSSIP_TRY(hasMorePages);
+    GOSSIP_TRY_ASSIGN(const bool hasMorePages, selectFirstPage());
 
     RasterLayout layout;
-    layout.hasMorePages = *hasMorePages;
+    layout.hasMorePages = hasMorePages;
     layout.size = {int(tag<std::uint32_t>(TIFFTAG_IMAGELENGTH)), int(tag<std::uint32_t>(TIFFTAG_IMAGEWIDTH))};
     layout.orientation = tag<std::uint16_t>(TIFFTAG_ORIENTATION);
     layout.bits = tag<std::uint16_t>(TIFFTAG_BITSPERSAMPLE);

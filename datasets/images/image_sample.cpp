@@ -175,16 +175,15 @@ Result<ProcessedImage> decodeAndProcess(std::span<const std::uint8_t> file, Imag
         if (isPacked) {
             share.acquire(ImageDecoder::kMaxMemory);
         }
-        const Result<std::unique_ptr<ImageDecoder>> image = ImageDecoder::open(file);
-        GOSSIP_TRY(image);
+        GOSSIP_TRY_ASSIGN(const std::unique_ptr<ImageDecoder> image, ImageDecoder::open(file));
         if (keepsFullSize) {
-            GOSSIP_TRY((*image)->keepFullSize());
+            GOSSIP_TRY(image->keepFullSize());
         }
         if (!isPacked) {
-            share.acquire((*image)->requiredMemory());
+            share.acquire(image->requiredMemory());
         }
-        const Result<void> decoded = (*image)->decode();
-        return decoded ? Result<ProcessedImage>(processImage(**image, size, fit, crop)) : decoded.error();
+        const Result<void> decoded = image->decode();
+        return decoded ? Result<ProcessedImage>(processImage(*image, size, fit, crop)) : decoded.error();
     } catch (const std::bad_alloc&) {
         return error(GOSSIP_TEXT("There is not enough memory for this image"));
     }

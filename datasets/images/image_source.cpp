@@ -267,11 +267,10 @@ Result<std::vector<std::string>> ImageReading::capture(const std::string& patter
 Result<void> ImageReading::readClassPattern(const std::string& pattern)
 {
     layout.classPattern = pattern;
-    const auto captured = capture(pattern, "dataset.import.class_pattern");
-    GOSSIP_TRY(captured);
+    GOSSIP_TRY_ASSIGN(const auto captured, capture(pattern, "dataset.import.class_pattern"));
     for (std::size_t i = 0; i < m_paths.size(); ++i) {
         Sample& sample = manifest.samples[i];
-        sample.foundClass = sample.isUsable() ? cleanName((*captured)[i]) : "";
+        sample.foundClass = sample.isUsable() ? cleanName(captured[i]) : "";
         if (sample.isUsable() && sample.foundClass.empty()) {
             sample.reason.text = GOSSIP_TEXT("its name does not match the class pattern");
         }
@@ -351,12 +350,12 @@ Error ImageReading::noClassesError() const
 
 Result<void> ImageReading::readViews(std::span<const std::string> classes)
 {
-    const auto views =
-        manifest.viewPattern.empty() ? std::vector<View>() : findViews(m_paths, manifest.viewPattern, classes);
-    GOSSIP_TRY(views);
-    for (std::size_t i = 0; i < views->size(); ++i) {
-        manifest.samples[i].view = (*views)[i].name;
-        manifest.samples[i].viewOf = (*views)[i].part;
+    GOSSIP_TRY_ASSIGN(const auto views, manifest.viewPattern.empty()
+                                            ? std::vector<View>()
+                                            : findViews(m_paths, manifest.viewPattern, classes));
+    for (std::size_t i = 0; i < views.size(); ++i) {
+        manifest.samples[i].view = views[i].name;
+        manifest.samples[i].viewOf = views[i].part;
     }
     return {};
 }
@@ -398,13 +397,12 @@ Result<void> ImageReading::readPartPattern()
     if (pattern.empty() || pattern == kNone) {
         return {};
     }
-    const auto captured = capture(pattern, "dataset.import.part_pattern");
-    GOSSIP_TRY(captured);
-    const std::set<std::string_view> parts(captured->begin(), captured->end());
+    GOSSIP_TRY_ASSIGN(const auto captured, capture(pattern, "dataset.import.part_pattern"));
+    const std::set<std::string_view> parts(captured.begin(), captured.end());
     for (std::size_t i = 0; i < m_paths.size(); ++i) {
         // An original such as 12.png belongs to the part of its copies, such as 12_flip.png.
         const std::string_view stem = stemOf(m_paths[i]);
-        manifest.samples[i].part = (*captured)[i].empty() && parts.contains(stem) ? std::string(stem) : (*captured)[i];
+        manifest.samples[i].part = captured[i].empty() && parts.contains(stem) ? std::string(stem) : captured[i];
     }
     if (isOpen && std::ranges::none_of(manifest.samples, &Sample::isView)) {
         manifest.questions.push_back(

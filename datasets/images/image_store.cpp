@@ -247,15 +247,14 @@ DecodedImages SampleCollector::finish()
 Result<DecodedImages> decodeAllImages(const ImageFiles& files, const ImportSpec& options, const LoadProgress& progress,
                                       bool& allRead)
 {
-    const Result<ImageSize> size = chooseSampleSize(files, options);
-    GOSSIP_TRY(size);
+    GOSSIP_TRY_ASSIGN(const ImageSize size, chooseSampleSize(files, options));
     const std::size_t count = files.files().size();
     std::vector<std::size_t> all(count);
     std::iota(all.begin(), all.end(), std::size_t{0});
-    SampleCollector samples(count, *size, options);
+    SampleCollector samples(count, size, options);
     ProgressThrottle throttle(progress, count);
     DecodePool pool([&](std::size_t number, const std::vector<std::uint8_t>& content) {
-        if (Result<ProcessedImage> processed = processImage(content, *size, options.fit, options.crop); processed) {
+        if (Result<ProcessedImage> processed = processImage(content, size, options.fit, options.crop); processed) {
             samples.add(number, std::move(*processed));
         } else {
             samples.reject(number, processed.error());
@@ -307,9 +306,8 @@ std::uint64_t imageCacheKey(const ImageFiles& files, const ImportSpec& options, 
 Result<DecodedImages> decodeImages(const ImageFiles& files, const std::string& source, const ImportSpec& options,
                                    const LoadProgress& progress)
 {
-    const Result<std::string> reader = imageDecoderVersion();
-    GOSSIP_TRY(reader);
-    const std::uint64_t key = imageCacheKey(files, options, *reader);
+    GOSSIP_TRY_ASSIGN(const std::string reader, imageDecoderVersion());
+    const std::uint64_t key = imageCacheKey(files, options, reader);
     // A source has two entries, because it is read at the automatic size before the size for a backbone is known.
     const std::string entry = options.height == 0 ? source : source + "/sized";
     if (std::optional<DecodedImages> kept = readImageCache(entry, key, files.files().size())) {

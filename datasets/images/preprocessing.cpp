@@ -229,21 +229,19 @@ Result<std::vector<std::uint8_t>> applyPreprocessing(std::string_view preprocess
                                                      LocalizedText* warning, const TrainingBrightness& usual,
                                                      std::uint64_t* contentHash)
 {
-    const Result<ImagePreprocessing> settings = parseImagePreprocessing(preprocessing);
-    GOSSIP_TRY(settings);
-    const Result<ProcessedImage> processed =
-        processImage(file, {settings->shape.height, settings->shape.width}, settings->fit, settings->crop);
-    GOSSIP_TRY(processed);
-    std::vector<std::uint8_t> sample(settings->shape.size());
-    writeSample(processed->scaled, *settings, sample);
+    GOSSIP_TRY_ASSIGN(const ImagePreprocessing settings, parseImagePreprocessing(preprocessing));
+    GOSSIP_TRY_ASSIGN(const ProcessedImage processed,
+                      processImage(file, {settings.shape.height, settings.shape.width}, settings.fit, settings.crop));
+    std::vector<std::uint8_t> sample(settings.shape.size());
+    writeSample(processed.scaled, settings, sample);
     if (contentHash != nullptr) {
-        *contentHash = processed->metadata.contentHash;
+        *contentHash = processed.metadata.contentHash;
     }
     if (warning != nullptr) {
-        *warning = describeUnfamiliarImage(*processed, *settings);
+        *warning = describeUnfamiliarImage(processed, settings);
         if (warning->text.empty()) {
-            *warning = describeIncompleteImage({processed->metadata.height, processed->metadata.width}, sample,
-                                               *settings, usual);
+            *warning =
+                describeIncompleteImage({processed.metadata.height, processed.metadata.width}, sample, settings, usual);
         }
     }
     return sample;

@@ -224,9 +224,8 @@ Result<void> assignLabels(ImportReport& report, const DatasetSpec& spec)
     }
     report.foundClasses.assign(found.begin(), found.end());
     sortNames(report.foundClasses);
-    const Result<ClassMapping> mapping = mapFoundClasses(report.foundClasses, spec);
-    GOSSIP_TRY(mapping);
-    std::vector<std::string> kept = keepLearnableClasses(report, *mapping, spec);
+    GOSSIP_TRY_ASSIGN(const ClassMapping mapping, mapFoundClasses(report.foundClasses, spec));
+    std::vector<std::string> kept = keepLearnableClasses(report, mapping, spec);
     if (hasOnlyGoodImages(report, kept, spec)) {
         kept.emplace_back(kDefaultDefectClass);  // It stays empty, so that the later steps need no special case.
         sortNames(kept);
@@ -248,7 +247,7 @@ Result<void> assignLabels(ImportReport& report, const DatasetSpec& spec)
         labels[name] = int(*index);
     }
     for (Sample& sample : report.samples) {
-        sample.label = sample.isUsable() ? labels.at(mapping->at(sample.foundClass)) : -1;
+        sample.label = sample.isUsable() ? labels.at(mapping.at(sample.foundClass)) : -1;
     }
     for (const std::string& name : names) {
         report.classes.push_back({name});

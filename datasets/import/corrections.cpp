@@ -2,7 +2,7 @@
 #include "datasets/import/corrections.h"
 
 #include "datasets/tables/csv_table.h"
-#include "engine/core/system/atomic_file.h"
+#include "engine/core/platform/atomic_file.h"
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/csv_header.h"
 #include "engine/core/text/format.h"
@@ -70,23 +70,22 @@ Result<Corrections> readCorrections(const std::string& path)
     const Result<std::vector<std::uint8_t>> bytes = std::filesystem::is_regular_file(path, unreadable)
                                                         ? readSourceFile(path)
                                                         : error(GOSSIP_TEXT("it no longer exists"));
-    const Result<CsvTable> table =
-        bytes ? readCsv(*bytes, path) : error(GOSSIP_TEXT("%1: %2"), {path, bytes.error().message});
-    GOSSIP_TRY(table);
+    GOSSIP_TRY_ASSIGN(const CsvTable table,
+                      bytes ? readCsv(*bytes, path) : error(GOSSIP_TEXT("%1: %2"), {path, bytes.error().message}));
     Corrections corrections;
-    for (std::size_t row = 0; row < table->rowCount(); ++row) {
-        const auto cell = std::bind_front(correctionCell, std::cref(*table), row);
+    for (std::size_t row = 0; row < table.rowCount(); ++row) {
+        const auto cell = std::bind_front(correctionCell, std::cref(table), row);
         const Correction read{{cell("source"), cell("sample")}, cell("class"), cell("was"), cell("site")};
         const std::string hash = cell("content");
         const char* end = hash.data() + hash.size();
         CorrectionKey key{0, hash.empty() && read.location.source.empty() ? read.location.name : ""};
         const bool hasHash = hash.starts_with('x') && std::from_chars(&hash[1], end, key.first, 16).ptr == end;
         if (((!hasHash || key.first == 0) && key.second.empty()) || read.label.empty() ||
-            !table->problemOf(row).text.empty() ||
+            !table.problemOf(row).text.empty() ||
             corrections.try_emplace(key, read).first->second.label != read.label) {
             return error(GOSSIP_TEXT("%1, row %2: a correction needs a sample and one class, and its content must be "
                                      "left as it was written. Repair or delete the row."),
-                         {path, std::to_string(table->rowNumber(row))});
+                         {path, std::to_string(table.rowNumber(row))});
         }
     }
     return corrections;

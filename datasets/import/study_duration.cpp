@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
-#include "engine/core/system/process.h"
+#include "engine/core/platform/process.h"
 #include "engine/learning/backbone/backbone.h"
 #include "engine/learning/nn/model_catalog.h"
 #include "engine/learning/nn/table_data.h"

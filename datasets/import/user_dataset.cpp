@@ -106,23 +106,19 @@ Result<void> UserSource::scan(const DatasetSpec& spec, const LoadProgress& progr
     };
     if (!(m_images || m_tables) || inputsOf(spec) != inputsOf(m_scannedWith)) {
         *this = UserSource();
-        const Result<Source> source = openSource(spec.path, progress);
-        GOSSIP_TRY(source);
-        Result<Corrections> corrections =
-            spec.import.corrections.empty() ? Corrections() : readCorrections(spec.import.corrections);
-        GOSSIP_TRY(corrections);
-        m_corrections = std::move(*corrections);
-        if (source->holdsImages) {
-            Result<ImageScan> images = scanImages(*source, spec);
-            GOSSIP_TRY(images);
-            m_images = std::move(*images);
+        GOSSIP_TRY_ASSIGN(const Source source, openSource(spec.path, progress));
+        GOSSIP_TRY_ASSIGN(Corrections corrections,
+                          spec.import.corrections.empty() ? Corrections() : readCorrections(spec.import.corrections));
+        m_corrections = std::move(corrections);
+        if (source.holdsImages) {
+            GOSSIP_TRY_ASSIGN(ImageScan images, scanImages(source, spec));
+            m_images = std::move(images);
             addNewImages(*m_images, m_corrections);
         } else {
-            Result<TableScan> tables = scanTables(*source->tree, spec.import.text);
-            GOSSIP_TRY(tables);
-            m_tables = std::move(*tables);
+            GOSSIP_TRY_ASSIGN(TableScan tables, scanTables(*source.tree, spec.import.text));
+            m_tables = std::move(tables);
         }
-        m_unusedFiles = findUnusedFiles(source->tree->listing());
+        m_unusedFiles = findUnusedFiles(source.tree->listing());
         m_scannedWith = spec;
     }
     m_layout = m_images ? layoutOf(*m_images, spec.import) : layoutOf(*m_tables, spec.import);
@@ -139,9 +135,8 @@ Result<void> UserSource::decode(const DatasetSpec& spec, const LoadProgress& pro
     }
     m_decoded.reset();  // Two copies may not fit into memory.
     m_searchedClasses.clear();
-    Result<DecodedImages> decoded = decodeImages(*m_images->files, spec.path, spec.import, progress);
-    GOSSIP_TRY(decoded);
-    m_decoded = std::move(*decoded);
+    GOSSIP_TRY_ASSIGN(DecodedImages decoded, decodeImages(*m_images->files, spec.path, spec.import, progress));
+    m_decoded = std::move(decoded);
     m_decodedWith = spec.import;
     return {};
 }
@@ -153,9 +148,9 @@ Result<void> UserSource::findSimilar(const std::vector<Sample>& samples, const L
         classes.push_back(sample.isUsable() ? sample.site + "/" + sample.foundClass : std::string());
     }
     if (classes != m_searchedClasses) {
-        Result<std::vector<SamplePair>> similar = findSimilarImages(samples, *m_decoded, m_decodedWith.fit, progress);
-        GOSSIP_TRY(similar);
-        m_similar = std::move(*similar);
+        GOSSIP_TRY_ASSIGN(std::vector<SamplePair> similar,
+                          findSimilarImages(samples, *m_decoded, m_decodedWith.fit, progress));
+        m_similar = std::move(similar);
         m_searchedClasses = std::move(classes);
     }
     return {};
@@ -188,14 +183,13 @@ Result<Dataset> UserSource::buildCorrected(ImportReport& report, std::span<const
 
 Result<LoadedData> UserSource::readImages(const DatasetSpec& spec, const LoadProgress& progress)
 {
-    Result<ImageManifest> found = manifestOf(*m_images, spec.import);
-    GOSSIP_TRY(found);
+    GOSSIP_TRY_ASSIGN(ImageManifest found, manifestOf(*m_images, spec.import));
     if (m_images->listProblem.text.empty()) {  // Otherwise, the list may have been meant to give the classes.
         takeOnlyClassAsGood(
-            std::span(found->manifest.samples).first(found->files->files().size() - m_images->added.size()), spec);
+            std::span(found.manifest.samples).first(found.files->files().size() - m_images->added.size()), spec);
     }
-    const std::string viewPattern = found->manifest.viewPattern;
-    ImportReport report = reportOf(std::move(found->manifest), spec);
+    const std::string viewPattern = found.manifest.viewPattern;
+    ImportReport report = reportOf(std::move(found.manifest), spec);
     GOSSIP_TRY(decode(spec, progress));
     applyDecoding(report.samples, *m_decoded);
     GOSSIP_TRY(findSimilar(report.samples, progress));
@@ -207,16 +201,15 @@ Result<LoadedData> UserSource::readImages(const DatasetSpec& spec, const LoadPro
     data->labelColumn = labelSourceOf(m_layout);
     data->views.pattern = viewPattern;
     report.sizes = countImageSizes(m_decoded->metadata);
-    addImageWarnings(report, *found->files, *m_decoded, spec.import);
+    addImageWarnings(report, *found.files, *m_decoded, spec.import);
     finishReport(report, data->hasGivenTest);
-    return LoadedData{std::move(*data), std::move(report), found->files};
+    return LoadedData{std::move(*data), std::move(report), found.files};
 }
 
 Result<LoadedData> UserSource::readTables(const DatasetSpec& spec)
 {
-    Result<Manifest> manifest = manifestOf(*m_tables, spec);
-    GOSSIP_TRY(manifest);
-    ImportReport report = reportOf(std::move(*manifest), spec);
+    GOSSIP_TRY_ASSIGN(Manifest manifest, manifestOf(*m_tables, spec));
+    ImportReport report = reportOf(std::move(manifest), spec);
     Result<Dataset> data = buildCorrected(report, {}, spec);
     if (!data) {
         return withAssumptions(data.error(), report);

@@ -7,7 +7,7 @@
 #include "datasets/io/file_names.h"
 #include "datasets/io/file_tree.h"
 #include "engine/core/mutex.h"
-#include "engine/core/system/atomic_file.h"
+#include "engine/core/platform/atomic_file.h"
 #include "engine/core/text/csv_header.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
@@ -96,17 +96,16 @@ Result<PreparedRows> prepareImage(const Bytes& content, const ModelFile& model)
     const std::string& known = model.preprocessing();
     LocalizedText warning;
     std::uint64_t hash = 0;
-    Result<Bytes> pixels = applyPreprocessing(known.empty() ? defaultPreprocessing(model.shape()) : known, content,
-                                              &warning, {model.mean(), model.deviation()}, &hash);
-    GOSSIP_TRY(pixels);
+    GOSSIP_TRY_ASSIGN(Bytes pixels, applyPreprocessing(known.empty() ? defaultPreprocessing(model.shape()) : known,
+                                                       content, &warning, {model.mean(), model.deviation()}, &hash));
     if (warning.text.empty()) {
-        warning = checkBrightness(*pixels, model);
+        warning = checkBrightness(pixels, model);
     }
     if (warning.text.empty()) {
-        warning = checkNotBlank(*pixels, model);
+        warning = checkNotBlank(pixels, model);
     }
     return PreparedRows{
-        {.pixels = std::move(*pixels), .labels = {0}, .contents = {hash}}, {0}, {LocalizedText()}, {warning}};
+        {.pixels = std::move(pixels), .labels = {0}, .contents = {hash}}, {0}, {LocalizedText()}, {warning}};
 }
 
 /// Buffers predictions from several threads and releases them in file order.
@@ -282,7 +281,7 @@ const std::string& Predictor::fileName(std::size_t file) const
 
 Result<PreparedRows> Predictor::preprocess(const Bytes& content, const std::string& name) const
 {
-    const io::TrainedModel& about = m_model->description();
+    const TrainedModel& about = m_model->description();
     const InputStatistics training{m_model->mean(), m_model->deviation(), about.sites, about.site};
     Result<PreparedRows> rows = m_model->isTabular()
                                     ? applyTablePreprocessing(about.preprocessing, content, name, training)
@@ -311,7 +310,7 @@ std::vector<SamplePrediction> Predictor::predict(std::size_t file, const Result<
             prediction.rejection = prepared->rejections[number];
             continue;
         }
-        const io::SiteCalibration* site = prepared->sites.empty() ? nullptr : prepared->sites[number];
+        const SiteCalibration* site = prepared->sites.empty() ? nullptr : prepared->sites[number];
         Prediction answer = m_model->predict(prepared->samples, number, site ? &site->scaling : nullptr);
         if (!std::ranges::all_of(answer.probabilities, [](float each) { return std::isfinite(each); })) {
             prediction.rejection = {GOSSIP_TEXT("the model's output is not a number; its training may have diverged"),

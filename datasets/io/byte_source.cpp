@@ -47,12 +47,11 @@ struct ByteSource::Impl {
             if (!input.empty()) {
                 return true;
             }
-            const Result<std::size_t> got = readPlain(buffer);
-            GOSSIP_TRY(got);
-            if (*got == 0) {
+            GOSSIP_TRY_ASSIGN(const std::size_t got, readPlain(buffer));
+            if (got == 0) {
                 return false;
             }
-            input = std::span(buffer).first(*got);
+            input = std::span(buffer).first(got);
         }
     }
 
@@ -60,12 +59,11 @@ struct ByteSource::Impl {
     {
         std::span<std::uint8_t> room = bytes;
         while (!room.empty()) {
-            const Result<bool> more = refill();
-            GOSSIP_TRY(more);
-            if (!*more && memberEnded) {
+            GOSSIP_TRY_ASSIGN(const bool more, refill());
+            if (!more && memberEnded) {
                 break;
             }
-            if (!*more) {
+            if (!more) {
                 return error(GOSSIP_TEXT("%1 has truncated gzip data; copy or download it again"), {path});
             }
             const Inflater::Status status = inflater->inflate(input, room);

@@ -90,9 +90,8 @@ Result<FileKind> kindOfFile(const std::string& path)
     }
     const auto file = ByteSource::open(path);
     std::array<std::uint8_t, 512> bytes{};
-    const Result<std::size_t> got = file ? (*file)->read(bytes) : file.error();
-    GOSSIP_TRY(got);
-    const std::string_view head(reinterpret_cast<const char*>(bytes.data()), *got);
+    GOSSIP_TRY_ASSIGN(const std::size_t got, file ? (*file)->read(bytes) : file.error());
+    const std::string_view head(reinterpret_cast<const char*>(bytes.data()), got);
     const std::string extension = lowercaseExtension(path);
     const bool hasZeros = head.find('\0') != std::string_view::npos;
     if (hasZeros && head.find("ustar", kTarMagicOffset) == kTarMagicOffset) {
@@ -101,7 +100,7 @@ Result<FileKind> kindOfFile(const std::string& path)
     if (looksLikeImage(path)) {
         return FileKind::image;
     }
-    if (std::optional<Error> refusal = refusalOfContent(std::span(bytes).first(*got), path)) {
+    if (std::optional<Error> refusal = refusalOfContent(std::span(bytes).first(got), path)) {
         return *refusal;
     }
     if (head.starts_with("PK\3\4") || head.starts_with("PK\5\6") || extension == "zip") {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/io/zip_archive.h"
 #include "engine/core/result.h"
-#include "engine/core/zip_archive.h"
 
 #include <cstdint>
 #include <optional>

@@ -104,14 +104,13 @@ FileListing ListingBuilder::finish(const std::string& source, bool allowBackslas
 
 Result<std::unique_ptr<FileTree>> openFileTree(const std::string& path, const LoadProgress& progress)
 {
-    const Result<FileKind> kind = kindOfFile(path);
-    GOSSIP_TRY(kind);
-    if (*kind == FileKind::image || *kind == FileKind::table) {
+    GOSSIP_TRY_ASSIGN(const FileKind kind, kindOfFile(path));
+    if (kind == FileKind::image || kind == FileKind::table) {
         return error(GOSSIP_TEXT("%1 is a single image; choose the folder that contains the class folders"), {path});
     }
-    return *kind == FileKind::zip   ? openZipTree(path)
-           : *kind == FileKind::tar ? openTarTree(path, progress)
-                                    : openFolderTree(path, progress);
+    return kind == FileKind::zip   ? openZipTree(path)
+           : kind == FileKind::tar ? openTarTree(path, progress)
+                                   : openFolderTree(path, progress);
 }
 
 Result<std::vector<std::uint8_t>> readTreeFile(const FileTree& tree, std::size_t number)

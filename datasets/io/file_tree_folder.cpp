@@ -2,7 +2,7 @@
 #include "datasets/io/file_tree.h"
 
 #include "datasets/io/file_names.h"
-#include "engine/core/system/file_handle.h"
+#include "engine/core/platform/file_handle.h"
 
 #include <algorithm>
 #include <cerrno>

@@ -2,7 +2,7 @@
 #include "datasets/io/file_tree.h"
 
 #include "datasets/io/tar_reader.h"
-#include "engine/core/system/file_handle.h"
+#include "engine/core/platform/file_handle.h"
 
 #include <algorithm>
 #include <map>
@@ -26,17 +26,16 @@ public:
         for (const std::size_t number : wanted) {
             numbers.emplace(m_listing.files[number].entry, number);
         }
-        const auto archive = TarReader::open(m_path, kUserTarLimits);
-        GOSSIP_TRY(archive);
+        GOSSIP_TRY_ASSIGN(const auto archive, TarReader::open(m_path, kUserTarLimits));
         std::size_t entry = 0;
         for (const auto& [place, number] : numbers) {
             for (; entry <= place; ++entry) {
-                const Result<std::optional<TarEntry>> next = (*archive)->nextEntry();
+                const Result<std::optional<TarEntry>> next = archive->nextEntry();
                 if (!next || !*next) {
                     return next ? error(GOSSIP_TEXT("%1 was changed while it was read"), {m_path}) : next.error();
                 }
             }
-            if (!visitor(number, content(**archive, m_listing.files[number].bytes))) {
+            if (!visitor(number, content(*archive, m_listing.files[number].bytes))) {
                 break;
             }
         }
@@ -55,10 +54,9 @@ private:
         while (bytes.size() < size) {
             const std::size_t before = bytes.size();
             bytes.resize(std::min<std::size_t>(std::size_t(size), before + kStep));
-            const Result<std::size_t> got = archive.read(std::span(bytes).subspan(before));
-            GOSSIP_TRY(got);
-            if (*got < bytes.size() - before) {
-                bytes.resize(before + *got);
+            GOSSIP_TRY_ASSIGN(const std::size_t got, archive.read(std::span(bytes).subspan(before)));
+            if (got < bytes.size() - before) {
+                bytes.resize(before + got);
                 break;
             }
         }
@@ -72,8 +70,7 @@ private:
 
 Result<std::unique_ptr<FileTree>> openTarTree(const std::string& path, const LoadProgress& progress)
 {
-    const auto archive = TarReader::open(path, kUserTarLimits);
-    GOSSIP_TRY(archive);
+    GOSSIP_TRY_ASSIGN(const auto archive, TarReader::open(path, kUserTarLimits));
     // An entry has no checksum, so only the archive itself shows that the content has changed.
     const std::int64_t changeTime = platform::changeTime(path);
     ListingBuilder builder;
@@ -81,12 +78,11 @@ Result<std::unique_ptr<FileTree>> openTarTree(const std::string& path, const Loa
         if (entry % kTarCancelCheckInterval == 0 && progress && !progress(0.0)) {
             return loadCancelled();
         }
-        const Result<std::optional<TarEntry>> next = (*archive)->nextEntry();
-        GOSSIP_TRY(next);
-        if (!*next) {
+        GOSSIP_TRY_ASSIGN(const std::optional<TarEntry> next, archive->nextEntry());
+        if (!next) {
             break;
         }
-        if (const TarEntry& found = **next; !found.folder) {
+        if (const TarEntry& found = *next; !found.folder) {
             GOSSIP_TRY(builder.addFile(found.path, found.size, found.modifiedNs, entry, changeTime));
         }
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/file_tree.h"
-#include "engine/core/zip_archive.h"
+#include "datasets/io/zip_archive.h"
 
 #include <fstream>
 #include <utility>
@@ -43,9 +43,8 @@ private:
 
 Result<std::unique_ptr<FileTree>> openZipTree(const std::string& path)
 {
-    Result<std::unique_ptr<ZipArchive>> archive = ZipArchive::open(path, kMaxEntries);
-    GOSSIP_TRY(archive);
-    const std::vector<ZipEntry>& entries = (*archive)->entries();
+    GOSSIP_TRY_ASSIGN(std::unique_ptr<ZipArchive> archive, ZipArchive::open(path, kMaxEntries));
+    const std::vector<ZipEntry>& entries = archive->entries();
     ListingBuilder builder;
     for (std::size_t i = 0; i < entries.size(); ++i) {
         const ZipEntry& entry = entries[i];
@@ -58,7 +57,7 @@ Result<std::unique_ptr<FileTree>> openZipTree(const std::string& path)
         GOSSIP_TRY(builder.addFile(std::string(entry.name), entry.size, modifiedNs, i));
     }
     return std::unique_ptr<FileTree>(
-        std::make_unique<ZipTree>(path, std::move(*archive), builder.finish(path, /*allowBackslashes=*/true)));
+        std::make_unique<ZipTree>(path, std::move(archive), builder.finish(path, /*allowBackslashes=*/true)));
 }
 
 }  // namespace gossip::datasets

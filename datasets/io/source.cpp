@@ -39,10 +39,9 @@ Result<Source> openTableOrList(const std::filesystem::path& path, const LoadProg
     std::shared_ptr<const FileTree> alone = openSingleFile(folder, file);
     const std::string name = alone->listing().files.front().name;
     if (mentionsImages(path.string())) {
-        Result<std::unique_ptr<FileTree>> tree = openFolderTree(folder, progress);
-        GOSSIP_TRY(tree);
-        if (countImagesIn(**tree) > 0) {
-            return Source{std::move(*tree), true, name};
+        GOSSIP_TRY_ASSIGN(std::unique_ptr<FileTree> tree, openFolderTree(folder, progress));
+        if (countImagesIn(*tree) > 0) {
+            return Source{std::move(tree), true, name};
         }
     }
     return Source{std::move(alone), false, name};
@@ -56,16 +55,15 @@ Result<Source> openSource(const std::string& path, const LoadProgress& progress)
     if (const Result<FileKind> kind = kindOfFile(path); kind && *kind == FileKind::table) {
         return openTableOrList(path, progress);
     }
-    Result<std::unique_ptr<FileTree>> tree = openFileTree(path, progress);
-    GOSSIP_TRY(tree);
-    const std::size_t images = countImagesIn(**tree);
-    const std::size_t tables = (*tree)->listing().files.size() - images;
+    GOSSIP_TRY_ASSIGN(std::unique_ptr<FileTree> tree, openFileTree(path, progress));
+    const std::size_t images = countImagesIn(*tree);
+    const std::size_t tables = tree->listing().files.size() - images;
     if (images + tables == 0) {
         return error(GOSSIP_TEXT("%1 holds neither images nor tables (CSV, .xlsx); unpack or convert its files, or "
                                  "choose another folder"),
                      {path});
     }
-    return Source{std::move(*tree), images > std::min(tables, kMaxSiteTables)};
+    return Source{std::move(tree), images > std::min(tables, kMaxSiteTables)};
 }
 
 std::optional<DataWarning> findUnusedFiles(const FileListing& listing)

@@ -63,9 +63,8 @@ struct TarReader::Impl {
     Result<void> drain()
     {
         for (std::size_t tail = 0; tail <= kMaxTarPaddingBytes; tail += block.size()) {
-            const Result<std::size_t> got = source->read(block);
-            GOSSIP_TRY(got);
-            if (*got < block.size()) {
+            GOSSIP_TRY_ASSIGN(const std::size_t got, source->read(block));
+            if (got < block.size()) {
                 return {};
             }
         }
@@ -79,12 +78,11 @@ TarReader::~TarReader() = default;
 
 Result<std::unique_ptr<TarReader>> TarReader::open(const std::string& path, const TarLimits& limits)
 {
-    auto source = ByteSource::open(path);
-    GOSSIP_TRY(source);
+    GOSSIP_TRY_ASSIGN(auto source, ByteSource::open(path));
     auto impl = std::make_unique<Impl>();
     impl->path = path;
     impl->limits = limits;
-    impl->source = std::move(*source);
+    impl->source = std::move(source);
     // Enable only tar (ByteSource handles gzip): every other libarchive decoder would add attack surface.
     archive_read_support_format_tar(impl->tar);
     if (archive_read_open(impl->tar, impl.get(), nullptr, &Impl::readCallback, nullptr) != ARCHIVE_OK) {
@@ -126,13 +124,12 @@ Result<std::optional<TarEntry>> TarReader::nextEntry()
 Result<std::optional<std::string>> TarReader::nextFile()
 {
     for (;;) {
-        const Result<std::optional<TarEntry>> entry = nextEntry();
-        GOSSIP_TRY(entry);
-        if (!*entry) {
+        GOSSIP_TRY_ASSIGN(const std::optional<TarEntry> entry, nextEntry());
+        if (!entry) {
             return std::optional<std::string>();
         }
-        if (!(*entry)->folder) {
-            const std::string& whole = (*entry)->path;
+        if (!entry->folder) {
+            const std::string& whole = entry->path;
             return std::optional(whole.substr(whole.rfind('/') + 1));
         }
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/text_encoding.h"
 
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/system_info.h"
 #include "engine/core/text/csv_header.h"
 #include "engine/core/text/utf8.h"
 

@@ -83,10 +83,9 @@ FractionCount countFractions(const CsvTable& table, std::string_view decimal)
 Result<CsvTable> readSheetTable(std::span<const std::uint8_t> bytes, const std::string& source,
                                 const TextFormat& options)
 {
-    Result<Worksheet> sheet = readWorkbook(bytes, source, options.sheet);
-    GOSSIP_TRY(sheet);
-    CsvTable table(std::move(sheet->cells), {"UTF-8", ",", ".", options.headerRow, sheet->name});
-    table.sheets = std::move(sheet->visibleSheets);
+    GOSSIP_TRY_ASSIGN(Worksheet sheet, readWorkbook(bytes, source, options.sheet));
+    CsvTable table(std::move(sheet.cells), {"UTF-8", ",", ".", options.headerRow, sheet.name});
+    table.sheets = std::move(sheet.visibleSheets);
     return table;
 }
 
@@ -105,15 +104,13 @@ Result<CsvTable> readTextTable(std::span<const std::uint8_t> bytes, const std::s
                 {source});
         }
     }
-    const Result<std::string> text = decodeText(bytes, format.encoding, source);
-    GOSSIP_TRY(text);
+    GOSSIP_TRY_ASSIGN(const std::string text, decodeText(bytes, format.encoding, source));
     if (format.separator == "auto") {
-        format.separator = proposeSeparator(*text, format.headerRow);
+        format.separator = proposeSeparator(text, format.headerRow);
     }
-    Result<CellGrid> grid = splitIntoCells(*text, format.separator, source);
-    GOSSIP_TRY(grid);
+    GOSSIP_TRY_ASSIGN(CellGrid grid, splitIntoCells(text, format.separator, source));
     format.sheet.clear();
-    CsvTable table(std::move(*grid), format);
+    CsvTable table(std::move(grid), format);
     if (format.decimal == "auto") {
         table.format.decimal = countFractions(table, ",").all > countFractions(table, ".").all ? "," : ".";
     }

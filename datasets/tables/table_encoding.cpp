@@ -139,10 +139,9 @@ Result<void> encodeTable(Dataset& data, const TableScan& scan, const DatasetSpec
     std::vector<std::size_t> withTest = rowsInSplit(samples, Split::test);
     withTest.insert(withTest.end(), training.begin(), training.end());
     for (const std::size_t column : features) {
-        Result<FeatureColumn> feature =
-            fitFeature(rows, column == product ? withTest : training, column, roles.columns[column].role, options);
-        GOSSIP_TRY(feature);
-        encoding.columns.push_back(std::move(*feature));
+        GOSSIP_TRY_ASSIGN(FeatureColumn feature, fitFeature(rows, column == product ? withTest : training, column,
+                                                            roles.columns[column].role, options));
+        encoding.columns.push_back(std::move(feature));
     }
 
     for (const auto& [split, set] :

@@ -162,9 +162,8 @@ Result<TableScan> scanTables(const FileTree& tree, const TextFormat& format)
         if (!bytes) {
             return error(GOSSIP_TEXT("%1: %2"), {name, bytes.error().message});
         }
-        Result<CsvTable> table = readCsv(*bytes, name, format);
-        GOSSIP_TRY(table);
-        scan.files.push_back({name, std::move(*table)});
+        GOSSIP_TRY_ASSIGN(CsvTable table, readCsv(*bytes, name, format));
+        scan.files.push_back({name, std::move(table)});
     }
     if (scan.files.empty()) {
         return error(GOSSIP_TEXT("There is no table. Choose a CSV or .xlsx file"));

@@ -86,7 +86,7 @@ CellProblem findCellProblem(const FeatureColumn& column, std::string_view cell, 
 
 /// Appends the site and the product of a row to \p rows, warns if either is unknown, and returns their statistics.
 InputStatistics findNominalValues(const TablePreprocessing& encoding, const CsvTable& table, std::size_t row,
-                                  const io::SiteCalibration* site, std::span<const io::SiteCalibration> sites,
+                                  const SiteCalibration* site, std::span<const SiteCalibration> sites,
                                   PreparedRows& rows)
 {
     const auto warn = [&](const char* text, std::size_t place) {
@@ -95,7 +95,7 @@ InputStatistics findNominalValues(const TablePreprocessing& encoding, const CsvT
         }
     };
     if (const std::optional<std::size_t> place = table.columnNamed(encoding.siteColumn); place && !site->name.empty()) {
-        const auto named = std::ranges::find(sites, table.cell(row, *place), &io::SiteCalibration::name);
+        const auto named = std::ranges::find(sites, table.cell(row, *place), &SiteCalibration::name);
         if (named == sites.end()) {
             warn(GOSSIP_TEXT("\"%1\" is \"%2\", a site for which this model has no settings"), *place);
         } else {
@@ -122,33 +122,30 @@ InputStatistics findNominalValues(const TablePreprocessing& encoding, const CsvT
 Result<PreparedRows> applyTablePreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> bytes,
                                              const std::string& source, const InputStatistics& training)
 {
-    const Result<TablePreprocessing> encoding = parseTablePreprocessing(preprocessing);
-    GOSSIP_TRY(encoding);
-    const Result<CsvTable> table = readForPrediction(*encoding, bytes, source);
-    GOSSIP_TRY(table);
-    const Result<std::vector<std::size_t>> places = findFeatureColumns(*encoding, *table);
-    GOSSIP_TRY(places);
-    if (table->rowCount() == 0) {
+    GOSSIP_TRY_ASSIGN(const TablePreprocessing encoding, parseTablePreprocessing(preprocessing));
+    GOSSIP_TRY_ASSIGN(const CsvTable table, readForPrediction(encoding, bytes, source));
+    GOSSIP_TRY_ASSIGN(const std::vector<std::size_t> places, findFeatureColumns(encoding, table));
+    if (table.rowCount() == 0) {
         return error(GOSSIP_TEXT("%1 has no rows below its header"), {source});
     }
     PreparedRows rows;
-    if (table->sheets.size() > 1) {
-        rows.notes.push_back({GOSSIP_TEXT("Only the sheet \"%1\" is read"), {table->format.sheet}});
+    if (table.sheets.size() > 1) {
+        rows.notes.push_back({GOSSIP_TEXT("Only the sheet \"%1\" is read"), {table.format.sheet}});
     }
-    const auto site = std::ranges::find(training.sites, training.site, &io::SiteCalibration::name);
-    rows.samples.labels.assign(table->rowCount(), 0);
-    for (std::size_t row = 0; row < table->rowCount(); ++row) {
-        rows.rowNumbers.push_back(table->rowNumber(row));
-        rows.rejections.push_back(table->problemOf(row));
+    const auto site = std::ranges::find(training.sites, training.site, &SiteCalibration::name);
+    rows.samples.labels.assign(table.rowCount(), 0);
+    for (std::size_t row = 0; row < table.rowCount(); ++row) {
+        rows.rowNumbers.push_back(table.rowNumber(row));
+        rows.rejections.push_back(table.problemOf(row));
         rows.warnings.emplace_back();
         const InputStatistics usual = site == training.sites.end()
                                           ? training
-                                          : findNominalValues(*encoding, *table, row, &*site, training.sites, rows);
+                                          : findNominalValues(encoding, table, row, &*site, training.sites, rows);
         const std::size_t start = rows.samples.values.size();
-        for (std::size_t i = 0; i < places->size(); ++i) {
-            const FeatureColumn& column = encoding->columns[i];
-            const std::string_view cell = table->cell(row, (*places)[i]);
-            const std::optional<double> value = column.read(cell, table->format.decimal);
+        for (std::size_t i = 0; i < places.size(); ++i) {
+            const FeatureColumn& column = encoding.columns[i];
+            const std::string_view cell = table.cell(row, places[i]);
+            const std::optional<double> value = column.read(cell, table.format.decimal);
             const std::size_t input = rows.samples.values.size() - start;
             const CellProblem problem = findCellProblem(column, cell, value, usual, input);
             LocalizedText& first = problem.isRejection ? rows.rejections.back() : rows.warnings.back();

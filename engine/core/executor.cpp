@@ -2,7 +2,7 @@
 #include "engine/core/executor.h"
 
 #include "engine/core/ordered_task.h"
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/system_info.h"
 
 #include <tbb/global_control.h>
 #include <tbb/task_arena.h>

@@ -13,14 +13,28 @@
 /// Evaluates a Result and, if it holds an error, returns that error from the enclosing function:
 ///
 ///     GOSSIP_TRY(validate(scenario));
-///     const Result<Topology> topology = Topology::make(spec, workers, seed);
-///     GOSSIP_TRY(topology);
 #define GOSSIP_TRY(...)                                                                                                \
     do {                                                                                                               \
         if (const auto& gossipTried = (__VA_ARGS__); !gossipTried) {                                                   \
             return gossipTried.error();                                                                                \
         }                                                                                                              \
     } while (false)
+
+/// Like GOSSIP_TRY, but moves the value of a successful Result into a new or an existing variable:
+///
+///     GOSSIP_TRY_ASSIGN(const Topology topology, Topology::make(spec, workers, seed));
+///
+/// It expands to several statements, so it needs braces after an `if`. Use `auto` for a type that contains a comma.
+#define GOSSIP_TRY_ASSIGN(target, ...)                                                                                 \
+    GOSSIP_TRY_ASSIGN_THROUGH(GOSSIP_JOIN(gossipResult, __LINE__), target, __VA_ARGS__)
+#define GOSSIP_TRY_ASSIGN_THROUGH(result, target, ...)                                                                 \
+    auto result = (__VA_ARGS__);                                                                                       \
+    if (!result) {                                                                                                     \
+        return result.error();                                                                                         \
+    }                                                                                                                  \
+    target = std::move(*result)
+#define GOSSIP_JOIN(first, second) GOSSIP_JOIN_EXPANDED(first, second)
+#define GOSSIP_JOIN_EXPANDED(first, second) first##second
 
 namespace gossip {
 

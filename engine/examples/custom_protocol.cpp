@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Adds a protocol and compares it with GoSGD at equal traffic, on non-IID data: each worker sees only a few digits.
 #include "datasets/catalog/catalog.h"
-#include "engine/core/system/process.h"
+#include "engine/compare/comparison.h"
+#include "engine/compare/result/comparison_result.h"
+#include "engine/core/platform/process.h"
 #include "engine/exchange/protocols/registration.h"
-#include "engine/experiment/comparison/comparison_result.h"
-#include "engine/experiment/experiment.h"
 #include "engine/run/folder/summary_writer.h"
-#include "engine/run/scenario/scenario_document.h"
+#include "engine/scenario/scenario_document.h"
 
 #include <cstdio>
 
@@ -83,18 +83,15 @@ Result<void> compareWithGoSgd()
     GOSSIP_TRY(registerProtocol(
         makeEntry<ExponentialPush>({.id = "exponential-push", .label = "Exponential push", .followsTopology = false})));
 
-    const Result<ScenarioDocument> document = ScenarioDocument::parse(kScenario);
-    GOSSIP_TRY(document);
-    const Result<ExperimentPlan> plan =
-        planComparison({.scenario = *document, .protocols = {"exponential-push", "gosgd", "isolated"}});
-    GOSSIP_TRY(plan);
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument document, ScenarioDocument::parse(kScenario));
+    GOSSIP_TRY_ASSIGN(const ComparisonPlan plan,
+                      planComparison({.scenario = document, .protocols = {"exponential-push", "gosgd", "isolated"}}));
     const auto load = [](const Scenario& run) { return datasets::loadForTraining(run); };
     FolderReservation reservation;
-    const std::string folder = reservation.reserve(defaultRunFolder(document->scenario()));
-    const Result<std::unique_ptr<Experiment>> experiment = Experiment::start(*plan, load, {.folder = folder});
-    GOSSIP_TRY(experiment);
+    const std::string folder = reservation.reserve(defaultRunFolder(document.scenario()));
+    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Comparison> experiment, Comparison::start(plan, load, {.folder = folder}));
 
-    const ComparisonResult result = comparisonResult((*experiment)->wait(), folder);
+    const ComparisonResult result = comparisonResult(experiment->wait(), folder);
     std::printf("mean of 5 seeds      final score  lowest worker  consensus distance\n");
     for (const VariantResult& each : result.variants) {
         std::printf("%-16s  %14.3f  %13.3f  %18.3f\n", each.variant.protocol.c_str(), each.score.value().mean,

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Runs a scenario and reads its metrics: eight workers learn handwritten digits with GoSGD over a lossy network.
 #include "datasets/catalog/catalog.h"
-#include "engine/core/system/process.h"
+#include "engine/core/platform/process.h"
 #include "engine/run/run.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 
 #include <cstdio>
 
@@ -20,18 +20,16 @@ Result<void> runScenario()
     // parseScenario() reads a ScenarioDocument and returns its Scenario.
     const Result<Scenario> scenario = parseScenario(kScenario);
     GOSSIP_TRY(scenario);  // Returns the error, if there is one.
-    const Result<DatasetPtr> dataset = datasets::loadForTraining(*scenario);
-    GOSSIP_TRY(dataset);
+    GOSSIP_TRY_ASSIGN(const DatasetPtr dataset, datasets::loadForTraining(*scenario));
     // With RunOptions::folder, the run would also write its CSV files, checkpoints and model.
-    const Result<std::unique_ptr<Run>> run = Run::start(*scenario, *dataset, RunOptions());
-    GOSSIP_TRY(run);
+    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Run> run, Run::start(*scenario, dataset, RunOptions()));
 
-    const Summary& summary = (*run)->wait();
+    const Summary& summary = run->wait();
     if (summary.outcome != RunState::finished) {
         return Error{summary.reason};
     }
     RunUpdate update;
-    (*run)->drain(update);  // This can also be called repeatedly while the run is in progress.
+    run->drain(update);  // This can also be called repeatedly while the run is in progress.
     std::printf("time [s]  accuracy  consensus distance  messages lost\n");
     for (const Record& record : update.delta.records) {
         if (const MetricsRow& row = record.metrics; row.testAccuracy) {

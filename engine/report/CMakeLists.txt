@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 gossip_add_module(gossip_documents .
-    MODULES gossip_experiment gossip_datasets)
+    MODULES gossip_compare gossip_study gossip_lessons)
 gossip_add_module(gossip_export export
     MODULES gossip_documents)
 gossip_add_layer(gossip_report)

@@ -5,7 +5,7 @@
 #include "engine/report/curves.h"
 #include "engine/report/report_format.h"
 #include "engine/run/metrics/primary_metric.h"
-#include "engine/run/scenario/key_labels.h"
+#include "engine/scenario/key_labels.h"
 
 #include <algorithm>
 #include <charconv>
@@ -185,7 +185,7 @@ struct GridSide {
     std::vector<std::size_t> placeOfVariant;
 };
 
-std::vector<GridSide> gridSidesOf(const ExperimentPlan& plan)
+std::vector<GridSide> gridSidesOf(const ComparisonPlan& plan)
 {
     std::vector<GridSide> sides;
     for (std::size_t key = 0; key <= plan.keys.size(); ++key) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/comparison/comparison_result.h"
+#include "engine/compare/result/comparison_result.h"
 #include "engine/report/blocks.h"
 
 #include <vector>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/compare/trial_result.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/experiment/trial_result.h"
 #include "engine/report/figure.h"
 #include "engine/run/metrics/ranking.h"
 

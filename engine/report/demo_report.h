@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/demo.h"
+#include "engine/lessons/demo.h"
 #include "engine/report/report.h"
 
 #include <array>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/report/lesson_chart.h"
 
-#include "engine/experiment/lesson/lesson_metric_names.h"
+#include "engine/lessons/lesson_metric_names.h"
 
 #include <algorithm>
 #include <map>
@@ -31,12 +31,12 @@ Line lessonStepLine(std::size_t index, ColorRole color)
 std::optional<Axis> lessonCourseAxis(const std::string& metric)
 {
     static const std::map<std::string, Axis> axes = {
-        {lesson::kDifferencesLeft,
+        {lessons::kDifferencesLeft,
          {.title = {GOSSIP_TEXT("Consensus distance left [%]"), {}}, .scale = Axis::Scale::logarithmic}},
-        {lesson::kMeanError, {.title = {GOSSIP_TEXT("Error of the workers’ mean [%]"), {}}}},
-        {lesson::kProbability, {.title = {GOSSIP_TEXT("Mean gossip probability p [%]"), {}}}},
-        {lesson::kStepsDone, {.title = {GOSSIP_TEXT("Share of all possible steps [%]"), {}}}},
-        {lesson::kTrafficShare, {.title = {GOSSIP_TEXT("Traffic relative to all-reduce [%]"), {}}}}};
+        {lessons::kMeanError, {.title = {GOSSIP_TEXT("Error of the workers’ mean [%]"), {}}}},
+        {lessons::kProbability, {.title = {GOSSIP_TEXT("Mean gossip probability p [%]"), {}}}},
+        {lessons::kStepsDone, {.title = {GOSSIP_TEXT("Share of all possible steps [%]"), {}}}},
+        {lessons::kTrafficShare, {.title = {GOSSIP_TEXT("Traffic relative to all-reduce [%]"), {}}}}};
     return axes.contains(metric) ? std::optional(axes.at(metric)) : std::nullopt;
 }
 

@@ -2,9 +2,8 @@
 #include "engine/report/report.h"
 
 #include "datasets/catalog/catalog.h"
+#include "engine/compare/comparison.h"
 #include "engine/core/text/format.h"
-#include "engine/experiment/experiment.h"
-#include "engine/experiment/study/study_folder.h"
 #include "engine/report/comparison_report.h"
 #include "engine/report/report_format.h"
 #include "engine/report/sections.h"
@@ -15,10 +14,11 @@
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/fault_history.h"
 #include "engine/run/metrics/learning_check.h"
-#include "engine/run/scenario/command_line.h"
-#include "engine/run/scenario/effective_settings.h"
-#include "engine/run/scenario/key_labels.h"
-#include "engine/run/scenario/model_label.h"
+#include "engine/scenario/command_line.h"
+#include "engine/scenario/effective_settings.h"
+#include "engine/scenario/key_labels.h"
+#include "engine/scenario/model_label.h"
+#include "engine/study/study_folder.h"
 
 #include <algorithm>
 #include <chrono>
@@ -164,12 +164,11 @@ Document buildRunReport(const RunReportData& run)
 
 Result<ComparisonResult> readComparisonResult(const std::string& folder)
 {
-    const Result<ExperimentOutcome> outcome = readExperimentFolder(folder);
-    GOSSIP_TRY(outcome);
-    if (outcome->rows.empty()) {
+    GOSSIP_TRY_ASSIGN(const ComparisonOutcome outcome, readComparisonFolder(folder));
+    if (outcome.rows.empty()) {
         return error(GOSSIP_TEXT("No run in %1 has finished yet; there is nothing to report."), {folder});
     }
-    return comparisonResult(*outcome, folder);
+    return comparisonResult(outcome, folder);
 }
 
 /// Returns the variant whose first run supplies the faults and the environment of a comparison's report.
@@ -218,7 +217,7 @@ LocalizedText comparisonQuestion(const ComparisonResult& result)
 
 Document buildComparisonReport(const ComparisonResult& result, const std::string& folder)
 {
-    const ExperimentPlan& plan = result.plan;
+    const ComparisonPlan& plan = result.plan;
     const VariantResult& featured = featuredVariant(result);
     const Scenario scenario = *trialScenario(plan, featured.firstRun);
     const bool hasRivals = result.variants.size() > 1;
@@ -299,17 +298,15 @@ std::vector<Figure> mainChartsOf(const Document& document)
 Result<Document> buildReport(const std::string& folder, const StudyReportOptions& options)
 {
     if (isStudyFolder(folder)) {
-        const Result<Study> study = readStudyAtPrices(folder, options.prices);
-        GOSSIP_TRY(study);
-        return buildStudyReport(*study, options.hasImages ? readStudyImages(folder) : StudyImages(), options);
+        GOSSIP_TRY_ASSIGN(const Study study, readStudyAtPrices(folder, options.prices));
+        return buildStudyReport(study, options.hasImages ? readStudyImages(folder) : StudyImages(), options);
     }
     if (isComparisonFolder(folder)) {
         const Result<ComparisonResult> result = readComparisonResult(folder);
         return result ? Result<Document>(buildComparisonReport(*result, folder)) : result.error();
     }
-    Result<RunReportData> run = readRun(folder);
-    GOSSIP_TRY(run);
-    return buildRunReport(*run);
+    GOSSIP_TRY_ASSIGN(RunReportData run, readRun(folder));
+    return buildRunReport(run);
 }
 
 }  // namespace gossip::report

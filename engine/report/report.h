@@ -3,10 +3,10 @@
 
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/experiment/study/prices.h"
-#include "engine/experiment/study/study_folder.h"
-#include "engine/experiment/study/study_page.h"
 #include "engine/report/blocks.h"
+#include "engine/study/prices.h"
+#include "engine/study/study_folder.h"
+#include "engine/study/study_page.h"
 
 #include <optional>
 #include <string>

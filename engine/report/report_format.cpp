@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/report/report_format.h"
 
+#include "engine/core/platform/system_info.h"
 #include "engine/core/spec/fault_kinds.h"
-#include "engine/core/system/system_info.h"
 #include "engine/core/text/format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/primary_metric.h"

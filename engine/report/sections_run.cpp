@@ -142,17 +142,16 @@ Blocks withMetricsAsTable(const Blocks& blocks)
 
 Result<RunReportData> readRun(const std::string& folder)
 {
-    Result<RunFiles> files = readRunFolder(folder);
-    GOSSIP_TRY(files);
-    if (files->records.empty()) {
+    GOSSIP_TRY_ASSIGN(RunFiles files, readRunFolder(folder));
+    if (files.records.empty()) {
         return error(
             GOSSIP_TEXT("The run in %1 was interrupted before anything was recorded; there is nothing to report."),
             {folder});
     }
-    GOSSIP_TRY(requireWholeRunFolder(files->scenario, folder));
-    Summary summary = files->summary ? *files->summary : summarySoFar(*files);
-    std::vector<FaultSpan> spans = faultSpansOf(*files);
-    return RunReportData{folder, std::move(*files), std::move(summary), std::move(spans), readClusterResult(folder)};
+    GOSSIP_TRY(requireWholeRunFolder(files.scenario, folder));
+    Summary summary = files.summary ? *files.summary : summarySoFar(files);
+    std::vector<FaultSpan> spans = faultSpansOf(files);
+    return RunReportData{folder, std::move(files), std::move(summary), std::move(spans), readClusterResult(folder)};
 }
 
 Blocks runAnswer(const RunReportData& run)

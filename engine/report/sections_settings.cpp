@@ -6,10 +6,10 @@
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/report/report_format.h"
 #include "engine/report/sections.h"
-#include "engine/run/scenario/effective_settings.h"
-#include "engine/run/scenario/key_labels.h"
-#include "engine/run/scenario/model_label.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/effective_settings.h"
+#include "engine/scenario/key_labels.h"
+#include "engine/scenario/model_label.h"
+#include "engine/scenario/parser.h"
 
 #include <algorithm>
 #include <filesystem>

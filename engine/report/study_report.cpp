@@ -4,8 +4,8 @@
 #include "datasets/catalog/catalog.h"
 #include "engine/core/text/key_hint.h"
 #include "engine/core/text/utf8.h"
-#include "engine/experiment/study/study_page.h"
 #include "engine/report/report_format.h"
+#include "engine/study/study_page.h"
 
 #include <algorithm>
 #include <chrono>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/study/study.h"
 #include "engine/report/report.h"
+#include "engine/study/study.h"
 
 namespace gossip::report {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/report/worksheet.h"
 
-#include "engine/experiment/lesson/lesson_metric_names.h"
+#include "engine/lessons/lesson_metric_names.h"
 #include "engine/report/lesson_chart.h"
 #include "engine/report/report_format.h"
 
@@ -56,7 +56,7 @@ Section curvesSection(const Lesson& lesson, const LessonAnswers& answers, const 
         if (step.isInAnswerKey()) {
             // The listing of a rule needs the room that a second chart would take.
             const bool hasOwnChart = lessonCourseAxis(step.observed) && step.scenario().protocol.script.empty();
-            metrics.insert(hasOwnChart ? step.observed : lesson::kAccuracyMean);
+            metrics.insert(hasOwnChart ? step.observed : lessons::kAccuracyMean);
         }
     }
     Section section{{GOSSIP_TEXT("Curves"), {}}, {}};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/lesson/lesson.h"
+#include "engine/lessons/lesson.h"
 #include "engine/report/report.h"
 
 #include <string>

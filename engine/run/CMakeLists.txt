@@ -1,6 +1,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-gossip_add_module(gossip_scenario scenario scenario/keys
-    MODULES gossip_learning gossip_exchange)
 gossip_add_module(gossip_metrics metrics HOT
     MODULES gossip_learning gossip_exchange)
 gossip_add_module(gossip_run_folder folder

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/checkpoint.h"
 
+#include "engine/core/platform/files.h"
 #include "engine/core/spec/data_path.h"
-#include "engine/core/system/files.h"
 #include "engine/run/folder/run_files.h"
-#include "engine/run/scenario/effective_settings.h"
-#include "engine/run/scenario/fields.h"
-#include "engine/run/scenario/parser.h"
 #include "engine/run/workers/work.h"
+#include "engine/scenario/effective_settings.h"
+#include "engine/scenario/fields.h"
+#include "engine/scenario/parser.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -61,7 +61,7 @@ double checkpointDelayS(double everyS, double lastS)
     return std::min(everyS, std::max(kFirstCheckpointS, lastS));
 }
 
-Checkpointer::Checkpointer(const RunSetup& setup, io::RunFolder* folder, double wallSeconds)
+Checkpointer::Checkpointer(const RunSetup& setup, RunFolder* folder, double wallSeconds)
     : m_setup(setup),
       m_folder(folder),
       m_layout(folder ? layoutOf(setup) : 0),
@@ -141,14 +141,13 @@ Result<std::unique_ptr<Checkpoint>> Checkpoint::open(const std::string& folder)
 
 Result<Scenario> Checkpoint::asStarted(Scenario wanted) const
 {
-    const Result<Scenario> saved = parseScenario(m_header.scenario);
-    GOSSIP_TRY(saved);
+    GOSSIP_TRY_ASSIGN(const Scenario saved, parseScenario(m_header.scenario));
     if (wanted.workers.measureStep) {
         wanted.workers.measureStep = false;
-        wanted.workers.stepMs = saved->workers.stepMs;
+        wanted.workers.stepMs = saved.workers.stepMs;
     }
     if (const Result<Scenario> ofFolder = readFolderScenario(m_folder); ofFolder && ofFolder->faults == wanted.faults) {
-        wanted.faults = saved->faults;
+        wanted.faults = saved.faults;
     }
     return wanted;
 }
@@ -156,33 +155,32 @@ Result<Scenario> Checkpoint::asStarted(Scenario wanted) const
 Result<void> Checkpoint::checkCompatible(const RunSetup& setup) const
 {
     const Scenario& wanted = setup.scenario;
-    Result<Scenario> saved = parseScenario(m_header.scenario);
-    GOSSIP_TRY(saved);
-    const ScheduleSpec& schedule = saved->training.schedule;
+    GOSSIP_TRY_ASSIGN(Scenario saved, parseScenario(m_header.scenario));
+    const ScheduleSpec& schedule = saved.training.schedule;
     if (setup.data && schedule.needsLength() && schedule.epochs == 0.0) {
-        const double end = epochsAtStop(saved->stop, *setup.work);
+        const double end = epochsAtStop(saved.stop, *setup.work);
         if (end != epochsAtStop(wanted.stop, *setup.work) ||
-            (end == 0.0 && saved->stop.seconds != wanted.stop.seconds)) {
+            (end == 0.0 && saved.stop.seconds != wanted.stop.seconds)) {
             return error(GOSSIP_TEXT("The learning rate schedule of the run in %1 ends at %2, so the length of the run "
                                      "cannot change; start a new run with the new limit, or with a fixed length in "
                                      "training.schedule.epochs"),
-                         {m_folder, end == 0.0                  ? "stop.seconds"
-                                    : end == saved->stop.epochs ? "stop.epochs"
-                                                                : "stop.steps"});
+                         {m_folder, end == 0.0                 ? "stop.seconds"
+                                    : end == saved.stop.epochs ? "stop.epochs"
+                                                               : "stop.steps"});
         }
     }
-    saved->stop = wanted.stop;
-    saved->checkpointEveryS = wanted.checkpointEveryS;
-    saved->dataset.id = wanted.dataset.id;
-    saved->dataset.path = wanted.dataset.path;
-    if (withoutFolders(*saved).model.init == withoutFolders(wanted).model.init) {
-        saved->model.init = wanted.model.init;
+    saved.stop = wanted.stop;
+    saved.checkpointEveryS = wanted.checkpointEveryS;
+    saved.dataset.id = wanted.dataset.id;
+    saved.dataset.path = wanted.dataset.path;
+    if (withoutFolders(saved).model.init == withoutFolders(wanted).model.init) {
+        saved.model.init = wanted.model.init;
     }
     // The run's scenario.json lacks the settings without effect, whereas the checkpoint has them all.
-    if (toEffectiveJson(*saved) != toEffectiveJson(wanted)) {
+    if (toEffectiveJson(saved) != toEffectiveJson(wanted)) {
         return error(
             GOSSIP_TEXT("The run in %1 used a different %2; only the stop limits and the data location may change"),
-            {m_folder, differingKey(*saved, wanted)});
+            {m_folder, differingKey(saved, wanted)});
     }
     if (Result<void> same = m_header.fingerprint.verifyMatches(setup.fingerprint, m_folder);
         !same || m_header.layout == layoutOf(setup)) {

@@ -22,10 +22,10 @@ namespace gossip {
 struct CheckpointHeader {
     std::string scenario;  ///< As JSON, without the location of the data.
     data::DatasetFingerprint fingerprint;
-    std::uint32_t layout = 0;      ///< Checksum of the in-memory parameter layout, or 0 without a network.
-    io::RunFolder::Marks marks{};  ///< How much of each record file had been written.
+    std::uint32_t layout = 0;  ///< Checksum of the in-memory parameter layout, or 0 without a network.
+    RunFolder::Marks marks{};  ///< How much of each record file had been written.
     double wallSeconds = 0.0;
-    io::InitialModel initial = {};  ///< Kept so that resuming does not need the file `model.init`.
+    InitialModel initial = {};  ///< Kept so that resuming does not need the file `model.init`.
 
     void serialize(Archive& archive);
 };
@@ -38,7 +38,7 @@ class Checkpointer {
 public:
     /// \param folder  If null, nothing is written.
     /// \param wallSeconds  Real time that the run had taken before it was interrupted.
-    Checkpointer(const RunSetup& setup, io::RunFolder* folder, double wallSeconds);
+    Checkpointer(const RunSetup& setup, RunFolder* folder, double wallSeconds);
 
     /// Returns true if checkpointDelayS() has elapsed and the previous checkpoint has been written.
     [[nodiscard]] bool isDue() const;
@@ -55,7 +55,7 @@ public:
 private:
     using Steady = std::chrono::steady_clock;
     const RunSetup& m_setup;
-    io::RunFolder* m_folder;
+    RunFolder* m_folder;
     std::uint32_t m_layout;
     double m_earlierS;
     Steady::time_point m_started = Steady::now();
@@ -79,9 +79,9 @@ public:
     [[nodiscard]] Archive& archive() { return m_archive; }
     /// Call after loading everything. Fails if the state could not be read correctly.
     [[nodiscard]] Result<void> finishReading();
-    [[nodiscard]] const io::RunFolder::Marks& marks() const { return m_header.marks; }
+    [[nodiscard]] const RunFolder::Marks& marks() const { return m_header.marks; }
     [[nodiscard]] double wallSeconds() const { return m_header.wallSeconds; }
-    [[nodiscard]] const io::InitialModel& initialModel() const { return m_header.initial; }
+    [[nodiscard]] const InitialModel& initialModel() const { return m_header.initial; }
 
 private:
     Checkpoint(const std::string& folder, std::string bytes);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/evaluation_job.h"
 
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/system_info.h"
 
 #include <algorithm>
 
@@ -23,7 +23,7 @@ std::size_t EvaluationJob::add(FlatArray parameters, const EvaluateOptions& opti
     {
         const std::size_t probabilities = options.probabilities ? wanted * std::size_t(m_net->classes()) : 0;
         const Lock lock(m_mutex);
-        m_scores.push_back({metrics::ScoreAccumulator(m_net->classes()), 0, {}, {}, std::vector<float>(probabilities)});
+        m_scores.push_back({ScoreAccumulator(m_net->classes()), 0, {}, {}, std::vector<float>(probabilities)});
     }
     const auto perChunk = std::size_t(m_net->options().inferenceBatch);
     for (std::size_t first = 0; first < wanted; first += perChunk) {
@@ -58,7 +58,7 @@ void EvaluationJob::scoreSamples(const Chunk& chunk, nn::ExecutionSlot& slot)
     const std::span<const float> logits = slot.infer(model.parameters, m_data->gather, *model.split, images);
 
     const auto classes = std::size_t(m_net->classes());
-    metrics::ScoreAccumulator scoring(m_net->classes());
+    ScoreAccumulator scoring(m_net->classes());
     std::vector<std::pair<std::size_t, Mistake>> mistakes;
     std::vector<float> probabilities;
     for (std::size_t i = 0; i < images.size(); ++i) {
@@ -66,7 +66,7 @@ void EvaluationJob::scoreSamples(const Chunk& chunk, nn::ExecutionSlot& slot)
         const std::span<const float> ofImage = logits.subspan(i * classes, classes);
         const int answer = scoring.add(ofImage, label);
         if (model.keepsProbabilities) {
-            metrics::appendSoftmax(ofImage, probabilities);
+            appendSoftmax(ofImage, probabilities);
         }
         if (answer != label && mistakes.size() < model.keptMistakes) {
             mistakes.emplace_back(chunk.first + i, Mistake{images[i], label, answer});
@@ -84,7 +84,7 @@ void EvaluationJob::scoreSamples(const Chunk& chunk, nn::ExecutionSlot& slot)
 
 /// Accumulates chunks in sample order, regardless of completion order, so that the sum of the losses is always rounded
 /// the same way.
-void EvaluationJob::add(Score& score, std::size_t first, metrics::ScoreAccumulator chunk) const
+void EvaluationJob::add(Score& score, std::size_t first, ScoreAccumulator chunk) const
 {
     score.early.emplace(first, std::move(chunk));
     for (auto next = score.early.begin(); next != score.early.end() && next->first == score.scored;

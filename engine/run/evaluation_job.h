@@ -63,10 +63,10 @@ private:
     };
     /// The partial results of one model.
     struct Score {
-        metrics::ScoreAccumulator scoring;
+        ScoreAccumulator scoring;
         std::size_t scored = 0;  ///< Number of leading samples included in `scoring`.
         /// Chunks finished out of order, keyed by first sample.
-        std::map<std::size_t, metrics::ScoreAccumulator> early;
+        std::map<std::size_t, ScoreAccumulator> early;
         /// Misclassified samples with their position in the evaluation order, ascending.
         std::vector<std::pair<std::size_t, Mistake>> mistakes;
         std::vector<float> probabilities;  ///< Shape samples × classes, in evaluation order; empty unless requested.
@@ -78,7 +78,7 @@ private:
         int mapSide = 0;  ///< If positive, the chunk is the model's decision map and has no samples.
     };
     void scoreSamples(const Chunk& chunk, nn::ExecutionSlot& slot);
-    void add(Score& score, std::size_t first, metrics::ScoreAccumulator chunk) const;
+    void add(Score& score, std::size_t first, ScoreAccumulator chunk) const;
     static void mergeMistakes(Score& score, const std::vector<std::pair<std::size_t, Mistake>>& found,
                               std::size_t limit);
 

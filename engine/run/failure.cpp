@@ -5,7 +5,7 @@
 #include "engine/core/text/format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/scores/class_scores.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 
 #include <algorithm>
 #include <cmath>
@@ -20,7 +20,6 @@ namespace gossip {
 namespace {
 
 namespace fs = std::filesystem;
-using scenario::formatForError;
 using RemedyAction = Remedy::Action;
 
 /// Returns a folder's size on disk, rounded up to whole megabytes.

@@ -115,7 +115,7 @@ void estimateFromSketches(const RemoteSnapshot& remote, Record& record)
 
 }  // namespace
 
-Recorder::Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& updates, io::RunFolder* folder,
+Recorder::Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& updates, RunFolder* folder,
                    bool drawsDecisionMaps)
     : m_scenario(setup.scenario),
       m_group(scheduler.group()),

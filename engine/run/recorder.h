@@ -30,7 +30,7 @@ class Recorder {
 public:
     /// \param folder  If null, nothing is written.
     /// \param drawsDecisionMaps  See RunOptions.
-    Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& updates, io::RunFolder* folder,
+    Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& updates, RunFolder* folder,
              bool drawsDecisionMaps);
 
     /// Takes the record at time 0. Call it before the worker group starts.
@@ -125,7 +125,7 @@ private:
     std::shared_ptr<const nn::Net> m_net;
     std::shared_ptr<const TrainingData> m_data;
     UpdateQueue& m_updates;
-    io::RunFolder* m_folder;
+    RunFolder* m_folder;
     metrics::TargetTracker m_target;
     metrics::ConsensusRate m_consensusRate;
     std::deque<PendingRecord> m_pending;

@@ -63,9 +63,8 @@ Run::~Run() = default;
 
 Result<std::unique_ptr<Run>> Run::start(const Scenario& scenario, DatasetPtr dataset, const RunOptions& options)
 try {
-    Result<std::unique_ptr<RunEngine>> engine = RunEngine::create(scenario, std::move(dataset), options);
-    GOSSIP_TRY(engine);
-    return std::unique_ptr<Run>(std::make_unique<LocalRun>(std::move(*engine)));
+    GOSSIP_TRY_ASSIGN(std::unique_ptr<RunEngine> engine, RunEngine::create(scenario, std::move(dataset), options));
+    return std::unique_ptr<Run>(std::make_unique<LocalRun>(std::move(engine)));
 } catch (const std::exception&) {
     return errorOfCurrentException();
 }
@@ -152,15 +151,15 @@ const Scenario& Run::scenario() const
     return m_engine->setup().scenario;
 }
 
-Result<io::TrainedModel> Run::trainedModel(ModelChoice choice)
+Result<TrainedModel> Run::trainedModel(ModelChoice choice)
 {
     return m_engine->models().trainedModel(choice);
 }
 
 Result<void> Run::exportModel(const std::string& path, ModelChoice choice)
 try {
-    const Result<io::TrainedModel> model = trainedModel(choice);
-    return model ? io::writeModel(*model, path) : model.error();
+    const Result<TrainedModel> model = trainedModel(choice);
+    return model ? writeModel(*model, path) : model.error();
 } catch (const std::exception&) {
     return errorOfCurrentException();
 }

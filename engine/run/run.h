@@ -8,7 +8,7 @@
 #include "engine/run/metrics/records.h"
 #include "engine/run/metrics/run_status.h"
 #include "engine/run/run_command.h"
-#include "engine/run/scenario/scenario_document.h"
+#include "engine/scenario/scenario_document.h"
 
 #include <cstdint>
 #include <functional>
@@ -21,9 +21,7 @@
 namespace gossip {
 
 class RunEngine;
-namespace io {
 struct TrainedModel;
-}
 
 /// Options for executing a run that are not part of its scenario.
 struct RunOptions {
@@ -36,7 +34,7 @@ struct RunOptions {
     bool resume = false;
     bool writesCheckpoints = true;   ///< Whether checkpoints are written to the folder.
     bool writesPredictions = false;  ///< Whether predictions.csv is written to the folder at the end.
-    /// Whether the local models that are scored at the end are written to the folder; see io::localModelFile().
+    /// Whether the local models that are scored at the end are written to the folder; see localModelFile().
     bool writesLocalModels = true;
     /// Whether the model files in the folder contain the backbone. If not, they hold the head and name the backbone.
     bool writesBackbone = true;
@@ -135,7 +133,7 @@ public:
     /// During a run, blocks until the workers reach a step boundary and exports that state. Each write is atomic: a
     /// partial file never appears.
     Result<void> exportModel(const std::string& path, ModelChoice choice);
-    Result<io::TrainedModel> trainedModel(ModelChoice choice);  ///< Returns what exportModel() would write.
+    Result<TrainedModel> trainedModel(ModelChoice choice);  ///< Returns what exportModel() would write.
     /// Evaluates a model on the test images, at the same step boundary that exportModel() would use. Fails for
     /// workloads without images and if `progress` cancels.
     /// Threading: blocks; may be called from any thread, also after the run has ended.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/run_engine.h"
 
-#include "engine/core/system/process.h"
+#include "engine/core/platform/process.h"
 #include "engine/run/clocks/event_queue.h"
 #include "engine/run/folder/run_files.h"
 
@@ -23,14 +23,13 @@ Result<ScenarioDocument> folderDocument(const Scenario& scenario, const RunOptio
 }
 
 /// Returns null if the run is not to have a folder.
-Result<std::unique_ptr<io::RunFolder>> createRunFolder(const Scenario& scenario, const RunOptions& options)
+Result<std::unique_ptr<RunFolder>> createRunFolder(const Scenario& scenario, const RunOptions& options)
 {
     if (options.folder.empty()) {
-        return std::unique_ptr<io::RunFolder>();
+        return std::unique_ptr<RunFolder>();
     }
-    const Result<ScenarioDocument> document = folderDocument(scenario, options);
-    GOSSIP_TRY(document);
-    return io::RunFolder::create(options.folder, *document, options.logLevel);
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument document, folderDocument(scenario, options));
+    return RunFolder::create(options.folder, document, options.logLevel);
 }
 
 }  // namespace
@@ -53,7 +52,7 @@ try {
     return error(GOSSIP_TEXT("An error has occurred in the program: %1"), {failure.what()});
 }
 
-RunEngine::RunEngine(RunSetup prepared, std::unique_ptr<io::RunFolder> folder, const RunOptions& options,
+RunEngine::RunEngine(RunSetup prepared, std::unique_ptr<RunFolder> folder, const RunOptions& options,
                      const Placement& placement, Checkpoint* checkpoint)
     : m_options(options),
       m_setup(std::move(prepared)),
@@ -86,26 +85,20 @@ Result<std::unique_ptr<RunEngine>> RunEngine::create(const Scenario& scenario, D
                                                      const Placement& placement)
 {
     if (!options.resume) {
-        Result<RunSetup> prepared = prepareRun(scenario, std::move(dataset), options.threads, share);
-        GOSSIP_TRY(prepared);
-        Result<std::unique_ptr<io::RunFolder>> folder = createRunFolder(prepared->scenario, options);
-        GOSSIP_TRY(folder);
+        GOSSIP_TRY_ASSIGN(RunSetup prepared, prepareRun(scenario, std::move(dataset), options.threads, share));
+        GOSSIP_TRY_ASSIGN(std::unique_ptr<RunFolder> folder, createRunFolder(prepared.scenario, options));
         return std::unique_ptr<RunEngine>(
-            new RunEngine(std::move(*prepared), std::move(*folder), options, placement, nullptr));
+            new RunEngine(std::move(prepared), std::move(folder), options, placement, nullptr));
     }
-    Result<std::unique_ptr<io::RunFolder>> folder = io::RunFolder::reopen(options.folder, options.logLevel);
-    GOSSIP_TRY(folder);
-    const Result<std::unique_ptr<Checkpoint>> opened = Checkpoint::open(options.folder);
-    GOSSIP_TRY(opened);
-    Checkpoint& checkpoint = **opened;
-    const Result<Scenario> asStarted = checkpoint.asStarted(scenario);
-    GOSSIP_TRY(asStarted);
-    Result<RunSetup> prepared =
-        prepareRun(*asStarted, std::move(dataset), options.threads, share, checkpoint.initialModel());
-    GOSSIP_TRY(prepared);
-    GOSSIP_TRY(checkpoint.checkCompatible(*prepared));
+    GOSSIP_TRY_ASSIGN(std::unique_ptr<RunFolder> folder, RunFolder::reopen(options.folder, options.logLevel));
+    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Checkpoint> opened, Checkpoint::open(options.folder));
+    Checkpoint& checkpoint = *opened;
+    GOSSIP_TRY_ASSIGN(const Scenario asStarted, checkpoint.asStarted(scenario));
+    GOSSIP_TRY_ASSIGN(RunSetup prepared,
+                      prepareRun(asStarted, std::move(dataset), options.threads, share, checkpoint.initialModel()));
+    GOSSIP_TRY(checkpoint.checkCompatible(prepared));
     std::unique_ptr<RunEngine> engine(
-        new RunEngine(std::move(*prepared), std::move(*folder), options, placement, &checkpoint));
+        new RunEngine(std::move(prepared), std::move(folder), options, placement, &checkpoint));
     GOSSIP_TRY(checkpoint.finishReading());
     GOSSIP_TRY(engine->restoreHistory(checkpoint));
     return engine;
@@ -123,19 +116,17 @@ Result<void> RunEngine::restoreHistory(const Checkpoint& checkpoint)
                          FailureKind::alreadyFinished);
         }
     }
-    const Result<ScenarioDocument> document = folderDocument(m_setup.scenario, m_options);
-    GOSSIP_TRY(document);
-    GOSSIP_TRY(m_folder->resume(checkpoint.marks(), *document));
-    Result<RunFiles> past = readRunFolder(folder);
-    GOSSIP_TRY(past);
-    for (const Event& event : past->events) {
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument document, folderDocument(m_setup.scenario, m_options));
+    GOSSIP_TRY(m_folder->resume(checkpoint.marks(), document));
+    GOSSIP_TRY_ASSIGN(RunFiles past, readRunFolder(folder));
+    for (const Event& event : past.events) {
         m_faultHistory.add(event);
     }
     GOSSIP_TRY(writeManualFaults());
-    if (!past->records.empty()) {
-        m_recorder.resume(past->records);
+    if (!past.records.empty()) {
+        m_recorder.resume(past.records);
     }
-    m_updates.prependHistory(std::move(past->records), std::move(past->events));
+    m_updates.prependHistory(std::move(past.records), std::move(past.events));
     return {};
 }
 

@@ -87,7 +87,7 @@ public:
 
 private:
     /// \param checkpoint  Null to start from the beginning.
-    RunEngine(RunSetup prepared, std::unique_ptr<io::RunFolder> folder, const RunOptions& options,
+    RunEngine(RunSetup prepared, std::unique_ptr<RunFolder> folder, const RunOptions& options,
               const Placement& placement, Checkpoint* checkpoint);
     /// Saves or loads the part of a checkpoint that follows the scheduler's.
     void serialize(Archive& archive, std::vector<std::uint64_t>& commandIds);
@@ -106,7 +106,7 @@ private:
 
     const RunOptions m_options;
     const RunSetup m_setup;
-    std::unique_ptr<io::RunFolder> m_folder;
+    std::unique_ptr<RunFolder> m_folder;
     FaultHistory m_faultHistory{m_setup.scenario};
     int m_writtenManualChanges = 0;  // Those that the folder's scenario.json contains.
     UpdateQueue m_updates;

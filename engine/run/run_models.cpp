@@ -7,8 +7,8 @@
 #include "engine/learning/model_files/model_export.h"
 #include "engine/learning/nn/table_data.h"
 #include "engine/run/metrics/consensus.h"
-#include "engine/run/scenario/effective_settings.h"
-#include "engine/run/scenario/provenance.h"
+#include "engine/scenario/effective_settings.h"
+#include "engine/scenario/provenance.h"
 
 #include <cmath>
 #include <filesystem>
@@ -19,11 +19,10 @@ namespace gossip {
 
 namespace {
 
-Result<void> saveWithScript(const io::TrainedModel& model, const std::string& name, io::RunFolder& folder)
+Result<void> saveWithScript(const TrainedModel& model, const std::string& name, RunFolder& folder)
 {
-    const Result<std::vector<io::ExportedFile>> files = io::onnxFiles(model, name);
-    GOSSIP_TRY(files);
-    for (const io::ExportedFile& file : *files) {
+    GOSSIP_TRY_ASSIGN(const std::vector<ExportedFile> files, onnxFiles(model, name));
+    for (const ExportedFile& file : files) {
         GOSSIP_TRY(folder.writeFile(file.path, file.bytes));
     }
     return {};
@@ -128,10 +127,9 @@ Result<Evaluation> RunModels::evaluate(ModelChoice choice, const EvaluateOptions
             GOSSIP_TEXT("These data have no validation set; set dataset.split.validation_share to create one."));
     }
     nn::useOneThread();
-    Result<FlatArray> parameters = parametersOf(choice);
-    GOSSIP_TRY(parameters);
+    GOSSIP_TRY_ASSIGN(FlatArray parameters, parametersOf(choice));
     EvaluationJob job(m_setup.net, m_setup.data);
-    const std::size_t model = job.add(std::move(*parameters), options);
+    const std::size_t model = job.add(std::move(parameters), options);
     nn::ExecutionSlot slot(m_setup.net);
     while (job.runChunk(slot)) {
         if (options.progress && !options.progress(job.shareDone())) {
@@ -141,30 +139,29 @@ Result<Evaluation> RunModels::evaluate(ModelChoice choice, const EvaluateOptions
     return job.result(model);
 }
 
-Result<io::TrainedModel> RunModels::trainedModel(ModelChoice choice) const
+Result<TrainedModel> RunModels::trainedModel(ModelChoice choice) const
 {
     if (!m_setup.net) {
         return error(GOSSIP_TEXT("This workload trains no network, so there is no model to export."));
     }
-    const Result<FlatArray> parameters = parametersOf(choice);
-    GOSSIP_TRY(parameters);
+    GOSSIP_TRY_ASSIGN(const FlatArray parameters, parametersOf(choice));
     const bool isMarked = choice.worker >= 0
                               ? m_group.statuses()[std::size_t(choice.worker)].state == WorkerState::diverged
                               : choice.worker != ModelChoice::kBest && m_group.allDiverged();
-    if (isMarked || !allFinite(*parameters)) {
+    if (isMarked || !allFinite(parameters)) {
         return error(GOSSIP_TEXT("The training of this model diverged, so there is nothing to export."));
     }
-    return withParameters(describe(choice), *parameters);
+    return withParameters(describe(choice), parameters);
 }
 
-Result<void> RunModels::save(const FinalModels& models, const RunOptions& options, io::RunFolder& folder) const
+Result<void> RunModels::save(const FinalModels& models, const RunOptions& options, RunFolder& folder) const
 {
     // If all workers have crashed, nothing was scored, and the output model is what they held last.
     const Result<FlatArray> output = models.exported() ? models.exported()->parameters : parametersOf({});
     if (!output) {
         return {};
     }
-    io::TrainedModel model = describe({});
+    TrainedModel model = describe({});
     const std::string& backbone = m_setup.scenario.model.backbone;
     const std::string source = !model.backbone                    ? ""
                                : findPretrainedBackbone(backbone) ? backbone
@@ -181,15 +178,14 @@ Result<void> RunModels::save(const FinalModels& models, const RunOptions& option
     model.backboneSource = source;
     for (const ScoredModel& local : models.local) {
         if (options.writesLocalModels && allFinite(local.parameters)) {
-            const Result<std::string> onnx = io::toOnnx(withParameters(model, local.parameters));
-            GOSSIP_TRY(onnx);
-            GOSSIP_TRY(folder.writeFile(io::localModelFile(local.worker), *onnx));
+            GOSSIP_TRY_ASSIGN(const std::string onnx, toOnnx(withParameters(model, local.parameters)));
+            GOSSIP_TRY(folder.writeFile(localModelFile(local.worker), onnx));
         }
     }
     return {};
 }
 
-io::TrainedModel RunModels::withParameters(io::TrainedModel model, const FlatArray& parameters) const
+TrainedModel RunModels::withParameters(TrainedModel model, const FlatArray& parameters) const
 {
     model.leastContrast = (model.backbone ? model.pixelStatistics : m_setup.data->scaling).leastContrast;
     model.parameters.resize(m_setup.net->parameterCount());
@@ -198,10 +194,10 @@ io::TrainedModel RunModels::withParameters(io::TrainedModel model, const FlatArr
     return model;
 }
 
-io::TrainedModel RunModels::describe(ModelChoice choice) const
+TrainedModel RunModels::describe(ModelChoice choice) const
 {
     const Dataset& dataset = *m_setup.data->dataset;
-    io::TrainedModel model;
+    TrainedModel model;
     model.layers = m_setup.net->options().layers;
     model.sampleShape = dataset.shape;
     model.isTable = isTable(dataset);
@@ -240,7 +236,7 @@ io::TrainedModel RunModels::describe(ModelChoice choice) const
     if (dataset.backbone) {
         model.pixelStatistics = data::computeStandardization(dataset.train, dataset.shape);
     }
-    model.trainedImages = io::trainedImages(m_setup.initial, dataset);
+    model.trainedImages = trainedImages(m_setup.initial, dataset);
     // Models get shared, so store only the last component of each path rather than the author's folders.
     model.provenance = provenanceJson(withoutFolders(m_setup.scenario), {});
     return model;

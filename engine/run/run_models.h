@@ -44,16 +44,16 @@ public:
 
     /// See Run::evaluate() and Run::trainedModel().
     [[nodiscard]] Result<Evaluation> evaluate(ModelChoice choice, const EvaluateOptions& options) const;
-    [[nodiscard]] Result<io::TrainedModel> trainedModel(ModelChoice choice) const;
+    [[nodiscard]] Result<TrainedModel> trainedModel(ModelChoice choice) const;
     /// Writes the models of a run that has ended without diverging. Every later export of the folder converts one of
     /// them.
-    [[nodiscard]] Result<void> save(const FinalModels& models, const RunOptions& options, io::RunFolder& folder) const;
+    [[nodiscard]] Result<void> save(const FinalModels& models, const RunOptions& options, RunFolder& folder) const;
 
 private:
     [[nodiscard]] FlatArray averageOf(const std::vector<int>& workers) const;
     /// Returns everything that a model file holds, except for the parameters.
-    [[nodiscard]] io::TrainedModel describe(ModelChoice choice) const;
-    [[nodiscard]] io::TrainedModel withParameters(io::TrainedModel model, const FlatArray& parameters) const;
+    [[nodiscard]] TrainedModel describe(ModelChoice choice) const;
+    [[nodiscard]] TrainedModel withParameters(TrainedModel model, const FlatArray& parameters) const;
 
     const RunSetup& m_setup;
     const GroupView& m_group;

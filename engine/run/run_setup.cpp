@@ -3,8 +3,8 @@
 
 #include "engine/core/aligned.h"
 #include "engine/core/philox.h"
-#include "engine/core/system/process.h"
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/process.h"
+#include "engine/core/platform/system_info.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/exchange/network/active_faults.h"
@@ -14,8 +14,8 @@
 #include "engine/learning/data/labels.h"
 #include "engine/learning/nn/table_data.h"
 #include "engine/learning/scores/inspection.h"
-#include "engine/run/scenario/parser.h"
 #include "engine/run/workers/message_router.h"
+#include "engine/scenario/parser.h"
 
 #include <algorithm>
 #include <array>
@@ -98,7 +98,7 @@ Result<data::WorkerParts> partitionForWorkers(const Scenario& scenario, const Da
 /// Returns the input normalization: the scenario's if specified, else that of the initial model, else the one
 /// agreed between processes, else that measured on this dataset.
 Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Dataset& dataset, const NodeShare& share,
-                                               const io::InitialModel& initial)
+                                               const InitialModel& initial)
 {
     const Dataset& inputs = dataset.modelInputs();
     data::Standardization scaling = !share.scaling.mean.empty() ? share.scaling
@@ -129,7 +129,7 @@ Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Da
 /// \param labels  The labels that the workers train on, including label noise.
 Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario, const DatasetPtr& dataset,
                                                         std::vector<std::uint16_t> labels, const NodeShare& share,
-                                                        const io::InitialModel& initial)
+                                                        const InitialModel& initial)
 {
     if (scenario.model.backbone.empty() != (dataset->backbone == nullptr)) {
         return error(GOSSIP_TEXT("The data was loaded for another model.backbone than that of the scenario."));
@@ -145,16 +145,13 @@ Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario
         return error(GOSSIP_TEXT("A single run needs defects to train on; add some, or run a study with the pretrained "
                                  "model, which can learn from good images alone."));
     }
-    Result<data::Standardization> scaling = effectiveScaling(scenario.dataset, *dataset, share, initial);
-    GOSSIP_TRY(scaling);
-    const auto window = networkInputShape(scenario.training.augment, inputs.shape);
-    GOSSIP_TRY(window);
-    data::BatchGatherer gather(inputs.shape, *window, *scaling);
+    GOSSIP_TRY_ASSIGN(data::Standardization scaling, effectiveScaling(scenario.dataset, *dataset, share, initial));
+    GOSSIP_TRY_ASSIGN(const auto window, networkInputShape(scenario.training.augment, inputs.shape));
+    data::BatchGatherer gather(inputs.shape, window, scaling);
     // Partition by the true labels: noise affects what a worker learns, not which samples it holds.
-    auto parts = partitionForWorkers(scenario, *dataset, share);
-    GOSSIP_TRY(parts);
+    GOSSIP_TRY_ASSIGN(auto parts, partitionForWorkers(scenario, *dataset, share));
     return std::shared_ptr<const TrainingData>(
-        new TrainingData{dataset, std::move(labels), std::move(*scaling), std::move(gather), std::move(*parts),
+        new TrainingData{dataset, std::move(labels), std::move(scaling), std::move(gather), std::move(parts),
                          stratifiedOrder(dataset->test, classes), stratifiedOrder(dataset->validation, classes),
                          std::max(share.samples, dataset->train.count())});
 }
@@ -162,16 +159,16 @@ Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario
 Result<std::shared_ptr<const nn::Net>> compileNet(const Scenario& scenario, const TrainingData& data)
 {
     const ImageShape& input = data.gather.window();
-    auto layers = resolveModel(scenario.model, input, int(data.dataset->classNames.size()),
-                               findGoodClass(data.dataset->classNames, scenario.dataset.import.goodClass));
-    GOSSIP_TRY(layers);
-    auto weights = data::classWeights(scenario.training, data.dataset->classNames, data.labels, data.parts);
-    GOSSIP_TRY(weights);
+    GOSSIP_TRY_ASSIGN(auto layers,
+                      resolveModel(scenario.model, input, int(data.dataset->classNames.size()),
+                                   findGoodClass(data.dataset->classNames, scenario.dataset.import.goodClass)));
+    GOSSIP_TRY_ASSIGN(auto weights,
+                      data::classWeights(scenario.training, data.dataset->classNames, data.labels, data.parts));
     nn::useOneThread();
-    return nn::Net::compile({.layers = std::move(*layers),
+    return nn::Net::compile({.layers = std::move(layers),
                              .input = input,
                              .batch = scenario.training.batch,
-                             .classWeights = std::move(*weights),
+                             .classWeights = std::move(weights),
                              .labelSmoothing = scenario.training.labelSmoothing});
 }
 
@@ -282,11 +279,10 @@ std::vector<std::uint32_t> exampleSamples(const Dataset& dataset)
 }
 
 Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int threads,
-                            const std::optional<NodeShare>& share, const io::InitialModel& initial)
+                            const std::optional<NodeShare>& share, const InitialModel& initial)
 {
-    Result<Scenario> checked = checkScenario(wanted);
-    GOSSIP_TRY(checked);
-    if (checked->clock == Clock::distributed && !share) {
+    GOSSIP_TRY_ASSIGN(Scenario checked, checkScenario(wanted));
+    if (checked.clock == Clock::distributed && !share) {
         return error(
             GOSSIP_TEXT("This scenario is for several PCs: start it with Other PCs or %1, or choose another clock."),
             {"gossiplab-cli run --pcs N"});
@@ -300,7 +296,7 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
     setup.threads = threads == 0 ? platform::coreCount() : threads;
     // Check before anything is written: later, a failure to create a thread could only terminate the process.
     GOSSIP_TRY(checkThreadsAvailable(setup.threads + kAuxiliaryThreads));
-    setup.scenario = std::move(*checked);
+    setup.scenario = std::move(checked);
     setup.effective = setup.scenario;
     adaptToProtocol(setup.effective);
     const Scenario& running = setup.effective;
@@ -309,19 +305,17 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
         if (!dataset) {
             return error(GOSSIP_TEXT("Training needs a dataset, but none was loaded."));
         }
-        auto labels = data::trainingLabels(
-            own.usesLocalDataset ? restrictedToWorkers(setup.scenario, own.workers) : setup.scenario, *dataset);
-        GOSSIP_TRY(labels);
-        Result<io::InitialModel> loaded = io::loadInitialModel(running, *dataset, initial);
-        GOSSIP_TRY(loaded);
-        setup.initial = std::move(*loaded);
-        auto data = prepareData(running, dataset, std::move(*labels), own, setup.initial);
-        GOSSIP_TRY(data);
-        auto net = compileNet(running, **data);
-        GOSSIP_TRY(net);
+        GOSSIP_TRY_ASSIGN(auto labels,
+                          data::trainingLabels(own.usesLocalDataset ? restrictedToWorkers(setup.scenario, own.workers)
+                                                                    : setup.scenario,
+                                               *dataset));
+        GOSSIP_TRY_ASSIGN(InitialModel loaded, loadInitialModel(running, *dataset, initial));
+        setup.initial = std::move(loaded);
+        GOSSIP_TRY_ASSIGN(auto data, prepareData(running, dataset, std::move(labels), own, setup.initial));
+        GOSSIP_TRY_ASSIGN(auto net, compileNet(running, *data));
         setup.fingerprint = data::DatasetFingerprint(*dataset);
-        setup.data = std::move(*data);
-        setup.net = std::move(*net);
+        setup.data = std::move(data);
+        setup.net = std::move(net);
     }
     setup.work = makeWorkFactory(running, setup.net, setup.data, setup.initial.parameters);
     if (setup.data && running.clock != Clock::distributed) {  // On several PCs, each knows only its own samples.

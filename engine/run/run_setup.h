@@ -27,7 +27,7 @@ struct RunSetup {
     std::shared_ptr<const TrainingData> data;  ///< Null for workloads without data.
     std::shared_ptr<const WorkFactory> work;
     data::DatasetFingerprint fingerprint;  ///< Identifies the dataset.
-    io::InitialModel initial;
+    InitialModel initial;
 
     /// Returns no names for workloads without data.
     [[nodiscard]] std::vector<std::string> classNames() const;
@@ -52,6 +52,6 @@ double runMemoryBytes(const RunSetup& setup, int workers);
 /// \param share  Required for a run on the distributed clock.
 /// \param initial  When resuming, what the run took from `model.init` at its start.
 Result<RunSetup> prepareRun(const Scenario& scenario, DatasetPtr dataset, int threads,
-                            const std::optional<NodeShare>& share = {}, const io::InitialModel& initial = {});
+                            const std::optional<NodeShare>& share = {}, const InitialModel& initial = {});
 
 }  // namespace gossip

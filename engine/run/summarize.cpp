@@ -19,7 +19,7 @@ namespace {
 
 void addInitialModelWarnings(const RunSetup& setup, Summary& summary)
 {
-    summary.seenTestImages = io::countSeenTestImages(setup.initial, *setup.data->dataset);
+    summary.seenTestImages = countSeenTestImages(setup.initial, *setup.data->dataset);
     if (summary.seenTestImages > 0) {
         summary.warnings.push_back(RunWarning::seenTestImages);
     }

@@ -14,8 +14,9 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 PRODUCT = ("app", "datasets", "engine", "ui")
 MAX_FILES_PER_FOLDER = 40
 # A layer includes only its own headers and those of layers with a lower number.
-LAYERS = {"engine/core/": 1, "engine/learning/": 2, "engine/exchange/": 2, "engine/run/": 3, "datasets/": 3,
-          "engine/experiment/": 4, "engine/remote/": 5, "engine/report/": 5}
+LAYERS = {"engine/core/": 1, "engine/learning/": 2, "engine/exchange/": 2, "engine/scenario/": 3, "datasets/": 3,
+          "engine/run/": 4, "engine/compare/": 5, "engine/study/": 5, "engine/lessons/": 5, "engine/remote/": 6,
+          "engine/report/": 6}
 # The window, the command line and the readers of data do not reach into the engine's machinery.
 INTERNAL = r"engine/(learning/nn/(layers|kernels)|exchange/protocols/(?!rule/rule\.h)\w+|run/(workers|clocks))/"
 LICENSE = "SPDX-License-Identifier: GPL-3.0-or-later"
@@ -35,9 +36,9 @@ CONFINED = [
      "Eigen belongs to the topology and the backbone"),
     (r"#include <(lua|lauxlib)", r"engine/exchange/protocols/rule/", ("ui/lab/a.h", "#include <lua.hpp>"), "Lua runs only in the sandbox of a rule"),
     (r"#include <spdlog/", r"engine/run/folder/run_log\.cpp", ("engine/run/a.h", "#include <spdlog/spdlog.h>"), "log through RunLog"),
-    (r"#include <(sys/|netinet/|arpa/|(netdb|unistd|fcntl|dlfcn|iconv|windows|ws2tcpip)\.h)|_WIN32|__linux__|Q_OS_", r"engine/core/system/",
+    (r"#include <(sys/|netinet/|arpa/|(netdb|unistd|fcntl|dlfcn|iconv|windows|ws2tcpip)\.h)|_WIN32|__linux__|Q_OS_", r"engine/core/platform/",
      ("ui/shell/a.h", "#ifdef _WIN32"), "calls to the operating system belong to linux.cpp and windows.cpp"),
-    (r"#include <zmq|\b(openUdpSocket|sendDatagram|resolveHostName)\b", r"engine/remote/transport/|engine/core/system/", ("engine/run/a.h", "#include <zmq.h>"),
+    (r"#include <zmq|\b(openUdpSocket|sendDatagram|resolveHostName)\b", r"engine/remote/transport/|engine/core/platform/", ("engine/run/a.h", "#include <zmq.h>"),
      "only the transport can send anything"),
     (r"#include <mpi\.h", r"app/mpi/", ("app/cli/a.h", "#include <mpi.h>"), "only the module that is loaded on demand links MPI"),
     (r"#include <sodium", r"engine/remote/transport/|engine/learning/backbone/pretrained\.cpp", ("engine/run/a.h", "#include <sodium.h>"),
@@ -107,6 +108,9 @@ def problems(path, text):
     for pattern, allowed, _, reason in CONFINED:
         if (found := re.search(pattern, text)) and not re.match(allowed, path):
             yield f"{path}: {found[0]}: {reason}"
+    for namespace in re.findall(r"^namespace (?:gossip::)?(\w+)[\w:]* \{$", text, re.MULTILINE):
+        if namespace != "gossip" and namespace not in path.split("/"):
+            yield f"{path}: namespace {namespace}: a namespace is named after a folder that holds the file"
     for header in included_paths(text):
         if problem := include_problem(path, header):
             yield f"{path}: includes {header}: {problem}"
@@ -134,6 +138,7 @@ class Architecture(unittest.TestCase):
             ("app/cli/a.h", '#include "engine/run/clocks/scheduler.h"', "internal to the engine"),
             ("app/cli/a.h", '#include "ui/shell/main_window.h"', "does not belong"),
             ("ui/data/a.h", '#include "ui/lab/lab_page.h"', "features do not depend"),
+            ("engine/study/a.h", "namespace gossip::datasets {", "named after a folder"),
             ("engine/new/a.h", '#include "engine/core/result.h"', "belongs to no module"),
         ]
         for path, text, reason in planted:

@@ -88,7 +88,7 @@ void scoring(benchmark::State& state)
     std::vector<float> logits(250 * kClasses);
     std::generate(logits.begin(), logits.end(), [&] { return float(random.normal()); });
     for (auto turn : state) {
-        metrics::ScoreAccumulator counted(kClasses);
+        ScoreAccumulator counted(kClasses);
         for (std::size_t i = 0; i < 250; ++i) {
             counted.add(std::span(logits).subspan(i * kClasses, kClasses), int(i % kClasses));
         }

@@ -4,8 +4,8 @@
 //   screenshots en|ja [--frames]
 //
 // With --frames, it saves only the README's animation, as frame-000.png and so on. All data are synthetic.
-#include "engine/experiment/demo.h"
-#include "engine/experiment/lesson/lesson.h"
+#include "engine/lessons/demo.h"
+#include "engine/lessons/lesson.h"
 #include "tests/bench/stage.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/bundled_files.h"

@@ -14,14 +14,14 @@ constexpr ImageShape kPixel{1, 1, 1};
 
 std::vector<QByteArray> fuzz::seeds()
 {
-    io::TrainedModel own;
+    TrainedModel own;
     own.layers = kLayers;
     own.sampleShape = own.input = kPixel;
     own.parameters = {1, 2, 3, 4, 5, 6};
     own.mean = own.deviation = {1};
     own.classNames = {"b", "c"};
     const nn::StoredTensor one{{1}, {1}};
-    return {QByteArray::fromStdString(*io::toSafetensors(own)),
+    return {QByteArray::fromStdString(*toSafetensors(own)),
             QByteArray::fromStdString(test::safetensorsFile({{"0.weight", {{1, 1, 1, 1}, {2}}},
                                                              {"1.weight", one},
                                                              {"1.bias", one},
@@ -40,7 +40,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     Scenario scenario;
     scenario.model = {.id = "", .layers = kLayers, .init = fuzz::written("init.safetensors", {data, size})};
     const Dataset dataset{.id = "", .shape = kPixel, .classNames = {"a", "b"}, .train = {}, .test = {}};
-    if (const auto initial = io::loadInitialModel(scenario, dataset)) {
+    if (const auto initial = loadInitialModel(scenario, dataset)) {
         fuzz::must(initial->parameters.size() == 6 && initial->scaling.mean.size() <= 1);
     } else {
         fuzz::mustBeOneSentence(initial.error().message);

@@ -14,9 +14,9 @@
 namespace gossip::test {
 
 /// Returns a model for three classes, with a random patch head on the backbone in \p file.
-inline io::TrainedModel modelWithBackbone(const std::string& file, const ImageShape& images)
+inline TrainedModel modelWithBackbone(const std::string& file, const ImageShape& images)
 {
-    io::TrainedModel model;
+    TrainedModel model;
     model.backbone = *loadBackbone(file);
     model.input = model.backbone->featureShape(images);
     const int features = model.input.channels;
@@ -40,7 +40,7 @@ inline io::TrainedModel modelWithBackbone(const std::string& file, const ImageSh
 }
 
 /// Gives the model of modelWithBackbone() a random Gaussian.
-inline void addRandomGaussian(io::TrainedModel& model)
+inline void addRandomGaussian(TrainedModel& model)
 {
     RandomStream random(5, RandomPurpose::init, 0);
     const std::size_t width = model.mean.size() / 3;
@@ -62,7 +62,7 @@ inline LabeledSamples randomImages(const ImageShape& shape, std::size_t count)
 }
 
 /// Applies the head of modelWithBackbone() by hand to the features of the first image in \p pixels.
-inline std::vector<double> logitsOf(const io::TrainedModel& model, std::span<const std::uint8_t> pixels)
+inline std::vector<double> logitsOf(const TrainedModel& model, std::span<const std::uint8_t> pixels)
 {
     const PatchFeatures image =
         FeatureExtractor(model.backbone, model.sampleShape).extract(pixels.first(model.sampleShape.size()));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/system/atomic_file.h"
+#include "engine/core/platform/atomic_file.h"
 #include "engine/run/folder/cluster_result.h"
 #include "tests/support/run_files.h"
 

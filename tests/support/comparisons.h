@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/experiment_plan.h"
+#include "engine/compare/plan/comparison_plan.h"
 
 #include <QByteArray>
 #include <QDir>
@@ -34,7 +34,7 @@ inline std::string smallWithoutTarget()
     return scenario.replace(scenario.find("\"goal\": 0.5"), 11, "\"goal\": 0");
 }
 
-inline Result<ExperimentPlan> tryPlan(const std::string& json)
+inline Result<ComparisonPlan> tryPlan(const std::string& json)
 {
     return readComparison(json, "/nowhere", [](const std::string& name) -> Result<ScenarioText> {
         return name == "small" ? Result<ScenarioText>(ScenarioText{kSmallScenario, "/scenarios"})
@@ -42,9 +42,9 @@ inline Result<ExperimentPlan> tryPlan(const std::string& json)
     });
 }
 
-inline ExperimentPlan planOf(const std::string& json)
+inline ComparisonPlan planOf(const std::string& json)
 {
-    Result<ExperimentPlan> plan = tryPlan(json);
+    Result<ComparisonPlan> plan = tryPlan(json);
     if (!plan) {
         qFatal("%s", plan.error().str().c_str());
     }

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/core/vector_ops.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/support/serial_scheduler.h"
 
 #include <cmath>

@@ -9,10 +9,10 @@ namespace gossip::test {
 /// Copies a model file, and gives the copy another decision rule.
 inline Result<void> copyWithRule(const std::string& from, const std::string& to, const InspectionRule& rule)
 {
-    Result<io::TrainedModel> model = io::readModel(from);
+    Result<TrainedModel> model = readModel(from);
     GOSSIP_TRY(model);
     model->inspection = rule;
-    return io::writeModel(*model, to);
+    return writeModel(*model, to);
 }
 
 }  // namespace gossip::test

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/system/files.h"
+#include "engine/core/platform/files.h"
 #include "engine/remote/node/node.h"
 #include "engine/remote/node/switchboard.h"
 #include "engine/remote/session/wire_messages.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/run/scenario/fields.h"
+#include "engine/scenario/fields.h"
 #include "tests/support/run_files.h"
 
 #include <nlohmann/json.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/experiment.h"
+#include "engine/compare/comparison.h"
 #include "tests/support/comparisons.h"
 #include "tests/support/run_files.h"
 
@@ -36,11 +36,11 @@ inline std::string protocolsComparedIn(const QTemporaryDir& dir, const std::vect
                                        const Settings& settings = {})
 {
     const std::string folder = dir.filePath(QStringLiteral("protocols")).toStdString();
-    const Result<ExperimentPlan> plan = planComparison(
+    const Result<ComparisonPlan> plan = planComparison(
         {.scenario = *ScenarioDocument(scenario).with(settings), .protocols = protocols, .seeds = seeds});
     const auto load = [](const Scenario&) -> Result<DatasetPtr> { return stripes(); };
-    const Result<std::unique_ptr<Experiment>> started =
-        plan ? Experiment::start(*plan, load, {.folder = folder, .threads = 2}) : plan.error();
+    const Result<std::unique_ptr<Comparison>> started =
+        plan ? Comparison::start(*plan, load, {.folder = folder, .threads = 2}) : plan.error();
     if (!started) {
         qFatal("%s", started.error().str().c_str());
     }
@@ -53,8 +53,8 @@ inline std::string comparisonIn(const QTemporaryDir& dir, const std::string& jso
 {
     const std::string folder = dir.filePath(QStringLiteral("settings")).toStdString();
     const auto load = [](const Scenario&) -> Result<DatasetPtr> { return stripes(); };
-    const Result<std::unique_ptr<Experiment>> started =
-        Experiment::start(planOf(json), load, {.folder = folder, .threads = 2});
+    const Result<std::unique_ptr<Comparison>> started =
+        Comparison::start(planOf(json), load, {.folder = folder, .threads = 2});
     if (!started) {
         qFatal("%s", started.error().str().c_str());
     }

@@ -3,8 +3,8 @@
 
 #include "datasets/catalog/catalog.h"
 #include "engine/run/run.h"
-#include "engine/run/scenario/parser.h"
-#include "engine/run/scenario/scenario_document.h"
+#include "engine/scenario/parser.h"
+#include "engine/scenario/scenario_document.h"
 
 #include <QByteArray>
 #include <QFile>

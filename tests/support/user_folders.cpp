@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A test that is started without CTest must not use the developer's backbones and caches either.
-#include "engine/core/system/process.h"
+#include "engine/core/platform/process.h"
 
 #include <cstdlib>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/zip_archive.h"
+#include "datasets/io/zip_archive.h"
 
 #include <algorithm>
 #include <string>

@@ -3,7 +3,7 @@
 
 #include "engine/core/mutex.h"
 #include "engine/core/ordered_task.h"
-#include "engine/core/system/process.h"
+#include "engine/core/platform/process.h"
 #include "ui/common/engine_text.h"
 
 #include <QCoreApplication>

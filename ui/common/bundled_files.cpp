@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/bundled_files.h"
 
-#include "engine/core/system/process.h"
+#include "engine/core/platform/process.h"
 
 #include <QFile>
 

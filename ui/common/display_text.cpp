@@ -6,7 +6,7 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/metrics/primary_metric.h"
-#include "engine/run/scenario/key_labels.h"
+#include "engine/scenario/key_labels.h"
 #include "ui/common/engine_text.h"
 
 #include <QCoreApplication>

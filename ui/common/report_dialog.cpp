@@ -46,9 +46,8 @@ gossip::Result<void> writeStudyFile(const std::string& folder, const gossip::rep
         GOSSIP_TRY(gossip::exportFolder(folder, path.toStdString(), {}, {translatorFor(language)}));
         return {};
     }
-    const auto document = gossip::report::buildReport(folder, options);
-    GOSSIP_TRY(document);
-    return writeReport(*document, path.toStdString(), language);
+    GOSSIP_TRY_ASSIGN(const auto document, gossip::report::buildReport(folder, options));
+    return writeReport(document, path.toStdString(), language);
 }
 
 }  // namespace

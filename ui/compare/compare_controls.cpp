@@ -2,7 +2,7 @@
 #include "ui/compare/compare_controls.h"
 
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/run/scenario/key_labels.h"
+#include "engine/scenario/key_labels.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/theme/role.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/compare_form.h"
 
-#include "engine/run/scenario/fields.h"
-#include "engine/run/scenario/key_labels.h"
+#include "engine/scenario/fields.h"
+#include "engine/scenario/key_labels.h"
 
 #include <QRegularExpression>
 
@@ -44,11 +44,10 @@ Result<VariedKey> readVariedSetting(const VariedSetting& setting)
 {
     const FieldInfo field = describeKey(setting.key);
     const double scale = field.isPercent ? 100.0 : 1.0;
-    const auto numbers =
-        readNumberList(setting.values, keyLabel(setting.key), field.minimum * scale, field.maximum * scale);
-    GOSSIP_TRY(numbers);
+    GOSSIP_TRY_ASSIGN(const auto numbers, readNumberList(setting.values, keyLabel(setting.key), field.minimum * scale,
+                                                         field.maximum * scale));
     VariedKey varied{setting.key, {}};
-    for (const double number : *numbers) {
+    for (const double number : numbers) {
         varied.values.push_back(QString::number(number / scale, 'g', 12).toStdString());
     }
     return varied;
@@ -72,10 +71,10 @@ Result<void> addVariedProtocols(const CompareForm& form, ComparisonRequest& requ
     } else if (form.vary == CompareForm::Vary::protocolAndLoss) {
         request.vary.push_back({"network.loss", {"0", "0.1", "0.3"}});
     } else if (form.hasEqualTraffic && !form.hasRule()) {
-        const auto budgets = readNumberList(form.trafficMb, {QT_TRANSLATE_NOOP("engine", "Equal traffic"), {}},
-                                            kMinTrafficMb, kMaxTrafficMb);
-        GOSSIP_TRY(budgets);
-        for (const double megabytes : *budgets) {
+        GOSSIP_TRY_ASSIGN(const auto budgets,
+                          readNumberList(form.trafficMb, {QT_TRANSLATE_NOOP("engine", "Equal traffic"), {}},
+                                         kMinTrafficMb, kMaxTrafficMb));
+        for (const double megabytes : budgets) {
             request.trafficBudgets.push_back(std::round(megabytes * kBytesPerMb));
         }
     }
@@ -88,9 +87,8 @@ Result<void> addVariedSettings(const CompareForm& form, ComparisonRequest& reque
         return error(QT_TRANSLATE_NOOP("engine", "Choose two different settings."));
     }
     for (std::size_t i = 0; i < form.settingCount(); ++i) {
-        const Result<VariedKey> varied = readVariedSetting(form.settings[i]);
-        GOSSIP_TRY(varied);
-        request.vary.push_back(*varied);
+        GOSSIP_TRY_ASSIGN(const VariedKey varied, readVariedSetting(form.settings[i]));
+        request.vary.push_back(varied);
     }
     return {};
 }
@@ -123,9 +121,8 @@ Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const Scena
     if (isTraining && lab.stop.targetAccuracy == 0.0 && request.trafficBudgets.empty() && lab.faults.empty()) {
         settings.push_back("stop.target_accuracy=" + fieldValue(lab, "evaluation.goal"));
     }
-    const Result<ScenarioDocument> simulated = scenario.with(settings);
-    GOSSIP_TRY(simulated);
-    request.scenario = *simulated;
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument simulated, scenario.with(settings));
+    request.scenario = simulated;
     return request;
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/experiment_plan.h"
+#include "engine/compare/plan/comparison_plan.h"
 #include "ui/lab/session/rule_session.h"
 
 #include <QString>

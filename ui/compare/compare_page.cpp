@@ -3,7 +3,7 @@
 
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/comparison_report.h"
-#include "engine/run/scenario/rule_file.h"
+#include "engine/scenario/rule_file.h"
 #include "ui/common/block_view.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
@@ -130,15 +130,15 @@ void ComparePage::exportResult()
 
 QString ComparePage::activityText() const
 {
-    const ExperimentProgress& progress = m_session.experiment().progress();
+    const ComparisonProgress& progress = m_session.experiment().progress();
     switch (m_session.experiment().phase()) {
-    case ExperimentController::Phase::idle:
+    case ComparisonController::Phase::idle:
         return m_session.isExporting() ? tr("Saving…") : QString();
-    case ExperimentController::Phase::preparing:
+    case ComparisonController::Phase::preparing:
         return tr("Reading the data…");
-    case ExperimentController::Phase::stopping:
+    case ComparisonController::Phase::stopping:
         return tr("Saving what has been trained so far…");
-    case ExperimentController::Phase::running:
+    case ComparisonController::Phase::running:
         break;
     }
     // Whole minutes keep the text from fluctuating with the estimate.
@@ -194,14 +194,14 @@ void ComparePage::showResult(const ComparisonResult& result)
 
 void ComparePage::refresh()
 {
-    const ExperimentController& experiment = m_session.experiment();
+    const ComparisonController& experiment = m_session.experiment();
     const bool isActive = m_session.isActive();
-    const bool isRunning = experiment.phase() == ExperimentController::Phase::running;
+    const bool isRunning = experiment.phase() == ComparisonController::Phase::running;
     m_sidebar->setFixedWidth(kCompareSidebarWidth.rounded());
     const CompareForm& form = m_session.form();
     m_start->setText(form.repeatsRace() ? tr("Repeat this race with %1 seeds").arg(form.seeds) : tr("Start"));
     m_start->setEnabled(!isActive);
-    m_stop->setEnabled(isActive && experiment.phase() != ExperimentController::Phase::stopping);
+    m_stop->setEnabled(isActive && experiment.phase() != ComparisonController::Phase::stopping);
     m_export->setEnabled(m_session.canExport());
     m_activity->setText(activityText());
     m_progress->setFixedWidth(kCompareProgressWidth.rounded());

@@ -20,9 +20,8 @@ namespace {
 
 Result<ComparisonResult> readComparisonResult(const std::string& folder)
 {
-    const Result<ExperimentOutcome> outcome = readExperimentFolder(folder);
-    GOSSIP_TRY(outcome);
-    return comparisonResult(*outcome, folder);
+    GOSSIP_TRY_ASSIGN(const ComparisonOutcome outcome, readComparisonFolder(folder));
+    return comparisonResult(outcome, folder);
 }
 
 Result<void> writeComparisonFile(const ComparisonResult& result, const std::string& folder, const QString& path,
@@ -38,12 +37,11 @@ Result<void> writeComparisonFile(const ComparisonResult& result, const std::stri
         return error(QT_TRANSLATE_NOOP("engine", "%1: the file extension selects the format; use one of %2"),
                      {path.toStdString(), ".pdf, .csv, .xlsx, .png, .svg"});
     }
-    Result<report::Document> document = report::buildReport(folder);
-    GOSSIP_TRY(document);
+    GOSSIP_TRY_ASSIGN(report::Document document, report::buildReport(folder));
     if (isChart) {  // An image has the report's caption, but only the chart that the page shows.
-        document->blocks = report::comparisonOverview(result);
+        document.blocks = report::comparisonOverview(result);
     }
-    return writeReport(*document, path.toStdString(), language);
+    return writeReport(document, path.toStdString(), language);
 }
 
 }  // namespace
@@ -53,9 +51,9 @@ CompareSession::CompareSession(DatasetLoader& loader, QObject* parent)
       m_loader(loader),
       m_experiment(loader)
 {
-    connect(&m_experiment, &ExperimentController::phaseChanged, this, &CompareSession::onPhaseChanged);
-    connect(&m_experiment, &ExperimentController::failed, this, &CompareSession::failed);
-    connect(&m_experiment, &ExperimentController::updated, this, [this] {
+    connect(&m_experiment, &ComparisonController::phaseChanged, this, &CompareSession::onPhaseChanged);
+    connect(&m_experiment, &ComparisonController::failed, this, &CompareSession::failed);
+    connect(&m_experiment, &ComparisonController::updated, this, [this] {
         const std::size_t ended = m_experiment.rows().size();
         if (std::exchange(m_endedRuns, ended) != ended && !m_runningFolder.isEmpty()) {
             read(m_runningFolder);
@@ -93,7 +91,7 @@ void CompareSession::open(const QString& folder)
 void CompareSession::onPhaseChanged()
 {
     // The earlier result stays until the runs begin, so that a mistake in the form does not remove it.
-    if (m_experiment.phase() == ExperimentController::Phase::running) {
+    if (m_experiment.phase() == ComparisonController::Phase::running) {
         m_runningFolder = m_experiment.folder();
         m_result.reset();
         read(m_runningFolder);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/comparison/comparison_result.h"
+#include "engine/compare/result/comparison_result.h"
 #include "ui/common/background_job.h"
-#include "ui/common/session/experiment_controller.h"
 #include "ui/compare/compare_form.h"
+#include "ui/compare/comparison_controller.h"
 
 #include <QObject>
 
@@ -31,7 +31,7 @@ public:
     void open(const QString& folder);
     void stop() { m_experiment.stop(); }  ///< The runs that have ended are kept and shown.
     [[nodiscard]] bool isActive() const { return m_experiment.isActive(); }
-    [[nodiscard]] const ExperimentController& experiment() const { return m_experiment; }
+    [[nodiscard]] const ComparisonController& experiment() const { return m_experiment; }
 
     /// Returns the comparison as far as it has run, or null if there is none.
     [[nodiscard]] const std::shared_ptr<const ComparisonResult>& result() const { return m_result; }
@@ -55,7 +55,7 @@ private:
 
     DatasetLoader& m_loader;
     CompareForm m_form;
-    ExperimentController m_experiment;
+    ComparisonController m_experiment;
     std::shared_ptr<const ComparisonResult> m_result;
     QString m_resultFolder;
     QString m_runningFolder;  ///< Empty unless runs are being executed.

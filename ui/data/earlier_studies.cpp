@@ -2,9 +2,9 @@
 #include "ui/data/earlier_studies.h"
 
 #include "datasets/import/corrections.h"
-#include "engine/experiment/study/judged_samples.h"
-#include "engine/experiment/study/study_folder.h"
 #include "engine/run/folder/run_files.h"
+#include "engine/study/judged_samples.h"
+#include "engine/study/study_folder.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/runs_folder.h"
 

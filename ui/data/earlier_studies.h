@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/study/study.h"
+#include "engine/study/study.h"
 
 #include <QDateTime>
 #include <QString>

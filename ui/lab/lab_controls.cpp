@@ -3,8 +3,8 @@
 
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/derived_metrics.h"
-#include "engine/run/scenario/fields.h"
-#include "engine/run/scenario/key_labels.h"
+#include "engine/scenario/fields.h"
+#include "engine/scenario/key_labels.h"
 #include "ui/common/cluster/pc_session.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"

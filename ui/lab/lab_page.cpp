@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/lab_page.h"
 
-#include "engine/experiment/lesson/lesson_metric_names.h"
+#include "engine/lessons/lesson_metric_names.h"
 #include "engine/run/decision_map.h"
 #include "ui/common/display_text.h"
 #include "ui/common/label_and_panel.h"
@@ -136,7 +136,7 @@ void LabPage::setLessonView(const std::optional<LessonView>& view)
     m_hasSidebar = !view || !view->controls.empty();
     m_runRow->setVisible(!view);
     m_map->setLinksEditable(view && view->areLinksEditable);
-    m_map->allowTimeline(!view || view->observed == lesson::kStepsDone);  // Only such a step is about waiting.
+    m_map->allowTimeline(!view || view->observed == lessons::kStepsDone);  // Only such a step is about waiting.
     m_charts->setObservedMetric(view ? view->observed : std::string());
     m_runBar->setStartBlocker(view ? view->startBlocker : QString());
     refresh();

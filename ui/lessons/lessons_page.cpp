@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lessons/lessons_page.h"
 
-#include "engine/experiment/lesson/lesson_catalog.h"
+#include "engine/lessons/lesson_catalog.h"
 #include "engine/report/worksheet.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"

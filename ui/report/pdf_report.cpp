@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/report/pdf_report.h"
 
-#include "engine/run/scenario/provenance.h"
+#include "engine/scenario/provenance.h"
 #include "ui/report/figures.h"
 #include "ui/report/formula.h"
 #include "ui/report/pagination.h"

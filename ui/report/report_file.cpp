@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/report/report_file.h"
 
-#include "engine/core/system/process.h"
+#include "engine/core/platform/process.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/run/scenario/provenance.h"
+#include "engine/scenario/provenance.h"
 #include "ui/report/pdf_report.h"
 #include "ui/report/slide.h"
 

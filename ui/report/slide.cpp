@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/report/slide.h"
 
-#include "engine/run/scenario/provenance.h"
+#include "engine/scenario/provenance.h"
 #include "ui/report/figures.h"
 
 #include <QBuffer>

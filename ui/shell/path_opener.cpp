@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/path_opener.h"
 
+#include "engine/compare/comparison.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/experiment/experiment.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/recent_files.h"

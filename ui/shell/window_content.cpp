@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/window_content.h"
 
-#include "engine/experiment/proposal/inspect.h"
+#include "engine/study/proposal/inspect.h"
 #include "ui/common/message_bar.h"
 #include "ui/compare/compare_page.h"
 #include "ui/data/data_page.h"
@@ -51,7 +51,7 @@ WindowContent::WindowContent(MainWindow& mainWindow, WindowSessions& sessions, L
     connect(&sessions.lab.control(), &RunSession::started, this, &WindowContent::clearMessages);
     connect(&sessions.compare, &CompareSession::exported, this, &WindowContent::clearMessages);
     connect(&sessions.compare, &CompareSession::changed, this, [this] {
-        if (m_sessions.compare.experiment().phase() == ExperimentController::Phase::preparing) {
+        if (m_sessions.compare.experiment().phase() == ComparisonController::Phase::preparing) {
             clearMessages();
         }
     });

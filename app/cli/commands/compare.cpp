@@ -2,17 +2,17 @@
 #include "cli/commands.h"
 #include "cli/common/output.h"
 #include "cli/common/terminal_format.h"
-#include "cli/experiment_command.h"
+#include "cli/comparison_command.h"
 #include "cli/json.h"
 #include "cli/result_text.h"
 #include "cli/scenario_file.h"
 #include "cli/shared_options.h"
+#include "engine/compare/plan/named_rules.h"
+#include "engine/compare/plan/setting_notes.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/experiment/comparison/named_rules.h"
-#include "engine/experiment/comparison/setting_notes.h"
 #include "engine/report/comparison_report.h"
-#include "engine/run/scenario/rule_file.h"
+#include "engine/scenario/rule_file.h"
 
 #include <CLI/CLI.hpp>
 
@@ -42,7 +42,7 @@ struct CompareArguments {
     std::vector<std::uint64_t> seeds;
     std::string equal;
     bool tunes = false;
-    ExperimentArguments common;
+    ComparisonArguments common;
 
     [[nodiscard]] bool variesSomething() const
     {
@@ -130,14 +130,13 @@ Result<void> addOptionsToFile(const CompareArguments& arguments, Json& file)
     } else if (!arguments.protocols.empty()) {
         file["protocols"] = arguments.protocols;
     }
-    const Result<RuleFiles> given = readRuleFiles(arguments.ruleFiles);
-    GOSSIP_TRY(given);
-    if (!given->rules.empty() && file.contains("variants")) {
+    GOSSIP_TRY_ASSIGN(const RuleFiles given, readRuleFiles(arguments.ruleFiles));
+    if (!given.rules.empty() && file.contains("variants")) {
         return error("--rule cannot be added to a comparison that lists its variants; add the rule to that list");
     }
-    experiment::addRules(file, given->rules);
-    if (!given->unusable.empty()) {
-        file["notes"] = {{experiment::kUnusableFiles, {{kRuleId, given->unusable}}}};
+    compare::addRules(file, given.rules);
+    if (!given.unusable.empty()) {
+        file["notes"] = {{compare::kUnusableFiles, {{kRuleId, given.unusable}}}};
     }
     if (!arguments.trafficBudgets.empty()) {
         file["match_traffic"] = arguments.trafficBudgets;
@@ -154,23 +153,22 @@ Result<void> addOptionsToFile(const CompareArguments& arguments, Json& file)
     return {};
 }
 
-Result<ExperimentPlan> planFromArguments(const CompareArguments& arguments, const DataLoader& load)
+Result<ComparisonPlan> planFromArguments(const CompareArguments& arguments, const DataLoader& load)
 {
     std::error_code unreadable;
     const auto ready = readyComparisonFiles();
     const bool isReady =
         ready.contains(arguments.source) && !std::filesystem::is_regular_file(arguments.source, unreadable);
     const std::string source = isReady ? ready.at(arguments.source) : arguments.source;
-    const Result<std::string> text = readScenarioText(source);
-    GOSSIP_TRY(text);
+    GOSSIP_TRY_ASSIGN(const std::string text, readScenarioText(source));
     const std::string folder = scenarioFolder(source);
 
-    const bool isFile = isComparisonFile(*text);
-    auto file = isFile ? Json::parse(*text) : Json{{"scenario", source}};
+    const bool isFile = isComparisonFile(text);
+    auto file = isFile ? Json::parse(text) : Json{{"scenario", source}};
     GOSSIP_TRY(addOptionsToFile(arguments, file));
     const auto resolve = [&](const std::string& name) -> Result<ScenarioText> {
         if (!isFile) {
-            return ScenarioText{*text, folder};
+            return ScenarioText{text, folder};
         }
         const std::string beside = (std::filesystem::path(folder) / name).string();
         const std::string& where = std::filesystem::is_regular_file(beside, unreadable) ? beside : name;
@@ -178,7 +176,7 @@ Result<ExperimentPlan> planFromArguments(const CompareArguments& arguments, cons
         return found ? Result<ScenarioText>(ScenarioText{*found, scenarioFolder(where)}) : found.error();
     };
     const std::string json = file.dump(-1, ' ', false, Json::error_handler_t::replace);
-    Result<ExperimentPlan> plan = readComparison(json, isFile ? folder : ".", resolve, load);
+    Result<ComparisonPlan> plan = readComparison(json, isFile ? folder : ".", resolve, load);
     if (plan && !isFile && !arguments.variesSomething()) {
         return error("Say what to compare with --protocols, --rule, --vary or --match-traffic");
     }
@@ -207,8 +205,8 @@ std::string comparisonText(const ComparisonResult& result, const std::string& fo
 /// Runs a comparison, or prints or continues the one in a folder. Returns the exit code.
 Result<int> compareCommand(const CLI::App& command, CompareArguments arguments)
 {
-    const DataLoader load = experimentLoader(arguments.common.quiet, DataWarnings::print);
-    const auto print = [&arguments](const ExperimentOutcome& outcome, const std::string& folder) {
+    const DataLoader load = comparisonLoader(arguments.common.quiet, DataWarnings::print);
+    const auto print = [&arguments](const ComparisonOutcome& outcome, const std::string& folder) {
         const ComparisonResult result = comparisonResult(outcome, folder);
         return printOutput(arguments.common.json ? comparisonJson(result) : comparisonText(result, folder));
     };
@@ -219,18 +217,15 @@ Result<int> compareCommand(const CLI::App& command, CompareArguments arguments)
             GOSSIP_TRY(refuseOptions(command, {"--jobs", "--threads"},
                                      "applies to an existing comparison only with --resume"));
         }
-        Result<ExperimentOutcome> there = openExperiment(arguments.source, arguments.common);
-        GOSSIP_TRY(there);
+        GOSSIP_TRY_ASSIGN(ComparisonOutcome there, openExperiment(arguments.source, arguments.common));
         if (!arguments.seeds.empty()) {
-            Result<ExperimentPlan> extended = withMoreSeeds(there->plan, arguments.seeds);
-            GOSSIP_TRY(extended);
-            there->plan = std::move(*extended);
+            GOSSIP_TRY_ASSIGN(ComparisonPlan extended, withMoreSeeds(there.plan, arguments.seeds));
+            there.plan = std::move(extended);
         }
-        return revisitExperiment(std::move(*there), arguments.common, load, print);
+        return revisitComparison(std::move(there), arguments.common, load, print);
     }
-    Result<ExperimentPlan> plan = planFromArguments(arguments, experimentLoader(arguments.common.quiet));
-    GOSSIP_TRY(plan);
-    return runExperiment(std::move(*plan), arguments.common, load, print);
+    GOSSIP_TRY_ASSIGN(ComparisonPlan plan, planFromArguments(arguments, comparisonLoader(arguments.common.quiet)));
+    return runComparison(std::move(plan), arguments.common, load, print);
 }
 
 constexpr const char* kCompareHelp =
@@ -295,7 +290,7 @@ void addCompareCommand(CLI::App& app, int& exitCode)
                      "What all variants get: the time that the scenario takes without waiting (default), or its epochs "
                      "and steps")
         ->type_name("time|epochs");
-    addExperimentOptions(*command, arguments->common);
+    addComparisonOptions(*command, arguments->common);
     command->footer(kCompareHelp);
     command->callback([command, arguments, &exitCode] { exitCode = exitCodeOf(compareCommand(*command, *arguments)); });
 }

@@ -7,12 +7,12 @@
 #include "cli/shared_options.h"
 #include "cli/user_data.h"
 #include "datasets/import/import.h"
-#include "engine/core/system/atomic_file.h"
-#include "engine/core/system/files.h"
+#include "engine/core/platform/atomic_file.h"
+#include "engine/core/platform/files.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/experiment/proposal/import_export.h"
-#include "engine/run/scenario/model_label.h"
+#include "engine/scenario/model_label.h"
+#include "engine/study/proposal/import_export.h"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>

@@ -6,15 +6,15 @@
 #include "cli/common/terminal_format.h"
 #include "cli/document_file.h"
 #include "cli/shared_options.h"
+#include "engine/compare/comparison.h"
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/experiment/experiment.h"
-#include "engine/experiment/study/study_folder.h"
-#include "engine/experiment/study/study_model.h"
 #include "engine/learning/model_files/model_export.h"
 #include "engine/report/export/run_export.h"
 #include "engine/run/run.h"
+#include "engine/study/study_folder.h"
+#include "engine/study/study_model.h"
 
 #include <CLI/CLI.hpp>
 
@@ -127,10 +127,9 @@ Result<int> exportFromStudy(const Study& study, const ExportArguments& arguments
         return error("--heat-map needs the pretrained model and a good class");
     }
     const Result<StudyModel> chosen = chooseStudyModel(study, arguments);
-    Result<io::TrainedModel> model = chosen ? loadStudyModel(study, arguments.folder, *chosen) : chosen.error();
-    GOSSIP_TRY(model);
-    model->outputsHeatMap = arguments.heatMap;
-    GOSSIP_TRY(io::writeModel(*model, arguments.file));
+    GOSSIP_TRY_ASSIGN(TrainedModel model, chosen ? loadStudyModel(study, arguments.folder, *chosen) : chosen.error());
+    model.outputsHeatMap = arguments.heatMap;
+    GOSSIP_TRY(writeModel(model, arguments.file));
     printRaisedFalseAlarmRate(study, *chosen);
     if (study.verdict == StudyVerdict::checkData || study.verdict == StudyVerdict::notUsable) {
         printDiagnostic("Warning: " + studyPage(study).headline.str() + " " + studyPage(study).explanation.str(),
@@ -184,12 +183,11 @@ Result<void> checkFormatAndOptions(const CLI::App& command, const ExportArgument
 
 Result<int> exportDocument(const ExportArguments& arguments)
 {
-    const Result<report::Document> document = report::buildReport(arguments.folder, arguments.pdf);
-    GOSSIP_TRY(document);
-    if (arguments.pdf.hasImages && document->studyImages.empty()) {
+    GOSSIP_TRY_ASSIGN(const report::Document document, report::buildReport(arguments.folder, arguments.pdf));
+    if (arguments.pdf.hasImages && document.studyImages.empty()) {
         return error("--images has no effect, because the folder of this study has no images");
     }
-    const Result<void> written = writeDocument(*document, arguments.file, arguments.language);
+    const Result<void> written = writeDocument(document, arguments.file, arguments.language);
     const bool isPdf = lowercaseExtension(arguments.file) == "pdf";
     return written ? kExitDone : printDiagnostic(written.error().str(), isPdf ? kExitFailed : kExitBadInput);
 }
@@ -200,26 +198,23 @@ Result<int> exportCommand(const CLI::App& command, const ExportArguments& argume
     GOSSIP_TRY(checkKeepsSources(arguments.file, arguments.folder));
     GOSSIP_TRY(checkFormatAndOptions(command, arguments));
     if (isStudyFolder(arguments.folder)) {
-        const Result<Study> study = readStudy(arguments.folder);
-        GOSSIP_TRY(study);
-        GOSSIP_TRY(study->data.goodClass ? Result<void>() : refuseInspectionOptions(command));
+        GOSSIP_TRY_ASSIGN(const Study study, readStudy(arguments.folder));
+        GOSSIP_TRY(study.data.goodClass ? Result<void>() : refuseInspectionOptions(command));
         if (isModelFormat(arguments.file)) {
-            return exportFromStudy(*study, arguments);
+            return exportFromStudy(study, arguments);
         }
     }
     if (isDocumentFormat(lowercaseExtension(arguments.file))) {
         return exportDocument(arguments);
     }
-    const Result<ModelChoice> model = readModelChoice(arguments.model);
-    GOSSIP_TRY(model);
+    GOSSIP_TRY_ASSIGN(const ModelChoice model, readModelChoice(arguments.model));
     const Result<TextTranslator> translate = exportTranslator(arguments.language);
     if (!translate) {
         return printDiagnostic(translate.error().str(), kExitFailed);
     }
-    const Result<std::vector<LocalizedText>> written =
-        exportFolder(arguments.folder, arguments.file, *model, {.translate = *translate});
-    GOSSIP_TRY(written);
-    for (const LocalizedText& note : *written) {
+    GOSSIP_TRY_ASSIGN(const std::vector<LocalizedText> written,
+                      exportFolder(arguments.folder, arguments.file, model, {.translate = *translate}));
+    for (const LocalizedText& note : written) {
         printDiagnostic(note.str(), kExitDone);
     }
     return kExitDone;

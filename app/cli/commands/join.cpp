@@ -66,9 +66,8 @@ Result<void> serveStudy(WatchedNode& node, const NodeStatus& status, const JoinA
     std::optional<Consent> consent;
     FolderReservation reservation;
     if (options.folder.empty()) {
-        const auto answer = answerOffer(node, *status.offer, arguments);
-        GOSSIP_TRY(answer);
-        std::tie(options.scenario, consent) = *answer;
+        GOSSIP_TRY_ASSIGN(const auto answer, answerOffer(node, *status.offer, arguments));
+        std::tie(options.scenario, consent) = answer;
         const std::filesystem::path name = std::filesystem::path(defaultStudyFolder(*options.scenario)).filename();
         options.folder = reservation.reserve((arguments.folder / name).string());
     }
@@ -86,9 +85,9 @@ Result<int> joinCommand(const JoinArguments& arguments)
 {
     GOSSIP_TRY(checkSiteSettings(arguments.settings, false));
     installSignalHandlers();
-    Result<std::unique_ptr<Node>> joined = Node::join(arguments.node, arguments.code, arguments.leaderAddress);
-    GOSSIP_TRY(joined);
-    WatchedNode node(std::move(*joined));
+    GOSSIP_TRY_ASSIGN(std::unique_ptr<Node> joined,
+                      Node::join(arguments.node, arguments.code, arguments.leaderAddress));
+    WatchedNode node(std::move(joined));
     std::string begunRun;
     std::string endedRun;
     for (; !stopRequested(); std::this_thread::sleep_for(kNodePollInterval)) {

@@ -11,10 +11,10 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/topology/topology.h"
 #include "engine/exchange/topology/topology_catalog.h"
-#include "engine/experiment/lesson/lesson_catalog.h"
 #include "engine/learning/nn/model_catalog.h"
-#include "engine/run/scenario/fields.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/lessons/lesson_catalog.h"
+#include "engine/scenario/fields.h"
+#include "engine/scenario/parser.h"
 
 #include <CLI/CLI.hpp>
 
@@ -300,14 +300,13 @@ std::string protocolNamesText(const Json& list)
 /// Validates one lesson, which may also be given by its folder, and prints it. Returns the exit code.
 Result<int> printLesson(const ListArguments& arguments)
 {
-    const Result<Lesson> lesson = findLesson(arguments.id);
-    GOSSIP_TRY(lesson);
-    Json entry = lessonJson(*lesson);
+    GOSSIP_TRY_ASSIGN(const Lesson lesson, findLesson(arguments.id));
+    Json entry = lessonJson(lesson);
     std::string text =
-        "\"" + lesson->title.at("en") + "\" is valid: " + std::to_string(lesson->steps.size()) + " steps\n";
+        "\"" + lesson.title.at("en") + "\" is valid: " + std::to_string(lesson.steps.size()) + " steps\n";
     if (arguments.typical) {
         const auto loadQuietly = [](const Scenario& scenario) { return loadData(scenario, /*quiet=*/true); };
-        const auto results = computeTypicalResults(*lesson, {.load = loadQuietly});
+        const auto results = computeTypicalResults(lesson, {.load = loadQuietly});
         if (!results) {
             return printDiagnostic(results.error().str(), kExitFailed);
         }

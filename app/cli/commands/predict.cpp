@@ -296,21 +296,20 @@ int writeHeatMaps(const Predictor& predictor, const std::vector<SamplePrediction
 /// \return The exit code: kExitFailed if a file or row could not be read or the user pressed Ctrl-C.
 Result<int> predictCommand(const PredictArguments& arguments)
 {
-    const Result<ModelFilePtr> model = ModelFile::read(arguments.model, arguments.site);
-    GOSSIP_TRY(model);
-    GOSSIP_TRY(arguments.heatMaps.empty() ? Result<void>() : prepareHeatMapFolder(arguments.heatMaps, **model));
-    if (const io::TrainedModel& about = (*model)->description();
+    GOSSIP_TRY_ASSIGN(const ModelFilePtr model, ModelFile::read(arguments.model, arguments.site));
+    GOSSIP_TRY(arguments.heatMaps.empty() ? Result<void>() : prepareHeatMapFolder(arguments.heatMaps, *model));
+    if (const TrainedModel& about = model->description();
         about.sites.size() > 1 && arguments.site.empty() && !arguments.quiet) {
         printDiagnostic("The model is set for the site " + about.site +
                             (about.isTable ? ", unless a row names its own" : "") + ". For another, add --site.",
                         kExitDone);
     }
-    if (const std::optional<LocalizedText> warning = partialModelWarning((*model)->missingSites())) {
+    if (const std::optional<LocalizedText> warning = partialModelWarning(model->missingSites())) {
         printDiagnostic(warning->str(), kExitDone);
     }
-    InspectionRule rule = (*model)->inspection();
+    InspectionRule rule = model->inspection();
     rule.threshold = arguments.threshold ? arguments.threshold : rule.threshold;
-    Predictor predictor(*model, rule);
+    Predictor predictor(model, rule);
     if (arguments.threshold && predictor.rule().goodClass.empty()) {
         return printDiagnostic("--threshold needs a model with a good class, and this model has none", kExitBadInput);
     }

@@ -23,7 +23,7 @@
 #include "engine/run/folder/run_files.h"
 #include "engine/run/folder/summary_writer.h"
 #include "engine/run/metrics/records.h"
-#include "engine/run/scenario/rule_file.h"
+#include "engine/scenario/rule_file.h"
 
 #include <CLI/CLI.hpp>
 
@@ -107,13 +107,12 @@ Result<Settings> allSettings(const RunArguments& arguments)
 {
     Settings settings = arguments.settings;
     if (arguments.ruleFile) {
-        const Result<std::string> script = readRuleFile(*arguments.ruleFile);
-        GOSSIP_TRY(script);
-        if (const std::optional<RuleError> mistake = checkRule(*script)) {
+        GOSSIP_TRY_ASSIGN(const std::string script, readRuleFile(*arguments.ruleFile));
+        if (const std::optional<RuleError> mistake = checkRule(script)) {
             return error("%1: %2", {*arguments.ruleFile, mistake->toError().message});
         }
         // These come first, so that --set with another protocol is refused and not overruled.
-        settings.insert(settings.begin(), {"protocol.id=rule", "protocol.script=" + Json(*script).dump()});
+        settings.insert(settings.begin(), {"protocol.id=rule", "protocol.script=" + Json(script).dump()});
     }
     if (arguments.seed) {
         settings.push_back("seed=" + std::to_string(*arguments.seed));
@@ -178,10 +177,9 @@ int printFinishedRun(const RunArguments& arguments, const Error& refusal, const 
 Result<int> runAsRank(const RunArguments& arguments, const ScenarioDocument& document)
 {
     const Scenario& scenario = document.scenario();
-    const Result<std::unique_ptr<RankLink>> link = openMpiLink();
-    GOSSIP_TRY(link);
+    GOSSIP_TRY_ASSIGN(const std::unique_ptr<RankLink> link, openMpiLink());
     installSignalHandlers();
-    const bool isFirst = (*link)->rank() == 0;
+    const bool isFirst = link->rank() == 0;
     const bool isQuiet = arguments.quiet || !isFirst;
     const Result<DatasetPtr> data = loadData(scenario, isQuiet, isFirst ? DataWarnings::print : DataWarnings::omit);
     FolderReservation reservation;
@@ -193,7 +191,7 @@ Result<int> runAsRank(const RunArguments& arguments, const ScenarioDocument& doc
         printDiagnostic(note.str(), kExitDone);
     };
     const Result<std::unique_ptr<Run>> run =
-        runOnRanks(**link, scenario, data,
+        runOnRanks(*link, scenario, data,
                    {.folder = folder,
                     .threads = arguments.threads,
                     .resume = arguments.resume,
@@ -247,9 +245,8 @@ Result<int> leadRun(const RunArguments& arguments, const Scenario& scenario, con
     GOSSIP_TRY(checkUsesOnlyBuiltIns(scenario));
     NodeOptions nodeOptions = arguments.node;
     nodeOptions.threads = arguments.threads;
-    Result<std::unique_ptr<Node>> leader = Node::lead(nodeOptions);
-    GOSSIP_TRY(leader);
-    WatchedNode node(std::move(*leader));
+    GOSSIP_TRY_ASSIGN(std::unique_ptr<Node> leader, Node::lead(nodeOptions));
+    WatchedNode node(std::move(leader));
     const Result<std::vector<std::string>> names = node.waitForPcs(std::size_t(arguments.pcs));
     const Result<std::unique_ptr<Run>> run =
         names ? node->startRun(scenario, data, options, [] { return !stopRequested(); }) : names.error();
@@ -276,29 +273,25 @@ Result<int> runCommand(const CLI::App& command, const RunArguments& given)
 {
     GOSSIP_TRY(given.pcs > 0 ? refuseOptions(command, {"--resume"}, "does not go with --pcs")
                              : refuseOptions(command, {"--name", "--port"}, "applies only with --pcs"));
-    const Result<RunArguments> complete = resolveResumeArguments(given);
-    GOSSIP_TRY(complete);
-    const RunArguments& arguments = *complete;
+    GOSSIP_TRY_ASSIGN(const RunArguments complete, resolveResumeArguments(given));
+    const RunArguments& arguments = complete;
     const bool isRank = arguments.pcs == 0 && !arguments.ignoresLauncher && launchedRanks() > 0;
     const UnusedFinder findUnused = isRank || arguments.pcs > 0 ? UnusedFinder(unusedOnSeveralPcs) : unusedSettings;
-    const Result<Settings> settings = allSettings(arguments);
-    GOSSIP_TRY(settings);
-    const Result<ScenarioDocument> document = readScenario(arguments.scenario, *settings, findUnused);
-    GOSSIP_TRY(document);
-    const Scenario& scenario = document->scenario();
+    GOSSIP_TRY_ASSIGN(const Settings settings, allSettings(arguments));
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument document, readScenario(arguments.scenario, settings, findUnused));
+    const Scenario& scenario = document.scenario();
     if (!arguments.quiet && !isRank) {
-        printSettingNotes(*document);
+        printSettingNotes(document);
     }
     if (arguments.dryRun) {
-        return printOutput(document->fileText());
+        return printOutput(document.fileText());
     }
     if (isRank) {
-        return runAsRank(arguments, *document);
+        return runAsRank(arguments, document);
     }
     // Not earlier: while the scenario is being read from a pipe, Ctrl-C should end the process at once.
     installSignalHandlers();
-    const Result<DatasetPtr> data = loadData(scenario, arguments.quiet, DataWarnings::print);
-    GOSSIP_TRY(data);
+    GOSSIP_TRY_ASSIGN(const DatasetPtr data, loadData(scenario, arguments.quiet, DataWarnings::print));
     FolderReservation reservation;
     const std::string folder =
         arguments.folder.empty() ? reservation.reserve(defaultRunFolder(scenario)) : arguments.folder;
@@ -308,13 +301,13 @@ Result<int> runCommand(const CLI::App& command, const RunArguments& given)
                              .threads = arguments.threads,
                              .resume = resumes,
                              .logLevel = arguments.logLevel,
-                             .document = *document};
+                             .document = document};
     if (arguments.pcs > 0) {
-        return leadRun(arguments, scenario, *data, options);
+        return leadRun(arguments, scenario, data, options);
     }
-    const Result<std::unique_ptr<Run>> run = Run::start(scenario, *data, options);
+    const Result<std::unique_ptr<Run>> run = Run::start(scenario, data, options);
     if (!run && run.error().kind == FailureKind::alreadyFinished) {
-        return printFinishedRun(arguments, run.error(), *data, folder);
+        return printFinishedRun(arguments, run.error(), data, folder);
     }
     if (!run) {
         printDiagnostic(run.error().str(), kExitBadInput);
@@ -323,7 +316,7 @@ Result<int> runCommand(const CLI::App& command, const RunArguments& given)
         }
         return kExitBadInput;
     }
-    return followRun(**run, arguments, *data, options);
+    return followRun(**run, arguments, data, options);
 }
 
 LogLevel parseLogLevel(const std::string& name)

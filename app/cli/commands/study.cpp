@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/experiment/study/study.h"
+#include "engine/study/study.h"
 #include "cli/commands.h"
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
@@ -10,13 +10,13 @@
 #include "cli/study_progress.h"
 #include "cli/study_text.h"
 #include "cli/user_data.h"
+#include "engine/compare/comparison.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/experiment/experiment.h"
-#include "engine/experiment/study/judged_samples.h"
-#include "engine/experiment/study/study_driver.h"
-#include "engine/experiment/study/study_training.h"
 #include "engine/run/folder/summary_writer.h"
-#include "engine/run/scenario/command_line.h"
+#include "engine/scenario/command_line.h"
+#include "engine/study/judged_samples.h"
+#include "engine/study/study_driver.h"
+#include "engine/study/study_training.h"
 
 #include <CLI/CLI.hpp>
 
@@ -121,11 +121,11 @@ Result<ScenarioDocument> scenarioOfNewStudy(const CLI::App& command, StudyArgume
         }
         return document;
     }
-    const Result<UserData> data =
-        arguments.pcs > 0 ? inspectSiteData(arguments.path, arguments.settings, arguments.quiet)
-                          : inspectAfterQuestions(arguments.path, arguments.settings, arguments.quiet, unusedInStudy);
-    GOSSIP_TRY(data);
-    return data->document;
+    GOSSIP_TRY_ASSIGN(const UserData data,
+                      arguments.pcs > 0
+                          ? inspectSiteData(arguments.path, arguments.settings, arguments.quiet)
+                          : inspectAfterQuestions(arguments.path, arguments.settings, arguments.quiet, unusedInStudy));
+    return data.document;
 }
 
 Result<Study> runStudyHere(const CLI::App& command, StudyOptions options)
@@ -143,13 +143,10 @@ Result<Study> runStudyHere(const CLI::App& command, StudyOptions options)
 /// Waits for the other PCs, and leads a new study on them.
 Result<Study> leadNewStudy(WatchedNode& node, const StudyOptions& options, const StudyArguments& arguments)
 {
-    const Result<StudyRecipe> recipe = recipeOf(*options.scenario);
-    GOSSIP_TRY(recipe);
-    const Result<std::vector<std::string>> names = node.waitForPcs(std::size_t(arguments.pcs));
-    GOSSIP_TRY(names);
-    const Result<StudyOffer> offer = node->makeOffer(*names, *recipe, options.falseAlarmRate);
-    GOSSIP_TRY(offer);
-    const std::optional<Consent> consent = obtainConsent(*offer, names->front(), canAskUser());
+    GOSSIP_TRY_ASSIGN(const StudyRecipe recipe, recipeOf(*options.scenario));
+    GOSSIP_TRY_ASSIGN(const std::vector<std::string> names, node.waitForPcs(std::size_t(arguments.pcs)));
+    GOSSIP_TRY_ASSIGN(const StudyOffer offer, node->makeOffer(names, recipe, options.falseAlarmRate));
+    const std::optional<Consent> consent = obtainConsent(offer, names.front(), canAskUser());
     return consent ? node->takePart(*consent, options)
                    : error("The study was not started. To remove a PC: gossiplab-cli pcs --remove NAME");
 }
@@ -163,13 +160,12 @@ Result<int> studyCommand(const CLI::App& command, StudyArguments arguments)
     FolderReservation reservation;
     if (arguments.repeat) {
         GOSSIP_TRY(refuseOptions(command, {"--set", "--seed", "--resume"}, "does not go with --repeat"));
-        const Result<Study> earlier = readStudy(arguments.path);
-        GOSSIP_TRY(earlier);
-        if (earlier->data.isOnSeveralPcs() != isOnSeveralPcs) {
+        GOSSIP_TRY_ASSIGN(const Study earlier, readStudy(arguments.path));
+        if (earlier.data.isOnSeveralPcs() != isOnSeveralPcs) {
             return error(isOnSeveralPcs ? "This study ran on one PC; leave out --pcs"
                                         : "This study ran on several PCs; add --pcs N");
         }
-        options.scenario = withCorrectionsOf(earlier->scenario, *earlier, arguments.path);
+        options.scenario = withCorrectionsOf(earlier.scenario, earlier, arguments.path);
         if (std::error_code unreadable;
             !std::filesystem::exists(options.scenario->dataset.import.corrections, unreadable)) {
             return error(
@@ -177,8 +173,8 @@ Result<int> studyCommand(const CLI::App& command, StudyArguments arguments)
                 "columns sample and class",
                 {arguments.path});
         }
-        options.falseAlarmRate = arguments.falseAlarmRate.value_or(earlier->falseAlarmRate);
-        options.prices = arguments.prices.isBlank() ? earlier->prices : arguments.prices;
+        options.falseAlarmRate = arguments.falseAlarmRate.value_or(earlier.falseAlarmRate);
+        options.prices = arguments.prices.isBlank() ? earlier.prices : arguments.prices;
     } else if (isStudyFolder(arguments.path)) {
         GOSSIP_TRY(refuseOptions(command, {"--set", "--seed", "--false-alarms", "--out", "--pcs", "--name"},
                                  "cannot change an existing study; start a new one from the data"));
@@ -190,14 +186,14 @@ Result<int> studyCommand(const CLI::App& command, StudyArguments arguments)
         if (const Result<Study> before = readStudy(options.folder); before && !before->data.goodClass) {
             GOSSIP_TRY(refuseInspectionOptions(command));
         }
-        const Result<Study> stored =
-            arguments.prices.isBlank() ? readStudy(options.folder) : setStudyPrices(options.folder, arguments.prices);
-        GOSSIP_TRY(stored);
-        if (!arguments.resume || stored->isComplete()) {
-            return printStudy(*stored, options.folder, arguments);
+        GOSSIP_TRY_ASSIGN(const Study stored, arguments.prices.isBlank()
+                                                  ? readStudy(options.folder)
+                                                  : setStudyPrices(options.folder, arguments.prices));
+        if (!arguments.resume || stored.isComplete()) {
+            return printStudy(stored, options.folder, arguments);
         }
-        isOnSeveralPcs = stored->data.isOnSeveralPcs();
-        if (stored->data.ownSite.value_or(0) != 0) {
+        isOnSeveralPcs = stored.data.isOnSeveralPcs();
+        if (stored.data.ownSite.value_or(0) != 0) {
             return error("Another PC leads this study. Continue it there, and here run: gossiplab-cli join");
         }
     } else if (isStudyFolder(options.folder)) {
@@ -206,9 +202,8 @@ Result<int> studyCommand(const CLI::App& command, StudyArguments arguments)
             {shellQuoted(options.folder)});
     } else {
         GOSSIP_TRY(refuseOptions(command, {"--resume"}, "needs the folder of a study as PATH"));
-        const Result<ScenarioDocument> document = scenarioOfNewStudy(command, arguments);
-        GOSSIP_TRY(document);
-        options.scenario = document->scenario();
+        GOSSIP_TRY_ASSIGN(const ScenarioDocument document, scenarioOfNewStudy(command, arguments));
+        options.scenario = document.scenario();
         options.scenario->seed = arguments.seed.value_or(options.scenario->seed);
         if (!arguments.quiet) {
             printBudgetOfSingleModel(*options.scenario, arguments.settings);
@@ -222,9 +217,8 @@ Result<int> studyCommand(const CLI::App& command, StudyArguments arguments)
     }
     std::optional<WatchedNode> node;
     if (isOnSeveralPcs) {
-        Result<std::unique_ptr<Node>> leader = Node::lead(arguments.node);
-        GOSSIP_TRY(leader);
-        node.emplace(std::move(*leader));
+        GOSSIP_TRY_ASSIGN(std::unique_ptr<Node> leader, Node::lead(arguments.node));
+        node.emplace(std::move(leader));
     }
     const Result<Study> study = withStudyProgress(options, arguments.quiet, [&](const StudyOptions& complete) {
         return !node               ? runStudyHere(command, complete)

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cli/common/numbers.h"
-#include "engine/core/system/process.h"
+#include "engine/core/platform/process.h"
 
 #include <CLI/CLI.hpp>
 

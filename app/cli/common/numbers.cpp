@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/common/numbers.h"
 
+#include "engine/compare/plan/comparison_plan.h"
 #include "engine/core/text/format.h"
-#include "engine/experiment/experiment_plan.h"
 
 #include <charconv>
 #include <cmath>

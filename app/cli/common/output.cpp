@@ -2,7 +2,7 @@
 #include "cli/common/output.h"
 
 #include "cli/common/signals.h"
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/system_info.h"
 
 #include <algorithm>
 #include <cerrno>

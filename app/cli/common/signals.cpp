@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/common/signals.h"
 
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/system_info.h"
 
 #include <atomic>
 #include <csignal>

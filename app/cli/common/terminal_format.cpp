@@ -2,8 +2,8 @@
 #include "cli/common/terminal_format.h"
 
 #include "cli/common/numbers.h"
-#include "engine/core/system/standard_folders.h"
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/standard_folders.h"
+#include "engine/core/platform/system_info.h"
 #include "engine/core/text/utf8.h"
 
 #include <utf8proc.h>

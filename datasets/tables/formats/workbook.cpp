@@ -4,10 +4,10 @@
 #include "datasets/common/label_names.h"
 #include "datasets/io/file_kind.h"
 #include "datasets/io/xml_reader.h"
+#include "datasets/io/zip_archive.h"
 #include "datasets/tables/formats/workbook_numbers.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
-#include "engine/core/zip_archive.h"
 
 #include <algorithm>
 #include <charconv>
@@ -265,9 +265,8 @@ Result<std::vector<std::uint8_t>> WorkbookReader::takePart(const std::string& na
 
 Result<void> WorkbookReader::parsePart(const std::string& name, std::size_t maxBytes, const XmlHandlers& handlers)
 {
-    const Result<std::vector<std::uint8_t>> xml = takePart(name, maxBytes);
-    GOSSIP_TRY(xml);
-    return readXml(*xml, handlers) ? Result<void>() : malformed();
+    GOSSIP_TRY_ASSIGN(const std::vector<std::uint8_t> xml, takePart(name, maxBytes));
+    return readXml(xml, handlers) ? Result<void>() : malformed();
 }
 
 Result<void> WorkbookReader::readIndex()
@@ -357,10 +356,9 @@ Result<Worksheet> WorkbookReader::read(const std::string& wanted)
         return error(GOSSIP_TEXT("dataset.import.sheet: there is no sheet \"%1\" in %2; the sheets are %3"),
                      {wanted, m_source, formatNameList(sheet.visibleSheets)});
     }
-    const Result<std::vector<std::uint8_t>> xml = takePart(part, kMaxCsvBytes);
-    GOSSIP_TRY(xml);
+    GOSSIP_TRY_ASSIGN(const std::vector<std::uint8_t> xml, takePart(part, kMaxCsvBytes));
     SheetReader reader(m_context, sheet.cells);
-    if (!reader.read(*xml)) {
+    if (!reader.read(xml)) {
         return reader.isTooLarge() ? tableTooLargeError(m_source) : malformed();
     }
     if (reader.lacksResults()) {
@@ -374,12 +372,11 @@ Result<Worksheet> WorkbookReader::read(const std::string& wanted)
 
 Result<Worksheet> readWorkbook(std::span<const std::uint8_t> bytes, const std::string& source, const std::string& sheet)
 {
-    const auto archive = ZipArchive::open(bytes, source, kMaxWorkbookParts);
-    GOSSIP_TRY(archive);
-    if (!isWorkbookArchive(**archive)) {
+    GOSSIP_TRY_ASSIGN(const auto archive, ZipArchive::open(bytes, source, kMaxWorkbookParts));
+    if (!isWorkbookArchive(*archive)) {
         return error(GOSSIP_TEXT("%1 is a zip archive, not a table; unpack it and choose the file inside"), {source});
     }
-    return WorkbookReader(**archive, source).read(sheet);
+    return WorkbookReader(*archive, source).read(sheet);
 }
 
 }  // namespace gossip::datasets

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-namespace gossip::scenario {
+namespace gossip {
 
 namespace {
 
@@ -139,9 +139,9 @@ Result<void> requireFaultyLink(const Fault& fault, const std::string& path)
 Result<Fault> readFault(const Json& json, const std::string& path, const FaultScope& scope)
 {
     GOSSIP_TRY(requireObject(json, path));
-    const Result<FaultKind> kind = kindFrom(faultKinds()).read(json.value("kind", Json()), pathTo(path, "kind"));
-    GOSSIP_TRY(kind);
-    const FaultKindInfo& info = faultKindInfo(*kind);
+    GOSSIP_TRY_ASSIGN(const FaultKind kind,
+                      kindFrom(faultKinds()).read(json.value("kind", Json()), pathTo(path, "kind")));
+    const FaultKindInfo& info = faultKindInfo(kind);
     Fault fault;
     GOSSIP_TRY(readFields(faultFields(info, scope), json, path, fault));
     for (const FaultField field : info.required) {
@@ -206,13 +206,13 @@ ValueFormat<std::vector<Fault>> faultsFormat(const WorkersSpec& workers)
     return listOf<Fault>({read, write}, kMaxFaults);
 }
 
-}  // namespace gossip::scenario
+}  // namespace gossip
 
 namespace gossip {
 
 std::string formatFaultDetail(const FaultDetail& detail)
 {
-    scenario::Json json = writeFields(scenario::eventFaultFields(detail.fault.kind), detail.fault);
+    Json json = writeFields(eventFaultFields(detail.fault.kind), detail.fault);
     if (detail.id > 0) {
         json["id"] = detail.id;
     }
@@ -221,15 +221,15 @@ std::string formatFaultDetail(const FaultDetail& detail)
 
 std::optional<FaultDetail> parseFaultDetail(FaultKind kind, std::string_view json)
 {
-    Result<scenario::Json> object = scenario::parseStrictJson(json);
+    Result<Json> object = parseStrictJson(json);
     if (!object || !object->is_object()) {
         return std::nullopt;
     }
-    const scenario::Json id = object->value("id", scenario::Json(0U));
+    const Json id = object->value("id", Json(0U));
     object->erase("id");
     Fault fault;
     fault.kind = kind;
-    if (!id.is_number_unsigned() || !readFields(scenario::eventFaultFields(kind), *object, "", fault)) {
+    if (!id.is_number_unsigned() || !readFields(eventFaultFields(kind), *object, "", fault)) {
         return std::nullopt;
     }
     return FaultDetail{fault, id.get<std::uint64_t>()};

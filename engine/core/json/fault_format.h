@@ -8,7 +8,7 @@
 #include <vector>
 
 /// The JSON form of a fault, and of the values that it shares with other scenario keys.
-namespace gossip::scenario {
+namespace gossip {
 
 inline constexpr int kMaxWorkers = 100000;
 inline constexpr double kMaxSeconds = 1e7;  ///< Latest time and longest duration of a scheduled event.
@@ -26,4 +26,4 @@ ValueFormat<std::vector<Fault>> faultsFormat(const WorkersSpec& workers);
 /// time.
 Result<double> readBandwidth(const Json& json, const std::string& path);
 
-}  // namespace gossip::scenario
+}  // namespace gossip

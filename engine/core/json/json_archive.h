@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace gossip::io {
+namespace gossip {
 
 /// Writes or reads one JSON object of a file that the program itself produces, so that a single function lists the
 /// fields for both directions:
@@ -191,4 +191,4 @@ private:
     std::string m_invalidKey;
 };
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -7,7 +7,7 @@
 #include <cmath>
 #include <set>
 
-namespace gossip::scenario {
+namespace gossip {
 
 namespace {
 
@@ -348,4 +348,4 @@ Error outOfRange(const std::string& path, const Json& value, double minimum, dou
                  {path, formatForError(value), formatForError(minimum), formatForError(maximum)});
 }
 
-}  // namespace gossip::scenario
+}  // namespace gossip

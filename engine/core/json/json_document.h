@@ -11,7 +11,7 @@
 #include <vector>
 
 /// Strict JSON parsing, access by key path, and the error messages for rejected keys and values.
-namespace gossip::scenario {
+namespace gossip {
 
 /// Preserves the order of keys, so that groups and faults are listed as they were written.
 using Json = nlohmann::ordered_json;
@@ -59,4 +59,4 @@ Error notAllowed(const std::string& path, const Json& value, const std::vector<s
 Error listedTwice(const std::string& path, const Json& value);
 Error outOfRange(const std::string& path, const Json& value, double minimum, double maximum);
 
-}  // namespace gossip::scenario
+}  // namespace gossip

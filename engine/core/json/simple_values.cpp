@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace gossip::scenario {
+namespace gossip {
 
 Result<double> readNumber(const Json& value, const std::string& path, double minimum, double maximum)
 {
@@ -112,4 +112,4 @@ Result<void> requireList(const Json& value, const std::string& path, std::size_t
     return {};
 }
 
-}  // namespace gossip::scenario
+}  // namespace gossip

@@ -9,7 +9,7 @@
 #include <vector>
 
 /// Readers for scalar JSON values. Each one checks the type and the bounds, and its error message names the key's path.
-namespace gossip::scenario {
+namespace gossip {
 
 /// Reads a finite number within [minimum, maximum].
 Result<double> readNumber(const Json& value, const std::string& path, double minimum, double maximum);
@@ -30,4 +30,4 @@ Result<void> requireObject(const Json& value, const std::string& path);
 Result<void> requireObject(const Json& value, const std::string& path, const std::vector<std::string>& known);
 Result<void> requireList(const Json& value, const std::string& path, std::size_t maxSize);
 
-}  // namespace gossip::scenario
+}  // namespace gossip

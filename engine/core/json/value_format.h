@@ -16,7 +16,7 @@
 
 /// Describes once how a value appears in a scenario document, for both reading and writing. The formats of lists and
 /// objects are composed from those of their entries, such as `listOf(numberIn<double>(0, 1), 100)`.
-namespace gossip::scenario {
+namespace gossip {
 
 /// Returns the value with which a key is left out of the document. No JSON text can produce it. The library's
 /// "discarded" value would not do, because it is neither equal nor unequal to anything.
@@ -79,13 +79,11 @@ ValueFormat<T> numberIn(double minimum, double maximum)
         if constexpr (std::is_same_v<T, bool>) {
             return readBoolean(json, path);
         } else if constexpr (std::is_integral_v<T>) {
-            const Result<std::int64_t> number = readInteger(json, path, minimum, maximum);
-            GOSSIP_TRY(number);
-            return static_cast<T>(*number);
+            GOSSIP_TRY_ASSIGN(const std::int64_t number, readInteger(json, path, minimum, maximum));
+            return static_cast<T>(number);
         } else {
-            const Result<double> number = readNumber(json, path, minimum, maximum);
-            GOSSIP_TRY(number);
-            return static_cast<T>(*number);
+            GOSSIP_TRY_ASSIGN(const double number, readNumber(json, path, minimum, maximum));
+            return static_cast<T>(number);
         }
     }};
 }
@@ -108,9 +106,8 @@ ValueFormat<Kind> kindFrom(const std::vector<Row>& rows)
     }
     return {
         [=](const Json& json, const std::string& path) -> Result<Kind> {
-            const Result<std::size_t> index = readChoice(json, path, names);
-            GOSSIP_TRY(index);
-            return kinds[*index];
+            GOSSIP_TRY_ASSIGN(const std::size_t index, readChoice(json, path, names));
+            return kinds[index];
         },
         [=](const Kind& kind) { return Json(names.at(std::size_t(std::ranges::find(kinds, kind) - kinds.begin()))); }};
 }
@@ -120,9 +117,8 @@ template <class E>
 ValueFormat<E> enumOf()
 {
     return {[](const Json& json, const std::string& path) -> Result<E> {
-                const Result<std::size_t> index = readChoice(json, path, allEnumNames<E>());
-                GOSSIP_TRY(index);
-                return EnumNames<E>::kAll[*index].first;
+                GOSSIP_TRY_ASSIGN(const std::size_t index, readChoice(json, path, allEnumNames<E>()));
+                return EnumNames<E>::kAll[index].first;
             },
             [](const E& value) { return Json(nameOf(value)); }};
 }
@@ -132,9 +128,8 @@ template <class T>
 ValueFormat<std::optional<T>> optionalOf(const ValueFormat<T>& format)
 {
     return {[format](const Json& json, const std::string& path) -> Result<std::optional<T>> {
-                const Result<T> value = format.read(json, path);
-                GOSSIP_TRY(value);
-                return std::optional(*value);
+                GOSSIP_TRY_ASSIGN(const T value, format.read(json, path));
+                return std::optional(value);
             },
             [format](const std::optional<T>& value) { return value ? format.write(*value) : omitted(); }};
 }
@@ -147,9 +142,8 @@ ValueFormat<std::vector<T>> listOf(const ValueFormat<T>& entry, std::size_t maxS
         GOSSIP_TRY(requireList(json, path, maxSize));
         std::vector<T> values;
         for (const Json& each : json) {
-            Result<T> value = entry.read(each, pathTo(path, values.size()));
-            GOSSIP_TRY(value);
-            values.push_back(std::move(*value));
+            GOSSIP_TRY_ASSIGN(T value, entry.read(each, pathTo(path, values.size())));
+            values.push_back(std::move(value));
         }
         return values;
     };
@@ -189,9 +183,8 @@ ValueFormat<Map> mapOf(const ValueFormat<T>& entry, std::size_t maxNameLength)
         for (const auto& [name, each] : json.items()) {
             const std::string where = pathTo(path, truncateForDisplay(name, 100));
             GOSSIP_TRY(readText(name, where, 1, maxNameLength));
-            Result<T> value = entry.read(each, where);
-            GOSSIP_TRY(value);
-            values.insert(values.end(), typename Map::value_type(name, std::move(*value)));
+            GOSSIP_TRY_ASSIGN(T value, entry.read(each, where));
+            values.insert(values.end(), typename Map::value_type(name, std::move(value)));
         }
         return values;
     };
@@ -212,9 +205,8 @@ struct ObjectField {
     ObjectField(std::string name, T Struct::*member, const ValueFormat<T>& format)
         : key(std::move(name)),
           read([member, format](const Json& json, const std::string& path, Struct& object) -> Result<void> {
-              Result<T> value = format.read(json, path);
-              GOSSIP_TRY(value);
-              object.*member = std::move(*value);
+              GOSSIP_TRY_ASSIGN(T value, format.read(json, path));
+              object.*member = std::move(value);
               return {};
           }),
           write([member, format](const Struct& object) { return format.write(object.*member); })
@@ -257,4 +249,4 @@ Json writeFields(const ObjectFields<Struct>& fields, const Struct& object)
     return json;
 }
 
-}  // namespace gossip::scenario
+}  // namespace gossip

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/spec/data_path.h"
 
-#include "engine/core/system/standard_folders.h"
+#include "engine/core/platform/standard_folders.h"
 
 #include <filesystem>
 

@@ -157,7 +157,7 @@ Event makePrintEvent(double nowS, int worker, const std::string& text)
 {
     Event event = makeWorkerEvent(nowS, EventKind::printed, worker);
     event.text = truncateForDisplay(text, text.size());
-    event.detail = scenario::Json{{"text", event.text}}.dump();
+    event.detail = Json{{"text", event.text}}.dump();
     return event;
 }
 
@@ -168,9 +168,8 @@ Event parseEvent(double timeS, const std::string& kind, std::string subject, std
         event.worker = parseEventReplica(event.subject);
     } else if (event.kind == EventKind::printed) {
         event.worker = parseEventReplica(event.subject);
-        const Result<scenario::Json> fields = scenario::parseStrictJson(event.detail);
-        if (const scenario::Json* text = fields ? scenario::findValue(*fields, "text") : nullptr;
-            text != nullptr && text->is_string()) {
+        const Result<Json> fields = parseStrictJson(event.detail);
+        if (const Json* text = fields ? findValue(*fields, "text") : nullptr; text != nullptr && text->is_string()) {
             event.text = truncateForDisplay(text->get<std::string>(), event.detail.size());
         }
     } else if (event.kind == EventKind::unknown) {

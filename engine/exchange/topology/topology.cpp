@@ -42,19 +42,18 @@ Result<Topology> Topology::make(const TopologySpec& spec, int workers, std::uint
     if (made.m_complete) {
         return made;
     }
-    const Result<topology::AdjacencyLists> links = linksOf(spec, workers, seed);
-    GOSSIP_TRY(links);
-    if (const auto missingPath = topology::findUnreachablePair(*links)) {
+    GOSSIP_TRY_ASSIGN(const topology::AdjacencyLists links, linksOf(spec, workers, seed));
+    if (const auto missingPath = topology::findUnreachablePair(links)) {
         return error(GOSSIP_TEXT("topology.edges: there is no path from worker %1 to worker %2. Add links until every "
                                  "worker can reach every other; [from, to] is one direction."),
                      {std::to_string(missingPath->first), std::to_string(missingPath->second)});
     }
     const bool exponential = spec.id == "exponential" || spec.id == "one-peer-exponential";
     const topology::AdjacencyLists back =
-        exponential ? topology::exponential(workers, topology::HopDirection::backward) : topology::reversed(*links);
+        exponential ? topology::exponential(workers, topology::HopDirection::backward) : topology::reversed(links);
     made.m_circulant = exponential || spec.id == "ring";
-    made.m_symmetric = back == *links;
-    made.m_out = PackedLists(*links);
+    made.m_symmetric = back == links;
+    made.m_out = PackedLists(links);
     if (!made.m_symmetric) {
         made.m_in = PackedLists(back);
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/backbone/backbone.h"
 
-#include "engine/core/system/files.h"
+#include "engine/core/platform/files.h"
 #include "engine/core/vector_ops.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/learning/nn/weights.h"
@@ -209,16 +209,14 @@ Result<BackbonePtr> loadBackbone(const std::string& idOrPath)
         return error(GOSSIP_TEXT("The pretrained model %1 is not installed. Download it on the Data page or with %2."),
                      {pretrained->label, downloadCommand(pretrained->id)});
     }
-    const Result<std::string> bytes = readWeightsFile(path);
-    GOSSIP_TRY(bytes);
-    const std::string checksum = weightsChecksum(*bytes);
+    GOSSIP_TRY_ASSIGN(const std::string bytes, readWeightsFile(path));
+    const std::string checksum = weightsChecksum(bytes);
     if (pretrained != nullptr && checksum != pretrained->checksum) {
         return error(GOSSIP_TEXT("The pretrained model %1 is damaged. Replace it with %2."),
                      {path, downloadCommand(pretrained->id)});
     }
-    Result<nn::StoredWeights> stored = nn::parseSafetensors(*bytes, path);
-    GOSSIP_TRY(stored);
-    std::optional<Backbone> backbone = BackboneBuilder(std::move(*stored)).build();
+    GOSSIP_TRY_ASSIGN(nn::StoredWeights stored, nn::parseSafetensors(bytes, path));
+    std::optional<Backbone> backbone = BackboneBuilder(std::move(stored)).build();
     if (!backbone) {
         return error(GOSSIP_TEXT("model.backbone: %1 does not hold DINOv2-small with finite weights and the tensor "
                                  "names of the transformers library."),

@@ -3,9 +3,9 @@
 
 #include "engine/core/checksum.h"
 #include "engine/core/mutex.h"
-#include "engine/core/system/atomic_file.h"
-#include "engine/core/system/files.h"
-#include "engine/core/system/standard_folders.h"
+#include "engine/core/platform/atomic_file.h"
+#include "engine/core/platform/files.h"
+#include "engine/core/platform/standard_folders.h"
 #include "engine/learning/backbone/pretrained.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/executor.h"
-#include "engine/core/system/process.h"
+#include "engine/core/platform/process.h"
 #include "engine/core/text/format.h"
 #include "engine/learning/backbone/feature_cache.h"
 #include "engine/learning/nn/table_data.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/backbone/pretrained.h"
 
-#include "engine/core/system/file_handle.h"
-#include "engine/core/system/files.h"
-#include "engine/core/system/standard_folders.h"
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/file_handle.h"
+#include "engine/core/platform/files.h"
+#include "engine/core/platform/standard_folders.h"
+#include "engine/core/platform/system_info.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 

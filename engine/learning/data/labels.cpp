@@ -70,14 +70,13 @@ Result<std::vector<std::uint16_t>> trainingLabels(const Scenario& scenario, cons
     }
     Scenario divided = scenario;
     divided.protocol = {};  // Pooled training uses the same data as the workers would, including the wrong labels.
-    const Result<WorkerParts> parts = partition(divided, dataset, scenario.workers.count);
-    GOSSIP_TRY(parts);
+    GOSSIP_TRY_ASSIGN(const WorkerParts parts, partition(divided, dataset, scenario.workers.count));
     std::vector<std::uint16_t> labels = dataset.train.labels;
-    for (std::size_t worker = 0; worker < parts->size(); ++worker) {
+    for (std::size_t worker = 0; worker < parts.size(); ++worker) {
         const auto own = spec.labelNoiseByWorker.find(int(worker));
         const double fraction = own == spec.labelNoiseByWorker.end() ? spec.labelNoise : own->second;
         const std::uint64_t firstCounter = (worker + 1) << 32U;  // Each worker has its own counter range.
-        addNoise(labels, (*parts)[worker], classes, fraction,
+        addNoise(labels, parts[worker], classes, fraction,
                  RandomStream(scenario.seed, RandomPurpose::noise, kLabelNoiseStream, firstCounter));
     }
     return labels;
@@ -107,16 +106,15 @@ Result<std::vector<float>> classWeights(const TrainingSpec& training, const std:
         std::transform(samples.begin(), samples.end(), samples.begin(),
                        [](double count) { return std::min(count, 1.0); });
     }
-    Result<std::vector<double>> weights = givenWeights(training.classWeightsByName, classNames);
-    GOSSIP_TRY(weights);
+    GOSSIP_TRY_ASSIGN(std::vector<double> weights, givenWeights(training.classWeightsByName, classNames));
     if (training.classWeights == ClassWeights::balanced) {
-        std::transform(samples.begin(), samples.end(), weights->begin(),
+        std::transform(samples.begin(), samples.end(), weights.begin(),
                        [](double count) { return 1.0 / std::max(count, 1.0); });
     }
-    const double sum = std::inner_product(samples.begin(), samples.end(), weights->begin(), 0.0);
+    const double sum = std::inner_product(samples.begin(), samples.end(), weights.begin(), 0.0);
     const double scale = std::accumulate(samples.begin(), samples.end(), 0.0) / sum;
-    std::vector<float> scaled(weights->size());
-    std::transform(weights->begin(), weights->end(), scaled.begin(),
+    std::vector<float> scaled(weights.size());
+    std::transform(weights.begin(), weights.end(), scaled.begin(),
                    [scale](double weight) { return float(scale * weight); });
     return scaled;
 }

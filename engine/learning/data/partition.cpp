@@ -327,9 +327,8 @@ Result<WorkerParts> partitionByKind(const Scenario& scenario, const Dataset& dat
     case PartitionKind::quantity:
         return partitionByQuantity(spec.exponent, labels.size(), workers, random);
     case PartitionKind::groups: {
-        const auto recipients = holdersOfClasses(scenario, classes, workers);
-        GOSSIP_TRY(recipients);
-        return distributeClasses(indicesByClass(labels, classes, random), *recipients, workers);
+        GOSSIP_TRY_ASSIGN(const auto recipients, holdersOfClasses(scenario, classes, workers));
+        return distributeClasses(indicesByClass(labels, classes, random), recipients, workers);
     }
     case PartitionKind::sites:
         return partitionBySites(scenario.workers.groups, sites, indicesByClass(labels, classes, random), workers);

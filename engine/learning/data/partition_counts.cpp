@@ -11,11 +11,11 @@ namespace gossip {
 
 Result<ClassMatrix> classCounts(const Scenario& scenario, const Dataset& dataset)
 {
-    const Result<data::WorkerParts> parts = data::partition(scenario, dataset, effectiveWorkerCount(scenario));
-    GOSSIP_TRY(parts);
-    ClassMatrix counts(parts->size(), std::vector<std::uint32_t>(dataset.classNames.size(), 0));
-    for (std::size_t worker = 0; worker < parts->size(); ++worker) {
-        for (const std::uint32_t image : (*parts)[worker]) {
+    GOSSIP_TRY_ASSIGN(const data::WorkerParts parts,
+                      data::partition(scenario, dataset, effectiveWorkerCount(scenario)));
+    ClassMatrix counts(parts.size(), std::vector<std::uint32_t>(dataset.classNames.size(), 0));
+    for (std::size_t worker = 0; worker < parts.size(); ++worker) {
+        for (const std::uint32_t image : parts[worker]) {
             ++counts[worker][dataset.train.labels[image]];
         }
     }

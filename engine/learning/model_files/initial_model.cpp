@@ -26,7 +26,7 @@
 #include <system_error>
 #include <utility>
 
-namespace gossip::io {
+namespace gossip {
 
 namespace {
 
@@ -39,17 +39,15 @@ struct InitFile {
 
 Result<InitFile> readOnnxInit(std::string_view bytes, const std::string& path)
 {
-    Result<TrainedModel> model = fromOnnx(bytes, path);
-    GOSSIP_TRY(model);
-    const auto shapes = nn::layerShapes(model->layers, model->input);
-    GOSSIP_TRY(shapes);
+    GOSSIP_TRY_ASSIGN(TrainedModel model, fromOnnx(bytes, path));
+    GOSSIP_TRY_ASSIGN(const auto shapes, nn::layerShapes(model.layers, model.input));
     nn::StoredWeights weights;
-    auto next = model->parameters.begin();
-    for (const nn::ParameterShape& parameter : nn::parameterShapes(*shapes)) {
+    auto next = model.parameters.begin();
+    for (const nn::ParameterShape& parameter : nn::parameterShapes(shapes)) {
         const auto end = next + std::ptrdiff_t(parameter.count());
         weights.tensors[parameter.name] = {parameter.dims, {std::exchange(next, end), end}};
     }
-    return InitFile{std::move(weights), std::move(*model)};
+    return InitFile{std::move(weights), std::move(model)};
 }
 
 Result<InitFile> readInitFile(std::string path)
@@ -62,14 +60,12 @@ Result<InitFile> readInitFile(std::string path)
         }
         path += "/model.onnx";
     }
-    const Result<std::string> bytes = readModelBytes(path);
-    GOSSIP_TRY(bytes);
+    GOSSIP_TRY_ASSIGN(const std::string bytes, readModelBytes(path));
     if (lowercaseExtension(path) == "onnx") {
-        return readOnnxInit(*bytes, path);
+        return readOnnxInit(bytes, path);
     }
-    Result<nn::StoredWeights> weights = nn::parseSafetensors(*bytes, path);
-    GOSSIP_TRY(weights);
-    InitFile file{std::move(*weights)};
+    GOSSIP_TRY_ASSIGN(nn::StoredWeights weights, nn::parseSafetensors(bytes, path));
+    InitFile file{std::move(weights)};
     if (file.weights.metadata.contains(kProvenanceName)) {
         if (const std::string entry = applyMetadata(file.weights.metadata, file.own.emplace(), {}); !entry.empty()) {
             return error(GOSSIP_TEXT("The model %1 uses a feature that this version of Gossip Lab does not support "
@@ -263,10 +259,8 @@ Result<std::vector<float>> fittedParameters(const InitFile& file, std::vector<La
     if (stored > 0 && stored <= nn::kMaxChannels) {  // Otherwise importWeights() says what is wrong with the tensor.
         layers.back().units = stored;
     }
-    const auto shapes = nn::layerShapes(layers, input);
-    GOSSIP_TRY(shapes);
-    const Result<std::vector<float>> imported = nn::importWeights(file.weights, layers, *shapes, path);
-    GOSSIP_TRY(imported);
+    GOSSIP_TRY_ASSIGN(const auto shapes, nn::layerShapes(layers, input));
+    GOSSIP_TRY_ASSIGN(const std::vector<float> imported, nn::importWeights(file.weights, layers, shapes, path));
 
     const auto rows = std::size_t(layers.back().units);
     StoredOutputs outputs(classNames.size());
@@ -277,9 +271,9 @@ Result<std::vector<float>> fittedParameters(const InitFile& file, std::vector<La
             outputs[i] = i;
         }
     }
-    std::span<const float> last = std::span(*imported).last(nn::totalCount(shapes->back().parameters));
-    std::vector<float> parameters(imported->begin(), imported->end() - std::ptrdiff_t(last.size()));
-    for (const nn::ParameterShape& tensor : shapes->back().parameters) {
+    std::span<const float> last = std::span(imported).last(nn::totalCount(shapes.back().parameters));
+    std::vector<float> parameters(imported.begin(), imported.end() - std::ptrdiff_t(last.size()));
+    for (const nn::ParameterShape& tensor : shapes.back().parameters) {
         appendRows(last.first(tensor.count()), rows, outputs, parameters);
         last = last.subspan(tensor.count());
     }
@@ -294,35 +288,33 @@ Result<InitialModel> loadInitialModel(const Scenario& scenario, const Dataset& d
     if (path.empty()) {
         return InitialModel();
     }
-    const Result<ImageShape> input = networkInputShape(scenario.training.augment, dataset.modelInputs().shape);
-    GOSSIP_TRY(input);
-    const Result<std::vector<LayerSpec>> layers = resolveModel(scenario.model, *input, int(dataset.classNames.size()));
-    GOSSIP_TRY(layers);
+    GOSSIP_TRY_ASSIGN(const ImageShape input,
+                      networkInputShape(scenario.training.augment, dataset.modelInputs().shape));
+    GOSSIP_TRY_ASSIGN(const std::vector<LayerSpec> layers,
+                      resolveModel(scenario.model, input, int(dataset.classNames.size())));
     if (!saved.parameters.empty()) {
         const std::size_t means = saved.scaling.mean.size();
-        if (saved.parameters.size() != parameterCount(*layers, *input) || saved.scaling.deviation.size() != means ||
-            (means != 0 && means != std::size_t(input->channels))) {
+        if (saved.parameters.size() != parameterCount(layers, input) || saved.scaling.deviation.size() != means ||
+            (means != 0 && means != std::size_t(input.channels))) {
             return error(GOSSIP_TEXT("The run cannot be resumed with another model or other data."));
         }
         return saved;
     }
-    const Result<InitFile> file = readInitFile(path);
-    GOSSIP_TRY(file);
+    GOSSIP_TRY_ASSIGN(const InitFile file, readInitFile(path));
     Result<data::Standardization> scaling = data::Standardization();
-    if (file->own) {
-        GOSSIP_TRY(checkSameBackbone(*file->own, dataset, path));
-        scaling = keptStandardization(*file->own, dataset, path);
+    if (file.own) {
+        GOSSIP_TRY(checkSameBackbone(*file.own, dataset, path));
+        scaling = keptStandardization(*file.own, dataset, path);
         GOSSIP_TRY(scaling);
-        GOSSIP_TRY(checkSameLayers(file->own->layers, *layers, path));
+        GOSSIP_TRY(checkSameLayers(file.own->layers, layers, path));
     }
-    Result<std::vector<float>> parameters = fittedParameters(*file, *layers, *input, dataset.classNames, path);
-    GOSSIP_TRY(parameters);
-    InitialModel initial{std::move(*parameters), std::move(*scaling)};
-    if (file->own) {
-        initial.trainedImages = file->own->trainedImages;
-        std::ranges::copy_if(file->own->classNames, std::back_inserter(initial.droppedClasses),
+    GOSSIP_TRY_ASSIGN(std::vector<float> parameters, fittedParameters(file, layers, input, dataset.classNames, path));
+    InitialModel initial{std::move(parameters), std::move(*scaling)};
+    if (file.own) {
+        initial.trainedImages = file.own->trainedImages;
+        std::ranges::copy_if(file.own->classNames, std::back_inserter(initial.droppedClasses),
                              [&dataset](const std::string& name) { return !findClassName(dataset.classNames, name); });
-    } else if (nn::storedOutputCount(file->weights, *layers) == int(dataset.classNames.size())) {
+    } else if (nn::storedOutputCount(file.weights, layers) == int(dataset.classNames.size())) {
         initial.assumedClasses = dataset.classNames;
     }
     return initial;
@@ -354,4 +346,4 @@ std::string initialModelProvenance(const std::string& path)
     return file && file->own ? file->own->provenance : std::string();
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

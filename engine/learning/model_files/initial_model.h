@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace gossip::io {
+namespace gossip {
 
 /// What a run takes from `model.init`. It is empty if the run starts from random weights.
 struct InitialModel {
@@ -47,4 +47,4 @@ std::size_t countSeenTestImages(const InitialModel& initial, const Dataset& data
 /// read or comes from another program.
 std::string initialModelProvenance(const std::string& path);
 
-}  // namespace gossip::io
+}  // namespace gossip

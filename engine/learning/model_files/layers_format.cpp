@@ -5,7 +5,7 @@
 
 #include <variant>
 
-namespace gossip::scenario {
+namespace gossip {
 
 namespace {
 
@@ -39,9 +39,9 @@ Json writeLayer(const LayerSpec& layer)
 Result<LayerSpec> readLayer(const Json& json, const std::string& path)
 {
     GOSSIP_TRY(requireObject(json, path));
-    const auto kind = kindFrom(nn::layerDescriptors()).read(json.value("kind", Json()), pathTo(path, "kind"));
-    GOSSIP_TRY(kind);
-    const nn::LayerDescriptor& descriptor = nn::descriptorOf(*kind);
+    GOSSIP_TRY_ASSIGN(const auto kind,
+                      kindFrom(nn::layerDescriptors()).read(json.value("kind", Json()), pathTo(path, "kind")));
+    const nn::LayerDescriptor& descriptor = nn::descriptorOf(kind);
     LayerSpec layer;
     for (const nn::LayerField& field : descriptor.fields) {
         if (field.defaultsTo != nullptr) {
@@ -80,4 +80,4 @@ ValueFormat<std::vector<LayerSpec>> layersFormat()
     return listOf<LayerSpec>({readLayer, writeLayer}, kMaxLayers).checkedBy(requireLayers).omittedIfEmpty();
 }
 
-}  // namespace gossip::scenario
+}  // namespace gossip

@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace gossip::io {
+namespace gossip {
 
 namespace {
 
@@ -213,4 +213,4 @@ std::string describeModel(const TrainedModel& model, std::string_view onnx)
     return description.dump(2, ' ', false, Description::error_handler_t::replace) + '\n';
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

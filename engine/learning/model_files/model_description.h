@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace gossip::io {
+namespace gossip {
 
 /// The value of `format` in a description. It also appears near the top of predict.py, and so identifies both files.
 inline constexpr const char* kModelDescriptionFormat = "gossiplab-model";
@@ -17,4 +17,4 @@ inline constexpr const char* kModelDescriptionFormat = "gossiplab-model";
 /// \param onnx  The result of toOnnx() for \p model.
 std::string describeModel(const TrainedModel& model, std::string_view onnx);
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/model_files/model_export.h"
 
-#include "engine/core/system/atomic_file.h"
-#include "engine/core/system/files.h"
+#include "engine/core/platform/atomic_file.h"
+#include "engine/core/platform/files.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/learning/model_files/model_description.h"
 #include "engine/learning/model_files/predict_script.h"  // Generated from predict.py.
@@ -13,7 +13,7 @@
 #include <system_error>
 #include <utility>
 
-namespace gossip::io {
+namespace gossip {
 
 namespace {
 
@@ -33,11 +33,10 @@ bool isUnrelatedFile(const std::string& path)
 
 Result<std::vector<ExportedFile>> onnxFiles(const TrainedModel& model, const std::string& path)
 {
-    Result<std::string> onnx = toOnnx(model);
-    GOSSIP_TRY(onnx);
-    std::string description = describeModel(model, *onnx);
+    GOSSIP_TRY_ASSIGN(std::string onnx, toOnnx(model));
+    std::string description = describeModel(model, onnx);
     std::vector<ExportedFile> files;
-    files.push_back({path, std::move(*onnx)});
+    files.push_back({path, std::move(onnx)});
     if (model.backboneSource.empty()) {
         files.push_back({path + ".json", std::move(description)});
         files.push_back({path + ".py", kPredictScript});
@@ -51,19 +50,18 @@ Result<void> writeModel(const TrainedModel& model, const std::string& path)
         const Result<std::string> bytes = toSafetensors(model);
         return bytes ? platform::writeFileAtomically(path, *bytes) : Result<void>(bytes.error());
     }
-    const Result<std::vector<ExportedFile>> files = onnxFiles(model, path);
-    GOSSIP_TRY(files);
-    for (const ExportedFile& file : *files) {
+    GOSSIP_TRY_ASSIGN(const std::vector<ExportedFile> files, onnxFiles(model, path));
+    for (const ExportedFile& file : files) {
         if (file.path != path && isUnrelatedFile(file.path)) {
             return error(GOSSIP_TEXT("Exporting the model would overwrite %1, which is not part of a model. Move that "
                                      "file or choose another name."),
                          {file.path});
         }
     }
-    for (const ExportedFile& file : *files) {
+    for (const ExportedFile& file : files) {
         GOSSIP_TRY(platform::writeFileAtomically(file.path, file.bytes));
     }
     return {};
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace gossip::io {
+namespace gossip {
 
 struct ExportedFile {
     std::string path;
@@ -24,4 +24,4 @@ Result<std::vector<ExportedFile>> onnxFiles(const TrainedModel& model, const std
 /// that no export wrote.
 Result<void> writeModel(const TrainedModel& model, const std::string& path);
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -20,11 +20,11 @@ namespace gossip {
 
 namespace {
 
-Result<io::TrainedModel> loadCompleteModel(const std::string& path)
+Result<TrainedModel> loadCompleteModel(const std::string& path)
 {
-    Result<io::TrainedModel> model = io::readModel(path);
+    Result<TrainedModel> model = readModel(path);
     GOSSIP_TRY(model);
-    GOSSIP_TRY(io::embedBackbone(*model, path));
+    GOSSIP_TRY(embedBackbone(*model, path));
     return model;
 }
 
@@ -41,7 +41,7 @@ struct ModelFile::Impl {
                           {},
                           {logits.begin(), logits.end()},
                           {heat.begin(), heat.end()}};
-        metrics::appendSoftmax(logits, answer.probabilities);
+        appendSoftmax(logits, answer.probabilities);
         const Lock lock(mutex);
         idleSlots.push_back(std::move(slot));
         return answer;
@@ -60,7 +60,7 @@ struct ModelFile::Impl {
         return std::make_unique<nn::ExecutionSlot>(net);
     }
 
-    io::TrainedModel model;  ///< Its parameters have been moved to `parameters`.
+    TrainedModel model;  ///< Its parameters have been moved to `parameters`.
     data::SiteScaling statistics;
     std::optional<FeatureExtractor> extractor;
     std::shared_ptr<const nn::Net> net;
@@ -76,19 +76,19 @@ ModelFile::~ModelFile() = default;
 
 Result<ModelFilePtr> ModelFile::read(const std::string& path, const std::string& site)
 {
-    Result<io::TrainedModel> model = loadCompleteModel(path);
-    GOSSIP_TRY(model);
-    GOSSIP_TRY(site.empty() ? Result<void>() : io::selectSite(*model, site));
-    return compile(std::move(*model));
+    GOSSIP_TRY_ASSIGN(TrainedModel model, loadCompleteModel(path));
+    GOSSIP_TRY(site.empty() ? Result<void>() : selectSite(model, site));
+    return compile(std::move(model));
 }
 
-Result<ModelFilePtr> ModelFile::compile(io::TrainedModel model)
+Result<ModelFilePtr> ModelFile::compile(TrainedModel model)
 {
     nn::useOneThread();
-    const auto net = nn::Net::compile({.layers = model.layers, .input = model.input, .batch = 1, .inferenceBatch = 1});
-    GOSSIP_TRY(net);
-    FlatArray parameters((*net)->flatSize());
-    (*net)->importPlain(std::exchange(model.parameters, {}), parameters);
+    GOSSIP_TRY_ASSIGN(
+        const auto net,
+        nn::Net::compile({.layers = model.layers, .input = model.input, .batch = 1, .inferenceBatch = 1}));
+    FlatArray parameters(net->flatSize());
+    net->importPlain(std::exchange(model.parameters, {}), parameters);
     data::Standardization scaling{model.mean, model.deviation};
     for (std::size_t i = model.sampleShape.size(); model.repeatsRows() && i < scaling.mean.size(); ++i) {
         scaling.mean[i] = 0.0F;  // predict() standardizes the second copy of a row.
@@ -97,9 +97,8 @@ Result<ModelFilePtr> ModelFile::compile(io::TrainedModel model)
     const data::BatchGatherer gather(model.backbone || model.repeatsRows() ? model.input : model.sampleShape,
                                      model.input, scaling);
     std::unique_ptr<Impl> impl(
-        new Impl{model, io::sampleStatistics(model), {}, *net, gather, std::move(parameters), {}, {}});
-    if (const auto own = std::ranges::find(model.sites, model.site, &io::SiteCalibration::name);
-        own != model.sites.end()) {
+        new Impl{model, sampleStatistics(model), {}, net, gather, std::move(parameters), {}, {}});
+    if (const auto own = std::ranges::find(model.sites, model.site, &SiteCalibration::name); own != model.sites.end()) {
         impl->statistics.byProduct = own->scaling.byProduct;
     }
     if (model.backbone && model.backboneSource.empty()) {
@@ -114,11 +113,11 @@ Result<ModelFilePtr> ModelFile::compile(io::TrainedModel model)
 
 Result<void> ModelFile::convert(const std::string& from, const std::string& to)
 {
-    const Result<io::TrainedModel> model = loadCompleteModel(from);
-    return model ? io::writeModel(*model, to) : Result<void>(model.error());
+    const Result<TrainedModel> model = loadCompleteModel(from);
+    return model ? writeModel(*model, to) : Result<void>(model.error());
 }
 
-const io::TrainedModel& ModelFile::description() const
+const TrainedModel& ModelFile::description() const
 {
     return m_impl->model;
 }

@@ -30,10 +30,10 @@ class ModelFile {
 public:
     /// Reads an ONNX file that this program wrote. Returns an error for any other file, and for one that was modified
     /// or truncated. If the file holds only a head (see RunOptions::writesBackbone), its backbone must be on this PC.
-    /// \param site  If not empty, the model is set to this site; see io::selectSite().
+    /// \param site  If not empty, the model is set to this site; see selectSite().
     static Result<std::shared_ptr<const ModelFile>> read(const std::string& path, const std::string& site = {});
     /// A head without its backbone takes only samples that have their patches.
-    static Result<std::shared_ptr<const ModelFile>> compile(io::TrainedModel model);
+    static Result<std::shared_ptr<const ModelFile>> compile(TrainedModel model);
     /// Rewrites the model file \p from in the format given by the extension of \p to (see Run::exportModel()).
     /// An ONNX file is always written with its backbone.
     static Result<void> convert(const std::string& from, const std::string& to);
@@ -48,8 +48,8 @@ public:
     /// The statistics of the training samples, with one value per channel or table input.
     [[nodiscard]] const std::vector<float>& mean() const;
     [[nodiscard]] const std::vector<float>& deviation() const;
-    [[nodiscard]] const InspectionRule& inspection() const;     ///< Its good class is empty if the model has no rule.
-    [[nodiscard]] const io::TrainedModel& description() const;  ///< Without its parameters.
+    [[nodiscard]] const InspectionRule& inspection() const;  ///< Its good class is empty if the model has no rule.
+    [[nodiscard]] const TrainedModel& description() const;   ///< Without its parameters.
     /// For a partial model of a run on several PCs, returns the PCs that its final averaging did not include.
     [[nodiscard]] const std::vector<std::string>& missingSites() const;
 

@@ -7,7 +7,7 @@
 #include <span>
 #include <utility>
 
-namespace gossip::io {
+namespace gossip {
 
 // The backbone and its head, from operators that OpenCV 4 supports too. Tokens have the shape N × tokens × width, so
 // that an instance normalization is a layer normalization.
@@ -210,4 +210,4 @@ void GraphBuilder::addPatchHead(const LayerSpec& head, std::span<const std::stri
     addNode("Add", {kinds});
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

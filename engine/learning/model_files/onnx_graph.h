@@ -6,7 +6,7 @@
 #include <onnx/onnx_pb.h>
 #include <span>
 
-namespace gossip::io {
+namespace gossip {
 
 using Dims = std::vector<std::int64_t>;
 
@@ -65,4 +65,4 @@ private:
     std::string m_prefix;                // Precedes the names of tensors.
 };
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -13,7 +13,7 @@
 #include <memory>
 #include <utility>
 
-namespace gossip::io {
+namespace gossip {
 
 namespace {
 
@@ -158,8 +158,8 @@ void backboneEntries(JsonArchive& json, TrainedModel& model, Backbone& backbone)
 
 void readLayersEntry(JsonArchive& json, const Metadata& metadata, const char* key, std::vector<LayerSpec>& layers)
 {
-    const Result<scenario::Json> list = scenario::parseStrictJson(metadataValue(metadata, key));
-    const auto read = list ? scenario::layersFormat().read(*list, key) : list.error();
+    const Result<Json> list = parseStrictJson(metadataValue(metadata, key));
+    const auto read = list ? layersFormat().read(*list, key) : list.error();
     json.require(key, bool(read));
     layers = read ? *read : std::vector<LayerSpec>();
 }
@@ -170,7 +170,7 @@ Metadata metadataOf(TrainedModel model)
 {
     JsonArchive json;
     modelEntries(json, model);
-    json.derived("layers", scenario::layersFormat().write(model.layers));
+    json.derived("layers", layersFormat().write(model.layers));
     Metadata metadata{{kProvenanceName, model.provenance}};
     if (!model.preprocessing.empty()) {
         metadata["preprocessing"] = model.preprocessing;
@@ -225,4 +225,4 @@ std::string checksumTrailer(std::string_view bytes)
            formatChecksum(checksum(bytes));
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -9,7 +9,7 @@
 #include <vector>
 
 /// The metadata that a model file stores next to its graph, so that this program can load it again.
-namespace gossip::io {
+namespace gossip {
 
 using Metadata = std::map<std::string, std::string>;  ///< The values are plain text or JSON.
 
@@ -28,4 +28,4 @@ std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::ve
 /// appended to a Protocol Buffers message become part of it.
 std::string checksumTrailer(std::string_view bytes);
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -15,7 +15,7 @@
 #include <system_error>
 #include <utility>
 
-namespace gossip::io {
+namespace gossip {
 
 namespace {
 
@@ -242,4 +242,4 @@ Result<TrainedModel> readModel(const std::string& path)
     return bytes ? fromOnnx(*bytes, path) : bytes.error();
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

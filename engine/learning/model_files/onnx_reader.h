@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace gossip::io {
+namespace gossip {
 
 /// Reads a whole file, unless it is too large to be a model or is not a regular file.
 Result<std::string> readModelBytes(const std::string& path);
@@ -26,4 +26,4 @@ Result<void> embedBackbone(TrainedModel& model, const std::string& source);
 /// Calls readModelBytes() and fromOnnx().
 Result<TrainedModel> readModel(const std::string& path);
 
-}  // namespace gossip::io
+}  // namespace gossip

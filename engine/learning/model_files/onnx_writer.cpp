@@ -18,7 +18,7 @@
 #include <span>
 #include <utility>
 
-namespace gossip::io {
+namespace gossip {
 
 namespace {
 
@@ -450,4 +450,4 @@ Result<std::string> toOnnx(const TrainedModel& model)
     return bytes;
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace gossip::io {
+namespace gossip {
 
 inline constexpr const char* kImageInputName = "images";
 inline constexpr const char* kTableInputName = "rows";
@@ -96,4 +96,4 @@ data::Standardization sampleStatistics(const TrainedModel& model);
 /// for it, and its name says what to do.
 Result<std::string> toOnnx(const TrainedModel& model);
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -10,7 +10,7 @@
 
 #include <cstdint>
 
-namespace gossip::io {
+namespace gossip {
 
 namespace {
 
@@ -23,13 +23,12 @@ Result<std::string> toSafetensors(const TrainedModel& model)
     if (!model.whitening.empty()) {
         return error(GOSSIP_TEXT("The weights alone are only a part of this model. Export it as ONNX."));
     }
-    const auto shapes = nn::layerShapes(model.layers, model.input);
-    GOSSIP_TRY(shapes);
+    GOSSIP_TRY_ASSIGN(const auto shapes, nn::layerShapes(model.layers, model.input));
     nlohmann::ordered_json header;
     header["__metadata__"] = metadataOf(model);
     header["__metadata__"]["format"] = "pt";
     std::size_t offset = 0;
-    for (const nn::ParameterShape& parameter : nn::parameterShapes(*shapes)) {
+    for (const nn::ParameterShape& parameter : nn::parameterShapes(shapes)) {
         const std::size_t end = offset + sizeof(float) * parameter.count();
         header[parameter.name] = {{"dtype", "F32"}, {"shape", parameter.dims}, {"data_offsets", {offset, end}}};
         offset = end;
@@ -46,4 +45,4 @@ Result<std::string> toSafetensors(const TrainedModel& model)
     return bytes;
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

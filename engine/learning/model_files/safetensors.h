@@ -6,10 +6,10 @@
 
 #include <string>
 
-namespace gossip::io {
+namespace gossip {
 
 /// Serializes the model as safetensors, with the same tensor names ("layer0.weight") and metadata as the ONNX file. The
 /// tensors are f32 in PyTorch layout. Fails if the layers do not fit the input.
 Result<std::string> toSafetensors(const TrainedModel& model);
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -251,16 +251,15 @@ Net::~Net() = default;
 
 Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
 {
-    const Result<std::vector<LayerShape>> shapes = layerShapes(options.layers, options.input);
-    GOSSIP_TRY(shapes);
-    GOSSIP_TRY(checkBatches(options, *shapes));
+    GOSSIP_TRY_ASSIGN(const std::vector<LayerShape> shapes, layerShapes(options.layers, options.input));
+    GOSSIP_TRY(checkBatches(options, shapes));
     try {
         auto impl = std::make_unique<Impl>();
         impl->options = options;
-        impl->classes = int(shapes->back().out.size());
+        impl->classes = int(shapes.back().out.size());
         ParameterTable table;
         if (options.isPatchHead()) {
-            const std::vector<ParameterShape>& tensors = shapes->front().parameters;
+            const std::vector<ParameterShape>& tensors = shapes.front().parameters;
             const Tensor weights = table.add(tensors[0], plainLayout({impl->classes, options.input.channels}));
             const Tensor biases = table.add(tensors[1], plainLayout({impl->classes}));
             impl->training =
@@ -269,7 +268,7 @@ Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
                 patchHeadProgram({impl->engine, Pass::inference, impl->implementations}, options, weights, biases);
         } else {
             const LayerSetting setting{FusedConvolution::isSupported(), table};
-            const Layers layers = LayerFactory(options.layers, *shapes, setting).make();
+            const Layers layers = LayerFactory(options.layers, shapes, setting).make();
             impl->training = trainingProgram(*impl, layers);
             impl->inference = inferenceProgram(*impl, layers);
         }

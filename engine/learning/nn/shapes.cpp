@@ -61,18 +61,17 @@ Result<std::vector<LayerShape>> layerShapes(const std::vector<LayerSpec>& layers
             return error(GOSSIP_TEXT("model.layers[%1]: a %2 layer must directly follow a convolution."),
                          {std::to_string(i), descriptor.name});
         }
-        const Result<LayerShape> shape =
-            shapeOf({i, withDefaults(layers[i]), i == 0 ? input : shapes.back().out}, isFlat);
-        GOSSIP_TRY(shape);
-        parameters += totalCount(shape->parameters);
-        activations += shape->activations();
+        GOSSIP_TRY_ASSIGN(const LayerShape shape,
+                          shapeOf({i, withDefaults(layers[i]), i == 0 ? input : shapes.back().out}, isFlat));
+        parameters += totalCount(shape.parameters);
+        activations += shape.activations();
         if (parameters > kMaxParameters || activations > kMaxActivations) {
             return error(GOSSIP_TEXT("model.layers[%1] (%2) makes the model too large: it has %3 parameters and %4 "
                                      "activations per sample, and the limits are %5 and %6."),
                          {std::to_string(i), descriptor.name, std::to_string(parameters), std::to_string(activations),
                           std::to_string(kMaxParameters), std::to_string(kMaxActivations)});
         }
-        shapes.push_back(*shape);
+        shapes.push_back(shape);
         isFlat = isFlat || descriptor.input == LayerInput::flat;
     }
     return shapes;

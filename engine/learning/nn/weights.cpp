@@ -205,9 +205,8 @@ public:
         }
         std::vector<std::span<const float>> parts;
         for (const char* part : {"weight", "bias", "running_mean", "running_var"}) {
-            const Result<std::span<const float>> values = take(prefix + part, {int(bias.size())});
-            GOSSIP_TRY(values);
-            parts.push_back(*values);
+            GOSSIP_TRY_ASSIGN(const std::span<const float> values, take(prefix + part, {int(bias.size())}));
+            parts.push_back(values);
         }
         const std::size_t perFilter = weights.size() / bias.size();
         for (std::size_t filter = 0; filter < bias.size(); ++filter) {
@@ -263,10 +262,9 @@ Result<StoredWeights> parseSafetensors(std::string_view bytes, const std::string
             header["__metadata__"].get_to(stored.metadata);
         }
         header.erase("__metadata__");  // This throws unless the header is an object.
-        const Result<std::vector<TensorEntry>> entries = tensorEntries(header, data.size(), source);
-        GOSSIP_TRY(entries);
-        const std::size_t prefixLength = wrapperPrefixLength(*entries);
-        for (const TensorEntry& entry : *entries) {
+        GOSSIP_TRY_ASSIGN(const std::vector<TensorEntry> entries, tensorEntries(header, data.size(), source));
+        const std::size_t prefixLength = wrapperPrefixLength(entries);
+        for (const TensorEntry& entry : entries) {
             const std::size_t width = entry.type.bytes;
             std::vector<float> values((entry.end - entry.begin) / width);
             for (std::size_t i = 0; i < values.size(); ++i) {
@@ -307,9 +305,8 @@ Result<std::vector<float>> importWeights(const StoredWeights& stored, const std:
             if (isOptional && !supply.has(prefixOf(i) + part)) {
                 plain.resize(start + parameter.count());
             } else {
-                const Result<std::span<const float>> values = supply.take(prefixOf(i) + part, parameter.dims);
-                GOSSIP_TRY(values);
-                plain.insert(plain.end(), values->begin(), values->end());
+                GOSSIP_TRY_ASSIGN(const std::span<const float> values, supply.take(prefixOf(i) + part, parameter.dims));
+                plain.insert(plain.end(), values.begin(), values.end());
             }
             if (isBlockBias ||
                 (isConvolutionBias && i + 1 < layers.size() && layers[i + 1].kind == LayerKind::frozenBatchNorm)) {

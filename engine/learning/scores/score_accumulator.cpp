@@ -5,7 +5,7 @@
 #include <cmath>
 #include <numeric>
 
-namespace gossip::metrics {
+namespace gossip {
 
 void appendSoftmax(std::span<const float> logits, std::vector<float>& to)
 {
@@ -71,4 +71,4 @@ Evaluation ScoreAccumulator::result() const
     return result;
 }
 
-}  // namespace gossip::metrics
+}  // namespace gossip

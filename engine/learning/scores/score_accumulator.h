@@ -7,7 +7,7 @@
 #include <span>
 #include <vector>
 
-namespace gossip::metrics {
+namespace gossip {
 
 /// Appends the softmax of one sample's logits to \p to.
 void appendSoftmax(std::span<const float> logits, std::vector<float>& to);
@@ -31,4 +31,4 @@ private:
     std::vector<std::uint64_t> m_count;
 };
 
-}  // namespace gossip::metrics
+}  // namespace gossip

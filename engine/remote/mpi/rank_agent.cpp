@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/mpi/rank_agent.h"
 
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/system_info.h"
 #include "engine/remote/session/distributed_run.h"
 
 #include <stdexcept>
@@ -38,19 +38,18 @@ RankAgent::~RankAgent()
 Result<void> RankAgent::start(Participant& participant, ProcessId process, const Scenario& scenario,
                               const DatasetPtr& dataset, RunOptions runOptions)
 {
-    const Result<std::shared_ptr<CommandLog>> commandLog = CommandLog::create(kRunId, m_manifest);
-    GOSSIP_TRY(commandLog);
+    GOSSIP_TRY_ASSIGN(const std::shared_ptr<CommandLog> commandLog, CommandLog::create(kRunId, m_manifest));
     const transport::PeerInfo& self = m_peers.at(process);
-    const int host = (*commandLog)->findHost(self.name).value_or(Placement::kObserver);
-    participant.commandLog = *commandLog;
+    const int host = commandLog->findHost(self.name).value_or(Placement::kObserver);
+    participant.commandLog = commandLog;
     participant.wire = std::make_shared<RankWire>(m_link, process, m_wakeSignal);
     participant.session =
-        std::make_shared<DistributedSession>(participant.wire, *commandLog, SessionRole{process, host});
+        std::make_shared<DistributedSession>(participant.wire, commandLog, SessionRole{process, host});
     runOptions.threads = m_options.threads;
     runOptions.writesCheckpoints = false;
-    Result<std::unique_ptr<Run>> run = startDistributedRun(participant.session, scenario, dataset, runOptions);
-    GOSSIP_TRY(run);
-    participant.run = std::move(*run);
+    GOSSIP_TRY_ASSIGN(std::unique_ptr<Run> run,
+                      startDistributedRun(participant.session, scenario, dataset, runOptions));
+    participant.run = std::move(run);
     return {};
 }
 

@@ -5,8 +5,8 @@
 #include "engine/remote/mpi/rank_agent.h"
 #include "engine/remote/session/distribution.h"
 #include "engine/run/folder/run_files.h"
-#include "engine/run/scenario/effective_settings.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/effective_settings.h"
+#include "engine/scenario/parser.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -39,19 +39,17 @@ Result<RankPlan> planRankRun(const RankLink& link, const Scenario& given, const 
     Scenario unplaced = given;
     unplaced.nodes.hosts.clear();
     unplaced.nodes.minPeers = 0;
-    const Result<Scenario> shared = makeDistributedScenario(unplaced, names);
-    GOSSIP_TRY(shared);
-    plan.manifest.scenario = toJson(*shared);
+    GOSSIP_TRY_ASSIGN(const Scenario shared, makeDistributedScenario(unplaced, names));
+    plan.manifest.scenario = toJson(shared);
     if (dataset && dataset->backbone) {
         plan.manifest.data.pixelStatistics = data::computeStandardization(dataset->train, dataset->shape);
     }
-    plan.scenario = *shared;
+    plan.scenario = shared;
     plan.scenario.name = given.name;
     plan.scenario.dataset = given.dataset;
-    const Result<RunSetup> setup = prepareRun(plan.scenario, dataset, 1, NodeShare{std::vector<int>(1, 0)});
-    GOSSIP_TRY(setup);
-    plan.identity = plan.manifest.scenario + setup->fingerprint.str() +
-                    std::to_string(remote::ModelCodec(setup->effective, setup->net).layout());
+    GOSSIP_TRY_ASSIGN(const RunSetup setup, prepareRun(plan.scenario, dataset, 1, NodeShare{std::vector<int>(1, 0)}));
+    plan.identity = plan.manifest.scenario + setup.fingerprint.str() +
+                    std::to_string(remote::ModelCodec(setup.effective, setup.net).layout());
     return plan;
 }
 

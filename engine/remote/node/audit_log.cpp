@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/node/audit_log.h"
 
-#include "engine/core/system/files.h"
+#include "engine/core/platform/files.h"
 #include "engine/core/text/format.h"
 
 #include <algorithm>
@@ -31,13 +31,12 @@ Result<void> appendAuditLines(const std::string& path, const std::string& lines)
 {
     std::error_code missing;
     const std::uint64_t size = std::filesystem::file_size(path, missing);
-    Result<platform::AppendFile> file =
-        missing ? platform::AppendFile::create(path) : platform::AppendFile::resume(path, {size});
-    GOSSIP_TRY(file);
+    GOSSIP_TRY_ASSIGN(platform::AppendFile file,
+                      missing ? platform::AppendFile::create(path) : platform::AppendFile::resume(path, {size}));
     // A line that a power failure has torn must not spoil the next one.
     std::ifstream earlier(path, std::ios::binary);
     const bool isTorn = !missing && size > 0 && platform::readAt(earlier, size - 1, 1) != "\n";
-    return file->append(isTorn ? "\n" + lines : lines);
+    return file.append(isTorn ? "\n" + lines : lines);
 }
 
 }  // namespace

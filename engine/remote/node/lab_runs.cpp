@@ -2,7 +2,7 @@
 #include "engine/remote/node/lab_runs.h"
 
 #include "datasets/catalog/catalog.h"
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/system_info.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/learning/backbone/pretrained.h"
@@ -11,7 +11,7 @@
 #include "engine/run/folder/run_files.h"
 #include "engine/run/folder/summary_writer.h"
 #include "engine/run/run_engine.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -113,26 +113,23 @@ Result<std::unique_ptr<Run>> startLabRun(PcNetwork& network, const Scenario& sce
     GOSSIP_TRY(shared);
     GOSSIP_TRY(checkLinks(*shared, status.pcs));
     shared = withBalancedPushes(*shared, status.pcs);
-    const Result<RunSetup> layout = layOutRun(*shared, shared->nodes.hosts.front().first, dataset);
-    GOSSIP_TRY(layout);
-    RunManifest manifest{toJson(*shared), {ModelCodec(layout->effective, layout->net).layout()}};
+    GOSSIP_TRY_ASSIGN(const RunSetup layout, layOutRun(*shared, shared->nodes.hosts.front().first, dataset));
+    RunManifest manifest{toJson(*shared), {ModelCodec(layout.effective, layout.net).layout()}};
     if (dataset && dataset->backbone) {
         manifest.data.pixelStatistics = data::computeStandardization(dataset->train, dataset->shape);
     }
-    const Result<PcNetwork::CommandLogPtr> proposal = CommandLog::create(transport::randomId(), manifest);
-    GOSSIP_TRY(proposal);
+    GOSSIP_TRY_ASSIGN(const PcNetwork::CommandLogPtr proposal, CommandLog::create(transport::randomId(), manifest));
 
-    network.announceRun(*proposal);
+    network.announceRun(proposal);
     Result<std::map<std::string, ProcessId>> hosts = manifest.initialNodes;
     waitUntil([&] {
-        hosts = shouldContinue() ? preparedHosts(network.table(), (*proposal)->run)
+        hosts = shouldContinue() ? preparedHosts(network.table(), proposal->run)
                                  : error(GOSSIP_TEXT("Stopped waiting for the other PCs."));
         return !hosts || !hosts->empty();
     });
     manifest.initialNodes = hosts ? *hosts : manifest.initialNodes;
     // The run keeps the id of its proposal.
-    const Result<PcNetwork::CommandLogPtr> log =
-        hosts ? CommandLog::create((*proposal)->run.id, manifest) : hosts.error();
+    const Result<PcNetwork::CommandLogPtr> log = hosts ? CommandLog::create(proposal->run.id, manifest) : hosts.error();
     const auto session =
         log ? network.createSession(PcNetwork::SessionKind::recorder, *log, network.members()) : nullptr;
     options.writesCheckpoints = false;

@@ -2,7 +2,7 @@
 #include "engine/remote/node/memory_estimate.h"
 
 #include "datasets/catalog/catalog.h"
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/system_info.h"
 #include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/topology/topology.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/node/node.h"
 
-#include "engine/core/system/file_handle.h"
-#include "engine/core/system/folder_lock.h"
-#include "engine/core/system/process.h"
-#include "engine/core/system/standard_folders.h"
+#include "engine/core/platform/file_handle.h"
+#include "engine/core/platform/folder_lock.h"
+#include "engine/core/platform/process.h"
+#include "engine/core/platform/standard_folders.h"
 #include "engine/remote/node/lab_runs.h"
 #include "engine/remote/study/site_consent.h"
 
@@ -98,15 +98,14 @@ Result<std::unique_ptr<Node>> Node::Parts::open(const NodeOptions& options, tran
     if (platform::FolderLock::isHeld(options.folder)) {
         return error(GOSSIP_TEXT("Another Gossip Lab on this PC already works with other PCs. Close it first."));
     }
-    Result<platform::FolderLock> lock = platform::FolderLock::acquire(options.folder);
-    GOSSIP_TRY(lock);
+    GOSSIP_TRY_ASSIGN(platform::FolderLock lock, platform::FolderLock::acquire(options.folder));
     const PcMembership membership = meshOptions.membership;
     meshOptions.folder = options.folder;
     meshOptions.port = options.port;
-    Result<std::unique_ptr<transport::EncryptedMesh>> mesh = transport::EncryptedMesh::open(std::move(meshOptions));
-    GOSSIP_TRY(mesh);
-    GOSSIP_TRY((*mesh)->isLeader() ? membership.write(options.folder) : Result<void>());
-    auto parts = std::make_unique<Parts>(std::move(*lock), std::move(*mesh), options);
+    GOSSIP_TRY_ASSIGN(std::unique_ptr<transport::EncryptedMesh> mesh,
+                      transport::EncryptedMesh::open(std::move(meshOptions)));
+    GOSSIP_TRY(mesh->isLeader() ? membership.write(options.folder) : Result<void>());
+    auto parts = std::make_unique<Parts>(std::move(lock), std::move(mesh), options);
     GOSSIP_TRY(parts->audit.open(options.folder + "/audit.jsonl"));
     return std::unique_ptr<Node>(new Node(std::move(parts)));
 }
@@ -127,9 +126,8 @@ Result<std::unique_ptr<Node>> Node::lead(const NodeOptions& options)
 Result<std::unique_ptr<Node>> Node::join(const NodeOptions& options, const std::string& code,
                                          const std::string& leaderAddress)
 {
-    const Result<std::string> address =
-        leaderAddress.empty() ? leaderAddress : transport::normalizeAddress(leaderAddress);
-    GOSSIP_TRY(address);
+    GOSSIP_TRY_ASSIGN(const std::string address,
+                      leaderAddress.empty() ? leaderAddress : transport::normalizeAddress(leaderAddress));
     std::optional<PcMembership> earlier = PcMembership::read(options.folder);
     if (earlier && earlier->isLeader(earlier->ownKey())) {
         earlier.reset();
@@ -138,22 +136,21 @@ Result<std::unique_ptr<Node>> Node::join(const NodeOptions& options, const std::
         if (!earlier) {
             return error(GOSSIP_TEXT("This PC has not joined a leader yet. Enter the code that the leader shows."));
         }
-        if (!address->empty()) {
-            earlier->leaderAddress = *address;
+        if (!address.empty()) {
+            earlier->leaderAddress = address;
             earlier->isAddressGiven = true;
         }
         return Parts::open(options, {.folder = {}, .membership = *earlier});
     }
-    const Result<transport::JoinCode> parsed = transport::JoinCode::parse(code);
-    GOSSIP_TRY(parsed);
+    GOSSIP_TRY_ASSIGN(const transport::JoinCode parsed, transport::JoinCode::parse(code));
     // A PC that enters a code although it is a member stays the same one. A copy of it has to take another name.
     const std::string name = chosenPcName(options);
     const bool keepsKey = earlier && earlier->find(earlier->ownKey())->name == name;
     const PcMembership joining{.secret = keepsKey ? earlier->secret : PcMembership::create().secret,
                                .members = {},
-                               .leaderAddress = *address,
-                               .isAddressGiven = !address->empty()};
-    return Parts::open(options, {.folder = {}, .membership = joining, .code = *parsed, .name = name});
+                               .leaderAddress = address,
+                               .isAddressGiven = !address.empty()};
+    return Parts::open(options, {.folder = {}, .membership = joining, .code = parsed, .name = name});
 }
 
 NodeStatus Node::status() const

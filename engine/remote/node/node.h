@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/study/study_driver.h"
 #include "engine/remote/session/distribution.h"
 #include "engine/remote/session/pc_status.h"
 #include "engine/remote/study/study_offer.h"
 #include "engine/run/run.h"
+#include "engine/study/study_driver.h"
 
 #include <functional>
 #include <memory>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/node/pc_network.h"
 
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/system_info.h"
 
 #include <algorithm>
 

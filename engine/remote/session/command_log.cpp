@@ -2,7 +2,7 @@
 #include "engine/remote/session/command_log.h"
 
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 
 #include <algorithm>
 
@@ -20,12 +20,11 @@ bool endsRun(const LogEntry& entry)
 
 Result<std::shared_ptr<CommandLog>> CommandLog::create(std::uint64_t id, RunManifest runManifest)
 {
-    Result<Scenario> scenario = parseScenario(runManifest.scenario);
-    GOSSIP_TRY(scenario);
-    if (id == 0 || scenario->clock != Clock::distributed || scenario->nodes.hosts.empty()) {
+    GOSSIP_TRY_ASSIGN(Scenario scenario, parseScenario(runManifest.scenario));
+    if (id == 0 || scenario.clock != Clock::distributed || scenario.nodes.hosts.empty()) {
         return error(GOSSIP_TEXT("This run is not set up for several PCs."));
     }
-    SharedRun run{id, std::move(*scenario)};
+    SharedRun run{id, std::move(scenario)};
     return std::shared_ptr<CommandLog>(new CommandLog(std::move(runManifest), std::move(run)));
 }
 
@@ -67,9 +66,8 @@ Result<void> CommandLog::validateFault(Fault& fault) const
 {
     Scenario scenario = run.scenario;
     scenario.faults = {fault};
-    const Result<Scenario> checked = checkScenario(scenario);
-    GOSSIP_TRY(checked);
-    fault = checked->faults.front();
+    GOSSIP_TRY_ASSIGN(const Scenario checked, checkScenario(scenario));
+    fault = checked.faults.front();
     return {};
 }
 

@@ -165,9 +165,9 @@ Result<std::unique_ptr<Run>> startDistributedRun(const std::shared_ptr<Distribut
 try {
     options.waitWhenStalled = true;     // No process can tell whether a message for its workers is on the way.
     options.writesLocalModels = false;  // An observer must not keep a site's own model.
-    auto engine = RunEngine::create(scenario, std::move(dataset), options, session->share(), session->placement());
-    GOSSIP_TRY(engine);
-    auto run = std::make_unique<DistributedRun>(std::move(*engine), session);
+    GOSSIP_TRY_ASSIGN(auto engine,
+                      RunEngine::create(scenario, std::move(dataset), options, session->share(), session->placement()));
+    auto run = std::make_unique<DistributedRun>(std::move(engine), session);
     run->launch();
     return std::unique_ptr<Run>(std::move(run));
 } catch (const std::exception&) {

@@ -5,8 +5,8 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/topology/topology.h"
 #include "engine/learning/backbone/pretrained.h"
-#include "engine/run/scenario/effective_settings.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/effective_settings.h"
+#include "engine/scenario/parser.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -184,10 +184,9 @@ Result<void> checkLinks(const Scenario& scenario, const std::vector<PcStatus>& p
         return {};
     }
     const bool usesAllPairs = !protocol.followsTopology || protocol.family != ProtocolFamily::gossip;
-    const Result<Topology> topology =
-        Topology::make(usesAllPairs ? TopologySpec() : scenario.topology, scenario.workers.count, scenario.seed);
-    GOSSIP_TRY(topology);
-    return checkTopology(*topology, usesAllPairs || protocol.needsFixedLinks, works);
+    GOSSIP_TRY_ASSIGN(const Topology topology, Topology::make(usesAllPairs ? TopologySpec() : scenario.topology,
+                                                              scenario.workers.count, scenario.seed));
+    return checkTopology(topology, usesAllPairs || protocol.needsFixedLinks, works);
 }
 
 Scenario withBalancedPushes(Scenario scenario, const std::vector<PcStatus>& pcs)

@@ -7,7 +7,7 @@
 #include "engine/remote/session/distribution.h"
 #include "engine/run/decision_map.h"
 #include "engine/run/folder/run_tables.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 
 #include <cmath>
 
@@ -29,7 +29,7 @@ void viewNumber(Archive& archive, std::optional<double>& value)
 }
 
 template <class Row>
-void viewRow(Archive& archive, Row& row, const io::CsvSchema<Row>& table)
+void viewRow(Archive& archive, Row& row, const CsvSchema<Row>& table)
 {
     const auto field = [&]<class Member>(const Member& member) {
         if constexpr (std::is_same_v<Member, std::optional<double> Row::*>) {
@@ -40,7 +40,7 @@ void viewRow(Archive& archive, Row& row, const io::CsvSchema<Row>& table)
             archive(row.*member);
         }
     };
-    for (const io::CsvColumn<Row>& column : table.columns) {
+    for (const CsvColumn<Row>& column : table.columns) {
         std::visit(field, column.value);
     }
     for (const std::optional<double>& score : {row.testAccuracy, row.balancedAccuracy}) {
@@ -107,12 +107,12 @@ void viewFrame(Archive& archive, RunUpdate& frame)
     }
     viewFaults(archive, status.faults);
     archive.sequence(frame.delta.records, [&](Record& record) {
-        viewRow(archive, record.metrics, io::metricsTable());
+        viewRow(archive, record.metrics, metricsTable());
         archive(record.averagedModelAttainable);
         viewMap(archive, record.averagedDecisionMap);
         record.workers.resize(status.workers.size());
         for (int worker = 0; WorkerRow & row : record.workers) {
-            viewRow(archive, row, io::workersTable());
+            viewRow(archive, row, workersTable());
             archive.require(row.worker == worker++);
             archive.anyNumber(row.waitedS);
             archive(row.exampleAnswers);
@@ -135,24 +135,23 @@ void viewFrame(Archive& archive, RunUpdate& frame)
 Result<Scenario> withWorkerPerPc(const ScenarioDocument& document, const std::vector<std::string>& pcs)
 {
     GOSSIP_TRY(checkUsesOnlyBuiltIns(document.scenario()));
-    const Result<ScenarioDocument> enough = document.scenario().workers.count < std::ssize(pcs)
-                                                ? document.with({"workers.count=" + std::to_string(pcs.size())})
-                                                : document;
-    GOSSIP_TRY(enough);
-    Result<Scenario> scenario = makeDistributedScenario(enough->scenario(), pcs);
-    GOSSIP_TRY(scenario);
-    scenario->workers.names.resize(std::size_t(scenario->workers.count));
-    for (auto [pc, workers] : scenario->nodes.hosts) {
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument enough,
+                      document.scenario().workers.count < std::ssize(pcs)
+                          ? document.with({"workers.count=" + std::to_string(pcs.size())})
+                          : document);
+    GOSSIP_TRY_ASSIGN(Scenario scenario, makeDistributedScenario(enough.scenario(), pcs));
+    scenario.workers.names.resize(std::size_t(scenario.workers.count));
+    for (auto [pc, workers] : scenario.nodes.hosts) {
         std::erase(workers, kServerReplica);
         for (int number = 0; const int worker : workers) {
-            scenario->workers.names[std::size_t(worker)] =
+            scenario.workers.names[std::size_t(worker)] =
                 workers.size() == 1 ? pc : pc + " #" + std::to_string(++number);
         }
     }
     // The other PCs' models and values are fetched only for an evaluation.
-    double& everyS = scenario->evaluation.everyS;
-    everyS = scenario->recordingEveryS = std::max(everyS, scenario->recordingEveryS);
-    return checkScenario(*scenario);
+    double& everyS = scenario.evaluation.everyS;
+    everyS = scenario.recordingEveryS = std::max(everyS, scenario.recordingEveryS);
+    return checkScenario(scenario);
 }
 
 std::optional<std::string> RunViewWriter::add(const RunUpdate& update, Time now)

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/run/metrics/run_status.h"
-#include "engine/run/scenario/scenario_document.h"
+#include "engine/scenario/scenario_document.h"
 
 #include <chrono>
 #include <string_view>

@@ -5,10 +5,10 @@
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
-#include "engine/experiment/study/study_training.h"
 #include "engine/learning/nn/table_data.h"
 #include "engine/learning/scores/inspection.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
+#include "engine/study/study_training.h"
 
 #include <nlohmann/json.hpp>
 

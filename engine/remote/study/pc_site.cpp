@@ -5,7 +5,7 @@
 #include "engine/learning/nn/shapes.h"
 #include "engine/learning/nn/table_data.h"
 #include "engine/remote/session/distributed_run.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 
 #include <algorithm>
 
@@ -30,7 +30,7 @@ struct LoneModel {
 };
 
 /// Returns \p own with the classes and parameters of \p told, or nullopt if those do not fit the study.
-std::optional<io::TrainedModel> withLoneModel(io::TrainedModel own, const LoneModel& told, const Study& study)
+std::optional<TrainedModel> withLoneModel(TrainedModel own, const LoneModel& told, const Study& study)
 {
     own.classNames.clear();
     std::optional<int> good;
@@ -59,7 +59,7 @@ std::optional<io::TrainedModel> withLoneModel(io::TrainedModel own, const LoneMo
     own.parameters = told.parameters;
     own.mean = hasScaling ? told.scaling.mean : own.mean;
     own.deviation = hasScaling ? told.scaling.deviation : own.deviation;
-    return io::hasParameters(own, nn::parameterShapes(*shapes)) ? std::optional(own) : std::nullopt;
+    return hasParameters(own, nn::parameterShapes(*shapes)) ? std::optional(own) : std::nullopt;
 }
 
 std::array<double, 2> toldStatistics(std::vector<double> numbers)
@@ -132,10 +132,9 @@ Result<std::vector<std::string>> PcSite::exchange(const char* what, std::string 
 template <class Share>
 Result<std::vector<Share>> PcSite::gather(const char* what, const Share& own)
 {
-    const Result<std::vector<std::string>> shares = exchange(what, toBytes(own), false);
-    GOSSIP_TRY(shares);
+    GOSSIP_TRY_ASSIGN(const std::vector<std::string> shares, exchange(what, toBytes(own), false));
     std::vector<Share> all;
-    for (const std::string& bytes : *shares) {
+    for (const std::string& bytes : shares) {
         const std::optional<Share> share = all.size() == m_self ? own : fromBytes<Share>(bytes);
         if (!share) {
             return study::changedDataError();
@@ -150,9 +149,8 @@ Result<StudyData> PcSite::open(Scenario& scenario)
     const StudyOffer& offer = m_consent.offer;
     m_network.setStudyState(offer, PcState::preparing);
     Scenario own = withDataOnly(studyScenario(scenario));
-    const Result<std::vector<SiteOutline>> outlines = gatherOutlines(own);
-    GOSSIP_TRY(outlines);
-    const Result<Scenario> agreed = agreeOnScenario(offer, m_self, own, *outlines);
+    GOSSIP_TRY_ASSIGN(const std::vector<SiteOutline> outlines, gatherOutlines(own));
+    const Result<Scenario> agreed = agreeOnScenario(offer, m_self, own, outlines);
     if (!agreed) {
         return tell(agreed.error());
     }
@@ -167,11 +165,10 @@ Result<std::vector<SiteOutline>> PcSite::gatherOutlines(Scenario& own)
     const auto gatherWith = [&](const Dataset& data) {
         return gather("classes and columns", outlineSite(data, own, m_consent.offer.recipe));
     };
-    const Result<DatasetPtr> data = m_options.load(own);
-    GOSSIP_TRY(data);
-    GOSSIP_TRY(checkOwnData(own, *data));
-    const Result<std::vector<SiteOutline>> first = gatherWith(**data);
-    return first && isTable(**data) ? gatherWith(*withConstantColumns(*data, own, *first, m_options.load)) : first;
+    GOSSIP_TRY_ASSIGN(const DatasetPtr data, m_options.load(own));
+    GOSSIP_TRY(checkOwnData(own, data));
+    const Result<std::vector<SiteOutline>> first = gatherWith(*data);
+    return first && isTable(*data) ? gatherWith(*withConstantColumns(data, own, *first, m_options.load)) : first;
 }
 
 /// Sums over only a few parts would show those parts.
@@ -188,12 +185,11 @@ Result<void> PcSite::checkOwnData(const Scenario& own, const DatasetPtr& data)
                          {m_name}};
         return Error{data->doubts.toFix.front()};
     }
-    const Result<study::Folds> folds = study::Folds::make(own, data);
-    GOSSIP_TRY(folds);
-    const StudyData& description = folds->description();
+    GOSSIP_TRY_ASSIGN(const study::Folds folds, study::Folds::make(own, data));
+    const StudyData& description = folds.description();
     for (int fold = 0; fold < description.folds; ++fold) {
         std::set<std::uint64_t> parts;
-        for (const study::Folds::Member& member : folds->site(0).members) {
+        for (const study::Folds::Member& member : folds.site(0).members) {
             if (member.fold != fold && member.partLabel == description.goodClass.value_or(member.partLabel)) {
                 parts.insert(member.part);
             }
@@ -217,14 +213,14 @@ Result<StudyData> PcSite::describeAllSites()
     Study own;
     own.data = all;
     own.data.doubts = {.corrections = all.doubts.corrections};
-    const Result<std::vector<SiteDescription>> described = gather(
-        "counts", SiteDescription{studyJson(own), !all.doubts.warnings.empty(), !all.doubts.shortcut.text.empty()});
-    GOSSIP_TRY(described);
+    GOSSIP_TRY_ASSIGN(const std::vector<SiteDescription> described,
+                      gather("counts", SiteDescription{studyJson(own), !all.doubts.warnings.empty(),
+                                                       !all.doubts.shortcut.text.empty()}));
 
     all.ownSite = int(m_self);
     all.sites.clear();
     for (std::size_t site = 0; site < m_sites.size(); ++site) {
-        const SiteDescription& told = (*described)[site];
+        const SiteDescription& told = described[site];
         const std::string& name = m_sites[site].name;
         const Result<Study> theirs = parseStudyJson(told.study);
         if (!theirs || theirs->data.classes.size() != all.classes.size() || theirs->data.goodClass != all.goodClass ||
@@ -257,16 +253,15 @@ Result<void> PcSite::prepare(Study& study)
 {
     // A site may have been stopped before it had recorded a training that the others have.
     const auto unfinished = std::ranges::find(study.bytesSent, std::optional<double>());
-    const Result<std::vector<std::uint32_t>> finished =
-        gather("progress", std::uint32_t(unfinished - study.bytesSent.begin()));
-    GOSSIP_TRY(finished);
-    std::fill(study.bytesSent.begin() + std::ranges::min(*finished), study.bytesSent.end(), std::nullopt);
+    GOSSIP_TRY_ASSIGN(const std::vector<std::uint32_t> finished,
+                      gather("progress", std::uint32_t(unfinished - study.bytesSent.begin())));
+    std::fill(study.bytesSent.begin() + std::ranges::min(finished), study.bytesSent.end(), std::nullopt);
 
     const std::shared_ptr<study::Gaussians>& gaussians = m_folds.gaussians();
     for (int fold = 0; gaussians && (fold < study.data.folds || fold == study.exportedFold()); ++fold) {
-        const Result<std::vector<std::string>> total = exchange("covariance", toBytes(gaussians->sum(fold)), true);
-        GOSSIP_TRY(total);
-        const std::optional<CovarianceSum> pooled = fromBytes<CovarianceSum>(total->front());
+        GOSSIP_TRY_ASSIGN(const std::vector<std::string> total,
+                          exchange("covariance", toBytes(gaussians->sum(fold)), true));
+        const std::optional<CovarianceSum> pooled = fromBytes<CovarianceSum>(total.front());
         if (!pooled || !gaussians->setPooled(fold, *pooled)) {
             return study::changedDataError();
         }
@@ -279,10 +274,9 @@ Result<double> PcSite::train(const Study& study, study::Training training)
     if (training.arm == StudyArm::gossip) {
         return trainByGossip(study, training.fold);
     }
-    const Result<study::TrainedArm> alone = trainHere(study, training, m_self);
-    GOSSIP_TRY(alone);
+    GOSSIP_TRY_ASSIGN(const study::TrainedArm alone, trainHere(study, training, m_self));
     if (study.data.sharesLoneModels && training.fold != kAllData) {
-        GOSSIP_TRY(exchangeLoneModels(study, training.fold, alone->model));
+        GOSSIP_TRY(exchangeLoneModels(study, training.fold, alone.model));
     }
     return 0.0;
 }
@@ -293,18 +287,16 @@ Result<double> PcSite::trainByGossip(const Study& study, int fold)
         return study::stoppedError();
     }
     while (true) {
-        const Result<RunOutcome> own = runOnce(study, fold);
-        GOSSIP_TRY(own);
-        const Result<std::vector<RunOutcome>> all = gather("end of a run", *own);
-        GOSSIP_TRY(all);
-        if (std::ranges::any_of(*all, &RunOutcome::hasDiverged)) {
+        GOSSIP_TRY_ASSIGN(const RunOutcome own, runOnce(study, fold));
+        GOSSIP_TRY_ASSIGN(const std::vector<RunOutcome> all, gather("end of a run", own));
+        if (std::ranges::any_of(all, &RunOutcome::hasDiverged)) {
             return tell(study::divergedError());
         }
-        if (std::ranges::all_of(*all, &RunOutcome::isComplete)) {
+        if (std::ranges::all_of(all, &RunOutcome::isComplete)) {
             const std::size_t sumBytes =
                 m_folds.gaussians() ? CovarianceSum::bytes(m_folds.data().features->shape.channels) : 0;
             double bytes = study::poolingBytes(sumBytes, m_sites.size());
-            for (const RunOutcome& site : *all) {
+            for (const RunOutcome& site : all) {
                 bytes += double(site.bytesSent);
             }
             return bytes;
@@ -319,9 +311,8 @@ Result<PcSite::RunOutcome> PcSite::runOnce(const Study& study, int fold)
     const DatasetPtr data = m_folds.trainingSet(fold);
     FoldProfile profile = profileFold(*data);
     profile.process = m_network.process();
-    const Result<std::vector<FoldProfile>> profiles = gather("means and deviations", profile);
-    GOSSIP_TRY(profiles);
-    const std::optional<DatasetProfile> pooled = poolProfiles(*data, *profiles);
+    GOSSIP_TRY_ASSIGN(const std::vector<FoldProfile> profiles, gather("means and deviations", profile));
+    const std::optional<DatasetProfile> pooled = poolProfiles(*data, profiles);
     if (!pooled) {
         return study::changedDataError();
     }
@@ -332,29 +323,26 @@ Result<PcSite::RunOutcome> PcSite::runOnce(const Study& study, int fold)
     Result<Scenario> shared = makeDistributedScenario(scenario, scenario.workers.names);
     GOSSIP_TRY(shared);
     // All sites must arrive at the same scenario, although each sees the links at another moment.
-    const auto missing = gather("missing links", pcNamed(m_network.status().pcs, m_name).unreachable);
-    GOSSIP_TRY(missing);
+    GOSSIP_TRY_ASSIGN(const auto missing, gather("missing links", pcNamed(m_network.status().pcs, m_name).unreachable));
     std::vector<PcStatus> pcs;
     for (std::size_t site = 0; site < m_sites.size(); ++site) {
-        pcs.push_back({.name = m_sites[site].name, .unreachable = (*missing)[site]});
+        pcs.push_back({.name = m_sites[site].name, .unreachable = missing[site]});
     }
     shared = withBalancedPushes(*shared, pcs);
     RunManifest manifest{toJson(*shared), *pooled, {}, true};
     for (std::size_t site = 0; site < m_sites.size(); ++site) {
-        manifest.initialNodes[m_sites[site].name] = (*profiles)[site].process;
+        manifest.initialNodes[m_sites[site].name] = profiles[site].process;
     }
-    const Result<PcNetwork::CommandLogPtr> log = CommandLog::create(m_share.attempt + m_share.step, manifest);
-    GOSSIP_TRY(log);
-    const auto session = m_network.createSession(PcNetwork::SessionKind::study, *log, m_sites);
+    GOSSIP_TRY_ASSIGN(const PcNetwork::CommandLogPtr log, CommandLog::create(m_share.attempt + m_share.step, manifest));
+    const auto session = m_network.createSession(PcNetwork::SessionKind::study, log, m_sites);
     shared->dataset = scenario.dataset;
-    const Result<std::unique_ptr<Run>> run = startDistributedRun(session, *shared, data, {});
-    GOSSIP_TRY(run);
+    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Run> run, startDistributedRun(session, *shared, data, {}));
 
     RunOutcome outcome{.isComplete = true};
     RunUpdate update;
     waitUntil([&] {
-        const bool hasEnded = (*run)->hasEnded();
-        (*run)->drain(update);
+        const bool hasEnded = run->hasEnded();
+        run->drain(update);
         // Only the leader has a link to every site.
         if (m_self == 0 && std::ranges::count(update.delta.events, EventKind::pcSilent, &Event::kind) > 0) {
             outcome.isComplete = false;
@@ -362,15 +350,15 @@ Result<PcSite::RunOutcome> PcSite::runOnce(const Study& study, int fold)
         outcome.hasDiverged = update.status.workers[m_self].state == WorkerState::diverged;
         return hasEnded || outcome.hasDiverged || !m_options.shouldContinue();
     });
-    if (!(*run)->hasEnded()) {
+    if (!run->hasEnded()) {
         session->abandon();
         return outcome.hasDiverged ? Result<RunOutcome>(outcome) : study::stoppedError();
     }
-    const Summary& summary = (*run)->wait();
+    const Summary& summary = run->wait();
     if (summary.stoppedBy == "error") {
         return Error{summary.reason};
     }
-    const Result<io::TrainedModel> model = (*run)->trainedModel({});
+    const Result<TrainedModel> model = run->trainedModel({});
     outcome.isComplete =
         outcome.isComplete && summary.outcome == RunState::finished && model && model->missingSites.empty();
     if (outcome.isComplete) {
@@ -384,7 +372,7 @@ Result<PcSite::RunOutcome> PcSite::runOnce(const Study& study, int fold)
 }
 
 /// Only the model of a site that lacks a kind of defect is tested elsewhere, so the others stay at home.
-Result<void> PcSite::exchangeLoneModels(const Study& study, int fold, const io::TrainedModel& own)
+Result<void> PcSite::exchangeLoneModels(const Study& study, int fold, const TrainedModel& own)
 {
     LoneModel told;
     if (!study.data.lackedKinds(m_self).empty()) {
@@ -397,11 +385,10 @@ Result<void> PcSite::exchangeLoneModels(const Study& study, int fold, const io::
             told.scaling = {own.mean, own.deviation};
         }
     }
-    const Result<std::vector<LoneModel>> all = gather("lone model", told);
-    GOSSIP_TRY(all);
+    GOSSIP_TRY_ASSIGN(const std::vector<LoneModel> all, gather("lone model", told));
     for (std::size_t owner = 0; owner < m_sites.size(); ++owner) {
         if (owner != m_self && !study.data.lackedKinds(owner).empty()) {
-            const std::optional<io::TrainedModel> model = withLoneModel(own, (*all)[owner], study);
+            const std::optional<TrainedModel> model = withLoneModel(own, all[owner], study);
             if (!model) {
                 return study::changedDataError();
             }
@@ -414,17 +401,16 @@ Result<void> PcSite::exchangeLoneModels(const Study& study, int fold, const io::
 
 Result<std::vector<study::SiteTally>> PcSite::test(const Study& study)
 {
-    const Result<std::vector<study::SiteTally>> own = Sites::test(study);
-    GOSSIP_TRY(own);
+    GOSSIP_TRY_ASSIGN(const std::vector<study::SiteTally> own, Sites::test(study));
     // A threshold is the score of one sample. Like the scaling, it is needed only for this site's own export.
-    study::SiteTally told = own->front();
+    study::SiteTally told = own.front();
     for (SiteCurve& arm : told.arms) {
         arm = {.curve = arm.curve, .scaling = {}, .mistakes = arm.mistakes};
         std::ranges::for_each(arm.curve, [](OperatingPoint& point) { point.threshold = 0.0; });
     }
     Result<std::vector<study::SiteTally>> all = gather("sums of mistakes", told);
     GOSSIP_TRY(all);
-    (*all)[m_self] = own->front();
+    (*all)[m_self] = own.front();
     return all;
 }
 

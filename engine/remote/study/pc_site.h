@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/study/sites.h"
 #include "engine/remote/node/pc_network.h"
 #include "engine/remote/study/agreement.h"
+#include "engine/study/sites.h"
 
 namespace gossip::remote {
 
@@ -43,7 +43,7 @@ private:
     Result<StudyData> describeAllSites();
     Result<double> trainByGossip(const Study& study, int fold);
     Result<RunOutcome> runOnce(const Study& study, int fold);
-    Result<void> exchangeLoneModels(const Study& study, int fold, const io::TrainedModel& own);
+    Result<void> exchangeLoneModels(const Study& study, int fold, const TrainedModel& own);
     Error tell(Error failure);
 
     PcNetwork& m_network;

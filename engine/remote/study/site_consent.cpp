@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/study/site_consent.h"
 
+#include "engine/core/platform/files.h"
 #include "engine/core/spec/data_path.h"
-#include "engine/core/system/files.h"
-#include "engine/experiment/proposal/model_decision.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/remote/node/lab_runs.h"
 #include "engine/remote/study/pc_site.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
+#include "engine/study/proposal/model_decision.h"
 
 #include <filesystem>
 

@@ -2,8 +2,8 @@
 #include "engine/remote/study/study_offer.h"
 
 #include "engine/core/archive.h"
-#include "engine/experiment/study/study.h"
 #include "engine/learning/nn/model_catalog.h"
+#include "engine/study/study.h"
 
 namespace gossip {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/platform/sockets.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/core/system/sockets.h"
 #include "engine/remote/transport/socket.h"
 
 #include <cstddef>

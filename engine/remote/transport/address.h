@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/platform/sockets.h"
 #include "engine/core/result.h"
-#include "engine/core/system/sockets.h"
 
 #include <string>
 #include <vector>

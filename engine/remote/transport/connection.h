@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/system/sockets.h"
+#include "engine/core/platform/sockets.h"
 #include "engine/remote/transport/buffer_pool.h"
 #include "engine/remote/transport/frames.h"
 #include "engine/remote/transport/send_budget.h"

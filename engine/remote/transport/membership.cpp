@@ -2,8 +2,8 @@
 #include "engine/remote/transport/membership.h"
 
 #include "engine/core/archive.h"
+#include "engine/core/platform/files.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/core/system/files.h"
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/utf8.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/transport/socket.h"
 
-#include "engine/core/system/sockets.h"
+#include "engine/core/platform/sockets.h"
 #include "engine/remote/transport/wire.h"
 
 #include <cerrno>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/report/export/run_export.h"
 
-#include "engine/core/system/atomic_file.h"
-#include "engine/core/system/files.h"
+#include "engine/core/platform/atomic_file.h"
+#include "engine/core/platform/files.h"
 #include "engine/core/text/csv_header.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/learning/model_files/model_file.h"
@@ -72,13 +72,13 @@ Result<ExportNotes> writeMainTable(const std::string& folder, const std::string&
 const std::vector<ExporterEntry>& exporterTable()
 {
     static const std::vector<ExporterEntry> all{
-        {{".xlsx", "Excel and LibreOffice: one sheet per table of the folder, with charts"}, io::writeWorkbook},
+        {{".xlsx", "Excel and LibreOffice: one sheet per table of the folder, with charts"}, writeWorkbook},
         {{".csv", "The metrics of a run (and NAME.events.csv), the runs of a comparison (and NAME.curves.csv), or the "
                   "scores of a study"},
          writeUntranslated<writeMainTable>},
         {{".onnx", "The trained model, for any ONNX runtime; FILE.json describes it and FILE.py runs it"}, nullptr},
         {{".safetensors", "The trained model's tensors, for PyTorch and others"}, nullptr},
-        {{".tfevents", "TensorBoard: the metrics over time"}, writeUntranslated<io::writeTensorBoardEvents>},
+        {{".tfevents", "TensorBoard: the metrics over time"}, writeUntranslated<writeTensorBoardEvents>},
     };
     return all;
 }
@@ -94,7 +94,7 @@ const ExporterEntry* findExporter(const std::string& path)
 /// Fails if \p model is the best one, and the run in \p folder has ended without using a validation set.
 Result<void> checkModelChoice(const std::string& folder, ModelChoice model)
 {
-    const auto file = model.worker == ModelChoice::kBest ? io::readSummaryFile(folder) : std::nullopt;
+    const auto file = model.worker == ModelChoice::kBest ? readSummaryFile(folder) : std::nullopt;
     return file && !file->summary.usedValidation ? noBestModelError() : Result<void>();
 }
 
@@ -125,7 +125,7 @@ std::string modelFileIn(const std::string& folder, ModelChoice model)
         return std::filesystem::exists(path, unreadable) ? path.string() : std::string();
     };
     if (model.worker >= 0) {
-        return existing(io::localModelFile(model.worker));
+        return existing(localModelFile(model.worker));
     }
     if (!checkModelChoice(folder, model)) {
         return {};
@@ -175,7 +175,7 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
     if (model.worker >= 0) {
         return notes;  // The warnings are about the output model.
     }
-    const auto file = io::readSummaryFile(folder);
+    const auto file = readSummaryFile(folder);
     if (file && file->summary.hasWarning(RunWarning::notLearned)) {
         notes.push_back({GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}});
     }

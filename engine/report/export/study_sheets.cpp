@@ -2,13 +2,13 @@
 #include "engine/report/export/study_sheets.h"
 
 #include "engine/core/text/utf8.h"
-#include "engine/experiment/study/study_page.h"
+#include "engine/study/study_page.h"
 
 #include <algorithm>
 #include <string>
 #include <vector>
 
-namespace gossip::io {
+namespace gossip {
 
 namespace {
 
@@ -117,4 +117,4 @@ void writeStudySheets(lxw_workbook* book, const Study& study, const TextTranslat
     writeSampleCountsSheet({book, GOSSIP_TEXT("Sample counts"), translate}, study);
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -3,12 +3,12 @@
 // few fields are encoded by hand, because the linked Protocol Buffers library does not include these message types.
 #include "engine/report/export/tensorboard_writer.h"
 
-#include "engine/core/system/atomic_file.h"
+#include "engine/core/platform/atomic_file.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/run/folder/csv_reader.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/folder/run_tables.h"
-#include "engine/run/scenario/provenance.h"
+#include "engine/scenario/provenance.h"
 
 #include <array>
 #include <bit>
@@ -19,7 +19,7 @@
 #include <string_view>
 #include <system_error>
 
-namespace gossip::io {
+namespace gossip {
 
 namespace {
 
@@ -128,8 +128,7 @@ double runStartTime(const std::string& folder)
 
 Result<std::vector<LocalizedText>> writeTensorBoardEvents(const std::string& folder, const std::string& path)
 {
-    const Result<Scenario> scenario = readFolderScenario(folder);
-    GOSSIP_TRY(scenario);
+    GOSSIP_TRY_ASSIGN(const Scenario scenario, readFolderScenario(folder));
     CsvReader reader((std::filesystem::path(folder) / metricsTable().fileName).string());
     if (!reader.next() || !metricsTable().isHeader(reader.fields())) {
         return error(GOSSIP_TEXT("%1 holds no run metrics (metrics.csv)."), {folder});
@@ -137,7 +136,7 @@ Result<std::vector<LocalizedText>> writeTensorBoardEvents(const std::string& fol
     const std::vector<std::string> names = reader.fields();
     const double startS = runStartTime(folder);
     std::string bytes = tfRecord(ProtobufWriter().number(1, startS).bytes(3, "brain.Event:2").text());
-    const std::string provenance = provenanceJson(*scenario, std::filesystem::path(path).parent_path().string());
+    const std::string provenance = provenanceJson(scenario, std::filesystem::path(path).parent_path().string());
     bytes += tfEventRecord(startS, 0, ProtobufWriter().bytes(1, textSummaryValue(kProvenanceName, provenance)));
     while (reader.next() && reader.fields().size() == names.size()) {
         const std::vector<std::string>& fields = reader.fields();
@@ -155,4 +154,4 @@ Result<std::vector<LocalizedText>> writeTensorBoardEvents(const std::string& fol
     return written ? Result<std::vector<LocalizedText>>(std::vector<LocalizedText>()) : written.error();
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

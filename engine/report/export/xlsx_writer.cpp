@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/report/export/xlsx_writer.h"
 
-#include "engine/core/system/atomic_file.h"
+#include "engine/compare/comparison.h"
+#include "engine/core/platform/atomic_file.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/rule/rule.h"
-#include "engine/experiment/experiment.h"
-#include "engine/experiment/study/study_folder.h"
 #include "engine/report/export/study_sheets.h"
 #include "engine/report/sites_result.h"
 #include "engine/run/folder/csv_builder.h"
 #include "engine/run/folder/csv_reader.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/metrics/primary_metric.h"
-#include "engine/run/scenario/effective_settings.h"
-#include "engine/run/scenario/fields.h"
-#include "engine/run/scenario/provenance.h"
+#include "engine/scenario/effective_settings.h"
+#include "engine/scenario/fields.h"
+#include "engine/scenario/provenance.h"
+#include "engine/study/study_folder.h"
 
 #include <xlsxwriter.h>
 
@@ -30,7 +30,7 @@
 #include <system_error>
 #include <utility>
 
-namespace gossip::io {
+namespace gossip {
 
 namespace {
 
@@ -286,9 +286,8 @@ Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, cons
 {
     std::optional<Study> study;
     if (isStudyFolder(folder)) {
-        Result<Study> read = readStudy(folder);
-        GOSSIP_TRY(read);
-        study = std::move(*read);
+        GOSSIP_TRY_ASSIGN(Study read, readStudy(folder));
+        study = std::move(read);
     }
     const std::vector<fs::path> tables = listCsvFiles(folder);
     if (tables.empty() && !study) {
@@ -313,4 +312,4 @@ Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, cons
     return code ? error(GOSSIP_TEXT("%1 cannot be written: %2"), {path, code.message()}) : written;
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

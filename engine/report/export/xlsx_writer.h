@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace gossip::io {
+namespace gossip {
 
 /// Writes every CSV file of a directory as one sheet of an Excel workbook, with numeric cells stored as numbers. For a
 /// run, the first sheet has the result and charts of the primary metric and the consensus distance, and the last sheet
@@ -17,4 +17,4 @@ namespace gossip::io {
 Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, const std::string& path,
                                                  const StudyExportOptions& options);
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -2,7 +2,7 @@
 #include "engine/report/export/xlsx_writer.h"
 
 /// Replaces xlsx_writer.cpp in builds without libxlsxwriter.
-namespace gossip::io {
+namespace gossip {
 
 Result<std::vector<LocalizedText>> writeWorkbook(const std::string& /*folder*/, const std::string& /*path*/,
                                                  const StudyExportOptions& /*options*/)
@@ -10,4 +10,4 @@ Result<std::vector<LocalizedText>> writeWorkbook(const std::string& /*folder*/, 
     return error(GOSSIP_TEXT("This program was built without the Excel export. Export a CSV table instead."));
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/clocks/step_pool.h"
 
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/system_info.h"
 
 #include <chrono>
 #include <utility>

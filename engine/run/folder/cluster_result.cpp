@@ -2,8 +2,8 @@
 #include "engine/run/folder/cluster_result.h"
 
 #include "engine/core/json/json_archive.h"
+#include "engine/core/platform/files.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/core/system/files.h"
 #include "engine/core/text/csv_header.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
@@ -35,7 +35,7 @@ std::string printableName(const std::string& name)
     return truncateForDisplay(name, kMaxSitesNameLength);
 }
 
-void siteFields(io::JsonArchive& json, SiteResult& site)
+void siteFields(JsonArchive& json, SiteResult& site)
 {
     json.field("name", site.name);
     json.require("name", !site.name.empty() && site.name == printableName(site.name));
@@ -56,7 +56,7 @@ void siteFields(io::JsonArchive& json, SiteResult& site)
     }
 }
 
-void clusterResultFields(io::JsonArchive& json, ClusterResult& result)
+void clusterResultFields(JsonArchive& json, ClusterResult& result)
 {
     const auto isPrintable = [](const std::string& name) { return name == printableName(name); };
     std::uint64_t format = kSitesFormat;
@@ -87,7 +87,7 @@ std::string sitesJson(ClusterResult result)
     for (SiteResult& site : result.sites) {
         site.name = printableName(site.name);
     }
-    io::JsonArchive json;
+    JsonArchive json;
     clusterResultFields(json, result);
     return json.output().dump(2) + "\n";
 }
@@ -99,7 +99,7 @@ std::string sitesCsv(const ClusterResult& result)
         columns.insert(columns.end(), {"defects", "missed_defects", "good_samples", "false_alarms"});
     }
     columns.emplace_back("untested_classes");
-    io::CsvBuilder csv;
+    CsvBuilder csv;
     for (const SiteMetrics& row : siteMetrics(result)) {
         csv.field(printableName(row.site));
         csv.field(int(row.contributed)).field(row.testSamples).field(row.accuracy).field(row.balancedAccuracy);
@@ -181,7 +181,7 @@ Result<ClusterResult> parseClusterResult(std::string_view json)
     const bool isSmall =
         json.size() <= kMaxSitesFileBytes && std::count_if(json.begin(), json.end(), opens) <= kMaxSitesBrackets;
     const nlohmann::json root = isSmall ? nlohmann::json::parse(json, nullptr, false) : nlohmann::json();
-    io::JsonArchive archive(root);
+    JsonArchive archive(root);
     ClusterResult result;
     clusterResultFields(archive, result);
     if (!archive.invalidKey().empty()) {

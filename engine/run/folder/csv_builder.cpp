@@ -7,7 +7,7 @@
 #include <charconv>
 #include <cmath>
 
-namespace gossip::io {
+namespace gossip {
 
 CsvBuilder& CsvBuilder::appendRawField(std::string_view text)
 {
@@ -46,4 +46,4 @@ void CsvBuilder::clear()
     m_atLineStart = true;
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

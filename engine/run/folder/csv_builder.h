@@ -6,7 +6,7 @@
 #include <string_view>
 #include <type_traits>
 
-namespace gossip::io {
+namespace gossip {
 
 /// Builds the rows that follow csvHeader(), with RFC 4180 quoting, UTF-8, a decimal point and "\n" line endings. A
 /// number is written as the shortest text that round-trips exactly, or as "nan", "inf" or "-inf". An empty field means
@@ -32,4 +32,4 @@ private:
     bool m_atLineStart = true;
 };
 
-}  // namespace gossip::io
+}  // namespace gossip

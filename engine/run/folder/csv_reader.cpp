@@ -9,7 +9,7 @@
 #include <cmath>
 #include <utility>
 
-namespace gossip::io {
+namespace gossip {
 
 namespace {
 
@@ -91,4 +91,4 @@ bool parseCsvField(const std::string& field, bool& value)
     return value || field == "0";
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace gossip::io {
+namespace gossip {
 
 /// Reads a CSV file of a run directory line by line. The file is untrusted, so the line length is limited. A last line
 /// without a line ending is considered truncated and is skipped. The byte order mark may be missing, as it is in
@@ -47,4 +47,4 @@ bool parseCsvField(const std::string& field, std::uint64_t& value);
 bool parseCsvField(const std::string& field, int& value);   ///< Requires a value from 0 to 1,000,000.
 bool parseCsvField(const std::string& field, bool& value);  ///< Requires 0 or 1.
 
-}  // namespace gossip::io
+}  // namespace gossip

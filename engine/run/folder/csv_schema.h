@@ -14,7 +14,7 @@
 #include <variant>
 #include <vector>
 
-namespace gossip::io {
+namespace gossip {
 
 /// Writes and reads a column that is not simply a member of the row.
 template <class Row>
@@ -97,4 +97,4 @@ struct CsvSchema {
     }
 };
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -25,7 +25,7 @@ constexpr std::string_view kValidationSplitName = "validation";
 constexpr std::size_t kMaxPredictionRows = 20'000'000;
 constexpr std::size_t kMaxPredictionModels = 100'000;
 
-void addPredictionRows(io::CsvBuilder& csv, int worker, std::string_view name, const SplitPredictions& split)
+void addPredictionRows(CsvBuilder& csv, int worker, std::string_view name, const SplitPredictions& split)
 {
     for (std::size_t i = 0; i < split.labels.size(); ++i) {
         csv.field(worker).field(name).field(i).field(split.labels[i]).field(split.predicted[i]);
@@ -36,7 +36,7 @@ void addPredictionRows(io::CsvBuilder& csv, int worker, std::string_view name, c
 bool parsePredictedClass(const std::string& field, std::vector<std::uint16_t>& classes)
 {
     int index = 0;
-    if (!io::parseCsvField(field, index) || !std::in_range<std::uint16_t>(index)) {
+    if (!parseCsvField(field, index) || !std::in_range<std::uint16_t>(index)) {
         return false;
     }
     classes.push_back(std::uint16_t(index));
@@ -47,7 +47,7 @@ bool parsePredictedClass(const std::string& field, std::vector<std::uint16_t>& c
 bool parsePredictionRow(const std::vector<std::string>& fields, std::vector<ModelPredictions>& models)
 {
     int worker = -1;
-    if (fields.size() != kPredictionColumns.size() || (fields[0] != "-1" && !io::parseCsvField(fields[0], worker))) {
+    if (fields.size() != kPredictionColumns.size() || (fields[0] != "-1" && !parseCsvField(fields[0], worker))) {
         return false;
     }
     if (models.empty() || (worker > models.back().worker && models.size() < kMaxPredictionModels)) {
@@ -57,7 +57,7 @@ bool parsePredictionRow(const std::vector<std::string>& fields, std::vector<Mode
     SplitPredictions& split = isTest ? models.back().test : models.back().validation;
     std::uint64_t sample = 0;
     if (worker != models.back().worker || (!isTest && fields[1] != kValidationSplitName) ||
-        !io::parseCsvField(fields[2], sample) || sample != split.labels.size() ||
+        !parseCsvField(fields[2], sample) || sample != split.labels.size() ||
         !parsePredictedClass(fields[3], split.labels) || !parsePredictedClass(fields[4], split.predicted)) {
         return false;
     }
@@ -65,7 +65,7 @@ bool parsePredictionRow(const std::vector<std::string>& fields, std::vector<Mode
         return true;
     }
     double& score = split.defectScores.emplace_back();
-    return io::parseCsvField(fields[5], score) && score >= 0.0 && score <= 1.0;
+    return parseCsvField(fields[5], score) && score >= 0.0 && score <= 1.0;
 }
 
 /// Returns true if all models have the same samples, and defect scores either for all of them or for none.
@@ -85,7 +85,7 @@ bool shareTheirSamples(const std::vector<ModelPredictions>& models)
 
 std::string predictionsCsv(const std::vector<ModelPredictions>& models)
 {
-    io::CsvBuilder csv;
+    CsvBuilder csv;
     for (const ModelPredictions& model : models) {
         addPredictionRows(csv, model.worker, kTestSplitName, model.test);
         addPredictionRows(csv, model.worker, kValidationSplitName, model.validation);
@@ -96,7 +96,7 @@ std::string predictionsCsv(const std::vector<ModelPredictions>& models)
 Result<std::vector<ModelPredictions>> readPredictions(const std::string& folder)
 {
     const std::string path = (std::filesystem::path(folder) / "predictions.csv").string();
-    io::CsvReader reader(path);
+    CsvReader reader(path);
     std::vector<ModelPredictions> models;
     bool isValid = reader.next() && std::ranges::equal(reader.fields(), kPredictionColumns);
     while (isValid && reader.next()) {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/folder/run_files.h"
 
+#include "engine/core/platform/files.h"
+#include "engine/core/platform/folder_lock.h"
 #include "engine/core/spec/fault_kinds.h"
-#include "engine/core/system/files.h"
-#include "engine/core/system/folder_lock.h"
 #include "engine/exchange/network/event_format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/cluster_result.h"
@@ -21,9 +21,6 @@
 namespace gossip {
 
 namespace {
-
-using io::CsvReader;
-using io::CsvSchema;
 
 constexpr std::size_t kMaxRecords = 20'000;
 constexpr std::size_t kMaxWorkerRows = 400'000;  // About 60 MB.
@@ -46,10 +43,10 @@ public:
     Result<void> readAll()
     {
         GOSSIP_TRY(readMetrics());
-        readRows(io::workersTable(), [this](const WorkerRow& row) { return addWorkerRow(row); });
-        readRows(io::groupsTable(), [this](const GroupRow& row) { return addGroupRow(row); });
-        readRows(io::eventsTable(), [this](const io::EventRow& row) { return addEvent(row); });
-        readRows(io::exchangesTable(), [this](const ExchangeRow& row) { return addExchange(row); });
+        readRows(workersTable(), [this](const WorkerRow& row) { return addWorkerRow(row); });
+        readRows(groupsTable(), [this](const GroupRow& row) { return addGroupRow(row); });
+        readRows(eventsTable(), [this](const EventRow& row) { return addEvent(row); });
+        readRows(exchangesTable(), [this](const ExchangeRow& row) { return addExchange(row); });
         return {};
     }
 
@@ -109,7 +106,7 @@ private:
         return true;
     }
 
-    bool addEvent(const io::EventRow& row)
+    bool addEvent(const EventRow& row)
     {
         if (m_files.events.size() < kMaxEvents) {
             m_files.events.push_back(parseEvent(row.timeS, row.kind, row.subject, row.detail));
@@ -130,7 +127,7 @@ private:
 
     Result<void> readMetrics()
     {
-        const CsvSchema<MetricsRow>& table = io::metricsTable();
+        const CsvSchema<MetricsRow>& table = metricsTable();
         CsvReader reader(path(table.fileName));
         if (!reader.next() || !table.isHeader(reader.fields())) {
             return error(GOSSIP_TEXT("%1 has no valid metrics.csv; choose a run folder."), {m_folder});
@@ -205,7 +202,7 @@ private:
 /// Adds the contents of summary.json to \p files, whose CSV files have been read, or a warning if it is not valid.
 void addSummary(const std::string& text, RunFiles& files)
 {
-    std::optional<io::SummaryFile> read = io::parseSummary(text);
+    std::optional<SummaryFile> read = parseSummary(text);
     if (!read) {
         files.readWarnings.push_back({GOSSIP_TEXT("%1 has an unexpected format and was skipped."), {"summary.json"}});
         return;
@@ -285,17 +282,15 @@ bool clearForNewRun(const std::string& folder)
 
 Result<Scenario> readFolderScenario(const std::string& folder)
 {
-    const Result<ScenarioDocument> document = readFolderDocument(folder);
-    GOSSIP_TRY(document);
-    return document->scenario();
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument document, readFolderDocument(folder));
+    return document.scenario();
 }
 
 Result<RunFiles> readRunFolder(const std::string& folder)
 {
-    Result<ScenarioDocument> document = readFolderDocument(folder);
-    GOSSIP_TRY(document);
+    GOSSIP_TRY_ASSIGN(ScenarioDocument document, readFolderDocument(folder));
     RunFiles files;
-    files.document = std::move(*document);
+    files.document = std::move(document);
     files.scenario = files.document.scenario();
     files.scenario.workers.count = effectiveWorkerCount(files.scenario);
     GOSSIP_TRY(RunCsvLoader(folder, files).readAll());
@@ -304,7 +299,7 @@ Result<RunFiles> readRunFolder(const std::string& folder)
         files.readWarnings.push_back(
             {GOSSIP_TEXT("%1 has faults that are damaged. They took place, but are not shown."), {"events.csv"}});
     }
-    if (const auto summary = io::readSummaryText(folder)) {
+    if (const auto summary = readSummaryText(folder)) {
         addSummary(*summary, files);
     }
     if (std::error_code unreadable;

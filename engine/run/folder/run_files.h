@@ -4,7 +4,7 @@
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/run/metrics/records.h"
-#include "engine/run/scenario/scenario_document.h"
+#include "engine/scenario/scenario_document.h"
 
 #include <optional>
 #include <string>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/folder/run_folder.h"
 
-#include "engine/core/system/files.h"
-#include "engine/core/system/folder_lock.h"
+#include "engine/core/platform/files.h"
+#include "engine/core/platform/folder_lock.h"
 #include "engine/exchange/network/event_format.h"
 #include "engine/run/folder/csv_builder.h"
 #include "engine/run/folder/run_log.h"
@@ -15,7 +15,7 @@
 #include <system_error>
 #include <utility>
 
-namespace gossip::io {
+namespace gossip {
 
 namespace {
 
@@ -47,15 +47,14 @@ Result<LockedFolder> createLockedFolder(const std::string& folder)
         return error(GOSSIP_TEXT("The run folder %1 cannot be created: %2; choose another location"),
                      {folder, code.message()}, FailureKind::folder);
     }
-    Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder);
-    GOSSIP_TRY(lock);
+    GOSSIP_TRY_ASSIGN(platform::FolderLock lock, platform::FolderLock::acquire(folder));
     const bool empty =
         std::all_of(fs::directory_iterator(folder, code), fs::directory_iterator(),
                     [](const auto& entry) { return entry.path().filename() == platform::FolderLock::kLockFileName; });
     if (code || !empty) {
         return error(GOSSIP_TEXT("The run folder %1 is not empty; choose a new or empty folder"), {folder});
     }
-    return LockedFolder{std::move(*lock), isNew};
+    return LockedFolder{std::move(lock), isNew};
 }
 
 struct RunFolder::Impl {
@@ -183,12 +182,11 @@ RunFolder::~RunFolder() = default;
 Result<std::unique_ptr<RunFolder>> RunFolder::create(const std::string& folder, const ScenarioDocument& document,
                                                      LogLevel level)
 {
-    Result<LockedFolder> made = createLockedFolder(folder);
-    GOSSIP_TRY(made);
-    auto impl = std::make_unique<Impl>(folder, std::move(made->lock), level);
+    GOSSIP_TRY_ASSIGN(LockedFolder made, createLockedFolder(folder));
+    auto impl = std::make_unique<Impl>(folder, std::move(made.lock), level);
     const Result<void> begun = impl->createFiles(document);
     if (!begun) {
-        impl->removeFiles(made->isNew);
+        impl->removeFiles(made.isNew);
         return begun.error();
     }
     return std::unique_ptr<RunFolder>(new RunFolder(std::move(impl)));
@@ -196,9 +194,8 @@ Result<std::unique_ptr<RunFolder>> RunFolder::create(const std::string& folder, 
 
 Result<std::unique_ptr<RunFolder>> RunFolder::reopen(const std::string& folder, LogLevel level)
 {
-    Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder);
-    GOSSIP_TRY(lock);
-    return std::unique_ptr<RunFolder>(new RunFolder(std::make_unique<Impl>(folder, std::move(*lock), level)));
+    GOSSIP_TRY_ASSIGN(platform::FolderLock lock, platform::FolderLock::acquire(folder));
+    return std::unique_ptr<RunFolder>(new RunFolder(std::make_unique<Impl>(folder, std::move(lock), level)));
 }
 
 void RunFolder::unlock()
@@ -339,4 +336,4 @@ const std::string& RunFolder::path() const
     return m_impl->folder;
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

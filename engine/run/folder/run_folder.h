@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/platform/files.h"
+#include "engine/core/platform/folder_lock.h"
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/core/system/files.h"
-#include "engine/core/system/folder_lock.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/run/metrics/records.h"
-#include "engine/run/scenario/scenario_document.h"
+#include "engine/scenario/scenario_document.h"
 
 #include <cstdint>
 #include <memory>
@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-namespace gossip::io {
+namespace gossip {
 
 /// A directory that is locked against other writers for the lifetime of this object.
 struct LockedFolder {
@@ -79,4 +79,4 @@ private:
     std::unique_ptr<Impl> m_impl;
 };
 
-}  // namespace gossip::io
+}  // namespace gossip

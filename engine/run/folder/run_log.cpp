@@ -2,8 +2,8 @@
 #include "engine/run/folder/run_log.h"
 
 #include "engine/core/checksum.h"
+#include "engine/core/platform/system_info.h"
 #include "engine/core/spec/enum_names.h"
-#include "engine/core/system/system_info.h"
 #include "engine/exchange/network/event_format.h"
 #include "engine/learning/nn/versions.h"
 #include "engine/run/metrics/run_state_names.h"
@@ -18,7 +18,7 @@
 #include <string_view>
 #include <utility>
 
-namespace gossip::io {
+namespace gossip {
 
 namespace {
 
@@ -147,4 +147,4 @@ void RunLog::addSummary(const Summary& summary)
                   line);
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

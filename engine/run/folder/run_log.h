@@ -6,7 +6,7 @@
 #include <memory>
 #include <string>
 
-namespace gossip::io {
+namespace gossip {
 
 /// Writes log.jsonl in a run directory: one JSON object per line, stating what happened and when (see
 /// resources/docs/files.md, "Log"). A resumed run appends to the existing log.
@@ -33,4 +33,4 @@ private:
     std::unique_ptr<Impl> m_impl;
 };
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -5,7 +5,7 @@
 #include <array>
 #include <utility>
 
-namespace gossip::io {
+namespace gossip {
 
 namespace {
 
@@ -144,4 +144,4 @@ const CsvSchema<ExchangeRow>& exchangesTable()
     return table;
 }
 
-}  // namespace gossip::io
+}  // namespace gossip

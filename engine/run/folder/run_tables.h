@@ -9,7 +9,7 @@
 
 /// The CSV files of a run directory. The tables check each field by itself; checks that need the scenario, such as the
 /// range of worker indices, are up to the caller.
-namespace gossip::io {
+namespace gossip {
 
 /// One row of events.csv: an Event as text.
 struct EventRow {
@@ -31,4 +31,4 @@ const CsvSchema<GroupRow>& groupsTable();
 const CsvSchema<LedgerRow>& ledgerTable();
 const CsvSchema<ExchangeRow>& exchangesTable();
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -2,8 +2,8 @@
 #include "engine/run/folder/summary_json.h"
 
 #include "engine/core/json/json_archive.h"
-#include "engine/core/system/files.h"
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/files.h"
+#include "engine/core/platform/system_info.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/topology/topology.h"
 #include "engine/learning/nn/versions.h"
@@ -26,7 +26,7 @@
 #include <utility>
 #include <variant>
 
-namespace gossip::io {
+namespace gossip {
 
 namespace {
 
@@ -323,15 +323,15 @@ std::optional<SummaryFile> parseSummary(const std::string& text)
     return file.summary.outcome >= RunState::finished ? std::optional(std::move(file)) : std::nullopt;
 }
 
-}  // namespace gossip::io
+}  // namespace gossip
 
 namespace gossip {
 
 std::string summaryJson(const Scenario& resolved, const Summary& summary, const std::vector<std::string>& classNames)
 {
-    io::SummaryFile file{summary, {}, classNames, versions(), platform::cpuDescription()};
-    io::JsonArchive json;
-    io::summaryFields(json, resolved, file);
+    SummaryFile file{summary, {}, classNames, versions(), platform::cpuDescription()};
+    JsonArchive json;
+    summaryFields(json, resolved, file);
     // Class names come from file names, so invalid UTF-8 is replaced instead of rejected.
     return json.output().dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
 }

@@ -8,7 +8,7 @@
 #include <vector>
 
 /// Reads summary.json. The list of its keys in summary_json.cpp serves both parseSummary() and summaryJson().
-namespace gossip::io {
+namespace gossip {
 
 /// What is read back from summary.json. A value that is missing or has the wrong type keeps its default.
 struct SummaryFile {
@@ -29,4 +29,4 @@ std::optional<SummaryFile> parseSummary(const std::string& text);
 /// Reads and parses the summary.json of a run folder. Returns nullopt if it is missing or cannot be parsed.
 std::optional<SummaryFile> readSummaryFile(const std::string& folder);
 
-}  // namespace gossip::io
+}  // namespace gossip

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/text/csv_splitter.h"
 #include "engine/core/text/format.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/datasets/support/cifar_files.h"
 #include "tests/datasets/support/idx_files.h"
 #include "tests/datasets/support/user_files.h"

@@ -2,7 +2,7 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/model_files/initial_model.h"
 #include "engine/remote/node/node.h"
-#include "engine/run/scenario/effective_settings.h"
+#include "engine/scenario/effective_settings.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/programs.h"
 
@@ -256,7 +256,7 @@ void TestCliConventions::settingsWithoutEffectAreNotRecorded()
     QVERIFY(command("run momentum.json --dry-run" + idle).err.contains("Note: training.momentum has no effect. "));
     QCOMPARE(command("run small.json --dry-run --set training.momentum=0.5" + idle).code, 2);
     QCOMPARE(command("run momentum.json -q -o a" + idle).code, 0);
-    const std::string embedded = gossip::io::initialModelProvenance("a/model.onnx");
+    const std::string embedded = gossip::initialModelProvenance("a/model.onnx");
     for (const QByteArray& written : {contentOf("a/scenario.json"), QByteArray::fromStdString(embedded)}) {
         QVERIFY(written.contains("adamw"));
         for (const char* key : {"momentum", "alpha", "surface", "p_min", "workload_options", "test_share"}) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/folder/run_files.h"
-#include "engine/run/scenario/effective_settings.h"
-#include "engine/run/scenario/provenance.h"
+#include "engine/scenario/effective_settings.h"
+#include "engine/scenario/provenance.h"
 #include "tests/support/programs.h"
 #include "tests/support/zip_member.h"
 

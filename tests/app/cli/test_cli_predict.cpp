@@ -229,9 +229,9 @@ void TestCliPredict::verdictsFollowTheThreshold()
 
 void TestCliPredict::aPartialModelIsUsedWithAWarning()
 {
-    io::TrainedModel model = *io::fromOnnx(test::contentOf(m_model).toStdString(), "model.onnx");
+    TrainedModel model = *fromOnnx(test::contentOf(m_model).toStdString(), "model.onnx");
     model.missingSites = {"nagoya"};
-    QVERIFY(bool(io::writeModel(model, "partial.onnx")));
+    QVERIFY(bool(writeModel(model, "partial.onnx")));
     const Ended ended = cli({"predict", "partial.onnx", "pictures/0/000.pgm", "--json", "--quiet"});
     QCOMPARE(ended.code, 0);
     QVERIFY(ended.err.contains(QStringLiteral("Partial model: its final averaging did not include \"nagoya\"")));

@@ -324,9 +324,9 @@ void TestExportedScript::problemsAreReported()
     QVERIFY2(skipped.err.contains("damaged.png"), qPrintable(skipped.err));
     QCOMPARE(answersOf(skipped).keys(), QStringList{"whole.pgm"});
 
-    io::TrainedModel partial = *io::readModel("first/model.onnx");
+    TrainedModel partial = *readModel("first/model.onnx");
     partial.missingSites = {"nagoya", "osaka"};
-    QVERIFY(bool(io::writeModel(partial, "partial.onnx")));
+    QVERIFY(bool(writeModel(partial, "partial.onnx")));
     const QString warning = python({"partial.onnx.py", "whole.pgm"}).err.trimmed();
     QVERIFY2(warning.startsWith("Partial model"), qPrintable(warning));
     QVERIFY(cli({"predict", "partial.onnx", "whole.pgm"}).err.simplified().contains(warning));

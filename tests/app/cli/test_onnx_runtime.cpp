@@ -27,7 +27,7 @@ constexpr float kTolerance = 1e-4F;
 
 /// A model with random parameters, its images, and what our own forward pass makes of them.
 struct ReferenceCase {
-    io::TrainedModel model;
+    TrainedModel model;
     std::vector<float> images;  ///< Pixel values from 0 to 255, in the model's `sampleShape`.
     std::vector<float> logits;
     int classes = 0;
@@ -205,7 +205,7 @@ void TestOnnxRuntime::foreignRuntimeComputesOurOutputs()
     }
     ReferenceCase reference = makeReferenceCase(layers, images, input, classes);
     reference.model.isTable = id.endsWith(QLatin1String("table"));
-    const auto bytes = io::toOnnx(reference.model);
+    const auto bytes = toOnnx(reference.model);
     QVERIFY2(bytes, bytes ? "" : bytes.error().str().c_str());
 
     QTemporaryDir folder;
@@ -266,7 +266,7 @@ void TestOnnxRuntime::backboneAndHeadAreOneGraph()
         QSKIP("the pretrained weights are not installed (tests/run.sh downloads them)");
     }
     const ImageShape shape{channels, height, width};
-    io::TrainedModel model = test::modelWithBackbone(weights, shape);
+    TrainedModel model = test::modelWithBackbone(weights, shape);
     if (channels == 3) {
         test::addRandomGaussian(model);
     }
@@ -274,7 +274,7 @@ void TestOnnxRuntime::backboneAndHeadAreOneGraph()
     const std::vector<float> pixels(images.pixels.begin(), images.pixels.end());
     QVERIFY(save(folder.filePath("images"), reinterpret_cast<const char*>(pixels.data()), 4 * pixels.size()));
     const auto runModel = [&] {
-        const Result<std::string> bytes = io::toOnnx(model);
+        const Result<std::string> bytes = toOnnx(model);
         if (!bytes || !save(folder.filePath("model"), bytes->data(), bytes->size())) {
             qFatal("%s", bytes ? "cannot save the model" : bytes.error().str().c_str());
         }

@@ -2,7 +2,7 @@
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
-#include "engine/core/system/process.h"
+#include "engine/core/platform/process.h"
 #include "engine/core/text/format.h"
 #include "tests/bench/cli/bench_report.h"
 #include "tests/bench/engine/bench.h"

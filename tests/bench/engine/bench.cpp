@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/bench/engine/bench.h"
 
-#include "engine/core/system/process.h"
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/process.h"
+#include "engine/core/platform/system_info.h"
 #include "engine/learning/nn/versions.h"
 #include "tests/bench/engine/measurements.h"
 #include "tests/bench/engine/multiply_adds.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/system_info.h"
 #include "tests/bench/engine/bench.h"
 
 #include <chrono>

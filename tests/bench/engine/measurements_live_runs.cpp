@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/system_info.h"
 #include "engine/learning/nn/net.h"
 #include "engine/run/run.h"
 #include "tests/bench/engine/measurements.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/bench/engine/vector_group.h"
 
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 
 namespace gossip::bench {
 namespace {

@@ -3,7 +3,7 @@
 #include "datasets/images/image_cache.h"
 #include "datasets/images/image_store.h"
 #include "datasets/images/preprocessing.h"
-#include "engine/core/system/process.h"
+#include "engine/core/platform/process.h"
 #include "tests/datasets/support/images.h"
 
 #include <QTemporaryDir>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
 #include "datasets/import/import.h"
-#include "engine/core/system/system_info.h"
-#include "engine/experiment/proposal/inspect.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/core/platform/system_info.h"
+#include "engine/scenario/parser.h"
+#include "engine/study/proposal/inspect.h"
 #include "tests/datasets/support/idx_files.h"
 #include "tests/datasets/support/images.h"
 #include "tests/datasets/support/memory_tree.h"

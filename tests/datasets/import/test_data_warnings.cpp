@@ -2,8 +2,8 @@
 #include "datasets/import/data_warnings.h"
 #include "datasets/import/import.h"
 #include "datasets/import/parts.h"
-#include "engine/experiment/proposal/inspect.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
+#include "engine/study/proposal/inspect.h"
 #include "tests/datasets/support/user_files.h"
 
 #include <QTemporaryDir>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
 #include "engine/core/spec/enum_names.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/datasets/support/memory_tree.h"
 
 #include <QtTest>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/near_duplicates.h"
-#include "engine/experiment/proposal/inspect.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
+#include "engine/study/proposal/inspect.h"
 #include "tests/datasets/support/images.h"
 #include "tests/datasets/support/nearest_neighbor.h"
 #include "tests/datasets/support/user_files.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the choice of the proposed model.
 #include "datasets/catalog/catalog.h"
-#include "engine/experiment/proposal/inspect.h"
-#include "engine/experiment/proposal/model_decision.h"
 #include "engine/learning/backbone/pretrained.h"
+#include "engine/study/proposal/inspect.h"
+#include "engine/study/proposal/model_decision.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/random_backbone.h"
 

@@ -4,7 +4,7 @@
 #include "datasets/import/proposal.h"
 #include "engine/core/philox.h"
 #include "engine/run/run.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 
 #include <QTest>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/catalog.h"
 #include "datasets/import/import.h"
-#include "engine/experiment/proposal/inspect.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
+#include "engine/study/proposal/inspect.h"
 #include "tests/datasets/support/user_files.h"
 
 #include <QTemporaryDir>

@@ -2,9 +2,9 @@
 #include "datasets/catalog/catalog.h"
 #include "datasets/import/import.h"
 #include "datasets/import/shortcut_detection.h"
-#include "engine/experiment/proposal/import_export.h"
-#include "engine/experiment/proposal/inspect.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
+#include "engine/study/proposal/import_export.h"
+#include "engine/study/proposal/inspect.h"
 #include "tests/datasets/support/user_files.h"
 
 #include <QJsonArray>

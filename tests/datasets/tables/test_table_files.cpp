@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/text/string_utils.h"
-#include "engine/experiment/proposal/inspect.h"
 #include "engine/run/folder/csv_builder.h"
 #include "engine/run/folder/csv_reader.h"
+#include "engine/study/proposal/inspect.h"
 #include "tests/datasets/support/idx_files.h"
 #include "tests/datasets/support/tables.h"
 #include "tests/datasets/support/workbooks.h"
@@ -265,7 +265,7 @@ void TestTableFiles::formulaLikeCellsAreGuarded()
 {
     const std::vector<std::string> formulas{"-2+3", "=A1",        "+1",  "@x",  "\tx",
                                             " =A1", "\u3000＝A1", "－x", "＠x", "'=A1"};
-    io::CsvBuilder csv;
+    CsvBuilder csv;
     for (const std::string& formula : formulas) {
         QCOMPARE(csvField(formula), '\'' + formula);
         csv.field(formula);
@@ -276,7 +276,7 @@ void TestTableFiles::formulaLikeCellsAreGuarded()
     }
     // A run folder is read back with the names that were written.
     csv.endLine();
-    io::CsvReader reader(
+    CsvReader reader(
         idxfiles::write(QDir(m_folder.path()), "names.csv", QByteArray::fromStdString(csv.text())).toStdString());
     QVERIFY(reader.next());
     QCOMPARE(reader.fields(), formulas);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/datasets/support/tables.h"
 
 #include <functional>

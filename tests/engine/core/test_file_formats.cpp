@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/io/zip_archive.h"
 #include "engine/core/inflate.h"
 #include "engine/core/text/csv_splitter.h"
-#include "engine/core/zip_archive.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/zip_member.h"
 

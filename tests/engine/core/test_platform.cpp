@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/core/system/files.h"
-#include "engine/core/system/folder_lock.h"
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/files.h"
+#include "engine/core/platform/folder_lock.h"
+#include "engine/core/platform/system_info.h"
 #include "tests/support/file_size_limit.h"
 
 #include <QtTest>

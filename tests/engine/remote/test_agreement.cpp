@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/catalog.h"
 #include "engine/core/philox.h"
-#include "engine/core/system/files.h"
+#include "engine/core/platform/files.h"
 #include "engine/core/text/format.h"
 #include "engine/remote/study/agreement.h"
 

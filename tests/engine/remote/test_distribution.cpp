@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/core/system/files.h"
+#include "engine/core/platform/files.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/remote/session/command_log.h"
 #include "engine/remote/session/distribution.h"
 #include "engine/remote/transport/socket.h"
 #include "engine/run/run.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 
 #include <QDir>
 #include <QTest>

@@ -5,7 +5,7 @@
 #include "engine/remote/session/model_codec.h"
 #include "engine/run/metrics/outage_tracker.h"
 #include "engine/run/run_setup.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/support/pc_rig.h"
 #include "tests/support/seeds.h"
 #include "tests/support/start_values.h"

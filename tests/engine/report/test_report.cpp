@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/experiment/comparison/comparison_result.h"
+#include "engine/compare/result/comparison_result.h"
 #include "engine/report/report.h"
-#include "engine/run/scenario/key_labels.h"
+#include "engine/scenario/key_labels.h"
 #include "tests/support/report_blocks.h"
 #include "tests/support/report_folders.h"
 
@@ -272,7 +272,7 @@ void TestReport::aComparisonIsReadBack()
 {
     const QTemporaryDir dir;
     const std::string folder = protocolsComparedIn(dir, {"gosgd", "allreduce"}, {1, 2});
-    const Result<ExperimentOutcome> there = readExperimentFolder(folder);
+    const Result<ComparisonOutcome> there = readComparisonFolder(folder);
     QVERIFY(there);
     const ComparisonResult result = comparisonResult(*there, folder);
     QCOMPARE(QByteArray::fromStdString(comparisonCsv(result)), contentOf(folder + "/comparison.csv"));
@@ -305,7 +305,7 @@ void TestReport::damagedComparisonsAreReadAsFarAsTheyGo()
         QVERIFY(file.open(QIODevice::Append));
         file.write("no-protocol,1,finished\n");
     }
-    const Result<ExperimentOutcome> there = readExperimentFolder(folder);
+    const Result<ComparisonOutcome> there = readComparisonFolder(folder);
     QVERIFY(there);
     QCOMPARE(comparisonResult(*there, folder).variants.at(0).runs, 2);
     QVERIFY(!answerOf(read(folder)).empty());

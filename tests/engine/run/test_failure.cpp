@@ -2,7 +2,7 @@
 #include "datasets/import/import.h"
 #include "engine/run/failure.h"
 #include "engine/run/folder/run_files.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/support/file_size_limit.h"
 #include "tests/support/watched_run.h"
 

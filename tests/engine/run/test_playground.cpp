@@ -42,7 +42,7 @@ Settings drawing(int yellow, int green)
 }
 
 /// A naive forward pass through linear layers with ReLUs between them.
-double logOdds(const io::TrainedModel& model, double x, double y)
+double logOdds(const TrainedModel& model, double x, double y)
 {
     std::vector<double> values{(x - model.mean[0]) / model.deviation[0], (y - model.mean[1]) / model.deviation[1]};
     const float* weight = model.parameters.data();
@@ -61,7 +61,7 @@ double logOdds(const io::TrainedModel& model, double x, double y)
     return values[1] - values[0];
 }
 
-void compareWithModel(const DecisionMap& map, const io::TrainedModel& model)
+void compareWithModel(const DecisionMap& map, const TrainedModel& model)
 {
     for (int cell = 0; cell < map.side * map.side; ++cell) {
         const int row = cell / map.side;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/run_files.h"
-#include "engine/run/scenario/fields.h"
+#include "engine/scenario/fields.h"
 #include "tests/support/run_files.h"
 #include "tests/support/seeds.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
 #include "engine/run/folder/summary_json.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/support/faults.h"
 #include "tests/support/watched_run.h"
 
@@ -404,7 +404,7 @@ void TestRun::withAGoodClassARunWritesInspectionMetrics()
     for (const std::size_t defect : {0U, 1U, 3U}) {
         missed += summary.evaluation->confusion[defect][2];
     }
-    const auto misses = nlohmann::json::parse(*io::readSummaryText(folder))["inspection"]["misses"];
+    const auto misses = nlohmann::json::parse(*readSummaryText(folder))["inspection"]["misses"];
     QCOMPARE(misses["count"].get<std::uint64_t>(), missed);
     QCOMPARE(misses["of"].get<std::size_t>(), half - half / 4);
 

@@ -2,7 +2,7 @@
 #include "datasets/import/import.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/run_files.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/support/faults.h"
 #include "tests/support/random_fault.h"
 #include "tests/support/run_files.h"

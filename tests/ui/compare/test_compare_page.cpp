@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/report/comparison_report.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/support/python_csv.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/display_text.h"
@@ -119,7 +119,7 @@ void TestComparePage::theDefaultExampleCanBeComparedInEveryWay()
         CompareForm form;
         form.vary = vary;
         form.protocols = {"gosgd-rr", "isolated"};
-        const Result<ExperimentPlan> plan = planComparison(*comparisonRequest(form, labExamples().front()));
+        const Result<ComparisonPlan> plan = planComparison(*comparisonRequest(form, labExamples().front()));
         QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
         QCOMPARE(int(plan->variants.size()), variants);
         QCOMPARE(plan->seeds.size(), std::size_t(10));
@@ -135,7 +135,7 @@ void TestComparePage::protocolsGiveTheVerdictAndTableOfTheEngine()
     QVERIFY(rig.compare());
 
     const std::string folder = rig.session.folder().toStdString();
-    const ComparisonResult result = comparisonResult(*readExperimentFolder(folder), folder);
+    const ComparisonResult result = comparisonResult(*readComparisonFolder(folder), folder);
     const report::Table table = report::variantTable(result);
     QVERIFY(user::visibleText(*rig.page).contains(engineText(result.verdict)));
     QVERIFY(!user::visibleText(*rig.page).contains("can be luck"));
@@ -186,7 +186,7 @@ void TestComparePage::theLabsRuleIsComparedWithAnEarlierVersion()
     const QList<QAction*> items = others->actions();
     (*std::ranges::find(items, earlier.name(), &QAction::text))->trigger();
     QVERIFY(rig.compare());
-    const ExperimentPlan& plan = rig.session.result()->plan;
+    const ComparisonPlan& plan = rig.session.result()->plan;
     QCOMPARE(trialScenario(plan, plan.runs.at(1))->protocol.script, "function on_start() n = 2 end");
     QCOMPARE(trialScenario(plan, plan.runs.at(2))->protocol.script, "function on_start() n = 1 end");
     QCOMPARE(rig.table().findItems(earlier.name(), Qt::MatchExactly).size(), 1);
@@ -254,7 +254,7 @@ void TestComparePage::tunedSettingsAreShown()
     user::click(*rig.page, "Tune each variant first");
     QVERIFY(rig.compare());
     QVERIFY(user::visibleText(*rig.page).contains("the curves refer to the validation data"));
-    for (const TrialResult& row : ExperimentOutcome(*readExperimentFolder(rig.session.folder().toStdString())).rows) {
+    for (const TrialResult& row : ComparisonOutcome(*readComparisonFolder(rig.session.folder().toStdString())).rows) {
         QVERIFY(std::abs(row.curve.back().accuracy - *row.validationScore) < 1e-4);
     }
     const int last = rig.table().columnCount() - 1;
@@ -369,7 +369,7 @@ void TestComparePage::theWorkersOfEveryExampleCanBeVaried()
     form.vary = CompareForm::Vary::oneSetting;
     form.settings[0] = {"workers.count", "2, 4, 8"};
     for (const ScenarioDocument& example : labExamples()) {
-        const Result<ExperimentPlan> plan = planComparison(*comparisonRequest(form, example));
+        const Result<ComparisonPlan> plan = planComparison(*comparisonRequest(form, example));
         QVERIFY2(plan, plan ? "" : plan.error().str().c_str());
         QCOMPARE(plan->firstScenario.workers.count, 2);
     }

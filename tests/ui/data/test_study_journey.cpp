@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Takes the window through a whole study, and checks that quitting and restarting between any two steps loses nothing.
-#include "engine/experiment/review/review.h"
 #include "engine/learning/model_files/onnx_reader.h"
+#include "engine/study/review/review.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/python_csv.h"
 #include "tests/support/seeds.h"
@@ -290,7 +290,7 @@ void TestStudyJourney::exportTheModel()
     const QTemporaryDir target;
     const QString path = target.filePath("model.onnx");
     save("Export the model", path);
-    const Result<io::TrainedModel> model = io::readModel(path.toStdString());
+    const Result<TrainedModel> model = readModel(path.toStdString());
     QVERIFY(model);
     m_record["exported threshold"] = QString::number(model->inspection.threshold.value(), 'g', 17);
     for (const float parameter : model->parameters) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the steps "Result", "Review" and "Export" in the window, on a tiny dataset.
 #include "datasets/inference/predictor.h"
-#include "engine/experiment/review/review.h"
-#include "engine/experiment/study/study_page.h"
+#include "engine/study/review/review.h"
+#include "engine/study/study_page.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/random_backbone.h"
 #include "tests/ui/support/cut_off.h"

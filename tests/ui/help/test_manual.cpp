@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests that the manual matches the program and is complete in both languages.
+#include "engine/compare/result/comparison_result.h"
 #include "engine/core/spec/enum_names.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/experiment/comparison/comparison_result.h"
 #include "engine/run/folder/run_tables.h"
 #include "engine/run/metrics/run_state_names.h"
-#include "engine/run/scenario/keys/keys.h"
+#include "engine/scenario/keys/keys.h"
 #include "ui/common/language.h"
 #include "ui/help/manual.h"
 
@@ -86,7 +86,7 @@ QStringList columnsOfComparison()
 /// Maps each table that the manual explains to its column names.
 QMap<QString, QStringList> writtenFiles()
 {
-    using namespace gossip::io;
+    using namespace gossip;
     return {{QStringLiteral("metrics.csv"), columnsOf(metricsTable().text({}))},
             {QStringLiteral("workers.csv"), columnsOf(workersTable().text({}))},
             {QStringLiteral("comparison.csv"), columnsOfComparison()}};

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/experiment/demo.h"
+#include "engine/lessons/demo.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/data/partition.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/support/random_settings.h"
 #include "tests/support/seeds.h"
 #include "tests/ui/support/user.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/experiment/lesson/lesson_catalog.h"
+#include "engine/lessons/lesson_catalog.h"
 #include "engine/report/worksheet.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/support/programs.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/display_text.h"

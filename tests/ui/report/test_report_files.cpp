@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the report files by reading them back with independent programs.
-#include "engine/run/scenario/provenance.h"
+#include "engine/scenario/provenance.h"
 #include "tests/support/programs.h"
 #include "tests/support/report_blocks.h"
 #include "tests/support/report_folders.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the report and the workbook of a study by reading them back with poppler and openpyxl.
 #include "datasets/catalog/catalog.h"
+#include "engine/compare/comparison.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/experiment/experiment.h"
-#include "engine/experiment/study/study_driver.h"
-#include "engine/experiment/study/study_page.h"
 #include "engine/report/study_report.h"
+#include "engine/study/study_driver.h"
+#include "engine/study/study_page.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/programs.h"
 #include "tests/support/run_files.h"

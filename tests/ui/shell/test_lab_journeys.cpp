@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Follows a user through the real window and the command line, across restarts, and states what must stay equal.
-#include "engine/experiment/lesson/lesson_catalog.h"
+#include "engine/lessons/lesson_catalog.h"
 #include "engine/report/report.h"
 #include "tests/support/programs.h"
 #include "tests/support/seeds.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the main window: its pages and menus, what it opens, and how it quits.
-#include "engine/experiment/lesson/lesson_catalog.h"
+#include "engine/lessons/lesson_catalog.h"
 #include "tests/support/report_folders.h"
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/window_rig.h"

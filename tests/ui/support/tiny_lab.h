@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"

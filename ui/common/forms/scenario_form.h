@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/core/result.h"
-#include "engine/run/scenario/fields.h"
-#include "engine/run/scenario/scenario_document.h"
+#include "engine/scenario/fields.h"
+#include "engine/scenario/scenario_document.h"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/run/scenario/fields.h"
+#include "engine/scenario/fields.h"
 
 #include <QJsonArray>
 #include <QJsonValue>

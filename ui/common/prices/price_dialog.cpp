@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/prices/price_dialog.h"
 
-#include "engine/experiment/study/prices.h"
-#include "engine/experiment/study/study.h"
+#include "engine/study/prices.h"
+#include "engine/study/study.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/value_text.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/study/prices.h"
+#include "engine/study/prices.h"
 
 #include <QDialog>
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/session/dataset_loader.h"
 
-#include "engine/experiment/dataset_cache.h"
+#include "engine/compare/dataset_cache.h"
 
 namespace gossip::ui {
 
 bool loadsSameData(const gossip::DatasetSpec& a, const gossip::DatasetSpec& b)
 {
-    return experiment::DatasetCache::keyOf(a) == experiment::DatasetCache::keyOf(b);
+    return compare::DatasetCache::keyOf(a) == compare::DatasetCache::keyOf(b);
 }
 
 gossip::Result<gossip::DatasetPtr> DatasetLoader::load(const gossip::DatasetSpec& spec,

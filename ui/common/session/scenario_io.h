@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/run/scenario/scenario_document.h"
+#include "engine/scenario/scenario_document.h"
 
 #include <QString>
 

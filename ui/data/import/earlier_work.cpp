@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/import/earlier_work.h"
 
-#include "engine/experiment/study/judged_samples.h"
+#include "engine/study/judged_samples.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/recent_files.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/import/import_footer.h"
 
-#include "engine/run/scenario/model_label.h"
+#include "engine/scenario/model_label.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/backbone_dialog.h"

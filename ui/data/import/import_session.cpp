@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/import/import_session.h"
 
-#include "engine/experiment/proposal/model_decision.h"
-#include "engine/experiment/study/judged_samples.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
+#include "engine/study/judged_samples.h"
+#include "engine/study/proposal/model_decision.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/scenario_form.h"
 
@@ -139,10 +139,9 @@ Result<void> ImportSession::assign(const std::vector<std::string>& assignments)
 {
     Scenario plain = requested();
     plain.model.backbone.clear();  // Only the proposal has the head that a backbone needs to be valid.
-    const Result<Scenario> assigned = parseScenario(toJson(plain), assignments);
-    GOSSIP_TRY(assigned);
+    GOSSIP_TRY_ASSIGN(const Scenario assigned, parseScenario(toJson(plain), assignments));
     ImportSettings next = m_settings;
-    next.requested.dataset = assigned->dataset;
+    next.requested.dataset = assigned.dataset;
     change(std::move(next));
     return {};
 }

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/core/spec/scenario.h"
-#include "engine/experiment/proposal/inspect.h"
-#include "engine/experiment/study/study.h"
+#include "engine/study/proposal/inspect.h"
+#include "engine/study/study.h"
 #include "ui/common/background_job.h"
 #include "ui/data/earlier_studies.h"
 #include "ui/data/import/example_images.h"

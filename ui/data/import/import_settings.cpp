@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/import/import_settings.h"
 
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 
 #include <QCryptographicHash>
 #include <QSettings>

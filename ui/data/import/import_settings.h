@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/core/spec/scenario.h"
-#include "engine/experiment/study/study.h"
+#include "engine/study/study.h"
 
 #include <QString>
 

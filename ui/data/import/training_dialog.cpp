@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/import/training_dialog.h"
 
-#include "engine/experiment/proposal/model_decision.h"
+#include "engine/study/proposal/model_decision.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/choice_box.h"

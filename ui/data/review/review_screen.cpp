@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/review/review_screen.h"
 
-#include "engine/core/system/files.h"
-#include "engine/experiment/study/study_page.h"
+#include "engine/core/platform/files.h"
+#include "engine/study/study_page.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/model/prediction_panel.h"

@@ -134,12 +134,12 @@ void ModelScreen::askForPathAndExport()
     }
     m_exporting.start([this, study, model, path, folder = m_session.folder().toStdString(),
                        hasHeatMap = study.hasHeatMaps() && m_heatMap->isChecked()]() -> BackgroundJob::Completion {
-        Result<io::TrainedModel> loaded = loadStudyModel(study, folder, model);
+        Result<TrainedModel> loaded = loadStudyModel(study, folder, model);
         if (loaded) {
             loaded->outputsHeatMap = hasHeatMap;
         }
         const Result<void> written =
-            loaded ? io::writeModel(*loaded, QDir::toNativeSeparators(path).toStdString()) : loaded.error();
+            loaded ? writeModel(*loaded, QDir::toNativeSeparators(path).toStdString()) : loaded.error();
         if (!written) {
             return [this, written] { Q_EMIT failed(engineText(written.error())); };
         }

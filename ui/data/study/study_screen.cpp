@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/study/study_screen.h"
 
-#include "engine/experiment/study/more_detail.h"
 #include "engine/report/report.h"
+#include "engine/study/more_detail.h"
 #include "ui/common/cluster/pc_list.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"

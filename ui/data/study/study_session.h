@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/study/study.h"
-#include "engine/experiment/study/study_driver.h"
-#include "engine/experiment/study/study_model.h"
 #include "engine/run/folder/summary_writer.h"
+#include "engine/study/study.h"
+#include "engine/study/study_driver.h"
+#include "engine/study/study_model.h"
 #include "ui/common/background_job.h"
 #include "ui/common/cluster/pc_session.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/study/study_folder.h"
-#include "engine/experiment/study/study_page.h"
+#include "engine/study/study_folder.h"
+#include "engine/study/study_page.h"
 
 #include <QWidget>
 

@@ -2,7 +2,7 @@
 #include "ui/data/study/threshold_panel.h"
 
 #include "engine/core/text/format.h"
-#include "engine/experiment/study/study_page.h"
+#include "engine/study/study_page.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/inspect/run_exporter.h"
 
+#include "engine/compare/long_table.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/experiment/long_table.h"
 #include "engine/report/export/run_export.h"
 #include "engine/run/folder/run_tables.h"
 #include "ui/common/engine_text.h"
@@ -40,7 +40,7 @@ ExportTask makeRaceTablesTask(const LabRun& first, const LabRun& second, const s
 {
     std::vector<LabeledRun> runs;
     for (const LabRun* run : {&first, &second}) {
-        io::CsvBuilder labels;
+        CsvBuilder labels;
         labels.field(run->number).field(RunTexts::shortName(*run).toStdString()).field(run->scenario.protocol.id);
         runs.push_back({run->folder.toStdString(), labels.text()});
     }
@@ -59,10 +59,10 @@ ExportTask makeRaceTablesTask(const LabRun& first, const LabRun& second, const s
                          {path, tables.errorString().toStdString()});
         }
         const std::string folder = tables.path().toStdString();
-        GOSSIP_TRY(write(isCsv ? path : folder + "/curves.csv", io::metricsTable()));
+        GOSSIP_TRY(write(isCsv ? path : folder + "/curves.csv", metricsTable()));
         GOSSIP_TRY(
             write(isCsv ? std::filesystem::path(path).replace_extension("events.csv").string() : folder + "/events.csv",
-                  io::eventsTable()));
+                  eventsTable()));
         return isCsv ? std::vector<LocalizedText>() : exportFolder(folder, path);
     };
 }
@@ -82,9 +82,8 @@ ExportTask makeExportTask(RunExporter::Kind kind, const LabRun& run, const std::
         return [folder, path] { return exportFolder(folder, path); };
     }
     return [folder, path, language = Language::current().toStdString()]() -> ExportResult {
-        const Result<report::Document> document = report::buildReport(folder);
-        GOSSIP_TRY(document);
-        GOSSIP_TRY(writeReport(*document, path, language));
+        GOSSIP_TRY_ASSIGN(const report::Document document, report::buildReport(folder));
+        GOSSIP_TRY(writeReport(document, path, language));
         return std::vector<LocalizedText>();
     };
 }

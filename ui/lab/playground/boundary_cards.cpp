@@ -74,12 +74,10 @@ Result<void> BoundaryCards::dividePoints(const Scenario& scenario, const Dataset
         const PointsSpec& points = scenario.dataset.points;
         return points.shape == PointsShape::drawn ? datasets::checkDrawing(points.drawn) : Result<void>();
     }
-    const Result<data::WorkerParts> parts = data::partition(scenario, *dataset, int(m_workers.size()));
-    GOSSIP_TRY(parts);
-    const Result<std::vector<std::uint16_t>> labels = data::trainingLabels(scenario, *dataset);
-    GOSSIP_TRY(labels);
+    GOSSIP_TRY_ASSIGN(const data::WorkerParts parts, data::partition(scenario, *dataset, int(m_workers.size())));
+    GOSSIP_TRY_ASSIGN(const std::vector<std::uint16_t> labels, data::trainingLabels(scenario, *dataset));
     for (std::size_t worker = 0; worker < m_workers.size(); ++worker) {
-        m_workers[worker] = pictureOf(dataset->train.values, *labels, (*parts)[worker]);
+        m_workers[worker] = pictureOf(dataset->train.values, labels, parts[worker]);
     }
     std::vector<std::uint32_t> all(dataset->test.count());
     std::iota(all.begin(), all.end(), 0U);

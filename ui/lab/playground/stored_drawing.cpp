@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/playground/stored_drawing.h"
 
-#include "engine/run/scenario/fields.h"
-#include "engine/run/scenario/scenario_document.h"
+#include "engine/scenario/fields.h"
+#include "engine/scenario/scenario_document.h"
 
 #include <QSettings>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/experiment/lesson/lesson.h"
+#include "engine/lessons/lesson.h"
 #include "engine/report/figure.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/fault_history.h"

@@ -3,9 +3,9 @@
 
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/lesson_chart.h"
-#include "engine/run/scenario/effective_settings.h"
-#include "engine/run/scenario/fields.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/effective_settings.h"
+#include "engine/scenario/fields.h"
+#include "engine/scenario/parser.h"
 #include "ui/common/cluster/pc_session.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/scenario_form.h"

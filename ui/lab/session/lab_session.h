@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/run/scenario/scenario_document.h"
+#include "engine/scenario/scenario_document.h"
 #include "ui/common/background_job.h"
 #include "ui/lab/session/lab_run.h"
 #include "ui/lab/session/rule_session.h"

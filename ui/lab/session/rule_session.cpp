@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/session/rule_session.h"
 
-#include "engine/run/scenario/rule_file.h"
+#include "engine/scenario/rule_file.h"
 #include "ui/common/language.h"
 #include "ui/lab/session/lab_session.h"
 
@@ -68,11 +68,10 @@ Result<void> RuleSession::replace(const RuleVersion& version)
 
 Result<void> RuleSession::write(RuleVersion version, bool isEdited)
 {
-    const Result<ScenarioDocument> document = withRule(m_lab.document(), version.text);
-    GOSSIP_TRY(document);
-    version.text = ruleOf(*document);
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument document, withRule(m_lab.document(), version.text));
+    version.text = ruleOf(document);
     remember(version, isEdited);
-    m_lab.adjustDocument(*document);
+    m_lab.adjustDocument(document);
     return {};
 }
 
@@ -143,9 +142,8 @@ RuleVersion RuleSession::versionOf(const std::string& text) const
 
 Result<RuleVersion> RuleSession::read(const QString& path)
 {
-    const Result<std::string> text = readRuleFile(QDir::toNativeSeparators(path).toStdString());
-    GOSSIP_TRY(text);
-    return keep(*text, path);
+    GOSSIP_TRY_ASSIGN(const std::string text, readRuleFile(QDir::toNativeSeparators(path).toStdString()));
+    return keep(text, path);
 }
 
 }  // namespace gossip::ui

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/exchange/protocols/rule/rule.h"
-#include "engine/run/scenario/scenario_document.h"
+#include "engine/scenario/scenario_document.h"
 
 #include <QObject>
 

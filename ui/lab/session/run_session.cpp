@@ -42,7 +42,7 @@ Result<std::shared_ptr<Run>> adoptRun(Result<std::unique_ptr<Run>> begun, const 
             run->leave();
             const std::uint64_t steps = run->wait().final.metrics.steps;
             delete run;
-            const auto saved = io::readSummaryFile(folder.toStdString());
+            const auto saved = readSummaryFile(folder.toStdString());
             if (isTemporary) {
                 QDir(folder).removeRecursively();
             } else if (saved && saved->summary.final.metrics.steps == steps) {
@@ -239,16 +239,15 @@ Result<std::shared_ptr<Run>> RunSession::launch(const DatasetPtr& dataset, const
 Result<void> RunSession::launchRace(const RacePlanner& plan, RunOptions options, PreparedRun& prepared) const
 {
     constexpr double kShortestRaceS = 15.0;  // A shorter race is shown in slow motion.
-    const Result<std::array<Scenario, 2>> scenarios = plan(prepared.dataset);
-    GOSSIP_TRY(scenarios);
-    const double limitS = scenarios->front().stop.seconds;
+    GOSSIP_TRY_ASSIGN(const auto scenarios, plan(prepared.dataset));
+    const double limitS = scenarios.front().stop.seconds;
     options.pace = limitS > 0.0 ? std::clamp(limitS / kShortestRaceS, 0.2, 1.0) : 1.0;
     options.horizonS = 0.0;
-    for (const Scenario& each : *scenarios) {
+    for (const Scenario& each : scenarios) {
         options.tracedWorkers = timelineWorkers(each);
-        Result<std::shared_ptr<Run>> begun = startLocalRun(each, prepared.dataset, options, m_isFolderTemporary);
-        GOSSIP_TRY(begun);
-        (prepared.run ? prepared.rival.run : prepared.run) = std::move(*begun);
+        GOSSIP_TRY_ASSIGN(std::shared_ptr<Run> begun,
+                          startLocalRun(each, prepared.dataset, options, m_isFolderTemporary));
+        (prepared.run ? prepared.rival.run : prepared.run) = std::move(begun);
         options.folder = QDir::toNativeSeparators(prepared.rival.folder).toStdString();
     }
     return {};

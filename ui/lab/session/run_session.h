@@ -2,8 +2,8 @@
 #pragma once
 
 #include "datasets/catalog/catalog.h"
+#include "engine/compare/race.h"
 #include "engine/core/spec/scenario.h"
-#include "engine/experiment/race.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/remote/session/run_view.h"
 #include "engine/run/failure.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/settings/settings_sheet.h"
 
-#include "engine/run/scenario/effective_settings.h"
+#include "engine/scenario/effective_settings.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/field_editor.h"
 #include "ui/common/forms/scenario_form.h"

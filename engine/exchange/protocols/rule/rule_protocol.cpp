@@ -252,7 +252,7 @@ private:
             const auto isDefined = [&](const std::string& hook) { return pushVariable(kCodeTable, hook.c_str()); };
             if (std::ranges::none_of(hookNames(), isDefined)) {
                 fail(GOSSIP_TEXT("The rule does nothing, because it has none of these functions: %1."),
-                     {scenario::join(hookNames())});
+                     {join(hookNames())});
             }
         });
     }
@@ -402,7 +402,7 @@ private:
                      {kept});
             }
         }
-        if (const std::string hook = scenario::closestKey(name, hookNames()); !hook.empty() && hook != name) {
+        if (const std::string hook = closestKey(name, hookNames()); !hook.empty() && hook != name) {
             fail(GOSSIP_TEXT("The program never calls “%1”. Did you mean “%2”?"), {name, hook});
         }
     }

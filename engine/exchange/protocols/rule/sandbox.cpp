@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/protocols/rule/sandbox.h"
 
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/system_info.h"
 #include "engine/exchange/protocols/protocol.h"
 #include "engine/exchange/protocols/rule/lua_errors.h"
 

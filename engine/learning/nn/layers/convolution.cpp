@@ -112,9 +112,8 @@ Result<LayerShape> convolutionShape(const LayerContext& context)
 {
     const LayerSpec& spec = context.spec;
     GOSSIP_TRY(context.checkRange("filters", spec.filters, 1, kMaxChannels));
-    const Result<ImageShape> out = context.slideWindow(spec.filters, spec.kernel - 1);
-    GOSSIP_TRY(out);
-    return LayerShape{context.in, *out,
+    GOSSIP_TRY_ASSIGN(const ImageShape out, context.slideWindow(spec.filters, spec.kernel - 1));
+    return LayerShape{context.in, out,
                       weightAndBias(context.name(), {spec.filters, context.in.channels, spec.kernel, spec.kernel},
                                     context.spec.init)};
 }

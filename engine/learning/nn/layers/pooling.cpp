@@ -19,9 +19,8 @@ std::vector<LayerField> poolingFields()
 Result<LayerShape> poolingShape(const LayerContext& context)
 {
     // With padding of more than half the kernel, some windows would cover no input pixel.
-    const Result<ImageShape> out = context.slideWindow(context.in.channels, context.spec.kernel / 2);
-    GOSSIP_TRY(out);
-    return LayerShape{context.in, *out};
+    GOSSIP_TRY_ASSIGN(const ImageShape out, context.slideWindow(context.in.channels, context.spec.kernel / 2));
+    return LayerShape{context.in, out};
 }
 
 }  // namespace gossip::nn

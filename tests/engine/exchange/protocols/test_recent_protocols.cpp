@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/support/drifting_rig.h"
 #include "tests/support/seeds.h"
 

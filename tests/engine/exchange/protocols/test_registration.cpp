@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/protocols/registration.h"
 #include "engine/run/run.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/support/drifting_rig.h"
 #include "tests/support/protocol_rig.h"
 #include "tests/support/watched_run.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/checksum.h"
-#include "engine/core/system/system_info.h"
+#include "engine/core/platform/system_info.h"
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/exchange/protocols/rule/rule_syntax.h"
 #include "engine/remote/session/command_log.h"

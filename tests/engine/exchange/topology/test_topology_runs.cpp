@@ -3,7 +3,7 @@
 #include "engine/run/metrics/consensus.h"
 #include "engine/run/metrics/consensus_rate.h"
 #include "engine/run/metrics/predicted_contraction.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/support/drifting_rig.h"
 #include "tests/support/protocol_rig.h"
 

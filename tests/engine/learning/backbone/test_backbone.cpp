@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/catalog.h"
-#include "engine/core/system/standard_folders.h"
+#include "engine/core/platform/standard_folders.h"
 #include "engine/learning/backbone/backbone.h"
 #include "engine/learning/backbone/feature_cache.h"
 #include "engine/learning/backbone/pretrained.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
 #include "engine/core/philox.h"
-#include "engine/run/scenario/fields.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/fields.h"
+#include "engine/scenario/parser.h"
 #include "tests/support/group_rig.h"
 #include "tests/support/run_files.h"
 #include "tests/support/start_values.h"

@@ -48,21 +48,21 @@ class TestBackboneFile : public QObject {
     [[nodiscard]] std::string path(const char* name) const { return m_folder->filePath(name).toStdString(); }
 
     std::unique_ptr<QTemporaryDir> m_folder;
-    io::TrainedModel m_model;
+    TrainedModel m_model;
 
 private Q_SLOTS:
     void init()
     {
         m_folder = std::make_unique<QTemporaryDir>();
         m_model = test::modelWithBackbone(test::writeRandomBackbone(path("net.safetensors")), kImages);
-        QVERIFY(io::writeModel(m_model, path("model.onnx")));
+        QVERIFY(writeModel(m_model, path("model.onnx")));
     }
 
     void aCompleteFileNeedsNoBackboneOnThisPc()
     {
         QVERIFY(std::filesystem::remove(path("net.safetensors")));
         QVERIFY(ModelFile::convert(path("model.onnx"), path("model.onnx")));
-        const Result<io::TrainedModel> back = io::fromOnnx(contentOf(path("model.onnx")), "model.onnx");
+        const Result<TrainedModel> back = fromOnnx(contentOf(path("model.onnx")), "model.onnx");
         QVERIFY(back && back->backbone->positions(kImages) == m_model.backbone->positions(kImages));
         QCOMPARE(back->backbone->checksum, m_model.backbone->checksum);
 
@@ -83,13 +83,13 @@ private Q_SLOTS:
         test::addRandomGaussian(m_model);
         const std::vector<double> logits = test::logitsOf(m_model, image.pixels);
         QVERIFY(std::abs(logits[0] - plain[0]) > 0.1);
-        QVERIFY(io::writeModel(m_model, path("model.onnx")));
+        QVERIFY(writeModel(m_model, path("model.onnx")));
         const std::vector<float> found = (*ModelFile::read(path("model.onnx")))->predict(image, 0).logits;
         QVERIFY(std::abs(double(found[0] - found[1]) - (logits[0] - logits[1])) < 1e-4);
 
         QVERIFY(!ModelFile::convert(path("model.onnx"), path("head.safetensors")));
         m_model.whitening.pop_back();
-        QVERIFY(!io::toOnnx(m_model));
+        QVERIFY(!toOnnx(m_model));
     }
 
     void brightnessIsJudgedByPixelsAndNotByFeatures()
@@ -114,7 +114,7 @@ private Q_SLOTS:
     void aHeadFindsItsBackboneAndIsExportedWithIt()
     {
         m_model.backboneSource = path("net.safetensors");
-        QVERIFY(io::writeModel(m_model, path("head.onnx")));
+        QVERIFY(writeModel(m_model, path("head.onnx")));
         QVERIFY(10 * contentOf(path("head.onnx")).size() < contentOf(path("model.onnx")).size());
         QVERIFY(!std::filesystem::exists(path("head.onnx.json")) && !std::filesystem::exists(path("head.onnx.py")));
         QCOMPARE(refusalOf(path("head.onnx")), QString());
@@ -134,7 +134,7 @@ private Q_SLOTS:
         QCOMPARE(::mkfifo(path("pipe").c_str(), 0600), 0);
         for (const std::string& source : std::vector<std::string>{path("pipe"), "/dev/zero", "/proc/self/maps", "/"}) {
             m_model.backboneSource = source;
-            QVERIFY(io::writeModel(m_model, path("head.onnx")));
+            QVERIFY(writeModel(m_model, path("head.onnx")));
             QVERIFY2(refusalOf(path("head.onnx")).contains("cannot read"), source.c_str());
         }
 #else
@@ -149,7 +149,7 @@ private Q_SLOTS:
         m_model.dims = {{3, 2, 1, 1}, {3}};
         m_model.parameters.resize(9);
         m_model.mean = m_model.deviation = {1.0F, 1.0F};
-        QVERIFY(io::writeModel(m_model, path("head.onnx")));
+        QVERIFY(writeModel(m_model, path("head.onnx")));
         QVERIFY(!ModelFile::read(path("head.onnx")));
     }
 
@@ -159,7 +159,7 @@ private Q_SLOTS:
         change.add_metadata_props()->set_key("layers");
         change.mutable_metadata_props(0)->set_value(R"([{"kind": "linear", "units": 3}])");
         const std::string bytes = contentOf(path("model.onnx")) + change.SerializeAsString();
-        QVERIFY(!io::fromOnnx(bytes + io::checksumTrailer(bytes), "other.onnx"));
+        QVERIFY(!fromOnnx(bytes + checksumTrailer(bytes), "other.onnx"));
     }
 
     void weightsThatAreNotFiniteAreRefused()
@@ -167,7 +167,7 @@ private Q_SLOTS:
         Backbone damaged = *m_model.backbone;
         damaged.parameters.front() = std::numeric_limits<float>::infinity();
         m_model.backbone = std::make_shared<Backbone>(damaged);
-        QVERIFY(io::writeModel(m_model, path("model.onnx")));
+        QVERIFY(writeModel(m_model, path("model.onnx")));
         QVERIFY(!ModelFile::read(path("model.onnx")));
     }
 
@@ -203,14 +203,14 @@ private Q_SLOTS:
         QFETCH(QString, from);
         QFETCH(QString, to);
         QFETCH(QString, blamed);
-        QString value = QString::fromStdString(io::metadataOf(m_model)[key.toStdString()]);
+        QString value = QString::fromStdString(metadataOf(m_model)[key.toStdString()]);
         QVERIFY(value.contains(from));
         onnx::ModelProto change;  // Appended entries replace earlier ones.
         onnx::StringStringEntryProto& entry = *change.add_metadata_props();
         entry.set_key(key.toStdString());
         entry.set_value((from.isEmpty() ? to : value.replace(from, to)).toStdString());
         const std::string bytes = contentOf(path("model.onnx")) + change.SerializeAsString();
-        std::ofstream(path("model.onnx"), std::ios::binary) << bytes << io::checksumTrailer(bytes);
+        std::ofstream(path("model.onnx"), std::ios::binary) << bytes << checksumTrailer(bytes);
         const QString refusal = refusalOf(path("model.onnx"));
         QVERIFY2(refusal.contains("(" + blamed + ")"), qPrintable(refusal));
     }

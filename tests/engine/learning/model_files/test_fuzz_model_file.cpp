@@ -25,9 +25,9 @@ namespace {
 
 /// Returns a model with a convolution, a pooling and a linear layer for 1 × 6 × 6 images. It has few parameters, so
 /// that much of the damage hits the structure.
-io::TrainedModel smallModel()
+TrainedModel smallModel()
 {
-    io::TrainedModel model;
+    TrainedModel model;
     model.layers = {{.kind = LayerKind::convolution, .filters = 2, .kernel = 3},
                     {.kind = LayerKind::relu},
                     {.kind = LayerKind::maxPool, .kernel = 2, .stride = 2},
@@ -69,16 +69,16 @@ void TestFuzzModelFile::damagedModelsPredictOrAreRefusedWithOneSentence()
 {
     const QTemporaryDir folder;
     const QString path = folder.filePath(QStringLiteral("m.onnx"));
-    const Result<std::string> whole = io::toOnnx(smallModel());
+    const Result<std::string> whole = toOnnx(smallModel());
     QVERIFY(bool(whole));
-    const QByteArray body = QByteArray::fromStdString(*whole).chopped(qsizetype(io::checksumTrailer({}).size()));
+    const QByteArray body = QByteArray::fromStdString(*whole).chopped(qsizetype(checksumTrailer({}).size()));
     const std::vector<int> seeds = test::fuzzSeeds();
     std::size_t refused = 0;
     for (const int seed : seeds) {
         const std::string bytes = test::damaged(body, kStyle, seed).toStdString();
         QFile file(path);
         QVERIFY(file.open(QIODevice::WriteOnly));
-        file.write(QByteArray::fromStdString(bytes + io::checksumTrailer(bytes)));
+        file.write(QByteArray::fromStdString(bytes + checksumTrailer(bytes)));
         file.close();
         const auto model = ModelFile::read(path.toStdString());
         const std::string sentence = model ? std::string() : model.error().str();

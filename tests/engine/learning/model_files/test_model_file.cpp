@@ -5,7 +5,7 @@
 #include "engine/learning/model_files/model_file.h"
 #include "engine/learning/model_files/onnx_metadata.h"
 #include "engine/learning/model_files/onnx_reader.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/support/model_with_rule.h"
 #include "tests/support/watched_run.h"
 
@@ -24,8 +24,6 @@ namespace test_model_file {
 
 using namespace gossip;
 using namespace gossip::test;
-using io::fromOnnx;
-using io::TrainedModel;
 
 namespace {
 
@@ -57,7 +55,7 @@ TrainedModel linearModel()
 
 std::string bytesOf(const TrainedModel& model)
 {
-    const Result<std::string> bytes = io::toOnnx(model);
+    const Result<std::string> bytes = toOnnx(model);
     if (!bytes) {
         qFatal("%s", bytes.error().str().c_str());
     }
@@ -75,7 +73,7 @@ std::string changed(const std::string& bytes, const Change& change, bool withVal
     proto.mutable_metadata_props()->RemoveLast();  // The last entry is the checksum.
     change(proto);
     const std::string saved = proto.SerializeAsString();
-    return withValidChecksum ? saved + io::checksumTrailer(saved) : saved;
+    return withValidChecksum ? saved + checksumTrailer(saved) : saved;
 }
 
 std::string& entryOf(onnx::ModelProto& proto, const std::string& key)
@@ -162,10 +160,10 @@ void TestModelFile::aModelSurvivesARoundTrip()
 void TestModelFile::aPartialModelKeepsItsMark()
 {
     TrainedModel model = linearModel();
-    const auto whole = *io::onnxFiles(model, "m.onnx");
+    const auto whole = *onnxFiles(model, "m.onnx");
     model.missingSites = {"B", "名古屋"};
-    const auto partial = *io::onnxFiles(model, "m.onnx");
-    const auto again = *io::onnxFiles(*fromOnnx(partial[0].bytes, "m.onnx"), "m.onnx");
+    const auto partial = *onnxFiles(model, "m.onnx");
+    const auto again = *onnxFiles(*fromOnnx(partial[0].bytes, "m.onnx"), "m.onnx");
     for (std::size_t i = 0; i < partial.size(); ++i) {
         QVERIFY(again[i].bytes == partial[i].bytes);
         const bool isScript = whole[i].bytes.starts_with("# SPDX");  // It is the same for every model.
@@ -265,7 +263,7 @@ void TestModelFile::theDescriptionStatesTheContract()
 {
     TrainedModel model = linearModel();
     model.preprocessing = R"({"kind": "images", "fit": "cut", "range": [16, 4095]})";
-    QVERIFY(bool(io::writeModel(model, file())));
+    QVERIFY(bool(writeModel(model, file())));
     nlohmann::json json = description();
     QVERIFY(json["class_names"] == nlohmann::json(model.classNames));
     QVERIFY(json["good_class"] == "good" && json["score_threshold"] == 0.1);
@@ -284,7 +282,7 @@ void TestModelFile::theDescriptionStatesTheContract()
 
     model.classNames[0] = "\xFF";
     model.preprocessing = std::string(100000, '[') + std::string(100000, ']');
-    QVERIFY(bool(io::writeModel(model, file())));
+    QVERIFY(bool(writeModel(model, file())));
     json = description();
     QVERIFY(json.at("good_class").is_null() && json.at("threshold").is_null() && json.at("preprocessing").is_null());
 }
@@ -301,7 +299,7 @@ void TestModelFile::aTablesDescriptionListsItsColumns()
         "decimal": ",", "header_row": 3,
         "columns": [{"name": "Torque", "usual": 40.1},
                     {"name": "Type", "categories": ["H", "L"], "others": true, "usual": 1.0}]})";
-    QVERIFY(bool(io::writeModel(model, file())));
+    QVERIFY(bool(writeModel(model, file())));
     nlohmann::json json = description();
     QCOMPARE(json["input"].dump(), std::string(R"({"name":"rows","shape":["N",4],"type":"float32"})"));
     json["preprocessing"].erase("steps");
@@ -317,13 +315,13 @@ void TestModelFile::unrelatedFilesAreNotReplaced()
     const std::string stem = m_folder->filePath(QStringLiteral("m")).toStdString();
     for (const char* ending : {".py", ".json"}) {
         write(stem + ending, "mine");
-        QVERIFY(bool(io::writeModel(linearModel(), file())));
-        const Result<void> refused = io::writeModel(linearModel(), stem);
+        QVERIFY(bool(writeModel(linearModel(), file())));
+        const Result<void> refused = writeModel(linearModel(), stem);
         QVERIFY(!refused);
         QVERIFY2(refused.error().str().find(stem + ending) != std::string::npos, refused.error().str().c_str());
         QCOMPARE(contentOf(stem + ending), QByteArray("mine"));
     }
-    QVERIFY(bool(io::writeModel(linearModel(), stem + ".safetensors")));
+    QVERIFY(bool(writeModel(linearModel(), stem + ".safetensors")));
     QCOMPARE(QDir(m_folder->path()).entryList(QDir::Files),
              (QStringList{"m.json", "m.onnx", "m.onnx.json", "m.onnx.py", "m.py", "m.safetensors"}));
 }

@@ -11,8 +11,6 @@
 namespace test_onnx {
 
 using namespace gossip;
-using io::toOnnx;
-using io::TrainedModel;
 
 namespace {
 

@@ -4,7 +4,7 @@
 #include "engine/learning/model_files/onnx_writer.h"
 #include "engine/learning/nn/layer_descriptor.h"
 #include "engine/learning/nn/net.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 
 #include <QTest>
 
@@ -68,7 +68,7 @@ void TestLayerTable::everyKindCompilesAndSurvivesAnOnnxFile()
         if (descriptor.kind == LayerKind::hinges || descriptor.kind == LayerKind::patchHead) {
             continue;  // They cannot follow other layers. The tests of the study export both.
         }
-        io::TrainedModel model;
+        TrainedModel model;
         model.layers = layersWith(descriptor);
         model.sampleShape = model.input = kInput;
         model.mean = model.deviation = {1.0F, 2.0F};
@@ -79,9 +79,9 @@ void TestLayerTable::everyKindCompilesAndSurvivesAnOnnxFile()
             model.dims.push_back(view.dims);
         }
         model.parameters.assign((*net)->parameterCount(), 0.5F);
-        const Result<std::string> bytes = io::toOnnx(model);
+        const Result<std::string> bytes = toOnnx(model);
         QVERIFY2(bytes, descriptor.name);
-        const auto read = io::fromOnnx(*bytes, "model.onnx");
+        const auto read = fromOnnx(*bytes, "model.onnx");
         QVERIFY2(read, descriptor.name);
         QVERIFY2(read->layers == model.layers, descriptor.name);
         QCOMPARE(read->parameters, model.parameters);

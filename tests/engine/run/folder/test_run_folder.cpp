@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/compare/trial_result.h"
 #include "engine/exchange/network/event_format.h"
-#include "engine/experiment/trial_result.h"
 #include "engine/run/folder/run_folder.h"
 #include "engine/run/folder/run_tables.h"
 #include "engine/run/folder/summary_json.h"
 #include "engine/run/folder/summary_writer.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 #include "tests/support/file_size_limit.h"
 #include "tests/support/printed_json.h"
 
@@ -24,7 +24,6 @@
 namespace test_run_folder {
 
 using namespace gossip;
-using io::RunFolder;
 using Json = nlohmann::json;
 
 namespace {
@@ -182,7 +181,6 @@ void TestRunFolder::filesDocumentListsEveryColumn()
     QFile file(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/docs/files.md"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QByteArray document = file.readAll();
-    using namespace io;
     for (const std::string& empty : {metricsTable().text({}), workersTable().text({}), eventsTable().text({}),
                                      groupsTable().text({}), exchangesTable().text({}), trialsCsv({}, {})}) {
         const QByteArray header = QByteArray::fromStdString(empty.substr(kByteOrderMark.size())).trimmed();
@@ -372,7 +370,7 @@ void TestRunFolder::killedWriterLeavesWholeLinesButForTheLast()
 
 void TestRunFolder::tablesReadWhatTheyWrite()
 {
-    const auto& table = io::groupsTable();
+    const auto& table = groupsTable();
     std::vector<std::string> fields{"0.5", "north", "0 12", "0.25", "0.125"};
     const std::optional<GroupRow> row = table.parse(fields);
     QVERIFY(row);
@@ -423,15 +421,15 @@ void TestRunFolder::summaryReadsBack()
     summary.evaluation = Evaluation{0.25, 0.75, {{2, 0}, {1, 1}}};
     summary.evaluation->balancedAccuracy = 0.625;
     const std::string text = summaryJson({}, summary, {"good", "bad"});
-    auto read = io::parseSummary(text);
+    auto read = parseSummary(text);
     QVERIFY(read);
     QCOMPARE(read->summary.classes.size(), std::size_t(2));
     read->summary.classes.clear();  // The reader computes them from the matrix.
     QCOMPARE(summaryJson({}, read->summary, read->classNames), text);
     for (const char* invalid : {"", "[1]", "{}", R"({"outcome": "paused"})"}) {
-        QVERIFY2(!io::parseSummary(invalid), invalid);
+        QVERIFY2(!parseSummary(invalid), invalid);
     }
-    QVERIFY(io::parseSummary(R"({"outcome": "stopped", "final": 3, "target": "x", "class_names": {}})"));
+    QVERIFY(parseSummary(R"({"outcome": "stopped", "final": 3, "target": "x", "class_names": {}})"));
 }
 
 void TestRunFolder::summaryHoldsEveryMetricUnderItsName()
@@ -507,7 +505,7 @@ void TestRunFolder::summaryHoldsEveryMetricUnderItsName()
 void TestRunFolder::onlyKnownWarningsAreRead()
 {
     const auto count = [](const std::string& warnings) {
-        return io::parseSummary(R"({"outcome": "finished")" + warnings + "}")->summary.warnings.size();
+        return parseSummary(R"({"outcome": "finished")" + warnings + "}")->summary.warnings.size();
     };
     QCOMPARE(count(""), std::size_t(0));
     QCOMPARE(count(R"(, "warnings": {"id": "not-learned"})"), std::size_t(0));

@@ -12,7 +12,6 @@
 namespace test_run_log {
 
 using namespace gossip;
-using io::RunLog;
 using Json = nlohmann::json;
 
 /// Tests a run's log.jsonl.

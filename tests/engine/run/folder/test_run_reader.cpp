@@ -3,8 +3,8 @@
 #include "engine/exchange/network/event_format.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/folder/run_tables.h"
-#include "engine/run/scenario/effective_settings.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/effective_settings.h"
+#include "engine/scenario/parser.h"
 #include "tests/support/run_files.h"
 
 #include <QDir>
@@ -263,7 +263,7 @@ void TestRunReader::anInterruptedRunHasNoSummary()
 void TestRunReader::ofVeryLongRunsEvaluationsAreKept()
 {
     const ObservedRun observedRun(scenarioWithFaults());
-    QByteArray bytes = QByteArray::fromStdString(io::metricsTable().text({}));
+    QByteArray bytes = QByteArray::fromStdString(metricsTable().text({}));
     constexpr int kRows = 90000;
     for (int i = 0; i < kRows; ++i) {
         bytes += QByteArray::number(i) + ",1,0,,," + (i % 16 == 3 ? "0.5" : "") + ",,,,,0,0,0,0,,4,,,,,,,0\n";

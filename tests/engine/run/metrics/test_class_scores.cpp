@@ -51,20 +51,20 @@ void TestClassScores::emptyMatrixGivesNoScores()
 void TestClassScores::balancedAccuracyCountsEveryClassTheSame()
 {
     // 7 of 8 good parts and 1 of 2 scratched ones are correct. There are no dented parts.
-    metrics::ScoreAccumulator scoring(3);
+    ScoreAccumulator scoring(3);
     const std::vector<float> good{2.0F, 1.0F, 0.0F};
     const std::vector<float> scratched{1.0F, 2.0F, 0.0F};
     for (int i = 0; i < 8; ++i) {
         scoring.add(i < 7 ? good : scratched, 0);
     }
-    metrics::ScoreAccumulator more(3);
+    ScoreAccumulator more(3);
     more.add(good, 1);
     more.add(scratched, 1);
     scoring.add(more);
     QCOMPARE(scoring.result().accuracy, 0.8);
     QCOMPARE(scoring.result().balancedAccuracy, (7.0 / 8.0 + 1.0 / 2.0) / 2.0);
     // Invalid outputs count as wrong.
-    metrics::ScoreAccumulator broken(2);
+    ScoreAccumulator broken(2);
     broken.add(std::vector<float>(2, std::numeric_limits<float>::quiet_NaN()), 0);
     QCOMPARE(broken.result().balancedAccuracy, 0.0);
 }

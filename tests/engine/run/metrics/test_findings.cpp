@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/derived_metrics.h"
-#include "engine/run/scenario/fields.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/fields.h"
+#include "engine/scenario/parser.h"
 #include "tests/support/run_files.h"
 
 #include <QTest>

@@ -111,7 +111,7 @@ void TestInspection::theSurestMistakesComeFirst()
 
 void TestInspection::anOldSummaryIsCountedFromItsMatrixAndNotAtItsThreshold()
 {
-    const auto file = io::parseSummary(R"({"outcome": "finished", "class_names": ["good", "dent"],
+    const auto file = parseSummary(R"({"outcome": "finished", "class_names": ["good", "dent"],
         "evaluation": {"test_accuracy": 0.92, "balanced_accuracy": 0.86}, "confusion_matrix": [[100, 0], [11, 29]],
         "inspection": {"good_class": "good", "threshold": 0.2, "misses": {"count": 4, "of": 40}}})");
     QVERIFY(file);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/traffic.h"
-#include "engine/run/scenario/parser.h"
+#include "engine/scenario/parser.h"
 
 #include <QTest>
 

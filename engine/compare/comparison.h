@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/compare/plan/comparison_plan.h"
+#include "engine/compare/trial_result.h"
+#include "engine/core/result.h"
+#include "engine/core/spec/scenario.h"
+
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// An experiment runs a list of scenario variants and writes them into one folder. It can
+/// be resumed after being stopped or killed at any point. Any number of processes may work on one folder: each claims
+/// the next free run, and waits for the runs of the others so that it can take over if they are killed.
+namespace gossip {
+
+/// Settings for Comparison::start().
+struct ComparisonOptions {
+    std::string folder = {};  ///< Must be new or empty, or hold this experiment, which is then continued.
+    bool resume = false;      ///< Accepts a complete experiment without loading its data to check that it is the same.
+    /// Number of runs that execute in parallel. 0 means one per thread on the simulated clock, as far as memory allows,
+    /// and otherwise one.
+    int parallelRuns = 0;
+    int threads = 0;  ///< Total number of training threads for all runs, or 0 for one per core.
+};
+
+/// The progress of a running experiment.
+struct ComparisonProgress {
+    std::size_t ended = 0;  ///< Ended runs, including those of other processes and from before a resume.
+    std::size_t total = 0;
+    std::vector<TrialResult> active;    ///< The runs in progress and, after a stop, those that it interrupted.
+    double fraction = 0.0;              ///< Of all work, from 0 to 1.
+    std::optional<double> secondsLeft;  ///< Estimated real time remaining, or nullopt if it is too early to estimate.
+};
+
+/// A run that could not be executed. It is retried when the experiment is resumed.
+struct ComparisonProblem {
+    std::string name;  ///< Trial::name
+    LocalizedText reason;
+};
+
+/// The results of an experiment that has ended or was read from its folder.
+struct ComparisonOutcome {
+    ComparisonPlan plan;
+    std::vector<TrialResult> rows;  ///< One per ended run, in the order of the plan.
+    std::vector<ComparisonProblem> problems;
+    bool isComplete = false;       ///< True if every run of the plan has a row.
+    std::optional<Error> failure;  ///< Set if the folder could not be written. No run was started after that.
+};
+
+/// Executes the runs of an ComparisonPlan on background threads and writes the experiment folder.
+/// Threading: all members may be called from any one controlling thread; only wait() blocks. The destructor stops the
+/// experiment.
+class Comparison {
+public:
+    /// Checks the first run against its data, prepares the folder and starts. Fails if the folder has no file locks,
+    /// holds other files, or belongs to another plan or to other data. With "measure", the step time is measured once
+    /// for all runs.
+    /// \param plan  This may also be the plan from readComparisonFolder() or from an earlier Comparison.
+    static Result<std::unique_ptr<Comparison>> start(ComparisonPlan plan, DataLoader load,
+                                                     const ComparisonOptions& options);
+    ~Comparison();
+    Comparison(const Comparison&) = delete;
+    Comparison& operator=(const Comparison&) = delete;
+
+    /// Stops the active runs so that they can be resumed later. Does not block.
+    void requestStop();
+    [[nodiscard]] ComparisonProgress progress() const;
+    /// Returns the rows of the runs that have ended so far, in the order of the plan.
+    [[nodiscard]] std::vector<TrialResult> rows() const;
+    /// Returns the current plan. With tuning it grows with each round.
+    [[nodiscard]] std::shared_ptr<const ComparisonPlan> plan() const;
+    [[nodiscard]] bool hasEnded() const;
+    /// Blocks until the experiment has ended and all files are written.
+    const ComparisonOutcome& wait();
+
+private:
+    struct Impl;
+    explicit Comparison(std::unique_ptr<Impl> impl);
+    std::unique_ptr<Impl> m_impl;
+};
+
+bool isComparisonFolder(const std::string& folder);
+
+/// Returns the folder of one run inside the experiment's \p folder.
+std::string trialFolder(const std::string& folder, const Trial& run);
+
+/// Reads the plan and results from an experiment's folder without changing it. Fails if the folder has no readable plan
+/// or holds runs of another experiment.
+Result<ComparisonOutcome> readComparisonFolder(const std::string& folder);
+
+/// Returns the indices of the runs in execution order. They are ordered by seed, so that an experiment that is stopped
+/// early has tried every setting.
+std::vector<std::size_t> executionOrder(const ComparisonPlan& plan);
+
+}  // namespace gossip

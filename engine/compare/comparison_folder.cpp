@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/compare/comparison_folder.h"
+
+#include "engine/compare/plan/planning.h"
+#include "engine/compare/result/comparison_result.h"
+#include "engine/compare/trial_directory.h"
+#include "engine/core/platform/files.h"
+
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr const char* kPlanFile = "experiment.json";
+
+std::optional<std::string> readDocumentIn(const std::string& folder, const std::string& name)
+{
+    return platform::readFile((fs::path(folder) / name).string(), kMaxDocumentBytes);
+}
+
+Result<void> writeFileIn(const std::string& folder, const std::string& name, const std::string& text)
+{
+    return platform::writeFileAtomically((fs::path(folder) / name).string(), text);
+}
+
+}  // namespace
+
+bool isComparisonFolder(const std::string& folder)
+{
+    return readDocumentIn(folder, kPlanFile).has_value();
+}
+
+std::string trialFolder(const std::string& folder, const Trial& run)
+{
+    return (fs::path(folder) / "runs" / run.name).string();
+}
+
+Result<ComparisonPlan> compare::readPlan(const std::string& folder)
+{
+    const auto text = readDocumentIn(folder, kPlanFile);
+    if (!text) {
+        return error(GOSSIP_TEXT("%1 has no experiment.json; choose the folder of a comparison or a study."), {folder});
+    }
+    const Result<Json> document = parseStrictJson(*text);
+    if (!document) {
+        return error(GOSSIP_TEXT("%1 is damaged: %2"),
+                     {(fs::path(folder) / kPlanFile).string(), document.error().message});
+    }
+    return readComparison(*text, folder);
+}
+
+Result<void> compare::writePlan(const ComparisonPlan& plan, const std::string& folder)
+{
+    GOSSIP_TRY(writeFileIn(folder, kPlanFile, experimentJson(plan, folder)));
+    // The window and the command line take the scenario from this file.
+    return writeFileIn(folder, "scenario.json", plan.scenario.fileText(folder));
+}
+
+Result<ComparisonOutcome> readComparisonFolder(const std::string& folder)
+{
+    GOSSIP_TRY_ASSIGN(ComparisonPlan plan, compare::readPlan(folder));
+    ComparisonOutcome outcome;
+    outcome.plan = std::move(plan);
+    std::size_t first = 0;
+    for (Result<bool> hasGrown = true; *hasGrown;) {
+        GOSSIP_TRY_ASSIGN(const std::vector<TrialResult> rows, compare::readFinishedRows(outcome.plan, first, folder));
+        outcome.rows.insert(outcome.rows.end(), rows.begin(), rows.end());
+        first = outcome.plan.runs.size();
+        hasGrown = outcome.rows.size() == first ? compare::addTunedRound(outcome.plan, outcome.rows) : false;
+        GOSSIP_TRY(hasGrown);
+    }
+    outcome.isComplete = outcome.rows.size() == first;  // If all runs have rows here, no further round follows.
+    return outcome;
+}
+
+Result<void> compare::writeResultFiles(const ComparisonOutcome& outcome, const std::string& folder)
+{
+    return writeFileIn(folder, "runs.csv", trialsCsv(outcome.plan, outcome.rows));
+}
+
+Result<void> compare::writeFinalFiles(const ComparisonOutcome& outcome, const std::string& folder)
+{
+    GOSSIP_TRY(writeCurves(outcome.plan, outcome.rows, folder));
+    return writeFileIn(folder, "comparison.csv", comparisonCsv(comparisonResult(outcome, folder)));
+}
+
+}  // namespace gossip

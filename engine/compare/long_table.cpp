@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/compare/long_table.h"
+
+#include "engine/core/platform/atomic_file.h"
+#include "engine/core/platform/files.h"
+#include "engine/core/text/csv_header.h"
+
+namespace gossip {
+
+Result<void> writeLongTable(const std::string& path, std::vector<std::string> labelNames,
+                            const std::vector<std::string>& columns, const std::string& table,
+                            const std::vector<LabeledRun>& runs)
+{
+    constexpr std::size_t kMaxTableBytes = std::size_t{1} << 30U;
+    labelNames.insert(labelNames.end(), columns.begin(), columns.end());
+    std::string text = csvHeader(labelNames);
+    for (const LabeledRun& run : runs) {
+        // A table that the user has deleted has no rows, and a last line without its ending is still being written.
+        const std::string rows = platform::readFile(run.folder + '/' + table, kMaxTableBytes).value_or("");
+        for (std::size_t from = rows.find('\n') + 1, end = 0; (end = rows.find('\n', from)) != std::string::npos;
+             from = end + 1) {
+            text.append(run.labels).append(1, ',').append(rows, from, end + 1 - from);
+        }
+    }
+    return platform::writeFileAtomically(path, text);
+}
+
+}  // namespace gossip

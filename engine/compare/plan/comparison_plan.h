@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/learning/data/dataset.h"
+#include "engine/scenario/scenario_document.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// The plan of an experiment: variants, which are variants of one scenario, times seeds. Nothing is run or written
+/// here.
+namespace gossip {
+
+inline constexpr std::size_t kMaxVariants = 1000;
+inline constexpr std::size_t kMaxSeeds = 100;
+inline constexpr std::size_t kDefaultSeedCount = 5;
+/// Traffic meets its budget if it differs from it by at most this fraction.
+inline constexpr double kTrafficTolerance = 0.15;
+
+/// Loads a scenario's dataset, or returns null for workloads without one. Called from several threads, but never
+/// concurrently.
+using DataLoader = std::function<Result<DatasetPtr>(const Scenario&)>;
+
+/// One variant of the scenario.
+struct Variant {
+    std::string name;      ///< Empty unless the user named it.
+    std::string protocol;  ///< Protocol id.
+    /// One JSON text per ComparisonPlan::keys entry. An empty text keeps the scenario's value.
+    std::vector<std::string> values;
+    double trafficBudget = 0.0;  ///< The bytes per run for which its exchange rate was set, or 0 if it was not.
+};
+
+/// Identifies one run of an experiment. trialScenario() returns its full scenario.
+struct Trial {
+    /// The name of its folder under runs/, such as "gosgd-2" for seed 2. The number of the variant comes first if
+    /// variants share a protocol ("07-gosgd-2"), and tuned values come last ("gosgd-2-lr0.03-x0.1").
+    std::string name;
+    std::string protocol;
+    std::uint64_t seed = 0;
+    std::size_t variant = 0;             ///< Index into ComparisonPlan::variants.
+    std::optional<double> learningRate;  ///< Set if the plan tunes it.
+    int round = 0;  ///< Counted from 0. With tuning, each round depends on the results of the earlier ones.
+    std::optional<double> exchangeRate = {};  ///< The value of exchangeRateKey(), if the plan tunes it.
+};
+
+/// All runs of an experiment and what they have in common.
+struct ComparisonPlan {
+    /// If not empty, every variant tries these learning rates with the first seed, in this order. Its other seeds then
+    /// use the best one; see chosenTrials().
+    std::vector<double> learningRates;
+    /// If true, every variant instead searches for its best learning rate and exchange rate, starting from its own.
+    bool searches = false;
+    ScenarioDocument scenario;           ///< What the variants share.
+    std::vector<std::string> protocols;  ///< The distinct protocols of the variants.
+    std::vector<std::string> keys;       ///< The other keys that any variant sets.
+    std::vector<Variant> variants;
+    std::vector<std::uint64_t> seeds;
+    std::vector<Trial> runs;    ///< By seed or learning rate, and then by variant. Only the rounds known so far.
+    std::size_t totalRuns = 0;  ///< Number of runs, including the fewest that future rounds can have.
+    Scenario firstScenario;  ///< The scenario of the first run; supplies the name, clock, target accuracy and metric.
+    std::string specification;  ///< JSON with the scenario embedded, every variant listed, and absolute paths.
+    /// Whole sentences on the settings that some variants cannot use, on the tuning that the user's values replace, and
+    /// on the differences between the variants that their names do not show.
+    std::vector<LocalizedText> notes;
+
+    [[nodiscard]] bool tunes() const { return searches || !learningRates.empty(); }
+};
+
+/// A scenario key and the values to try.
+struct VariedKey {
+    std::string key;
+    std::vector<std::string> values;  ///< JSON texts.
+};
+
+/// A rule that is compared under a name of its own.
+struct NamedRule {
+    std::string name;    ///< At most 100 characters.
+    std::string script;  ///< See ProtocolSpec::script.
+};
+
+/// What to compare. The variants are all combinations of the protocols, the varied values and the traffic budgets.
+struct ComparisonRequest {
+    ScenarioDocument scenario;
+    std::vector<std::string> protocols = {};  ///< If empty, the scenario's protocol is used.
+    std::vector<VariedKey> vary = {};
+    std::vector<double> trafficBudgets = {};  ///< Bytes per run, which each protocol's exchange rate is set to meet.
+    std::vector<std::uint64_t> seeds = {};    ///< If empty, five seeds from the scenario's on.
+    /// See ComparisonPlan::searches. A scenario without a validation set gets one.
+    bool tunes = false;
+    /// Replaces a limit in epochs or steps by the time that it takes if no worker waits, provided that the step time is
+    /// given and no variant has its own limit.
+    bool hasEqualTime = true;
+    /// The document from which `scenario` was edited, if any. The plan notes where the edits replace its tuning.
+    std::optional<ScenarioDocument> original = {};
+    std::vector<NamedRule> rules = {};  ///< Each counts as one more of `protocols`.
+};
+
+/// Plans a comparison for Comparison::start(), and validates every variant. An error names the key, its value and what
+/// is allowed. Variants that differ in how results are measured are refused, and so is a value that no variant can use.
+/// Variants that would be the same run only once.
+/// \param load  Needed for traffic budgets and to turn epochs into time. Planning then blocks on it.
+Result<ComparisonPlan> planComparison(const ComparisonRequest& request, const DataLoader& load = {});
+
+/// The text of a scenario and the folder that its paths are relative to.
+struct ScenarioText {
+    std::string json;
+    std::string folder;
+};
+/// Looks up a scenario that a comparison file refers to by name or file.
+using ScenarioResolver = std::function<Result<ScenarioText>(const std::string& name)>;
+
+/// Like planComparison(), for a comparison file, which can also list variants or draw them at random.
+/// resources/docs/files.md describes its keys.
+/// \param json  UTF-8 text of at most 1 MiB, which need not be trusted.
+/// \param folder  The folder that paths in the file are relative to.
+/// \param resolver  If empty, the scenario must be embedded in the file, as it is in experiment.json.
+Result<ComparisonPlan> readComparison(std::string_view json, const std::string& folder,
+                                      const ScenarioResolver& resolver = {}, const DataLoader& load = {});
+
+/// Returns true if \p json is a valid JSON object with the key `scenario`, which a scenario does not have.
+bool isComparisonFile(std::string_view json);
+
+/// Returns the first round of \p plan, with those of \p seeds appended that it lacks. Fails if they become too many.
+Result<ComparisonPlan> withMoreSeeds(const ComparisonPlan& plan, const std::vector<std::uint64_t>& seeds);
+
+/// Returns the contents of experiment.json for \p folder. The plan can be reconstructed from it without any other file.
+std::string experimentJson(const ComparisonPlan& plan, const std::string& folder);
+
+/// Returns the full scenario of one run: the plan's document with the variant's protocol and values, and the seed.
+Result<Scenario> trialScenario(const ComparisonPlan& plan, const Trial& run);
+
+/// Formats the values of a variant, such as "protocol.probability 0.02, network.loss 0.1". Empty if it has none.
+std::string variantSettingsText(const ComparisonPlan& plan, const Variant& variant);
+
+/// Returns the key that sets how often \p protocol exchanges, such as "protocol.tau", or an empty string if it has
+/// none.
+std::string exchangeRateKey(const std::string& protocol);
+
+}  // namespace gossip

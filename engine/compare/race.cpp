@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/compare/race.h"
+
+#include "engine/compare/plan/comparison_plan.h"
+#include "engine/compare/plan/setting_notes.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/exchange/protocols/rule/rule.h"
+#include "engine/scenario/key_labels.h"
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+#include <utility>
+
+namespace gossip {
+
+Result<std::array<Scenario, 2>> raceScenarios(const ScenarioDocument& scenario, const std::string& rival,
+                                              const DatasetPtr& data)
+{
+    const Result<ScenarioDocument> simulated = scenario.with({"clock=simulated"});
+    GOSSIP_TRY(simulated);
+    const Scenario& own = simulated->scenario();
+    GOSSIP_TRY_ASSIGN(
+        const ComparisonPlan plan,
+        planComparison({.scenario = *simulated, .protocols = {own.protocol.id, rival}, .seeds = {own.seed}},
+                       [&data](const Scenario&) { return data; }));
+    GOSSIP_TRY_ASSIGN(const Scenario second, trialScenario(plan, plan.runs.back()));
+    GOSSIP_TRY(checkRuleOf(second.protocol));
+    return std::array{plan.firstScenario, second};
+}
+
+std::vector<LocalizedText> raceNotes(const std::array<Scenario, 2>& racers)
+{
+    std::vector<LocalizedText> notes;
+    for (std::size_t i = 0; i < racers.size(); ++i) {
+        std::vector<std::string> keys;
+        for (const UnusedSetting& unused : unusedSettings(racers[i])) {
+            if (hasEffect(racers[1 - i], unused.path)) {
+                keys.push_back(unused.path);
+            }
+        }
+        // That a worker alone does not use the network goes without saying.
+        if (const std::string& id = racers[i].protocol.id; !keys.empty() && findProtocol(id)->exchanges) {
+            notes.push_back({kUnusedSettingsNote, {translatable(findProtocol(id)->label), settingLabels(id, keys)}});
+        }
+    }
+    std::ranges::copy(compare::protocolDifferenceNotes({racers[0], racers[1]}), std::back_inserter(notes));
+    if (racers[0].protocol.id == compare::kUpdateGossipId || racers[1].protocol.id == compare::kUpdateGossipId) {
+        notes.push_back({compare::kUpdateGossipNote, {}});
+    }
+    // A rival with a larger batch could take larger steps, so an equal rate does not show each protocol at its best.
+    if (racers[0].dataset.isPoints() && racers[0].training.learningRate == racers[1].training.learningRate) {
+        notes.push_back({GOSSIP_TEXT("Both protocols have the same learning rate."), {}});
+    }
+    return notes;
+}
+
+void Race::advance(const std::array<const RunStatus*, 2>& statuses)
+{
+    constexpr double kMaxLeadS = 0.15;
+    constexpr double kRoundingS = 1e-10;
+    double slowestS = HUGE_VAL;
+    bool areAbreast = true;
+    std::vector<std::size_t> racing;
+    for (std::size_t i = 0; i < m_runs.size(); ++i) {
+        const RunState state = statuses[i]->state;
+        if (state == RunState::running || state == RunState::stalled || state == RunState::paused) {
+            racing.push_back(i);
+            slowestS = std::min(slowestS, statuses[i]->timeS);
+            areAbreast = areAbreast && (state == RunState::paused || statuses[i]->timeS > m_horizonS - kRoundingS);
+        }
+    }
+    // While commands wait, the horizon stays, so that both runs come to a halt there.
+    if (racing.empty() || !(m_actions.empty() || areAbreast)) {
+        return;
+    }
+    m_horizonS = slowestS + kMaxLeadS;
+    for (const std::size_t i : racing) {
+        for (const Action& action : m_actions) {
+            action(*m_runs[i], *statuses[i]);
+        }
+        m_runs[i]->setHorizon(m_horizonS);
+    }
+    m_actions.clear();
+}
+
+}  // namespace gossip

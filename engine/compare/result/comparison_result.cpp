@@ -1,0 +1,572 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/compare/result/comparison_result.h"
+
+#include "engine/compare/plan/planning.h"
+#include "engine/compare/result/measurement.h"
+#include "engine/compare/result/verdict.h"
+#include "engine/core/text/csv_header.h"
+#include "engine/core/text/format.h"
+#include "engine/core/text/joined_texts.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/run/folder/csv_builder.h"
+#include "engine/scenario/fields.h"
+#include "engine/scenario/key_labels.h"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+using compare::VariantEvidence;
+using VariantRows = std::vector<const TrialResult*>;
+
+LocalizedText joinedName(const LocalizedText& first, TextArgument second)
+{
+    return first.text.empty() ? LocalizedText{"%1", {std::move(second)}}
+                              : LocalizedText{GOSSIP_TEXT("%1, %2"), {first, std::move(second)}};
+}
+
+/// Returns the network settings of \p variant by the index of their key, as far as they are not the scenario's.
+std::map<std::size_t, std::string> networkOf(const ComparisonPlan& plan, const Variant& variant)
+{
+    std::map<std::size_t, std::string> settings;
+    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+        if (plan.keys[i].starts_with("network.") && !variant.values[i].empty()) {
+            settings[i] = variant.values[i];
+        }
+    }
+    return settings;
+}
+
+/// See ComparisonResult::networkKeys.
+std::vector<std::size_t> crossedNetworkKeys(const ComparisonPlan& plan)
+{
+    std::map<std::map<std::size_t, std::string>, std::set<std::string>> protocolsByNetwork;
+    for (const Variant& variant : plan.variants) {
+        protocolsByNetwork[networkOf(plan, variant)].insert(variant.protocol);
+    }
+    std::set<std::size_t> keys;
+    for (const auto& [network, protocols] : protocolsByNetwork) {
+        if (protocols.size() < std::max<std::size_t>(2, plan.protocols.size()) || protocolsByNetwork.size() < 2) {
+            return {};
+        }
+        std::ranges::for_each(network, [&keys](const auto& setting) { keys.insert(setting.first); });
+    }
+    return {keys.begin(), keys.end()};
+}
+
+/// Names a variant by what distinguishes it from the others, apart from its traffic budget.
+LocalizedText seriesName(const ComparisonPlan& plan, const Variant& variant, bool namesNetwork)
+{
+    const TextArgument protocol = translatable(findProtocol(variant.protocol)->label);
+    LocalizedText name;
+    if (!variant.name.empty()) {
+        name = joinedName(name, variant.name);
+    }
+    if (std::ranges::any_of(plan.variants, [&](const Variant& other) {
+            return (variant.name.empty() || other.name == variant.name) && other.protocol != variant.protocol;
+        })) {
+        name = joinedName(name, protocol);
+    }
+    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+        const std::string& key = plan.keys[i];
+        // An override belongs to one protocol, and so only tells the variants of that protocol apart.
+        const bool isOverride = key.starts_with("protocol_overrides.");
+        const bool differs = std::ranges::any_of(plan.variants, [&](const Variant& other) {
+            return other.name == variant.name && other.values[i] != variant.values[i] &&
+                   (!isOverride || other.protocol == variant.protocol);
+        });
+        if (differs && !variant.values[i].empty() && (namesNetwork || !key.starts_with("network.")) &&
+            !(variant.trafficBudget > 0.0 && key == exchangeRateKey(variant.protocol))) {
+            const LocalizedText label =
+                isOverride ? LocalizedText{describeKey(key).label, {}} : settingLabel(variant.protocol, key);
+            name = joinedName(name, LocalizedText{"%1 %2", {label, valueLabel(key, variant.values[i])}});
+        }
+    }
+    return name.text.empty() ? joinedName(name, protocol) : name;
+}
+
+/// Returns nothing unless every run has a value, because the mean of the others would be too optimistic.
+SeedValues valuesBySeed(const VariantRows& rows,
+                        const std::function<std::optional<double>(const TrialResult&)>& valueOf)
+{
+    SeedValues values;
+    for (const TrialResult* row : rows) {
+        const std::optional<double> value = valueOf(*row);
+        if (!value || !std::isfinite(*value)) {
+            return {};
+        }
+        values[row->seed] = *value;
+    }
+    return values;
+}
+
+std::optional<Estimate> meanOverSeeds(const SeedValues& values, double maximum = HUGE_VAL)
+{
+    if (values.empty()) {
+        return std::nullopt;
+    }
+    Estimate estimate = estimateMean(values);
+    if (estimate.interval) {  // No metric can be negative.
+        estimate.interval->low = std::max(0.0, estimate.interval->low);
+        estimate.interval->high = std::min(maximum, estimate.interval->high);
+    }
+    return estimate;
+}
+
+std::optional<double> meanOfLastHalf(double CurvePoint::*metric, const TrialResult& row)
+{
+    double sum = 0.0;
+    int count = 0;
+    for (const CurvePoint& point : row.curve) {
+        if (point.timeS >= row.curve.back().timeS / 2.0 && std::isfinite(point.*metric)) {
+            sum += point.*metric;
+            ++count;
+        }
+    }
+    return count > 0 && row.outcome != RunState::failed ? std::optional(sum / count) : std::nullopt;
+}
+
+/// Reads how the score of each run depends on the single test samples.
+Result<void> readScores(const ComparisonPlan& plan, const VariantRows& rows, const std::string& folder,
+                        VariantEvidence& evidence)
+{
+    for (const TrialResult* row : rows) {
+        const std::string runFolder = trialFolder(folder, plan.runs[row->run]);
+        GOSSIP_TRY_ASSIGN(std::vector<ModelPredictions> models, readPredictions(runFolder));
+        if (models.back().worker >= 0) {  // The score is that of the workers' own models.
+            std::erase_if(models, [](const ModelPredictions& model) { return model.worker < 0; });
+        }
+        if (!evidence.testLabels.empty() && evidence.testLabels != models.front().test.labels) {
+            return error(GOSSIP_TEXT("%1 used different data from the earlier runs, so they cannot be compared"),
+                         {runFolder});
+        }
+        evidence.testLabels = models.front().test.labels;
+        evidence.testSet = row->data.substr(row->data.rfind(',') + 1);
+        for (const ModelPredictions& model : models) {
+            compare::addScaled(evidence.scores[row->seed],
+                               compare::measureScore(model.test, plan.firstScenario.evaluation.metric),
+                               1.0 / double(models.size()));
+        }
+    }
+    return {};
+}
+
+/// Adds each kind of sentence that any of \p rows has, with the numbers of the first run that has it.
+void addFirstOfEachKind(const VariantRows& rows, std::vector<LocalizedText> TrialResult::*sentences,
+                        const LocalizedText& variantName, std::vector<LocalizedText>& all)
+{
+    std::set<std::string> kinds;
+    for (const TrialResult* row : rows) {
+        for (const LocalizedText& sentence : row->*sentences) {
+            if (kinds.insert(sentence.text).second) {
+                all.push_back({GOSSIP_TEXT("%1: %2"), {variantName, sentence}});
+            }
+        }
+    }
+}
+
+void addVariantWarnings(const VariantRows& rows, VariantResult& result)
+{
+    const auto warnIf = [&](const char* text, const std::function<bool(const TrialResult&)>& holds) {
+        const auto count = std::ranges::count_if(rows, [&](const TrialResult* row) { return holds(*row); });
+        if (count > 0) {
+            result.warnings.push_back({text, {result.name, std::to_string(count), std::to_string(rows.size())}});
+        }
+    };
+    warnIf(GOSSIP_TEXT("%1 gets no verdict: it diverged in %2 of %3 runs."),
+           [](const TrialResult& row) { return row.outcome == RunState::failed && row.stoppedBy != "rule"; });
+    if (const auto failed = std::ranges::find(rows, "rule", &TrialResult::stoppedBy); failed != rows.end()) {
+        result.hasRuleError = true;
+        result.warnings.push_back({GOSSIP_TEXT("%1 gets no verdict. %2"), {result.name, (*failed)->reason}});
+    }
+    warnIf(GOSSIP_TEXT("%1: the exported model failed to learn in %2 of %3 runs."), &TrialResult::hasNotLearned);
+    warnIf(GOSSIP_TEXT("%1 stalled in %2 of %3 runs."),
+           [](const TrialResult& row) { return row.stoppedBy == "stall"; });
+    warnIf(GOSSIP_TEXT("%1 never communicated in %2 of %3 runs."), [](const TrialResult& row) {
+        return row.outcome != RunState::failed && findProtocol(row.protocol)->exchanges && row.messages == 0;
+    });
+    addFirstOfEachKind(rows, &TrialResult::warnings, result.name, result.warnings);
+    addFirstOfEachKind(rows, &TrialResult::notes, result.name, result.notes);
+    const double budget = result.variant.trafficBudget;
+    if (budget > 0.0 && result.bytesSent && std::abs(result.bytesSent->mean - budget) > kTrafficTolerance * budget) {
+        result.warnings.push_back(
+            {GOSSIP_TEXT("%1 missed its traffic budget: at the closest exchange rate it sent %2."),
+             {result.name, formatBytes(result.bytesSent->mean)}});
+    }
+}
+
+/// See VariantResult::timesToAccuracy. Like the target, an accuracy counts once two evaluations in a row have it.
+std::vector<std::array<double, 2>> meanTimesToAccuracy(const VariantResult& variant, double target)
+{
+    constexpr int kLevels = 18;
+    std::vector<std::array<double, 2>> points(kLevels);
+    for (std::vector<CurvePoint> run : variant.curves) {
+        std::erase_if(run, [](const CurvePoint& point) { return !std::isfinite(point.accuracy); });
+        for (std::size_t i = 0; i < points.size() && !run.empty(); ++i) {
+            const double level = target * double(i) / kLevels;
+            const auto holds = [level](auto& a, auto& b) { return std::min(a.accuracy, b.accuracy) >= level; };
+            const double timeS = std::min(std::ranges::adjacent_find(run, holds), run.end() - 1)->timeS;
+            points[i] = {points[i].front() + timeS / variant.runs, level};
+        }
+    }
+    std::erase_if(points, [](const auto& point) { return point.front() <= 0.0; });
+    points.push_back({variant.timeToTargetS->mean, target});
+    return points;
+}
+
+/// Returns when the output model of \p row first met \p target in two evaluations in a row.
+std::optional<double> averagedTimeToTarget(const TrialResult& row, double target)
+{
+    if (row.validationScore) {
+        return std::nullopt;  // The target refers to the validation data, on which only the local models are scored.
+    }
+    std::vector<CurvePoint> evaluations = row.curve;
+    std::erase_if(evaluations, [](const CurvePoint& point) { return !std::isfinite(point.accuracy); });
+    const auto first = std::ranges::adjacent_find(evaluations, [target](const CurvePoint& a, const CurvePoint& b) {
+        return a.averagedAccuracy >= target && b.averagedAccuracy >= target;
+    });
+    return first == evaluations.end() ? std::nullopt : std::optional(first->timeS);
+}
+
+/// See VariantResult::hasLostTarget. The mean decides, so that one unlucky last evaluation does not.
+bool hasLostTarget(const VariantRows& rows, double target)
+{
+    if (std::ranges::none_of(rows, &TrialResult::hasLostTarget)) {
+        return false;
+    }
+    SeedValues finalScores;
+    for (const TrialResult* row : rows) {
+        if (row->timeToTargetS) {
+            finalScores[row->seed] = row->validationScore.value_or(row->score.value_or(0.0));
+        }
+    }
+    return isClearlyBelowTarget(estimateMean(finalScores).mean, target);
+}
+
+void measureTarget(const ComparisonPlan& plan, const VariantRows& rows, VariantResult& result,
+                   VariantEvidence& evidence)
+{
+    evidence.timesS = valuesBySeed(rows, [&](const TrialResult& row) {
+        // A run that has stalled or diverged would not have reached the target in the rest of its time either.
+        const bool hasGivenUp = row.outcome == RunState::failed || row.stoppedBy == "stall";
+        const double endS = row.curve.empty() ? row.timeS : row.curve.back().timeS;
+        return row.timeToTargetS.value_or(
+            std::max(row.protocol == kPooledId ? row.timeS : endS, hasGivenUp ? plan.firstScenario.stop.seconds : 0.0));
+    });
+    for (const TrialResult* row : rows) {
+        double evaluatedS = 0.0;
+        double intervalS = 0.0;
+        for (const CurvePoint& point : row->curve) {
+            if (std::isfinite(point.accuracy) && point.timeS - 1e-6 <= row->timeToTargetS) {
+                intervalS = point.timeS - std::exchange(evaluatedS, point.timeS);
+            }
+        }
+        evidence.resolutionS += intervalS / double(rows.size());
+    }
+    const double target = plan.firstScenario.effectiveTargetAccuracy();
+    result.hasLostTarget = hasLostTarget(rows, target);
+    if (target > 0.0) {
+        result.averagedTimeToTargetS = meanOverSeeds(
+            valuesBySeed(rows, [target](const TrialResult& row) { return averagedTimeToTarget(row, target); }));
+    }
+    if (result.reached > 0 && !evidence.timesS.empty()) {
+        result.timeToTargetS = meanOverSeeds(evidence.timesS);
+        result.timesToAccuracy = meanTimesToAccuracy(result, target);
+        result.resolutionS = evidence.resolutionS / std::sqrt(double(rows.size()));
+        result.bytesToTarget = meanOverSeeds(valuesBySeed(rows, [](const TrialResult& row) {
+            return row.bytesToTarget || row.curve.empty() ? row.bytesToTarget : double(row.curve.back().bytes);
+        }));
+    }
+}
+
+VariantResult measureVariant(const ComparisonOutcome& outcome, const ChosenTrials& chosen, const std::string& folder,
+                             bool crossesNetworks, VariantEvidence& evidence)
+{
+    const ComparisonPlan& plan = outcome.plan;
+    VariantResult result;
+    result.firstRun = plan.runs[chosen.runs.front()];
+    result.variant = plan.variants[result.firstRun.variant];
+    result.series = seriesName(plan, result.variant, !crossesNetworks);
+    result.name = compare::variantName(plan, result.variant);
+    VariantRows rows;
+    for (const TrialResult& row : outcome.rows) {
+        if (std::ranges::count(chosen.runs, row.run) > 0) {
+            rows.push_back(&row);
+            result.curves.push_back(row.curve);
+            result.reached += row.timeToTargetS ? 1 : 0;
+        }
+    }
+    result.runs = int(rows.size());
+    evidence.distances = valuesBySeed(rows, std::bind_front(meanOfLastHalf, &CurvePoint::consensusDistance));
+    result.consensusDistance = meanOverSeeds(evidence.distances);
+    if (plan.firstScenario.workload == Workload::averaging) {
+        evidence.distances = valuesBySeed(rows, std::bind_front(meanOfLastHalf, &CurvePoint::averagingError));
+        result.averagingError = meanOverSeeds(evidence.distances);
+    }
+    result.lowestScore = meanOverSeeds(valuesBySeed(rows, &TrialResult::lowestLocalScore), 1.0);
+    result.averagedScore = meanOverSeeds(valuesBySeed(rows, &TrialResult::averagedScore), 1.0);
+    result.messagesSent =
+        meanOverSeeds(valuesBySeed(rows, [](const TrialResult& row) { return double(row.messages); }));
+    result.bytesSent = meanOverSeeds(valuesBySeed(rows, &TrialResult::bytesSent));
+    result.timeS = meanOverSeeds(valuesBySeed(rows, &TrialResult::timeS));
+    result.waitedShare = meanOverSeeds(valuesBySeed(rows, &TrialResult::waitedShare), 1.0);
+    measureTarget(plan, rows, result, evidence);
+    addVariantWarnings(rows, result);
+    if (!valuesBySeed(rows, &TrialResult::score).empty()) {
+        if (const Result<void> read = readScores(plan, rows, folder, evidence); read) {
+            result.score = compare::estimateOverSeeds(evidence.scores, evidence.testLabels);
+        } else {
+            result.warnings.push_back({GOSSIP_TEXT("%1: %2"), {result.name, read.error().message}});
+        }
+    }
+    return result;
+}
+
+/// Returns the variants that compete, the best first: those with a result and the largest traffic budget. If the
+/// protocols meet on several networks, only those on the last one do, because the best network would win otherwise.
+std::vector<std::size_t> rankedVariants(const ComparisonResult& result)
+{
+    std::vector<std::size_t> order;
+    double budget = 0.0;
+    for (std::size_t i = 0; i < result.variants.size(); ++i) {
+        if (result.qualityOf(result.variants[i])) {
+            order.push_back(i);
+            budget = std::max(budget, result.variants[i].variant.trafficBudget);
+        }
+    }
+    std::erase_if(order, [&](std::size_t i) { return result.variants[i].variant.trafficBudget != budget; });
+    if (!order.empty() && !result.networkKeys.empty()) {
+        const auto last = networkOf(result.plan, result.variants[order.back()].variant);
+        std::erase_if(order, [&](std::size_t i) { return networkOf(result.plan, result.variants[i].variant) != last; });
+    }
+    const auto standingOf = [&result](std::size_t i) {
+        const std::optional<Estimate> time = result.variants[i].timeToKeptTargetS();
+        return Standing{.timeToTargetS = time ? std::optional(time->mean) : std::nullopt,
+                        .quality = result.qualityOf(result.variants[i])->mean};
+    };
+    std::ranges::stable_sort(order, [&](std::size_t first, std::size_t second) {
+        return ranksBefore(standingOf(first), standingOf(second), result.quality());
+    });
+    return order;
+}
+
+/// Returns the network and the traffic budget on which the leader competes. It is empty if all variants compete.
+LocalizedText verdictCondition(const ComparisonResult& result)
+{
+    const Variant& leader = result.variants[*result.leader].variant;
+    LocalizedText condition;
+    for (const std::size_t i : result.networkKeys) {
+        const std::string& key = result.plan.keys[i];
+        const std::string json =
+            leader.values[i].empty() ? fieldValue(result.plan.scenario.scenario(), key) : leader.values[i];
+        condition = joinedName(condition, LocalizedText{"%1 %2", {keyLabel(key), valueLabel(key, json)}});
+    }
+    return leader.trafficBudget > 0.0
+               ? joinedName(condition, LocalizedText{GOSSIP_TEXT("%1 of traffic"), {formatBytes(leader.trafficBudget)}})
+               : condition;
+}
+
+/// The target is timed on the workers' own models. Those of gossip lag behind their average, which is what gets
+/// exported, whereas in Local SGD they are the average. Where that matters, the result gives both times.
+void addAveragedModelNote(ComparisonResult& result, const std::vector<VariantEvidence>& evidence)
+{
+    constexpr double kClearlySooner = 0.8;
+    std::vector<LocalizedText> times;
+    for (std::size_t i = 0; i < result.variants.size(); ++i) {
+        const VariantResult& variant = result.variants[i];
+        if (!variant.averagedTimeToTargetS || variant.hasLostTarget) {
+            continue;
+        }
+        const double averagedS = variant.averagedTimeToTargetS->mean;
+        const double ownS = variant.timeToTargetS ? variant.timeToTargetS->mean : HUGE_VAL;
+        if (averagedS < kClearlySooner * ownS && ownS - averagedS > evidence[i].resolutionS) {
+            const LocalizedText time{GOSSIP_TEXT("%1 s"), {formatSeconds(averagedS, variant.resolutionS)}};
+            times.push_back({GOSSIP_TEXT("%1 for %2"), {time, variant.name}});
+        }
+    }
+    if (!times.empty()) {
+        const std::string target = formatCompactPercent(result.plan.firstScenario.effectiveTargetAccuracy());
+        result.notes.push_back({GOSSIP_TEXT("The averaged model reaches %1 before the workers’ own models: %2."),
+                                {target, joinedTexts(GOSSIP_TEXT("%1; %2"), times)}});
+    }
+}
+
+/// Returns one row of comparison.csv as an object, in which a missing value is null.
+Json variantRowJson(const ComparisonPlan& plan, const VariantResult& result)
+{
+    Json row{{"variant", result.name.str()}, {"protocol", result.variant.protocol}};
+    for (std::size_t i = 0; i < result.variant.values.size(); ++i) {
+        const std::string& json = result.variant.values[i];
+        const Json value = json.empty() ? Json() : Json::parse(json);
+        row[plan.keys[i]] = value.is_string() ? Json(compare::valueText(plan.keys[i], json)) : value;
+    }
+    if (result.firstRun.learningRate) {
+        row[compare::kLearningRateKey] = *result.firstRun.learningRate;
+    }
+    if (plan.searches) {
+        row["exchange_rate"] = result.firstRun.exchangeRate ? Json(*result.firstRun.exchangeRate) : Json();
+    }
+    row["traffic_budget"] =
+        result.variant.trafficBudget > 0.0 ? Json(std::uint64_t(result.variant.trafficBudget)) : Json();
+    row["runs"] = result.runs;
+    row["reached"] = result.reached;
+    row["lost_target"] = int(result.hasLostTarget);
+    for (const auto& [name, metric] : {std::pair("score", &VariantResult::score),
+                                       {"lowest_score", &VariantResult::lowestScore},
+                                       {"averaged_score", &VariantResult::averagedScore},
+                                       {"consensus_distance", &VariantResult::consensusDistance},
+                                       {"averaging_error", &VariantResult::averagingError},
+                                       {"bytes_sent", &VariantResult::bytesSent},
+                                       {"time_s", &VariantResult::timeS},
+                                       {"waited_share", &VariantResult::waitedShare},
+                                       {"bytes_to_target", &VariantResult::bytesToTarget},
+                                       {"time_to_target_s", &VariantResult::timeToTargetS},
+                                       {"averaged_time_to_target_s", &VariantResult::averagedTimeToTargetS}}) {
+        const std::optional<Estimate>& value = result.*metric;
+        row[name] = value ? Json(value->mean) : Json();
+        row[std::string(name) + "_low"] = value && value->interval ? Json(value->interval->low) : Json();
+        row[std::string(name) + "_high"] = value && value->interval ? Json(value->interval->high) : Json();
+    }
+    std::string warnings;
+    for (const LocalizedText& warning : result.remarks()) {
+        warnings += (warnings.empty() ? "" : " ") + warning.str();
+    }
+    row["warnings"] = warnings;
+    return row;
+}
+
+}  // namespace
+
+LocalizedText compare::variantName(const ComparisonPlan& plan, const Variant& variant)
+{
+    const LocalizedText series = seriesName(plan, variant, true);
+    return variant.trafficBudget > 0.0 ? joinedName(series, formatBytes(variant.trafficBudget)) : series;
+}
+
+const std::optional<Estimate>& ComparisonResult::qualityOf(const VariantResult& variant) const
+{
+    switch (quality()) {
+    case Quality::score:
+        return variant.score;
+    case Quality::averagingError:
+        return variant.averagingError;
+    case Quality::consensusDistance:
+        break;
+    }
+    return variant.consensusDistance;
+}
+
+std::optional<Estimate> ComparisonResult::rankedValueOf(const VariantResult& variant) const
+{
+    return ranksByTime ? variant.timeToKeptTargetS() : qualityOf(variant);
+}
+
+bool ComparisonResult::matchesTraffic() const
+{
+    return std::ranges::any_of(plan.variants, [](const Variant& variant) { return variant.trafficBudget > 0.0; });
+}
+
+ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::string& folder)
+{
+    ComparisonResult result;
+    result.plan = outcome.plan;
+    result.isComplete = outcome.isComplete;
+    result.networkKeys = crossedNetworkKeys(outcome.plan);
+    std::vector<VariantEvidence> evidence;
+    for (const ChosenTrials& chosen : chosenTrials(outcome.plan, outcome.rows)) {
+        result.variants.push_back(
+            measureVariant(outcome, chosen, folder, !result.networkKeys.empty(), evidence.emplace_back()));
+    }
+    const std::vector<std::size_t> order = rankedVariants(result);
+    if (!order.empty()) {
+        result.leader = order.front();
+        // A target that the untrained model meets says nothing about speed.
+        result.ranksByTime = result.variants[order.front()].timeToKeptTargetS().value_or(Estimate()).mean > 0.0;
+    }
+    result.notes = outcome.plan.notes;
+    addAveragedModelNote(result, evidence);
+    if (!result.isComplete) {
+        result.verdict = {GOSSIP_TEXT("Nothing is decided yet: %1 of %2 runs have finished."),
+                          {std::to_string(outcome.rows.size()), std::to_string(outcome.plan.totalRuns)}};
+        return result;
+    }
+    const compare::Verdict verdict = compare::verdictOf(result, order, evidence);
+    const LocalizedText condition = result.leader ? verdictCondition(result) : LocalizedText();
+    result.hasWinner = verdict.hasWinner;
+    result.verdict =
+        condition.text.empty() ? verdict.text : LocalizedText{GOSSIP_TEXT("%1 — %2"), {condition, verdict.text}};
+    return result;
+}
+
+LocalizedText targetText(const VariantResult& variant, const LocalizedText& amount)
+{
+    if (variant.reached == 0) {
+        return targetOutcomeText(TargetOutcome::missed);
+    }
+    if (variant.hasLostTarget) {
+        return targetOutcomeText(TargetOutcome::lost);
+    }
+    return variant.reached < variant.runs ? LocalizedText{GOSSIP_TEXT("at least %1"), {amount}} : amount;
+}
+
+std::string formatQuality(double value, Quality quality)
+{
+    return quality == Quality::score ? formatPercent(value) : formatDistance(value);
+}
+
+std::string formatTimeToTarget(const VariantResult& variant)
+{
+    return formatSeconds(variant.timeToTargetS.value_or(Estimate()).mean, variant.resolutionS);
+}
+
+std::string formatEstimate(const Estimate& estimate, std::string (*format)(double))
+{
+    const std::optional<ConfidenceInterval>& interval = estimate.interval;
+    return format(estimate.mean) + (interval ? " (" + format(interval->low) + "–" + format(interval->high) + ")" : "");
+}
+
+std::string comparisonCsv(const ComparisonResult& result)
+{
+    const Json header =
+        variantRowJson(result.plan, result.variants.empty() ? VariantResult() : result.variants.front());
+    std::vector<std::string> columns;
+    for (const auto& column : header.items()) {
+        columns.push_back(column.key());
+    }
+    CsvBuilder csv;
+    for (const VariantResult& variant : result.variants) {
+        for (const Json& value : variantRowJson(result.plan, variant)) {
+            csv.field(value.is_null() ? std::string() : value.is_string() ? value.get<std::string>() : value.dump());
+        }
+        csv.endLine();
+    }
+    return csvHeader(columns) + csv.text();
+}
+
+std::string comparisonJson(const ComparisonResult& result)
+{
+    Json document{{"schema_version", 1},
+                  {"is_complete", result.isComplete},
+                  {"verdict", result.verdict.str()},
+                  {"best", result.hasWinner ? Json(result.variants[*result.leader].name.str()) : Json()},
+                  {"notes", Json::array()},
+                  {"seeds", result.plan.seeds},
+                  {"variants", Json::array()}};
+    for (const VariantResult& variant : result.variants) {
+        document["variants"].push_back(variantRowJson(result.plan, variant));
+        document["variants"].back()["times_to_accuracy"] = variant.timesToAccuracy;
+    }
+    for (const LocalizedText& note : result.notes) {
+        document["notes"].push_back(note.str());
+    }
+    return document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace gossip

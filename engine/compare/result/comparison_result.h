@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/compare/comparison.h"
+#include "engine/core/result.h"
+#include "engine/learning/scores/statistics.h"
+#include "engine/run/metrics/ranking.h"
+
+#include <array>
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// The result of a comparison. planComparison() plans it and Comparison runs it. The terminal, the files and the report
+/// all show this one value; resources/docs/comparisons.md defines its numbers.
+namespace gossip {
+
+/// One variant, as means over its finished runs. A metric is nullopt unless all of them have it. Scores are fractions
+/// in the scenario's `evaluation.metric`.
+struct VariantResult {
+    Variant variant;
+    LocalizedText name;          ///< Such as "GoSGD, Message loss 10 %". It includes the traffic budget.
+    LocalizedText series;        ///< The name without the traffic budget and ComparisonResult::networkKeys.
+    Trial firstRun;              ///< With tuning, it has the chosen rates.
+    int runs = 0;                ///< Number of its runs that have ended.
+    int reached = 0;             ///< Number of runs that reached the target accuracy.
+    bool hasLostTarget = false;  ///< True if those runs ended clearly below the target on average.
+    bool hasRuleError = false;   ///< True if its rule failed in any run. A warning gives the line and the message.
+
+    std::optional<Estimate> score;          ///< See Summary::score. Its interval covers the seeds and the test samples.
+    std::optional<Estimate> lowestScore;    ///< Of the worst worker.
+    std::optional<Estimate> averagedScore;  ///< Of the average of the workers' models.
+    std::optional<Estimate> consensusDistance;  ///< The mean over the last half of each run.
+    std::optional<Estimate> averagingError;     ///< Likewise; see CurvePoint. Only the workload `averaging` has it.
+    std::optional<Estimate> messagesSent;
+    std::optional<Estimate> bytesSent;
+    std::optional<Estimate> timeS;
+    std::optional<Estimate> waitedShare;
+    /// These two are set if any run reached the target. A run that did not counts with all its time and traffic, which
+    /// makes them lower bounds.
+    std::optional<Estimate> bytesToTarget;
+    std::optional<Estimate> timeToTargetS;
+    /// The same for the average of the workers' models, if it reached the target in every run.
+    std::optional<Estimate> averagedTimeToTargetS;
+    /// Pairs of the mean seconds to an accuracy and that accuracy. Unlike the mean accuracy at each time, they meet the
+    /// target at `timeToTargetS`, where they end. Empty if no run reached the target.
+    std::vector<std::array<double, 2>> timesToAccuracy;
+    double resolutionS = 0.0;  ///< Of the mean time to the target, which every further seed makes finer.
+    std::vector<std::vector<CurvePoint>> curves;  ///< One per run.
+    std::vector<LocalizedText> warnings;          ///< Whole sentences that name the variant.
+    std::vector<LocalizedText> notes;             ///< Like `warnings`, but they cast no doubt on the variant's result.
+
+    /// Returns the warnings and then the notes.
+    [[nodiscard]] std::vector<LocalizedText> remarks() const
+    {
+        std::vector<LocalizedText> all = warnings;
+        all.insert(all.end(), notes.begin(), notes.end());
+        return all;
+    }
+    /// Returns the time to the target as it counts in the ranking, where a target that was lost is not reached.
+    [[nodiscard]] std::optional<Estimate> timeToKeptTargetS() const
+    {
+        return hasLostTarget ? std::nullopt : timeToTargetS;
+    }
+};
+
+/// A comparison as far as it has run.
+struct ComparisonResult {
+    ComparisonPlan plan;
+    std::vector<VariantResult> variants;  ///< In the order of the plan.
+    bool isComplete = false;
+    /// True if a competing variant reached the target and kept it. Otherwise qualityOf() ranks the variants.
+    bool ranksByTime = false;
+    /// If each of several protocols runs on each of several networks, these indices into `plan.keys` describe them.
+    std::vector<std::size_t> networkKeys;
+    LocalizedText verdict;              ///< It gives a factor only if there is a winner.
+    std::optional<std::size_t> leader;  ///< The variant with the best mean among those that compete.
+    bool hasWinner = false;  ///< True if the leader has no warning and is significantly better than all its rivals.
+    std::vector<LocalizedText> notes;  ///< Those of the plan, and those that follow from the results.
+
+    [[nodiscard]] Quality quality() const { return gossip::qualityOf(plan.firstScenario.workload); }
+    [[nodiscard]] const std::optional<Estimate>& qualityOf(const VariantResult& variant) const;
+    /// Returns the time or the quality of \p variant, whichever ranks the variants.
+    [[nodiscard]] std::optional<Estimate> rankedValueOf(const VariantResult& variant) const;
+    [[nodiscard]] bool matchesTraffic() const;
+};
+
+/// Computes the result of the experiment in \p folder. Blocks while it reads the predictions of the runs. A variant
+/// whose predictions are unreadable gets a warning and no score.
+ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::string& folder);
+
+/// Qualifies the time or traffic \p amount that \p variant needed for the target, if some or all of its runs missed
+/// or lost that.
+LocalizedText targetText(const VariantResult& variant, const LocalizedText& amount);
+
+/// Formats a value of \p quality with its unit.
+std::string formatQuality(double value, Quality quality);
+
+/// Formats the mean time to the target as precisely as it is known, without its unit.
+std::string formatTimeToTarget(const VariantResult& variant);
+
+/// Formats a mean with its interval, if it has one: "83.5 (81.9–85.0)".
+std::string formatEstimate(const Estimate& estimate, std::string (*format)(double));
+
+/// Returns the contents of comparison.csv, which has one row per variant.
+std::string comparisonCsv(const ComparisonResult& result);
+
+/// Returns the verdict and the rows of comparisonCsv() as JSON. Each row also has its `times_to_accuracy`.
+std::string comparisonJson(const ComparisonResult& result);
+
+}  // namespace gossip

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/compare/result/comparison_result.h"
+#include "engine/compare/result/measurement.h"
+
+#include <string>
+#include <vector>
+
+/// Decides whether the best variant of a comparison has won, and says so. resources/docs/comparisons.md has the rules.
+namespace gossip::compare {
+
+/// The values behind the measure of one variant, from which its differences from other variants follow.
+struct VariantEvidence {
+    MeasurementsBySeed scores;
+    std::vector<std::uint16_t> testLabels;
+    std::string testSet;  ///< The fingerprint of the test samples.
+    SeedValues distances;
+    SeedValues timesS;         ///< To the target, or to the end of a run that did not reach it.
+    double resolutionS = 0.0;  ///< The mean time between the evaluations at which the target was missed and reached.
+};
+
+struct Verdict {
+    LocalizedText text;
+    bool hasWinner = false;
+};
+
+/// \param result  Complete apart from its verdict.
+/// \param order  The indices of the variants that compete, the best first.
+/// \param evidence  One entry per variant of \p result.
+Verdict verdictOf(const ComparisonResult& result, const std::vector<std::size_t>& order,
+                  const std::vector<VariantEvidence>& evidence);
+
+}  // namespace gossip::compare

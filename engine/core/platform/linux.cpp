@@ -1,0 +1,486 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The calls to Linux behind this folder's headers. windows.cpp has the same functions in the same order.
+#include "engine/core/platform/file_handle.h"
+#include "engine/core/platform/files.h"
+#include "engine/core/platform/process.h"
+#include "engine/core/platform/sockets.h"
+#include "engine/core/platform/standard_folders.h"
+#include "engine/core/platform/system_info.h"
+
+#include <dlfcn.h>
+#include <fcntl.h>
+#include <iconv.h>
+#include <ifaddrs.h>
+#include <linux/tcp.h>  // The C library's tcp_info lacks the byte counts.
+#include <malloc.h>
+#include <net/if.h>
+#include <netinet/in.h>
+#include <sched.h>
+#include <sys/file.h>
+#include <sys/ioctl.h>
+#include <sys/mman.h>
+#include <sys/resource.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <cstring>
+#include <fstream>
+#include <sstream>
+#include <thread>
+
+namespace gossip {
+
+namespace fs = std::filesystem;
+
+void prepareProcess()
+{
+    for (int stream = 0; stream <= 2; ++stream) {
+        if (::fcntl(stream, F_GETFD) < 0 && errno == EBADF) {
+            // open() returns the lowest free descriptor.
+            [[maybe_unused]] const int same = ::open("/dev/null", O_RDWR);
+        }
+    }
+    std::signal(SIGPIPE, SIG_IGN);
+    std::signal(SIGXFSZ, SIG_IGN);
+}
+
+fs::path homeFolder()
+{
+    return variableOrDefault("HOME");
+}
+
+std::vector<fs::path> dataFolders()
+{
+    const fs::path own = variableOrDefault("XDG_DATA_HOME");
+    std::vector<fs::path> folders{own.is_absolute() ? own : homeFolder() / ".local" / "share"};
+    std::istringstream shared(variableOrDefault("XDG_DATA_DIRS", "/usr/local/share:/usr/share"));
+    for (std::string folder; std::getline(shared, folder, ':');) {
+        if (fs::path(folder).is_absolute()) {  // The specification says to ignore relative paths.
+            folders.emplace_back(folder);
+        }
+    }
+    return folders;
+}
+
+fs::path cacheLocation()
+{
+    const fs::path own = variableOrDefault("XDG_CACHE_HOME");
+    const fs::path home = homeFolder();
+    const fs::path folder = own.is_absolute() ? own : home.empty() ? home : home / ".cache";
+    return folder.empty() ? folder : folder / "gossiplab";
+}
+
+namespace platform {
+namespace {
+
+/// Returns the text after \p separator in the first line that starts with \p key, or an empty string if there is none.
+std::string readSystemFileValue(const char* path, std::string_view key, std::string_view separator)
+{
+    std::ifstream file(path);
+    for (std::string line; std::getline(file, line);) {
+        const std::size_t end = line.find(separator);
+        if (line.starts_with(key) && end != std::string::npos) {
+            return line.substr(end + separator.size());
+        }
+    }
+    return {};
+}
+
+/// Holds a duplicate of a descriptor, so that the socket that is checked is also the one that is used, even if ZeroMQ
+/// closes the original in between.
+class PinnedSocket {
+public:
+    /// A flood of connections can use up all descriptors. The original must do then, or the flood could not be ended.
+    explicit PinnedSocket(int original)
+        : m_duplicate(fcntl(original, F_DUPFD_CLOEXEC, 0)),
+          m_descriptor(m_duplicate < 0 && errno == EMFILE ? original : m_duplicate)
+    {}
+    PinnedSocket(const PinnedSocket&) = delete;
+    PinnedSocket& operator=(const PinnedSocket&) = delete;
+    ~PinnedSocket()
+    {
+        if (m_duplicate >= 0) {
+            ::close(m_duplicate);
+        }
+    }
+
+    [[nodiscard]] int descriptor() const { return m_descriptor; }
+    /// Returns 0 unless the descriptor is an open socket.
+    [[nodiscard]] std::uint64_t inode() const
+    {
+        struct stat status = {};
+        return fstat(m_descriptor, &status) == 0 && S_ISSOCK(status.st_mode) ? status.st_ino : 0;
+    }
+    [[nodiscard]] bool hasInode(std::uint64_t expected) const { return expected != 0 && inode() == expected; }
+
+private:
+    int m_duplicate;
+    int m_descriptor;
+};
+
+}  // namespace
+
+// --- Files ---
+
+std::error_code lastError()
+{
+    return {errno, std::generic_category()};
+}
+
+Handle openNew(const std::string& path, bool mayExist, FileReaders readers)
+{
+    // With O_APPEND, the next write starts at the new end of the file after a failed chunk has been truncated.
+    return ::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC | (mayExist ? O_TRUNC : O_EXCL),
+                  readers == FileReaders::owner ? 0600 : 0666);
+}
+
+Handle openExisting(const std::string& path)
+{
+    return ::open(path.c_str(), O_WRONLY | O_APPEND | O_CLOEXEC);
+}
+
+bool writeAll(Handle handle, std::string_view bytes)
+{
+    while (!bytes.empty()) {
+        const ssize_t written = ::write(int(handle), bytes.data(), bytes.size());
+        if (written < 0 && errno != EINTR) {
+            return false;
+        }
+        bytes.remove_prefix(std::size_t(std::max<ssize_t>(written, 0)));
+    }
+    return true;
+}
+
+void truncateTo(Handle handle, std::uint64_t size)
+{
+    // Best effort: a reader drops a torn last line anyway.
+    [[maybe_unused]] const int ignored = ::ftruncate(int(handle), off_t(size));
+}
+
+bool flush(Handle handle)
+{
+    return ::fsync(int(handle)) == 0;
+}
+
+bool close(Handle handle)
+{
+    return ::close(int(handle)) == 0;
+}
+
+std::shared_ptr<const char> mapFile(const std::string& path, std::size_t size)
+{
+    const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    if (file < 0) {
+        return nullptr;
+    }
+    void* bytes =
+        ::lseek(file, 0, SEEK_END) == off_t(size) ? ::mmap(nullptr, size, PROT_READ, MAP_SHARED, file, 0) : MAP_FAILED;
+    ::close(file);
+    if (bytes == MAP_FAILED) {
+        return nullptr;
+    }
+    return {static_cast<const char*>(bytes), [bytes, size](const char*) { ::munmap(bytes, size); }};
+}
+
+/// Without an fsync of the folder, a power failure could undo the rename.
+bool replaceFile(const std::string& from, const std::string& to)
+{
+    if (::rename(from.c_str(), to.c_str()) != 0) {
+        return false;
+    }
+    const std::string parent = std::filesystem::path(to).parent_path().string();
+    const int folder = ::open(parent.empty() ? "." : parent.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (folder >= 0) {
+        ::fsync(folder);  // best effort: some file systems refuse it for folders
+        ::close(folder);
+    }
+    return true;
+}
+
+std::int64_t changeTime(const std::string& path)
+{
+    struct stat status {};
+    return ::stat(path.c_str(), &status) == 0
+               ? std::int64_t(status.st_ctim.tv_sec) * 1'000'000'000 + status.st_ctim.tv_nsec
+               : 0;
+}
+
+/// This uses flock because fcntl record locks do not exclude the same process and are
+/// released as soon as it closes any descriptor of the file.
+Handle openLocked(const std::string& path, bool& isTaken)
+{
+    for (;;) {
+        const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
+        // Other errors indicate a file system without locks. An unguarded run is better than no run.
+        isTaken = file >= 0 && ::flock(file, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+        struct stat opened {};
+        struct stat named {};
+        const bool isGone = !isTaken && file >= 0 && ::fstat(file, &opened) == 0 &&
+                            (::stat(path.c_str(), &named) != 0 || named.st_ino != opened.st_ino);
+        if (file < 0 || (!isTaken && !isGone)) {
+            return file;
+        }
+        ::close(file);
+        if (isTaken) {
+            return kNoHandle;
+        }
+        // The previous owner removed the file after it was opened here. Retry with a new file of the same name.
+    }
+}
+
+bool isLocked(const std::string& path)
+{
+    const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+    const bool isTaken = file >= 0 && ::flock(file, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+    if (file >= 0) {
+        ::close(file);
+    }
+    return isTaken;
+}
+
+void unlockAndRemove(Handle handle, const std::string& path)
+{
+    ::unlink(path.c_str());  // Unlink while still locked, so that another owner's file cannot be removed.
+    ::close(int(handle));
+}
+
+// --- The process and the system ---
+
+long processNumber()
+{
+    return long(::getpid());
+}
+
+std::tm localTime(std::time_t time)
+{
+    std::tm parts{};
+    ::localtime_r(&time, &parts);
+    return parts;
+}
+
+std::string processorName()
+{
+    const std::string name = readSystemFileValue("/proc/cpuinfo", "model name", ": ");
+    return name.empty() ? "unknown processor" : name;
+}
+
+void lowerThreadPriority()
+{
+    // On Linux, setpriority() accepts a thread ID. A process started with an even lower priority keeps it.
+    // This is enough for the window to come first. At 10, other programs would leave a run a tenth of a core.
+    constexpr int kNice = 4;
+    const id_t thread = id_t(::gettid());
+    ::setpriority(PRIO_PROCESS, thread, std::max(kNice, ::getpriority(PRIO_PROCESS, thread)));
+}
+
+int coreCount()
+{
+    cpu_set_t allowed;
+    if (::sched_getaffinity(0, sizeof(allowed), &allowed) == 0) {
+        return std::max(1, CPU_COUNT(&allowed));
+    }
+    return std::max(1, int(std::thread::hardware_concurrency()));
+}
+
+double threadCpuSeconds()
+{
+    timespec used{};
+    ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
+    return double(used.tv_sec) + double(used.tv_nsec) * 1e-9;
+}
+
+ProcessUsage processUsage()
+{
+    ProcessUsage use;
+    rusage used{};
+    ::getrusage(RUSAGE_SELF, &used);
+    use.cpuSeconds = double(used.ru_utime.tv_sec + used.ru_stime.tv_sec) +
+                     double(used.ru_utime.tv_usec + used.ru_stime.tv_usec) * 1e-6;
+    use.involuntarySwitches = std::uint64_t(used.ru_nivcsw);
+    use.peakResidentBytes = std::size_t(used.ru_maxrss) * 1024;  // Linux counts kilobytes
+    std::size_t total = 0;
+    std::size_t resident = 0;
+    if (std::ifstream("/proc/self/statm") >> total >> resident) {
+        use.residentBytes = resident * std::size_t(::sysconf(_SC_PAGESIZE));
+    }
+    return use;
+}
+
+SystemMemory systemMemory()
+{
+    const auto bytes = [](std::string_view key) {
+        // The file reports kilobytes.
+        return 1024.0 * std::strtod(readSystemFileValue("/proc/meminfo", key, ":").c_str(), nullptr);
+    };
+    return {bytes("MemTotal"), bytes("MemAvailable") + bytes("SwapFree")};
+}
+
+void releaseFreedMemory()
+{
+    ::malloc_trim(0);
+}
+
+std::optional<std::uint64_t> userThreadLimit()
+{
+    rlimit limit{};
+    return ::getrlimit(RLIMIT_NPROC, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY ? std::optional(limit.rlim_cur)
+                                                                                     : std::nullopt;
+}
+
+fs::path executablePath()
+{
+    std::error_code unknown;
+    return fs::read_symlink("/proc/self/exe", unknown);
+}
+
+void* loadSymbol(const std::string& library, const char* symbol, std::string& reason)
+{
+    void* handle = ::dlopen(library.c_str(), RTLD_NOW | RTLD_GLOBAL);  // The plugins of MPI need its symbols.
+    void* address = handle == nullptr ? nullptr : ::dlsym(handle, symbol);
+    const char* cause = ::dlerror();
+    reason = cause == nullptr ? "" : cause;
+    return address;
+}
+
+void catchStopSignals(void (*handler)(int))
+{
+    std::signal(SIGINT, handler);
+    std::signal(SIGTERM, handler);
+    if (std::signal(SIGHUP, handler) == SIG_IGN) {  // The process was started with nohup.
+        std::signal(SIGHUP, SIG_IGN);
+    }
+}
+
+bool isTerminal(int stream)
+{
+    return ::isatty(stream) != 0;
+}
+
+int terminalColumns()
+{
+    winsize size{};
+    return ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
+}
+
+std::string userLocale()
+{
+    for (const char* name : {"LC_ALL", "LC_MESSAGES", "LANG"}) {
+        if (std::string value = variableOrDefault(name); !value.empty()) {
+            return value;
+        }
+    }
+    return {};
+}
+
+std::optional<std::string> decodeCodePage(std::string_view text, int codePage)
+{
+    std::string decoded(3 * text.size(), '\0');
+    iconv_t converter = ::iconv_open("UTF-8", ("CP" + std::to_string(codePage)).c_str());
+    if (converter == iconv_t(-1)) {
+        return std::nullopt;
+    }
+    char* from = const_cast<char*>(text.data());  // iconv does not write to its input.
+    char* to = decoded.data();
+    std::size_t left = text.size();
+    std::size_t room = decoded.size();
+    ::iconv(converter, &from, &left, &to, &room);
+    ::iconv_close(converter);
+    decoded.resize(decoded.size() - room);
+    return left == 0 ? std::optional(std::move(decoded)) : std::nullopt;
+}
+
+std::string systemProxy()
+{
+    return {};  // Linux desktops put theirs into the environment.
+}
+
+/// The libcurl of the tarball knows only Debian's place. The others are those of Red Hat and SUSE.
+std::string systemCertificates()
+{
+    for (const char* file :
+         {"/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem"}) {
+        if (::access(file, R_OK) == 0) {
+            return file;
+        }
+    }
+    return {};
+}
+
+// --- Sockets ---
+
+std::vector<InterfaceAddress> interfaceAddresses()
+{
+    ifaddrs* all = nullptr;
+    if (getifaddrs(&all) != 0) {
+        return {};
+    }
+    std::vector<InterfaceAddress> found;
+    for (const ifaddrs* each = all; each != nullptr; each = each->ifa_next) {
+        if (each->ifa_addr != nullptr && (each->ifa_flags & IFF_UP) != 0) {
+            found.push_back({each->ifa_name, if_nametoindex(each->ifa_name), ipOf(*each->ifa_addr),
+                             (each->ifa_flags & IFF_BROADCAST) != 0});
+        }
+    }
+    freeifaddrs(all);
+    return found;
+}
+
+int createUdpSocket(bool isIpv6)
+{
+    return socket(isIpv6 ? AF_INET6 : AF_INET, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+}
+
+void closeSocket(int descriptor)
+{
+    ::close(descriptor);
+}
+
+bool canLimitRetransmissions()
+{
+    return true;
+}
+
+TcpConnection::TcpConnection(int descriptor) : m_descriptor(descriptor), m_identity(PinnedSocket(descriptor).inode()) {}
+
+bool TcpConnection::exists() const
+{
+    return PinnedSocket(m_descriptor).hasInode(m_identity);
+}
+
+std::string TcpConnection::peerIp() const
+{
+    sockaddr_storage storage{};
+    socklen_t size = sizeof storage;
+    auto* address = reinterpret_cast<sockaddr*>(&storage);
+    const PinnedSocket pinned(m_descriptor);
+    return pinned.hasInode(m_identity) && getpeername(pinned.descriptor(), address, &size) == 0 ? ipOf(*address) : "";
+}
+
+std::uint64_t TcpConnection::bytesRead() const
+{
+    tcp_info info{};
+    socklen_t size = sizeof info;
+    int unread = 0;
+    const PinnedSocket pinned(m_descriptor);
+    if (!pinned.hasInode(m_identity) || getsockopt(pinned.descriptor(), IPPROTO_TCP, TCP_INFO, &info, &size) != 0 ||
+        ioctl(pinned.descriptor(), FIONREAD, &unread) != 0) {
+        return 0;
+    }
+    const std::uint64_t received = info.tcpi_bytes_received;
+    return received - std::min(received, std::uint64_t(unread));
+}
+
+void TcpConnection::shutDown() const
+{
+    if (const PinnedSocket pinned(m_descriptor); pinned.hasInode(m_identity)) {
+        shutdown(pinned.descriptor(), SHUT_RDWR);
+    }
+}
+
+}  // namespace platform
+}  // namespace gossip

@@ -1,0 +1,4 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+gossip_add_module(gossip_teaching .
+    MODULES gossip_run)
+gossip_add_layer(gossip_lessons)

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/run/run.h"
+#include "engine/scenario/scenario_document.h"
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace gossip {
+
+/// The name of the bundled scenario that the guided demo runs.
+inline constexpr const char* kDemoScenario = "three-factories";
+
+/// After how many steps, summed over the workers, the demo compares training alone and together. The accuracy alone has
+/// leveled off by then.
+inline constexpr std::uint64_t kDemoSteps = 900;
+
+/// The worker that loses its link for a while in DemoRun::broken.
+inline constexpr int kDemoCutWorker = 1;
+
+enum class DemoRun { alone, together, broken };
+
+/// Returns \p threeFactories as the demo runs it.
+Result<ScenarioDocument> demoScenario(const ScenarioDocument& threeFactories, DemoRun run);
+
+/// The shares of the defective test images that are taken for good, and of the good ones that are rejected.
+struct DemoErrors {
+    double missed = 0.0;
+    double falseAlarms = 0.0;
+    std::uint64_t defects = 0;  ///< The number of defective test images.
+};
+
+/// Tests the workers' own models as they are now, and returns their mean errors. Blocks; see Run::evaluate().
+Result<DemoErrors> demoErrors(Run& run);
+
+/// Comparisons of the three factories on one network, which tests/bench/demo_races.py has run beforehand.
+struct MeasuredRaces {
+    struct Racer {
+        std::string protocol;
+        std::vector<std::array<double, 2>> curve;  ///< See VariantResult::timesToAccuracy. It is never empty.
+
+        [[nodiscard]] double timeToTargetS() const { return curve.back().front(); }
+    };
+    /// A protocol that waits, and how its comparison with `gossip` ended.
+    struct Rival : Racer {
+        std::string winner;  ///< The protocol that the verdict names. It is empty if there is none.
+        int gossipWon = 0;   ///< The races in which `gossip` reached the target first.
+        int gossipLost = 0;
+    };
+    /// The race that is closest to the means, with the tuned settings. It is for raceScenarios() with `allReduce`.
+    ScenarioDocument typicalRace;
+    int count = 0;
+    Racer gossip;
+    Rival allReduce;
+    Rival localSgd;
+    Racer goSgd;
+};
+
+/// The two networks differ only in the loss, so that they show what it causes.
+struct DemoRaces {
+    MeasuredRaces withLoss;
+    MeasuredRaces withoutLoss;
+};
+
+/// Reads the races that are installed with the program. Fails if their file is missing or damaged.
+Result<DemoRaces> readDemoRaces(const ScenarioDocument& threeFactories);
+
+}  // namespace gossip

@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/scenario/effective_settings.h"
+
+#include "engine/core/json/value_format.h"
+#include "engine/core/spec/data_path.h"
+#include "engine/core/spec/fault_kinds.h"
+#include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/protocols/protocol.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/scenario/fields.h"
+#include "engine/scenario/keys/keys.h"
+#include "engine/scenario/parser.h"
+
+#include <algorithm>
+
+namespace gossip {
+
+namespace {
+
+using scenario::Key;
+
+/// Returns the keys of \p scenario, with the parameters of its protocol and topology, that are not at their defaults.
+std::vector<const Key*> changedKeys(const Scenario& scenario)
+{
+    Scenario defaults;
+    defaults.protocol.id = scenario.protocol.id;
+    std::vector<const Key*> changed;
+    for (const scenario::Keys* table : {&scenario::keys(), &scenario::parameterKeys()}) {
+        for (const Key& key : *table) {
+            const std::string& path = key.info.path;
+            const bool isSection = path == "protocol" || path == "topology";
+            // Some keys are written only once a key next to them is set.
+            defaults.clock = path.starts_with("nodes.") ? Clock::distributed : Clock::live;
+            const Json value = key.write(scenario);
+            if (!isSection && &key == scenario::findKey(path, scenario) && value != omitted() &&
+                value != key.write(defaults)) {
+                changed.push_back(&key);
+            }
+        }
+    }
+    return changed;
+}
+
+/// Returns the reason why \p fault cannot change a run of \p scenario, or null if it can.
+const char* whyFaultIsUnused(const Fault& fault, const Scenario& scenario)
+{
+    const ProtocolInfo& protocol = *findProtocol(scenario.protocol.id);
+    const FaultTarget target = faultKindInfo(fault.kind).target;
+    if (scenario.stop.seconds > 0.0 && fault.atS > scenario.stop.seconds) {
+        return GOSSIP_TEXT("The run ends before this fault begins.");
+    }
+    if (target == FaultTarget::protocol && !initialExchangeProbability(scenario.protocol)) {
+        return GOSSIP_TEXT("This protocol has no gossip probability.");
+    }
+    if (fault.kind == FaultKind::corrupt && fault.mode == CorruptMode::labelFlip) {
+        if (scenario.workload != Workload::training) {
+            return GOSSIP_TEXT("Nothing is trained in this workload.");
+        }
+    } else if (!protocol.exchanges && (target != FaultTarget::workers || fault.kind == FaultKind::corrupt)) {
+        return GOSSIP_TEXT("This protocol sends no messages.");
+    }
+    Scenario running = scenario;
+    adaptToProtocol(running);
+    if (!ActiveFaults(running, protocol.hasServer).restrictedToExistingReplicas(fault)) {
+        return isPooled(scenario.protocol) ? GOSSIP_TEXT("Centralized training has one worker with all the data.")
+                                           : GOSSIP_TEXT("This protocol has no server.");
+    }
+    return nullptr;
+}
+
+}  // namespace
+
+bool hasEffect(const Scenario& scenario, std::string_view path)
+{
+    return !whyNoEffect(scenario, path);
+}
+
+std::optional<LocalizedText> whyNoEffect(const Scenario& scenario, std::string_view path)
+{
+    const Key* key = scenario::findKey(path, scenario);
+    if (key == nullptr && path.starts_with("protocol.")) {
+        return LocalizedText{GOSSIP_TEXT("This protocol has no such parameter."), {}};
+    }
+    const scenario::Requirement* unmet = key != nullptr ? key->unmetIn(scenario) : nullptr;
+    return unmet != nullptr ? std::optional(unmet->reason) : std::nullopt;
+}
+
+LocalizedText UnusedSetting::text() const
+{
+    return {GOSSIP_TEXT("%1 has no effect. %2"), {path, reason}};
+}
+
+std::vector<UnusedSetting> unusedSettings(const Scenario& scenario)
+{
+    std::vector<UnusedSetting> unused;
+    for (const Key* key : changedKeys(scenario)) {
+        if (const scenario::Requirement* unmet = key->unmetIn(scenario)) {
+            unused.push_back({key->info.path, unmet->reason, key->isKeptIn(scenario)});
+        }
+    }
+    for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+        if (const char* reason = whyFaultIsUnused(scenario.faults[i], scenario)) {
+            unused.push_back({pathTo("faults", i), {reason, {}}, true});
+        }
+    }
+    return unused;
+}
+
+Scenario withoutUnusedFaults(const Scenario& scenario)
+{
+    Scenario trimmed = scenario;
+    std::erase_if(trimmed.faults, [&](const Fault& fault) { return whyFaultIsUnused(fault, scenario) != nullptr; });
+    return trimmed;
+}
+
+std::vector<std::string> changedKeysWithin(const Scenario& scenario, const std::vector<std::string>& paths)
+{
+    std::vector<std::string> found;
+    for (const Key* key : changedKeys(scenario)) {
+        if (std::ranges::any_of(paths, [key](const auto& each) { return isWithin(key->info.path, each); })) {
+            found.push_back(key->info.path);
+        }
+    }
+    return found;
+}
+
+std::string toEffectiveJson(const Scenario& scenario)
+{
+    const Scenario defaults;
+    Json document = scenario::documentOf(scenario, [&](const Key& key) {
+        if (scenario::isLeftToProtocol(key, scenario)) {
+            return false;
+        }
+        // Whether an import key matters depends on the files, so it is written only if it was set.
+        const bool isSet = key.write(scenario) != key.write(defaults);
+        const bool isUsed = key.unmetIn(scenario) == nullptr;
+        return isUsed ? isSet || !key.info.path.starts_with("dataset.import.") : isSet && key.isKeptIn(scenario);
+    });
+    for (const ParameterInfo& info : findProtocol(scenario.protocol.id)->parameters) {
+        if (!hasEffect(scenario, "protocol." + info.key)) {
+            document["protocol"].erase(info.key);
+        }
+    }
+    return document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+std::vector<EffectiveSettings> effectiveSettings(const Scenario& common, std::vector<Scenario> variants)
+{
+    for (Scenario& variant : variants) {
+        adaptToProtocol(variant);
+    }
+    std::vector<std::string> differing;
+    for (const FieldInfo& field : scenarioFields()) {
+        // The default delivery follows from the protocol, so it is not a choice.
+        if (field.path == "seed" || field.path == "network.delivery" || field.path.starts_with("protocol.")) {
+            continue;
+        }
+        const std::string shared = fieldValue(common, field.path);
+        if (std::ranges::any_of(variants,
+                                [&](const Scenario& variant) { return fieldValue(variant, field.path) != shared; })) {
+            differing.push_back(field.path);
+        }
+    }
+    std::vector<EffectiveSettings> all;
+    for (const Scenario& variant : variants) {
+        std::vector<std::string> keys = differing;
+        const std::vector<std::string> parameters = activeParameterKeys(variant.protocol);
+        keys.insert(keys.end(), parameters.begin(), parameters.end());
+        if (effectiveTimeout(variant.protocol) !=
+            effectiveTimeout({variant.protocol.id, {}, variant.protocol.parameters})) {
+            keys.emplace_back("protocol.timeout_s");
+        }
+        EffectiveSettings& settings = all.emplace_back();
+        for (const std::string& key : keys) {
+            settings.push_back({key, fieldValue(variant, key)});
+        }
+    }
+    return all;
+}
+
+std::vector<std::string> activeParameterKeys(const ProtocolSpec& spec)
+{
+    std::vector<std::string> keys;
+    const ProtocolInfo* protocol = findProtocol(spec.id);
+    if (protocol == nullptr) {
+        return keys;
+    }
+    Scenario scenario;
+    scenario.protocol = spec;
+    for (const ParameterInfo& info : protocol->parameters) {
+        const auto set = spec.parameters.find(info.key);
+        if (set == spec.parameters.end()) {
+            continue;
+        }
+        // A default of 0 stands for "off" or "automatic", and would be misread as a value.
+        const bool isUnset = set->second == info.defaultValue && (!info.choices.empty() || info.defaultValue == 0.0);
+        if (!isUnset && hasEffect(scenario, "protocol." + info.key)) {
+            keys.push_back("protocol." + info.key);
+        }
+    }
+    return keys;
+}
+
+std::string toPortableJson(Scenario scenario, const std::string& folder)
+{
+    for (const auto& [key, path] : pathsOf(scenario)) {
+        *path = portablePath(*path, folder);
+    }
+    return toEffectiveJson(scenario);
+}
+
+}  // namespace gossip

@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/study/proposal/inspect.h"
+
+#include "datasets/catalog/catalog.h"
+#include "datasets/catalog/load_with_report.h"
+#include "datasets/import/proposal.h"
+#include "datasets/import/user_dataset.h"
+#include "engine/scenario/fields.h"
+#include "engine/scenario/parser.h"
+#include "engine/study/proposal/model_decision.h"
+
+#include <memory>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+/// Fills in the report for a standard dataset, which has a predefined split.
+void describeStandardDataset(const Dataset& data, ImportReport& report)
+{
+    report.layout.kind = SourceKind::known;
+    report.summary = {GOSSIP_TEXT("A standard dataset with %1 classes."), {std::to_string(data.classNames.size())}};
+    report.foundClasses = data.classNames;
+    report.sites = data.groupNames;
+    for (const std::string& name : data.classNames) {
+        report.classes.push_back({.name = name, .bySite = std::vector<std::size_t>(report.sites.size())});
+    }
+    const auto count = [&report](const LabeledSamples& samples, std::size_t ClassReport::*split) {
+        for (std::size_t i = 0; i < samples.count(); ++i) {
+            ClassReport& counts = report.classes[samples.labels[i]];
+            ++(counts.*split);
+            if (!samples.groups.empty()) {
+                ++counts.bySite[samples.groups[i]];
+            }
+        }
+    };
+    count(data.train, &ClassReport::training);
+    count(data.validation, &ClassReport::validation);
+    count(data.test, &ClassReport::test);
+    report.sizes = {
+        {data.shape.height, data.shape.width, data.train.count() + data.validation.count() + data.test.count()}};
+}
+
+/// Settings below `dataset` that have no effect on some data.
+struct IdleSettings {
+    bool areIdle;
+    const char* reason;
+    std::vector<std::string> keys;
+};
+
+std::vector<IdleSettings> idleSettingsFor(const LoadedData& loaded, const UserSource& source)
+{
+    const Layout& layout = loaded.report.layout;
+    if (loaded.report.samples.empty()) {
+        return {{true,
+                 GOSSIP_TEXT("These data have a standard format, which is read as it is."),
+                 {"import", "split.test_share", "split.keep_similar_together", "split.time_order"}}};
+    }
+    const bool isTable = layout.kind == SourceKind::table;
+    const bool hasOneFormat = !source.mixesTableFormats();
+    return {{isTable,
+             GOSSIP_TEXT("It applies only to images, and these data are a table."),
+             {"import.size", "import.color", "import.crop", "import.fit", "import.range", "import.pixel_range",
+              "import.levels", "import.list", "import.file_column", "import.class_pattern", "import.part_pattern",
+              "import.view_pattern", "import.skip_masks", "split.keep_similar_together"}},
+            {!isTable,
+             GOSSIP_TEXT("It applies only to a table, and these data are images."),
+             {"import.missing", "import.leave_out", "import.confirmed", "import.columns", "import.categories",
+              "import.fill", "import.product_column", "import.decimal", "import.files_are_sites", "split.time_order"}},
+            {layout.kind == SourceKind::folders,
+             GOSSIP_TEXT("It applies only to a list or table, and none is read."),
+             {"import.file_column", "import.label_column", "import.site_column", "import.part_column",
+              "import.split_column", "import.encoding", "import.separator", "import.header_row", "import.sheet"}},
+            {hasOneFormat && layout.sheets.empty(),
+             GOSSIP_TEXT("It applies only to an Excel workbook, and this is a text file."),
+             {"import.sheet"}},
+            {hasOneFormat && !layout.sheets.empty(),
+             GOSSIP_TEXT("It applies only to a text file, and this is an Excel workbook."),
+             {"import.encoding", "import.separator", "import.decimal"}},
+            {!loaded.data.has16BitImages,
+             GOSSIP_TEXT("It applies only to images of more than 8 bits, and there are none."),
+             {"import.range", "import.pixel_range"}}};
+}
+
+/// Refuses the settings that have no effect on what the user's data have turned out to be.
+Result<void> refuseIdleSettings(const DatasetSpec& spec, const LoadedData& loaded, const UserSource& source)
+{
+    if (spec.path.empty()) {
+        return {};
+    }
+    Scenario scenario;
+    scenario.dataset = spec;
+    scenario.dataset.import.goodClass.clear();  // It applies to all data.
+    for (IdleSettings& settings : idleSettingsFor(loaded, source)) {
+        if (!settings.areIdle) {
+            continue;
+        }
+        for (std::string& key : settings.keys) {
+            key.insert(0, "dataset.");
+        }
+        for (const std::string& key : changedKeysWithin(scenario, settings.keys)) {
+            // To say that there is no such column, or to turn something off, is true of these data as well.
+            const std::string value = fieldValue(scenario, key);
+            const bool isDenial = value == '"' + std::string(kNone) + '"' || value == R"("no")";
+            if (!isDenial) {
+                return Error{UnusedSetting{key, {settings.reason, {}}}.text()};
+            }
+        }
+    }
+    if (spec.import.filesAreSites == Answer::yes && loaded.report.sites.empty()) {
+        const LocalizedText reason{GOSSIP_TEXT("It needs several tables with different names."), {}};
+        return Error{UnusedSetting{"dataset.import.files_are_sites", reason}.text()};
+    }
+    return {};
+}
+
+ImportResult resultOf(LoadedData loaded)
+{
+    return {std::move(loaded.report), std::make_shared<const Dataset>(std::move(loaded.data)), loaded.files};
+}
+
+}  // namespace
+
+Result<ImportResult> Importer::inspect(const Scenario& scenario, const LoadProgress& progress, ValidationPolicy policy)
+{
+    if (!m_source) {
+        m_source = std::make_shared<UserSource>();
+    }
+    Result<LoadedData> loaded = loadWithReport(scenario.dataset, *m_source, progress);
+    m_layout = m_source->takeLayout();
+    GOSSIP_TRY(loaded);
+    GOSSIP_TRY(refuseIdleSettings(scenario.dataset, *loaded, *m_source));
+    if (const double share = proposedValidationShare(loaded->report);
+        policy == ValidationPolicy::proposed && share != scenario.dataset.split.validationShare) {
+        *loaded = {};  // Free the first copy; two may not fit into memory.
+        Scenario next = scenario;
+        next.dataset.split.validationShare = share;
+        return inspect(next, progress);
+    }
+    ImportResult result = resultOf(std::move(*loaded));
+    ImportReport& report = result.report;
+    if (report.samples.empty()) {
+        describeStandardDataset(*result.data, report);
+        report.source = scenario.dataset.path;
+        m_layout = report.layout;
+    }
+    Scenario recipe = proposeScenario(scenario, report, *result.data);
+    const bool holdsTable = report.layout.kind == SourceKind::table;
+
+    if (!holdsTable && !scenario.model.backbone.empty()) {
+        recipe = proposeWithBackbone(std::move(recipe), report);
+        recipe.model.backbone = scenario.model.backbone;
+        recipe.dataset.import = scenario.dataset.import;  // The report describes the images as they were read.
+    }
+    GOSSIP_TRY_ASSIGN(const Scenario proposal, checkScenario(recipe));
+    report.proposal = proposal;
+    return result;
+}
+
+Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress& progress, ValidationPolicy policy)
+{
+    return Importer().inspect(scenario, progress, policy);
+}
+
+Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    UserSource source;
+    GOSSIP_TRY_ASSIGN(LoadedData loaded, loadWithReport(spec, source, progress));
+    GOSSIP_TRY(refuseIdleSettings(spec, loaded, source));
+    return resultOf(std::move(loaded));
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/study/proposal/model_decision.h"
+
+#include "datasets/import/proposal.h"
+#include "engine/learning/backbone/pretrained.h"
+#include "engine/run/metrics/primary_metric.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <filesystem>
+#include <memory>
+#include <system_error>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+bool holdsUserImages(const ImportReport& report)
+{
+    return report.layout.kind != SourceKind::table && report.layout.kind != SourceKind::known;
+}
+
+}  // namespace
+
+ImportSpec suggestedImageSize(const ImportReport& report, const std::string& backbone)
+{
+    if (backbone.empty() || !holdsUserImages(report)) {
+        return {};
+    }
+    Scenario open = report.proposal;
+    open.dataset.import = {};
+    return proposeWithBackbone(std::move(open), report).dataset.import;
+}
+
+Scenario requestModel(Scenario asked, const ImportReport& report, const std::string& backbone)
+{
+    ImportSpec& import = asked.dataset.import;
+    const ImportSpec before = suggestedImageSize(report, asked.model.backbone);
+    const ImportSpec after = suggestedImageSize(report, backbone);
+    import.fit = import.fit == before.fit ? after.fit : import.fit;
+    if (import.height == 0 || (import.height == before.height && import.width == before.width)) {
+        import.height = after.height;
+        import.width = after.width;
+    }
+    asked.model.backbone = backbone;
+    return asked;
+}
+
+bool isBackboneInstalled(const std::string& backbone)
+{
+    const PretrainedBackbone* pretrained = findPretrainedBackbone(backbone);
+    std::error_code unreadable;
+    return std::filesystem::exists(pretrained != nullptr ? installedPath(*pretrained) : backbone, unreadable);
+}
+
+ModelDecision decideModel(const ImportReport& report, const std::string& backbone)
+{
+    if (!holdsUserImages(report)) {
+        return {};
+    }
+    if (isBackboneInstalled(backbone)) {
+        return {.backbone = backbone};
+    }
+    return {.reason = {GOSSIP_TEXT("The pretrained model usually misses far fewer defects, and shows where it looked."),
+                       {}},
+            .offersBackbone = true};
+}
+
+}  // namespace gossip::datasets

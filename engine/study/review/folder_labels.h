@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/study/judged_samples.h"
+
+namespace gossip {
+
+/// What is known about the labels of a study when new images are added to it.
+struct KnownLabels {
+    std::vector<std::string> classes;
+    std::string goodClass;           ///< Empty if there is none.
+    std::vector<std::string> sites;  ///< Their folders are no classes.
+    ImportSpec import;               ///< It says which classes are merged, and whether file names give the classes.
+};
+
+/// Gives each of the new \p images the label that its path states, if it states one.
+/// - The innermost folder that is named like a known class, or with a verdict such as OK or NG, gives the label. Only
+///   the folder that the user has added and those in it count or, for a single file, the folder that holds it.
+/// - Any other folder on the same level as one of those is a new kind, unless its name is one such as "unsorted".
+/// - The study's pattern for file names takes precedence where it finds a known class.
+void labelByFolders(std::span<JudgedSample> images, const KnownLabels& known);
+
+}  // namespace gossip

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/learning/model_files/model_file.h"
+#include "engine/study/bootstrap.h"
+#include "engine/study/folds.h"
+#include "engine/study/judged_samples.h"
+#include "engine/study/study_folder.h"
+
+namespace gossip::study {
+
+/// Tests the models in a study's folder on the samples of one site, each model on the fold that it has not seen.
+/// Threading: use from one thread at a time. The arguments must outlive the object.
+class SiteEvaluation {
+public:
+    /// \param site  Its index in the study. On several PCs, \p folds have only that site.
+    SiteEvaluation(const Study& study, std::size_t site, const Folds& folds, std::string folder);
+
+    /// Blocks. The other members require that it has succeeded.
+    Result<SiteTally> run();
+    [[nodiscard]] std::string csvLines() const;  ///< One line of kScoresFile per part, named after its worst view.
+    /// Returns a few images of each outcome, in an order that does not depend on how well they came out. Without
+    /// defects, it returns the most unusual images.
+    [[nodiscard]] StudyImages examples() const;
+    /// Appends all samples of the site, which must be of a user dataset, with the answers of Study::mainArm(). Blocks.
+    Result<void> appendJudged(std::vector<JudgedSample>& judged) const;
+
+private:
+    [[nodiscard]] Result<ModelFilePtr> load(Training training, std::size_t owner) const;
+    [[nodiscard]] Prediction predict(const ModelFile& model, StudyArm arm, const Folds::Member& sample) const;
+    /// Returns for each part the index in m_tested of its view with the highest of \p outputs.
+    [[nodiscard]] std::vector<std::size_t> worstViews(const Outputs& outputs) const;
+    /// Returns m_outputs with one row per part, which has the score of its worst view.
+    [[nodiscard]] SiteOutputs outputsByPart() const;
+    [[nodiscard]] const Outputs& mainOutputs() const;  ///< Those of Study::mainArm().
+    [[nodiscard]] double mainThreshold() const;        ///< At the study's rate, as the tally has it.
+    Result<void> answer(StudyArm arm, std::size_t owner, Outputs& outputs) const;
+
+    const Study& m_study;
+    std::size_t m_site;
+    const Folds& m_folds;
+    std::size_t m_siteInFolds;
+    std::string m_folder;
+    std::vector<Folds::Member> m_tested;
+    SiteOutputs m_outputs;
+};
+
+std::string scoresCsvHeader(const Study& study);
+
+/// Returns the images of the page, taking the sites and their classes in turn.
+StudyImages chooseExamples(const StudyData& data, std::span<const SiteEvaluation> sites);
+
+}  // namespace gossip::study

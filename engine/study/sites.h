@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/study/site_evaluation.h"
+#include "engine/study/study_driver.h"
+#include "engine/study/study_training.h"
+
+namespace gossip::study {
+
+/// The sites of one dataset on this PC, with a simulated network between them. A study on several PCs derives from it,
+/// and has only one of its sites here. drive() calls the members in their order.
+class Sites {
+public:
+    /// \param options  Must outlive this object.
+    explicit Sites(const StudyOptions& options) : m_options(options) {}
+    virtual ~Sites() = default;
+
+    /// Makes \p scenario the one that the study trains, which a resumed study passes again.
+    virtual Result<StudyData> open(Scenario& scenario);
+    /// May mark finished trainings as unfinished, by resetting their entries in Study::bytesSent.
+    virtual Result<void> prepare(Study&) { return {}; }
+    [[nodiscard]] virtual int concurrentTrainings() const;
+    /// Trains, and stores the models where they will be tested. Returns the traffic in bytes.
+    virtual Result<double> train(const Study& study, Training training);
+    /// Returns the tallies of the sites on this PC, and writes their scores.
+    virtual Result<std::vector<SiteTally>> test(const Study& study);
+    /// Is called when the study has its verdict. It stores what Review shows, and sets Study::repeat.
+    Result<void> keepForReview(Study& study);
+    [[nodiscard]] StudyImages examples(const Study& study) const { return chooseExamples(study.data, m_tests); }
+
+protected:
+    /// Loads the data of \p scenario, and divides them into m_folds.
+    Result<void> loadFolds(Scenario& scenario, ColumnStatistics statistics);
+    /// \param site  Matters only for StudyArm::local, here and in the next function.
+    [[nodiscard]] static Scenario trainingScenario(const Study& study, Training training, std::size_t site);
+    /// Trains one model on the simulated clock, and stores it.
+    Result<TrainedArm> trainHere(const Study& study, Training training, std::size_t site) const;
+
+    const StudyOptions& m_options;
+    Folds m_folds;
+
+private:
+    std::vector<JudgedSample> m_before;  ///< The answers of the study that this one repeats.
+    std::vector<SiteEvaluation> m_tests;
+};
+
+}  // namespace gossip::study

@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+#include "engine/core/spec/enum_names.h"
+#include "engine/core/spec/scenario.h"
+#include "engine/learning/data/dataset.h"
+#include "engine/learning/scores/inspection.h"
+#include "engine/learning/scores/statistics.h"
+#include "engine/study/prices.h"
+
+#include <array>
+#include <optional>
+
+namespace gossip {
+
+/// A study says how good a model is on the user's data, and whether training it together by gossip is worth it. It
+/// trains each site alone, by gossip and centralized. resources/docs/comparisons.md defines every number. An error is
+/// the share of missed defects or, without a good class, 1 minus the balanced accuracy.
+enum class StudyArm { local, gossip, centralized };
+inline constexpr std::array kStudyArms = {StudyArm::local, StudyArm::gossip, StudyArm::centralized};
+
+/// The names of the arms in files.
+template <>
+struct EnumNames<StudyArm> {
+    static constexpr std::array<std::pair<StudyArm, const char*>, 3> kAll{
+        {{StudyArm::local, "local"}, {StudyArm::gossip, "gossip"}, {StudyArm::centralized, "centralized"}}};
+};
+
+inline constexpr int kStudyFolds = 5;
+inline constexpr int kAllData = kStudyFolds;  ///< As a fold, it leaves no sample out of the training.
+inline constexpr double kDefaultFalseAlarmRate = 0.05;
+inline constexpr std::array kFalseAlarmStops{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5};
+
+/// What a site tells about its data. The counts are by class.
+struct SiteCounts {
+    std::string name;  ///< Empty if the data name no sites.
+    std::string fingerprint = {};
+    std::vector<std::uint32_t> testSamples = {};
+    std::vector<std::uint32_t> testParts = {};
+    std::vector<std::uint32_t> trainingParts = {};  ///< With five folds, these are the test parts.
+    /// The number of views of a complete part. If there are several, a test sample is a part and not an image.
+    std::uint32_t views = 1;
+
+    bool operator==(const SiteCounts&) const = default;
+};
+
+struct StudyData {
+    bool isTable = false;
+    /// If each site is a PC that has kept its data: the site that this PC is. Only that one has scores and models here.
+    std::optional<int> ownSite;
+    bool sharesLoneModels = true;  ///< False if a site has not agreed to the test on unseen kinds.
+    int folds = kStudyFolds;       ///< It is 1 if the test set is given.
+    std::vector<std::string> classes;
+    std::optional<int> goodClass;  ///< An index into `classes`.
+    std::vector<SiteCounts> sites;
+    double sourceBytes = 0.0;
+    DataDoubts doubts;
+
+    [[nodiscard]] bool isConsistent() const;  ///< The other members require that it is.
+    [[nodiscard]] bool isOnSeveralPcs() const { return ownSite.has_value(); }
+    [[nodiscard]] bool isOnThisPc(std::size_t site) const { return !ownSite || *ownSite == int(site); }
+    [[nodiscard]] double goodSamples(std::size_t site) const;
+    [[nodiscard]] double defects(std::size_t site) const;     ///< Without a good class: all test samples.
+    [[nodiscard]] bool hasThreshold(std::size_t site) const;  ///< That takes five good parts, or no good class.
+    [[nodiscard]] bool isScored(std::size_t site) const { return hasThreshold(site) && defects(site) > 0; }
+    [[nodiscard]] double scoredDefects() const;  ///< Over all sites. If there are none, the misses are unknown.
+    /// Returns the kinds of which \p site has fewer than five parts, while another site can test five.
+    [[nodiscard]] std::vector<std::uint16_t> lackedKinds(std::size_t site) const;
+    [[nodiscard]] bool lacksConsent() const;  ///< True if a site lacks a kind, and that may not be tested.
+};
+
+/// How a model does at one of Study::stops().
+struct OperatingPoint {
+    double falseAlarms = 0.0;  ///< The actual rate, which is higher at a site with few good samples.
+    double error = 0.0;
+    double threshold = 0.0;  ///< For the exported model of one site: the log-odds above which it rejects.
+};
+
+/// The result of one arm on the parts of one site.
+struct SiteCurve {
+    std::vector<OperatingPoint> curve;   ///< Empty unless StudyData::hasThreshold().
+    std::uint32_t thresholdSamples = 0;  ///< The number of good samples that have set the export's thresholds.
+    data::SiteScaling scaling;           ///< See SiteCalibration.
+    /// The wrong answers at the study's rate by class, as a plain count. Those of the good class are false alarms.
+    std::vector<std::uint32_t> mistakes = {};
+    data::HeatScale heatScale = {};
+};
+
+/// The errors come with 95 % intervals.
+struct StudyArmResult {
+    Estimate own;
+    std::optional<Estimate> unseen;  ///< On the kinds that a site lacks, on the parts of the sites that have them.
+    std::vector<SiteCurve> bySite;
+};
+
+enum class StudyVerdict {
+    checkData,
+    missesUnknown,
+    notUsable,
+    together,
+    togetherForUnseenKinds,
+    alone,
+    open,
+    singleSite
+};
+
+/// The mistakes of a repeated study and of the study before it, on the parts that both have judged and with the
+/// corrected labels. Without a good class, every part counts as a defect and every wrong class as a miss.
+struct RepeatComparison {
+    struct Counts {
+        std::uint32_t defects = 0;
+        std::uint32_t missed = 0;
+        std::uint32_t good = 0;
+        std::uint32_t falseAlarms = 0;
+    };
+    Counts before;
+    Counts after;
+};
+
+/// The plain count of one class's mistakes, over all sites.
+struct KindResult {
+    std::string name;
+    double missed = 0.0;
+    double tested = 0.0;
+};
+
+/// A study as far as it has run.
+struct Study {
+    Scenario scenario;
+    double falseAlarmRate = kDefaultFalseAlarmRate;
+    ProductionAssumptions prices;
+    StudyData data;
+    /// The traffic of each training that has finished, in the order of study::trainingsOf().
+    std::vector<std::optional<double>> bytesSent;
+    double seconds = 0.0;  ///< The real time that it has taken.
+
+    /// These are unset until the study is complete. Only those of hasArm() are set then.
+    std::array<std::optional<StudyArmResult>, kStudyArms.size()> arms;
+    Estimate ownGain;  ///< The error alone minus the error together.
+    std::optional<Estimate> unseenGain;
+    StudyVerdict verdict = StudyVerdict::open;
+    std::optional<RepeatComparison> repeat;  ///< Only for a study that repeats another one.
+
+    [[nodiscard]] const std::optional<StudyArmResult>& arm(StudyArm which) const { return arms[std::size_t(which)]; }
+    /// A single site has only StudyArm::centralized, and a study on several PCs has only the other two.
+    [[nodiscard]] bool hasArm(StudyArm which) const;
+    [[nodiscard]] bool isComplete() const { return arm(mainArm()).has_value(); }
+    [[nodiscard]] bool isConsistent() const;  ///< True if the lists of a study from an untrusted source fit together.
+    [[nodiscard]] bool hasSites() const { return data.sites.size() > 1; }
+    [[nodiscard]] bool isLinear() const;  ///< True for the proposed models, after which a neural network is offered.
+    [[nodiscard]] bool hasHeatMaps() const { return data.goodClass && !scenario.model.backbone.empty(); }
+    /// Returns the arm that the headline speaks of, and that is exported unless the user chooses another.
+    [[nodiscard]] StudyArm mainArm() const;
+    /// Returns kFalseAlarmStops and the study's rate, in ascending order. Without a good class there is only the
+    /// latter.
+    [[nodiscard]] std::vector<double> stops() const;
+    [[nodiscard]] std::size_t ownStop() const;  ///< The index of the study's rate.
+    /// Returns the fold whose models are exported. The thresholds from five folds fit a linear model that is trained
+    /// again on all data, but not a neural network, whose scores shift from one training to the next.
+    [[nodiscard]] int exportedFold() const;
+
+    // These require that the arm has a result.
+    [[nodiscard]] OperatingPoint overAllSites(StudyArm which, std::size_t stop) const;
+    /// Returns the tested kinds of defect or, without a good class, the classes. The largest share missed comes first.
+    [[nodiscard]] std::vector<KindResult> missesByKind(StudyArm which) const;
+    /// Returns the yearly cost of errors if the prices suffice. It counts one more missed defect than was seen.
+    [[nodiscard]] std::optional<double> costAt(StudyArm which, std::size_t stop) const;
+    [[nodiscard]] std::size_t cheapestStop(StudyArm which) const;
+};
+
+/// Fails if \p prices are given only in part, because the missing numbers would have to be invented.
+Result<void> checkStudyPrices(const ProductionAssumptions& prices);
+
+}  // namespace gossip

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/study/study_folder.h"
+
+#include "engine/core/platform/atomic_file.h"
+#include "engine/core/platform/files.h"
+#include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
+#include "engine/run/folder/run_files.h"
+#include "engine/scenario/effective_settings.h"
+#include "engine/study/prices.h"
+
+#include <filesystem>
+
+namespace gossip {
+
+namespace {
+
+std::string readStudyFile(const std::string& path)
+{
+    constexpr std::size_t kMaxBytes = 64'000'000;
+    return platform::readFile(path, kMaxBytes).value_or("");
+}
+
+}  // namespace
+
+bool isStudyFolder(const std::string& folder)
+{
+    std::error_code unreadable;
+    return std::filesystem::exists(folder + "/study.json", unreadable);
+}
+
+Result<Study> readStudy(const std::string& folder)
+{
+    if (!isStudyFolder(folder)) {
+        return error(GOSSIP_TEXT("%1 holds no study."), {folder});
+    }
+    Result<Study> study = parseStudyJson(readStudyFile(folder + "/study.json"));
+    GOSSIP_TRY(study);
+    GOSSIP_TRY_ASSIGN(const Scenario scenario, readFolderScenario(folder));
+    const std::string text = readStudyFile(folder + "/prices.json");
+    const Result<ProductionAssumptions> prices = parsePrices(text.empty() ? "{}" : text, folder + "/prices.json");
+    GOSSIP_TRY(prices);
+    GOSSIP_TRY(checkStudyPrices(*prices));
+    study->scenario = scenario;
+    study->prices = *prices;
+    study->seconds = parseCsvNumber(readStudyFile(folder + "/seconds.txt")).value_or(0.0);
+    return study;
+}
+
+Result<Study> setStudyPrices(const std::string& folder, const ProductionAssumptions& prices)
+{
+    GOSSIP_TRY(checkStudyPrices(prices));
+    Result<Study> study = readStudy(folder);
+    GOSSIP_TRY(study);
+    study->prices = prices;
+    GOSSIP_TRY(study::writeStudy(*study, folder));
+    return study;
+}
+
+void StudyImage::serialize(Archive& archive)
+{
+    constexpr int kMaxSide = 1 << 14;
+    archive.enumeration(outcome, Outcome::falseAlarm);
+    archive.bounded(shape.channels, 3, 3);
+    archive.bounded(shape.height, 1, kMaxSide);
+    archive.bounded(shape.width, 1, kMaxSide);
+    archive(caption, pixels, fileName);
+    archive.require(pixels.size() == shape.size());
+}
+
+StudyImages readStudyImages(const std::string& folder)
+{
+    return fromBytes<StudyImages>(readStudyFile(folder + study::kImagesFile)).value_or(StudyImages());
+}
+
+/// The time has a file of its own, so that the same data and seed give the same study.json.
+Result<void> study::writeStudy(const Study& study, const std::string& folder)
+{
+    GOSSIP_TRY(platform::writeFileAtomically(folder + "/prices.json", pricesJson(study.prices)));
+    GOSSIP_TRY(platform::writeFileAtomically(folder + "/scenario.json", toPortableJson(study.scenario, folder)));
+    GOSSIP_TRY(platform::writeFileAtomically(folder + "/study.json", studyJson(study)));
+    return platform::writeFileAtomically(folder + "/seconds.txt", formatFixed(study.seconds, 1));
+}
+
+std::string study::modelPath(const std::string& folder, Training training, std::size_t site)
+{
+    return folder + "/models/" + nameOf(training.arm) +
+           (training.arm == StudyArm::local ? std::to_string(site + 1) : "") +
+           (training.fold == kAllData ? "-all" : "-fold" + std::to_string(training.fold + 1)) + ".onnx";
+}
+
+Result<void> study::writeFoldModel(TrainedModel model, const Scenario& scenario, const std::string& path)
+{
+    model.backboneSource = scenario.model.backbone;
+    const Result<std::string> bytes = toOnnx(model);
+    std::error_code ignored;  // Writing the file reports a better error.
+    std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
+    return bytes ? platform::writeFileAtomically(path, *bytes) : bytes.error();
+}
+
+}  // namespace gossip

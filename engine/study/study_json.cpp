@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/core/json/json_archive.h"
+#include "engine/core/spec/data_path.h"
+#include "engine/core/spec/enum_names.h"
+#include "engine/scenario/parser.h"
+#include "engine/study/prices.h"
+#include "engine/study/study_folder.h"
+#include "engine/study/study_page.h"
+
+#include <array>
+
+namespace gossip {
+
+template <>
+struct EnumNames<StudyVerdict> {
+    static constexpr std::array<std::pair<StudyVerdict, const char*>, 8> kAll{
+        {{StudyVerdict::checkData, "check-data"},
+         {StudyVerdict::missesUnknown, "misses-unknown"},
+         {StudyVerdict::notUsable, "not-usable"},
+         {StudyVerdict::together, "together"},
+         {StudyVerdict::togetherForUnseenKinds, "together-for-unseen-kinds"},
+         {StudyVerdict::alone, "alone"},
+         {StudyVerdict::open, "open"},
+         {StudyVerdict::singleSite, "single-site"}}};
+};
+
+namespace {
+
+constexpr int kStudySchema = 4;
+
+void argumentFields(JsonArchive& json, TextArgument& argument)
+{
+    json.field("text", argument.text);
+    json.field("translatable", argument.isTranslatable);
+    json.optionalField("arguments", argument.arguments, argumentFields);
+}
+
+/// The template and its arguments are stored, so that the text can be shown in any language.
+void localizedTextFields(JsonArchive& json, LocalizedText& text)
+{
+    json.field("text", text.text);
+    json.field("arguments", text.arguments, argumentFields);
+}
+
+void studyDataFields(JsonArchive& json, StudyData& data)
+{
+    json.field("is_table", data.isTable);
+    json.field("own_site", data.ownSite);
+    json.field("shares_lone_models", data.sharesLoneModels);
+    json.field("folds", data.folds);
+    json.field("classes", data.classes);
+    json.field("good_class", data.goodClass);
+    json.field("sites", data.sites, [](JsonArchive& entry, SiteCounts& site) {
+        entry.field("name", site.name);
+        entry.field("fingerprint", site.fingerprint);
+        entry.field("test_samples", site.testSamples);
+        entry.field("test_parts", site.testParts);
+        entry.field("training_parts", site.trainingParts);
+        entry.field("views", site.views);
+    });
+    json.field("source_bytes", data.sourceBytes);
+    json.field("to_fix", data.doubts.toFix, localizedTextFields);
+    json.field("warnings", data.doubts.warnings, localizedTextFields);
+    json.field("assumptions", data.doubts.assumptions, localizedTextFields);
+    json.field("shortcut", data.doubts.shortcut, localizedTextFields);
+    json.field("shrinking", data.doubts.shrinking, localizedTextFields);
+    json.field("is_synthetic", data.doubts.isSynthetic);
+    json.field("labels_changed", data.doubts.corrections.changed);
+    json.field("samples_left_out", data.doubts.corrections.leftOut);
+    json.field("images_added", data.doubts.corrections.added);
+}
+
+void estimateFields(JsonArchive& json, Estimate& estimate)
+{
+    estimate.interval = estimate.interval.value_or(ConfidenceInterval());
+    json.field("mean", estimate.mean);
+    json.field("low", estimate.interval->low);
+    json.field("high", estimate.interval->high);
+}
+
+/// \param errorKey  Null if the errors are unknown. They are then left out, so that no script reads them as 0.
+void studyArmFields(JsonArchive& json, StudyArmResult& arm, const char* errorKey)
+{
+    const auto testFields = [errorKey](JsonArchive& test, Estimate& value) {
+        test.field(errorKey, value, estimateFields);
+    };
+    if (errorKey != nullptr) {
+        json.field("own", arm.own, testFields);
+        json.field("unseen", arm.unseen, testFields);
+    }
+    json.field("by_site", arm.bySite, [errorKey](JsonArchive& entry, SiteCurve& site) {
+        entry.field("curve", site.curve, [errorKey](JsonArchive& stop, OperatingPoint& point) {
+            stop.field("false_alarms", point.falseAlarms);
+            if (errorKey != nullptr) {
+                stop.field(errorKey, point.error);
+            }
+            stop.field("threshold", point.threshold);
+        });
+        entry.field("mistakes", site.mistakes);
+        entry.field("threshold_samples", site.thresholdSamples);
+        entry.optionalField("mean", site.scaling.mean);
+        entry.optionalField("deviation", site.scaling.deviation);
+        entry.field("heat_gain", site.heatScale.gain);
+        entry.field("heat_offset", site.heatScale.offset);
+        entry.optionalField("products", site.scaling.byProduct, [](JsonArchive& product, auto& scaling) {
+            product.field("mean", scaling.mean);
+            product.field("deviation", scaling.deviation);
+        });
+    });
+}
+
+void repeatFields(JsonArchive& json, RepeatComparison& repeat)
+{
+    const auto countFields = [](JsonArchive& entry, RepeatComparison::Counts& counts) {
+        entry.field("defects", counts.defects);
+        entry.field("missed", counts.missed);
+        entry.field("good", counts.good);
+        entry.field("false_alarms", counts.falseAlarms);
+    };
+    json.field("before", repeat.before, countFields);
+    json.field("after", repeat.after, countFields);
+}
+
+void studyFields(JsonArchive& json, Study& study)
+{
+    json.field("recommendation", study.verdict);
+    json.field("false_alarm_rate", study.falseAlarmRate);
+    json.field("data", study.data, studyDataFields);
+    const bool hasDefects = study.data.isConsistent() && study.data.scoredDefects() > 0.0;
+    const char* errorKey = !hasDefects ? nullptr : study.data.goodClass ? "missed" : "balanced_error";
+    if (study.hasSites() && hasDefects) {
+        json.field("own_gain", study.ownGain, estimateFields);
+        json.field("unseen_gain", study.unseenGain, estimateFields);
+    }
+    json.field("arms", study, [errorKey](JsonArchive& arms, Study& whole) {
+        for (std::size_t i = 0; i < whole.arms.size(); ++i) {
+            arms.optionalField(
+                nameOf(StudyArm(i)).c_str(), whole.arms[i],
+                [errorKey](JsonArchive& entry, StudyArmResult& arm) { studyArmFields(entry, arm, errorKey); });
+        }
+    });
+    json.optionalField("repeat", study.repeat, repeatFields);
+    json.field("bytes_sent", study.bytesSent);
+}
+
+}  // namespace
+
+std::string studyJson(Study study)
+{
+    JsonArchive json;
+    json.derived("schema_version", kStudySchema);
+    json.derived("headline", studyPage(study).headline.str());
+    json.derived("is_complete", study.isComplete());
+    studyFields(json, study);
+    json.derived("stops", study.stops());
+    json.derived("prices", JsonArchive::Output::parse(pricesJson(study.prices)));
+    json.derived("scenario", JsonArchive::Output::parse(toJson(withoutFolders(study.scenario))));
+    // Names come from file names, so invalid UTF-8 is replaced instead of rejected.
+    return json.output().dump(2, ' ', false, JsonArchive::Output::error_handler_t::replace) + "\n";
+}
+
+Result<Study> parseStudyJson(const std::string& text)
+{
+    const auto isShallow = [](int depth, auto, auto&) { return depth < 32; };  // Nested texts are read recursively.
+    const JsonArchive::Input input = JsonArchive::Input::parse(text, isShallow, false);
+    JsonArchive json(input);
+    if (const JsonArchive::Input& version = json.input("schema_version");
+        version.is_number() && version != kStudySchema) {
+        return error(GOSSIP_TEXT("This study is from another version of Gossip Lab. Open it there, or run it again."));
+    }
+    Study study;
+    studyFields(json, study);
+    json.require("arms", study.isConsistent());
+    if (!json.invalidKey().empty()) {
+        return error(GOSSIP_TEXT("%1 is damaged: %2"), {"study.json", json.invalidKey()});
+    }
+    return study;
+}
+
+}  // namespace gossip

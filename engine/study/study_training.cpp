@@ -1,0 +1,280 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/study/study_training.h"
+
+#include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/learning/model_files/onnx_reader.h"
+#include "engine/run/run.h"
+#include "engine/scenario/keys/keys.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+#include <memory>
+#include <thread>
+
+namespace gossip {
+
+namespace {
+
+/// Replaces each group of workers by one worker, so that training alone gives one model per site.
+void mergeWorkersOfEachSite(Scenario& scenario)
+{
+    const std::vector<int> siteOfWorker = scenario.groupOfWorker();
+    WorkersSpec& workers = scenario.workers;
+    if (workers.groups.size() < 2 || std::ranges::count(siteOfWorker, -1) > 0) {
+        return;
+    }
+    if (int(workers.groups.size()) < workers.count) {
+        // These settings are about single workers and have no meaning for the merged ones.
+        scenario.dataset.labelNoiseByWorker.clear();
+        scenario.topology = {};
+        scenario.topologyChanges.clear();
+        workers.speed.clear();
+        workers.count = int(workers.groups.size());
+        for (int site = 0; site < workers.count; ++site) {
+            workers.groups[std::size_t(site)].second = {site};
+        }
+    }
+    workers.names.assign(std::size_t(workers.count), {});
+    for (const auto& [name, members] : workers.groups) {
+        workers.names[std::size_t(members.front())] = name;
+    }
+}
+
+/// Appends the sections or keys \p paths, whatever their values are.
+void appendUnused(std::vector<UnusedSetting>& unused, const char* reason, const std::vector<std::string>& paths)
+{
+    for (const std::string& path : paths) {
+        unused.push_back({path, {reason, {}}, true});
+    }
+}
+
+void appendArrangedByStudy(std::vector<UnusedSetting>& unused, const Scenario& scenario)
+{
+    std::vector<std::string> paths{"dataset.split.validation_share",
+                                   "dataset.split.test_share",
+                                   "stop.target_accuracy",
+                                   "recording",
+                                   "evaluation",
+                                   "checkpoint"};
+    // The budget is the first of the limits in steps, epochs and seconds.
+    if (scenario.stop.steps > 0) {
+        paths.emplace_back("stop.epochs");
+    }
+    if (scenario.stop.steps > 0 || scenario.stop.epochs > 0.0) {
+        paths.emplace_back("stop.seconds");
+    }
+    if (!scenario.dataset.labelNoiseByWorker.empty()) {
+        paths.emplace_back("dataset.label_noise");
+    }
+    const Scenario studied = studyScenario(scenario);
+    if (studied.workers.names != scenario.workers.names) {
+        paths.emplace_back("workers.names");
+    }
+    if (studied.clock != scenario.clock) {
+        paths.emplace_back("clock");
+    }
+    if (studied.workers.stepMs != scenario.workers.stepMs) {
+        paths.emplace_back("workers.step_ms");
+    }
+    appendUnused(unused, GOSSIP_TEXT("A study arranges this itself; it is meant for single runs."), paths);
+    if (studied.workers.count != scenario.workers.count) {
+        appendUnused(unused, GOSSIP_TEXT("A study merges the workers of each site into one."),
+                     {"topology", "topology_changes", "workers.speed", "workers.count"});
+    }
+}
+
+/// These are the settings that armScenario() does not pass on to the one model of a study without sites.
+void appendUnusedWithoutSites(std::vector<UnusedSetting>& unused, const Scenario& scenario)
+{
+    appendUnused(unused,
+                 GOSSIP_TEXT("A study divides the data only by their sites, and trains one model if they name none."),
+                 {"dataset.partition"});
+    std::vector<std::string> paths{"protocol",       "topology",      "topology_changes",    "network",
+                                   "workers.groups", "workers.speed", "workers.step_jitter", "workers.names"};
+    if (scenario.stop.steps > 0 || scenario.stop.epochs > 0.0) {
+        paths.emplace_back("workers.step_ms");
+    }
+    for (const scenario::Key* key : scenario::overridableKeys(scenario.protocol.id)) {
+        if (key->belongsToProtocol()) {
+            paths.push_back(scenario::overridePath(scenario.protocol.id, *key));
+        }
+    }
+    appendUnused(unused, GOSSIP_TEXT("Without sites, a study trains one model, and nothing is exchanged."), paths);
+}
+
+void appendTuningOfOtherProtocols(std::vector<UnusedSetting>& unused, const Scenario& scenario)
+{
+    std::vector<std::string> paths;
+    for (const ProtocolInfo& protocol : protocols()) {
+        if (protocol.id != scenario.protocol.id) {
+            paths.push_back(pathTo(scenario::kOverridesKey, protocol.id));
+        }
+    }
+    appendUnused(unused, GOSSIP_TEXT("A study uses only the protocol of protocol.id."), paths);
+}
+
+}  // namespace
+
+Scenario studyScenario(Scenario scenario)
+{
+    constexpr double kStepMs = 10.0;
+    scenario.clock = Clock::simulated;
+    scenario.nodes = {};
+    if (scenario.workers.stepMs <= 0.0 || scenario.workers.measureStep) {
+        scenario.workers.stepMs = kStepMs;
+        scenario.workers.measureStep = false;
+    }
+    const StopSpec stop = scenario.stop;
+    const double stepsInTime = std::ceil(stop.seconds * 1000.0 / scenario.workers.stepMs) * scenario.workers.count;
+    scenario.stop = stop.steps > 0      ? StopSpec{.steps = stop.steps}
+                    : stop.epochs > 0.0 ? StopSpec{.epochs = stop.epochs}
+                                        : StopSpec{.steps = std::uint64_t(stepsInTime)};
+    mergeWorkersOfEachSite(scenario);
+    for (int site = int(scenario.workers.names.size()); site < scenario.workers.count; ++site) {
+        scenario.workers.names.push_back(std::to_string(site + 1));
+    }
+    scenario.dataset.split.validationShare = 0.0;
+    scenario.evaluation.goal = 0.0;
+    return scenario;
+}
+
+bool isDividedBySites(const Scenario& scenario)
+{
+    const PartitionKind kind = scenario.dataset.partition.kind;
+    return kind == PartitionKind::sites || kind == PartitionKind::groups;
+}
+
+std::vector<UnusedSetting> unusedInStudy(Scenario scenario)
+{
+    std::vector<UnusedSetting> unused;
+    if (!isDividedBySites(scenario)) {
+        appendUnusedWithoutSites(unused, scenario);
+    }
+    appendArrangedByStudy(unused, scenario);
+    appendTuningOfOtherProtocols(unused, scenario);
+    scenario.clock = Clock::simulated;
+    std::ranges::copy(unusedSettings(scenario), std::back_inserter(unused));
+    return unused;
+}
+
+namespace study {
+
+std::vector<Training> trainingsOf(const Study& study)
+{
+    std::vector<Training> all;
+    for (int fold = 0; fold < study.data.folds || fold == study.exportedFold(); ++fold) {
+        for (const StudyArm arm : {StudyArm::gossip, StudyArm::local, StudyArm::centralized}) {
+            if (study.hasArm(arm)) {
+                all.push_back({arm, fold});
+            }
+        }
+    }
+    return all;
+}
+
+double bytesSentBy(const Study& study, StudyArm arm)
+{
+    const std::vector<Training> all = trainingsOf(study);
+    for (std::size_t i = 0; i < std::min(all.size(), study.bytesSent.size()); ++i) {
+        if (all[i].arm == arm && all[i].fold == study.exportedFold()) {
+            return study.bytesSent[i].value_or(0.0);
+        }
+    }
+    return 0.0;
+}
+
+Scenario armScenario(Scenario scenario, StudyArm arm, bool hasSites)
+{
+    scenario.evaluation.everyS = 3600.0;  // Only the final model counts.
+    scenario.dataset.partition = {};
+    if (hasSites && arm == StudyArm::centralized) {
+        scenario.protocol = {};
+        scenario.protocol.id = "allreduce";
+        scenario.network = {};
+        scenario.topology = {};
+        scenario.topologyChanges.clear();
+    }
+    if (hasSites && arm != StudyArm::local) {
+        scenario.dataset.partition.kind = PartitionKind::sites;
+        return scenario;
+    }
+    Scenario single;
+    std::tie(single.name, single.seed, single.dataset, single.model, single.training, single.evaluation) = std::tie(
+        scenario.name, scenario.seed, scenario.dataset, scenario.model, scenario.training, scenario.evaluation);
+    single.dataset.labelNoiseByWorker.clear();
+    single.clock = Clock::simulated;
+    single.protocol.id = "isolated";
+    single.workers.count = 1;
+    single.workers.stepMs = 1.0;
+    single.stop = {.epochs = scenario.stop.epochs,
+                   .steps = scenario.stop.steps / std::uint64_t(scenario.workers.count)};
+    if (arm == StudyArm::centralized) {
+        // A single site gets the budget of all workers, with their batches in one.
+        constexpr int kMaxBatch = 512;
+        const int batches = std::clamp(kMaxBatch / scenario.training.batch, 1, scenario.workers.count);
+        single.training.batch *= batches;
+        single.stop.steps = scenario.stop.steps / std::uint64_t(batches);
+    }
+    return single;
+}
+
+bool hasSomethingToLearn(const Study& study, StudyArm arm, std::size_t site)
+{
+    const StudyData& data = study.data;
+    std::uint64_t defects = 0;
+    for (std::size_t each = 0; each < data.sites.size(); ++each) {
+        for (std::size_t label = 0; label < data.classes.size(); ++label) {
+            const bool counts = int(label) != data.goodClass && (arm != StudyArm::local || each == site);
+            defects += counts ? data.sites[each].trainingParts[label] : 0;
+        }
+    }
+    return defects > 0 || !study.hasHeatMaps();
+}
+
+Result<TrainedModel> readFoldModel(const Study& study, const std::string& folder, Training training, std::size_t site)
+{
+    Result<TrainedModel> model = readModel(modelPath(folder, training, site));
+    if (model && !hasSomethingToLearn(study, training.arm, site)) {
+        std::ranges::fill(model->parameters, 0.0F);
+    }
+    return model;
+}
+
+double poolingBytes(std::size_t bytesOfSum, std::size_t sites)
+{
+    return sites > 1 ? 2.0 * double(sites * bytesOfSum) : 0.0;
+}
+
+Result<TrainedArm> train(const Scenario& scenario, const DatasetPtr& data, int threads,
+                         const std::function<bool()>& shouldContinue)
+{
+    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Run> run, Run::start(scenario, data, {.folder = {}, .threads = threads}));
+    while (!run->hasEnded()) {
+        if (!shouldContinue()) {
+            return stoppedError();
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(5));
+    }
+    const Summary& summary = run->wait();
+    if (summary.outcome != RunState::finished) {
+        return summary.stoppedBy == "divergence" ? divergedError() : Error{summary.reason};
+    }
+    GOSSIP_TRY_ASSIGN(TrainedModel model, run->trainedModel({}));
+    return TrainedArm{std::move(model), double(summary.totalBytes())};
+}
+
+Error divergedError()
+{
+    return error(
+        GOSSIP_TEXT("A training of the study has diverged. Start a new study with a lower training.learning_rate."));
+}
+
+Error stoppedError()
+{
+    return error(GOSSIP_TEXT("The study was stopped."));
+}
+
+}  // namespace study
+
+}  // namespace gossip

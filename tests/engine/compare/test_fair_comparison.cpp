@@ -1,0 +1,257 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/catalog.h"
+#include "engine/compare/result/comparison_result.h"
+#include "engine/run/folder/predictions.h"
+#include "tests/support/comparisons.h"
+#include "tests/support/digit_runs.h"
+
+#include <QtTest>
+
+#include <cmath>
+#include <filesystem>
+#include <fstream>
+
+namespace test_fair_comparison {
+
+using namespace gossip;
+using namespace gossip::test;
+
+namespace {
+
+Result<DatasetPtr> load(const Scenario& scenario)
+{
+    return datasets::loadForTraining(scenario);
+}
+
+Result<ComparisonOutcome> run(const ComparisonRequest& request, const QTemporaryDir& dir, bool resume = false)
+{
+    const Result<ComparisonPlan> plan = planComparison(request, load);
+    GOSSIP_TRY(plan);
+    const auto running = Comparison::start(*plan, load, {.folder = dir.path().toStdString(), .resume = resume});
+    GOSSIP_TRY(running);
+    return (*running)->wait();
+}
+
+ComparisonResult compared(const ComparisonRequest& request)
+{
+    const QTemporaryDir dir;
+    return comparisonResult(*run(request, dir), dir.path().toStdString());
+}
+
+/// Returns the verdict on perfect models with these times to the target, by variant and seed. 0 means not within the
+/// 10 s, and a negative time that the run has no result.
+QString verdictOfPlan(const ComparisonPlan& plan, const std::vector<std::vector<double>>& times)
+{
+    const QTemporaryDir dir;
+    const std::string folder = dir.path().toStdString();
+    ComparisonOutcome outcome;
+    outcome.plan = plan;
+    outcome.isComplete = true;
+    for (const Trial& trial : outcome.plan.runs) {
+        ModelPredictions model;
+        model.test.labels = model.test.predicted = {0, 1, 0, 1};
+        std::filesystem::create_directories(trialFolder(folder, trial));
+        std::ofstream(trialFolder(folder, trial) + "/predictions.csv") << predictionsCsv({model});
+        TrialResult& row = outcome.rows.emplace_back();
+        row.run = outcome.rows.size() - 1;
+        row.protocol = trial.protocol;
+        row.seed = trial.seed;
+        row.messages = 1;
+        for (int tenth = 0; tenth <= 100; ++tenth) {
+            row.curve.push_back({.timeS = tenth / 10.0});
+        }
+        const double timeS = times[trial.variant][trial.seed];
+        row.score = timeS >= 0.0 ? std::optional(1.0) : std::nullopt;
+        row.timeToTargetS = timeS > 0.0 ? std::optional(timeS) : std::nullopt;
+    }
+    return QString::fromStdString(comparisonResult(outcome, folder).verdict.str());
+}
+
+QString verdictOn(const std::vector<double>& gossip, const std::vector<double>& rival)
+{
+    return verdictOfPlan(
+        *planComparison({.scenario = documentFrom(kDigitRun, {"evaluation.goal=0.9", "stop.steps=4000"}),
+                         .protocols = {"gosgd", "local-sgd"},
+                         .seeds = {0, 1, 2}}),
+        {gossip, rival});
+}
+
+}  // namespace
+
+/// Tests what makes a comparison a fair race: equal time, the verdict on time, tuning and matched traffic.
+class TestFairComparison : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theVerdictLeadsWithTime();
+    void aLeadThatDoesNotWinHasNoFactor();
+    void anOverrideNamesOnlyTheVariantsOfItsProtocol();
+    void theFastestVariantLeadsInWhateverOrderTheyAreListed();
+    void protocolsMeetOnTheLastNetworkThatHasResults();
+    void allVariantsGetTheSameTime();
+    void matchedTrafficAccountsForWaiting();
+    void aSmallChangeOfTheBudgetKeepsTheWinner();
+    void tuningGoesOnUntilTheBestIsSurrounded();
+    void seedsCanBeAdded();
+};
+
+void TestFairComparison::theVerdictLeadsWithTime()
+{
+    QCOMPARE(verdictOn({4, 4, 4}, {7.2, 8, 8.8}),
+             "GoSGD wins: it reaches 90 % in 4.00 s, 2.0 times as fast as Local SGD (8.00 s).");
+    QCOMPARE(verdictOn({2, 2, 2}, {0, 0, 0}),
+             "GoSGD wins: it reaches 90 % in 2.00 s, while Local SGD misses it in 3 of 3 runs.");
+    QCOMPARE(verdictOn({5, 7, 9}, {0, 0, 0}),
+             "GoSGD reaches 90 % in 7.00 s and Local SGD does not, but a winner needs more seeds or longer runs.");
+    QVERIFY(verdictOn({9, 9, 0}, {2, 2, 2}).endsWith("while GoSGD misses it in 1 of 3 runs."));
+    QCOMPARE(verdictOn({1, 1, 0}, {6, 6, 6}), "The runs are too short to name a winner: the time to 90 % is at least "
+                                              "4.00 s for GoSGD and 6.00 s for Local SGD.");
+    QCOMPARE(verdictOn({0, 0, 0}, {0, 0, 0}),
+             "Too close to call in 3 runs: the accuracy is 100.0 % for GoSGD and 100.0 % for Local SGD.");
+}
+
+void TestFairComparison::aLeadThatDoesNotWinHasNoFactor()
+{
+    QCOMPARE(verdictOn({1, 1, 1}, {1.1, 1.1, 1.1}),  // The lead is one evaluation.
+             "Too close to call in 3 runs: the time to 90 % is 1.00 s for GoSGD and 1.10 s for Local SGD.");
+    QVERIFY(verdictOn({1, 2, 3}, {3, 2, 1}).startsWith("Too close to call"));
+    // The times differ by 0 and ±d of their mean, so by hand the lead of ln 2, less one evaluation, is significant
+    // while ln 2 − ln 1.025 > 4.303 d / √3, which is up to d = 0.269.
+    QVERIFY(verdictOn({4, 4, 4}, {6, 8, 10}).startsWith("GoSGD wins"));
+    QVERIFY(verdictOn({4, 4, 4}, {5.7, 8, 10.3}).startsWith("Too close to call"));
+}
+
+void TestFairComparison::anOverrideNamesOnlyTheVariantsOfItsProtocol()
+{
+    const ComparisonPlan plan = planOf(smallComparison(R"("variants": [
+        {"set": {"protocol.id": "update-gossip", "protocol_overrides.update-gossip.density": 0.3}},
+        {"set": {"protocol.id": "easgd", "protocol_overrides.easgd.learning_rate": 0.1}},
+        {"set": {"protocol.id": "easgd", "protocol_overrides.easgd.learning_rate": 0.2}}])"));
+    ComparisonOutcome outcome;
+    outcome.plan = plan;
+    const ComparisonResult result = comparisonResult(outcome, "");
+    QCOMPARE(result.variants[0].name.str(), "Update gossip");
+    QCOMPARE(result.variants[2].name.str(), "EASGD, Learning rate 0.2");
+    for (const ComparisonPlan& each : {plan, planOf(experimentJson(plan, "."))}) {
+        QCOMPARE(each.notes.size(), std::size_t(1));
+        QCOMPARE(each.notes[0].str(), "Update gossip sends to all peers and relays nothing.");
+    }
+}
+
+void TestFairComparison::theFastestVariantLeadsInWhateverOrderTheyAreListed()
+{
+    const std::array<std::string, 3> variants = {
+        R"({"name": "0", "set": {"protocol.id": "gosgd"}})", R"({"name": "1", "set": {"protocol.id": "d-psgd"}})",
+        R"({"name": "2", "set": {"protocol.id": "gosgd", "network.loss": 0.3}})"};
+    std::array<std::size_t, 3> order = {0, 1, 2};
+    do {
+        const ComparisonPlan plan = planOf(smallComparison(R"("seeds": [0], "variants": [)" + variants[order[0]] + "," +
+                                                           variants[order[1]] + "," + variants[order[2]] + "]"));
+        for (std::size_t fastest = 0; fastest < order.size(); ++fastest) {
+            std::vector<std::vector<double>> times(order.size(), {4.0});
+            times[fastest] = {2.0};
+            const QString verdict = verdictOfPlan(plan, times);
+            QVERIFY2(verdict.contains(QStringLiteral(" is 2.0 s for %1 and 4.0 s").arg(order[fastest])),
+                     qPrintable(verdict));
+        }
+    } while (std::ranges::next_permutation(order).found);
+}
+
+void TestFairComparison::protocolsMeetOnTheLastNetworkThatHasResults()
+{
+    const ComparisonPlan plan = planOf(
+        smallComparison(R"("seeds": [0], "protocols": ["gosgd", "d-psgd"], "vary": {"network.loss": [0, 0.3]})"));
+    const auto verdictIf = [&plan](double lossyS) {
+        std::vector<std::vector<double>> times;
+        for (const auto& variant : plan.variants) {
+            times.push_back({(variant.values[0] == "0.3" ? lossyS : 1.0) * (variant.protocol == "gosgd" ? 1.0 : 2.0)});
+        }
+        return verdictOfPlan(plan, times);
+    };
+    QCOMPARE(verdictIf(3.0), "Message loss 30 % — A winner needs at least three seeds: the time to 50 % is 3.0 s for "
+                             "GoSGD and 6.0 s for D-PSGD.");
+    QVERIFY2(verdictIf(-1.0).startsWith("Message loss 0 % — "), qPrintable(verdictIf(-1.0)));
+}
+
+void TestFairComparison::allVariantsGetTheSameTime()
+{
+    ComparisonRequest request{.scenario =
+                                  documentFrom(kDigitRun, {"network.latency_ms=30", "stop.steps=0", "stop.epochs=5"}),
+                              .protocols = {"isolated", "allreduce"},
+                              .seeds = {1}};
+    const ComparisonResult byTime = compared(request);
+    QCOMPARE(byTime.variants[1].timeS->mean, byTime.variants[0].timeS->mean);
+    QVERIFY(std::abs(byTime.variants[1].waitedShare->mean - 0.75) < 0.02);
+    request.hasEqualTime = false;
+    const ComparisonResult byEpochs = compared(request);
+    QCOMPARE(byEpochs.variants[0].timeS->mean, byTime.variants[0].timeS->mean);
+    QVERIFY(byEpochs.variants[1].timeS->mean > 3.5 * byTime.variants[1].timeS->mean);
+}
+
+void TestFairComparison::matchedTrafficAccountsForWaiting()
+{
+    for (const char* cause : {"network.latency_ms=50", "workers.speed=[1,1,1,0.3]", "network.bandwidth_mbps=0.4",
+                              R"(faults=[{"at_s":0,"kind":"slow","workers":[1],"factor":3}])"}) {
+        const ComparisonResult result = compared({.scenario = documentFrom(kDigitRun, {cause}),
+                                                  .protocols = {"gosgd-rr", "local-sgd", "easgd"},
+                                                  .trafficBudgets = {250e3},
+                                                  .seeds = {1}});
+        for (const VariantResult& variant : result.variants) {
+            QVERIFY2(std::abs(variant.bytesSent->mean / 250e3 - 1.0) < kTrafficTolerance,
+                     (variant.name.str() + ", " + cause).c_str());
+        }
+    }
+}
+
+void TestFairComparison::aSmallChangeOfTheBudgetKeepsTheWinner()
+{
+    for (const double budget : {100e3, 103e3}) {
+        const ComparisonResult result = compared(
+            {.scenario = documentFrom(kDigitRun), .protocols = {"gosgd-rr", "local-sgd"}, .trafficBudgets = {budget}});
+        QVERIFY(result.hasWinner && result.leader == 1U && std::abs(result.variants[1].score->mean - 0.82) < 0.025);
+    }
+}
+
+void TestFairComparison::tuningGoesOnUntilTheBestIsSurrounded()
+{
+    const ComparisonResult result =
+        compared({.scenario = documentFrom(kDigitRun, {"training.learning_rate=0.001", "stop.steps=400"}),
+                  .protocols = {"gosgd-rr"},
+                  .seeds = {1, 2},
+                  .tunes = true});
+    const Trial& best = result.variants[0].firstRun;
+    QVERIFY(result.isComplete && best.learningRate > 0.01 && best.exchangeRate > 0.1);
+    QVERIFY(std::ranges::max(result.plan.runs, {}, &Trial::learningRate).learningRate > best.learningRate);
+    const Scenario second = *trialScenario(result.plan, result.plan.runs.back());
+    QVERIFY(second.seed == 2 && second.training.learningRate == best.learningRate &&
+            second.protocol.parameters.at("probability") == best.exchangeRate);
+}
+
+void TestFairComparison::seedsCanBeAdded()
+{
+    for (const bool tunes : {false, true}) {
+        const QTemporaryDir extended;
+        const QTemporaryDir atOnce;
+        ComparisonRequest request{.scenario = documentFrom(kDigitRun, {"stop.steps=200"}),
+                                  .protocols = {"gosgd", "allreduce"},
+                                  .seeds = {1, 2},
+                                  .tunes = tunes};
+        const std::string kept =
+            trialFolder(extended.path().toStdString(), run(request, extended)->plan.runs.back()) + "/summary.json";
+        const auto written = std::filesystem::last_write_time(kept);
+        request.seeds = {3, 2};
+        QVERIFY(!run(request, extended));
+        QVERIFY(run(request, extended, true)->isComplete);
+        QVERIFY(std::filesystem::last_write_time(kept) == written);
+        request.seeds = {1, 2, 3};
+        QVERIFY(run(request, atOnce));
+        for (const char* name : {"comparison.csv", "runs.csv", "experiment.json"}) {
+            QCOMPARE(contentOf(extended.filePath(name).toStdString()), contentOf(atOnce.filePath(name).toStdString()));
+        }
+    }
+}
+
+QTEST_GUILESS_MAIN(TestFairComparison)
+
+}  // namespace test_fair_comparison
+
+#include "test_fair_comparison.moc"

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Checks what the guided demo tells its audience, on the simulated clock.
+#include "datasets/catalog/catalog.h"
+#include "engine/compare/race.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/lessons/demo.h"
+#include "engine/report/demo_report.h"
+#include "engine/run/run.h"
+#include "engine/scenario/parser.h"
+#include "tests/support/seeds.h"
+
+#include <QFile>
+#include <QTest>
+
+#include <algorithm>
+
+namespace test_demo_story {
+
+using namespace gossip;
+
+class TestDemoStory : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        QFile file(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/scenarios/%1.json").arg(kDemoScenario));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const auto scenario = ScenarioDocument::parse(file.readAll().toStdString(), {"clock=simulated"});
+        QVERIFY(scenario);
+        m_scenario = *scenario;
+        const auto data = datasets::load(m_scenario.scenario().dataset);
+        QVERIFY(data);
+        m_data = *data;
+    }
+
+    void togetherTheyMissLess()
+    {
+        for (int seed = 1; seed <= test::seeds(20); ++seed) {
+            const auto alone = start(scenarioOf(DemoRun::alone, seed));
+            alone->runUntil(15.0);
+            const auto together = start(scenarioOf(DemoRun::together, seed));
+            together->runUntil(15.0);
+            QVERIFY(demoErrors(*together)->missed < 0.5 * demoErrors(*alone)->missed);
+        }
+    }
+
+    void aCutHoldsThemBackUntilItEnds()
+    {
+        for (int seed = 1; seed <= test::seeds(20); ++seed) {
+            const auto broken = start(scenarioOf(DemoRun::broken, seed));
+            const Fault cut = broken->scenario().faults.front();
+            const auto accuracyAt = [&](double timeS, int worker) {
+                broken->runUntil(timeS);
+                return broken->evaluate({worker}, {.samples = 400})->accuracy;
+            };
+            const double before = accuracyAt(cut.atS, 0);
+            const double others = accuracyAt(cut.atS + *cut.forS - 0.1, 0);
+            const double cutOff = accuracyAt(cut.atS + *cut.forS - 0.1, kDemoCutWorker);
+            const double returned = accuracyAt(30.0, kDemoCutWorker);
+            qInfo("before %.2f, the others %.2f, cut off %.2f, returned %.2f", before, others, cutOff, returned);
+            QVERIFY(others > before && others < 0.9 && cutOff < others && returned > 0.9);
+        }
+    }
+
+    void thePresenterCanTalkForFiveMinutes()
+    {
+        const auto together = start(scenarioOf(DemoRun::together, 1));
+        for (int minute = 1; minute <= 5; ++minute) {
+            together->runUntil(60.0 * minute);
+            QVERIFY(together->evaluate({minute % 3}, {.samples = 400})->accuracy > 0.95);
+        }
+    }
+
+    /// The last scenes say that loss slows all-reduce most, and that nobody wins without it.
+    void theMeasuredRacesSupportTheLastScenes()
+    {
+        const auto races = readDemoRaces(m_scenario);
+        QVERIFY(races);
+        QCOMPARE(races->withLoss.allReduce.winner, races->withLoss.gossip.protocol);
+        QVERIFY(races->withoutLoss.allReduce.winner.empty() && races->withoutLoss.localSgd.winner.empty());
+        QVERIFY(races->withoutLoss.allReduce.timeToTargetS() < races->withoutLoss.gossip.timeToTargetS());
+        const auto delayS = [&races](auto racer) {
+            return (races->withLoss.*racer).timeToTargetS() - (races->withoutLoss.*racer).timeToTargetS();
+        };
+        QVERIFY(delayS(&MeasuredRaces::allReduce) >
+                std::max(
+                    {delayS(&MeasuredRaces::gossip), delayS(&MeasuredRaces::localSgd), delayS(&MeasuredRaces::goSgd)}));
+    }
+
+    void theChartAgreesWithTheHeadline()
+    {
+        const auto races = readDemoRaces(m_scenario);
+        for (const MeasuredRaces& each : {races->withLoss, races->withoutLoss}) {
+            for (const MeasuredRaces::Rival& rival : {each.allReduce, each.localSgd}) {
+                QCOMPARE(rival.curve.back().back(), m_scenario.scenario().effectiveTargetAccuracy());
+                if (!rival.winner.empty()) {
+                    QCOMPARE(each.gossip.timeToTargetS() < rival.timeToTargetS(), isGossip(rival.winner));
+                    QCOMPARE(rival.gossipWon > rival.gossipLost, isGossip(rival.winner));
+                }
+            }
+        }
+    }
+
+    void theHeadlineFollowsEachVerdict()
+    {
+        MeasuredRaces races = readDemoRaces(m_scenario)->withLoss;
+        const auto says = [&races](const char* againstAllReduce, const char* againstLocalSgd, const char* ending) {
+            races.allReduce.winner = againstAllReduce;
+            races.localSgd.winner = againstLocalSgd;
+            return report::raceHeadline(races).str().ends_with(ending);
+        };
+        QVERIFY(says("update-gossip", "update-gossip", "beats All-reduce and Local SGD."));
+        QVERIFY(says("update-gossip", "", "beats All-reduce but not Local SGD."));
+        QVERIFY(says("", "update-gossip", "beats Local SGD but not All-reduce."));
+        QVERIFY(says("", "", "does not beat All-reduce or Local SGD."));
+        QVERIFY(says("allreduce", "update-gossip", "loses to All-reduce."));
+    }
+
+    void theRivalSurvivesACutAsWellAsGossip()
+    {
+        const MeasuredRaces races = readDemoRaces(m_scenario)->withLoss;
+        const auto cut = races.typicalRace.with({R"(faults=[{"kind": "partition", "at_s": 1, "groups": [[1]]}])"});
+        const auto race = raceScenarios(*cut, races.allReduce.protocol, m_data);
+        QVERIFY(race);
+        for (const Scenario& side : *race) {
+            const auto run = start(ScenarioDocument(side));
+            run->runUntil(25.0);
+            QVERIFY(run->evaluate({0}, {.samples = 400})->accuracy > 0.7);  // It knows four of the five classes.
+        }
+    }
+
+private:
+    [[nodiscard]] ScenarioDocument scenarioOf(DemoRun run, int seed) const
+    {
+        return *demoScenario(m_scenario, run)->with({"seed=" + std::to_string(seed)});
+    }
+
+    [[nodiscard]] std::unique_ptr<Run> start(const ScenarioDocument& document) const
+    {
+        Scenario scenario = document.scenario();
+        scenario.workers.stepJitter = 0.1;  // This keeps the workers out of step, as they are in real time.
+        scenario.evaluation.everyS = 100.0;
+        return std::move(*Run::start(scenario, m_data, {.folder = {}, .threads = 1, .horizonS = 0.0}));
+    }
+
+    ScenarioDocument m_scenario;
+    DatasetPtr m_data;
+};
+
+QTEST_GUILESS_MAIN(TestDemoStory)
+
+}  // namespace test_demo_story
+
+#include "test_demo_story.moc"

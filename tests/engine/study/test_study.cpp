@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/catalog.h"
+#include "engine/learning/backbone/backbone.h"
+#include "engine/learning/backbone/heat_map.h"
+#include "engine/scenario/parser.h"
+#include "engine/study/more_detail.h"
+#include "engine/study/study_driver.h"
+#include "engine/study/study_page.h"
+#include "tests/support/sample_studies.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <algorithm>
+#include <atomic>
+#include <nlohmann/json.hpp>
+#include <set>
+
+namespace test_study {
+
+using namespace gossip;
+using namespace gossip::test;
+
+/// tests/app/cli/test_study.py compares the numbers with the oracle.
+class TestStudy : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theVerdictFollowsFromTheAnswersAndTheHeadlineFromItsBar()
+    {
+        for (const SampleStudyKind& kind : kSampleStudyKinds) {
+            const Study study = sampleStudy(kind);
+            QCOMPARE(study.verdict, kind.expected);
+            const StudyPage page = studyPage(study);
+            const StudyPage::Bar& bar =
+                *std::ranges::find(page.charts.front().bars, page.mainArm, &StudyPage::Bar::arm);
+            QCOMPARE(bar.value.mean, kind.expected == StudyVerdict::alone ? kind.alone : kind.together);
+            QVERIFY(page.headline.str().find("misses " + bar.text.str()) != std::string::npos);
+        }
+    }
+
+    void aShortcutLeadsAndShrinkingOnlyIfDefectsAreMissed()
+    {
+        for (const double missed : {0.02, 0.4}) {
+            Study study = sampleStudy({.alone = missed, .together = missed});
+            study.data.doubts.shortcut.text = "The lamp.";
+            study.data.doubts.shrinking.text = "Shrunk.";
+            const StudyPage page = studyPage(study);
+            QCOMPARE(page.warning.str(), std::string(missed > 0.1 ? "The lamp. Shrunk." : "The lamp."));
+            QCOMPARE(page.nextStep.str().find("Crop") != std::string::npos, missed > 0.1);
+        }
+    }
+
+    void theResultGivesTheRangeOfFalseAlarmsAndAsksForGoodImages()
+    {
+        const auto says = [](std::uint32_t goodImages, const std::string& text) {
+            const Study study = sampleStudy({.defects = goodImages, .sites = 1});
+            return studyPage(study).explanation.str().find(text) != std::string::npos;
+        };
+        QVERIFY(says(100, "is a setting; on new parts, expect 2.2 % to 11.1 %."));  // Wilson's interval for 5 % of 101.
+        QVERIFY(says(299, "Add good images"));
+        QVERIFY(says(300, "is a setting") && !says(300, "Add good images"));
+    }
+
+    void moreDetailIsOfferedOnlyWhereItMayHelp()
+    {
+        const auto offered = [](double missed, const char* shrinking, int height, int width) {
+            Study study = sampleStudy({.alone = missed, .together = missed});
+            study.scenario.model.backbone = "dinov2-small";
+            study.scenario.dataset.import.height = height;
+            study.scenario.dataset.import.width = width;
+            study.data.doubts.shrinking.text = shrinking;
+            const ImportSpec size = inMoreDetail(study).value_or(Scenario()).dataset.import;
+            return std::pair(size.height, size.width);
+        };
+        QCOMPARE(offered(0.4, "Shrunk.", 196, 266), std::pair(392, 532));
+        QCOMPARE(offered(0.4, "Shrunk.", 56, 896), std::pair(112, 1022));
+        QCOMPARE(offered(0.4, "Shrunk.", 392, 532), std::pair(0, 0));
+        QCOMPARE(offered(0.4, "", 196, 266), std::pair(0, 0));
+        QCOMPARE(offered(0.0, "Shrunk.", 196, 266), std::pair(0, 0));
+    }
+
+    void missesAreCountedByKindAndTheAdviceNamesTheLimit()
+    {
+        Study study = sampleStudy({.together = 0.2});
+        study.prices = {};
+        study.scenario.model.backbone = "any";
+        QCOMPARE(studyPage(study).kinds.text.str(), std::string("“dent” 20 of 100 · “crack” 20 of 100"));
+        QVERIFY(studyPage(study).nextStep.str().find("absent or misplaced") != std::string::npos);
+        study.arms[std::size_t(StudyArm::gossip)]->bySite[1].mistakes[2] = 60;
+        QCOMPARE(studyPage(study).kinds.text.str(), std::string("“crack” 60 of 100 · “dent” 20 of 100"));
+        QVERIFY(studyPage(study).nextStep.str().find("“crack”: it misses 60 of 100, against 20") != std::string::npos);
+    }
+
+    void aFewDefectsAreCountedAndNoneGiveNoMissRate()
+    {
+        for (const std::uint32_t defects : {0U, 1U, 5U}) {
+            Study study;
+            study.prices = samplePrices();
+            study.data.classes = {"good", "dent"};
+            study.data.goodClass = 0;
+            std::vector<study::SiteTally> tallies;
+            for (const std::uint32_t count : {defects, 0U}) {
+                const std::vector counts{99U, count};
+                study.data.sites.push_back({study.data.sites.empty() ? "A" : "B", {}, counts, counts, counts});
+            }
+            for (std::size_t site = 0; site < 2; ++site) {
+                study::SiteOutputs outputs;
+                for (std::uint32_t i = 0; i < 99 + study.data.sites[site].testSamples[1]; ++i) {
+                    outputs.labels.push_back(i < 99 ? 0 : 1);
+                    outputs.parts.push_back(i);
+                    outputs.folds.push_back(0);
+                    outputs.gossip.push_back(i);
+                }
+                outputs.centralized = outputs.gossip;
+                outputs.alone.assign(2, outputs.gossip);
+                tallies.push_back(tallySite(study, site, outputs, site));
+            }
+            QVERIFY(conclude(study, tallies));
+            const std::string json = studyJson(study);
+            QCOMPARE(json.find("\"missed\"") != std::string::npos, defects > 0);
+            QCOMPARE(study.costAt(StudyArm::gossip, 0).has_value(), defects > 0);
+            const StudyPage page = studyPage(*parseStudyJson(json));
+            const std::string said = defects > 0 ? "missed 0 of " + std::to_string(defects) : "misses are unknown";
+            QVERIFY2(page.headline.str().find(said) != std::string::npos, page.headline.str().c_str());
+            QVERIFY(page.nextStep.str().ends_with("in Review, and repeat the study."));
+            QCOMPARE(page.warning.str().starts_with("B has no defects"), defects > 0);
+            QCOMPARE(page.charts.empty(), defects == 0);
+        }
+    }
+
+    void everyPercentageOfMissesAgreesWithTheirCount()
+    {
+        Study study;
+        study.data.classes = {"good", "dent"};
+        study.data.goodClass = 0;
+        const std::vector counts{99U, 13U};
+        study.data.sites = {{"A", {}, counts, counts, counts}, {"B", {}, counts, counts, counts}};
+        // The threshold is 94. Two defects pass it, and four more would pass one for half of the false alarms.
+        study::SiteOutputs outputs;
+        for (std::uint32_t i = 0; i < 99 + 13; ++i) {
+            outputs.labels.push_back(i < 99 ? 0 : 1);
+            outputs.parts.push_back(i);
+            outputs.folds.push_back(0);
+            outputs.gossip.push_back(i < 99 ? i : i < 101 ? 50.5 : i < 105 ? 94.5 : 200.0);
+        }
+        outputs.centralized = outputs.gossip;
+        outputs.alone.assign(2, outputs.gossip);
+        QVERIFY(study::conclude(study, {tallySite(study, 0, outputs, 0), tallySite(study, 1, outputs, 1)}));
+        QVERIFY(study.arm(StudyArm::gossip)->own.mean > 0.25);
+
+        const StudyPage page = studyPage(study);
+        const std::string share = page.charts.front().bars.front().text.str();
+        QVERIFY2(share.starts_with("15"), share.c_str());
+        QCOMPARE(page.kinds.text.str(), std::string("“dent” 4 of 26"));
+        QVERIFY(page.headline.str().find("misses " + share) != std::string::npos);
+        QVERIFY(page.explanation.str().find(share + " against " + share) != std::string::npos);
+        QCOMPARE(page.sites.back().back().str(), share);
+        const std::vector<OperatingPoint>& curve = study.arm(StudyArm::gossip)->bySite[0].curve;
+        QCOMPARE(curve[study.ownStop()].error, 2.0 / 13.0);
+        QCOMPARE(curve[study.ownStop() - 1].error, 6.0 / 13.0);
+    }
+
+    void theMarkShowsOnAnyColorAndLeavesTheDefectUncovered()
+    {
+        const ImageShape shape{3, 112, 112};
+        const auto [rows, columns] = patchGrid(shape.height, shape.width);
+        std::vector<float> heat(std::size_t(rows * columns));
+        heat[std::size_t(rows / 2 * columns + columns / 2)] = 10.0F;
+        for (const int level : {0, 128, 255}) {
+            const std::vector<std::uint8_t> marked =
+                withHeatMap(std::vector(shape.size(), std::uint8_t(level)), shape, heat);
+            const std::span red = std::span(marked).first(112 * 112);
+            QVERIFY(std::ranges::count(red, 0) > 10 && std::ranges::count(red, 255) > 10);
+            const int center = 56 + 56 / rows;
+            QCOMPARE(int(red[std::size_t(center * 112 + center)]), level);
+        }
+    }
+
+    void impossibleTalliesAreRefused()
+    {
+        QVERIFY(!sampleStudy({}, [](auto& site) { site.own.values.pop_back(); }).isComplete());
+        QVERIFY(!sampleStudy({}, [](auto& site) { site.own.values[0] = 1e6; }).isComplete());
+        QVERIFY(!sampleStudy({}, [](auto& site) { site.arms[1].mistakes[1] = 101; }).isComplete());
+        QVERIFY(!sampleStudy({}, [](auto& site) { site.arms[1].mistakes.pop_back(); }).isComplete());
+        QVERIFY(!sampleStudy({}, [](auto& site) { site.lenient.parts = 0; }).isComplete());
+        QVERIFY(!sampleStudy({}, [](auto& site) { site.arms[1].curve.pop_back(); }).isComplete());
+    }
+
+    void aDamagedFileIsRefusedOrCanBeShown()
+    {
+        using Json = nlohmann::json;
+        Json whole = Json::parse(studyJson(sampleStudy()));
+        whole.erase("scenario");
+        const Json leaves = whole.flatten();
+        std::set<std::string> paths;
+        for (const auto& leaf : leaves.items()) {
+            for (Json::json_pointer path(leaf.key()); !path.empty(); path.pop_back()) {
+                paths.insert(path.to_string());
+            }
+        }
+        for (const std::string& path : paths) {
+            if (std::ranges::count(path, '/') > 5 && !path.starts_with("/arms/gossip/by_site/0/curve/5")) {
+                continue;  // One point of a curve stands for all.
+            }
+            for (const Json& value : {Json(), Json::array(), Json(0), Json(1000), Json(-1e300)}) {
+                Json damaged = whole;
+                damaged[Json::json_pointer(path)] = value;
+                const Result<Study> study = parseStudyJson(damaged.dump());
+                QVERIFY(!study || !studyPage(*study).headline.str().empty());
+            }
+        }
+    }
+
+    void aStoppedStudyEndsAsIfNeverStopped()
+    {
+        const QTemporaryDir folder;
+        StudyOptions options{
+            folder.filePath("whole").toStdString(),
+            *parseScenario(R"({"dataset": {"id": "surface", "surface": {"count": 200}, "partition": {"kind": "sites"}},
+            "model": {"id": "softmax"}, "workers": {"count": 3, "groups": {"A": [0], "B": [1], "C": [2]}}, "stop": {"steps": 60}})")};
+        Dataset images = **datasets::load(options.scenario->dataset);
+        images.hasGivenTest = false;
+        options.load = [&images](const Scenario&) { return std::make_shared<const Dataset>(images); };
+        const Result<Study> whole = runStudy(options);
+        QVERIFY2(whole, whole ? "" : whole.error().str().c_str());
+
+        std::atomic<bool> isStopped = false;
+        options.folder = folder.filePath("stopped").toStdString();
+        options.onProgress = [&isStopped](double share) { isStopped = share > 0.3; };
+        options.shouldContinue = [&isStopped] { return !isStopped; };
+        QVERIFY(!runStudy(options) && !readStudy(options.folder)->isComplete());
+        const StudyOptions resuming{.folder = options.folder, .load = options.load};
+        images.train.labels[0] ^= 1U;
+        QCOMPARE(runStudy(resuming).error().str(), study::changedDataError().str());
+        images.train.labels[0] ^= 1U;
+        QVERIFY(runStudy(resuming));
+        QCOMPARE(nlohmann::json::parse(studyJson(*readStudy(options.folder)))["arms"].dump(),
+                 nlohmann::json::parse(studyJson(*whole))["arms"].dump());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestStudy)
+
+}  // namespace test_study
+
+#include "test_study.moc"
