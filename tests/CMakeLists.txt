@@ -1,7 +1,25 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The folders mirror the source tree, and each becomes one program. Every test_<name>.cpp is one CTest test of that name:
 #     ctest --preset dev -R test_network       or       build/dev/bin/tests_engine_exchange_network test_network [function]
-# Labels say what kind of test it is:  ctest --preset dev -L property
+#
+# A C++ test has the labels of its folder, and those of a line such as "// Labels: property threads" at the top of its file.
+# CMake reads that line when it configures. The first group of labels says which command runs a test:
+#     quick           tests/run.sh
+#     (none of these) tests/run.sh --all
+#     slow, package   tests/run.sh --full: it waits in real time, trains on many seeds, or checks what users install
+#     stress, fuzz    tests/run.sh --stress
+# The second group says how it is run:
+#     threads         It starts threads. ThreadSanitizer runs only these, because it finds nothing in the others.
+#     serial          It depends on real time on all cores: a node that is kept from the processor counts as silent.
+#     long            It starts first, and has a longer time limit.
+#     avx2            It runs without AVX-512.
+# The others say what kind of test it is:  ctest --preset dev -L property
+#     property        It checks invariants over random scenarios.
+#     differential    It compares with a naive implementation or with PyTorch's results.
+
+# tests/run.sh builds and runs only the tests in and below these folders, and the scripts that are labeled "quick".
+set(quick_folders engine/core engine/exchange engine/learning/nn engine/scenario engine/run/metrics journeys)
+add_custom_target(quick_tests)
 
 find_program(PYTHON_PROGRAM python3 HINTS /usr/bin)
 add_subdirectory(arch)
@@ -25,9 +43,10 @@ set(test_environment
     # Without a short atexit_sleep_ms, every program that a test starts ends a second late.
     TSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/support/tsan.supp:halt_on_error=1:history_size=7:atexit_sleep_ms=20
     LSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/support/lsan.supp:print_suppressions=0)
+set(long_test_timeout 3600)
 set(test_timeout 600)
 if(GOSSIP_SANITIZE OR CMAKE_CROSSCOMPILING)   # Wine, too, makes some tests several times slower.
-    set(test_timeout 3000)
+    set(test_timeout ${long_test_timeout})
 endif()
 
 add_compile_definitions(QT_NO_KEYWORDS)
@@ -66,15 +85,52 @@ function(gossip_test_base target)
     endif()
 endfunction()
 
-# gossip_add_test(<name> <label> <command>...)
-function(gossip_add_test name label)
-    add_test(NAME ${name} COMMAND ${ARGN})
-    set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT ${test_timeout} ENVIRONMENT "${test_environment}")
+# gossip_add_test(<name> LABELS <label>... COMMAND <word>...)
+function(gossip_add_test name)
+    cmake_parse_arguments(arg "" "" "LABELS;COMMAND" ${ARGN})
+    add_test(NAME ${name} COMMAND ${arg_COMMAND})
+    set_tests_properties(${name} PROPERTIES LABELS "${arg_LABELS}" TIMEOUT ${test_timeout} ENVIRONMENT "${test_environment}")
+    if("serial" IN_LIST arg_LABELS)
+        set_tests_properties(${name} PROPERTIES RUN_SERIAL ON)
+    endif()
+    if("long" IN_LIST arg_LABELS OR "stress" IN_LIST arg_LABELS)
+        set_tests_properties(${name} PROPERTIES COST 100 TIMEOUT ${long_test_timeout})
+    endif()
+    if("avx2" IN_LIST arg_LABELS)
+        set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT ONEDNN_MAX_CPU_ISA=AVX2)
+    endif()
+endfunction()
+
+# gossip_add_script_test(<name> <Python script> [<argument>...] LABELS <label>...)
+# The script drives the command line, so it needs no compiler.
+function(gossip_add_script_test name script)
+    cmake_parse_arguments(arg "" "" "LABELS" ${ARGN})
+    gossip_add_test(${name} LABELS ${arg_LABELS}
+        COMMAND ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${arg_UNPARSED_ARGUMENTS})
+    set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT GOSSIP_CLI=$<TARGET_FILE:gossiplab-cli>)
+endfunction()
+
+# Sets the variable <result> to the labels that a source declares.
+function(gossip_read_labels source result)
+    file(STRINGS ${source} line REGEX "^// Labels: ")
+    string(REPLACE "// Labels: " "" line "${line}")
+    separate_arguments(labels UNIX_COMMAND "${line}")
+    foreach(label IN LISTS labels)
+        if(NOT label MATCHES "^(slow|package|stress|fuzz|threads|serial|long|avx2|property|differential)$")
+            message(FATAL_ERROR "${source} declares the unknown label ${label}.")
+        endif()
+    endforeach()
+    set(${result} ${labels} PARENT_SCOPE)
 endfunction()
 
 # Builds the test_*.cpp directly in the folder as one program, such as tests_engine_exchange_network, and adds each as a test.
-function(gossip_add_test_program folder label base)
+function(gossip_add_test_program folder folder_labels base)
     string(REPLACE "/" "_" program tests_${folder})
+    list(JOIN quick_folders "|" any_quick_folder)
+    if(folder MATCHES "^(${any_quick_folder})(/|$)")
+        list(APPEND folder_labels quick)
+        add_dependencies(quick_tests ${program})
+    endif()
     file(GLOB sources CONFIGURE_DEPENDS ${folder}/test_*.cpp)
     set(names "")
     foreach(source IN LISTS sources)
@@ -82,7 +138,8 @@ function(gossip_add_test_program folder label base)
         list(APPEND names ${name})
         string(APPEND declarations "namespace ${name} { int main(int, char**); }\n")
         string(APPEND entries "{\"${name}\", ${name}::main}, ")
-        gossip_add_test(${name} ${label} ${program} ${name})
+        gossip_read_labels(${source} own_labels)
+        gossip_add_test(${name} LABELS ${folder_labels} ${own_labels} COMMAND ${program} ${name})
     endforeach()
     list(JOIN names " " names)
     configure_file(support/main.cpp.in ${program}.cpp @ONLY)
@@ -107,7 +164,6 @@ endfunction()
 
 gossip_test_base(gossip_test OPTIMIZATION -Og LIBRARIES gossip::dnnl gossip::onnx Qt6::Gui HEADERS <nlohmann/json.hpp>)
 gossip_add_tests(engine unit gossip_test)
-target_link_libraries(tests_engine_learning_nn PRIVATE gossip_bench)
 target_link_libraries(tests_engine_run PRIVATE gossip_bench)
 target_link_libraries(tests_engine_remote PRIVATE gossip::zeromq)
 if(WIN32)
@@ -129,120 +185,60 @@ if(GOSSIP_GUI)
     gossip_test_base(gossip_gui_test OPTIMIZATION -O0 LIBRARIES gossip_ui_shell HEADERS <QtWidgets> <QtCharts>)
     gossip_add_tests(ui gui gossip_gui_test)
     gossip_add_tests(app/gui gui gossip_gui_test)
+    gossip_add_tests(journeys gui gossip_gui_test)
+    gossip_add_test(test_tarball LABELS package COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/test_tarball.sh ${PROJECT_BINARY_DIR})
+    set_property(TEST test_tarball PROPERTY SKIP_RETURN_CODE 77)
 else()
     set_property(TEST test_cli_reports PROPERTY DISABLED ON)  # Reports are drawn with Qt.
 endif()
 
 # Builds engine/examples against the installed package, as an outside project would.
 if(NOT GOSSIP_SANITIZE)
-    gossip_add_test(test_examples command ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DBUILD=${PROJECT_BINARY_DIR}
+    gossip_add_test(test_examples LABELS command slow COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DBUILD=${PROJECT_BINARY_DIR}
         -DCOMPILER=${CMAKE_CXX_COMPILER} -P ${CMAKE_CURRENT_SOURCE_DIR}/engine/examples/test_examples.cmake)
 endif()
 
-# --- Kinds of test other than the folder's default ---
+target_link_libraries(tests_datasets_tables PRIVATE gossip::xlsxwriter)
 
-# Invariants over random scenarios.
-set_property(TEST
-    test_checkpoint_round_trip test_gosgd test_gosgd_round_robin test_lesson_answers test_live_protocols
-    test_manual_faults test_mean_preservation test_multi_host_cluster test_pairs test_protocol_invariants test_comparison_runs
-    test_recent_protocols test_resumed_runs test_rounds test_runs_under_faults
-    test_simulated_clock test_simulated_schedule test_trials test_topology_runs
-    PROPERTY LABELS property)
-# Comparisons with naive implementations and with PyTorch's results.
-set_property(TEST test_golden test_image_variants test_layers test_no_reference_impl PROPERTY LABELS differential)
-set_property(TEST
-    test_fuzz_cifar10 test_fuzz_idx test_fuzz_lesson test_fuzz_model_file test_fuzz_run_folder
-    test_fuzz_scenario test_fuzz_state test_fuzz_comparison
-    PROPERTY LABELS fuzz)
-set_property(TEST
-    test_fault_schedules test_live_commands test_many_images
-    PROPERTY LABELS stress)
+# --- Tests that run a second time under other conditions ---
 
 # The convolution kernels have separate code for processors without AVX-512.
 foreach(name test_layers test_golden)
-    gossip_add_test(${name}_avx2 differential tests_engine_learning_nn ${name})
+    gossip_add_test(${name}_avx2 LABELS unit differential avx2 COMMAND tests_engine_learning_nn ${name})
 endforeach()
-# The lessons' stated spread of accuracies was also measured with AVX2.
-set_property(TEST test_layers_avx2 test_golden_avx2 test_lesson_answers APPEND PROPERTY ENVIRONMENT ONEDNN_MAX_CPU_ISA=AVX2)
+gossip_add_test(test_many_comparison_kills LABELS command stress serial
+    COMMAND tests_app_cli test_cli_compare killedAgainAndAgainItEndsAsIfNeverKilled)
+set_property(TEST test_many_comparison_kills APPEND PROPERTY ENVIRONMENT GOSSIP_KILLS=20)
 
-gossip_add_test(test_start cli ${CMAKE_CURRENT_SOURCE_DIR}/app/test_start.sh)
-gossip_add_test(test_cli_study cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_study.py)
-gossip_add_test(test_prediction_warnings cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_prediction_warnings.py)
-gossip_add_test(test_terminal_consent cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_terminal_consent.py)
-gossip_add_test(test_cli_outputs cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_outputs.py)
-gossip_add_test(test_cli_notebook cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/app/cli/test_notebook.py)
-gossip_add_test(test_demo_races cli ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/bench/test_demo_races.py)
-set_property(TEST test_cli_study test_prediction_warnings test_terminal_consent test_cli_outputs test_cli_notebook test_demo_races
-    APPEND PROPERTY ENVIRONMENT GOSSIP_CLI=$<TARGET_FILE:gossiplab-cli>)
+# --- Scripts ---
 
+gossip_add_test(test_start LABELS cli quick COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/test_start.sh)
+gossip_add_script_test(test_cli_outputs app/cli/test_outputs.py LABELS cli quick)
+gossip_add_script_test(test_cli_study app/cli/test_study.py LABELS cli long)
+gossip_add_script_test(test_cli_notebook app/cli/test_notebook.py LABELS cli)
+gossip_add_script_test(test_prediction_warnings app/cli/test_prediction_warnings.py LABELS cli)
+gossip_add_script_test(test_terminal_consent app/cli/test_terminal_consent.py LABELS cli)
+gossip_add_script_test(test_demo_races bench/test_demo_races.py LABELS cli slow)
+
+# gossip_add_cluster_test(<name> <Python script> [<suite>] [LABELS <label>...])
 # Several PCs as processes, in network namespaces where those can be created.
 function(gossip_add_cluster_test name script)
-    gossip_add_test(${name} cluster ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/engine/remote/${script} ${ARGN})
-    set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT GOSSIP_CLI=$<TARGET_FILE:gossiplab-cli>)
-    set_property(TEST ${name} PROPERTY RUN_SERIAL ON)
+    gossip_add_script_test(${name} engine/remote/${script} ${ARGN} LABELS cluster serial)
 endfunction()
-foreach(suite Runs Failures Attacks Lines Long)
-    string(TOLOWER test_cluster_${suite} name)
-    gossip_add_cluster_test(${name} test_pcs.py ${suite})
-endforeach()
-foreach(suite Studies Consent Troubles)
-    string(TOLOWER test_cluster_${suite} name)
-    gossip_add_cluster_test(${name} test_site_study.py ${suite})
-endforeach()
-gossip_add_cluster_test(test_cluster_outages test_outages.py Outages)
-gossip_add_cluster_test(test_many_outages test_outages.py ManyOutages)
 gossip_add_cluster_test(test_cluster_quick test_joining.py Quick)
-gossip_add_cluster_test(test_cluster_codes test_joining.py Codes)
-gossip_add_cluster_test(test_cluster_networks test_networks.py)
+gossip_add_cluster_test(test_cluster_codes test_joining.py Codes LABELS slow)
+gossip_add_cluster_test(test_cluster_networks test_networks.py LABELS slow)
+gossip_add_cluster_test(test_cluster_runs test_pcs.py Runs LABELS slow)
+gossip_add_cluster_test(test_cluster_failures test_pcs.py Failures LABELS slow)
+gossip_add_cluster_test(test_cluster_attacks test_pcs.py Attacks LABELS slow)
+gossip_add_cluster_test(test_cluster_lines test_pcs.py Lines LABELS slow)
+gossip_add_cluster_test(test_cluster_long test_pcs.py Long LABELS stress)
+gossip_add_cluster_test(test_cluster_studies test_site_study.py Studies LABELS slow)
+gossip_add_cluster_test(test_cluster_consent test_site_study.py Consent LABELS slow)
+gossip_add_cluster_test(test_cluster_troubles test_site_study.py Troubles LABELS slow)
+gossip_add_cluster_test(test_cluster_outages test_outages.py Outages LABELS slow)
+gossip_add_cluster_test(test_many_outages test_outages.py ManyOutages LABELS stress)
 if(TARGET gossiplab-mpi AND NOT GOSSIP_SANITIZE)   # The sanitizers report on OpenMPI itself.
-    gossip_add_cluster_test(test_mpi test_mpi.py)
-    gossip_add_cluster_test(test_slurm test_slurm.py)
-    set_property(TEST test_slurm PROPERTY LABELS stress)
+    gossip_add_cluster_test(test_mpi test_mpi.py LABELS slow)
+    gossip_add_cluster_test(test_slurm test_slurm.py LABELS stress)
 endif()
-target_link_libraries(tests_datasets_tables PRIVATE gossip::xlsxwriter)
-
-gossip_add_test(test_many_comparison_kills stress tests_app_cli test_cli_compare killedAgainAndAgainItEndsAsIfNeverKilled)
-set_property(TEST test_many_comparison_kills APPEND PROPERTY ENVIRONMENT GOSSIP_KILLS=20)
-set_tests_properties(test_cluster_long test_many_outages test_many_comparison_kills test_fault_schedules test_live_commands
-    test_many_images PROPERTIES LABELS stress TIMEOUT 3600)
-
-# Only tests/run.sh --full runs these. They wait in real time, train on many seeds, or build another project.
-foreach(name
-    test_cluster_attacks test_cluster_codes test_cluster_consent test_cluster_failures test_cluster_lines
-    test_cluster_networks test_cluster_outages test_cluster_runs test_cluster_studies test_cluster_troubles
-    test_mpi test_lesson_answers test_examples test_demo_races)
-    if(TEST ${name})
-        set_property(TEST ${name} APPEND PROPERTY LABELS slow)
-    endif()
-endforeach()
-
-# --- Scheduling ---
-
-# These depend on real time on all cores: a node that is kept from the processor counts as silent, for example.
-set(command_tests
-    test_bench test_cli test_cli_conventions test_cli_data test_cli_export test_cli_predict test_cli_process
-    test_cli_reports test_cli_resume test_cli_compare test_cli_shortfalls test_exported_script test_onnx_runtime)
-set_property(TEST ${command_tests} test_many_comparison_kills test_lab_runs test_consent test_transport_limits
-    PROPERTY RUN_SERIAL ON)
-# The longest start first.
-set_property(TEST test_demo_story test_lesson_answers test_live_protocols test_protocol_invariants test_comparison_runs test_simulated_clock
-    PROPERTY COST 100)
-set_property(TEST test_demo_story PROPERTY TIMEOUT 3000)   # With all its seeds, it takes many minutes on an older PC.
-
-# The tests that start threads. ThreadSanitizer runs only these, because it finds nothing in the others.
-set(threaded_tests ${command_tests}
-    test_allreduce_pooled test_executor test_failure test_image_store test_live_schedule
-    test_file_formats test_model_file test_net test_lab_runs test_platform test_run test_run_reader test_user_import
-    test_live_protocols test_joining test_pairs test_comparison_runs test_resumed_runs test_byzantine_workers test_runs_under_faults
-    test_simulated_clock test_trials test_failed_training test_transport_limits test_consent
-    test_manual_faults test_rule test_industrial_images test_model_decision test_backbone test_study test_review test_stopped_runs test_playground)
-
-if(GOSSIP_GUI)
-    list(APPEND threaded_tests test_background_job test_lab_page test_lab_on_pcs test_inspect test_export test_compare_page test_import_page test_study_screen test_study_journey
-        test_backbone_dialog test_other_pcs test_playground_page test_rule_tab test_lab_journeys)
-    set_property(TEST test_package PROPERTY LABELS package)   # It checks what users install, so no sanitizer runs it.
-    gossip_add_test(test_tarball package ${CMAKE_CURRENT_SOURCE_DIR}/app/test_tarball.sh ${PROJECT_BINARY_DIR})
-    set_property(TEST test_tarball PROPERTY SKIP_RETURN_CODE 77)
-endif()
-
-set_property(TEST ${threaded_tests} APPEND PROPERTY LABELS threads)

@@ -25,53 +25,72 @@
 namespace gossip::cli {
 namespace {
 
-/// Shows the progress of an experiment on stderr.
+/// Returns true if an error in the user's gossip rule ended the run.
+bool wasStoppedByRule(const TrialResult& row)
+{
+    return row.stoppedBy == StoppedBy::rule;
+}
+
+/// Shows the progress of a comparison on stderr.
 class ComparisonProgressPrinter {
 public:
-    ComparisonProgressPrinter(const Comparison& experiment, bool quiet) : m_experiment(experiment), m_status(quiet)
+    ComparisonProgressPrinter(const Comparison& comparison, bool quiet) : m_comparison(comparison), m_status(quiet)
     {
-        for (const TrialResult& row : experiment.rows()) {
-            m_reportedRuns.insert(row.run);  // This run ended before the experiment was resumed.
+        for (const TrialResult& row : comparison.rows()) {
+            m_reportedRuns.insert(row.run);  // This run ended before the comparison was resumed.
         }
     }
 
     void update()
     {
-        const ComparisonProgress now = m_experiment.progress();
-        const std::vector<TrialResult> rows = m_experiment.rows();
-        const std::shared_ptr<const ComparisonPlan> plan =
-            m_experiment.plan();  // Read last, so that it has all of these runs.
+        const ComparisonProgress now = m_comparison.progress();
+        const std::vector<TrialResult> rows = m_comparison.rows();
+        // The plan can grow, so it is read last. It then has all of these runs.
+        const std::shared_ptr<const ComparisonPlan> plan = m_comparison.plan();
         for (const TrialResult& row : rows) {
             if (m_reportedRuns.insert(row.run).second) {
                 m_status.printLine(plan->runs[row.run].name + ": " +
                                    resultText(row, plan->firstScenario.evaluation.metric));
             }
         }
-        std::string line = std::to_string(now.ended) + " of " + std::to_string(now.total) + " runs";
-        if (!now.active.empty()) {
-            const TrialResult& first = now.active.front();
-            line += ", " + plan->runs[first.run].name + " at " + formatFixed(100.0 * first.progress, 0) + " %";
-            line += now.active.size() > 1 ? " and " + std::to_string(now.active.size() - 1) + " more" : "";
-        }
-        m_status.show(line + (now.secondsLeft ? ", " + formatDuration(*now.secondsLeft) + " left" : ""));
+        m_status.show(progressText(now, *plan));
     }
     void stopping() { m_status.showStopping(); }
     void finish() { m_status.clear(); }
 
 private:
+    static std::string progressText(const ComparisonProgress& progress, const ComparisonPlan& plan)
+    {
+        std::string line = std::to_string(progress.ended) + " of " + std::to_string(progress.total) + " runs";
+        if (!progress.active.empty()) {
+            const TrialResult& first = progress.active.front();
+            line += ", " + plan.runs[first.run].name + " at " + formatFixed(100.0 * first.progress, 0) + " %";
+        }
+        if (progress.active.size() > 1) {
+            line += " and " + std::to_string(progress.active.size() - 1) + " more";
+        }
+        if (progress.secondsLeft) {
+            line += ", " + formatDuration(*progress.secondsLeft) + " left";
+        }
+        return line;
+    }
+
     static std::string resultText(const TrialResult& row, Metric metric)
     {
         if (row.outcome == RunState::failed) {
-            return row.stoppedBy == "rule" ? row.reason.str() : "diverged";
+            return wasStoppedByRule(row) ? row.reason.str() : "diverged";
         }
-        const std::string goal =
-            row.timeToTargetS ? "target reached after " + formatFixed(*row.timeToTargetS, 1) + " s, " : "";
-        const std::string name = std::string(metricName(metric)) + " ";
-        return goal + (row.score ? name + formatPercent(*row.score)
-                                 : "consensus distance " + formatFixed(row.consensusDistance.value_or(0.0), 4));
+        std::string text;
+        if (row.timeToTargetS) {
+            text = "target reached after " + formatFixed(*row.timeToTargetS, 1) + " s, ";
+        }
+        if (row.score) {
+            return text + metricName(metric) + " " + formatPercent(*row.score);
+        }
+        return text + "consensus distance " + formatFixed(row.consensusDistance.value_or(0.0), 4);
     }
 
-    const Comparison& m_experiment;
+    const Comparison& m_comparison;
     StatusLine m_status;
     std::set<std::size_t> m_reportedRuns;
 };
@@ -109,20 +128,53 @@ int printPlannedRuns(const ComparisonPlan& plan, const std::vector<TrialResult>&
     std::erase_if(runs, [&](std::size_t run) {
         return std::any_of(ended.begin(), ended.end(), [run](const TrialResult& row) { return row.run == run; });
     });
-    const std::size_t later = plan.totalRuns - plan.runs.size();
+    const std::size_t later = plan.totalRuns - plan.runs.size();  // These are planned only after the tuning.
     Json document{{"runs", Json::array()}, {"all_runs", runs.size() + later}};
     std::string text;
     for (const std::size_t run : runs) {
         const Trial& trial = plan.runs[run];
         const std::string setting = variantSettingsText(plan, plan.variants[trial.variant]);
-        text += trial.name + (setting.empty() ? "" : "  " + setting) + "\n";
+        text += trial.name;
+        if (!setting.empty()) {
+            text += "  " + setting;
+        }
+        text += "\n";
         document["runs"].push_back(Json{{"run", trial.name}, {"setting", setting}});
     }
     if (later > 0) {
         text += "and " + std::to_string(later) + " more runs with the best settings\n";
     }
-    return printOutput(arguments.json ? document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n"
-                                      : text + "Runs in total: " + std::to_string(runs.size() + later) + "\n");
+    if (arguments.json) {
+        return printOutput(document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n");
+    }
+    return printOutput(text + "Runs in total: " + std::to_string(runs.size() + later) + "\n");
+}
+
+/// Prints why a comparison has failed, if it has, and returns its exit code.
+/// \param printed  The exit code of printing the results.
+int comparisonExitCode(const ComparisonOutcome& outcome, int printed)
+{
+    if (outcome.failure) {
+        return printDiagnostic(outcome.failure->str(), kExitFailed);
+    }
+    if (stopRequested()) {
+        return signalExitCodeOr(printed);
+    }
+    if (!outcome.problems.empty()) {
+        const ComparisonProblem& first = outcome.problems.front();
+        return printDiagnostic("Runs that could not be completed: " + std::to_string(outcome.problems.size()) +
+                                   ". The first was " + first.name + ": " + first.reason.str(),
+                               kExitFailed);
+    }
+    const auto hasFailed = [](const TrialResult& row) { return row.outcome == RunState::failed; };
+    const bool allFailed = !outcome.rows.empty() && std::ranges::all_of(outcome.rows, hasFailed);
+    if (!allFailed) {
+        return printed;
+    }
+    if (wasStoppedByRule(outcome.rows.front())) {
+        return printDiagnostic("Every run failed. " + outcome.rows.front().reason.str(), kExitFailed);
+    }
+    return printDiagnostic("Training diverged in every run; try a lower learning rate", kExitFailed);
 }
 
 }  // namespace
@@ -163,15 +215,17 @@ void addSeedsOption(CLI::App& command, std::vector<std::uint64_t>& seeds)
         ->allow_extra_args(false);
 }
 
-DataLoader comparisonLoader(bool quiet, DataWarnings warnings)
+DataLoader comparisonLoader(bool quiet, WarningOutput warnings)
 {
-    return [quiet, warnings, here = std::this_thread::get_id()](const Scenario& scenario) {
-        // On the experiment's threads, its progress line is already shown.
-        return std::this_thread::get_id() == here ? loadData(scenario, quiet, warnings) : loadData(scenario, true);
+    return [quiet, warnings, callingThread = std::this_thread::get_id()](const Scenario& scenario) {
+        if (std::this_thread::get_id() != callingThread) {
+            return loadData(scenario, /*quiet=*/true);  // The comparison is running and shows its own progress.
+        }
+        return loadData(scenario, quiet, warnings);
     };
 }
 
-Result<ComparisonOutcome> openExperiment(const std::string& folder, ComparisonArguments& arguments)
+Result<ComparisonOutcome> openComparisonFolder(const std::string& folder, ComparisonArguments& arguments)
 {
     if (!arguments.options.folder.empty()) {
         return error("Both --out and the first argument name a folder; leave out one of them");
@@ -184,47 +238,30 @@ Result<int> runComparison(ComparisonPlan plan, const ComparisonArguments& argume
                           const OutcomePrinter& print)
 {
     if (arguments.dryRun) {
-        return printSyntaxErrors(plan) ? kExitBadInput : printPlannedRuns(plan, {}, arguments);
+        if (printSyntaxErrors(plan)) {
+            return kExitBadInput;
+        }
+        return printPlannedRuns(plan, {}, arguments);
     }
     ComparisonOptions options = arguments.options;
     if (options.resume && options.folder.empty()) {
         return printDiagnostic("--resume needs the output folder; give it as the first argument or with --out",
                                kExitBadInput);
     }
-    installSignalHandlers();  // Not earlier; see runCommand().
+    // This comes only now, so that Ctrl-C ends the process at once while the scenario is being read from a pipe.
+    installSignalHandlers();
     FolderReservation reservation;
     if (options.folder.empty()) {
         options.folder = reservation.reserve(defaultComparisonFolder(plan));
     }
-    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Comparison> experiment, Comparison::start(std::move(plan), load, options));
-    ComparisonProgressPrinter status(*experiment, arguments.quiet);
-    pollUntilEnded(*experiment, status, [&status] { status.update(); });
-    const ComparisonOutcome& outcome = experiment->wait();
+    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Comparison> comparison, Comparison::start(std::move(plan), load, options));
+    ComparisonProgressPrinter status(*comparison, arguments.quiet);
+    pollUntilEnded(*comparison, status, [&status] { status.update(); });
+    const ComparisonOutcome& outcome = comparison->wait();
     status.update();
     status.finish();
     const int printed = print(outcome, options.folder);
-    if (outcome.failure) {
-        return printDiagnostic(outcome.failure->str(), kExitFailed);
-    }
-    if (stopRequested()) {
-        return signalExitCodeOr(printed);
-    }
-    if (!outcome.problems.empty()) {
-        const ComparisonProblem& first = outcome.problems.front();
-        return printDiagnostic("Runs that could not be completed: " + std::to_string(outcome.problems.size()) +
-                                   ". The first was " + first.name + ": " + first.reason.str(),
-                               kExitFailed);
-    }
-    const bool allFailed =
-        !outcome.rows.empty() && std::all_of(outcome.rows.begin(), outcome.rows.end(),
-                                             [](const TrialResult& row) { return row.outcome == RunState::failed; });
-    if (!allFailed) {
-        return printed;
-    }
-    const TrialResult& first = outcome.rows.front();
-    return printDiagnostic(first.stoppedBy == "rule" ? "Every run failed. " + first.reason.str()
-                                                     : "Training diverged in every run; try a lower learning rate",
-                           kExitFailed);
+    return comparisonExitCode(outcome, printed);
 }
 
 Result<int> revisitComparison(ComparisonOutcome outcome, const ComparisonArguments& arguments, const DataLoader& load,
@@ -233,8 +270,10 @@ Result<int> revisitComparison(ComparisonOutcome outcome, const ComparisonArgumen
     if (arguments.dryRun) {
         return printPlannedRuns(outcome.plan, outcome.rows, arguments);
     }
-    return arguments.options.resume ? runComparison(std::move(outcome.plan), arguments, load, print)
-                                    : Result<int>(print(outcome, arguments.options.folder));
+    if (arguments.options.resume) {
+        return runComparison(std::move(outcome.plan), arguments, load, print);
+    }
+    return print(outcome, arguments.options.folder);
 }
 
 }  // namespace gossip::cli

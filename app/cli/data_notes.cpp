@@ -10,11 +10,15 @@ constexpr std::size_t kMaxShownChoices = 4;
 
 DataNote noteOfQuestion(const datasets::Question& question)
 {
-    const std::string assumed = " Assumed: " + question.choices.front().label.str() + ".";
-    DataNote note{!question.isSafe,
-                  question.text.str() + (question.isSafe ? "" : " " + question.detail.str()) + assumed};
+    DataNote note{.isSerious = !question.isSafe, .text = question.text.str()};
+    if (!question.isSafe) {
+        note.text += " " + question.detail.str();
+    }
+    note.text += " Assumed: " + question.choices.front().label.str() + ".";
+    const bool hasTooManyChoices = question.choices.size() > kMaxShownChoices;
     for (const auto& [label, settings] : question.choices) {
-        if (note.answers.size() == kMaxShownChoices - 1 && question.choices.size() > kMaxShownChoices) {
+        const bool isLastLine = note.answers.size() == kMaxShownChoices - 1;
+        if (isLastLine && hasTooManyChoices) {
             const std::string key = settings.front().substr(0, settings.front().find('='));
             note.answers.push_back("For another answer: --set " + key + "=VALUE");
             break;
@@ -31,7 +35,11 @@ std::vector<DataNote> dataNotes(const datasets::ImportReport& report, bool serio
     std::vector<DataNote> notes;
     std::vector<DataNote> safe;
     for (const datasets::Question& question : report.questions) {
-        (question.isSafe ? safe : notes).push_back(noteOfQuestion(question));
+        if (question.isSafe) {
+            safe.push_back(noteOfQuestion(question));
+        } else {
+            notes.push_back(noteOfQuestion(question));
+        }
     }
     const std::size_t shown = notes.size() + datasets::kMaxShownWarnings;
     for (const datasets::DataWarning& warning : report.warnings) {

@@ -20,7 +20,7 @@ std::string usageErrorText(const CLI::App& app, const CLI::ParseError& stop)
 {
     const std::vector<std::string> extra = app.remaining(true);
     if (app.get_subcommands().empty() && !extra.empty()) {
-        return "Unknown command or option \"" + extra.front() + "\" (" + "commands: " + commandNames(app) + ")";
+        return "Unknown command or option \"" + extra.front() + "\" (commands: " + commandNames(app) + ")";
     }
     if (stop.get_exit_code() != int(CLI::ExitCodes::ExtrasError) || extra.empty()) {
         return stop.what();
@@ -32,6 +32,24 @@ std::string usageErrorText(const CLI::App& app, const CLI::ParseError& stop)
     return text;
 }
 
+/// Handles a command line that CLI11 did not run: a request for the help or the version, or a usage error. Returns the
+/// exit code.
+int printParseOutcome(const CLI::App& app, const CLI::ParseError& stop)
+{
+    if (stop.get_exit_code() == int(CLI::ExitCodes::Success)) {
+        std::ostringstream output;
+        app.exit(stop, output, output);
+        return printOutput(output.str());
+    }
+    std::string text = usageErrorText(app, stop) + "; see gossiplab-cli help";
+    const std::vector<CLI::App*> chosen = app.get_subcommands();
+    if (!chosen.empty()) {
+        text += " " + chosen.front()->get_name();
+    }
+    return printDiagnostic(text, kExitBadInput);
+}
+
+/// Parses the command line and runs the command that it names. Returns the exit code.
 int dispatch(int argc, char** argv)
 {
     CLI::App app("Run, compare and evaluate decentralized (gossip) training", "gossiplab-cli");
@@ -61,15 +79,7 @@ int dispatch(int argc, char** argv)
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& stop) {
-        if (stop.get_exit_code() == int(CLI::ExitCodes::Success)) {
-            std::ostringstream output;  // --help, --version
-            app.exit(stop, output, output);
-            return printOutput(output.str());
-        }
-        const std::vector<CLI::App*> chosen = app.get_subcommands();
-        return printDiagnostic(usageErrorText(app, stop) + "; see gossiplab-cli help" +
-                                   (chosen.empty() ? "" : " " + chosen.front()->get_name()),
-                               kExitBadInput);
+        return printParseOutcome(app, stop);
     }
     return exitCode;
 }

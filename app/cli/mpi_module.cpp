@@ -11,10 +11,14 @@
 namespace gossip::cli {
 namespace {
 
+/// Returns the number in the environment variable \p name, or 0 if it is not set.
 int numberInEnvironment(const char* name)
 {
     const char* value = std::getenv(name);
-    return value == nullptr ? 0 : int(std::strtol(value, nullptr, 10));
+    if (value == nullptr) {
+        return 0;
+    }
+    return int(std::strtol(value, nullptr, 10));
 }
 
 }  // namespace
@@ -41,7 +45,7 @@ Result<std::unique_ptr<RankLink>> openMpiLink()
               "them with OpenMPI's mpirun or with srun --mpi=pmix. To run each by itself, add --no-mpi.",
               {std::to_string(launched)});
     if (std::getenv("OMPI_COMM_WORLD_SIZE") == nullptr && std::getenv("PMIX_RANK") == nullptr) {
-        return unconnected;  // OpenMPI might abort the process.
+        return unconnected;  // Without one of its launchers, OpenMPI might abort the process.
     }
     const std::filesystem::path prefix = std::filesystem::path(resourceFolder()).parent_path().parent_path();
     const std::string path = (prefix / "lib" / "gossiplab" / "gossiplab-mpi.so").string();
@@ -52,7 +56,8 @@ Result<std::unique_ptr<RankLink>> openMpiLink()
                      "run this process by itself, add --no-mpi. (%1)",
                      {cause});
     }
-    std::unique_ptr<RankLink> link(reinterpret_cast<RankLink* (*)()>(entry)());
+    const auto openLink = reinterpret_cast<RankLink* (*)()>(entry);
+    std::unique_ptr<RankLink> link(openLink());
     if (link->size() != launched) {
         return unconnected;
     }

@@ -8,7 +8,7 @@
 
 namespace gossip::cli {
 
-/// Blocks until a run or an experiment has ended. The first Ctrl-C asks it to stop, which \p status reports.
+/// Blocks until a run or a comparison has ended. The first Ctrl-C asks it to stop, which \p status reports.
 /// \param onPoll  Called repeatedly meanwhile.
 template <class Work, class Status, class PollCallback>
 void pollUntilEnded(Work& work, Status& status, const PollCallback& onPoll)

@@ -39,7 +39,21 @@ std::string workersText(const Scenario& resolved, const Summary& summary)
         return counted(workers, "worker") + " on " + counted(resolved.nodes.hosts.size(), "PC");
     }
     const bool areShared = threads > 0 && workers > threads;  // A summary that was read back has no thread count.
-    return counted(workers, "worker") + (areShared ? " sharing " + counted(threads, "thread") : "");
+    if (areShared) {
+        return counted(workers, "worker") + " sharing " + counted(threads, "thread");
+    }
+    return counted(workers, "worker");
+}
+
+/// Names the protocol, the workers, the seed and the clock.
+std::string conditionsText(const Scenario& resolved, const Summary& summary)
+{
+    const std::string text =
+        resolved.protocol.id + ", " + workersText(resolved, summary) + ", seed " + std::to_string(resolved.seed);
+    if (resolved.clock == Clock::simulated) {
+        return text + ", simulated time";
+    }
+    return text + ", " + clockName(resolved.clock) + " clock";
 }
 
 std::string warningRows(const Scenario& resolved, const Summary& summary, const std::string& folder)
@@ -93,6 +107,27 @@ std::string sentenceText(report::Paragraph::Kind kind, const std::string& senten
     }
 }
 
+std::string metricGroupText(const report::MetricGroup& group)
+{
+    std::string text;
+    for (const auto& [name, value, note] : group.items) {
+        std::string shown = value.str();
+        if (!note.text.empty()) {
+            shown += " (" + note.str() + ")";
+        }
+        text += summaryRow(name.str(), shown);
+    }
+    return text;
+}
+
+std::string paragraphUnlessEmpty(const LocalizedText& sentence)
+{
+    if (sentence.text.empty()) {
+        return {};
+    }
+    return paragraphText(sentence.str());
+}
+
 std::string tableBlockText(const report::Table& table, int maxCellWidth)
 {
     std::vector<TableRow> rows;
@@ -106,8 +141,7 @@ std::string tableBlockText(const report::Table& table, int maxCellWidth)
     for (const report::Table::Row& row : table.rows) {
         addRow(row.cells);
     }
-    const auto lineOf = [](const LocalizedText& text) { return text.text.empty() ? "" : paragraphText(text.str()); };
-    return "\n" + lineOf(table.title) + tableText(rows) + lineOf(table.note) + "\n";
+    return "\n" + paragraphUnlessEmpty(table.title) + tableText(rows) + paragraphUnlessEmpty(table.note) + "\n";
 }
 
 }  // namespace
@@ -116,8 +150,11 @@ std::string titleText(const Scenario& scenario)
 {
     const auto title = scenario.title.find("en");
     const bool isSyntheticData = scenario.workload == Workload::training && datasets::isSynthetic(scenario.dataset);
-    return (title == scenario.title.end() ? scenario.name : title->second) +
-           (isSyntheticData ? " (synthetic data)" : "");
+    std::string text = title == scenario.title.end() ? scenario.name : title->second;
+    if (isSyntheticData) {
+        text += " (synthetic data)";
+    }
+    return text;
 }
 
 std::string paragraphText(const std::string& sentence)
@@ -134,9 +171,7 @@ std::string blocksText(const report::Blocks& blocks, int maxCellWidth)
                 text += sentenceText(paragraph->kind, sentence.str());
             }
         } else if (const auto* group = std::get_if<report::MetricGroup>(&block)) {
-            for (const auto& [name, value, note] : group->items) {
-                text += summaryRow(name.str(), value.str() + (note.text.empty() ? "" : " (" + note.str() + ")"));
-            }
+            text += metricGroupText(*group);
         } else if (const auto* table = std::get_if<report::Table>(&block)) {
             text += tableBlockText(*table, maxCellWidth);
         }
@@ -150,7 +185,10 @@ std::string remedyText(const Remedy& remedy, const std::string& folder)
     switch (remedy.action) {
     case Remedy::Action::change:
         for (const std::string& setting : remedy.settings) {
-            how += (how.empty() ? "--set " : " --set ") + setting;
+            if (!how.empty()) {
+                how += " ";
+            }
+            how += "--set " + setting;
         }
         break;
     case Remedy::Action::resume:
@@ -161,6 +199,7 @@ std::string remedyText(const Remedy& remedy, const std::string& folder)
         break;
     case Remedy::Action::findData:
         how = "--set dataset.path=PATH";
+        break;
     }
     return remedy.title.str() + " (" + how + "): " + remedy.reason.str();
 }
@@ -175,11 +214,10 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
     text += paragraphText(report::runHeadline(resolved, summary).str());
     text += summaryRow("Outcome", outcomeName(summary.outcome) + ": " + summary.reason.str());
     text += warningRows(resolved, summary, folder);
-    text += summaryRow(
-        "Conditions",
-        resolved.protocol.id + ", " + workersText(resolved, summary) + ", seed " + std::to_string(resolved.seed) +
-            (resolved.clock == Clock::simulated ? ", simulated time" : ", " + clockName(resolved.clock) + " clock"));
-    text += resolved.model.init.empty() ? "" : initialModelRow(resolved, folder);
+    text += summaryRow("Conditions", conditionsText(resolved, summary));
+    if (!resolved.model.init.empty()) {
+        text += initialModelRow(resolved, folder);
+    }
     text += blocksText(report::runMetrics(resolved, summary));
     text += siteRows(summary, data, resolved.evaluation.metric);
     if (!summary.classes.empty()) {

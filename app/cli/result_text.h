@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 
+/// Formats the results of runs and comparisons as text for the terminal.
 namespace gossip::cli {
 
 /// Returns the heading for results: the scenario's title or name, with a remark if its data are synthetic.

@@ -33,7 +33,7 @@ void RunProgressPrinter::update(const RunUpdate& update)
     for (const Event& event : update.delta.events) {
         if (event.kind == EventKind::printed) {
             m_status.printLine(formatFixed(event.timeS, 2) + " s, worker " + event.subject + ": " + event.text);
-        } else if (event.fault || event.kind == EventKind::diverged || isPcEvent(event)) {
+        } else if (event.fault || event.kind == EventKind::diverged || isNodeEvent(event)) {
             printEvent(event);
         }
     }
@@ -42,9 +42,10 @@ void RunProgressPrinter::update(const RunUpdate& update)
 
 void RunProgressPrinter::updateLatestEvaluation(const std::vector<Record>& records)
 {
+    const bool isTraining = m_scenario.workload == Workload::training;
     for (const Record& record : records) {
-        const bool training = m_scenario.workload == Workload::training;
-        if (training ? record.metrics.testAccuracy.has_value() : record.metrics.consensusDistance.has_value()) {
+        const auto& quality = isTraining ? record.metrics.testAccuracy : record.metrics.consensusDistance;
+        if (quality.has_value()) {
             m_latestEvaluation = record;
         }
     }
@@ -52,31 +53,42 @@ void RunProgressPrinter::updateLatestEvaluation(const std::vector<Record>& recor
 
 void RunProgressPrinter::printEvent(const Event& event)
 {
-    const std::string detail = event.detail.empty() ? "" : " " + event.detail;
-    m_status.printLine(formatFixed(event.timeS, 1) + " s: " + eventKindName(event) + " " + event.subject + detail);
+    std::string line = formatFixed(event.timeS, 1) + " s: " + eventKindName(event) + " " + event.subject;
+    if (!event.detail.empty()) {
+        line += " " + event.detail;
+    }
+    m_status.printLine(line);
 }
 
 std::string RunProgressPrinter::statusText(const RunUpdate& update) const
 {
-    std::string text =
-        formatFixed(update.status.timeS, 1) + (m_scenario.clock == Clock::simulated ? " s of simulated time" : " s");
-    if (m_scenario.workload == Workload::training) {
-        const double goal = m_scenario.stop.epochs;
-        text += ", epoch " + formatFixed(update.status.epochs, 2);
-        if (goal > 0.0) {
-            text += " of " + formatFixed(goal, goal == std::floor(goal) ? 0 : 2);
-        } else if (m_scenario.stop.steps > 0) {
-            text += ", step " + formatCount(update.status.steps) + " of " + formatCount(m_scenario.stop.steps);
-        }
-    } else {
-        text += ", " + formatCount(update.status.steps) + " steps";
+    std::string text = formatFixed(update.status.timeS, 1) + " s";
+    if (m_scenario.clock == Clock::simulated) {
+        text += " of simulated time";
     }
+    text += workDoneText(update);
     text += qualityText();
     if (update.status.standstillS >= kStallWarningS) {
         return text + ", stalled for " + formatFixed(update.status.standstillS, 0) + " s (no steps, no messages)";
     }
     if (const std::optional<double> left = m_timeLeft.seconds()) {
         text += ", " + formatDuration(*left) + " left";
+    }
+    return text;
+}
+
+std::string RunProgressPrinter::workDoneText(const RunUpdate& update) const
+{
+    if (m_scenario.workload != Workload::training) {
+        return ", " + formatCount(update.status.steps) + " steps";
+    }
+    std::string text = ", epoch " + formatFixed(update.status.epochs, 2);
+    const double epochLimit = m_scenario.stop.epochs;
+    if (epochLimit > 0.0) {
+        const int decimals = epochLimit == std::floor(epochLimit) ? 0 : 2;
+        text += " of " + formatFixed(epochLimit, decimals);
+    } else if (m_scenario.stop.steps > 0) {
+        text += ", step " + formatCount(update.status.steps) + " of " + formatCount(m_scenario.stop.steps);
     }
     return text;
 }

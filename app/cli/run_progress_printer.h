@@ -26,6 +26,7 @@ private:
     void updateLatestEvaluation(const std::vector<Record>& records);
     void printEvent(const Event& event);
     [[nodiscard]] std::string statusText(const RunUpdate& update) const;
+    [[nodiscard]] std::string workDoneText(const RunUpdate& update) const;
     [[nodiscard]] std::string qualityText() const;
 
     const Scenario& m_scenario;

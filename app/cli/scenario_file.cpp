@@ -3,6 +3,7 @@
 
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
+#include "cli/common/terminal_format.h"
 #include "cli/data_notes.h"
 #include "cli/status_line.h"
 #include "datasets/catalog/catalog.h"
@@ -19,6 +20,7 @@
 #include <filesystem>
 #include <fstream>
 #include <iostream>
+#include <optional>
 #include <system_error>
 
 namespace gossip::cli {
@@ -36,20 +38,28 @@ fs::path builtInScenarioFolder()
     return fs::path(resourceFolder()) / "scenarios";
 }
 
-/// Returns the file of the built-in scenario \p name, or an empty path if there is none.
-fs::path builtInScenarioFile(const std::string& name)
+/// Returns the file of the built-in scenario \p name, if there is one.
+std::optional<fs::path> builtInScenarioFile(const std::string& name)
 {
     const fs::path file = builtInScenarioFolder() / (name + ".json");
+    const bool isPlainName = name.find('/') == std::string::npos;
     std::error_code unreadable;
-    return name.find('/') == std::string::npos && fs::is_regular_file(file, unreadable) ? file : fs::path();
+    if (isPlainName && fs::is_regular_file(file, unreadable)) {
+        return file;
+    }
+    return std::nullopt;
 }
 
-/// Loads a dataset, then clears \p status and prints the open questions and serious warnings.
-Result<DatasetPtr> loadAndWarn(const DatasetSpec& spec, const datasets::LoadProgress& progress, StatusLine& status)
+/// Loads a dataset. If \p warnings asks for it, clears \p status and prints the open questions and serious warnings.
+Result<DatasetPtr> loadDatasetOf(const DatasetSpec& spec, WarningOutput warnings,
+                                 const datasets::LoadProgress& progress, StatusLine& status)
 {
-    GOSSIP_TRY_ASSIGN(const datasets::ImportResult loaded, datasets::loadWithWarnings(spec, progress));
+    if (warnings == WarningOutput::omit) {
+        return datasets::load(spec, progress);
+    }
+    GOSSIP_TRY_ASSIGN(const datasets::ImportResult loaded, loadWithWarnings(spec, progress));
     status.clear();
-    for (const DataNote& note : dataNotes(loaded.report, true)) {
+    for (const DataNote& note : dataNotes(loaded.report, /*seriousOnly=*/true)) {
         printDiagnostic((note.isSerious ? "Warning: " : "Note: ") + note.text, kExitDone);
         for (const std::string& answer : note.answers) {
             printDiagnostic("  " + answer, kExitDone);
@@ -128,10 +138,11 @@ Result<std::string> readScenarioText(const std::string& nameOrPath)
     if (nameOrPath == kStandardInput || (fs::exists(status) && !fs::is_directory(status))) {
         return readTextFile(nameOrPath);
     }
-    if (const fs::path shipped = builtInScenarioFile(nameOrPath); !shipped.empty()) {
-        return readTextFile(shipped.string());
+    if (const std::optional<fs::path> builtIn = builtInScenarioFile(nameOrPath)) {
+        return readTextFile(builtIn->string());
     }
-    if (const fs::path path = nameOrPath; namesLesson(path.parent_path().string())) {
+    const fs::path path = nameOrPath;
+    if (namesLesson(path.parent_path().string())) {
         return readLessonStep(path.parent_path().string(), path.filename().string());
     }
     if (fs::is_directory(status)) {
@@ -156,7 +167,7 @@ Result<ScenarioDocument> readScenario(const std::string& nameOrPath, const Setti
     return document;
 }
 
-std::vector<UnusedSetting> unusedOnSeveralPcs(Scenario scenario)
+std::vector<UnusedSetting> unusedOnSeveralNodes(Scenario scenario)
 {
     scenario.clock = Clock::distributed;
     std::vector<UnusedSetting> unused = unusedSettings(scenario);
@@ -171,12 +182,15 @@ std::vector<UnusedSetting> unusedOnSeveralPcs(Scenario scenario)
 void printSettingNotes(const ScenarioDocument& document)
 {
     const Scenario& scenario = document.scenario();
-    std::string tuned;
+    constexpr std::size_t kMaxValueLength = 40;
+    std::vector<std::string> tuned;
     for (const std::string& key : document.tunedKeys()) {
-        tuned += (tuned.empty() ? "" : ", ") + key + "=" + truncateForDisplay(fieldValue(scenario, key), 40);
+        tuned.push_back(key + "=" + truncateForDisplay(fieldValue(scenario, key), kMaxValueLength));
     }
     if (!tuned.empty()) {
-        printDiagnostic("Note: for " + scenario.protocol.id + ", protocol_overrides sets " + tuned + ".", kExitDone);
+        printDiagnostic("Note: for " + scenario.protocol.id + ", protocol_overrides sets " + commaSeparated(tuned) +
+                            ".",
+                        kExitDone);
     }
     for (const UnusedSetting& unused : unusedSettings(scenario)) {
         if (unused.path != "dataset.id") {  // It goes without saying that the user's data replace it.
@@ -185,7 +199,7 @@ void printSettingNotes(const ScenarioDocument& document)
     }
 }
 
-Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, DataWarnings warnings)
+Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, WarningOutput warnings)
 {
     if (scenario.workload != Workload::training) {
         return DatasetPtr{};
@@ -198,8 +212,7 @@ Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, DataWarnings w
         };
     };
     const datasets::LoadProgress progress = progressOf("Loading the dataset");
-    Result<DatasetPtr> data = warnings == DataWarnings::print ? loadAndWarn(scenario.dataset, progress, status)
-                                                              : datasets::load(scenario.dataset, progress);
+    Result<DatasetPtr> data = loadDatasetOf(scenario.dataset, warnings, progress, status);
     if (data) {
         data = datasets::withFeatures(*data, scenario.model, progressOf("Computing features"));
     }
@@ -210,9 +223,10 @@ Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, DataWarnings w
 std::string scenarioFolder(const std::string& nameOrPath)
 {
     std::error_code unreadable;
-    return nameOrPath == kStandardInput || fs::exists(nameOrPath, unreadable)
-               ? fs::absolute(nameOrPath).parent_path().string()
-               : builtInScenarioFolder().string();
+    if (nameOrPath == kStandardInput || fs::exists(nameOrPath, unreadable)) {
+        return fs::absolute(nameOrPath).parent_path().string();
+    }
+    return builtInScenarioFolder().string();
 }
 
 }  // namespace gossip::cli

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+/// Reading the scenario that a command names, and loading its data.
 namespace gossip::cli {
 
 /// Returns the JSON text for the SCENARIO argument, which is a file, "-" or the name of a built-in scenario such as
@@ -27,22 +28,22 @@ Result<ScenarioDocument> readScenario(const std::string& nameOrPath, const Setti
                                       const UnusedFinder& findUnused = unusedSettings);
 
 /// Returns unusedSettings() of \p scenario as it runs on several PCs.
-std::vector<UnusedSetting> unusedOnSeveralPcs(Scenario scenario);
+std::vector<UnusedSetting> unusedOnSeveralNodes(Scenario scenario);
 
 /// Prints a note on the values that are tuned for the protocol, and on each unused one.
 void printSettingNotes(const ScenarioDocument& document);
 
 /// Selects whether loadData() prints the open questions and serious warnings about a user dataset to stderr, which
 /// `quiet` does not prevent.
-enum class DataWarnings { omit, print };
+enum class WarningOutput { omit, print };
 
 /// Loads the scenario's dataset, or returns null for workloads without one. Shows progress on a terminal unless
 /// \p quiet is set. Ctrl-C aborts loading with an error.
-Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, DataWarnings warnings = DataWarnings::omit);
+Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet, WarningOutput warnings = WarningOutput::omit);
 
 /// Returns the files of the built-in scenarios by name, or nothing if their folder was not found.
 std::map<std::string, std::string> builtInScenarioFiles();
-/// Likewise for the ready comparisons.
+/// Returns the files of the bundled comparisons by name, or nothing if their folder was not found.
 std::map<std::string, std::string> readyComparisonFiles();
 
 }  // namespace gossip::cli

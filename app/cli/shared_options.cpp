@@ -6,6 +6,18 @@
 #include "engine/study/study.h"
 
 namespace gossip::cli {
+namespace {
+
+/// Parses "0.05" or "5%". Returns 0 for anything else.
+double parseRateOrPercentage(const std::string& text)
+{
+    if (text.ends_with('%')) {
+        return parseCsvNumber(text.substr(0, text.size() - 1)).value_or(0.0) / 100.0;
+    }
+    return parseCsvNumber(text).value_or(0.0);
+}
+
+}  // namespace
 
 Result<void> refuseOptions(const CLI::App& command, std::initializer_list<const char*> names, const std::string& reason)
 {
@@ -49,10 +61,9 @@ void addQuietFlag(CLI::App& command, bool& quiet)
 void addFalseAlarmsOption(CLI::App& command, std::optional<double>& rate, const std::string& help)
 {
     const auto read = [&rate](const std::string& text) {
-        const bool isPercent = text.ends_with('%');
-        rate =
-            parseCsvNumber(text.substr(0, text.size() - (isPercent ? 1 : 0))).value_or(0.0) / (isPercent ? 100.0 : 1.0);
-        if (!(rate >= kFalseAlarmStops.front() && rate <= kFalseAlarmStops.back())) {
+        rate = parseRateOrPercentage(text);
+        const bool isInRange = rate >= kFalseAlarmRates.front() && rate <= kFalseAlarmRates.back();
+        if (!isInRange) {
             throw CLI::ValidationError("--false-alarms", "expected 0.1% to 50%, or 0.001 to 0.5");
         }
     };

@@ -33,6 +33,7 @@ void addFalseAlarmsOption(CLI::App& command, std::optional<double>& rate, const 
 void addPricesOption(CLI::App& command, ProductionAssumptions& prices);
 /// Refuses --false-alarms and --prices, for data without a good class.
 Result<void> refuseInspectionOptions(const CLI::App& command);
+/// Adds --language ja|en.
 void addLanguageOption(CLI::App& command, std::string& language);
 /// Adds --name and --port.
 void addNodeOptions(CLI::App& command, NodeOptions& node);

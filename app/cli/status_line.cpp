@@ -8,18 +8,24 @@ namespace {
 
 constexpr std::chrono::milliseconds kTerminalRefreshInterval{200};
 constexpr std::chrono::milliseconds kLogLineInterval{5000};
+constexpr const char* kEraseRestOfLine = "\x1b[K";
 
 }  // namespace
 
 void StatusLine::show(const std::string& line)
 {
-    const auto time = std::chrono::steady_clock::now();
-    if (m_isQuiet ||
-        (m_lastShown && time - *m_lastShown < (m_terminal ? kTerminalRefreshInterval : kLogLineInterval))) {
+    const auto now = std::chrono::steady_clock::now();
+    const auto interval = m_isTerminal ? kTerminalRefreshInterval : kLogLineInterval;
+    const bool isTooSoon = m_lastShown && now - *m_lastShown < interval;
+    if (m_isQuiet || isTooSoon) {
         return;
     }
-    m_lastShown = time;
-    std::fputs(m_terminal ? ("\r" + line + "\x1b[K").c_str() : (line + "\n").c_str(), stderr);
+    m_lastShown = now;
+    if (m_isTerminal) {
+        std::fputs(("\r" + line + kEraseRestOfLine).c_str(), stderr);
+    } else {
+        std::fputs((line + "\n").c_str(), stderr);
+    }
     std::fflush(stderr);
 }
 
@@ -30,7 +36,7 @@ void StatusLine::printLine(const std::string& line)
     }
     clear();
     std::fputs((line + "\n").c_str(), stderr);
-    if (m_terminal) {
+    if (m_isTerminal) {
         m_lastShown.reset();  // Lets the next show() redraw the status line immediately.
     }
 }
@@ -43,8 +49,8 @@ void StatusLine::showStopping()
 
 void StatusLine::clear()
 {
-    if (m_terminal && m_lastShown) {
-        std::fputs("\r\x1b[K", stderr);
+    if (m_isTerminal && m_lastShown) {
+        std::fprintf(stderr, "\r%s", kEraseRestOfLine);
     }
 }
 

@@ -27,7 +27,7 @@ public:
 
 private:
     bool m_isQuiet;
-    bool m_terminal = isStderrTerminal();
+    bool m_isTerminal = isStderrTerminal();
     std::optional<std::chrono::steady_clock::time_point> m_lastShown;
 };
 

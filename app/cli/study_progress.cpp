@@ -19,9 +19,9 @@ Result<Study> withStudyProgress(StudyOptions options, bool quiet,
 {
     installSignalHandlers();
     StatusLine status(quiet);
-    DataWarnings warnings = DataWarnings::print;  // On several PCs, the data are loaded more than once.
+    WarningOutput warnings = WarningOutput::print;  // On several PCs, the data are loaded more than once.
     options.load = [&](const Scenario& scenario) {
-        return loadData(scenario, quiet, std::exchange(warnings, DataWarnings::omit));
+        return loadData(scenario, quiet, std::exchange(warnings, WarningOutput::omit));
     };
     options.onProgress = [&status](double share) { status.show("Training: " + formatPercent(share, 0)); };
     options.shouldContinue = [] { return !stopRequested(); };

@@ -4,13 +4,14 @@
 #include "cli/common/terminal_format.h"
 #include "cli/result_text.h"
 #include "engine/core/text/format.h"
-#include "engine/study/study_page.h"
+#include "engine/report/study/study_page.h"
 
 #include <vector>
 
 namespace gossip::cli {
 namespace {
 
+/// Formats the charts as a table with one row per chart and one column per bar, followed by the captions.
 std::string studyChartsText(const StudyPage& page)
 {
     std::vector<TableRow> lines{TableRow(1)};
@@ -35,8 +36,10 @@ std::string studySitesText(const StudyPage& page)
 {
     std::vector<TableRow> lines;
     for (const std::vector<LocalizedText>& row : page.sites) {
-        std::ranges::transform(row, std::back_inserter(lines.emplace_back()),
-                               [](const LocalizedText& cell) { return elided(cell.str()); });
+        TableRow& line = lines.emplace_back();
+        for (const LocalizedText& cell : row) {
+            line.push_back(elided(cell.str()));
+        }
     }
     return tableText(lines) + "\n";
 }
@@ -46,9 +49,14 @@ std::string sentenceList(const std::string& prefix, const std::vector<LocalizedT
 {
     std::string text;
     for (const LocalizedText& sentence : sentences) {
-        text += sentence.text.empty() ? std::string() : wrapWithPrefix(prefix, sentence.str());
+        if (!sentence.text.empty()) {
+            text += wrapWithPrefix(prefix, sentence.str());
+        }
     }
-    return text.empty() ? text : text + "\n";
+    if (!text.empty()) {
+        text += "\n";
+    }
+    return text;
 }
 
 }  // namespace
@@ -60,14 +68,21 @@ std::string studyText(const Study& study, const std::string& folder)
     for (const auto& [title, text] : page.evidence) {
         evidence.push_back({"%1 %2", {title, text}});
     }
-    return titleText(study.scenario) + "\n\n" + sentenceList("", {page.warning, page.headline, page.explanation}) +
-           (page.charts.empty() ? "" : studyChartsText(page)) +
-           sentenceList(page.kinds.title.str() + " ", {page.kinds.text}) +
-           (page.sites.empty() ? "" : studySitesText(page)) + sentenceList("Next step: ", {page.nextStep}) +
-           sentenceList("  - ", evidence) +
-           (study.isComplete() ? "For a report: gossiplab-cli export " + folder + " report.pdf"
-                               : "To continue: gossiplab-cli study " + folder + " --resume") +
-           "\n";
+    std::string output = titleText(study.scenario) + "\n\n";
+    output += sentenceList("", {page.warning, page.headline, page.explanation});
+    if (!page.charts.empty()) {
+        output += studyChartsText(page);
+    }
+    output += sentenceList(page.kinds.title.str() + " ", {page.kinds.text});
+    if (!page.sites.empty()) {
+        output += studySitesText(page);
+    }
+    output += sentenceList("Next step: ", {page.nextStep});
+    output += sentenceList("  - ", evidence);
+    if (study.isComplete()) {
+        return output + "For a report: gossiplab-cli export " + folder + " report.pdf\n";
+    }
+    return output + "To continue: gossiplab-cli study " + folder + " --resume\n";
 }
 
 }  // namespace gossip::cli

@@ -62,7 +62,9 @@ Result<std::vector<std::string>> withSettingsOfInitialModel(const std::vector<st
         all.push_back(layersKey + "=" + fieldValue(*earlier, layersKey));
         for (const std::string key : {"model.backbone", "dataset.import.size", "dataset.import.color",
                                       "dataset.import.crop", "dataset.import.fit"}) {
-            if (const std::string value = fieldValue(*earlier, key); value != fieldValue(Scenario(), key)) {
+            const std::string value = fieldValue(*earlier, key);
+            const bool isDefault = value == fieldValue(Scenario(), key);
+            if (!isDefault) {
                 all.push_back(key + "=" + value);
             }
         }
@@ -102,7 +104,24 @@ Result<datasets::ImportResult> inspectWithProgress(const char* activity, const S
                                                    datasets::ValidationPolicy policy, bool quiet)
 {
     ImportProgressPrinter progress(activity, quiet);
-    return datasets::inspectDataset(scenario, std::ref(progress), policy);
+    return inspectDataset(scenario, std::ref(progress), policy);
+}
+
+/// Returns true if the user has decided how images are fitted to the model's input, directly or by an initial model.
+bool choosesImageFit(const Scenario& scenario, const Settings& settings)
+{
+    const auto setsFit = [](const std::string& setting) { return setting.starts_with("dataset.import.fit"); };
+    return !scenario.model.init.empty() || std::ranges::any_of(settings, setsFit);
+}
+
+/// Asks \p question on the terminal, and returns the index of the chosen answer, if there is one.
+std::optional<std::size_t> askImportQuestion(const datasets::Question& question)
+{
+    std::vector<std::string> labels;
+    for (const datasets::Question::Choice& choice : question.choices) {
+        labels.push_back(choice.label.str());
+    }
+    return askOnTerminal(question.text.str() + " " + question.detail.str(), labels);
 }
 
 }  // namespace
@@ -118,21 +137,27 @@ bool isImportSetting(const std::string& setting)
            !setting.starts_with("dataset.label_noise");
 }
 
-std::string decisionText(const datasets::ModelDecision& decision)
+std::string decisionText(const ModelDecision& decision)
 {
-    const std::string remedy = std::string(" To get it: gossiplab-cli models download ") + kDefaultBackbone;
-    return decision.reason.str() + (decision.offersBackbone ? remedy : "");
+    if (decision.offersBackbone) {
+        return decision.reason.str() + " To get it: gossiplab-cli models download " + kDefaultBackbone;
+    }
+    return decision.reason.str();
 }
 
 Result<UserData> inspectUserData(const std::string& path, const Settings& settings, bool quiet,
                                  const UnusedFinder& findUnused)
 {
-    Settings ofImport;
-    Settings ofProposal;
+    Settings importSettings;
+    Settings proposalSettings;
     for (const std::string& setting : settings) {
-        (isImportSetting(setting) || isModelSetting(setting) ? ofImport : ofProposal).push_back(setting);
+        if (isImportSetting(setting) || isModelSetting(setting)) {
+            importSettings.push_back(setting);
+        } else {
+            proposalSettings.push_back(setting);
+        }
     }
-    GOSSIP_TRY_ASSIGN(const Settings allSettings, withSettingsOfInitialModel(ofImport));
+    GOSSIP_TRY_ASSIGN(const Settings allSettings, withSettingsOfInitialModel(importSettings));
     GOSSIP_TRY_ASSIGN(Scenario scenario, parseScenario(kEmptyScenario, allSettings));
     if (!scenario.dataset.path.empty()) {
         return error("dataset.path has no effect. The data are those of PATH.");
@@ -142,25 +167,30 @@ Result<UserData> inspectUserData(const std::string& path, const Settings& settin
     Result<datasets::ImportResult> import =
         inspectWithProgress("Checking the data", scenario, validationPolicyFor(settings), quiet);
     GOSSIP_TRY(import);
-    Settings ofModel;
-    std::ranges::copy_if(allSettings, std::back_inserter(ofModel), isModelSetting);
-    const datasets::ModelDecision decision =
-        ofModel.empty() ? datasets::decideModel(import->report, kDefaultBackbone) : datasets::ModelDecision();
-    if (const std::string backbone = ofModel.empty() ? decision.backbone : scenario.model.backbone; !backbone.empty()) {
-        import->report.proposal.model.backbone.clear();  // So far, the images were read as without one.
-        Scenario requested = datasets::requestModel(import->report.proposal, import->report, backbone);
-        if (!scenario.model.init.empty() || std::ranges::any_of(settings, [](const std::string& each) {
-                return each.starts_with("dataset.import.fit");
-            })) {
+
+    // The user's settings choose the model. Without any, it is chosen to suit the data.
+    Settings modelSettings;
+    std::ranges::copy_if(allSettings, std::back_inserter(modelSettings), isModelSetting);
+    ModelDecision decision;
+    std::string backbone = scenario.model.backbone;
+    if (modelSettings.empty()) {
+        decision = decideModel(import->report, kDefaultBackbone);
+        backbone = decision.backbone;
+    }
+    if (!backbone.empty()) {
+        import->report.proposal.model.backbone.clear();  // The first inspection read the images without a backbone.
+        Scenario requested = requestModel(import->report.proposal, import->report, backbone);
+        if (choosesImageFit(scenario, settings)) {
             requested.dataset.import.fit = scenario.dataset.import.fit;
         }
         import = inspectWithProgress("Scaling the images", requested, datasets::ValidationPolicy::fromScenario, quiet);
         GOSSIP_TRY(import);
     }
+
     Scenario& proposal = import->report.proposal;
-    ofProposal.insert(ofProposal.end(), ofModel.begin(), ofModel.end());
+    proposalSettings.insert(proposalSettings.end(), modelSettings.begin(), modelSettings.end());
     const std::string proposed = ScenarioDocument(proposal).json();
-    GOSSIP_TRY_ASSIGN(const ScenarioDocument document, ScenarioDocument::parse(proposed, ofProposal, "."));
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument document, ScenarioDocument::parse(proposed, proposalSettings, "."));
     proposal = document.scenario();
     GOSSIP_TRY(refuseUnusedChoices(findUnused(proposal), proposed, settings));
     return UserData{std::move(*import), document, decision};
@@ -174,18 +204,14 @@ Result<UserData> inspectAfterQuestions(const std::string& path, Settings& settin
     const datasets::ImportReport& report = data->import.report;
     if (!report.questions.empty()) {
         const datasets::Question& question = report.questions.front();
-        std::vector<std::string> labels;
-        for (const datasets::Question::Choice& choice : question.choices) {
-            labels.push_back(choice.label.str());
-        }
-        if (const std::optional<std::size_t> answer =
-                askOnTerminal(question.text.str() + " " + question.detail.str(), labels)) {
+        if (const std::optional<std::size_t> answer = askImportQuestion(question)) {
             std::ranges::copy(question.choices[*answer].settings, std::back_inserter(settings));
             *data = {};  // Two copies may not fit into memory.
             return inspectAfterQuestions(path, settings, quiet, findUnused);
         }
     }
-    if (const std::string text = decisionText(data->decision); !text.empty() && !quiet) {
+    const std::string text = decisionText(data->decision);
+    if (!text.empty() && !quiet) {
         printDiagnostic(text, kExitDone);
     }
     return data;

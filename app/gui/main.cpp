@@ -49,12 +49,16 @@ void describeArguments(QCommandLineParser& arguments)
         QStringLiteral("[SCENARIO.json | RUN_FOLDER | DATA]"));
 }
 
+bool asksForHelpOrVersion(std::string_view word)
+{
+    return word == "-h" || word == "--help" || word == "--help-all" || word == "-v" || word == "--version";
+}
+
 /// Answers --help and --version without connecting to a display, and exits. Returns if neither is given.
 void printHelpOrVersion(int argc, char** argv)
 {
-    if (std::none_of(argv + std::min(argc, 1), argv + argc, [](std::string_view word) {
-            return word == "-h" || word == "--help" || word == "--help-all" || word == "-v" || word == "--version";
-        })) {
+    char** const afterProgramName = argv + std::min(argc, 1);
+    if (std::none_of(afterProgramName, argv + argc, asksForHelpOrVersion)) {
         return;
     }
     const QCoreApplication application(argc, argv);
@@ -123,8 +127,8 @@ int main(int argc, char** argv)
                      qPrintable(lessons));
         return 1;
     }
-    if (const QString manual = QStringLiteral("manual"); arguments.isSet(manual)) {
-        return exportManual(language, arguments.value(manual));
+    if (arguments.isSet(QStringLiteral("manual"))) {
+        return exportManual(language, arguments.value(QStringLiteral("manual")));
     }
 
     const gossip::ui::TerminationNotifier sessionEnd;

@@ -105,7 +105,9 @@ bool MpiLink::beginReceiving()
 
 std::vector<std::string> MpiLink::receive()
 {
-    while (beginReceiving()) {}
+    while (beginReceiving()) {
+        // Each call starts the transfer of one announced message.
+    }
     std::vector<std::string> arrived;
     std::set<int> awaited;  // A small message must not overtake a large one from the same rank.
     for (auto transfer = m_incoming.begin(); transfer != m_incoming.end();) {
@@ -133,6 +135,7 @@ std::vector<std::string> MpiLink::allGather(const std::string& own)
     while (!isComplete(barrier)) {
         std::this_thread::sleep_for(kPollInterval);
     }
+    // The texts differ in length, so each rank in turn broadcasts its length and then its text.
     std::vector<std::string> all(std::size_t(m_size), own);
     for (int root = 0; root < m_size; ++root) {
         std::string& text = all[std::size_t(root)];

@@ -48,7 +48,7 @@ public:
 
 private:
     struct Batch {
-        bool present = false;
+        bool isPresent = false;
         LabeledSamples images;
     };
 
@@ -68,7 +68,7 @@ Result<void> CifarAssembler::addFile(const std::string& name, const std::string&
         return {};
     }
     const auto index = std::size_t(found - kCifarBatchFiles.begin());
-    if (m_batches[index].present) {
+    if (m_batches[index].isPresent) {
         return error(GOSSIP_TEXT("%1 exists twice; remove one of the copies"), {where});
     }
     return readBatch(index, where, read);
@@ -82,8 +82,11 @@ std::size_t CifarAssembler::recordLimit(std::size_t index) const
     if (limit == 0) {
         return std::numeric_limits<std::size_t>::max();
     }
+    if (index == kTestBatchIndex) {
+        return std::size_t(limit);
+    }
     std::size_t before = 0;
-    for (std::size_t i = 0; index != kTestBatchIndex && i < index; ++i) {
+    for (std::size_t i = 0; i < index; ++i) {
         before += m_batches[i].images.count();
     }
     return std::size_t(limit) - std::min(std::size_t(limit), before);
@@ -92,19 +95,20 @@ std::size_t CifarAssembler::recordLimit(std::size_t index) const
 Result<void> CifarAssembler::readBatch(std::size_t index, const std::string& where, const ReadFunction& read)
 {
     Batch& batch = m_batches[index];
-    batch.present = true;
+    batch.isPresent = true;
     std::vector<std::uint8_t> bytes(kRecordsPerRead * kCifarRecordBytes);
     LabeledSamples& images = batch.images;
-    for (const std::size_t most = recordLimit(index); images.count() < most;) {
-        if (m_progress &&
-            !m_progress(std::min(1.0, double(m_records) / double(kCifarBatchFiles.size() * kMaxRecordsPerFile)))) {
+    const std::size_t limit = recordLimit(index);
+    while (images.count() < limit) {
+        const double shareDone = double(m_records) / double(kCifarBatchFiles.size() * kMaxRecordsPerFile);
+        if (m_progress && !m_progress(std::min(1.0, shareDone))) {
             return loadCancelled();
         }
-        const std::size_t wanted = std::min(kRecordsPerRead, most - images.count()) * kCifarRecordBytes;
+        const std::size_t wanted = std::min(kRecordsPerRead, limit - images.count()) * kCifarRecordBytes;
         GOSSIP_TRY_ASSIGN(const std::size_t got, read(std::span(bytes).first(wanted)));
         const std::size_t records = got / kCifarRecordBytes;
-        if (got % kCifarRecordBytes != 0 || images.count() + records > kMaxRecordsPerFile ||
-            (images.count() + records == 0)) {
+        const std::size_t recordsSoFar = images.count() + records;
+        if (got % kCifarRecordBytes != 0 || recordsSoFar == 0 || recordsSoFar > kMaxRecordsPerFile) {
             return error(GOSSIP_TEXT("%1 is not a CIFAR-10 batch: it must hold 1 to %2 whole records of %3 bytes; copy "
                                      "or download it again"),
                          {where, std::to_string(kMaxRecordsPerFile), std::to_string(kCifarRecordBytes)});
@@ -125,7 +129,7 @@ Result<void> CifarAssembler::readBatch(std::size_t index, const std::string& whe
 Result<Dataset> CifarAssembler::finish(const std::string& where)
 {
     for (std::size_t i = 0; i < kCifarBatchFiles.size(); ++i) {
-        if (!m_batches[i].present) {
+        if (!m_batches[i].isPresent) {
             return error(
                 GOSSIP_TEXT(
                     "There is no file %1 in %2; CIFAR-10 has data_batch_1.bin to data_batch_5.bin and test_batch.bin"),
@@ -169,42 +173,48 @@ bool containsCifar(const fs::path& folder)
 bool isCifarArchive(const std::string& path)
 {
     const auto archive = TarReader::open(path);
-    while (archive) {
-        const Result<std::optional<std::string>> name = (*archive)->nextFile();
-        if (!name || !*name || looksLikeImage(**name) || lowercaseExtension(**name) == "csv") {
-            break;
+    if (!archive) {
+        return false;
+    }
+    for (;;) {
+        const Result<std::optional<std::string>> next = (*archive)->nextFile();
+        if (!next || !next->has_value()) {
+            return false;
         }
-        if (std::find(kCifarBatchFiles.begin(), kCifarBatchFiles.end(), **name) != kCifarBatchFiles.end()) {
+        const std::string& name = **next;
+        if (looksLikeImage(name) || lowercaseExtension(name) == "csv") {
+            return false;
+        }
+        if (std::find(kCifarBatchFiles.begin(), kCifarBatchFiles.end(), name) != kCifarBatchFiles.end()) {
             return true;
         }
     }
-    return false;
 }
 
 Result<Dataset> readCifarFolder(const fs::path& folder, const DatasetSpec& spec, const LoadProgress& progress)
 {
-    CifarAssembler collector(spec, progress);
+    CifarAssembler assembler(spec, progress);
     for (const char* name : kCifarBatchFiles) {
         const std::string path = (folder / name).string();
         if (std::error_code unreadable; !fs::exists(path, unreadable)) {
             continue;
         }
         GOSSIP_TRY_ASSIGN(auto source, ByteSource::open(path));
-        GOSSIP_TRY(collector.addFile(name, path, [&](std::span<std::uint8_t> bytes) { return source->read(bytes); }));
+        GOSSIP_TRY(assembler.addFile(name, path, [&](std::span<std::uint8_t> bytes) { return source->read(bytes); }));
     }
-    return collector.finish(folder.string());
+    return assembler.finish(folder.string());
 }
 
 Result<Dataset> readCifarArchive(const std::string& path, const DatasetSpec& spec, const LoadProgress& progress)
 {
     GOSSIP_TRY_ASSIGN(auto archive, TarReader::open(path));
-    CifarAssembler collector(spec, progress);
+    CifarAssembler assembler(spec, progress);
     for (;;) {
         GOSSIP_TRY_ASSIGN(const std::optional<std::string> name, archive->nextFile());
         if (!name) {
-            return collector.finish(path);
+            return assembler.finish(path);
         }
-        GOSSIP_TRY(collector.addFile(*name, path + ": " + *name,
+        GOSSIP_TRY(assembler.addFile(*name, path + ": " + *name,
                                      [&](std::span<std::uint8_t> bytes) { return archive->read(bytes); }));
     }
 }

@@ -13,15 +13,14 @@
 /// Reads the binary version of CIFAR-10 (A. Krizhevsky, "Learning Multiple Layers of Features from Tiny Images",
 /// 2009).
 /// data_batch_1.bin … data_batch_5.bin and test_batch.bin hold records of one label byte and 3072 pixel bytes (red,
-/// green and blue planes of 32 × 32). Input is untrusted, and every error
-/// message names the file.
+/// green and blue planes of 32 × 32). Input is untrusted, and every error message names the file.
 namespace gossip::datasets {
 
 inline constexpr ImageShape kCifarShape{3, 32, 32};
 inline constexpr const char* kCifarFolder = "cifar-10-batches-bin";
 inline constexpr const char* kCifarArchive = "cifar-10-binary.tar.gz";
 
-/// English names of the ten classes, GOSSIP_TEXT.
+/// Returns the English names of the ten classes, which have translations.
 std::vector<std::string> cifarClassNames();
 
 /// Returns true if the folder contains at least one of the batch files.

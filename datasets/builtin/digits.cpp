@@ -19,7 +19,7 @@ static_assert(kDigits.back().size() == 1 + kDigitPixels);
 
 LabeledSamples decodeDigits(std::span<const std::string_view> digits)
 {
-    constexpr int kFull = 'q' - 'a';
+    constexpr int kFull = 'q' - 'a';  // A pixel is a letter from a (blank) to q (full ink).
     LabeledSamples images;
     for (const std::string_view digit : digits) {
         images.labels.push_back(std::uint16_t(digit.front() - '0'));

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <system_error>
 #include <utility>
 
@@ -19,8 +20,8 @@ enum IdxFileRole { trainImages, trainLabels, testImages, testLabels };
 constexpr std::array kIdxFileNames{"train-images-idx3-ubyte", "train-labels-idx1-ubyte", "t10k-images-idx3-ubyte",
                                    "t10k-labels-idx1-ubyte"};
 
-/// Returns the path of the file \p name, which may be gzipped or have a dot before "idx". It is empty if there is none.
-std::string findIdxFile(const fs::path& folder, const std::string& name)
+/// Returns the path of the file \p name, which may be gzipped or have a dot before "idx".
+std::optional<std::string> findIdxFile(const fs::path& folder, const std::string& name)
 {
     const std::string dotted = std::string(name).replace(name.find("-idx"), 1, ".");
     for (const std::string& each : {name, name + ".gz", dotted, dotted + ".gz"}) {
@@ -28,13 +29,13 @@ std::string findIdxFile(const fs::path& folder, const std::string& name)
             return (folder / each).string();
         }
     }
-    return {};
+    return std::nullopt;
 }
 
 std::size_t countIdxFiles(const fs::path& folder)
 {
     return std::size_t(std::ranges::count_if(
-        kIdxFileNames, [&folder](const char* name) { return !findIdxFile(folder, name).empty(); }));
+        kIdxFileNames, [&folder](const char* name) { return findIdxFile(folder, name).has_value(); }));
 }
 
 struct IdxSplit {
@@ -48,19 +49,19 @@ struct IdxSplit {
 Result<IdxSplit> readIdxSplit(const std::string& imagesFile, const std::string& labelsFile, int limit,
                               const LoadProgress& progress)
 {
-    IdxSplit part;
-    part.labelsFile = labelsFile;
+    IdxSplit split;
+    split.labelsFile = labelsFile;
     GOSSIP_TRY_ASSIGN(std::vector<std::uint16_t> labels, readIdxLabels(labelsFile));
     GOSSIP_TRY_ASSIGN(IdxImages images, readIdxImages(imagesFile, limit, progress));
     if (images.total != labels.size()) {
         return error(GOSSIP_TEXT("%1 holds %2 images but %3 holds %4 labels; they do not belong together"),
                      {imagesFile, std::to_string(images.total), labelsFile, std::to_string(labels.size())});
     }
-    part.shape = images.shape;
-    part.classes = *std::max_element(labels.begin(), labels.end()) + 1;
-    part.images.pixels = std::move(images.pixels);
-    part.images.labels = std::move(labels);
-    return part;
+    split.shape = images.shape;
+    split.classes = *std::max_element(labels.begin(), labels.end()) + 1;
+    split.images.pixels = std::move(images.pixels);
+    split.images.labels = std::move(labels);
+    return split;
 }
 
 }  // namespace
@@ -73,17 +74,17 @@ bool containsIdx(const fs::path& folder)
 std::vector<fs::path> findIdxFolders(const fs::path& folder)
 {
     std::vector<fs::path> found;
-    const auto look = [&found](const fs::path& place) {
+    const auto addIfItHasIdxFiles = [&found](const fs::path& place) {
         if (countIdxFiles(place) > 0) {
             found.push_back(place);
         }
     };
-    look(folder);
-    look(folder / "raw");
+    addIfItHasIdxFiles(folder);
+    addIfItHasIdxFiles(folder / "raw");
     std::error_code unreadable;
     for (const fs::directory_entry& below : fs::directory_iterator(folder, unreadable)) {
         if (below.is_directory(unreadable)) {
-            look(below.path() / "raw");
+            addIfItHasIdxFiles(below.path() / "raw");
         }
     }
     std::sort(found.begin(), found.end());
@@ -97,10 +98,11 @@ Result<Dataset> readIdxFolder(const fs::path& folder, const DatasetSpec& spec, s
     constexpr double kTrainShare = 0.85;
     std::vector<std::string> files;
     for (const char* name : kIdxFileNames) {
-        files.push_back(findIdxFile(folder, name));
-        if (files.back().empty()) {
+        const std::optional<std::string> file = findIdxFile(folder, name);
+        if (!file) {
             return error(GOSSIP_TEXT("There is no file %1 or %1.gz in %2"), {name, folder.string()});
         }
+        files.push_back(*file);
     }
     GOSSIP_TRY_ASSIGN(IdxSplit train, readIdxSplit(files[trainImages], files[trainLabels], spec.trainLimit,
                                                    progressSubrange(progress, 0.0, kTrainShare)));
@@ -114,8 +116,8 @@ Result<Dataset> readIdxFolder(const fs::path& folder, const DatasetSpec& spec, s
             classNames.push_back(std::to_string(c));
         }
     }
-    for (const IdxSplit* part : {&train, &test}) {
-        GOSSIP_TRY(checkLabels(part->images.labels, int(classNames.size()), part->labelsFile));
+    for (const IdxSplit* split : {&train, &test}) {
+        GOSSIP_TRY(checkLabels(split->images.labels, int(classNames.size()), split->labelsFile));
     }
     Dataset dataset;
     dataset.shape = train.shape;

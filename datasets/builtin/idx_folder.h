@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-/// The four files of an MNIST-like data set, gzipped or not, under the names that MNIST gives them
+/// Reads the four files of an MNIST-like dataset, gzipped or not, under the names that MNIST gives them
 /// (train-images-idx3-ubyte, …).
 namespace gossip::datasets {
 

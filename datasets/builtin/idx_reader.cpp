@@ -26,7 +26,7 @@ constexpr std::size_t kIdxProgressStepBytes = std::size_t{1} << 20U;
 struct IdxFile {
     std::unique_ptr<ByteSource> source;
     std::vector<std::uint32_t> sizes;  ///< Number of entries, followed for images by height and width.
-    std::uint64_t itemBytes = 1;
+    std::uint64_t itemBytes = 1;       ///< The size of one image or label.
 };
 
 Error truncatedIdxError(const std::string& path)
@@ -42,6 +42,15 @@ std::string formatMagicNumber(std::uint32_t value)
         text += kHexDigits[(value >> unsigned(shift)) & 0xFU];
     }
     return text;
+}
+
+Error wrongMagicNumberError(const std::string& path, std::uint32_t found, std::uint32_t expected)
+{
+    const std::vector<TextArgument> arguments{path, formatMagicNumber(found), formatMagicNumber(expected)};
+    if (expected == kMagicImages.front()) {
+        return error(GOSSIP_TEXT("%1 is not an IDX file of images: it starts with %2 instead of %3"), arguments);
+    }
+    return error(GOSSIP_TEXT("%1 is not an IDX file of labels: it starts with %2 instead of %3"), arguments);
 }
 
 Result<std::uint32_t> readBigEndian32(ByteSource& source, const std::string& path)
@@ -75,7 +84,8 @@ Result<void> checkSizes(const IdxFile& idx, const std::string& path)
 /// Removes the channel dimension, which comes either last or before height and width.
 Result<void> dropChannels(std::vector<std::uint32_t>& sizes, const std::string& path)
 {
-    const auto channels = sizes.begin() + (sizes[1] == 1 ? 1 : 3);
+    const bool hasChannelsFirst = sizes[1] == 1;
+    const auto channels = hasChannelsFirst ? sizes.begin() + 1 : sizes.end() - 1;
     if (*channels != 1) {
         return error(GOSSIP_TEXT("%1 has images with %2 channels; IDX files must be grayscale, with 1 channel"),
                      {path, std::to_string(*channels)});
@@ -87,16 +97,14 @@ Result<void> dropChannels(std::vector<std::uint32_t>& sizes, const std::string& 
 /// Opens a file and validates its header against the accepted \p magicNumbers.
 Result<IdxFile> openIdx(const std::string& path, std::span<const std::uint32_t> magicNumbers)
 {
-    GOSSIP_TRY_ASSIGN(auto source, ByteSource::open(path));
-    IdxFile idx{std::move(source), {}};
+    IdxFile idx;
+    GOSSIP_TRY_ASSIGN(idx.source, ByteSource::open(path));
     GOSSIP_TRY_ASSIGN(const std::uint32_t found, readBigEndian32(*idx.source, path));
     if (std::find(magicNumbers.begin(), magicNumbers.end(), found) == magicNumbers.end()) {
-        return error(magicNumbers.front() == kMagicImages.front()
-                         ? GOSSIP_TEXT("%1 is not an IDX file of images: it starts with %2 instead of %3")
-                         : GOSSIP_TEXT("%1 is not an IDX file of labels: it starts with %2 instead of %3"),
-                     {path, formatMagicNumber(found), formatMagicNumber(magicNumbers.front())});
+        return wrongMagicNumberError(path, found, magicNumbers.front());
     }
-    for (std::uint32_t i = 0; i < (found & 0xFFU); ++i) {
+    const std::uint32_t dimensions = found & 0xFFU;
+    for (std::uint32_t i = 0; i < dimensions; ++i) {
         GOSSIP_TRY_ASSIGN(const std::uint32_t size, readBigEndian32(*idx.source, path));
         idx.sizes.push_back(size);
     }
@@ -154,11 +162,10 @@ Result<IdxImages> readIdxImages(const std::string& path, int limit, const LoadPr
     images.shape = {1, int(idx.sizes[1]), int(idx.sizes[2])};
     images.total = idx.sizes[0];
     const std::size_t count = limit > 0 ? std::min(images.total, std::size_t(limit)) : images.total;
-    GOSSIP_TRY_ASSIGN(std::vector<std::uint8_t> pixels, readItems(idx, count, path, progress));
+    GOSSIP_TRY_ASSIGN(images.pixels, readItems(idx, count, path, progress));
     if (count == images.total) {
         GOSSIP_TRY(expectEnd(*idx.source, path));
     }
-    images.pixels = std::move(pixels);
     return images;
 }
 

@@ -23,18 +23,31 @@ struct PolarPlace {
     double deviation = 0.03;
 };
 
+/// Class 1 is the middle ring. Class 0 goes around once inside of it, and then once outside.
+double ringRadius(int label, double along)
+{
+    constexpr double kInner = 0.2;
+    constexpr double kMiddle = 0.53;
+    constexpr double kOuter = 0.86;
+    if (label == 1) {
+        return kMiddle;
+    }
+    return along < 0.5 ? kInner : kOuter;
+}
+
 /// \param along  Where on its class's figure the point lies, from 0 to 1.
 PolarPlace placeOnFigure(PointsShape shape, int label, double along)
 {
     if (shape == PointsShape::spiral) {
         constexpr double kTurns = 1.25;
-        return {0.1 + 0.8 * along, kFullTurn * (kTurns * along + 0.5 * label)};
+        return {.radius = 0.1 + 0.8 * along, .angle = kFullTurn * (kTurns * along + 0.5 * label)};
     }
-    if (shape == PointsShape::rings) {  // One class goes around twice, inside and outside of the other.
-        return {label == 1 ? 0.53 : along < 0.5 ? 0.2 : 0.86, 2.0 * kFullTurn * along, 0.04};
+    if (shape == PointsShape::rings) {
+        return {.radius = ringRadius(label, along), .angle = 2.0 * kFullTurn * along, .deviation = 0.04};
     }
     constexpr double kClustersPerClass = 4.0;
-    return {0.66, kFullTurn * (std::floor(kClustersPerClass * along) + 0.5 * label) / kClustersPerClass, 0.085};
+    const double cluster = std::floor(kClustersPerClass * along);
+    return {.radius = 0.66, .angle = kFullTurn * (cluster + 0.5 * label) / kClustersPerClass, .deviation = 0.085};
 }
 
 std::vector<LabeledPoint> generatePoints(PointsShape shape)
@@ -62,11 +75,13 @@ std::vector<std::string> pointsClassNames()
 
 Result<void> checkDrawing(const std::vector<LabeledPoint>& drawn)
 {
-    for (int label = 0; const std::string& name : pointsClassNames()) {
-        if (const auto count = std::ranges::count(drawn, label++, &LabeledPoint::label); count < kMinPointsPerClass) {
+    const std::vector<std::string> names = pointsClassNames();
+    for (std::size_t label = 0; label < names.size(); ++label) {
+        const auto count = std::ranges::count(drawn, int(label), &LabeledPoint::label);
+        if (count < kMinPointsPerClass) {
             return error(GOSSIP_TEXT("Draw at least %1 points of each color, so that there is something to tell apart. "
                                      "So far, %2 has %3."),
-                         {std::to_string(kMinPointsPerClass), translatable(name), std::to_string(count)});
+                         {std::to_string(kMinPointsPerClass), translatable(names[label]), std::to_string(count)});
         }
     }
     return {};
@@ -81,9 +96,11 @@ Result<Dataset> makePoints(const PointsSpec& spec)
     data.shape = kPointsShape;
     data.classNames = pointsClassNames();
     data.preprocessing = toJson(TablePreprocessing{.columns = {{"x"}, {"y"}}});
-    std::array<int, 2> seen = {};
+    std::array<int, 2> pointsOfClass = {};
     for (const LabeledPoint& point : points) {
-        LabeledSamples& split = ++seen[std::size_t(point.label)] % kPointsPerTestPoint == 0 ? data.test : data.train;
+        const int numberInClass = ++pointsOfClass[std::size_t(point.label)];
+        const bool isTestPoint = numberInClass % kPointsPerTestPoint == 0;
+        LabeledSamples& split = isTestPoint ? data.test : data.train;
         split.values.insert(split.values.end(), {float(point.x), float(point.y)});
         split.labels.push_back(std::uint16_t(point.label));
     }

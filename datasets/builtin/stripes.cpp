@@ -26,17 +26,17 @@ void addStripeImage(LabeledSamples& images, int label, std::mt19937& random)
 {
     const auto [right, down] = kDirections[std::size_t(label)];
     const int width = drawUniformInt(random, 2, 3);
-    const int place = drawUniformInt(random, 0, 2 * width - 1);
+    const int phase = drawUniformInt(random, 0, 2 * width - 1);
     const int contrast = drawUniformInt(random, 30, 60);
     const int brightness = drawUniformInt(random, 100, 155);
     for (int y = 0; y < kStripesShape.height; ++y) {
         for (int x = 0; x < kStripesShape.width; ++x) {
             // A multiple of the period keeps the sum positive.
-            const int across = right * x + down * y + place + 4 * kStripesShape.height * width;
-            const bool bright = across / width % 2 == 0;
+            const int across = right * x + down * y + phase + 4 * kStripesShape.height * width;
+            const bool isBright = across / width % 2 == 0;
+            const int stripe = isBright ? contrast : -contrast;
             const int noise = drawUniformInt(random, -70, 70) + drawUniformInt(random, -70, 70);
-            images.pixels.push_back(
-                std::uint8_t(std::clamp(brightness + (bright ? contrast : -contrast) + noise, 0, 255)));
+            images.pixels.push_back(std::uint8_t(std::clamp(brightness + stripe + noise, 0, 255)));
         }
     }
     images.labels.push_back(std::uint16_t(label));
@@ -65,8 +65,8 @@ Dataset makeStripes()
     stripes.id = "stripes";
     stripes.shape = kStripesShape;
     stripes.classNames = stripesClassNames();
-    stripes.train = stripeImages(kStripesTrainCount, 1);
-    stripes.test = stripeImages(kStripesTestCount, 2);
+    stripes.train = stripeImages(kStripesTrainCount, /*seed=*/1);
+    stripes.test = stripeImages(kStripesTestCount, /*seed=*/2);
     return stripes;
 }
 

@@ -29,14 +29,20 @@ struct Lighting {
     double glare;      ///< Strength of a lamp's reflection in the center.
 };
 constexpr std::array<Lighting, kSurfaceMaxSites> kSiteLighting{
-    {{0.56, 0.0, 0.05, 0.05}, {0.48, 0.14, 0.0, 0.03}, {0.56, 0.0, -0.06, 0.13}}};
+    {{.brightness = 0.56, .fromLeft = 0.0, .fromAbove = 0.05, .glare = 0.05},
+     {.brightness = 0.48, .fromLeft = 0.14, .fromAbove = 0.0, .glare = 0.03},
+     {.brightness = 0.56, .fromLeft = 0.0, .fromAbove = -0.06, .glare = 0.13}}};
 
 /// Portable random numbers. Standard distributions are avoided because their output is implementation-defined.
 class SurfaceRandom {
 public:
     explicit SurfaceRandom(std::uint32_t seed) : m_engine(seed) {}
 
-    double between(double least, double most) { return least + (most - least) * double(m_engine()) / 4294967296.0; }
+    double between(double low, double high)
+    {
+        constexpr double kEngineRange = 4294967296.0;  // 2^32
+        return low + (high - low) * double(m_engine()) / kEngineRange;
+    }
     int below(int bound) { return int(m_engine() % std::uint32_t(bound)); }
     bool chance(double probability) { return between(0.0, 1.0) < probability; }
     /// Returns approximately standard normal noise, computed from the sum of four random bytes.
@@ -45,8 +51,8 @@ public:
         constexpr double kMean = 4.0 * 127.5;
         constexpr double kDeviation = 147.8;
         const auto bits = std::uint32_t(m_engine());
-        return (double((bits & 0xFFU) + (bits >> 8U & 0xFFU) + (bits >> 16U & 0xFFU) + (bits >> 24U)) - kMean) /
-               kDeviation;
+        const std::uint32_t sum = (bits & 0xFFU) + (bits >> 8U & 0xFFU) + (bits >> 16U & 0xFFU) + (bits >> 24U);
+        return (double(sum) - kMean) / kDeviation;
     }
     /// Returns a random unit vector.
     std::pair<double, double> direction()
@@ -54,7 +60,8 @@ public:
         for (;;) {
             const double x = between(-1.0, 1.0);
             const double y = between(-1.0, 1.0);
-            if (const double length = std::sqrt(x * x + y * y); length > 0.1 && length <= 1.0) {
+            const double length = std::sqrt(x * x + y * y);
+            if (length > 0.1 && length <= 1.0) {
                 return {x / length, y / length};
             }
         }
@@ -75,7 +82,7 @@ void addBrightness(Plate& plate, const Brightness& brightness)
     }
 }
 
-/// 1 in the middle of a round spot, falling to 0 at its edge.
+/// Returns 1 in the middle of a round spot, falling to 0 at its edge.
 double spotProfile(double dx, double dy, double radius)
 {
     return std::max(0.0, 1.0 - (dx * dx + dy * dy) / (radius * radius));
@@ -86,14 +93,16 @@ double pixelAt(const Plate& plate, double x, double y)
     return plate[std::size_t(y) * std::size_t(kPlateSide) + std::size_t(x)];
 }
 
-/// Returns smooth noise between -1 and 1, whose features are about \p width × \p height pixels large.
+/// Returns smooth noise between -1 and 1, whose features are about \p width × \p height pixels large. This is value
+/// noise: random values on a grid, interpolated with the smoothstep function.
 Plate smoothNoise(int width, int height, SurfaceRandom& random)
 {
     // The grid of random values starts at a random offset, so that no pixel is special.
     const int left = random.below(width);
     const int top = random.below(height);
     const int columns = kPlateSide / width + 3;
-    std::vector<double> grid(std::size_t(columns * (kPlateSide / height + 3)));
+    const int rows = kPlateSide / height + 3;
+    std::vector<double> grid(std::size_t(columns * rows));
     std::ranges::generate(grid, [&] { return random.between(-1.0, 1.0); });
     const auto blend = [](double from, double to, double share) {
         return from + (to - from) * share * share * (3.0 - 2.0 * share);
@@ -220,7 +229,8 @@ void addStain(Plate& plate, SurfaceRandom& random)
 void addPits(Plate& plate, SurfaceRandom& random)
 {
     const Plate roughness = smoothNoise(2, 2, random);
-    for (int left = 9 + random.below(7); left > 0; --left) {
+    const int pitCount = 9 + random.below(7);
+    for (int pit = 0; pit < pitCount; ++pit) {
         const double x0 = random.between(8.0, kPlateSide - 8.0);
         const double y0 = random.between(8.0, kPlateSide - 8.0);
         const double size = random.between(1.4, 2.7);
@@ -241,10 +251,11 @@ int drawLabel(int site, const SurfaceSpec& spec, SurfaceRandom& random)
     if (random.chance(spec.imbalance / (1.0 + spec.imbalance))) {
         return kGoodLabel;
     }
-    const bool isOwn = random.chance(0.9);
+    const bool mustBeOwnType = random.chance(0.9);
     for (;;) {
         const int defect = random.below(kDefectTypeCount);
-        if (!isOwn || defect * spec.sites / kDefectTypeCount == site) {
+        const int homeSite = defect * spec.sites / kDefectTypeCount;
+        if (!mustBeOwnType || homeSite == site) {
             return 1 + defect;
         }
     }
@@ -254,8 +265,8 @@ Result<LabeledSamples> makeSurfaceImages(int count, const SurfaceSpec& spec, std
                                          const LoadProgress& progress)
 {
     constexpr int kImagesPerReport = 100;
-    constexpr std::array<void (*)(Plate&, SurfaceRandom&), kDefectTypeCount> kDraw{addScratch, addDent, addStain,
-                                                                                   addPits};
+    using AddDefect = void (*)(Plate&, SurfaceRandom&);
+    constexpr std::array<AddDefect, kDefectTypeCount> kAddDefect{addScratch, addDent, addStain, addPits};
     LabeledSamples images;
     images.pixels.reserve(std::size_t(count) * kSurfaceShape.size());
     SurfaceRandom random(seed);
@@ -269,7 +280,7 @@ Result<LabeledSamples> makeSurfaceImages(int count, const SurfaceSpec& spec, std
         addLighting(plate, kSiteLighting[std::size_t(site)], random);
         addBrushedTexture(plate, random);
         if (label != kGoodLabel) {
-            kDraw[std::size_t(label - 1)](plate, random);
+            kAddDefect[std::size_t(label - 1)](plate, random);
         }
         for (const double brightness : plate) {
             const double seen = brightness + spec.noise * random.noise();
@@ -291,12 +302,14 @@ std::vector<std::string> surfaceClassNames()
 
 Result<Dataset> makeSurface(const SurfaceSpec& spec, const LoadProgress& progress)
 {
+    constexpr std::uint32_t kTrainSeed = 1;
+    constexpr std::uint32_t kTestSeed = 2;
     const int training = surfaceTrainCount(spec);
     const double trainShare = double(training) / spec.count;
     GOSSIP_TRY_ASSIGN(LabeledSamples train,
-                      makeSurfaceImages(training, spec, 1, progressSubrange(progress, 0.0, trainShare)));
-    GOSSIP_TRY_ASSIGN(LabeledSamples test,
-                      makeSurfaceImages(spec.count - training, spec, 2, progressSubrange(progress, trainShare, 1.0)));
+                      makeSurfaceImages(training, spec, kTrainSeed, progressSubrange(progress, 0.0, trainShare)));
+    GOSSIP_TRY_ASSIGN(LabeledSamples test, makeSurfaceImages(spec.count - training, spec, kTestSeed,
+                                                             progressSubrange(progress, trainShare, 1.0)));
     Dataset surface;
     surface.id = "surface";
     surface.shape = kSurfaceShape;

@@ -19,11 +19,10 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdlib>
 #include <filesystem>
-#include <iterator>
 #include <memory>
 #include <new>
+#include <optional>
 #include <system_error>
 #include <utility>
 
@@ -61,8 +60,8 @@ bool isDirectory(const fs::path& path)
     return fs::is_directory(path, unreadable);
 }
 
-/// Returns the IDX files in a folder with one of the \p names, or an empty path if there are none.
-fs::path findIdxSet(std::initializer_list<const char*> names)
+/// Returns the IDX files in a folder with one of the \p names, if there are any.
+std::optional<fs::path> findIdxSet(std::initializer_list<const char*> names)
 {
     for (const fs::path& place : datasetSearchPaths()) {
         for (const char* name : names) {
@@ -72,12 +71,11 @@ fs::path findIdxSet(std::initializer_list<const char*> names)
             }
         }
     }
-    return {};
+    return std::nullopt;
 }
 
-/// Looks for the CIFAR-10 files or archive in \p folder, and for the files in its standard subfolder. Returns an empty
-/// path if there are none.
-fs::path findCifarIn(const fs::path& folder)
+/// Looks for the CIFAR-10 files or archive in \p folder, and for the files in its standard subfolder.
+std::optional<fs::path> findCifarIn(const fs::path& folder)
 {
     if (containsCifar(folder)) {
         return folder;
@@ -86,27 +84,33 @@ fs::path findCifarIn(const fs::path& folder)
         return folder / kCifarFolder;
     }
     std::error_code unreadable;
-    return fs::is_regular_file(folder / kCifarArchive, unreadable) ? folder / kCifarArchive : fs::path();
+    if (fs::is_regular_file(folder / kCifarArchive, unreadable)) {
+        return folder / kCifarArchive;
+    }
+    return std::nullopt;
 }
 
-fs::path findCifar()
+std::optional<fs::path> findCifar()
 {
     for (const fs::path& place : datasetSearchPaths()) {
         for (const fs::path& folder : {place, place / "cifar-10"}) {
-            if (const fs::path found = findCifarIn(folder); !found.empty()) {
+            if (std::optional<fs::path> found = findCifarIn(folder)) {
                 return found;
             }
         }
     }
-    return {};
+    return std::nullopt;
 }
 
 Result<Dataset> readCifar(const fs::path& place, const DatasetSpec& spec, const LoadProgress& progress)
 {
-    return isDirectory(place) ? readCifarFolder(place, spec, progress)
-                              : readCifarArchive(place.string(), spec, progress);
+    if (isDirectory(place)) {
+        return readCifarFolder(place, spec, progress);
+    }
+    return readCifarArchive(place.string(), spec, progress);
 }
 
+/// Keeps only the first \p limit samples. A limit of 0 keeps all.
 void truncateToLimit(LabeledSamples& images, const ImageShape& shape, int limit)
 {
     if (limit > 0 && std::size_t(limit) < images.count()) {
@@ -130,7 +134,7 @@ DatasetInfo describeFashionMnist(const DatasetSpec&)
     info.trainCount = 60000;
     info.testCount = 10000;
     info.shape = {1, 28, 28};
-    info.available = !findIdxSet({"fashion-mnist"}).empty();
+    info.available = findIdxSet({"fashion-mnist"}).has_value();
     info.installHint.text =
         GOSSIP_TEXT("Install the package dataset-fashion-mnist (Debian, Ubuntu), or put the four IDX files into the "
                     "folder fashion-mnist under the path in the environment variable GOSSIPLAB_DATA.");
@@ -147,7 +151,7 @@ DatasetInfo describeCifar10(const DatasetSpec&)
     info.trainCount = 50000;
     info.testCount = 10000;
     info.shape = kCifarShape;
-    info.available = !findCifar().empty();
+    info.available = findCifar().has_value();
     info.installHint = {GOSSIP_TEXT("Put cifar-10-binary.tar.gz (the binary version from the CIFAR website) or the "
                                     "unpacked folder cifar-10-batches-bin into %1."),
                         {userDatasetFolder()}};
@@ -178,7 +182,7 @@ DatasetInfo describeMnist(const DatasetSpec&)
     info.trainCount = 60000;
     info.testCount = 10000;
     info.shape = {1, 28, 28};
-    info.available = !findIdxSet({"mnist", "MNIST"}).empty();
+    info.available = findIdxSet({"mnist", "MNIST"}).has_value();
     info.installHint = {GOSSIP_TEXT("Put the four IDX files of MNIST into the folder mnist of %1."),
                         {userDatasetFolder()}};
     return info;
@@ -228,35 +232,55 @@ DatasetInfo describePoints(const DatasetSpec&)
 
 Result<Dataset> loadFashionMnist(const DatasetSpec& spec, const LoadProgress& progress)
 {
-    const fs::path folder = findIdxSet({"fashion-mnist"});
-    if (folder.empty()) {
+    const std::optional<fs::path> folder = findIdxSet({"fashion-mnist"});
+    if (!folder) {
         return error(GOSSIP_TEXT("The files of Fashion-MNIST were not found. Install the package dataset-fashion-mnist "
                                  "(Debian, Ubuntu), or put the four IDX files into the folder fashion-mnist under the "
                                  "path in the environment variable GOSSIPLAB_DATA."));
     }
-    return readIdxFolder(folder, spec, describeFashionMnist(DatasetSpec()).classNames, progress);
+    return readIdxFolder(*folder, spec, describeFashionMnist(DatasetSpec()).classNames, progress);
 }
 
 Result<Dataset> loadCifar10(const DatasetSpec& spec, const LoadProgress& progress)
 {
-    const fs::path place = findCifar();
-    if (place.empty()) {
+    const std::optional<fs::path> place = findCifar();
+    if (!place) {
         return error(GOSSIP_TEXT("CIFAR-10 was not found. Put cifar-10-binary.tar.gz or the folder "
                                  "cifar-10-batches-bin into %1, or set dataset.path to its location."),
                      {userDatasetFolder()});
     }
-    return readCifar(place, spec, progress);
+    return readCifar(*place, spec, progress);
 }
 
 Result<Dataset> loadMnist(const DatasetSpec& spec, const LoadProgress& progress)
 {
-    const fs::path folder = findIdxSet({"mnist", "MNIST"});
-    if (folder.empty()) {
+    const std::optional<fs::path> folder = findIdxSet({"mnist", "MNIST"});
+    if (!folder) {
         return error(GOSSIP_TEXT("MNIST was not found. Put its four IDX files into the folder mnist of %1, or set "
                                  "dataset.path to their location."),
                      {userDatasetFolder()});
     }
-    return readIdxFolder(folder, spec, digitsClassNames(), progress);
+    return readIdxFolder(*folder, spec, digitsClassNames(), progress);
+}
+
+Result<Dataset> loadDigits(const DatasetSpec&, const LoadProgress&)
+{
+    return makeDigits();
+}
+
+Result<Dataset> loadSurface(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    return makeSurface(spec.surface, progress);
+}
+
+Result<Dataset> loadStripes(const DatasetSpec&, const LoadProgress&)
+{
+    return makeStripes();
+}
+
+Result<Dataset> loadPoints(const DatasetSpec& spec, const LoadProgress&)
+{
+    return makePoints(spec.points);
 }
 
 struct BuiltInDataset {
@@ -268,19 +292,13 @@ struct BuiltInDataset {
 
 /// The built-in datasets, in the order in which they are offered to the user.
 constexpr std::array kBuiltInDatasets{
-    BuiltInDataset{"fashion-mnist", describeFashionMnist, loadFashionMnist},
-    BuiltInDataset{"cifar-10", describeCifar10, loadCifar10},
-    BuiltInDataset{"mnist", describeMnist, loadMnist},
-    BuiltInDataset{"digits", describeDigits,
-                   [](const DatasetSpec&, const LoadProgress&) -> Result<Dataset> { return makeDigits(); }},
-    BuiltInDataset{
-        "surface", describeSurface,
-        [](const DatasetSpec& spec, const LoadProgress& progress) { return makeSurface(spec.surface, progress); },
-        true},
-    BuiltInDataset{"stripes", describeStripes,
-                   [](const DatasetSpec&, const LoadProgress&) -> Result<Dataset> { return makeStripes(); }, true},
-    BuiltInDataset{kPointsId, describePoints,
-                   [](const DatasetSpec& spec, const LoadProgress&) { return makePoints(spec.points); }, true}};
+    BuiltInDataset{.id = "fashion-mnist", .describe = describeFashionMnist, .load = loadFashionMnist},
+    BuiltInDataset{.id = "cifar-10", .describe = describeCifar10, .load = loadCifar10},
+    BuiltInDataset{.id = "mnist", .describe = describeMnist, .load = loadMnist},
+    BuiltInDataset{.id = "digits", .describe = describeDigits, .load = loadDigits},
+    BuiltInDataset{.id = "surface", .describe = describeSurface, .load = loadSurface, .isSynthetic = true},
+    BuiltInDataset{.id = "stripes", .describe = describeStripes, .load = loadStripes, .isSynthetic = true},
+    BuiltInDataset{.id = kPointsId, .describe = describePoints, .load = loadPoints, .isSynthetic = true}};
 
 /// Returns nullptr if no built-in dataset has this id.
 const BuiltInDataset* findBuiltInDataset(const std::string& id)
@@ -296,8 +314,9 @@ Result<Dataset> loadById(const DatasetSpec& spec, const LoadProgress& progress)
         return found->load(spec, progress);
     }
     std::vector<std::string> ids;
-    std::transform(kBuiltInDatasets.begin(), kBuiltInDatasets.end(), std::back_inserter(ids),
-                   [](const BuiltInDataset& each) { return each.id; });
+    for (const BuiltInDataset& each : kBuiltInDatasets) {
+        ids.emplace_back(each.id);
+    }
     return error(GOSSIP_TEXT("dataset.id: there is no dataset \"%1\"; it must be one of %2"),
                  {spec.id, formatNameList(ids)});
 }
@@ -305,20 +324,35 @@ Result<Dataset> loadById(const DatasetSpec& spec, const LoadProgress& progress)
 /// Returns true if \p path is a dataset in a standard format. Anything else is a user dataset.
 bool isStandardFormat(const std::string& path)
 {
-    return isDirectory(path) ? !findCifarIn(path).empty() || !findIdxFolders(path).empty() : isCifarArchive(path);
+    if (!isDirectory(path)) {
+        return isCifarArchive(path);
+    }
+    return findCifarIn(path).has_value() || !findIdxFolders(path).empty();
 }
 
 Result<Dataset> loadStandardFormat(const DatasetSpec& spec, const LoadProgress& progress)
 {
-    if (const fs::path cifar = isDirectory(spec.path) ? findCifarIn(spec.path) : fs::path(spec.path); !cifar.empty()) {
-        return readCifar(cifar, spec, progress);
+    if (!isDirectory(spec.path)) {
+        return readCifarArchive(spec.path, spec, progress);
+    }
+    if (const std::optional<fs::path> cifar = findCifarIn(spec.path)) {
+        return readCifar(*cifar, spec, progress);
     }
     const std::vector<fs::path> idx = findIdxFolders(spec.path);
     if (idx.size() > 1) {
         return error(GOSSIP_TEXT("dataset.path: %1 holds several datasets; name the folder of one, such as %2"),
                      {spec.path, idx.front().string()});
     }
-    return readIdxFolder(idx.empty() ? fs::path(spec.path) : idx.front(), spec, {}, progress);
+    const fs::path folder = idx.empty() ? fs::path(spec.path) : idx.front();
+    return readIdxFolder(folder, spec, /*classNames=*/{}, progress);
+}
+
+Result<Dataset> loadBuiltInOrStandard(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    if (spec.path.empty()) {
+        return loadById(spec, progress);
+    }
+    return loadStandardFormat(spec, progress);
 }
 
 Result<LoadedData> loadAnyDataset(const DatasetSpec& spec, UserSource& source, const LoadProgress& progress)
@@ -329,7 +363,7 @@ Result<LoadedData> loadAnyDataset(const DatasetSpec& spec, UserSource& source, c
     if (!spec.path.empty() && !isStandardFormat(spec.path)) {
         return source.read(spec, progress);
     }
-    GOSSIP_TRY_ASSIGN(Dataset data, spec.path.empty() ? loadById(spec, progress) : loadStandardFormat(spec, progress));
+    GOSSIP_TRY_ASSIGN(Dataset data, loadBuiltInOrStandard(spec, progress));
     truncateToLimit(data.train, data.shape, spec.trainLimit);
     truncateToLimit(data.test, data.shape, spec.testLimit);
     holdOutValidationSet(data, spec.split);
@@ -359,7 +393,10 @@ std::vector<DatasetInfo> catalog()
 std::string labelOf(const DatasetSpec& spec)
 {
     const BuiltInDataset* set = findBuiltInDataset(spec.id);
-    return set != nullptr ? set->describe(spec).label : spec.id;
+    if (set == nullptr) {
+        return spec.id;
+    }
+    return set->describe(spec).label;
 }
 
 bool areBuiltInClasses(const std::vector<std::string>& names)
@@ -378,10 +415,10 @@ try {
     Result<LoadedData> loaded = loadAnyDataset(spec, source, progress);
     GOSSIP_TRY(loaded);
     loaded->data.id = spec.path.empty() ? spec.id : datasetName(spec);
-    const CorrectionCounts corrections = loaded->data.doubts.corrections;
-    loaded->data.doubts = doubtsAbout(loaded->report, spec);
-    loaded->data.doubts.corrections = corrections;
-    loaded->data.doubts.isSynthetic = isSynthetic(spec);
+    const CorrectionCounts corrections = loaded->data.warnings.corrections;
+    loaded->data.warnings = warningsAbout(loaded->report, spec);
+    loaded->data.warnings.corrections = corrections;
+    loaded->data.warnings.isSynthetic = isSynthetic(spec);
     if (progress && !progress(1.0)) {
         return loadCancelled();
     }
@@ -395,7 +432,10 @@ try {
 DatasetInfo infoOf(const DatasetSpec& spec)
 {
     const BuiltInDataset* set = findBuiltInDataset(spec.id);
-    return set != nullptr ? set->describe(spec) : DatasetInfo();
+    if (set == nullptr) {
+        return {};
+    }
+    return set->describe(spec);
 }
 
 Result<DatasetPtr> load(const DatasetSpec& spec, const LoadProgress& progress)
@@ -404,7 +444,9 @@ Result<DatasetPtr> load(const DatasetSpec& spec, const LoadProgress& progress)
     Result<LoadedData> loaded = loadWithReport(spec, source, progress);
     if (!loaded) {
         Error why = loaded.error();
-        why.kind = spec.path.empty() ? why.kind : FailureKind::data;
+        if (!spec.path.empty()) {
+            why.kind = FailureKind::data;
+        }
         return why;
     }
     return std::make_shared<const Dataset>(std::move(loaded->data));
@@ -412,8 +454,10 @@ Result<DatasetPtr> load(const DatasetSpec& spec, const LoadProgress& progress)
 
 Result<DatasetPtr> withFeatures(const DatasetPtr& dataset, const ModelSpec& model, const LoadProgress& progress)
 try {
-    GOSSIP_TRY_ASSIGN(const BackbonePtr backbone,
-                      model.backbone.empty() ? BackbonePtr() : loadBackbone(model.backbone));
+    BackbonePtr backbone;
+    if (!model.backbone.empty()) {
+        GOSSIP_TRY_ASSIGN(backbone, loadBackbone(model.backbone));
+    }
     const auto checksumOf = [](const BackbonePtr& each) { return each ? each->checksum : std::string(); };
     if (checksumOf(backbone) == checksumOf(dataset->backbone)) {
         return dataset;
@@ -421,7 +465,9 @@ try {
     const auto copy = std::make_shared<Dataset>(*dataset);
     copy->backbone = nullptr;
     copy->features = nullptr;
-    GOSSIP_TRY(backbone ? addFeatures(*copy, backbone, progress) : Result<void>());
+    if (backbone) {
+        GOSSIP_TRY(addFeatures(*copy, backbone, progress));
+    }
     return DatasetPtr(copy);
 } catch (const std::bad_alloc&) {
     return error(GOSSIP_TEXT("Not enough memory for the dataset; set dataset.train_limit"));
@@ -429,9 +475,10 @@ try {
 
 Result<DatasetPtr> loadForTraining(const Scenario& scenario, const LoadProgress& progress)
 {
-    const double ofImages = scenario.model.backbone.empty() ? 1.0 : 0.1;  // The features take much longer.
-    GOSSIP_TRY_ASSIGN(const DatasetPtr dataset, load(scenario.dataset, progressSubrange(progress, 0.0, ofImages)));
-    return withFeatures(dataset, scenario.model, progressSubrange(progress, ofImages, 1.0));
+    // Computing the features takes much longer than loading the images.
+    const double loadingShare = scenario.model.backbone.empty() ? 1.0 : 0.1;
+    GOSSIP_TRY_ASSIGN(const DatasetPtr dataset, load(scenario.dataset, progressSubrange(progress, 0.0, loadingShare)));
+    return withFeatures(dataset, scenario.model, progressSubrange(progress, loadingShare, 1.0));
 }
 
 }  // namespace gossip::datasets

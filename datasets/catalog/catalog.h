@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+/// The entry point for loading data: built-in datasets by their id, and anything else by its path.
 namespace gossip::datasets {
 
 /// Description of a built-in dataset, available without loading it.

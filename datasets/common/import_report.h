@@ -47,6 +47,18 @@ struct ImportReport {
     /// At most one per kind, the most harmful first. No more than kMaxShownWarnings are shown at once.
     std::vector<DataWarning> warnings;
     Scenario proposal;  ///< A scenario that is ready to run; see proposeScenario().
+
+    /// Returns the number of used samples outside the good class. Without a good class, these are all used samples.
+    [[nodiscard]] std::size_t defectCount() const
+    {
+        std::size_t count = 0;
+        for (const ClassReport& each : classes) {
+            if (each.name != goodClass) {
+                count += each.total();
+            }
+        }
+        return count;
+    }
 };
 
 }  // namespace gossip::datasets

@@ -15,7 +15,8 @@ namespace gossip::datasets {
 
 namespace {
 
-/// Unifies one field of all samples, and appends the spellings that it replaces to \p replaced.
+/// Gives each name in one field of the samples its most frequent spelling, and appends the spellings that it replaces
+/// to \p replaced.
 void unifyField(std::vector<Sample>& samples, std::string Sample::*field, std::vector<std::string>& replaced)
 {
     std::map<std::string, std::size_t> counts;
@@ -25,7 +26,9 @@ void unifyField(std::vector<Sample>& samples, std::string Sample::*field, std::v
     std::map<std::string, std::string> usualByKey;
     for (const auto& [name, count] : counts) {
         std::string& usual = usualByKey.try_emplace(classKey(name), name).first->second;
-        usual = count > counts.at(usual) ? name : usual;
+        if (count > counts.at(usual)) {
+            usual = name;
+        }
     }
     std::map<std::string, std::string> renamed;
     for (const auto& [name, count] : counts) {
@@ -44,11 +47,16 @@ void unifyField(std::vector<Sample>& samples, std::string Sample::*field, std::v
 std::string_view trimmed(std::string_view text)
 {
     static constexpr auto kSpaces = std::to_array<std::string_view>({" ", "\t", "\r", "\n", "\u00A0", "\u3000"});
-    for (std::size_t before = 0; before != text.size();) {
-        before = text.size();
+    std::size_t previousSize = 0;
+    while (text.size() != previousSize) {
+        previousSize = text.size();
         for (const std::string_view space : kSpaces) {
-            text.remove_prefix(text.starts_with(space) ? space.size() : 0);
-            text.remove_suffix(text.ends_with(space) ? space.size() : 0);
+            if (text.starts_with(space)) {
+                text.remove_prefix(space.size());
+            }
+            if (text.ends_with(space)) {
+                text.remove_suffix(space.size());
+            }
         }
     }
     return text;
@@ -58,7 +66,8 @@ bool isBlank(std::string_view cell)
 {
     static constexpr auto kMarkers =
         std::to_array<std::string_view>({"", "na", "n/a", "#n/a", "nan", "null", "-", "?"});
-    return cell.size() <= 4 && std::ranges::count(kMarkers, toLowerAscii(cell)) > 0;
+    constexpr std::size_t kMaxMarkerLength = 4;
+    return cell.size() <= kMaxMarkerLength && std::ranges::count(kMarkers, toLowerAscii(cell)) > 0;
 }
 
 std::string cleanName(std::string_view name)
@@ -71,7 +80,8 @@ void sortNames(std::vector<std::string>& names)
 {
     std::ranges::sort(names, {}, [](const std::string& name) {
         const std::optional<double> number = parseCsvNumber(name);
-        const double rank = number && std::isfinite(*number) ? *number : std::numeric_limits<double>::infinity();
+        const bool isNumber = number && std::isfinite(*number);
+        const double rank = isNumber ? *number : std::numeric_limits<double>::infinity();
         return std::tuple(rank, std::string_view(name));
     });
 }
@@ -92,7 +102,10 @@ std::optional<Split> splitFromName(std::string_view name)
         }
     }
     const auto found = kSplits.find(word);
-    return found == kSplits.end() ? std::nullopt : std::optional(found->second);
+    if (found == kSplits.end()) {
+        return std::nullopt;
+    }
+    return found->second;
 }
 
 void unifySpellings(Manifest& manifest)
@@ -102,10 +115,9 @@ void unifySpellings(Manifest& manifest)
     unifyField(manifest.samples, &Sample::site, replaced);
     if (!replaced.empty()) {
         manifest.warnings.push_back(
-            {DataWarning::Kind::changedData,
-             false,
-             {GOSSIP_TEXT("Names that differ only by case, width, spaces or number format count as one: %1"),
-              {formatNameList(replaced)}}});
+            {.kind = DataWarning::Kind::changedData,
+             .text = {GOSSIP_TEXT("Names that differ only by case, width, spaces or number format count as one: %1"),
+                      {formatNameList(replaced)}}});
     }
 }
 

@@ -31,8 +31,8 @@ inline constexpr const char* kDefaultDefectClass = "NG";
 /// Removes ASCII, no-break and ideographic whitespace from both ends of UTF-8 text.
 std::string_view trimmed(std::string_view text);
 
-/// Returns true for a trimmed cell that is empty or marks a missing value: NA, N/A, #N/A, NaN or null in any case, - or
-/// ?.
+/// Returns true for a trimmed cell that is empty or marks a missing value. The markers are "NA", "N/A", "#N/A", "NaN",
+/// "null", "-" and "?", in upper or lower case.
 bool isBlank(std::string_view cell);
 
 /// Returns the name of a class or site without surrounding whitespace, or an empty string if it isBlank().

@@ -10,7 +10,7 @@ namespace gossip::datasets {
 /// Progress callback, called with a fraction from 0 to 1 while loading. It returns false to cancel.
 using LoadProgress = std::function<bool(double share)>;
 
-/// Returns a callback that maps 0–1 to the range \p from to \p to of \p progress.
+/// Returns a callback that maps 0–1 to the range \p from to \p to of \p progress, which must outlive it.
 inline LoadProgress progressSubrange(const LoadProgress& progress, double from, double to)
 {
     if (!progress) {

@@ -10,7 +10,8 @@
 #include <string>
 #include <vector>
 
-/// The values that the steps of an import pass on: scan, manifest, decode, and split and check.
+/// The values that the steps of an import pass on. The steps are: scan the source, make the manifest by applying the
+/// roles of its folders or columns, decode the images, and split and check the samples.
 namespace gossip::datasets {
 
 enum class SourceKind { folders, list, table, known };  ///< `known` is a standard format: IDX files or CIFAR-10.
@@ -29,16 +30,18 @@ struct Sample {
     LocalizedText reason = {};      ///< Why the sample is not used; empty if it is.
     std::uint64_t contentHash = 0;  ///< Equal for duplicates. Images get it when they are decoded.
     std::uint64_t bytes = 0;        ///< The size of the file, or a row's share of its table.
-    std::uint64_t cellHash = 0;     ///< Equal for rows with the same inputs, even if they are no duplicates.
+    std::uint64_t cellHash = 0;     ///< Equal for rows with the same inputs, even if they are not duplicates.
     std::string view = {};          ///< The camera or side that the image shows; empty unless its part has several.
     std::string viewOf = {};        ///< Equal for the views of one part, which get one verdict. Empty without a view.
 
-    // The last step sets the rest.
+    // The remaining members are set by buildDataset().
     int label = -1;  ///< Index into ImportReport::classes, or -1 if the sample is not used.
     Split split = Split::excluded;
     std::size_t indexInSplit = 0;  ///< Index within its split of the dataset.
 
     [[nodiscard]] bool isUsable() const { return reason.text.empty(); }
+    /// Returns true if the sample is part of the dataset. It is false until the labels have been assigned.
+    [[nodiscard]] bool isUsed() const { return label >= 0; }
     [[nodiscard]] bool isView() const { return !viewOf.empty(); }
 };
 
@@ -107,7 +110,7 @@ struct DataWarning {
     std::vector<std::size_t> samples = {};  ///< Indices of the samples concerned.
 };
 
-/// What the roles make of a source: one entry per image or row, in the order of the source.
+/// The result of applying the roles to a source: one sample per image or row, in the order of the source.
 struct Manifest {
     std::vector<Sample> samples;
     std::vector<Question> questions = {};

@@ -24,6 +24,7 @@ constexpr std::size_t kExamplesPerLevel = 5;
 constexpr const char* kNoSplitReason =
     GOSSIP_TEXT("it is outside the training and test folders; move it into one, or remove all such folders");
 
+/// Returns true if one of \p names is known to mean good or defective parts, such as OK or NG.
 bool hasVerdictName(const std::set<std::string>& names)
 {
     return std::ranges::any_of(names,
@@ -36,7 +37,9 @@ bool areUnlikeClasses(const std::set<std::string>& names)
 {
     std::set<std::string> withoutDigits;
     for (std::string name : names) {
-        if (hasSiteWord(name) || splitOfFolder(name).value_or(Split::training) != Split::training) {
+        const std::optional<Split> split = splitOfFolder(name);
+        const bool isHeldOutData = split && *split != Split::training;
+        if (hasSiteWord(name) || isHeldOutData) {
             return true;
         }
         if (name.size() > 2) {
@@ -51,9 +54,41 @@ std::string levelsSetting(std::span<const FolderRole> roles)
 {
     std::string list;
     for (const FolderRole role : roles) {
-        list += (list.empty() ? "" : ",") + nameOf(role);
+        if (!list.empty()) {
+            list += ",";
+        }
+        list += nameOf(role);
     }
     return "dataset.import.levels=[" + list + "]";
+}
+
+void applyClassFolder(Sample& sample, std::string_view folder)
+{
+    sample.foundClass = cleanName(folder);
+    if (sample.foundClass.empty()) {
+        sample.reason.text = GOSSIP_TEXT("it is not in a class folder; move it into one");
+    }
+}
+
+/// If several levels are sites, their names are joined with slashes.
+void applySiteFolder(Sample& sample, std::string_view folder)
+{
+    const std::string site = cleanName(folder);
+    if (!sample.site.empty()) {
+        sample.site += "/";
+    }
+    sample.site += site;
+    if (site.empty()) {
+        sample.reason.text = GOSSIP_TEXT("it is not in a site folder; move it into one");
+    }
+}
+
+void applySplitFolder(Sample& sample, std::string_view folder)
+{
+    sample.givenSplit = splitOfFolder(folder);
+    if (!sample.givenSplit) {
+        sample.reason.text = kNoSplitReason;
+    }
 }
 
 }  // namespace
@@ -61,7 +96,8 @@ std::string levelsSetting(std::span<const FolderRole> roles)
 FolderLevels::FolderLevels(std::span<const Sample> samples, const std::vector<FolderRole>& given, ClassPattern inNames)
     : m_inNames(std::move(inNames))
 {
-    survey(samples);
+    collectLevels(samples);
+    proposePartLevels(samples);
     for (std::size_t i = 0; i < m_levels.size(); ++i) {
         if (i < given.size()) {
             m_levels[i].role = given[i];
@@ -74,53 +110,63 @@ FolderLevels::FolderLevels(std::span<const Sample> samples, const std::vector<Fo
         proposeClass();
     }
     for (Level& level : m_levels) {
-        if (level.isSettled || level.repeatsLabels || (level.names.size() == 1 && level.isComplete)) {
-            continue;
-        }
-        level.isInDoubt = true;
-        if (level.names.size() > kMaxProposedSites) {
-            level.role = FolderRole::part;
-        } else if (level.isComplete && !m_hasSites && !levelOf(FolderRole::site)) {
-            level.role = FolderRole::site;
-            level.isInDoubt = !std::ranges::all_of(level.names, hasSiteWord);
+        const bool isCommonFolder = level.names.size() == 1 && level.isComplete;
+        if (!level.isSettled && !level.repeatsLabels && !isCommonFolder) {
+            proposeSiteOrPart(level);
         }
     }
 }
 
-void FolderLevels::survey(std::span<const Sample> samples)
+/// Fills in the names of each level, and what they have to do with the labels that the samples already have.
+void FolderLevels::collectLevels(std::span<const Sample> samples)
 {
-    std::map<std::tuple<std::string_view, std::string_view, std::string_view>, std::size_t> counts;
+    using FolderClassAndSite = std::tuple<std::string_view, std::string_view, std::string_view>;
+    std::map<FolderClassAndSite, std::size_t> counts;
     std::set<std::string_view> views;
-    std::set<std::string_view> viewedParts;
     std::size_t total = 0;
     for (const Sample& sample : samples) {
         if (sample.isUsable()) {
             ++counts[{folderPartOf(sample.name), sample.foundClass, sample.site}];
             views.insert(sample.view);
-            viewedParts.insert(sample.viewOf);
             ++total;
             m_hasClasses |= !sample.foundClass.empty();
             m_hasSites |= !sample.site.empty();
         }
     }
-    std::array<std::size_t, kMaxFolderLevels> images{};
+    std::array<std::size_t, kMaxFolderLevels> imagesAtLevel{};
     for (const auto& [labels, count] : counts) {
         const auto& [folder, foundClass, site] = labels;
         const std::vector<std::string_view> path = pathComponents(folder);
-        m_levels.resize(std::min(std::max(path.size(), m_levels.size()), kMaxFolderLevels));
-        for (std::size_t i = 0; i < std::min(path.size(), m_levels.size()); ++i) {
+        const std::size_t depth = std::min(path.size(), kMaxFolderLevels);
+        m_levels.resize(std::max(depth, m_levels.size()));
+        for (std::size_t i = 0; i < depth; ++i) {
+            Level& level = m_levels[i];
             const std::string key = classKey(path[i]);
-            images[i] += count;
-            m_levels[i].names.emplace(path[i]);
-            m_levels[i].repeatsLabels &= key == classKey(foundClass) || key == classKey(site) || views.contains(key);
-            m_levels[i].isComplete = 10 * images[i] >= 9 * total;
+            imagesAtLevel[i] += count;
+            level.names.emplace(path[i]);
+            level.repeatsLabels &= key == classKey(foundClass) || key == classKey(site) || views.contains(key);
+            level.isComplete = 10 * imagesAtLevel[i] >= 9 * total;
         }
     }
+}
+
+/// Finds the levels at which each part has a folder of its own for its views. The numbers of these folders may restart
+/// in each class, so there may be fewer names than parts.
+void FolderLevels::proposePartLevels(std::span<const Sample> samples)
+{
+    constexpr std::size_t kMinParts = 10;
+    std::set<std::string_view> parts;
+    for (const Sample& sample : samples) {
+        if (sample.isUsable()) {
+            parts.insert(sample.viewOf);
+        }
+    }
+    if (parts.size() < kMinParts) {
+        return;
+    }
     for (Level& level : m_levels) {
-        if (constexpr std::size_t kMinParts = 10;
-            viewedParts.size() >= kMinParts && 2 * level.names.size() >= viewedParts.size()) {
-            level.role =
-                FolderRole::part;  // Each part has a folder of its own, whose number may restart in each class.
+        if (2 * level.names.size() >= parts.size()) {
+            level.role = FolderRole::part;
             level.isSettled = true;
         }
     }
@@ -141,6 +187,7 @@ void FolderLevels::proposeSplit(Level& level)
     }
 }
 
+/// Returns the level that looks most like the classes. Of equally good ones, it is the innermost.
 std::optional<std::size_t> FolderLevels::proposeClassLevel() const
 {
     std::optional<std::size_t> best;
@@ -164,15 +211,33 @@ void FolderLevels::proposeClass()
 {
     if (const std::optional<std::size_t> best = proposeClassLevel()) {
         Level& level = m_levels[*best];
+        const bool mayBeSomethingElse = level.names.size() > 1 && areUnlikeClasses(level.names);
+        const bool mayBeInFileNames = m_inNames.dividesFolders && !hasVerdictName(level.names);
         level.role = FolderRole::label;
         level.isSettled = true;
-        level.isInDoubt = (level.names.size() > 1 && areUnlikeClasses(level.names)) ||
-                          (m_inNames.dividesFolders && !hasVerdictName(level.names));
-    } else if (m_inNames.pattern.empty() && !m_levels.empty() && !m_levels.back().isSettled &&
-               !m_levels.back().repeatsLabels) {
-        // A single folder is a class if the other PCs of a run have the other classes.
-        m_levels.back().role = FolderRole::label;
-        m_levels.back().isSettled = true;
+        level.isInDoubt = mayBeSomethingElse || mayBeInFileNames;
+        return;
+    }
+    if (!m_inNames.pattern.empty() || m_levels.empty()) {
+        return;
+    }
+    // A single folder is a class if the other PCs of a run have the other classes.
+    Level& innermost = m_levels.back();
+    if (!innermost.isSettled && !innermost.repeatsLabels) {
+        innermost.role = FolderRole::label;
+        innermost.isSettled = true;
+    }
+}
+
+/// Guesses the role of a level that is left over. The guess is in doubt unless all folders are named like sites.
+void FolderLevels::proposeSiteOrPart(Level& level)
+{
+    level.isInDoubt = true;
+    if (level.names.size() > kMaxProposedSites) {
+        level.role = FolderRole::part;
+    } else if (level.isComplete && !m_hasSites && !levelOf(FolderRole::site)) {
+        level.role = FolderRole::site;
+        level.isInDoubt = !std::ranges::all_of(level.names, hasSiteWord);
     }
 }
 
@@ -190,7 +255,10 @@ bool FolderLevels::namesVerdicts() const
 std::optional<std::size_t> FolderLevels::levelOf(FolderRole role) const
 {
     const auto found = std::ranges::find(m_levels, role, &Level::role);
-    return found == m_levels.end() ? std::nullopt : std::optional(std::size_t(found - m_levels.begin()));
+    if (found == m_levels.end()) {
+        return std::nullopt;
+    }
+    return std::size_t(found - m_levels.begin());
 }
 
 std::vector<FolderLevel> FolderLevels::describe() const
@@ -206,24 +274,22 @@ std::vector<FolderLevel> FolderLevels::describe() const
 
 void FolderLevels::applyTo(Sample& sample) const
 {
-    const std::vector<std::string_view> path = pathComponents(folderPartOf(sample.name));
+    std::vector<std::string_view> path = pathComponents(folderPartOf(sample.name));
+    path.resize(m_levels.size());  // A missing folder has an empty name.
     std::string part;
-    for (std::size_t i = 0; i < m_levels.size() && sample.isUsable(); ++i) {
-        const std::string_view name = i < path.size() ? path[i] : std::string_view();
+    for (std::size_t i = 0; i < m_levels.size(); ++i) {
+        if (!sample.isUsable()) {
+            break;
+        }
         const FolderRole role = m_levels[i].role;
         if (role == FolderRole::label) {
-            sample.foundClass = cleanName(name);
-            sample.reason.text =
-                sample.foundClass.empty() ? GOSSIP_TEXT("it is not in a class folder; move it into one") : "";
+            applyClassFolder(sample, path[i]);
         } else if (role == FolderRole::site) {
-            const std::string site = cleanName(name);
-            sample.site += (sample.site.empty() ? "" : "/") + site;
-            sample.reason.text = site.empty() ? GOSSIP_TEXT("it is not in a site folder; move it into one") : "";
+            applySiteFolder(sample, path[i]);
         } else if (role == FolderRole::split && !sample.givenSplit) {
-            sample.givenSplit = splitOfFolder(name);
-            sample.reason.text = sample.givenSplit ? "" : kNoSplitReason;
-        } else if (role == FolderRole::part && !name.empty()) {
-            part.append("/").append(name);
+            applySplitFolder(sample, path[i]);
+        } else if (role == FolderRole::part && !path[i].empty()) {
+            part.append("/").append(path[i]);
         }
     }
     if (!part.empty()) {
@@ -232,32 +298,46 @@ void FolderLevels::applyTo(Sample& sample) const
     }
 }
 
+/// Returns the first few folder names of a level, for a message.
 std::string FolderLevels::namesAt(std::size_t level) const
 {
     const FolderLevel described = describe()[level];
-    return formatNameList(described.examples) + (described.distinct > described.examples.size() ? ", …" : "");
+    std::string names = formatNameList(described.examples);
+    if (described.distinct > described.examples.size()) {
+        names += ", …";
+    }
+    return names;
 }
 
-/// Returns the setting that gives \p level a role. It ends before the next level in doubt, which so stays open. If the
-/// role is the class, the former class level takes the role that \p level had.
+/// Returns the setting that gives \p level a role. It ends before the next level in doubt, so that one stays open. If
+/// the role is the class, the former class level takes the role that \p level had.
 std::string FolderLevels::settingWith(std::size_t level, FolderRole role) const
 {
     std::vector<FolderRole> roles;
-    for (std::size_t i = 0; i < m_levels.size() && (i <= level || !m_levels[i].isInDoubt); ++i) {
-        const bool losesRole = m_levels[i].role == role && role == FolderRole::label;
-        roles.push_back(i == level ? role : m_levels[losesRole ? level : i].role);
+    for (std::size_t i = 0; i < m_levels.size(); ++i) {
+        if (i > level && m_levels[i].isInDoubt) {
+            break;
+        }
+        if (i == level) {
+            roles.push_back(role);
+        } else if (role == FolderRole::label && m_levels[i].role == FolderRole::label) {
+            roles.push_back(m_levels[level].role);
+        } else {
+            roles.push_back(m_levels[i].role);
+        }
     }
     return levelsSetting(roles);
 }
 
 Question FolderLevels::askAboutClasses(std::size_t level) const
 {
-    Question asked{Question::Kind::classes,
-                   {GOSSIP_TEXT("Are these folders the classes?"), {}},
-                   {GOSSIP_TEXT("The folders %1 may also be sites, lots or test data. If they are, the classes must "
-                                "come from other folders, the file names or a list."),
-                    {namesAt(level)}},
-                   {{{GOSSIP_TEXT("They are the classes"), {}}, {settingWith(level, FolderRole::label)}}}};
+    Question asked{
+        .kind = Question::Kind::classes,
+        .text = {GOSSIP_TEXT("Are these folders the classes?"), {}},
+        .detail = {GOSSIP_TEXT("The folders %1 may also be sites, lots or test data. If they are, the classes must "
+                               "come from other folders, the file names or a list."),
+                   {namesAt(level)}},
+        .choices = {{{GOSSIP_TEXT("They are the classes"), {}}, {settingWith(level, FolderRole::label)}}}};
     if (!m_inNames.pattern.empty()) {
         asked.choices.push_back(
             {{GOSSIP_TEXT("Use the file names"), {}}, {importTextSetting("class_pattern", m_inNames.pattern)}});
@@ -269,24 +349,30 @@ Question FolderLevels::askAboutClasses(std::size_t level) const
 
 Question FolderLevels::askAboutSites(std::size_t level) const
 {
-    Question asked{Question::Kind::sites,
-                   {GOSSIP_TEXT("Are these folders sites?"), {}},
-                   {GOSSIP_TEXT("The folders are %1. Each site trains on its own images. The images of one part or "
-                                "lot are never divided between training and test."),
-                    {namesAt(level)}},
-                   {}};
+    Question asked{
+        .kind = Question::Kind::sites,
+        .text = {GOSSIP_TEXT("Are these folders sites?"), {}},
+        .detail = {GOSSIP_TEXT("The folders are %1. Each site trains on its own images. The images of one part or "
+                               "lot are never divided between training and test."),
+                   {namesAt(level)}},
+        .choices = {}};
     const FolderRole current = m_levels[level].role;
     const auto offer = [&](FolderRole role, const char* label) {
-        asked.choices.insert(role == current ? asked.choices.begin() : asked.choices.end(),
-                             Question::Choice{{label, {}}, {settingWith(level, role)}});
+        const Question::Choice choice{{label, {}}, {settingWith(level, role)}};
+        if (role == current) {
+            asked.choices.insert(asked.choices.begin(), choice);  // The first choice is the one in use.
+        } else {
+            asked.choices.push_back(choice);
+        }
     };
     offer(FolderRole::site, GOSSIP_TEXT("They are sites"));
     offer(FolderRole::part, GOSSIP_TEXT("They are parts or lots"));
     offer(FolderRole::ignore, GOSSIP_TEXT("Ignore these folders"));
     if (current == FolderRole::split) {
         offer(FolderRole::split, GOSSIP_TEXT("They are the split"));
-    } else if (const auto label = levelOf(FolderRole::label);
-               current == FolderRole::site && label && !hasVerdictName(m_levels[*label].names)) {
+    }
+    const std::optional<std::size_t> classLevel = levelOf(FolderRole::label);
+    if (current == FolderRole::site && classLevel && !hasVerdictName(m_levels[*classLevel].names)) {
         offer(FolderRole::label, GOSSIP_TEXT("Swap classes and sites"));
     }
     return asked;
@@ -299,7 +385,10 @@ std::optional<Question> FolderLevels::question() const
         return std::nullopt;
     }
     const auto level = std::size_t(doubtful - m_levels.begin());
-    return doubtful->role == FolderRole::label ? askAboutClasses(level) : askAboutSites(level);
+    if (doubtful->role == FolderRole::label) {
+        return askAboutClasses(level);
+    }
+    return askAboutSites(level);
 }
 
 }  // namespace gossip::datasets

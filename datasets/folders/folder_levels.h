@@ -19,14 +19,16 @@ namespace gossip::datasets {
 /// 2. A level with a training folder beside a test or validation folder is the split.
 /// 3. Of the other levels, the class is the one with a name such as OK or NG, or else the innermost that all images
 ///    have and that is not named like sites or lots.
-/// 4. Any further level is asked about, as is a class level that is named like something else. Only sites
-///    that are all called so, such as site_A and site_B, are not.
+/// 4. Any further level is asked about, as is a class level that is named like something else. There is no question
+///    if all folders of the level are named as sites, such as site_A and site_B.
 class FolderLevels {
 public:
     /// \param samples  Only the usable ones count. If a list or pattern has given them classes, no level is the class.
+    /// \param given  The roles of the outermost levels, from the settings.
     /// \param inNames  The classes that the file names could give instead.
     FolderLevels(std::span<const Sample> samples, const std::vector<FolderRole>& given, ClassPattern inNames);
 
+    /// Returns the role and some folder names of each level, from the outermost.
     [[nodiscard]] std::vector<FolderLevel> describe() const;
     /// Returns the first level that has \p role.
     [[nodiscard]] std::optional<std::size_t> levelOf(FolderRole role) const;
@@ -46,12 +48,15 @@ private:
         bool repeatsLabels = true;  ///< True if each folder is named like the class, site or view of its images.
         FolderRole role = FolderRole::ignore;
         bool isSettled = false;  ///< True once the role is given or proposed.
-        bool isInDoubt = false;
+        bool isInDoubt = false;  ///< True if the user should confirm the proposed role.
     };
-    void survey(std::span<const Sample> samples);
+
+    void collectLevels(std::span<const Sample> samples);
+    void proposePartLevels(std::span<const Sample> samples);
     void proposeSplit(Level& level);
     [[nodiscard]] std::optional<std::size_t> proposeClassLevel() const;
     void proposeClass();
+    void proposeSiteOrPart(Level& level);
     [[nodiscard]] std::string namesAt(std::size_t level) const;
     [[nodiscard]] std::string settingWith(std::size_t level, FolderRole role) const;
     [[nodiscard]] Question askAboutClasses(std::size_t level) const;

@@ -50,12 +50,18 @@ std::vector<std::string_view> somePathsOf(ImagePaths paths, std::size_t count = 
     return some;
 }
 
+/// Returns the field with the index \p field of a file name without its extension, or an empty string if it has fewer.
 std::string_view fieldOfStem(std::string_view stem, int field)
 {
-    for (; field > 0 && !stem.empty(); --field) {
-        stem.remove_prefix(std::min(stem.find_first_of("_. -"), stem.size() - 1) + 1);
+    constexpr std::string_view kSeparators = "_. -";
+    for (int skipped = 0; skipped < field; ++skipped) {
+        const std::size_t separator = stem.find_first_of(kSeparators);
+        if (separator == std::string_view::npos) {
+            return {};
+        }
+        stem.remove_prefix(separator + 1);
     }
-    return stem.substr(0, stem.find_first_of("_. -"));
+    return stem.substr(0, stem.find_first_of(kSeparators));
 }
 
 /// Splits a path at slashes and at the usual separators within names.
@@ -65,7 +71,9 @@ std::vector<std::string> fieldsOfPath(std::string path)
         path, [](char c) { return std::string_view("\\_ .#-").find(c) != std::string_view::npos; }, '/');
     std::vector<std::string> fields;
     for (const std::string_view field : pathComponents(path)) {
-        fields.insert(fields.end(), field.empty() ? 0 : 1, std::string(field));
+        if (!field.empty()) {
+            fields.emplace_back(field);
+        }
     }
     return fields;
 }
@@ -74,8 +82,11 @@ std::vector<std::string> fieldsOfPath(std::string path)
 /// chance.
 bool isWordOfClassName(std::string_view field, std::string_view className)
 {
+    if (std::ranges::all_of(field, isAsciiDigit)) {
+        return false;
+    }
     const std::vector<std::string> words = fieldsOfPath(foldCaseAndWidth(className));
-    return !std::ranges::all_of(field, isAsciiDigit) && std::ranges::count(words, foldCaseAndWidth(field)) > 0;
+    return std::ranges::count(words, foldCaseAndWidth(field)) > 0;
 }
 
 /// The file names without their extensions, by folder and class.
@@ -88,6 +99,7 @@ std::size_t countPartsByField(const StemsByPlace& stemsByPlace, int field)
     constexpr std::size_t kMaxViews = 16;
     std::size_t parts = 0;
     for (const auto& [place, stems] : stemsByPlace) {
+        const std::string_view className = place.second;
         std::unordered_map<std::string_view, std::size_t> counts;
         for (const std::string_view stem : stems) {
             ++counts[fieldOfStem(stem, field)];
@@ -98,7 +110,7 @@ std::size_t countPartsByField(const StemsByPlace& stemsByPlace, int field)
             }
             const bool isSmall = count <= kMaxViews;
             const bool isMostOfFolder = count > stems.size() / 2;
-            if (isWordOfClassName(value, place.second) || (isMostOfFolder && !isSmall)) {
+            if (isWordOfClassName(value, className) || (isMostOfFolder && !isSmall)) {
                 return 0;
             }
             if (isSmall && !isMostOfFolder) {
@@ -109,13 +121,15 @@ std::size_t countPartsByField(const StemsByPlace& stemsByPlace, int field)
     return parts;
 }
 
+/// Fails with a message that names the scenario \p key unless \p pattern is valid and has exactly one group.
 Result<std::regex> compilePattern(const std::string& pattern, const char* key, std::regex::flag_type flags)
 {
 #ifdef __GLIBCXX__
     flags |= std::regex_constants::__polynomial;  // Avoids exponential backtracking and deep recursion.
 #endif
     try {
-        if (std::regex expression(pattern, std::regex::ECMAScript | flags); expression.mark_count() == 1) {
+        std::regex expression(pattern, std::regex::ECMAScript | flags);
+        if (expression.mark_count() == 1) {
             return expression;
         }
     } catch (const std::regex_error&) {  // Reported below.
@@ -132,17 +146,23 @@ void addVerdictPatterns(ImagePaths paths, std::vector<std::string>& patterns, st
     constexpr std::size_t kMaxVerdictBytes = 150;
     std::set<std::string> seen;
     std::string verdicts;
-    std::optional<std::size_t> place;
+    std::optional<std::size_t> place;  // The index of the word for good parts among the words of its name.
     for (const std::string_view path : paths) {
         const std::string_view name = stemOf(path);
         const std::vector<std::string> words = wordsOfName(name);
-        for (std::size_t k = 0; k < words.size() && verdicts.size() < kMaxVerdictBytes; ++k) {
-            const ClassMeaning meaning =
-                seen.insert(words[k]).second ? meaningOfClassName(words[k]) : ClassMeaning::unknown;
+        for (std::size_t k = 0; k < words.size(); ++k) {
+            const bool isNewWord = seen.insert(words[k]).second;
+            if (!isNewWord || verdicts.size() >= kMaxVerdictBytes) {
+                continue;
+            }
+            const ClassMeaning meaning = meaningOfClassName(words[k]);
             if (meaning == ClassMeaning::good || meaning == ClassMeaning::defect) {
-                verdicts.append("|").append(name.substr(toLowerAscii(name).find(words[k]), words[k].size()));
+                const std::string_view asWritten = name.substr(toLowerAscii(name).find(words[k]), words[k].size());
+                verdicts.append("|").append(asWritten);
                 tried.push_back(path);
-                place = meaning == ClassMeaning::good ? k : place;
+            }
+            if (meaning == ClassMeaning::good) {
+                place = k;
             }
         }
     }
@@ -150,6 +170,94 @@ void addVerdictPatterns(ImagePaths paths, std::vector<std::string>& patterns, st
         patterns.push_back("^[^A-Za-z]*(?:[A-Za-z]+[^A-Za-z]+){" + std::to_string(*place) + "}([A-Za-z]+)");
         patterns.push_back("(?:^|[^A-Za-z])(" + verdicts.substr(1) + ")[^A-Za-z]");
     }
+}
+
+/// Returns the longest folder path with which all \p paths begin.
+std::string_view commonFolderOf(ImagePaths paths)
+{
+    if (paths.empty()) {
+        return {};
+    }
+    std::string_view common = folderPartOf(paths.front());
+    for (const std::string_view path : paths) {
+        while (!path.starts_with(common)) {
+            common = folderPartOf(common.substr(0, common.size() - 1));
+        }
+    }
+    return common;
+}
+
+/// The classes that a pattern finds in some file names.
+struct ClassPatternTrial {
+    bool givesClasses = false;  ///< True if the pattern sorts most files into a few classes.
+    bool hasGoodClass = false;
+    bool dividesFolders = false;  ///< See ClassPattern.
+};
+
+ClassPatternTrial tryClassPattern(ImagePaths paths, const std::string& pattern)
+{
+    constexpr std::size_t kMinFilesPerClass = 5;  // On average.
+    const std::vector<std::string> captured = *captureInFileNames(paths, pattern, "");
+    std::set<std::string_view> classes;
+    std::set<std::string_view> folders;
+    std::set<std::pair<std::string_view, std::string_view>> folderClassPairs;
+    std::size_t matched = 0;
+    for (std::size_t i = 0; i < paths.size(); ++i) {
+        if (!captured[i].empty()) {
+            ++matched;
+            classes.insert(captured[i]);
+            folders.insert(folderPartOf(paths[i]));
+            folderClassPairs.emplace(folderPartOf(paths[i]), captured[i]);
+        }
+    }
+    const bool matchesMost = 2 * matched >= paths.size();
+    const bool hasFewClasses = classes.size() > 1 && classes.size() * kMinFilesPerClass <= matched;
+    if (!matchesMost || !hasFewClasses) {
+        return {};
+    }
+    return {.givesClasses = true,
+            .hasGoodClass = std::ranges::count(classes, ClassMeaning::good, meaningOfClassName) > 0,
+            .dividesFolders = 2 * folderClassPairs.size() >= 3 * folders.size()};
+}
+
+/// Returns the view that the last match of \p expression names. Its part still includes the name of the class.
+View viewOfPath(std::string_view original, const std::regex& expression)
+{
+    const std::string path = foldCaseAndWidth(std::string(folderPartOf(original)).append(stemOf(original)));
+    View view;
+    const std::sregex_iterator end;
+    for (std::sregex_iterator match(path.begin(), path.end(), expression); match != end; ++match) {
+        const std::string beforeView(path.begin(), (*match)[1].first);
+        view = {.name = classKey(match->str(1)), .part = beforeView + "/" + match->suffix().str()};
+    }
+    return view;
+}
+
+/// Returns true if \p pattern finds a view in at least four fifths of the paths.
+bool mostPathsNameAView(ImagePaths paths, const std::string& pattern)
+{
+    const std::vector<View> views = *findViews(paths, pattern, {});
+    const auto withoutView = std::ranges::count(views, "", &View::name);
+    return 5 * withoutView <= std::ssize(views);
+}
+
+/// Returns true if \p pattern gives at least a quarter of the parts several views, and none of these twice.
+bool groupsViewsIntoParts(ImagePaths paths, const std::string& pattern)
+{
+    constexpr std::size_t kMinParts = 5;
+    const std::vector<View> views = *findViews(paths, pattern, {});
+    std::map<std::string, std::multiset<std::string>> viewsOfPart;
+    for (const View& view : views) {
+        viewsOfPart[view.part].insert(view.name);
+    }
+    std::size_t partsWithViews = 0;
+    for (const auto& [part, names] : viewsOfPart) {
+        const bool areDistinct = std::ranges::adjacent_find(names) == names.end();
+        if (names.size() > 1 && areDistinct) {
+            ++partsWithViews;
+        }
+    }
+    return partsWithViews >= kMinParts && 4 * partsWithViews >= viewsOfPart.size();
 }
 
 }  // namespace
@@ -163,7 +271,10 @@ bool hasWordAmong(std::string_view name, std::string_view words)
 {
     const std::vector<std::string> found = wordsOfName(foldCaseAndWidth(name));
     return std::ranges::any_of(pathComponents(words), [&](std::string_view word) {
-        return isAscii(word.front()) ? std::ranges::count(found, word) > 0 : name.find(word) != std::string_view::npos;
+        if (isAscii(word.front())) {
+            return std::ranges::count(found, word) > 0;
+        }
+        return name.find(word) != std::string_view::npos;
     });
 }
 
@@ -186,23 +297,26 @@ std::vector<std::size_t> findMasks(ImagePaths paths)
 {
     const auto withoutExtension = [](std::string_view path) { return path.substr(0, path.rfind('.')); };
     std::set<std::string_view> photographs;
-    std::string_view common = paths.empty() ? "" : folderPartOf(paths.front());  // It tells no images apart.
     for (const std::string_view path : paths) {
-        while (!path.starts_with(common)) {
-            common = folderPartOf(common.substr(0, common.size() - 1));
-        }
         if (lowercaseExtension(path).starts_with("jp")) {
             photographs.insert(withoutExtension(path));
         }
     }
+    const std::size_t commonLength = commonFolderOf(paths).size();  // Folders that all images share mark no masks.
     std::vector<std::size_t> masks;
     for (std::size_t i = 0; i < paths.size(); ++i) {
-        if (std::ranges::any_of(pathComponents(withoutExtension(paths[i].substr(common.size()))), endsWithMaskWord) ||
-            (lowercaseExtension(paths[i]) == "png" && photographs.contains(withoutExtension(paths[i])))) {
+        const std::string_view ownPath = withoutExtension(paths[i].substr(commonLength));
+        const bool isNamedAsMask = std::ranges::any_of(pathComponents(ownPath), endsWithMaskWord);
+        const bool isBesidePhotograph =
+            lowercaseExtension(paths[i]) == "png" && photographs.contains(withoutExtension(paths[i]));
+        if (isNamedAsMask || isBesidePhotograph) {
             masks.push_back(i);
         }
     }
-    return masks.size() < paths.size() ? masks : std::vector<std::size_t>();
+    if (masks.size() == paths.size()) {
+        return {};
+    }
+    return masks;
 }
 
 Result<std::vector<std::string>> captureInFileNames(ImagePaths paths, const std::string& pattern, const char* key)
@@ -212,7 +326,10 @@ Result<std::vector<std::string>> captureInFileNames(ImagePaths paths, const std:
     for (const std::string_view path : paths) {
         const std::string file(fileNameOf(path));
         std::smatch match;
-        std::string name = std::regex_search(file, match, expression) ? match[1].str() : "";
+        std::string name;
+        if (std::regex_search(file, match, expression)) {
+            name = match[1].str();
+        }
         name.resize(validUtf8Length(name));  // The expression counts bytes, so it can cut a character in two.
         captured.push_back(std::move(name));
     }
@@ -221,7 +338,6 @@ Result<std::vector<std::string>> captureInFileNames(ImagePaths paths, const std:
 
 ClassPattern proposeClassPattern(ImagePaths paths)
 {
-    constexpr std::size_t kMinFilesPerClass = 5;  // On average.
     std::vector<std::string_view> tried = somePathsOf(paths);
     std::vector<std::string> patterns{"^([^0-9]*[^0-9 ._-])[ ._-]*[0-9]",          // pitted_surface_12.jpg
                                       "[0-9][ _-]+([^0-9 ._-][^0-9.]*)[.][^.]+$",  // 0012_dent.png
@@ -229,25 +345,12 @@ ClassPattern proposeClassPattern(ImagePaths paths)
     addVerdictPatterns(paths, patterns, tried);
     ClassPattern first;
     for (const std::string& pattern : patterns) {
-        const std::vector<std::string> captured = *captureInFileNames(tried, pattern, "");
-        std::set<std::string_view> classes;
-        std::set<std::string_view> folders;
-        std::set<std::pair<std::string_view, std::string_view>> pairs;
-        std::size_t matched = 0;
-        for (std::size_t i = 0; i < tried.size(); ++i) {
-            if (!captured[i].empty()) {
-                ++matched;
-                classes.insert(captured[i]);
-                folders.insert(folderPartOf(tried[i]));
-                pairs.emplace(folderPartOf(tried[i]), captured[i]);
-            }
+        const ClassPatternTrial trial = tryClassPattern(tried, pattern);
+        if (trial.hasGoodClass) {
+            return {pattern, trial.dividesFolders};
         }
-        if (classes.size() > 1 && classes.size() * kMinFilesPerClass <= matched && 2 * matched >= tried.size()) {
-            const ClassPattern found{pattern, 2 * pairs.size() >= 3 * folders.size()};
-            if (std::ranges::count(classes, ClassMeaning::good, meaningOfClassName) > 0) {
-                return found;
-            }
-            first = first.pattern.empty() ? found : first;
+        if (trial.givesClasses && first.pattern.empty()) {
+            first = {pattern, trial.dividesFolders};
         }
     }
     return first;
@@ -266,49 +369,41 @@ Result<std::vector<View>> findViews(ImagePaths paths, const std::string& pattern
     std::set<std::pair<std::string, std::string>> seen;
     std::set<std::string> ambiguous;
     for (std::size_t i = 0; i < paths.size(); ++i) {
-        const std::string path = foldCaseAndWidth(std::string(folderPartOf(paths[i])).append(stemOf(paths[i])));
-        for (std::sregex_iterator match(path.begin(), path.end(), expression), end; match != end; ++match) {
-            views[i] = {classKey(match->str(1)),
-                        std::string(path.begin(), (*match)[1].first) + "/" + match->suffix().str()};
-        }
+        views[i] = viewOfPath(paths[i], expression);
         for (const std::string& field : fieldsOfPath(views[i].part)) {
-            withoutClass[i] += classFields.contains(field) ? "" : field + "/";
+            if (!classFields.contains(field)) {
+                withoutClass[i] += field + "/";
+            }
         }
-        if (!seen.emplace(withoutClass[i], views[i].name).second) {
+        const bool isNewView = seen.emplace(withoutClass[i], views[i].name).second;
+        if (!isNewView) {
             ambiguous.insert(withoutClass[i]);  // The numbers restart in each class.
         }
     }
     for (std::size_t i = 0; i < paths.size(); ++i) {
-        views[i].part = views[i].name.empty()                 ? ""
-                        : ambiguous.contains(withoutClass[i]) ? views[i].part
-                                                              : "/" + withoutClass[i];
+        if (views[i].name.empty()) {
+            views[i].part.clear();
+        } else if (!ambiguous.contains(withoutClass[i])) {
+            views[i].part = "/" + withoutClass[i];
+        }
     }
     return views;
 }
 
 std::string proposeViewPattern(ImagePaths paths)
 {
-    constexpr std::size_t kMinParts = 5;
-    const std::vector<std::string_view> some = somePathsOf(paths, 20);
+    constexpr std::size_t kQuickTestPaths = 20;
+    const std::vector<std::string_view> some = somePathsOf(paths, kQuickTestPaths);
     for (const std::string words : {"(?:camera|cam|view|side|face|angle|カメラ|面)[ _-]?(?:[0-9]{1,2}|[a-f])",
                                     "(?:top|bottom|front|back|rear|left|right|side|upper|lower)[0-9]?",
                                     "(?:[a-f]面|上|下|左|右|表|裏|前|後|正|背|側|天|底|面)+[0-9]?"}) {
         // The rest of the file name may differ between the views, as the time of the exposure does.
         for (const char* rest : {"", "[^/]*"}) {
             const std::string pattern = "(?:^|[^a-z])(" + words + ")(?![^/_ .#-])" + rest;
-            const std::vector<View> tried = *findViews(some, pattern, {});
-            if (5 * std::ranges::count(tried, "", &View::name) > std::ssize(tried)) {
+            if (!mostPathsNameAView(some, pattern)) {
                 break;
             }
-            std::map<std::string, std::multiset<std::string>> viewsOfPart;
-            for (const std::vector<View> views = *findViews(paths, pattern, {}); const View& view : views) {
-                viewsOfPart[view.part].insert(view.name);
-            }
-            const auto parts = std::size_t(std::ranges::count_if(viewsOfPart, [](const auto& part) {
-                const auto& names = part.second;
-                return names.size() > 1 && std::ranges::adjacent_find(names) == names.end();
-            }));
-            if (parts >= kMinParts && 4 * parts >= viewsOfPart.size()) {
+            if (groupsViewsIntoParts(paths, pattern)) {
                 return pattern;
             }
         }

@@ -13,6 +13,7 @@
 /// The rules by which the import proposes what the names of files and folders mean. None of them reads a file.
 namespace gossip::datasets {
 
+/// The paths of images relative to their source, with forward slashes.
 using ImagePaths = std::span<const std::string_view>;
 
 /// Returns the setting (KEY=VALUE) that gives a key of `dataset.import` a text as its value.
@@ -37,6 +38,7 @@ std::vector<std::size_t> findMasks(ImagePaths paths);
 /// \param key  The scenario key that the error names.
 Result<std::vector<std::string>> captureInFileNames(ImagePaths paths, const std::string& pattern, const char* key);
 
+/// A regular expression that captures the class in a file name.
 struct ClassPattern {
     std::string pattern;          ///< Empty if no usual pattern sorts most files into a few classes.
     bool dividesFolders = false;  ///< True if the folders usually hold several of these classes.

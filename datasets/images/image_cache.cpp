@@ -97,20 +97,37 @@ std::string serializeCacheJson(const DecodedImages& images)
         .dump();
 }
 
+/// Parses the array that serializeCacheJson() writes for one file. Throws if it is malformed.
+ImageMetadata parseCachedMetadata(const nlohmann::json& file)
+{
+    LocalizedText rejection{file.at(0).get<std::string>(), {}};
+    for (const nlohmann::json& stored : file.at(1)) {
+        TextArgument argument(stored.at(0).get<std::string>());
+        argument.isTranslatable = stored.at(1);
+        rejection.arguments.push_back(std::move(argument));
+    }
+    const PixelProperties pixels{.type = PixelType(jsonUnsigned(file.at(7)) % enumeratorCount<PixelType>()),
+                                 .hasUnusedContent = file.at(8),
+                                 .hasMissingPixels = file.at(9),
+                                 .isClipped = file.at(10),
+                                 .isFlattened = file.at(11),
+                                 .isDominated = file.at(12)};
+    return {.rejection = std::move(rejection),
+            .height = int(jsonUnsigned(file.at(2))),
+            .width = int(jsonUnsigned(file.at(3))),
+            .contentHash = jsonUnsigned(file.at(4)),
+            .brightness = file.at(5),
+            .sharpness = file.at(6),
+            .pixels = pixels};
+}
+
 /// Parses the output of serializeCacheJson(). Throws if the text is malformed.
 void parseCacheJson(const std::string& text, DecodedImages& images)
 {
     const nlohmann::json json = nlohmann::json::parse(text);
     json.at("preprocessing").get_to(images.preprocessing);
     for (const nlohmann::json& file : json.at("files")) {
-        LocalizedText rejection{file.at(0).get<std::string>(), {}};
-        for (const nlohmann::json& argument : file.at(1)) {
-            rejection.arguments.emplace_back(argument.at(0).get<std::string>()).isTranslatable = argument.at(1);
-        }
-        const auto type = PixelType(jsonUnsigned(file.at(7)) % enumeratorCount<PixelType>());
-        const PixelProperties pixels{type, file.at(8), file.at(9), file.at(10), file.at(11), file.at(12)};
-        images.metadata.push_back({rejection, int(jsonUnsigned(file.at(2))), int(jsonUnsigned(file.at(3))),
-                                   jsonUnsigned(file.at(4)), file.at(5), file.at(6), pixels});
+        images.metadata.push_back(parseCachedMetadata(file));
     }
     const auto levels = json.at("levels").get<std::array<double, 2>>();
     images.levels = {levels[0], levels[1]};
@@ -118,69 +135,75 @@ void parseCacheJson(const std::string& text, DecodedImages& images)
 
 /// Returns the image shape, or nullopt if the header is invalid or does not match the file size. This is checked before
 /// memory is allocated.
-std::optional<ImageShape> validatedCacheShape(const CacheHeader& head, std::uint64_t fileBytes)
+std::optional<ImageShape> validatedCacheShape(const CacheHeader& header, std::uint64_t fileBytes)
 {
-    const ImageShape shape{head.channels, head.height, head.width};
-    const auto isSide = [](int pixels) { return pixels > 0 && pixels <= kMaxSampleSide; };
-    if ((shape.channels != 1 && shape.channels != 3) || !isSide(shape.height) || !isSide(shape.width) ||
-        head.textBytes > fileBytes) {
+    const ImageShape shape{header.channels, header.height, header.width};
+    const bool hasValidChannels = shape.channels == 1 || shape.channels == 3;
+    if (!hasValidChannels || !hasValidSides(shape) || header.textBytes > fileBytes) {
         return std::nullopt;
     }
-    const std::uint64_t each = shape.size();
-    const std::uint64_t others = sizeof(CacheHeader) + head.textBytes + sizeof(std::uint32_t);
-    return fileBytes > others && (fileBytes - others) % each == 0 && (fileBytes - others) / each == head.files
-               ? std::optional(shape)
-               : std::nullopt;
+    const std::uint64_t otherBytes = sizeof(CacheHeader) + header.textBytes + sizeof(std::uint32_t);
+    if (fileBytes <= otherBytes) {
+        return std::nullopt;
+    }
+    const std::uint64_t pixelBytes = fileBytes - otherBytes;
+    const std::uint64_t imageBytes = shape.size();
+    if (pixelBytes % imageBytes != 0 || pixelBytes / imageBytes != header.files) {
+        return std::nullopt;
+    }
+    return shape;
 }
 
 std::optional<DecodedImages> readCacheFile(std::fstream& file, std::uint64_t fileBytes, std::uint64_t key,
                                            std::size_t files)
 {
-    ChecksummedFile pieces(file);
-    CacheHeader head;
-    pieces.read(std::span(&head, 1));
-    const std::optional<ImageShape> shape = validatedCacheShape(head, fileBytes);
-    if (!file || head.format != CacheHeader().format || head.key != key || head.files != files || !shape) {
+    ChecksummedFile checked(file);
+    CacheHeader header;
+    checked.read(std::span(&header, 1));
+    const std::optional<ImageShape> shape = validatedCacheShape(header, fileBytes);
+    if (!file || header.format != CacheHeader().format || header.key != key || header.files != files || !shape) {
         return std::nullopt;
     }
-    std::string text(head.textBytes, '\0');
+    std::string text(header.textBytes, '\0');
     DecodedImages images;
     images.shape = *shape;
-    images.has16BitImages = head.has16BitImages != 0;
+    images.has16BitImages = header.has16BitImages != 0;
     images.pixels.resize(files * shape->size());
-    pieces.read(std::span(text));
-    pieces.read(std::span(images.pixels));
-    const std::uint32_t sum = pieces.sum();
+    checked.read(std::span(text));
+    checked.read(std::span(images.pixels));
+    const std::uint32_t sum = checked.sum();
     std::uint32_t written = 0;
-    pieces.read(std::span(&written, 1));
+    checked.read(std::span(&written, 1));
     if (!file || sum != written) {
         return std::nullopt;
     }
     parseCacheJson(text, images);
-    return images.metadata.size() == files ? std::optional(std::move(images)) : std::nullopt;
+    if (images.metadata.size() != files) {
+        return std::nullopt;
+    }
+    return images;
 }
 
 void writeCacheFile(std::fstream& file, std::uint64_t key, const DecodedImages& images)
 {
     const std::string text = serializeCacheJson(images);
-    CacheHeader head;
-    head.key = key;
-    head.files = images.metadata.size();
-    head.textBytes = text.size();
-    head.channels = images.shape.channels;
-    head.height = images.shape.height;
-    head.width = images.shape.width;
-    head.has16BitImages = images.has16BitImages ? 1 : 0;
-    ChecksummedFile pieces(file);
-    pieces.write(std::span<const CacheHeader>(&head, 1));
-    pieces.write(std::span<const char>(text));
-    pieces.write(std::span<const std::uint8_t>(images.pixels));
-    const std::uint32_t sum = pieces.sum();
-    pieces.write(std::span<const std::uint32_t>(&sum, 1));
+    const CacheHeader header{.key = key,
+                             .files = images.metadata.size(),
+                             .textBytes = text.size(),
+                             .channels = images.shape.channels,
+                             .height = images.shape.height,
+                             .width = images.shape.width,
+                             .has16BitImages = std::int32_t(images.has16BitImages)};
+    ChecksummedFile checked(file);
+    checked.write(std::span<const CacheHeader>(&header, 1));
+    checked.write(std::span<const char>(text));
+    checked.write(std::span<const std::uint8_t>(images.pixels));
+    const std::uint32_t sum = checked.sum();
+    checked.write(std::span<const std::uint32_t>(&sum, 1));
 }
 
 struct CacheFileInfo {
-    fs::file_time_type opened;
+    fs::file_time_type lastUse;
     std::uint64_t bytes = 0;
     fs::path path;
 };
@@ -201,7 +224,7 @@ void evictCacheFiles(const fs::path& folder, std::uint64_t maxBytes)
             continue;
         }
         if (path.extension() == kPartialCacheExtension &&
-            fs::file_time_type::clock::now() - file.opened > kStalePartialFileAge) {
+            fs::file_time_type::clock::now() - file.lastUse > kStalePartialFileAge) {
             fs::remove(path, unreadable);
         } else if (path.extension() == kCacheExtension) {
             bytes += file.bytes;
@@ -209,10 +232,13 @@ void evictCacheFiles(const fs::path& folder, std::uint64_t maxBytes)
         }
     }
     std::sort(kept.begin(), kept.end(),
-              [](const CacheFileInfo& a, const CacheFileInfo& b) { return a.opened < b.opened; });
-    for (auto oldest = kept.begin(); bytes > maxBytes && oldest != kept.end(); ++oldest) {
-        fs::remove(oldest->path, gone);
-        bytes -= oldest->bytes;
+              [](const CacheFileInfo& a, const CacheFileInfo& b) { return a.lastUse < b.lastUse; });
+    for (const CacheFileInfo& oldest : kept) {
+        if (bytes <= maxBytes) {
+            break;
+        }
+        fs::remove(oldest.path, gone);
+        bytes -= oldest.bytes;
     }
 }
 
@@ -240,6 +266,7 @@ std::optional<DecodedImages> readImageCache(const std::string& source, std::uint
     try {
         std::optional<DecodedImages> images = readCacheFile(file, bytes, key, files);
         if (images) {
+            // Eviction takes the modification time as the time of the last use.
             fs::last_write_time(path, fs::file_time_type::clock::now(), missing);
         }
         return images;

@@ -64,6 +64,22 @@ Result<void> checkDecodeMemory(ImageSize size, std::uint64_t memory)
                   megabytes(ImageDecoder::kMaxMemory)});
 }
 
+/// Some collections contain images that a web server compressed with gzip.
+Result<std::unique_ptr<ImageDecoder>> ImageDecoder::openCompressed(Bytes file)
+{
+    constexpr std::size_t kMaxDecompressedBytes = std::size_t{1} << 28U;
+    std::optional<std::vector<std::uint8_t>> content = inflateAll(file, kMaxDecompressedBytes);
+    if (!content) {
+        return damagedImageError();
+    }
+    if (detectImageFormat(*content) == ImageFileFormat::gzip) {
+        return unknownImageFormatError(file);
+    }
+    GOSSIP_TRY_ASSIGN(std::unique_ptr<ImageDecoder> image, open(*content));
+    image->m_decompressed = std::move(*content);  // Moving the vector keeps its buffer address.
+    return image;
+}
+
 Result<std::unique_ptr<ImageDecoder>> ImageDecoder::open(Bytes file)
 {
     if (file.empty()) {
@@ -71,20 +87,7 @@ Result<std::unique_ptr<ImageDecoder>> ImageDecoder::open(Bytes file)
     }
     const ImageFileFormat kind = detectImageFormat(file);
     if (kind == ImageFileFormat::gzip) {
-        // Some collections contain images that a web server compressed.
-        constexpr std::size_t kMaxDecompressedBytes = std::size_t{1} << 28U;
-        std::optional<std::vector<std::uint8_t>> content = inflateAll(file, kMaxDecompressedBytes);
-        if (!content) {
-            return damagedImageError();
-        }
-        if (detectImageFormat(*content) == ImageFileFormat::gzip) {
-            return unknownImageFormatError(file);
-        }
-        Result<std::unique_ptr<ImageDecoder>> image = open(*content);
-        if (image) {
-            (*image)->m_decompressed = std::move(*content);  // Moving the vector keeps its buffer address.
-        }
-        return image;
+        return openCompressed(file);
     }
     if (const char* name = unsupportedFormatName(file)) {
         return unsupportedFormatError(name);
@@ -104,7 +107,10 @@ Result<std::unique_ptr<ImageDecoder>> ImageDecoder::open(Bytes file)
     if (kind == ImageFileFormat::tiff) {
         return openTiff(file);
     }
-    return kind == ImageFileFormat::netpbm && isNetpbm16(file) ? openNetpbm16(file) : openWithQt(kind, file);
+    if (kind == ImageFileFormat::netpbm && isNetpbm16(file)) {
+        return openNetpbm16(file);
+    }
+    return openWithQt(kind, file);
 }
 
 }  // namespace gossip::datasets

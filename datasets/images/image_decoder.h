@@ -38,6 +38,7 @@ public:
 
     /// Keeps a large photograph from being downscaled while decoding. This changes requiredMemory().
     virtual Result<void> keepFullSize() { return {}; }
+    /// Reads the pixels. Fails if the file is damaged or truncated.
     virtual Result<void> decode() = 0;
 
     /// Returns the size of the decoded pixels, which is smaller than size() for large photographs that are downscaled
@@ -52,6 +53,8 @@ public:
     static constexpr std::uint64_t kMaxMemory = std::uint64_t{1} << 30U;  ///< In bytes.
 
 private:
+    static Result<std::unique_ptr<ImageDecoder>> openCompressed(std::span<const std::uint8_t> file);
+
     std::vector<std::uint8_t> m_decompressed;  ///< Owns the content of a gzip-compressed file.
 };
 

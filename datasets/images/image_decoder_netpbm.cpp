@@ -42,20 +42,29 @@ std::optional<std::uint32_t> nextNetpbmNumber(Bytes file, std::size_t& at)
     }
     const std::size_t first = at;
     std::uint32_t value = 0;
-    for (; at < file.size() && file[at] >= '0' && file[at] <= '9' && value <= kMax; ++at) {
+    while (at < file.size() && file[at] >= '0' && file[at] <= '9') {
         value = 10 * value + (file[at] - '0');
+        ++at;
+        if (value > kMax) {
+            return std::nullopt;
+        }
     }
-    return at == first || value > kMax ? std::nullopt : std::optional(value);
+    if (at == first) {
+        return std::nullopt;
+    }
+    return value;
 }
 
 /// Returns nullopt if the file is damaged or is not a PGM or PPM file.
 std::optional<NetpbmHeader> readNetpbmHeader(Bytes file)
 {
+    // The file begins with P1 (bitmap), P2 (gray) or P3 (color) as text, or with P4, P5 or P6 for the same in binary.
     if (file.size() < 3 || file[1] == '1' || file[1] == '4') {
         return std::nullopt;
     }
     NetpbmHeader header;
-    header.channels = file[1] == '2' || file[1] == '5' ? 1 : 3;
+    const bool isGray = file[1] == '2' || file[1] == '5';
+    header.channels = isGray ? 1 : 3;
     header.isText = file[1] < '4';
     std::size_t at = 2;
     std::array<std::uint32_t, 3> numbers{};
@@ -66,8 +75,9 @@ std::optional<NetpbmHeader> readNetpbmHeader(Bytes file)
         }
         number = *found;
     }
-    header.size = {int(numbers[1]), int(numbers[0])};
-    header.maxValue = numbers[2];
+    const auto [width, height, maxValue] = numbers;
+    header.size = {int(height), int(width)};
+    header.maxValue = maxValue;
     header.pixelOffset = at + 1;
     return header;
 }
@@ -82,27 +92,41 @@ public:
         RasterLayout layout;
         layout.size = m_header.size;
         layout.bits = 16;
-        layout.channels = layout.colors = m_header.channels;
+        layout.channels = m_header.channels;
+        layout.colors = m_header.channels;
         const std::size_t count = layout.channels * std::size_t(layout.size.height) * std::size_t(layout.size.width);
         // As text, a value takes at least two bytes too, except for the last.
-        if (m_header.pixelOffset + 2 * count > m_file.size() + (m_header.isText ? 1 : 0)) {
+        std::size_t minFileBytes = m_header.pixelOffset + 2 * count;
+        if (m_header.isText) {
+            --minFileBytes;
+        }
+        if (m_file.size() < minFileBytes) {
             return truncatedImageError();
         }
         return setLayout(std::move(layout));
     }
 
 private:
+    /// Reads one value, and advances \p at past it.
+    std::optional<std::uint32_t> nextValue(std::size_t& at) const
+    {
+        if (m_header.isText) {
+            return nextNetpbmNumber(m_file, at);
+        }
+        const std::uint32_t value = (std::uint32_t(m_file[at]) << 8U) | m_file[at + 1];
+        at += 2;
+        return value;
+    }
+
     Result<void> readValues(Values& values) override
     {
         constexpr std::uint32_t kWhite = 0xFFFF;
         std::size_t at = m_header.pixelOffset;
         for (std::uint16_t& value : std::get<std::vector<std::uint16_t>>(values)) {
-            const std::optional<std::uint32_t> stored =
-                m_header.isText ? nextNetpbmNumber(m_file, at) : std::uint32_t(m_file[at]) << 8U | m_file[at + 1];
+            const std::optional<std::uint32_t> stored = nextValue(at);
             if (!stored) {
                 return at < m_file.size() ? damagedImageError() : truncatedImageError();
             }
-            at += m_header.isText ? 0 : 2;
             value = std::uint16_t(std::min(*stored, m_header.maxValue) * kWhite / m_header.maxValue);
         }
         return {};

@@ -56,9 +56,9 @@ void PngDecoder::readBytes(png_structp png, png_bytep to, std::size_t count)
 Result<void> PngDecoder::open()
 {
     const ContainerProperties container = containerProperties(ImageFileFormat::png, m_unread);
-    m_png = png_create_read_struct(
-        PNG_LIBPNG_VER_STRING, nullptr, [](png_structp png, png_const_charp) { png_longjmp(png, 1); },
-        [](png_structp, png_const_charp) {});
+    const auto jumpOnError = [](png_structp png, png_const_charp) { png_longjmp(png, 1); };
+    const auto ignoreWarning = [](png_structp, png_const_charp) {};
+    m_png = png_create_read_struct(PNG_LIBPNG_VER_STRING, nullptr, jumpOnError, ignoreWarning);
     m_info = png_create_info_struct(m_png);
     const auto readHeader = [this] {
         constexpr png_uint_32 kMaxSide = 1U << 24U;  // libpng's own limit of a million is too low for line scans.
@@ -80,7 +80,9 @@ Result<void> PngDecoder::open()
     layout.bits = png_get_bit_depth(m_png, m_info);
     layout.channels = png_get_channels(m_png, m_info);
     layout.colors = layout.channels >= 3 ? 3 : 1;
-    layout.alpha = layout.channels > layout.colors ? RasterLayout::Alpha::straight : RasterLayout::Alpha::none;
+    if (layout.channels > layout.colors) {
+        layout.alpha = RasterLayout::Alpha::straight;
+    }
     layout.hasMorePages = container.isAnimated;
     return setLayout(std::move(layout));
 }
@@ -96,7 +98,10 @@ Result<void> PngDecoder::readValues(Values& values)
             }
         }
     });
-    return isRead ? Result<void>() : damagedImageError();
+    if (!isRead) {
+        return damagedImageError();
+    }
+    return {};
 }
 
 }  // namespace

@@ -54,7 +54,7 @@ class QtSilence {
 public:
     QtSilence()
     {
-        [[maybe_unused]] static const QtMessageHandler installed = s_next = qInstallMessageHandler(handle);
+        [[maybe_unused]] static const bool isInstalled = installHandler();  // Runs only once.
         s_current = this;
     }
     ~QtSilence() { s_current = nullptr; }
@@ -65,6 +65,11 @@ public:
     [[nodiscard]] bool hasLostPixels() const { return m_hasLostPixels; }
 
 private:
+    static bool installHandler()
+    {
+        s_next = qInstallMessageHandler(handle);
+        return true;
+    }
     static void handle(QtMsgType type, const QMessageLogContext& context, const QString& text)
     {
         if (s_current != nullptr && type != QtFatalMsg) {
@@ -95,11 +100,11 @@ const QList<QByteArray>& supportedQtFormats()
 QSize decodedSizeOf(QSize size)
 {
     const std::uint64_t pixels = std::uint64_t(size.width()) * std::uint64_t(size.height());
-    int by = 1;
-    while (by < 8 && pixels / std::uint64_t(by * by) > kJpegDownscalePixels) {
-        by *= 2;
+    int divisor = 1;
+    while (divisor < 8 && pixels / std::uint64_t(divisor * divisor) > kJpegDownscalePixels) {
+        divisor *= 2;
     }
-    return {std::max(1, size.width() / by), std::max(1, size.height() / by)};
+    return {std::max(1, size.width() / divisor), std::max(1, size.height() / divisor)};
 }
 
 /// Applies an EXIF orientation.
@@ -122,7 +127,8 @@ public:
             m_layout = jpegLayout(file);
         }
         // Qt 6.8 rejects a WebP file that is shorter than its header structure, which happens for single-color images.
-        if (constexpr qsizetype kMinBytes = 64; kind == ImageFileFormat::webp && m_file.size() < kMinBytes) {
+        constexpr qsizetype kMinBytes = 64;
+        if (kind == ImageFileFormat::webp && m_file.size() < kMinBytes) {
             m_file = m_file.leftJustified(kMinBytes, '\0');
         }
     }
@@ -138,6 +144,7 @@ public:
     void readRow(int row, std::span<double> planes) const override;
 
 private:
+    [[nodiscard]] std::uint64_t estimateMemory(const QImageReader& reader, QSize storedSize) const;
     [[nodiscard]] QImage read(const QByteArray& file) const;
     [[nodiscard]] QImage readWithPadding(char filling) const;
 
@@ -168,27 +175,39 @@ Result<void> QtImageDecoder::open(bool mayDownscale)
         swapsAxes(m_container.orientation) || reader.transformation().testFlag(QImageIOHandler::TransformationRotate90);
     m_size = isTurned ? ImageSize{size.width(), size.height()} : ImageSize{size.height(), size.width()};
 
-    const std::uint64_t pixels = std::uint64_t(size.width()) * std::uint64_t(size.height());
-    const QImage::Format format = reader.imageFormat();
-    const auto bits =
-        std::uint64_t(format == QImage::Format_Invalid ? 32 : QImage::toPixelFormat(format).bitsPerPixel());
-    m_memory = pixels * bits / 8;
     m_scaled = {};
-    if (m_kind == ImageFileFormat::jpeg) {
-        if (const QSize decoded = decodedSizeOf(size); mayDownscale && decoded != size) {
-            m_scaled = decoded;
-            m_memory = m_memory * std::uint64_t(decoded.width()) * std::uint64_t(decoded.height()) / pixels;
-        }
-        m_memory += m_layout.isMultiScan ? 2 * pixels * std::uint64_t(m_layout.channels) : 0;
+    if (m_kind == ImageFileFormat::jpeg && mayDownscale && decodedSizeOf(size) != size) {
+        m_scaled = decodedSizeOf(size);
     }
-    // Applying the orientation needs an extra copy, and so does the truncation check in decode().
-    const bool isTransformed =
-        m_container.orientation != 1 || reader.transformation() != QImageIOHandler::TransformationNone;
-    const bool isCut = m_kind == ImageFileFormat::jpeg && !m_layout.hasEndMarker;
-    m_memory *= 1U + (isTransformed ? 1U : 0U) + (isCut ? 1U : 0U);
+    m_memory = estimateMemory(reader, size);
     return checkDecodeMemory(m_size, m_memory);
 }
 
+/// Returns the number of bytes that decode() needs.
+std::uint64_t QtImageDecoder::estimateMemory(const QImageReader& reader, QSize storedSize) const
+{
+    const std::uint64_t pixels = std::uint64_t(storedSize.width()) * std::uint64_t(storedSize.height());
+    const QImage::Format format = reader.imageFormat();
+    const int bitsPerPixel = format == QImage::Format_Invalid ? 32 : QImage::toPixelFormat(format).bitsPerPixel();
+    std::uint64_t bytes = pixels * std::uint64_t(bitsPerPixel) / 8;
+    if (!m_scaled.isEmpty()) {
+        bytes = bytes * std::uint64_t(m_scaled.width()) * std::uint64_t(m_scaled.height()) / pixels;
+    }
+    const bool isJpeg = m_kind == ImageFileFormat::jpeg;
+    if (isJpeg && m_layout.isMultiScan) {
+        bytes += 2 * pixels * std::uint64_t(m_layout.channels);
+    }
+    std::uint64_t copies = 1;
+    if (m_container.orientation != 1 || reader.transformation() != QImageIOHandler::TransformationNone) {
+        ++copies;  // Applying the orientation makes a copy.
+    }
+    if (isJpeg && !m_layout.hasEndMarker) {
+        ++copies;  // The truncation check in decode() reads the image twice.
+    }
+    return bytes * copies;
+}
+
+/// Returns a null image if \p file is damaged.
 QImage QtImageDecoder::read(const QByteArray& file) const
 {
     QtSilence silence;
@@ -201,16 +220,18 @@ QImage QtImageDecoder::read(const QByteArray& file) const
         reader.setScaledSize(m_scaled);
     }
     QImage image = reader.read();
-    // A file without an end marker is judged by decode().
-    return silence.hasLostPixels() && m_layout.hasEndMarker ? QImage()
-                                                            : turnedUpright(std::move(image), m_container.orientation);
+    // A file without an end marker is checked by decode().
+    if (silence.hasLostPixels() && m_layout.hasEndMarker) {
+        return {};
+    }
+    return turnedUpright(std::move(image), m_container.orientation);
 }
 
 /// Decodes the file with filler bytes and an end marker appended.
 QImage QtImageDecoder::readWithPadding(char filling) const
 {
-    constexpr qsizetype kEnough = 4096;
-    return read(m_file + QByteArray(kEnough, filling) + QByteArrayLiteral("\xFF\xD9"));
+    constexpr qsizetype kFillerBytes = 4096;
+    return read(m_file + QByteArray(kFillerBytes, filling) + QByteArrayLiteral("\xFF\xD9"));
 }
 
 Result<void> QtImageDecoder::decode()
@@ -225,7 +246,10 @@ Result<void> QtImageDecoder::decode()
     } else {
         m_image = read(m_file);
     }
-    return m_image.isNull() ? Result<void>(damagedImageError()) : Result<void>();
+    if (m_image.isNull()) {
+        return damagedImageError();
+    }
+    return {};
 }
 
 void QtImageDecoder::readRow(int row, std::span<double> planes) const

@@ -40,7 +40,13 @@ tmsize_t readTiffStream(thandle_t handle, void* to, tmsize_t bytes)
 toff_t seekTiffStream(thandle_t handle, toff_t offset, int from)
 {
     TiffStream& stream = *static_cast<TiffStream*>(handle);
-    stream.position = offset + (from == SEEK_SET ? 0 : from == SEEK_CUR ? stream.position : stream.file.size());
+    if (from == SEEK_SET) {
+        stream.position = offset;
+    } else if (from == SEEK_CUR) {
+        stream.position += offset;
+    } else {
+        stream.position = stream.file.size() + offset;
+    }
     return stream.position;
 }
 
@@ -58,7 +64,9 @@ int noteTiffError(TIFF* /*tiff*/, void* handle, const char* /*module*/, const ch
     TiffStream& stream = *static_cast<TiffStream*>(handle);
     stream.hasError = true;
     for (const char* words : {"not supported", "not implemented", "not handle"}) {  // libtiff has no error codes.
-        stream.isUnsupported = stream.isUnsupported || std::strstr(format, words) != nullptr;
+        if (std::strstr(format, words) != nullptr) {
+            stream.isUnsupported = true;
+        }
     }
     return 1;
 }
@@ -72,6 +80,43 @@ int noteTiffWarning(TIFF* /*tiff*/, void* handle, const char* module, const char
     return 1;
 }
 
+/// Opens \p stream for reading. Returns null on failure.
+TIFF* openTiffStream(TiffStream& stream)
+{
+    const std::unique_ptr<TIFFOpenOptions, decltype(&TIFFOpenOptionsFree)> options(TIFFOpenOptionsAlloc(),
+                                                                                   TIFFOpenOptionsFree);
+    TIFFOpenOptionsSetMaxSingleMemAlloc(options.get(), tmsize_t(ImageDecoder::kMaxMemory));
+    TIFFOpenOptionsSetErrorHandlerExtR(options.get(), noteTiffError, &stream);
+    TIFFOpenOptionsSetWarningHandlerExtR(options.get(), noteTiffWarning, &stream);
+    const auto writeNothing = [](thandle_t, void*, tmsize_t) { return tmsize_t{0}; };
+    const auto closeNothing = [](thandle_t) { return 0; };
+    const auto sizeOf = [](thandle_t handle) { return toff_t(static_cast<TiffStream*>(handle)->file.size()); };
+    const auto unmapNothing = [](thandle_t, void*, toff_t) {};
+    return TIFFClientOpenExt("image", "r", &stream, readTiffStream, writeNothing, seekTiffStream, closeNothing, sizeOf,
+                             mapTiffStream, unmapNothing, options.get());
+}
+
+RasterLayout::Number numberOfTiffFormat(std::uint16_t sampleFormat)
+{
+    switch (sampleFormat) {
+    case SAMPLEFORMAT_IEEEFP:
+        return RasterLayout::Number::floatingPoint;
+    case SAMPLEFORMAT_INT:
+        return RasterLayout::Number::signedInteger;
+    default:
+        return RasterLayout::Number::unsignedInteger;
+    }
+}
+
+/// Returns true if tiffValueAt() can read the values of \p layout.
+bool hasSupportedTiffBits(const RasterLayout& layout)
+{
+    if (layout.number == RasterLayout::Number::floatingPoint) {
+        return layout.bits == 16 || layout.bits == 32 || layout.bits == 64;
+    }
+    return layout.bits <= 32 || layout.bits == 64;
+}
+
 template <class Number>
 double tiffNumberAt(const std::uint8_t* row, std::size_t index)
 {
@@ -83,17 +128,42 @@ double tiffNumberAt(const std::uint8_t* row, std::size_t index)
 /// Converts IEEE 754 binary16.
 double fromHalfPrecision(std::uint64_t bits)
 {
-    const auto exponent = int(bits >> 10U & 31U);
+    const bool isNegative = (bits & 0x8000U) != 0;
+    const auto exponent = int((bits >> 10U) & 31U);
     const auto fraction = double(bits & 1023U);
-    double magnitude = std::ldexp(fraction + (exponent == 0 ? 0.0 : 1024.0), std::max(exponent, 1) - 25);
-    if (exponent == 31) {
-        magnitude = fraction == 0.0 ? std::numeric_limits<double>::infinity() : std::nan("");
+    double magnitude = 0.0;
+    if (exponent == 0) {  // The number is subnormal.
+        magnitude = std::ldexp(fraction, -24);
+    } else if (exponent < 31) {
+        magnitude = std::ldexp(fraction + 1024.0, exponent - 25);
+    } else if (fraction == 0.0) {
+        magnitude = std::numeric_limits<double>::infinity();
+    } else {
+        magnitude = std::nan("");
     }
-    return (bits & 0x8000U) != 0 ? -magnitude : magnitude;
+    return isNegative ? -magnitude : magnitude;
 }
 
-/// Returns one value of a decompressed row. libtiff has put values of whole bytes into this computer's byte order,
-/// which is little-endian. All others are packed, the most significant bit first.
+/// Returns the raw value with the given \p index from a decompressed row whose values have up to 32 \p bits. libtiff
+/// has put values of whole bytes into this computer's byte order, which is little-endian. All others are packed, the
+/// most significant bit first.
+std::uint64_t tiffBitsAt(const std::uint8_t* row, std::size_t index, std::size_t bits)
+{
+    const std::size_t firstByte = index * bits / 8;
+    const std::size_t endBit = (index + 1) * bits;
+    const std::size_t bytes = (endBit + 7) / 8 - firstByte;
+    const bool isLittleEndian = bits % 8 == 0;
+    std::uint64_t value = 0;
+    for (std::size_t i = 0; i < bytes; ++i) {
+        const std::size_t offset = isLittleEndian ? bytes - 1 - i : i;
+        value = (value << 8U) | row[firstByte + offset];
+    }
+    const std::size_t trailingBits = (8 - endBit % 8) % 8;
+    const std::uint64_t mask = (std::uint64_t{1} << bits) - 1;
+    return (value >> trailingBits) & mask;
+}
+
+/// Returns one value of a decompressed row.
 double tiffValueAt(const std::uint8_t* row, std::size_t index, const RasterLayout& layout)
 {
     const auto bits = std::size_t(layout.bits);
@@ -105,19 +175,55 @@ double tiffValueAt(const std::uint8_t* row, std::size_t index, const RasterLayou
     if (bits == 64) {
         return isSigned ? tiffNumberAt<std::int64_t>(row, index) : tiffNumberAt<std::uint64_t>(row, index);
     }
-    const std::size_t firstByte = index * bits / 8;
-    const std::size_t endBit = (index + 1) * bits;
-    const std::size_t bytes = (endBit + 7) / 8 - firstByte;
-    std::uint64_t value = 0;
-    for (std::size_t i = 0; i < bytes; ++i) {
-        value = value << 8U | row[firstByte + (bits % 8 == 0 ? bytes - 1 - i : i)];
-    }
-    const std::uint64_t limit = std::uint64_t{1} << bits;
-    value = value >> (8 - endBit % 8) % 8 & (limit - 1);
+    const std::uint64_t value = tiffBitsAt(row, index, bits);
     if (isFloat) {
         return fromHalfPrecision(value);
     }
-    return double(value) - (isSigned && value >= limit / 2 ? double(limit) : 0.0);
+    const std::uint64_t limit = std::uint64_t{1} << bits;
+    if (isSigned && value >= limit / 2) {  // It is negative in two's complement.
+        return double(value) - double(limit);
+    }
+    return double(value);
+}
+
+/// A strip or a tile. It holds all channels of its pixels or, in a planar file, one channel.
+struct TiffBlock {
+    std::size_t height = 0;  ///< In pixels. The last blocks may reach beyond the image.
+    std::size_t width = 0;
+    std::size_t channels = 0;
+    std::size_t rowBytes = 0;
+    std::size_t top = 0;
+    std::size_t left = 0;
+    std::size_t firstChannel = 0;
+    std::vector<std::uint8_t> bytes;  ///< The decompressed content.
+
+    [[nodiscard]] std::size_t rowsWithin(ImageSize image) const
+    {
+        return std::min(height, std::size_t(image.height) - top);
+    }
+};
+
+/// Copies a decompressed block to its place in the \p values of the whole image.
+template <class Value>
+void copyTiffBlock(const TiffBlock& block, const RasterLayout& layout, std::vector<Value>& values)
+{
+    const auto imageWidth = std::size_t(layout.size.width);
+    const std::size_t rows = block.rowsWithin(layout.size);
+    const std::size_t valuesPerRow = std::min(block.width, imageWidth - block.left) * block.channels;
+    const std::size_t step = layout.channels / block.channels;
+    const bool isPlainCopy = step == 1 && sizeof(Value) <= 2 && std::size_t(layout.bits) == 8 * sizeof(Value);
+    for (std::size_t row = 0; row < rows; ++row) {
+        const std::uint8_t* from = block.bytes.data() + row * block.rowBytes;
+        const std::size_t firstPixel = (block.top + row) * imageWidth + block.left;
+        Value* to = values.data() + firstPixel * layout.channels + block.firstChannel;
+        if (isPlainCopy) {
+            std::memcpy(to, from, valuesPerRow * sizeof(Value));
+            continue;
+        }
+        for (std::size_t i = 0; i < valuesPerRow; ++i) {
+            to[i * step] = Value(tiffValueAt(from, i, layout));
+        }
+    }
 }
 
 class TiffDecoder final : public RasterDecoder {
@@ -135,12 +241,20 @@ private:
         TIFFGetFieldDefaulted(m_tiff.get(), id, &otherwise);
         return otherwise;
     }
+    [[nodiscard]] bool isTiled() const { return TIFFIsTiled(m_tiff.get()) != 0; }
+    [[nodiscard]] std::uint64_t blockBytes() const;
     [[nodiscard]] bool isCameraRaw() const;
+    [[nodiscard]] bool isSupported(const RasterLayout& layout) const;
     [[nodiscard]] Error unsupportedVariant() const;
     [[nodiscard]] Error failure() const;
     Result<bool> selectFirstPage();
     Result<void> describeColors(RasterLayout& layout);
+    Result<void> useRgbConversion(RasterLayout& layout);
+    [[nodiscard]] RasterLayout::Alpha readAlpha() const;
+    Result<void> readPalette(RasterLayout& layout) const;
     Result<void> readValues(Values& values) override;
+    [[nodiscard]] TiffBlock emptyBlock() const;
+    bool decompress(TiffBlock& block);
     template <class Value>
     bool readBlocks(std::vector<Value>& values);
     bool readConverted(std::vector<std::uint8_t>& values);
@@ -150,6 +264,12 @@ private:
     bool m_isConverted = false;  ///< True for color spaces such as CMYK, which libtiff converts to 8-bit RGB.
 };
 
+/// Returns the size of a decompressed strip or tile.
+std::uint64_t TiffDecoder::blockBytes() const
+{
+    return isTiled() ? TIFFTileSize64(m_tiff.get()) : TIFFStripSize64(m_tiff.get());
+}
+
 /// Camera RAW files are TIFF files whose first page is a preview of the sensor data in a subdirectory.
 bool TiffDecoder::isCameraRaw() const
 {
@@ -158,10 +278,23 @@ bool TiffDecoder::isCameraRaw() const
     const std::uint64_t* offsets = nullptr;
     const std::uint8_t* version = nullptr;
     const auto photometric = tag<std::uint16_t>(TIFFTAG_PHOTOMETRIC);
-    return photometric == PHOTOMETRIC_CFA || photometric == kLinearRaw ||
-           TIFFGetField(m_tiff.get(), TIFFTAG_DNGVERSION, &version) != 0 ||
-           ((tag<std::uint32_t>(TIFFTAG_SUBFILETYPE) & FILETYPE_REDUCEDIMAGE) != 0 &&
-            TIFFGetField(m_tiff.get(), TIFFTAG_SUBIFD, &count, &offsets) != 0);
+    const bool holdsSensorData = photometric == PHOTOMETRIC_CFA || photometric == kLinearRaw;
+    if (holdsSensorData || TIFFGetField(m_tiff.get(), TIFFTAG_DNGVERSION, &version) != 0) {
+        return true;
+    }
+    const bool isPreview = (tag<std::uint32_t>(TIFFTAG_SUBFILETYPE) & FILETYPE_REDUCEDIMAGE) != 0;
+    return isPreview && TIFFGetField(m_tiff.get(), TIFFTAG_SUBIFD, &count, &offsets) != 0;
+}
+
+/// Returns true if the values and the compression of the current page can be read.
+bool TiffDecoder::isSupported(const RasterLayout& layout) const
+{
+    const bool isComplex = tag<std::uint16_t>(TIFFTAG_SAMPLEFORMAT) > SAMPLEFORMAT_VOID;
+    const auto compression = tag<std::uint16_t>(TIFFTAG_COMPRESSION);
+    if (isComplex || !hasSupportedTiffBits(layout) || TIFFIsCODECConfigured(compression) == 0) {
+        return false;
+    }
+    return compression != COMPRESSION_JPEG || layout.bits == 8;
 }
 
 Error TiffDecoder::unsupportedVariant() const
@@ -183,7 +316,8 @@ Error TiffDecoder::failure() const
     }
     TIFF* tiff = m_tiff.get();
     if (tiff != nullptr) {
-        const std::uint32_t last = (TIFFIsTiled(tiff) != 0 ? TIFFNumberOfTiles(tiff) : TIFFNumberOfStrips(tiff)) - 1;
+        const std::uint32_t blocks = isTiled() ? TIFFNumberOfTiles(tiff) : TIFFNumberOfStrips(tiff);
+        const std::uint32_t last = blocks - 1;
         if (TIFFGetStrileOffset(tiff, last) + TIFFGetStrileByteCount(tiff, last) > m_stream.file.size()) {
             return truncatedImageError();
         }
@@ -201,58 +335,93 @@ Result<bool> TiffDecoder::selectFirstPage()
         if ((tag<std::uint32_t>(TIFFTAG_SUBFILETYPE) & (FILETYPE_REDUCEDIMAGE | FILETYPE_MASK)) == 0) {
             pages.push_back(directory);
         }
-    } while (pages.size() < 2 && ++directory < kMaxDirectories && TIFFReadDirectory(m_tiff.get()) != 0);
-    if (TIFFSetDirectory(m_tiff.get(), pages.empty() ? 0 : pages.front()) == 0) {
+        ++directory;
+    } while (pages.size() < 2 && directory < kMaxDirectories && TIFFReadDirectory(m_tiff.get()) != 0);
+    const tdir_t firstPage = pages.empty() ? 0 : pages.front();
+    if (TIFFSetDirectory(m_tiff.get(), firstPage) == 0) {
         return damagedImageError();
     }
     return pages.size() > 1 || tag<std::uint32_t>(TIFFTAG_IMAGEDEPTH) > 1;
 }
 
+/// Fills in what the channels of \p layout mean.
 Result<void> TiffDecoder::describeColors(RasterLayout& layout)
 {
-    TIFF* tiff = m_tiff.get();
-    auto photometric =
-        tag<std::uint16_t>(TIFFTAG_PHOTOMETRIC, layout.channels >= 3 ? PHOTOMETRIC_RGB : PHOTOMETRIC_MINISBLACK);
-    if (photometric == PHOTOMETRIC_YCBCR && tag<std::uint16_t>(TIFFTAG_COMPRESSION) == COMPRESSION_JPEG &&
-        tag<std::uint16_t>(TIFFTAG_PLANARCONFIG) == PLANARCONFIG_CONTIG) {
-        TIFFSetField(tiff, TIFFTAG_JPEGCOLORMODE, JPEGCOLORMODE_RGB);
+    const std::uint16_t assumed = layout.channels >= 3 ? PHOTOMETRIC_RGB : PHOTOMETRIC_MINISBLACK;
+    auto photometric = tag<std::uint16_t>(TIFFTAG_PHOTOMETRIC, assumed);
+    const bool isJpeg = tag<std::uint16_t>(TIFFTAG_COMPRESSION) == COMPRESSION_JPEG;
+    const bool isInterleaved = tag<std::uint16_t>(TIFFTAG_PLANARCONFIG) == PLANARCONFIG_CONTIG;
+    if (photometric == PHOTOMETRIC_YCBCR && isJpeg && isInterleaved) {
+        TIFFSetField(m_tiff.get(), TIFFTAG_JPEGCOLORMODE, JPEGCOLORMODE_RGB);
         photometric = PHOTOMETRIC_RGB;
     }
-    const bool isUnsigned = layout.number == RasterLayout::Number::unsignedInteger;
     if (photometric > PHOTOMETRIC_PALETTE) {
-        std::array<char, 1024> reason{};
-        TIFFRGBAImage converter{};
-        if (!isUnsigned || layout.bits != 8 || TIFFRGBAImageBegin(&converter, tiff, 1, reason.data()) == 0) {
-            return unsupportedVariant();
-        }
-        TIFFRGBAImageEnd(&converter);
-        m_isConverted = true;
-        layout.channels = layout.colors = 3;
-        return {};
+        return useRgbConversion(layout);
     }
-    layout.colors = photometric == PHOTOMETRIC_RGB && layout.channels >= 3 ? 3 : 1;
+    const bool isRgb = photometric == PHOTOMETRIC_RGB && layout.channels >= 3;
+    layout.colors = isRgb ? 3 : 1;
     layout.isInverted = photometric == PHOTOMETRIC_MINISWHITE;
-    std::uint16_t extras = 0;
-    const std::uint16_t* meanings = nullptr;
-    if (TIFFGetField(tiff, TIFFTAG_EXTRASAMPLES, &extras, &meanings) != 0 && extras > 0 &&
-        layout.channels > layout.colors && meanings[0] != EXTRASAMPLE_UNSPECIFIED) {
-        layout.alpha =
-            meanings[0] == EXTRASAMPLE_ASSOCALPHA ? RasterLayout::Alpha::premultiplied : RasterLayout::Alpha::straight;
+    if (layout.channels > layout.colors) {
+        layout.alpha = readAlpha();
     }
     if (photometric == PHOTOMETRIC_PALETTE) {
-        std::array<const std::uint16_t*, 3> maps{};
-        if (!isUnsigned || layout.bits > 16 ||
-            TIFFGetField(tiff, TIFFTAG_COLORMAP, maps.data(), &maps[1], &maps[2]) == 0) {
-            return unsupportedVariant();
-        }
-        layout.palette.resize(std::size_t{1} << unsigned(layout.bits));
-        // The colors should have 16 bits, but some programs write 8.
-        const bool isWide = std::ranges::any_of(
-            maps, [&](const std::uint16_t* map) { return *std::max_element(map, map + layout.palette.size()) > 0xFF; });
-        for (std::size_t i = 0; i < layout.palette.size(); ++i) {
-            for (std::size_t channel = 0; channel < 3; ++channel) {
-                layout.palette[i][channel] = std::uint8_t(maps[channel][i] >> (isWide ? 8U : 0U));
-            }
+        return readPalette(layout);
+    }
+    return {};
+}
+
+/// Lets libtiff convert a color space such as CMYK to RGB. Fails if it cannot.
+Result<void> TiffDecoder::useRgbConversion(RasterLayout& layout)
+{
+    if (layout.number != RasterLayout::Number::unsignedInteger || layout.bits != 8) {
+        return unsupportedVariant();
+    }
+    std::array<char, 1024> reason{};
+    TIFFRGBAImage converter{};
+    if (TIFFRGBAImageBegin(&converter, m_tiff.get(), 1, reason.data()) == 0) {
+        return unsupportedVariant();
+    }
+    TIFFRGBAImageEnd(&converter);
+    m_isConverted = true;
+    layout.channels = 3;
+    layout.colors = 3;
+    return {};
+}
+
+/// Returns the meaning of the first channel after the colors.
+RasterLayout::Alpha TiffDecoder::readAlpha() const
+{
+    std::uint16_t extras = 0;
+    const std::uint16_t* meanings = nullptr;
+    const bool hasExtras = TIFFGetField(m_tiff.get(), TIFFTAG_EXTRASAMPLES, &extras, &meanings) != 0 && extras > 0;
+    if (!hasExtras || meanings[0] == EXTRASAMPLE_UNSPECIFIED) {
+        return RasterLayout::Alpha::none;
+    }
+    if (meanings[0] == EXTRASAMPLE_ASSOCALPHA) {
+        return RasterLayout::Alpha::premultiplied;
+    }
+    return RasterLayout::Alpha::straight;
+}
+
+Result<void> TiffDecoder::readPalette(RasterLayout& layout) const
+{
+    if (layout.number != RasterLayout::Number::unsignedInteger || layout.bits > 16) {
+        return unsupportedVariant();
+    }
+    std::array<const std::uint16_t*, 3> maps{};  // Red, green and blue.
+    if (TIFFGetField(m_tiff.get(), TIFFTAG_COLORMAP, maps.data(), &maps[1], &maps[2]) == 0) {
+        return unsupportedVariant();
+    }
+    const std::size_t colors = std::size_t{1} << unsigned(layout.bits);
+    // The colors should have 16 bits, but some programs write 8.
+    const auto exceedsAByte = [colors](const std::uint16_t* map) {
+        return *std::max_element(map, map + colors) > 0xFF;
+    };
+    const unsigned shift = std::ranges::any_of(maps, exceedsAByte) ? 8U : 0U;
+    layout.palette.resize(colors);
+    for (std::size_t i = 0; i < colors; ++i) {
+        for (std::size_t channel = 0; channel < 3; ++channel) {
+            layout.palette[i][channel] = std::uint8_t(maps[channel][i] >> shift);
         }
     }
     return {};
@@ -260,16 +429,7 @@ Result<void> TiffDecoder::describeColors(RasterLayout& layout)
 
 Result<void> TiffDecoder::open()
 {
-    const std::unique_ptr<TIFFOpenOptions, decltype(&TIFFOpenOptionsFree)> options(TIFFOpenOptionsAlloc(),
-                                                                                   TIFFOpenOptionsFree);
-    TIFFOpenOptionsSetMaxSingleMemAlloc(options.get(), tmsize_t(kMaxMemory));
-    TIFFOpenOptionsSetErrorHandlerExtR(options.get(), noteTiffError, &m_stream);
-    TIFFOpenOptionsSetWarningHandlerExtR(options.get(), noteTiffWarning, &m_stream);
-    m_tiff.reset(TIFFClientOpenExt(
-        "image", "r", &m_stream, readTiffStream, [](thandle_t, void*, tmsize_t) { return tmsize_t{0}; }, seekTiffStream,
-        [](thandle_t) { return 0; },
-        [](thandle_t handle) { return toff_t(static_cast<TiffStream*>(handle)->file.size()); }, mapTiffStream,
-        [](thandle_t, void*, toff_t) {}, options.get()));
+    m_tiff.reset(openTiffStream(m_stream));
     if (!m_tiff) {
         return failure();
     }
@@ -287,82 +447,80 @@ Result<void> TiffDecoder::open()
     if (layout.size.height <= 0 || layout.size.width <= 0 || layout.bits == 0 || layout.channels == 0) {
         return damagedImageError();
     }
-    const auto format = tag<std::uint16_t>(TIFFTAG_SAMPLEFORMAT);
-    layout.number = format == SAMPLEFORMAT_IEEEFP ? RasterLayout::Number::floatingPoint
-                    : format == SAMPLEFORMAT_INT  ? RasterLayout::Number::signedInteger
-                                                  : RasterLayout::Number::unsignedInteger;
-    const bool hasKnownBits =
-        layout.bits == 64 ||
-        (format == SAMPLEFORMAT_IEEEFP ? layout.bits == 16 || layout.bits == 32 : layout.bits <= 32);
-    const auto compression = tag<std::uint16_t>(TIFFTAG_COMPRESSION);
-    if (!hasKnownBits || format > SAMPLEFORMAT_VOID || TIFFIsCODECConfigured(compression) == 0 ||
-        (compression == COMPRESSION_JPEG && layout.bits != 8)) {
+    layout.number = numberOfTiffFormat(tag<std::uint16_t>(TIFFTAG_SAMPLEFORMAT));
+    if (!isSupported(layout)) {
         return unsupportedVariant();
     }
     GOSSIP_TRY(describeColors(layout));
-    TIFF* tiff = m_tiff.get();
-    const auto blockBytes = double(TIFFIsTiled(tiff) != 0 ? TIFFTileSize64(tiff) : TIFFStripSize64(tiff));
-    const double scratchBytes =
-        m_isConverted ? 4.0 * (blockBytes + double(layout.size.height) * layout.size.width) : blockBytes;
+    auto scratchBytes = double(blockBytes());
+    if (m_isConverted) {
+        scratchBytes = 4.0 * (scratchBytes + double(layout.size.height) * layout.size.width);
+    }
     return setLayout(std::move(layout), scratchBytes);
 }
 
-/// Reads the strips or tiles. Each holds all channels of its pixels or, in a planar file, one channel.
+/// Returns a block with the size that all strips or tiles of the page have.
+TiffBlock TiffDecoder::emptyBlock() const
+{
+    TiffBlock block;
+    if (isTiled()) {
+        block.width = tag<std::uint32_t>(TIFFTAG_TILEWIDTH);
+        block.height = tag<std::uint32_t>(TIFFTAG_TILELENGTH);
+    } else {
+        block.width = std::size_t(layout().size.width);
+        block.height = tag<std::uint32_t>(TIFFTAG_ROWSPERSTRIP);
+    }
+    const bool isPlanar = tag<std::uint16_t>(TIFFTAG_PLANARCONFIG) == PLANARCONFIG_SEPARATE;
+    block.channels = isPlanar ? 1 : layout().channels;
+    block.rowBytes = (block.width * block.channels * std::size_t(layout().bits) + 7) / 8;
+    block.bytes.resize(blockBytes());
+    return block;
+}
+
+/// Fills in the bytes of \p block from its position in the file. Returns false if they are damaged or too few.
+bool TiffDecoder::decompress(TiffBlock& block)
+{
+    TIFF* tiff = m_tiff.get();
+    const auto x = std::uint32_t(block.left);
+    const auto y = std::uint32_t(block.top);
+    const auto plane = std::uint16_t(block.firstChannel);
+    tmsize_t bytesRead = 0;
+    if (isTiled()) {
+        const std::uint32_t tile = TIFFComputeTile(tiff, x, y, 0, plane);
+        bytesRead = TIFFReadEncodedTile(tiff, tile, block.bytes.data(), std::ssize(block.bytes));
+    } else {
+        const std::uint32_t strip = TIFFComputeStrip(tiff, y, plane);
+        bytesRead = TIFFReadEncodedStrip(tiff, strip, block.bytes.data(), std::ssize(block.bytes));
+    }
+    if (bytesRead < 0 || m_stream.hasError) {
+        return false;
+    }
+    return std::size_t(bytesRead) / block.rowBytes >= block.rowsWithin(layout().size);
+}
+
+/// Reads all strips or tiles. Returns false if one is damaged.
 template <class Value>
 bool TiffDecoder::readBlocks(std::vector<Value>& values)
 {
-    TIFF* tiff = m_tiff.get();
     const RasterLayout& raster = layout();
-    const auto height = std::size_t(raster.size.height);
-    const auto width = std::size_t(raster.size.width);
-    const bool isTiled = TIFFIsTiled(tiff) != 0;
-    const std::size_t blockWidth = isTiled ? tag<std::uint32_t>(TIFFTAG_TILEWIDTH) : width;
-    const std::size_t blockHeight = tag<std::uint32_t>(isTiled ? TIFFTAG_TILELENGTH : TIFFTAG_ROWSPERSTRIP);
-    const std::size_t together =
-        tag<std::uint16_t>(TIFFTAG_PLANARCONFIG) == PLANARCONFIG_SEPARATE ? 1 : raster.channels;
-    const std::size_t rowBytes = (blockWidth * together * std::size_t(raster.bits) + 7) / 8;
-    std::vector<std::uint8_t> block(isTiled ? TIFFTileSize64(tiff) : TIFFStripSize64(tiff));
-    if (blockWidth == 0 || blockHeight == 0) {
+    TiffBlock block = emptyBlock();
+    if (block.width == 0 || block.height == 0) {
         return false;
     }
-    const auto readBlock = [&](std::size_t channel, std::size_t top, std::size_t left) {
-        const auto y = std::uint32_t(top);
-        const auto plane = std::uint16_t(channel);
-        const tmsize_t bytes =
-            isTiled ? TIFFReadEncodedTile(tiff, TIFFComputeTile(tiff, std::uint32_t(left), y, 0, plane), block.data(),
-                                          std::ssize(block))
-                    : TIFFReadEncodedStrip(tiff, TIFFComputeStrip(tiff, y, plane), block.data(), std::ssize(block));
-        const std::size_t rows = std::min(blockHeight, height - top);
-        if (bytes < 0 || m_stream.hasError || std::size_t(bytes) / rowBytes < rows) {
-            return false;
-        }
-        const std::size_t count = std::min(blockWidth, width - left) * together;
-        for (std::size_t row = 0; row < rows; ++row) {
-            const std::uint8_t* from = block.data() + row * rowBytes;
-            Value* to = values.data() + ((top + row) * width + left) * raster.channels + channel;
-            const std::size_t step = raster.channels / together;
-            if (step == 1 && sizeof(Value) <= 2 && std::size_t(raster.bits) == 8 * sizeof(Value)) {
-                std::memcpy(to, from, count * sizeof(Value));
-                continue;
-            }
-            for (std::size_t i = 0; i < count; ++i) {
-                to[i * step] = Value(tiffValueAt(from, i, raster));
-            }
-        }
-        return true;
-    };
-    for (std::size_t channel = 0; channel < raster.channels; channel += together) {
-        for (std::size_t top = 0; top < height; top += blockHeight) {
-            for (std::size_t left = 0; left < width; left += blockWidth) {
-                if (!readBlock(channel, top, left)) {
+    for (block.firstChannel = 0; block.firstChannel < raster.channels; block.firstChannel += block.channels) {
+        for (block.top = 0; block.top < std::size_t(raster.size.height); block.top += block.height) {
+            for (block.left = 0; block.left < std::size_t(raster.size.width); block.left += block.width) {
+                if (!decompress(block)) {
                     return false;
                 }
+                copyTiffBlock(block, raster, values);
             }
         }
     }
     return true;
 }
 
+/// Reads the image as 8-bit RGB, into which libtiff converts it.
 bool TiffDecoder::readConverted(std::vector<std::uint8_t>& values)
 {
     std::vector<std::uint32_t> pixels(values.size() / 3);
@@ -379,10 +537,19 @@ bool TiffDecoder::readConverted(std::vector<std::uint8_t>& values)
 
 Result<void> TiffDecoder::readValues(Values& values)
 {
-    m_stream.hasError = m_stream.isUnsupported = false;  // Errors in tags that are not needed do no harm.
-    const bool isRead = m_isConverted ? readConverted(std::get<std::vector<std::uint8_t>>(values))
-                                      : std::visit([this](auto& typed) { return readBlocks(typed); }, values);
-    return isRead ? Result<void>() : failure();
+    // Errors in tags that are not needed do no harm.
+    m_stream.hasError = false;
+    m_stream.isUnsupported = false;
+    bool isRead = false;
+    if (m_isConverted) {
+        isRead = readConverted(std::get<std::vector<std::uint8_t>>(values));
+    } else {
+        isRead = std::visit([this](auto& typed) { return readBlocks(typed); }, values);
+    }
+    if (!isRead) {
+        return failure();
+    }
+    return {};
 }
 
 }  // namespace

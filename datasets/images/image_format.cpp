@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cstddef>
 #include <cstdlib>
 #include <cstring>
@@ -19,47 +20,109 @@ bool hasBytesAt(Bytes file, std::size_t at, std::string_view text)
 }
 
 /// Reads an unsigned integer. Returns 0 if it extends past the end of the file.
-std::uint64_t readUnsigned(Bytes file, std::uint64_t at, int bytes, bool bigEndian)
+std::uint64_t readUnsigned(Bytes file, std::uint64_t at, int bytes, std::endian order)
 {
     if (at > file.size() || file.size() - at < std::uint64_t(bytes)) {
         return 0;
     }
     std::uint64_t value = 0;
     for (int i = 0; i < bytes; ++i) {
-        value = value << 8U | file[std::size_t(at) + std::size_t(bigEndian ? i : bytes - 1 - i)];
+        const int offset = order == std::endian::big ? i : bytes - 1 - i;
+        value = (value << 8U) | file[std::size_t(at) + std::size_t(offset)];
     }
     return value;
 }
 
+/// Returns the byte order of a TIFF file or of EXIF data, which begin with "MM" or "II".
+std::endian tiffByteOrder(Bytes file)
+{
+    return hasBytesAt(file, 0, "MM") ? std::endian::big : std::endian::little;
+}
+
+/// Looks for the last chunk, IEND.
 bool isTruncatedPng(Bytes file)
 {
-    for (std::uint64_t at = 8; at + 12 <= file.size(); at += 12 + readUnsigned(file, at, 4, true)) {
+    constexpr std::uint64_t kSignatureBytes = 8;
+    constexpr std::uint64_t kChunkOverhead = 12;  // The length, the name and the checksum have four bytes each.
+    std::uint64_t at = kSignatureBytes;
+    while (at + kChunkOverhead <= file.size()) {
         if (hasBytesAt(file, std::size_t(at) + 4, "IEND")) {
             return false;
         }
+        at += kChunkOverhead + readUnsigned(file, at, 4, std::endian::big);
     }
     return true;
+}
+
+/// The fields of a BMP file's headers. The last four are valid only if the info header is not the old one of 12 bytes.
+struct BmpHeader {
+    std::uint64_t pixelOffset = 0;
+    std::uint64_t infoHeaderBytes = 0;
+    std::uint64_t width = 0;
+    std::int32_t height = 0;  ///< Negative for top-down images.
+    std::uint64_t bitsPerPixel = 0;
+    std::uint64_t compression = 0;  ///< 0 means none.
+};
+
+BmpHeader readBmpHeader(Bytes file)
+{
+    return {.pixelOffset = readUnsigned(file, 10, 4, std::endian::little),
+            .infoHeaderBytes = readUnsigned(file, 14, 4, std::endian::little),
+            .width = readUnsigned(file, 18, 4, std::endian::little),
+            .height = std::int32_t(readUnsigned(file, 22, 4, std::endian::little)),
+            .bitsPerPixel = readUnsigned(file, 28, 2, std::endian::little),
+            .compression = readUnsigned(file, 30, 4, std::endian::little)};
 }
 
 /// Checks only uncompressed files, whose size can be computed; nearly all BMP files are uncompressed.
 bool isTruncatedBmp(Bytes file)
 {
-    constexpr std::uint64_t kOldHeader = 12;
-    if (readUnsigned(file, 14, 4, false) <= kOldHeader || readUnsigned(file, 30, 4, false) != 0) {
+    constexpr std::uint64_t kOldHeaderBytes = 12;
+    const BmpHeader header = readBmpHeader(file);
+    if (header.infoHeaderBytes <= kOldHeaderBytes || header.compression != 0) {
         return false;
     }
-    const std::uint64_t width = readUnsigned(file, 18, 4, false);
-    const auto rows = std::int32_t(readUnsigned(file, 22, 4, false));  // Negative for top-down images.
-    const std::uint64_t rowBytes = (width * readUnsigned(file, 28, 2, false) + 31) / 32 * 4;
-    return readUnsigned(file, 10, 4, false) + rowBytes * std::uint64_t(std::abs(std::int64_t(rows))) > file.size();
+    const auto rows = std::uint64_t(std::abs(std::int64_t(header.height)));
+    const std::uint64_t rowBytes = (header.width * header.bitsPerPixel + 31) / 32 * 4;  // Rows are padded to 32 bits.
+    return header.pixelOffset + rowBytes * rows > file.size();
+}
+
+std::string unsupportedBmpVariant(Bytes file)
+{
+    constexpr std::uint64_t kInfoHeaderBytes = 40;
+    constexpr std::uint64_t kLastSupportedCompression = 3;  // BI_BITFIELDS.
+    const BmpHeader header = readBmpHeader(file);
+    if (header.infoHeaderBytes < kInfoHeaderBytes) {
+        return {};
+    }
+    const std::uint64_t bits = header.bitsPerPixel;
+    if (bits == 2 || bits == 48 || bits == 64 || header.compression > kLastSupportedCompression) {
+        return "BMP, BitCount " + std::to_string(bits) + ", Compression " + std::to_string(header.compression);
+    }
+    return {};
+}
+
+std::string unsupportedJpegVariant(Bytes file)
+{
+    const JpegLayout layout = jpegLayout(file);
+    if (layout.isLossless) {
+        return "Lossless JPEG";
+    }
+    if (layout.bits == 12) {
+        return "JPEG, 12 bit";
+    }
+    return {};
 }
 
 /// Checks the offset of the image file directory, which most writers put at the end.
 bool isTruncatedTiff(Bytes file)
 {
-    const bool bigEndian = file[0] == 'M';
-    const bool isLarge = readUnsigned(file, 2, 2, bigEndian) == 43;
-    return readUnsigned(file, isLarge ? 8 : 4, isLarge ? 8 : 4, bigEndian) >= file.size();
+    constexpr std::uint64_t kBigTiffVersion = 43;
+    const std::endian order = tiffByteOrder(file);
+    if (readUnsigned(file, 2, 2, order) == kBigTiffVersion) {
+        return readUnsigned(file, 8, 8, order) >= file.size();
+    }
+    return readUnsigned(file, 4, 4, order) >= file.size();
 }
 
 /// Reads the orientation from EXIF data, which have the structure of a TIFF file (CIPA DC-008, section 4.6).
@@ -68,23 +131,86 @@ int exifOrientation(Bytes exif)
     constexpr std::uint64_t kOrientationTag = 0x0112;
     constexpr std::uint64_t kLongType = 4;
     constexpr std::uint64_t kEntryBytes = 12;
+    constexpr int kUpright = 1;
     if (hasBytesAt(exif, 0, "Exif") && exif.size() >= 6) {  // Some programs keep the prefix that JPEG has.
         exif = exif.subspan(6);
     }
-    const auto read = [&](std::uint64_t at, int bytes) {
-        return readUnsigned(exif, at, bytes, hasBytesAt(exif, 0, "MM"));
-    };
-    const std::uint64_t directory = read(4, 4);
-    for (std::uint64_t i = 0; i < read(directory, 2); ++i) {
-        if (const std::uint64_t entry = directory + 2 + i * kEntryBytes; read(entry, 2) == kOrientationTag) {
-            const std::uint64_t value = read(entry + 8, read(entry + 2, 2) == kLongType ? 4 : 2);
-            return value >= 1 && value <= 8 ? int(value) : 1;
+    const std::endian order = tiffByteOrder(exif);
+    const std::uint64_t directory = readUnsigned(exif, 4, 4, order);
+    const std::uint64_t entries = readUnsigned(exif, directory, 2, order);
+    for (std::uint64_t i = 0; i < entries; ++i) {
+        const std::uint64_t entry = directory + 2 + i * kEntryBytes;
+        if (readUnsigned(exif, entry, 2, order) != kOrientationTag) {
+            continue;
+        }
+        const std::uint64_t type = readUnsigned(exif, entry + 2, 2, order);
+        const int valueBytes = type == kLongType ? 4 : 2;
+        const std::uint64_t value = readUnsigned(exif, entry + 8, valueBytes, order);
+        const bool isValid = value >= 1 && value <= 8;
+        return isValid ? int(value) : kUpright;
+    }
+    return kUpright;
+}
+
+/// The structure of a file that consists of chunks, each of which begins with its name and its length in 8 bytes.
+struct ChunkFormat {
+    std::size_t firstChunk = 0;    ///< The offset in the file.
+    std::size_t nameOffset = 0;    ///< Within a chunk.
+    std::size_t lengthOffset = 0;  ///< Within a chunk.
+    std::endian order = std::endian::little;
+    std::size_t checksumBytes = 0;
+    bool padsToEvenSize = false;
+    std::string_view exifName;
+    std::string_view frameName;  ///< There is one such chunk per frame of an animation.
+};
+
+constexpr ChunkFormat kPngChunks{.firstChunk = 8,
+                                 .nameOffset = 4,
+                                 .lengthOffset = 0,
+                                 .order = std::endian::big,
+                                 .checksumBytes = 4,
+                                 .exifName = "eXIf",
+                                 .frameName = "fcTL"};
+constexpr ChunkFormat kWebpChunks{.firstChunk = 12,
+                                  .nameOffset = 0,
+                                  .lengthOffset = 4,
+                                  .order = std::endian::little,
+                                  .padsToEvenSize = true,
+                                  .exifName = "EXIF",
+                                  .frameName = "ANMF"};
+
+ContainerProperties readChunkProperties(Bytes file, const ChunkFormat& format)
+{
+    constexpr std::size_t kChunkHeaderBytes = 8;
+    ContainerProperties properties;
+    int frames = 0;
+    std::size_t at = format.firstChunk;
+    while (at + kChunkHeaderBytes <= file.size()) {
+        const std::size_t content = at + kChunkHeaderBytes;
+        const std::uint64_t statedSize = readUnsigned(file, at + format.lengthOffset, 4, format.order);
+        const std::size_t size = std::min(statedSize, file.size() - content);
+        if (hasBytesAt(file, at + format.nameOffset, format.exifName)) {
+            properties.orientation = exifOrientation(file.subspan(content, size));
+        }
+        if (hasBytesAt(file, at + format.nameOffset, format.frameName)) {
+            ++frames;
+        }
+        at = content + size + format.checksumBytes;
+        if (format.padsToEvenSize) {
+            at += size % 2;
         }
     }
-    return 1;
+    properties.isAnimated = frames > 1;
+    return properties;
 }
 
 constexpr std::uint8_t kJpegMarker = 0xFF;
+
+/// Returns true for the start of a frame. Three codes in the range of these markers have other meanings.
+bool isJpegFrameMarker(std::uint8_t code)
+{
+    return code >= 0xC0 && code <= 0xCF && code != 0xC4 && code != 0xC8 && code != 0xCC;
+}
 
 bool isJpegRestartMarker(std::uint8_t code)
 {
@@ -191,54 +317,45 @@ const char* unsupportedFormatName(Bytes file)
         return found->name;
     }
     constexpr std::string_view kTgaFooter = "TRUEVISION-XFILE.\0"sv;
-    return !isKnown && file.size() > kTgaFooter.size() && hasBytesAt(file, file.size() - kTgaFooter.size(), kTgaFooter)
-               ? "TGA"
-               : nullptr;
+    const bool hasTgaFooter =
+        file.size() > kTgaFooter.size() && hasBytesAt(file, file.size() - kTgaFooter.size(), kTgaFooter);
+    if (!isKnown && hasTgaFooter) {
+        return "TGA";
+    }
+    return nullptr;
 }
 
 std::string unsupportedVariant(ImageFileFormat kind, Bytes file)
 {
-    if (kind == ImageFileFormat::jpeg) {
-        const JpegLayout layout = jpegLayout(file);
-        return layout.isLossless ? "Lossless JPEG" : layout.bits == 12 ? "JPEG, 12 bit" : "";
+    switch (kind) {
+    case ImageFileFormat::jpeg:
+        return unsupportedJpegVariant(file);
+    case ImageFileFormat::bmp:
+        return unsupportedBmpVariant(file);
+    default:
+        return {};
     }
-    if (constexpr std::uint64_t kInfoHeader = 40;
-        kind == ImageFileFormat::bmp && readUnsigned(file, 14, 4, false) >= kInfoHeader) {
-        const std::uint64_t bits = readUnsigned(file, 28, 2, false);
-        const std::uint64_t compression = readUnsigned(file, 30, 4, false);
-        if (bits == 2 || bits == 48 || bits == 64 || compression > 3) {
-            return "BMP, BitCount " + std::to_string(bits) + ", Compression " + std::to_string(compression);
-        }
-    }
-    return {};
 }
 
 ContainerProperties containerProperties(ImageFileFormat kind, Bytes file)
 {
-    ContainerProperties properties;
-    const bool isPng = kind == ImageFileFormat::png;
-    if (!isPng && kind != ImageFileFormat::webp) {
-        return properties;
+    switch (kind) {
+    case ImageFileFormat::png:
+        return readChunkProperties(file, kPngChunks);
+    case ImageFileFormat::webp:
+        return readChunkProperties(file, kWebpChunks);
+    default:
+        return {};
     }
-    int frames = 0;
-    for (std::size_t at = isPng ? 8 : 12; at + 8 <= file.size();) {
-        const std::size_t name = isPng ? at + 4 : at;
-        const std::size_t size = std::min(readUnsigned(file, isPng ? at : at + 4, 4, isPng), file.size() - at - 8);
-        if (hasBytesAt(file, name, isPng ? "eXIf" : "EXIF")) {
-            properties.orientation = exifOrientation(file.subspan(at + 8, size));
-        }
-        frames += hasBytesAt(file, name, isPng ? "fcTL" : "ANMF") ? 1 : 0;
-        at += 8 + size + (isPng ? 4 : size % 2);  // PNG has a checksum, and WebP pads to an even size.
-    }
-    properties.isAnimated = frames > 1;
-    return properties;
 }
 
-// ITU-T T.81, annex B.
+// The markers are defined in ITU-T T.81, annex B.
 JpegLayout jpegLayout(Bytes file)
 {
     constexpr std::uint8_t kEnd = 0xD9;
     constexpr std::uint8_t kScan = 0xDA;
+    constexpr unsigned kProgressive = 2;
+    constexpr unsigned kLossless = 3;
     JpegLayout layout;
     std::size_t at = 2;
     while (at + 4 <= file.size() && file[at] == kJpegMarker) {
@@ -250,17 +367,20 @@ JpegLayout jpegLayout(Bytes file)
         if (code == kEnd) {
             break;
         }
-        const bool isFrame = code >= 0xC0 && code <= 0xCF && code != 0xC4 && code != 0xC8 && code != 0xCC;
-        if (isFrame) {
-            layout.channels = int(readUnsigned(file, at + 9, 1, true));
-            layout.isMultiScan = (code & 3U) == 2;
-            layout.bits = int(readUnsigned(file, at + 4, 1, true));
-            layout.isLossless = (code & 3U) == 3;
+        if (isJpegFrameMarker(code)) {
+            const unsigned process = code & 3U;
+            layout.channels = int(readUnsigned(file, at + 9, 1, std::endian::big));
+            layout.isMultiScan = process == kProgressive;
+            layout.bits = int(readUnsigned(file, at + 4, 1, std::endian::big));
+            layout.isLossless = process == kLossless;
         }
-        if (code == kScan && int(readUnsigned(file, at + 4, 1, true)) < layout.channels) {
-            layout.isMultiScan = true;
+        if (code == kScan && int(readUnsigned(file, at + 4, 1, std::endian::big)) < layout.channels) {
+            layout.isMultiScan = true;  // The scan has only some of the channels.
         }
-        at += isJpegRestartMarker(code) ? 2 : 2 + std::size_t(readUnsigned(file, at + 2, 2, true));
+        at += 2;
+        if (!isJpegRestartMarker(code)) {  // Other markers are followed by the length of their segment.
+            at += std::size_t(readUnsigned(file, at, 2, std::endian::big));
+        }
         if (code == kScan) {
             at = skipJpegScanData(file, at);
         }
@@ -279,7 +399,7 @@ bool isTruncated(ImageFileFormat kind, Bytes file)
     case ImageFileFormat::tiff:
         return isTruncatedTiff(file);
     case ImageFileFormat::webp:
-        return readUnsigned(file, 4, 4, false) + 8 > file.size();
+        return readUnsigned(file, 4, 4, std::endian::little) + 8 > file.size();
     default:
         return false;
     }

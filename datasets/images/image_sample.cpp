@@ -41,23 +41,12 @@ bool isGrayRow(Planes row)
     return std::equal(row.begin() + std::ssize(row) / 3, row.end(), row.begin());  // Compares each with the next.
 }
 
-/// Hashes values, as 16-bit numbers if they are such, which leaves a quarter of the bytes to hash.
-void hashPixelValues(FastHash& hash, Planes values, PixelType type, std::vector<std::uint16_t>& buffer)
-{
-    if (!isRoundedType(type)) {
-        hash.add(std::as_bytes(values));
-        return;
-    }
-    buffer.resize(values.size());
-    std::ranges::transform(values, buffer.begin(), [](double value) { return std::uint16_t(value); });
-    hash.add(std::as_bytes(std::span(buffer)));
-}
-
 /// Accumulates the mean brightness and the variance of the Laplacian row by row.
 class SharpnessAccumulator {
 public:
     explicit SharpnessAccumulator(int width) : m_rows(3, std::vector<float>(std::size_t(width))) {}
 
+    /// Returns the buffer for the brightness of the next row.
     std::span<float> nextRow()
     {
         std::rotate(m_rows.begin(), m_rows.begin() + 1, m_rows.end());
@@ -84,16 +73,74 @@ public:
     [[nodiscard]] double variance() const
     {
         const double points = double(m_count - 2) * (double(m_rows[0].size()) - 2.0);
-        return m_count < 3 || points <= 0.0 ? 0.0 : std::max(0.0, m_squares / points - std::pow(m_sum / points, 2));
+        if (m_count < 3 || points <= 0.0) {
+            return 0.0;
+        }
+        return std::max(0.0, m_squares / points - std::pow(m_sum / points, 2));
     }
 
 private:
-    std::vector<std::vector<float>> m_rows;
+    std::vector<std::vector<float>> m_rows;  ///< The last three rows, the oldest first.
     int m_count = 0;
     double m_brightness = 0.0;
     double m_sum = 0.0;
     double m_squares = 0.0;
 };
+
+/// Writes the brightness of each pixel of a row, from 0 to 1 for 8-bit images and otherwise in the units of the file.
+void writeRowBrightness(Planes planes, bool isGray, PixelType type, std::span<float> brightness)
+{
+    const std::size_t width = brightness.size();
+    const float white = type == PixelType::uint8 ? 255.0F : 1.0F;
+    for (std::size_t x = 0; x < width; ++x) {
+        const double luma = isGray ? planes[x] : lumaOf(planes[x], planes[width + x], planes[2 * width + x], type);
+        brightness[x] = float(luma) / white;
+    }
+}
+
+/// Computes ImageMetadata::contentHash row by row. A gray image hashes the same with 1 or 3 channels.
+class ContentHasher {
+public:
+    ContentHasher(ImageSize size, PixelType type) : m_type(type)
+    {
+        m_hash.add((std::uint64_t(size.height) << 32U) | std::uint64_t(size.width));
+        m_hash.add(std::uint64_t(type != PixelType::uint8));
+    }
+
+    void addRow(Planes row)
+    {
+        const Planes values = isGrayRow(row) ? row.first(row.size() / 3) : row;
+        if (!isRoundedType(m_type)) {
+            m_hash.add(std::as_bytes(values));
+            return;
+        }
+        // Hashing whole numbers with 16 bits leaves a quarter of the bytes to hash.
+        m_buffer.resize(values.size());
+        std::ranges::transform(values, m_buffer.begin(), [](double value) { return std::uint16_t(value); });
+        m_hash.add(std::as_bytes(std::span(m_buffer)));
+    }
+    [[nodiscard]] std::uint64_t value() const { return m_hash.value(); }
+
+private:
+    PixelType m_type;
+    FastHash m_hash;
+    std::vector<std::uint16_t> m_buffer;
+};
+
+double meanOfBorder(const double* plane, std::size_t height, std::size_t width)
+{
+    double sum = 0.0;
+    double count = 0.0;
+    for (std::size_t y = 0; y < height; ++y) {
+        for (std::size_t x = 0; x < width; ++x) {
+            if (y == 0 || x == 0 || y + 1 == height || x + 1 == width) {
+                sum += plane[y * width + x];
+                ++count;
+            }
+        }
+    }
+    return sum / count;
+}
 
 /// Places the image in the sample and pads it with the mean color of its border, which avoids an artificial edge.
 std::vector<double> padImage(Planes inner, const ImagePlacement& frame, ImageSize whole)
@@ -105,18 +152,8 @@ std::vector<double> padImage(Planes inner, const ImagePlacement& frame, ImageSiz
     std::vector<double> outer(planes * sample);
     for (std::size_t plane = 0; plane < planes; ++plane) {
         const double* from = inner.data() + plane * height * width;
-        double sum = 0.0;
-        double count = 0.0;
-        for (std::size_t y = 0; y < height; ++y) {
-            for (std::size_t x = 0; x < width; ++x) {
-                if (y == 0 || x == 0 || y + 1 == height || x + 1 == width) {
-                    sum += from[y * width + x];
-                    ++count;
-                }
-            }
-        }
         double* to = outer.data() + plane * sample;
-        std::fill_n(to, sample, sum / count);
+        std::fill_n(to, sample, meanOfBorder(from, height, width));
         for (std::size_t y = 0; y < height; ++y) {
             std::copy_n(from + y * width, width,
                         to + (std::size_t(frame.top) + y) * std::size_t(whole.width) + std::size_t(frame.left));
@@ -171,19 +208,19 @@ Result<ProcessedImage> decodeAndProcess(std::span<const std::uint8_t> file, Imag
     MemoryReservation share(budget);
     try {
         // The size of a gzipped image is unknown until it is decompressed, so reserve the whole budget.
-        const bool isPacked = detectImageFormat(file) == ImageFileFormat::gzip;
-        if (isPacked) {
+        const bool isCompressed = detectImageFormat(file) == ImageFileFormat::gzip;
+        if (isCompressed) {
             share.acquire(ImageDecoder::kMaxMemory);
         }
         GOSSIP_TRY_ASSIGN(const std::unique_ptr<ImageDecoder> image, ImageDecoder::open(file));
         if (keepsFullSize) {
             GOSSIP_TRY(image->keepFullSize());
         }
-        if (!isPacked) {
+        if (!isCompressed) {
             share.acquire(image->requiredMemory());
         }
-        const Result<void> decoded = image->decode();
-        return decoded ? Result<ProcessedImage>(processImage(*image, size, fit, crop)) : decoded.error();
+        GOSSIP_TRY(image->decode());
+        return processImage(*image, size, fit, crop);
     } catch (const std::bad_alloc&) {
         return error(GOSSIP_TEXT("There is not enough memory for this image"));
     }
@@ -238,42 +275,34 @@ ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit
     const auto [rows, columns] = sourceRanges(used, size, fit);
     ImageScaler scaled({rows, used.height, frame.size.height}, {columns, used.width, frame.size.width}, 3);
     SharpnessAccumulator sharpness(used.width);
-    FastHash content;
-    content.add(std::uint64_t(decoded.height) << 32U | std::uint64_t(decoded.width));
     const PixelType type = image.properties().type;
-    content.add(type == PixelType::uint8 ? 0 : 1);
-    std::vector<std::uint16_t> hashed;
+    ContentHasher content(decoded, type);
     ExtremesAccumulator extremes;
 
-    ProcessedImage result;
     bool isAllGray = true;
     std::vector<double> row(3 * std::size_t(decoded.width));
     std::vector<double> planes(3 * width);  // The part of the row within the crop.
-    const float full = type == PixelType::uint8 ? 255.0F : 1.0F;
     for (int y = 0; y < decoded.height; ++y) {
         image.readRow(y, row);
-        // A gray image hashes the same with 1 or 3 channels.
-        hashPixelValues(content, Planes(row).first(isGrayRow(row) ? row.size() / 3 : row.size()), type, hashed);
+        content.addRow(row);
         if (y < top || y >= top + used.height) {
             continue;
         }
-        for (std::size_t which = 0; which < 3; ++which) {
-            std::copy_n(&row[which * row.size() / 3 + std::size_t(left)], width, &planes[which * width]);
+        for (std::size_t channel = 0; channel < 3; ++channel) {
+            std::copy_n(&row[channel * row.size() / 3 + std::size_t(left)], width, &planes[channel * width]);
         }
-        const auto plane = [&](std::size_t which) { return Planes(planes).subspan(which * width, width); };
         const bool isGray = isGrayRow(planes);
         isAllGray = isAllGray && isGray;
         if (type != PixelType::uint8) {
             extremes.addRow(planes);
         }
-        const std::span<float> shares = sharpness.nextRow();
-        for (std::size_t x = 0; x < width; ++x) {
-            shares[x] = float(isGray ? planes[x] : lumaOf(plane(0)[x], plane(1)[x], plane(2)[x], type)) / full;
-        }
+        writeRowBrightness(planes, isGray, type, sharpness.nextRow());
         sharpness.add();
         scaled.addRow(y - top, planes);
     }
+
     const ImageSize original = croppedPixels(image.size(), crop).size;
+    ProcessedImage result;
     result.metadata.height = original.height;
     result.metadata.width = original.width;
     result.isDownscaledByDecoder = decoded != image.size();
@@ -282,22 +311,24 @@ ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit
     result.metadata.sharpness = float(sharpness.variance());
     result.metadata.pixels = image.properties();
     result.extremes = extremes.extremes();
-    const Planes values = scaled.values();
-    result.scaled = toScaledImage(isAllGray ? values.first(values.size() / 3) : values, type, frame, size);
+    Planes values = scaled.values();
+    if (isAllGray) {
+        values = values.first(values.size() / 3);
+    }
+    result.scaled = toScaledImage(values, type, frame, size);
     return result;
 }
 
 Result<ProcessedImage> processImage(std::span<const std::uint8_t> file, ImageSize size, ImportFit fit,
                                     const ImageArea& crop)
 {
-    Result<ProcessedImage> image = decodeAndProcess(file, size, fit, crop, false);
+    Result<ProcessedImage> image = decodeAndProcess(file, size, fit, crop, /*keepsFullSize=*/false);
     if (!image || !image->isDownscaledByDecoder || crop.isWhole()) {
         return image;
     }
     // A crop needs all its pixels, but the hash identifies the image and must be the same with any crop.
-    Result<ProcessedImage> detailed = decodeAndProcess(file, size, fit, crop, true);
-    GOSSIP_TRY(detailed);
-    detailed->metadata.contentHash = image->metadata.contentHash;
+    GOSSIP_TRY_ASSIGN(ProcessedImage detailed, decodeAndProcess(file, size, fit, crop, /*keepsFullSize=*/true));
+    detailed.metadata.contentHash = image->metadata.contentHash;
     return detailed;
 }
 
@@ -312,17 +343,20 @@ void writeSample(const ScaledImage& scaled, const ImagePreprocessing& preprocess
         const double above = std::clamp(value, levels.black, levels.white) - levels.black;
         return std::uint8_t(std::lround(255.0 * above / levels.width()));
     };
+    const bool isGray = scaled.channels == 1;
+    const std::size_t channelStride = isGray ? 0 : plane;  // The one plane of a gray image serves all channels.
     const auto value = [&](std::size_t channel, std::size_t at) {
-        return scaled.origin + double(scaled.values[(scaled.channels == 1 ? 0 : channel * plane) + at]);
+        return scaled.origin + double(scaled.values[channel * channelStride + at]);
     };
     for (std::size_t at = 0; at < plane; ++at) {
-        if (preprocessing.shape.channels == 1) {
-            sample[at] = inBytes(scaled.channels == 1 ? value(0, at)
-                                                      : lumaOf(value(0, at), value(1, at), value(2, at), scaled.type));
-            continue;
-        }
-        for (std::size_t channel = 0; channel < 3; ++channel) {
-            sample[channel * plane + at] = inBytes(value(channel, at));
+        if (preprocessing.shape.channels != 1) {
+            for (std::size_t channel = 0; channel < 3; ++channel) {
+                sample[channel * plane + at] = inBytes(value(channel, at));
+            }
+        } else if (isGray) {
+            sample[at] = inBytes(value(0, at));
+        } else {
+            sample[at] = inBytes(lumaOf(value(0, at), value(1, at), value(2, at), scaled.type));
         }
     }
 }

@@ -19,6 +19,12 @@ namespace gossip::datasets {
 
 inline constexpr int kMaxSampleSide = 1024;  ///< In pixels.
 
+/// Returns true if the height and the width of \p shape are from 1 to kMaxSampleSide.
+inline bool hasValidSides(const ImageShape& shape)
+{
+    return shape.height > 0 && shape.height <= kMaxSampleSide && shape.width > 0 && shape.width <= kMaxSampleSide;
+}
+
 /// Settings that turn an image into a sample. Dataset::preprocessing stores them as JSON.
 struct ImagePreprocessing {
     ImageShape shape;
@@ -40,6 +46,7 @@ struct ImagePlacement {
     ImageSize size;
 };
 
+/// Returns where an \p image lies in its \p sample. It fills the whole sample unless \p fit is ImportFit::pad.
 ImagePlacement placementFor(ImageSize image, ImageSize sample, ImportFit fit);
 
 /// Returns the whole pixels of an \p image that \p crop selects, at least one.

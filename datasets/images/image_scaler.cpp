@@ -6,27 +6,46 @@
 
 namespace gossip::datasets {
 
+/// Interpolates between the two source pixels whose centers are nearest to that of the output pixel.
+ImageScaler::Taps ImageScaler::interpolationTaps(double from, double step, int sourceSize)
+{
+    if (sourceSize == 1) {
+        return {0, {1.0}};
+    }
+    const double middle = std::clamp(from + 0.5 * step - 0.5, 0.0, double(sourceSize - 1));
+    const int first = std::min(int(middle), std::max(0, sourceSize - 2));
+    const double secondWeight = middle - double(first);
+    return {first, {1.0 - secondWeight, secondWeight}};
+}
+
+/// Weights each source pixel by the share of the output pixel that it covers.
+ImageScaler::Taps ImageScaler::averagingTaps(double from, double step, int sourceSize)
+{
+    const double to = std::min(from + step, double(sourceSize));
+    Taps taps;
+    taps.first = std::min(int(from), sourceSize - 1);
+    int pixel = taps.first;
+    do {
+        const double covered = std::min(to, double(pixel + 1)) - std::max(from, double(pixel));
+        taps.weights.push_back(covered / (to - from));
+        ++pixel;
+    } while (double(pixel) < to);
+    return taps;
+}
+
 std::vector<ImageScaler::Taps> ImageScaler::computeTaps(const AxisScaling& scaling)
 {
     const double step = (scaling.sourceRange.to - scaling.sourceRange.from) / double(scaling.targetSize);
-    std::vector<Taps> sources(std::size_t(scaling.targetSize));
-    for (std::size_t i = 0; i < sources.size(); ++i) {
+    std::vector<Taps> taps(std::size_t(scaling.targetSize));
+    for (std::size_t i = 0; i < taps.size(); ++i) {
         const double from = scaling.sourceRange.from + double(i) * step;
-        Taps& source = sources[i];
-        if (step < 1.0) {  // Upscaling: interpolate between two pixel centers.
-            const double middle = std::clamp(from + 0.5 * step - 0.5, 0.0, double(scaling.sourceSize - 1));
-            source.first = std::min(int(middle), std::max(0, scaling.sourceSize - 2));
-            const double second = middle - double(source.first);
-            source.weights = scaling.sourceSize == 1 ? std::vector{1.0} : std::vector{1.0 - second, second};
-            continue;
-        }
-        const double to = std::min(from + step, double(scaling.sourceSize));
-        source.first = std::min(int(from), scaling.sourceSize - 1);
-        for (int pixel = source.first; pixel == source.first || double(pixel) < to; ++pixel) {
-            source.weights.push_back((std::min(to, double(pixel + 1)) - std::max(from, double(pixel))) / (to - from));
+        if (step < 1.0) {
+            taps[i] = interpolationTaps(from, step, scaling.sourceSize);
+        } else {
+            taps[i] = averagingTaps(from, step, scaling.sourceSize);
         }
     }
-    return sources;
+    return taps;
 }
 
 ImageScaler::ImageScaler(const AxisScaling& rows, const AxisScaling& columns, int planes)
@@ -40,8 +59,8 @@ ImageScaler::ImageScaler(const AxisScaling& rows, const AxisScaling& columns, in
 
 void ImageScaler::addRow(int row, std::span<const double> planes)
 {
-    const auto behind = [](const Taps& source) { return source.first + int(source.weights.size()); };
-    while (m_firstRow < m_rows.size() && behind(m_rows[m_firstRow]) <= row) {
+    const auto endOf = [](const Taps& source) { return source.first + int(source.weights.size()); };
+    while (m_firstRow < m_rows.size() && endOf(m_rows[m_firstRow]) <= row) {
         ++m_firstRow;
     }
     if (m_firstRow == m_rows.size() || m_rows[m_firstRow].first > row) {

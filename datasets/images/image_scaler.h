@@ -40,12 +40,15 @@ private:
         int first = 0;
         std::vector<double> weights;  ///< Weights of the pixels from `first` on; they sum to 1.
     };
+    // In these two functions, the output pixel covers the source from `from` to `from + step`.
+    static Taps interpolationTaps(double from, double step, int sourceSize);
+    static Taps averagingTaps(double from, double step, int sourceSize);
     static std::vector<Taps> computeTaps(const AxisScaling& scaling);
 
     std::vector<Taps> m_rows;
     std::vector<Taps> m_columns;
     std::size_t m_planes;
-    std::size_t m_width;
+    std::size_t m_width;         ///< Of the source.
     std::size_t m_firstRow = 0;  ///< The first output row that is not finished yet.
     std::vector<double> m_line;  ///< The current source row, scaled to the target width.
     std::vector<double> m_values;

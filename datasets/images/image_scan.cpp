@@ -14,6 +14,7 @@ namespace {
 
 constexpr std::size_t kMaxTriedLists = 10;
 
+/// The files of a tree whose names look like those of images.
 class TreeImageFiles : public ImageFiles {
 public:
     explicit TreeImageFiles(std::shared_ptr<const FileTree> tree) : m_tree(std::move(tree))
@@ -53,8 +54,11 @@ Result<void> readLists(ImageScan& scan, const std::vector<std::size_t>& tables, 
     const auto finder = std::make_shared<const FileFinder>(scan.files->files());
     return scan.tree->visit(tables, [&](std::size_t number, const Result<std::vector<std::uint8_t>>& bytes) {
         const std::string& name = scan.tree->listing().files[number].name;
-        Result<CsvTable> table =
-            bytes ? readCsv(*bytes, name, format) : error(GOSSIP_TEXT("%1: %2"), {name, bytes.error().message});
+        if (!bytes) {
+            scan.listProblem = {GOSSIP_TEXT("%1: %2"), {name, bytes.error().message}};
+            return true;
+        }
+        Result<CsvTable> table = readCsv(*bytes, name, format);
         if (!table) {
             scan.listProblem = table.error().message;
             return true;
@@ -72,19 +76,19 @@ Result<void> readLists(ImageScan& scan, const std::vector<std::size_t>& tables, 
     });
 }
 
-/// Drops the forms in which a competition wants its answers. Their classes are placeholders.
-void dropAnswerForms(ImageScan& scan)
+/// Drops the submission templates of competitions, whose classes are placeholders.
+void dropSubmissionTemplates(ImageScan& scan)
 {
-    const auto isForm = [](const std::shared_ptr<const ImageList>& list) {
+    const auto isTemplate = [](const std::shared_ptr<const ImageList>& list) {
         return hasWordAmong(stemOf(list->name), "submission/submit/提出");
     };
-    if (!scan.lists.empty() && std::ranges::all_of(scan.lists, isForm)) {
+    if (!scan.lists.empty() && std::ranges::all_of(scan.lists, isTemplate)) {
         scan.listProblem = {
             GOSSIP_TEXT("%1 is not used as a list, because it is named like the form for the answers to a "
                         "competition. If its classes are real, rename it"),
             {scan.lists.front()->name}};
     }
-    std::erase_if(scan.lists, isForm);
+    std::erase_if(scan.lists, isTemplate);
 }
 
 /// Puts the list of the training images first, or else the longest. Lists of names alone are dropped if there is
@@ -107,7 +111,10 @@ void rankLists(std::vector<std::shared_ptr<const ImageList>>& lists)
 Result<ImageScan> scanImages(const Source& source, const DatasetSpec& spec)
 {
     const std::string chosen = spec.import.list.empty() ? source.chosenFile : normalizeNfc(spec.import.list);
-    ImageScan scan{spec.path, source.tree, std::make_shared<const TreeImageFiles>(source.tree), {}};
+    ImageScan scan{.path = spec.path,
+                   .tree = source.tree,
+                   .files = std::make_shared<const TreeImageFiles>(source.tree),
+                   .lists = {}};
     if (chosen == kNone) {
         return scan;
     }
@@ -115,21 +122,24 @@ Result<ImageScan> scanImages(const Source& source, const DatasetSpec& spec)
     const std::vector<TreeFile>& files = source.tree->listing().files;
     std::vector<std::size_t> tables;
     for (std::size_t i = 0; i < files.size() && tables.size() < kMaxTriedLists; ++i) {
-        if (scan.isListChosen ? files[i].name == chosen : looksLikeTable(files[i].name)) {
+        const bool isCandidate = scan.isListChosen ? files[i].name == chosen : looksLikeTable(files[i].name);
+        if (isCandidate) {
             tables.push_back(i);
         }
+    }
+    if (scan.isListChosen && tables.empty()) {
+        return error(GOSSIP_TEXT("%1 has no list %2; choose a CSV file in it (dataset.import.list)"),
+                     {spec.path, chosen});
     }
     if (!tables.empty()) {
         GOSSIP_TRY(readLists(scan, tables, spec.import.text));
     }
     if (!scan.isListChosen) {
-        dropAnswerForms(scan);
+        dropSubmissionTemplates(scan);
         rankLists(scan.lists);
     }
     if (scan.isListChosen && scan.lists.empty()) {
-        return !tables.empty() ? Error{scan.listProblem}
-                               : error(GOSSIP_TEXT("%1 has no list %2; choose a CSV file in it (dataset.import.list)"),
-                                       {spec.path, chosen});
+        return Error{scan.listProblem};
     }
     return scan;
 }

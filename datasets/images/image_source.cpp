@@ -18,6 +18,7 @@
 namespace gossip::datasets {
 namespace {
 
+/// Returns true if the columns are named like the annotations for object detection.
 bool hasBoundingBoxes(const CsvTable& list)
 {
     const auto has = [&list](std::string_view name) {
@@ -30,18 +31,38 @@ bool hasBoundingBoxes(const CsvTable& list)
            (has("xcenter") && has("ycenter"));
 }
 
+bool holdsOnlyZeroAndOne(const CsvTable& list, std::size_t column)
+{
+    for (std::size_t row = 0; row < list.rowCount(); ++row) {
+        const std::string_view cell = list.cell(row, column);
+        if (cell != "0" && cell != "1") {
+            return false;
+        }
+    }
+    return true;
+}
+
 /// Returns true if all columns but one, and at least two, hold only 0 and 1.
 bool hasColumnPerClass(const CsvTable& list)
 {
-    std::size_t flags = 0;
+    std::size_t flagColumns = 0;
     for (std::size_t column = 0; column < list.columns.size(); ++column) {
-        std::size_t row = 0;
-        while (row < list.rowCount() && (list.cell(row, column) == "0" || list.cell(row, column) == "1")) {
-            ++row;
+        if (holdsOnlyZeroAndOne(list, column)) {
+            ++flagColumns;
         }
-        flags += row == list.rowCount() ? 1 : 0;
     }
-    return flags > 1 && flags + 1 == list.columns.size();
+    return flagColumns > 1 && flagColumns + 1 == list.columns.size();
+}
+
+bool allHaveSameClass(std::span<const Sample> samples)
+{
+    return std::ranges::all_of(samples, [&](const Sample& each) { return each.foundClass == samples[0].foundClass; });
+}
+
+bool isAnnotationFile(const std::string& name)
+{
+    const std::string extension = lowercaseExtension(name);
+    return extension == "txt" || extension == "xml" || extension == "json";
 }
 
 /// Returns true if folders that a list does not mention sort their images into good and defective ones, or into any
@@ -107,12 +128,24 @@ public:
     Manifest manifest;
 
 private:
+    [[nodiscard]] bool hasClassLevel() const;
+    [[nodiscard]] bool hasClassPattern() const;
     void leaveOutMasks();
+    Result<void> readPatternOrList();
     Result<void> readList();
+    Result<void> checkListIsSupported(const ImageList& list) const;
+    void dropQuestionAboutUnlistedMasks(const ListColumns& columns);
     void askAboutLists(bool foldersGiveClasses);
     Result<void> readClassPattern(const std::string& pattern);
-    Result<void> readFolders();
+    void chooseViewPattern();
     Result<void> readViews(std::span<const std::string> classes);
+    Result<void> readFolders();
+    [[nodiscard]] ClassPattern proposeClassesInFileNames() const;
+    Result<void> checkGivenLevelsExist() const;
+    void askAboutClassPattern(const std::string& pattern);
+    [[nodiscard]] bool isObjectDetectionSet() const;
+    Result<void> checkOneSourceOfClasses() const;
+    void warnOfUnusedTable();
     void insertAddedImages();
     Result<void> groupViews();
     Result<void> readPartPattern();
@@ -132,36 +165,79 @@ Result<void> ImageReading::run()
         manifest.samples.push_back({.name = file.name, .bytes = file.bytes});
     }
     leaveOutMasks();
-    const bool hasClassLevel = std::ranges::count(m_options.levels, FolderRole::label) > 0;
-    const bool hasPattern = !m_options.classPattern.empty() && m_options.classPattern != kNone;
-    const Result<void> named = hasPattern      ? readClassPattern(m_options.classPattern)
-                               : hasClassLevel ? Result<void>()
-                                               : readList();
-    manifest.viewPattern = m_options.viewPattern.empty() ? proposeViewPattern(m_paths) : m_options.viewPattern;
-    manifest.viewPattern = manifest.viewPattern == kNone ? "" : manifest.viewPattern;
+    // The errors of these steps are returned later, because the layout needs the folders to be read in any case.
+    const Result<void> patternOrListRead = readPatternOrList();
+    chooseViewPattern();
     GOSSIP_TRY(readViews({}));  // The views tell what some folders are, and the folders then tell the classes.
-    const Result<void> sorted = readFolders();
-    if (int(hasClassLevel) + int(hasPattern) + int(m_scan.isListChosen) > 1) {
-        return error(
-            GOSSIP_TEXT("The classes come from a folder level, a pattern or a list; use only one of "
-                        "dataset.import.levels, dataset.import.class_pattern and dataset.import.list for them"));
-    }
-    GOSSIP_TRY(named);
-    GOSSIP_TRY(sorted);
-    if (!m_scan.listProblem.text.empty()) {
-        // If nothing else tells the images apart, the table was meant to.
-        const auto isAlike = [this](const Sample& each) { return each.foundClass == manifest.samples[0].foundClass; };
-        const bool isNeeded = std::ranges::all_of(manifest.samples, isAlike) &&
-                              meaningOfClassName(manifest.samples[0].foundClass) != ClassMeaning::good;
-        const auto kind = isNeeded ? DataWarning::Kind::unusedSamples : DataWarning::Kind::unusedData;
-        manifest.warnings.push_back({kind, isNeeded, m_scan.listProblem});
-    }
+    const Result<void> foldersRead = readFolders();
+    GOSSIP_TRY(checkOneSourceOfClasses());
+    GOSSIP_TRY(patternOrListRead);
+    GOSSIP_TRY(foldersRead);
+
+    warnOfUnusedTable();
     insertAddedImages();
     GOSSIP_TRY(groupViews());
     return readPartPattern();
 }
 
-/// They have no say in the roles, but their names tell views and parts like those of the others.
+/// Returns true if the settings make a level of folders the class.
+bool ImageReading::hasClassLevel() const
+{
+    return std::ranges::count(m_options.levels, FolderRole::label) > 0;
+}
+
+/// Returns true if the settings give a pattern for the class.
+bool ImageReading::hasClassPattern() const
+{
+    return !m_options.classPattern.empty() && m_options.classPattern != kNone;
+}
+
+Result<void> ImageReading::readPatternOrList()
+{
+    if (hasClassPattern()) {
+        return readClassPattern(m_options.classPattern);
+    }
+    if (hasClassLevel()) {
+        return {};
+    }
+    return readList();
+}
+
+void ImageReading::chooseViewPattern()
+{
+    if (m_options.viewPattern.empty()) {
+        manifest.viewPattern = proposeViewPattern(m_paths);
+    } else if (m_options.viewPattern != kNone) {
+        manifest.viewPattern = m_options.viewPattern;
+    }
+}
+
+Result<void> ImageReading::checkOneSourceOfClasses() const
+{
+    const int sources = int(hasClassLevel()) + int(hasClassPattern()) + int(m_scan.isListChosen);
+    if (sources > 1) {
+        return error(
+            GOSSIP_TEXT("The classes come from a folder level, a pattern or a list; use only one of "
+                        "dataset.import.levels, dataset.import.class_pattern and dataset.import.list for them"));
+    }
+    return {};
+}
+
+/// Warns of a table that could not be used as a list. The warning is serious if nothing else tells the images apart,
+/// because the table was then meant to.
+void ImageReading::warnOfUnusedTable()
+{
+    if (m_scan.listProblem.text.empty()) {
+        return;
+    }
+    const bool isNeeded =
+        allHaveSameClass(manifest.samples) && meaningOfClassName(manifest.samples[0].foundClass) != ClassMeaning::good;
+    const auto kind = isNeeded ? DataWarning::Kind::unusedSamples : DataWarning::Kind::unusedData;
+    manifest.warnings.push_back({.kind = kind, .serious = isNeeded, .text = m_scan.listProblem});
+}
+
+/// Adds the samples of ImageScan::added. They do not affect the roles, but their names give views and parts like those
+/// of the other images.
 void ImageReading::insertAddedImages()
 {
     const auto usable = std::ranges::find_if(manifest.samples, &Sample::isUsable);
@@ -169,7 +245,9 @@ void ImageReading::insertAddedImages()
     for (Sample sample : m_scan.added) {
         const ImageFile& file = m_scan.files->files()[m_paths.size()];
         sample.bytes = file.bytes;
-        sample.site = anySite.empty() || sample.site.empty() ? anySite : sample.site;
+        if (anySite.empty() || sample.site.empty()) {  // Either all samples have a site, or none has.
+            sample.site = anySite;
+        }
         manifest.samples.insert(manifest.samples.begin() + std::ssize(m_paths), std::move(sample));
         m_paths.push_back(file.name);
     }
@@ -177,8 +255,10 @@ void ImageReading::insertAddedImages()
 
 void ImageReading::leaveOutMasks()
 {
-    const std::vector<std::size_t> masks =
-        m_options.skipMasks == Answer::no ? std::vector<std::size_t>() : findMasks(m_paths);
+    if (m_options.skipMasks == Answer::no) {
+        return;
+    }
+    const std::vector<std::size_t> masks = findMasks(m_paths);
     for (const std::size_t i : masks) {
         manifest.samples[i].reason.text = kMaskReason;
     }
@@ -204,46 +284,74 @@ Result<void> ImageReading::readList()
     const ImageList& list = *m_scan.lists.front();
     const ListColumns columns(list, m_options);
     std::vector<Sample> listed = manifest.samples;
-    const Result<void> applied = columns.applyTo(listed);
+    Result<void> applied = columns.applyTo(listed);
     const bool isWanted = m_scan.isListChosen || !m_options.labelColumn.empty();
     const bool foldersGiveClasses = !isWanted && (FolderLevels(listed, m_options.levels, {}).offersClasses() ||
                                                   skipsClassFolders(manifest.samples, listed, m_options.levels));
     if (foldersGiveClasses || m_scan.lists.size() > 1) {
         askAboutLists(foldersGiveClasses);
     }
-    if (!foldersGiveClasses && m_options.labelColumn.empty() && hasBoundingBoxes(list.table)) {
+    if (foldersGiveClasses) {
+        return {};
+    }
+    GOSSIP_TRY(checkListIsSupported(list));
+    layout = {.kind = SourceKind::list,
+              .columns = columns.columns(),
+              .text = list.table.format,
+              .sheets = list.table.sheets,
+              .preview = list.table.preview};
+    dropQuestionAboutUnlistedMasks(columns);
+    manifest.samples = std::move(listed);
+    manifest.questions.insert(manifest.questions.end(), columns.questions().begin(), columns.questions().end());
+    return applied;
+}
+
+/// Fails for annotations for object detection and for one column per class, unless the user has chosen a class column.
+Result<void> ImageReading::checkListIsSupported(const ImageList& list) const
+{
+    if (!m_options.labelColumn.empty()) {
+        return {};
+    }
+    if (hasBoundingBoxes(list.table)) {
         return noClassesError();
     }
-    if (!foldersGiveClasses && m_options.labelColumn.empty() && m_scan.lists.size() > 1 &&
-        hasColumnPerClass(list.table)) {
+    if (m_scan.lists.size() > 1 && hasColumnPerClass(list.table)) {
         return error(GOSSIP_TEXT("Lists with one column per class, such as %1, are not read. Put the images of each "
                                  "class into a folder of its own"),
                      {list.name});
     }
-    if (!foldersGiveClasses) {
-        layout = {SourceKind::list,  {}, {}, columns.columns(), list.table.format, list.table.sheets,
-                  list.table.preview};
-        // Masks that the list does not name are left out either way.
-        std::erase_if(manifest.questions, [&](const Question& asked) {
-            std::vector<Sample> all = manifest.samples;
-            std::ranges::for_each(all, [](Sample& each) { each.reason = {}; });
-            return asked.kind == Question::Kind::masks && columns.applyTo(all) &&
-                   std::ranges::none_of(asked.samples, [&all](std::size_t i) { return all[i].isUsable(); });
-        });
-        manifest.samples = std::move(listed);
-        manifest.questions.insert(manifest.questions.end(), columns.questions().begin(), columns.questions().end());
+    return {};
+}
+
+/// Masks that the list does not name are left out whatever the answer is, so there is no need to ask about them.
+void ImageReading::dropQuestionAboutUnlistedMasks(const ListColumns& columns)
+{
+    const auto question = std::ranges::find(manifest.questions, Question::Kind::masks, &Question::kind);
+    if (question == manifest.questions.end()) {
+        return;
     }
-    return foldersGiveClasses ? Result<void>() : applied;
+    std::vector<Sample> withMasks = manifest.samples;
+    for (Sample& sample : withMasks) {
+        sample.reason = {};
+    }
+    if (!columns.applyTo(withMasks)) {
+        return;
+    }
+    const auto isListed = [&withMasks](std::size_t i) { return withMasks[i].isUsable(); };
+    if (std::ranges::none_of(question->samples, isListed)) {
+        manifest.questions.erase(question);
+    }
 }
 
 void ImageReading::askAboutLists(bool foldersGiveClasses)
 {
-    Question asked{Question::Kind::classes,
-                   {GOSSIP_TEXT("Where do the classes come from?"), {}},
-                   {GOSSIP_TEXT("%1 is a list of the images. Only one list is read; to use several, join them and add "
-                                "a column for the split or the site."),
-                    {m_scan.lists.front()->name}},
-                   {}};
+    Question asked{
+        .kind = Question::Kind::classes,
+        .text = {GOSSIP_TEXT("Where do the classes come from?"), {}},
+        .detail = {GOSSIP_TEXT("%1 is a list of the images. Only one list is read; to use several, join them and add "
+                               "a column for the split or the site."),
+                   {m_scan.lists.front()->name}},
+        .choices = {}};
     if (foldersGiveClasses) {
         asked.choices.push_back({{GOSSIP_TEXT("Use the folders"), {}}, {importTextSetting("list", kNone)}});
     }
@@ -256,8 +364,9 @@ void ImageReading::askAboutLists(bool foldersGiveClasses)
 /// Like captureInFileNames(), but also fails if the pattern matches no name.
 Result<std::vector<std::string>> ImageReading::capture(const std::string& pattern, const char* key) const
 {
-    Result<std::vector<std::string>> captured = captureInFileNames(m_paths, pattern, key);
-    if (captured && !m_paths.empty() && std::ranges::count(*captured, "") == std::ssize(m_paths)) {
+    GOSSIP_TRY_ASSIGN(std::vector<std::string> captured, captureInFileNames(m_paths, pattern, key));
+    const bool matchesNone = std::ranges::all_of(captured, [](const std::string& each) { return each.empty(); });
+    if (matchesNone && !m_paths.empty()) {
         return error(GOSSIP_TEXT("%1: \"%2\" matches no file name; one of them is %3"),
                      {key, pattern, std::string(fileNameOf(m_paths.front()))});
     }
@@ -270,8 +379,12 @@ Result<void> ImageReading::readClassPattern(const std::string& pattern)
     GOSSIP_TRY_ASSIGN(const auto captured, capture(pattern, "dataset.import.class_pattern"));
     for (std::size_t i = 0; i < m_paths.size(); ++i) {
         Sample& sample = manifest.samples[i];
-        sample.foundClass = sample.isUsable() ? cleanName(captured[i]) : "";
-        if (sample.isUsable() && sample.foundClass.empty()) {
+        if (!sample.isUsable()) {
+            sample.foundClass.clear();
+            continue;
+        }
+        sample.foundClass = cleanName(captured[i]);
+        if (sample.foundClass.empty()) {
             sample.reason.text = GOSSIP_TEXT("its name does not match the class pattern");
         }
     }
@@ -281,13 +394,54 @@ Result<void> ImageReading::readClassPattern(const std::string& pattern)
 Result<void> ImageReading::readFolders()
 {
     const bool needsClasses = layout.kind != SourceKind::list && m_options.classPattern.empty();
-    ClassPattern inNames = needsClasses ? proposeClassPattern(m_paths) : ClassPattern();
-    if (!inNames.pattern.empty() && manifest.samples[0].isView() &&
-        classKey(capture(inNames.pattern, "")->front()).starts_with(manifest.samples[0].view)) {
-        inNames = {};  // Words such as "top" and "side" are no classes.
-    }
+    const ClassPattern inNames = needsClasses ? proposeClassesInFileNames() : ClassPattern();
     const FolderLevels levels(manifest.samples, m_options.levels, inNames);
     layout.levels = levels.describe();
+    GOSSIP_TRY(checkGivenLevelsExist());
+    const bool hasClassFolders = levels.levelOf(FolderRole::label).has_value();
+    if (!inNames.pattern.empty() && !hasClassFolders) {
+        GOSSIP_TRY(readClassPattern(inNames.pattern));
+        askAboutClassPattern(inNames.pattern);
+    }
+    if (std::optional<Question> asked = levels.question()) {
+        manifest.questions.push_back(std::move(*asked));
+    }
+    const bool lacksClasses = needsClasses && layout.classPattern.empty() && !hasClassFolders;
+    const bool isUnsorted = lacksClasses && !levels.namesVerdicts() && m_scan.listProblem.text.empty();
+    bool hasClasses = false;
+    for (Sample& sample : manifest.samples) {
+        levels.applyTo(sample);
+        if (isUnsorted && sample.isUsable()) {
+            // A factory usually has only good parts at first. The report's summary states this assumption.
+            sample.foundClass = kDefaultGoodClass;
+        }
+        hasClasses |= sample.isUsable() && !sample.foundClass.empty();
+    }
+    if (layout.kind == SourceKind::folders) {
+        leaveOutUnsortedTestImages(manifest.samples);
+    }
+    if (!hasClasses || isObjectDetectionSet()) {
+        return noClassesError();
+    }
+    return {};
+}
+
+/// Like proposeClassPattern(), but does not take views such as "top" and "side" for classes.
+ClassPattern ImageReading::proposeClassesInFileNames() const
+{
+    ClassPattern proposed = proposeClassPattern(m_paths);
+    if (proposed.pattern.empty() || !manifest.samples[0].isView()) {
+        return proposed;
+    }
+    const std::string firstClass = classKey(capture(proposed.pattern, "")->front());
+    if (firstClass.starts_with(manifest.samples[0].view)) {
+        return {};
+    }
+    return proposed;
+}
+
+Result<void> ImageReading::checkGivenLevelsExist() const
+{
     for (std::size_t i = layout.levels.size(); i < m_options.levels.size(); ++i) {
         if (m_options.levels[i] != FolderRole::ignore) {
             return error(GOSSIP_TEXT("dataset.import.levels gives level %1 a role, but no image lies that deep in %2; "
@@ -295,43 +449,30 @@ Result<void> ImageReading::readFolders()
                          {std::to_string(i + 1), m_scan.path});
         }
     }
-    if (!inNames.pattern.empty() && !levels.levelOf(FolderRole::label)) {
-        GOSSIP_TRY(readClassPattern(inNames.pattern));
-        manifest.questions.push_back(
-            {Question::Kind::classes,
-             {GOSSIP_TEXT("Do the file names give the classes?"), {}},
-             {GOSSIP_TEXT("No folders give classes, so they are taken from names such as %1. If that is wrong, put the "
-                          "images of each class into a folder of its own."),
-              {std::string(fileNameOf(m_paths.front()))}},
-             {{{GOSSIP_TEXT("Use the file names"), {}}, {importTextSetting("class_pattern", inNames.pattern)}},
-              {{GOSSIP_TEXT("No"), {}}, {importTextSetting("class_pattern", kNone)}}}});
+    return {};
+}
+
+void ImageReading::askAboutClassPattern(const std::string& pattern)
+{
+    manifest.questions.push_back(
+        {.kind = Question::Kind::classes,
+         .text = {GOSSIP_TEXT("Do the file names give the classes?"), {}},
+         .detail = {GOSSIP_TEXT(
+                        "No folders give classes, so they are taken from names such as %1. If that is wrong, put the "
+                        "images of each class into a folder of its own."),
+                    {std::string(fileNameOf(m_paths.front()))}},
+         .choices = {{{GOSSIP_TEXT("Use the file names"), {}}, {importTextSetting("class_pattern", pattern)}},
+                     {{GOSSIP_TEXT("No"), {}}, {importTextSetting("class_pattern", kNone)}}}});
+}
+
+/// In a set for object detection, all images lie in folders of one name, and many have a file of annotations.
+bool ImageReading::isObjectDetectionSet() const
+{
+    if (!allHaveSameClass(manifest.samples)) {
+        return false;
     }
-    if (std::optional<Question> asked = levels.question()) {
-        manifest.questions.push_back(std::move(*asked));
-    }
-    const bool isUnsorted = needsClasses && layout.classPattern.empty() && !levels.levelOf(FolderRole::label) &&
-                            !levels.namesVerdicts() && m_scan.listProblem.text.empty();
-    bool hasClasses = false;
-    for (Sample& sample : manifest.samples) {
-        levels.applyTo(sample);
-        if (isUnsorted && sample.isUsable()) {
-            sample.foundClass = kDefaultGoodClass;  // A factory begins with good parts. The summary says so.
-        }
-        hasClasses |= sample.isUsable() && !sample.foundClass.empty();
-    }
-    if (layout.kind == SourceKind::folders) {
-        leaveOutUnsortedTestImages(manifest.samples);
-    }
-    // In a set for object detection, all images lie in folders of one name, and each has a file of annotations.
-    const auto isAlike = [this](const Sample& each) { return each.foundClass == manifest.samples[0].foundClass; };
-    const auto isAnnotation = [](const std::string& name) {
-        const std::string extension = lowercaseExtension(name);
-        return extension == "txt" || extension == "xml" || extension == "json";
-    };
-    const bool isAnnotated =
-        std::ranges::all_of(manifest.samples, isAlike) &&
-        4 * std::ranges::count_if(m_scan.tree->listing().otherFiles, isAnnotation) > std::ssize(m_paths) + 4;
-    return hasClasses && !isAnnotated ? Result<void>() : noClassesError();
+    const auto annotations = std::ranges::count_if(m_scan.tree->listing().otherFiles, isAnnotationFile);
+    return 4 * annotations > std::ssize(m_paths) + 4;
 }
 
 Error ImageReading::noClassesError() const
@@ -350,9 +491,10 @@ Error ImageReading::noClassesError() const
 
 Result<void> ImageReading::readViews(std::span<const std::string> classes)
 {
-    GOSSIP_TRY_ASSIGN(const auto views, manifest.viewPattern.empty()
-                                            ? std::vector<View>()
-                                            : findViews(m_paths, manifest.viewPattern, classes));
+    if (manifest.viewPattern.empty()) {
+        return {};
+    }
+    GOSSIP_TRY_ASSIGN(const std::vector<View> views, findViews(m_paths, manifest.viewPattern, classes));
     for (std::size_t i = 0; i < views.size(); ++i) {
         manifest.samples[i].view = views[i].name;
         manifest.samples[i].viewOf = views[i].part;
@@ -369,10 +511,13 @@ Result<void> ImageReading::groupViews()
     }
     GOSSIP_TRY(readViews(std::vector(classes.begin(), classes.end())));
     for (Sample& sample : manifest.samples) {
-        sample.viewOf.insert(0, sample.isView() ? sample.site + ":" : "");
+        if (sample.isView()) {
+            sample.viewOf = sample.site + ":" + sample.viewOf;
+        }
     }
-    if (const auto example = std::ranges::find_if(manifest.samples, &Sample::isView);
-        m_options.viewPattern.empty() && !manifest.viewPattern.empty()) {
+    const bool isPatternProposed = m_options.viewPattern.empty() && !manifest.viewPattern.empty();
+    if (isPatternProposed) {
+        const auto example = std::ranges::find_if(manifest.samples, &Sample::isView);
         manifest.questions.push_back(
             {.kind = Question::Kind::part,
              .text = {GOSSIP_TEXT("Are these several views of one part?"), {}},
@@ -392,8 +537,13 @@ Result<void> ImageReading::readPartPattern()
 {
     const bool hasParts = std::ranges::any_of(manifest.samples, [](const Sample& each) { return !each.part.empty(); });
     const bool isOpen = m_options.partPattern.empty() && !hasParts;
-    const std::string known = isOpen ? proposePartPattern(m_paths) : m_options.partPattern;
-    const std::string pattern = isOpen && known.empty() ? proposePartField(manifest.samples) : known;
+    std::string pattern = m_options.partPattern;
+    if (isOpen) {
+        pattern = proposePartPattern(m_paths);
+    }
+    if (isOpen && pattern.empty()) {
+        pattern = proposePartField(manifest.samples);
+    }
     if (pattern.empty() || pattern == kNone) {
         return {};
     }
@@ -402,15 +552,17 @@ Result<void> ImageReading::readPartPattern()
     for (std::size_t i = 0; i < m_paths.size(); ++i) {
         // An original such as 12.png belongs to the part of its copies, such as 12_flip.png.
         const std::string_view stem = stemOf(m_paths[i]);
-        manifest.samples[i].part = captured[i].empty() && parts.contains(stem) ? std::string(stem) : captured[i];
+        const bool isOriginal = captured[i].empty() && parts.contains(stem);
+        manifest.samples[i].part = isOriginal ? std::string(stem) : captured[i];
     }
     if (isOpen && std::ranges::none_of(manifest.samples, &Sample::isView)) {
+        const std::string_view firstNamedPart = *parts.upper_bound("");
         manifest.questions.push_back(
             {.kind = Question::Kind::part,
              .text = {GOSSIP_TEXT("Do the file names tell which images show the same part?"), {}},
              .detail = {GOSSIP_TEXT("Several names have a field such as \"%1\" in common, like copies or views of one "
                                     "part. Testing on a part that was trained on makes the results look too good."),
-                        {std::string(*parts.upper_bound(""))}},
+                        {std::string(firstNamedPart)}},
              .choices = {{{GOSSIP_TEXT("Keep them together"), {}}, {importTextSetting("part_pattern", pattern)}},
                          {{GOSSIP_TEXT("They are different parts"), {}}, {importTextSetting("part_pattern", kNone)}}},
              .isSafe = true});

@@ -60,12 +60,12 @@ int medianSide(std::vector<int> values)
 /// for the stride of the first convolution. Very large datasets get a quarter of the pixels to save memory.
 ImageSize proposedSize(const std::vector<ImageSize>& sizes, std::size_t files)
 {
-    constexpr std::size_t kVeryMany = 20000;
+    constexpr std::size_t kLargeDatasetFiles = 20000;
     constexpr double kMaxEnlargement = 2.0;
     constexpr int kMultiple = 8;
     constexpr int kMinSide = 16;  // Smaller images are useless for convolutions.
     constexpr int kMaxSide = 224;
-    const int squareSide = files > kVeryMany ? 32 : 64;
+    const int squareSide = files > kLargeDatasetFiles ? 32 : 64;
     if (sizes.empty()) {
         return {squareSide, squareSide};
     }
@@ -91,20 +91,24 @@ Result<ImageSize> chooseSampleSize(const ImageFiles& files, const ImportSpec& op
     if (options.height > 0) {
         return ImageSize{options.height, options.width};
     }
-    constexpr std::size_t kEnough = 100;
+    constexpr std::size_t kMaxInspectedFiles = 100;
     const std::size_t count = files.files().size();
-    std::vector<std::size_t> some(std::min(kEnough, count));
+    std::vector<std::size_t> some(std::min(kMaxInspectedFiles, count));
     for (std::size_t i = 0; i < some.size(); ++i) {
         some[i] = i * count / some.size();
     }
     std::vector<ImageSize> sizes;
     const Result<void> visited = files.visit(some, [&](std::size_t /*number*/, const ImageContent& content) {
-        if (const auto image = content ? ImageDecoder::open(*content) : content.error(); image) {
+        if (!content) {
+            return true;
+        }
+        if (const Result<std::unique_ptr<ImageDecoder>> image = ImageDecoder::open(*content)) {
             sizes.push_back(croppedPixels((*image)->size(), options.crop).size);
         }
         return true;
     });
-    return visited ? Result<ImageSize>(proposedSize(sizes, count)) : visited.error();
+    GOSSIP_TRY(visited);
+    return proposedSize(sizes, count);
 }
 
 /// Collects the processed images in whatever order they finish. Thread-safe.
@@ -119,12 +123,13 @@ public:
 
 private:
     void switchToColor() GOSSIP_REQUIRES(m_mutex);
-    void write(std::size_t number, const ScaledImage& small) GOSSIP_REQUIRES(m_mutex);
+    void write(std::size_t number, const ScaledImage& scaled) GOSSIP_REQUIRES(m_mutex);
     void writeWithLevels(std::size_t number, const ProcessedImage& image) GOSSIP_REQUIRES(m_mutex);
 
     const ImportColor m_color;
     const bool m_measuresRange;
-    /// Several PCs, which may have different types, share a given range and must describe their preprocessing alike.
+    /// False if the range is given. Several PCs then share it, and must describe their preprocessing alike even if
+    /// their pixel types differ.
     const bool m_recordsTypes;
     Mutex m_mutex;
     ImagePreprocessing m_preprocessing GOSSIP_GUARDED_BY(m_mutex);
@@ -189,16 +194,17 @@ void SampleCollector::switchToColor()
     }
 }
 
-void SampleCollector::write(std::size_t number, const ScaledImage& small)
+void SampleCollector::write(std::size_t number, const ScaledImage& scaled)
 {
     const std::size_t size = m_preprocessing.shape.size();
-    writeSample(small, m_preprocessing, std::span(m_images.pixels).subspan(number * size, size));
+    writeSample(scaled, m_preprocessing, std::span(m_images.pixels).subspan(number * size, size));
 }
 
 /// Writes an image of more than 8 bits, and completes the metadata that depend on the levels.
 void SampleCollector::writeWithLevels(std::size_t number, const ProcessedImage& image)
 {
     constexpr double kMinContrast = 3.0 / 255.0;
+    constexpr double kMinDominatingContrast = 0.25;
     write(number, image.scaled);
     const PixelLevels levels = m_preprocessing.levels;
     ImageMetadata& metadata = m_images.metadata[number];
@@ -206,21 +212,26 @@ void SampleCollector::writeWithLevels(std::size_t number, const ProcessedImage& 
     metadata.brightness = float(share(double(metadata.brightness)));
     constexpr double kMaxSharpness = 16.0;  // That of a checkerboard. Clipped pixels could exceed it.
     metadata.sharpness = float(std::min(double(metadata.sharpness) / levels.width() / levels.width(), kMaxSharpness));
+
     const auto [least, most] = std::ranges::minmax(image.scaled.values);
     const double lowest = image.scaled.origin + double(least);
     const double highest = image.scaled.origin + double(most);
     const double rounding = levels.width() / 255.0;
     metadata.pixels.isClipped = lowest < levels.black - rounding || highest > levels.white + rounding;
-    metadata.pixels.isFlattened =
-        image.extremes.bright.highest > -image.extremes.dark.highest && share(highest) - share(lowest) < kMinContrast;
+
+    const double contrast = share(highest) - share(lowest);
+    const bool hadContrast = image.extremes.bright.highest > -image.extremes.dark.highest;
+    metadata.pixels.isFlattened = hadContrast && contrast < kMinContrast;
+
     std::vector<float> values = image.scaled.values;
     const auto percentile = [&](std::ptrdiff_t percent) {
         const auto at = values.begin() + std::ssize(values) * percent / 100;
         std::ranges::nth_element(values, at);
         return share(image.scaled.origin + double(*at));
     };
-    const double bulk = percentile(98) - percentile(2);
-    metadata.pixels.isDominated = bulk > 0.0 && bulk < 2.0 * kMinContrast && share(highest) - share(lowest) > 0.25;
+    const double bulkContrast = percentile(98) - percentile(2);
+    const bool hasFaintBulk = bulkContrast > 0.0 && bulkContrast < 2.0 * kMinContrast;
+    metadata.pixels.isDominated = hasFaintBulk && contrast > kMinDominatingContrast;
 }
 
 DecodedImages SampleCollector::finish()
@@ -254,7 +265,8 @@ Result<DecodedImages> decodeAllImages(const ImageFiles& files, const ImportSpec&
     SampleCollector samples(count, size, options);
     ProgressThrottle throttle(progress, count);
     DecodePool pool([&](std::size_t number, const std::vector<std::uint8_t>& content) {
-        if (Result<ProcessedImage> processed = processImage(content, size, options.fit, options.crop); processed) {
+        Result<ProcessedImage> processed = processImage(content, size, options.fit, options.crop);
+        if (processed) {
             samples.add(number, std::move(*processed));
         } else {
             samples.reject(number, processed.error());
@@ -278,11 +290,11 @@ Result<DecodedImages> decodeAllImages(const ImageFiles& files, const ImportSpec&
 }
 
 /// Hashes everything that the decoded images depend on.
-std::uint64_t imageCacheKey(const ImageFiles& files, const ImportSpec& options, const std::string& reader)
+std::uint64_t imageCacheKey(const ImageFiles& files, const ImportSpec& options, const std::string& decoderVersion)
 {
     FastHash hash;
     const auto addText = [&hash](const std::string& text) { hash.add(std::as_bytes(std::span(text))); };
-    addText(reader);
+    addText(decoderVersion);
     for (const int choice : {options.height, options.width, int(options.color), int(options.fit), int(options.range)}) {
         hash.add(std::uint64_t(choice));
     }
@@ -306,18 +318,19 @@ std::uint64_t imageCacheKey(const ImageFiles& files, const ImportSpec& options, 
 Result<DecodedImages> decodeImages(const ImageFiles& files, const std::string& source, const ImportSpec& options,
                                    const LoadProgress& progress)
 {
-    GOSSIP_TRY_ASSIGN(const std::string reader, imageDecoderVersion());
-    const std::uint64_t key = imageCacheKey(files, options, reader);
+    GOSSIP_TRY_ASSIGN(const std::string decoderVersion, imageDecoderVersion());
+    const std::uint64_t key = imageCacheKey(files, options, decoderVersion);
     // A source has two entries, because it is read at the automatic size before the size for a backbone is known.
     const std::string entry = options.height == 0 ? source : source + "/sized";
     if (std::optional<DecodedImages> kept = readImageCache(entry, key, files.files().size())) {
         return std::move(*kept);
     }
     bool allRead = true;
-    Result<DecodedImages> images = decodeAllImages(files, options, progress, allRead);
-    if (images && allRead) {
-        if (const Result<void> written = writeImageCache(entry, key, *images); !written) {
-            images->cacheWarning = written.error().message;
+    GOSSIP_TRY_ASSIGN(DecodedImages images, decodeAllImages(files, options, progress, allRead));
+    if (allRead) {
+        const Result<void> written = writeImageCache(entry, key, images);
+        if (!written) {
+            images.cacheWarning = written.error().message;
         }
     }
     return images;

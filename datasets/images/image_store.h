@@ -8,6 +8,7 @@
 #include "engine/core/spec/dataset_spec.h"
 #include "engine/learning/data/dataset.h"
 
+/// The third step of importing images, which decodes all files to samples of one size.
 namespace gossip::datasets {
 
 /// Properties of one image file, computed while decoding it.

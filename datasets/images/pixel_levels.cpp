@@ -11,6 +11,7 @@
 namespace gossip::datasets {
 namespace {
 
+/// Keeps the two highest distinct solid values in \p peaks.
 void addSolidValue(PixelPeaks& peaks, double value)
 {
     if (value > peaks.nextSolid && value != peaks.solid) {
@@ -31,14 +32,21 @@ double coreEnd(std::span<const PixelExtremes> images, PixelPeaks PixelExtremes::
     std::vector<double> values;
     for (const PixelExtremes& image : images) {
         const PixelPeaks& peaks = image.*end;
-        if (const double value = skipsConstant && peaks.solid == top ? peaks.nextSolid : peaks.solid;
-            value != PixelPeaks::kNone) {
+        const bool isSkipped = skipsConstant && peaks.solid == top;
+        const double value = isSkipped ? peaks.nextSolid : peaks.solid;
+        if (value != PixelPeaks::kNone) {
             values.push_back(value);
         }
     }
+    if (values.empty()) {
+        return top;
+    }
     std::ranges::sort(values, std::greater());
-    const std::size_t trimmed = values.size() < kMinImagesToTrim ? 0 : std::max<std::size_t>(1, values.size() / 100);
-    return values.empty() ? top : values[trimmed];
+    if (values.size() < kMinImagesToTrim) {
+        return values.front();
+    }
+    const std::size_t onePercent = std::max<std::size_t>(1, values.size() / 100);
+    return values[onePercent];
 }
 
 PixelLevels coreLevels(std::span<const PixelExtremes> images, bool skipsConstant)
@@ -62,7 +70,10 @@ PixelLevels fullLevels(std::span<const PixelExtremes> images)
 
 std::string formatPixelValue(double value)
 {
-    return value == std::round(value) ? formatFixed(value + 0.0, 0) : formatSignificant(value, 7);  // -0 + 0 is 0.
+    if (value == std::round(value)) {
+        return formatFixed(value + 0.0, 0);  // Adding zero turns -0 into 0.
+    }
+    return formatSignificant(value, 7);
 }
 
 void ExtremesAccumulator::addRow(std::span<const double> planes)
@@ -100,10 +111,13 @@ std::optional<PixelLevels> robustLevels(std::span<const PixelExtremes> images)
     if (levels.black >= levels.white) {
         return std::nullopt;
     }
-    PixelLevels core = coreLevels(images, false);
-    if (const PixelLevels inner = coreLevels(images, true); inner.width() > 0.0) {
-        core.black = inner.black - core.black > kConstantDistance * inner.width() ? inner.black : core.black;
-        core.white = core.white - inner.white > kConstantDistance * inner.width() ? inner.white : core.white;
+    PixelLevels core = coreLevels(images, /*skipsConstant=*/false);
+    const PixelLevels inner = coreLevels(images, /*skipsConstant=*/true);
+    if (inner.width() > 0.0 && inner.black - core.black > kConstantDistance * inner.width()) {
+        core.black = inner.black;
+    }
+    if (inner.width() > 0.0 && core.white - inner.white > kConstantDistance * inner.width()) {
+        core.white = inner.white;
     }
     if (core.width() > 0.0 && core.black - levels.black > kOutlierDistance * core.width()) {
         levels.black = core.black - core.width();

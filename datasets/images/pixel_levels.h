@@ -46,7 +46,7 @@ public:
     [[nodiscard]] PixelExtremes extremes() const;
 
 private:
-    std::vector<double> m_above;
+    std::vector<double> m_above;  ///< The previous row; empty before the first.
     PixelExtremes m_extremes;
 };
 

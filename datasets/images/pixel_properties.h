@@ -8,14 +8,14 @@
 
 namespace gossip::datasets {
 
-/// The kind of number that the pixels of a file are. Each also stands for the narrower numbers of its kind, so packed
+/// The number type of the pixels in a file. Each also stands for the narrower numbers of its kind, so packed
 /// 12-bit values are `uint16`. All but `uint8` need PixelLevels to become a sample.
 enum class PixelType { uint8, uint16, uint32, int16, int32, floatingPoint };
 
-/// Larger magnitudes are no measurements; programs write them for pixels without a value.
+/// Larger magnitudes are not measurements; programs write them for pixels without a value.
 inline constexpr double kMaxPixelValue = 1e15;
 
-/// What a sample does not show of its file.
+/// The pixel type of an image file, and what is lost when the file becomes a sample.
 struct PixelProperties {
     PixelType type = PixelType::uint8;
     bool hasUnusedContent = false;  ///< Further pages, frames or channels.

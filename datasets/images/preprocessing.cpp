@@ -17,12 +17,19 @@ namespace {
 template <class E>
 std::optional<E> enumeratorIn(const nlohmann::json& name)
 {
-    return name.is_string() ? enumFromName<E>(name.get<std::string>()) : std::nullopt;
+    if (!name.is_string()) {
+        return std::nullopt;
+    }
+    return enumFromName<E>(name.get<std::string>());
 }
 
+/// Whole numbers are written without a decimal point.
 nlohmann::json levelToJson(double level)
 {
-    return level == std::round(level) ? nlohmann::json(std::llround(level)) : nlohmann::json(level);
+    if (level == std::round(level)) {
+        return std::llround(level);
+    }
+    return level;
 }
 
 nlohmann::json imagePreprocessingToJson(const ImagePreprocessing& settings)
@@ -47,10 +54,9 @@ nlohmann::json imagePreprocessingToJson(const ImagePreprocessing& settings)
 
 bool isValidImagePreprocessing(const ImagePreprocessing& settings)
 {
-    const auto isSide = [](int pixels) { return pixels > 0 && pixels <= kMaxSampleSide; };
-    return isSide(settings.shape.height) && isSide(settings.shape.width) && settings.levels.black >= -kMaxPixelValue &&
-           settings.levels.black < settings.levels.white && settings.levels.white <= kMaxPixelValue &&
-           settings.crop.isValid();
+    const auto [black, white] = settings.levels;
+    const bool hasValidLevels = -kMaxPixelValue <= black && black < white && white <= kMaxPixelValue;
+    return hasValidSides(settings.shape) && hasValidLevels && settings.crop.isValid();
 }
 
 /// Throws if a field is missing or has the wrong type.
@@ -85,7 +91,10 @@ bool hasUnfamiliarType(const ProcessedImage& image, const ImagePreprocessing& se
         return type == PixelType::uint8;
     }
     constexpr double kMax12Bit = 4095.0;
-    return type != PixelType::uint8 && (type != PixelType::uint16 || image.extremes.bright.solid <= kMax12Bit);
+    if (type == PixelType::uint16) {
+        return image.extremes.bright.solid <= kMax12Bit;
+    }
+    return type != PixelType::uint8;
 }
 
 const char* describePixelType(PixelType type)
@@ -107,34 +116,57 @@ const char* describePixelType(PixelType type)
     return "";
 }
 
-/// Returns true if many adjacent rows or columns of one channel have a single value that is rare in training. A region
-/// that is usual, such as a black background, is part of the training variance, so it cannot exceed that variance.
-/// \param frame  The part of \p plane that is not padding.
-bool hasBlankBand(std::span<const std::uint8_t> plane, int width, const ImagePlacement& frame, double mean,
-                  double deviation)
+/// The rows or the columns of one channel of a sample, without the padding.
+struct PixelLines {
+    int first = 0;  ///< The index of the first pixel of the first line.
+    int count = 0;
+    int length = 0;  ///< In pixels.
+    int lineStride = 0;
+    int pixelStride = 0;
+};
+
+/// Returns the value that all pixels of a line have, or nullopt if they differ.
+std::optional<std::uint8_t> constantValueOf(std::span<const std::uint8_t> plane, const PixelLines& lines, int line)
+{
+    const int start = lines.first + line * lines.lineStride;
+    const std::uint8_t value = plane[std::size_t(start)];
+    for (int pixel = 1; pixel < lines.length; ++pixel) {
+        const int index = start + pixel * lines.pixelStride;
+        if (plane[std::size_t(index)] != value) {
+            return std::nullopt;
+        }
+    }
+    return value;
+}
+
+/// Returns true if at least an eighth of the \p lines are adjacent and have a single value that is rare in training. A
+/// region that is usual, such as a black background, is part of the training variance, so it cannot exceed it.
+/// \param mean  The mean of the training samples.
+/// \param deviation  Their standard deviation.
+bool hasBlankBand(std::span<const std::uint8_t> plane, const PixelLines& lines, double mean, double deviation)
 {
     const double average = std::accumulate(plane.begin(), plane.end(), 0.0) / double(plane.size());
-    for (const bool inRows : {true, false}) {
-        const int lines = inRows ? frame.size.height : frame.size.width;
-        const int length = inRows ? frame.size.width : frame.size.height;
-        const auto at = [&](int line, int along) {
-            const int index = (frame.top + (inRows ? line : along)) * width + frame.left + (inRows ? along : line);
-            return plane[std::size_t(index)];
-        };
-        int run = 0;
-        for (int line = 0; line < lines; ++line) {
-            int same = 1;
-            while (same < length && at(line, same) == at(line, 0)) {
-                ++same;
-            }
-            run = same < length ? 0 : run > 0 && at(line - 1, 0) == at(line, 0) ? run + 1 : 1;
-            const double value = at(line, 0);
-            const double variance = double(run * length) / double(plane.size()) * (value - mean) * (value - mean);
-            // An image that is blank as a whole is a matter of lighting.
-            if (8 * run >= lines && variance > 2.0 * deviation * deviation &&
-                std::abs(value - average) > deviation / 2.0) {
-                return true;
-            }
+    std::optional<std::uint8_t> bandValue;
+    int bandLines = 0;
+    for (int line = 0; line < lines.count; ++line) {
+        const std::optional<std::uint8_t> lineValue = constantValueOf(plane, lines, line);
+        if (lineValue != bandValue) {
+            bandValue = lineValue;
+            bandLines = 0;
+        }
+        if (!bandValue) {
+            continue;
+        }
+        ++bandLines;
+        const double value = *bandValue;
+        const double variance =
+            double(bandLines * lines.length) / double(plane.size()) * (value - mean) * (value - mean);
+        const bool isWide = 8 * bandLines >= lines.count;
+        const bool isRare = variance > 2.0 * deviation * deviation;
+        // An image that is blank as a whole is a matter of lighting.
+        const bool standsOut = std::abs(value - average) > deviation / 2.0;
+        if (isWide && isRare && standsOut) {
+            return true;
         }
     }
     return false;
@@ -153,17 +185,50 @@ LocalizedText describeIncompleteImage(ImageSize size, std::span<const std::uint8
                  std::to_string(shape.height)}};
     }
     const ImagePlacement frame = placementFor(size, {shape.height, shape.width}, settings.fit);
+    const int corner = frame.top * shape.width + frame.left;
+    const PixelLines rows{.first = corner,
+                          .count = frame.size.height,
+                          .length = frame.size.width,
+                          .lineStride = shape.width,
+                          .pixelStride = 1};
+    const PixelLines columns{.first = corner,
+                             .count = frame.size.width,
+                             .length = frame.size.height,
+                             .lineStride = 1,
+                             .pixelStride = shape.width};
     const auto channels = std::size_t(shape.channels);
     const std::size_t area = sample.size() / channels;
     for (std::size_t c = 0; c < std::min({channels, usual.mean.size(), usual.deviation.size()}); ++c) {
-        if (hasBlankBand(sample.subspan(c * area, area), shape.width, frame, double(usual.mean[c]),
-                         double(usual.deviation[c]))) {
+        const std::span<const std::uint8_t> plane = sample.subspan(c * area, area);
+        const auto mean = double(usual.mean[c]);
+        const auto deviation = double(usual.deviation[c]);
+        if (hasBlankBand(plane, rows, mean, deviation) || hasBlankBand(plane, columns, mean, deviation)) {
             return {GOSSIP_TEXT("A large part of the image has one constant value, unlike the training images; check "
                                 "for an incomplete frame or a covered lens"),
                     {}};
         }
     }
     return {};
+}
+
+/// Returns true if an image of more than 8 bits has values far outside the \p levels of the training images.
+bool isFarOutsideLevels(const PixelExtremes& extremes, const PixelLevels& levels)
+{
+    const bool isAllTooDark = std::max(extremes.bright.solid, -extremes.dark.solid) < levels.black;
+    const bool isAllTooBright = std::min(extremes.bright.solid, -extremes.dark.solid) > levels.white;
+    if (isAllTooDark || isAllTooBright) {
+        return true;
+    }
+    // Hot pixels and a remote constant for saturation or "no data" are clipped, as they were in training.
+    const auto ordinaryPeak = [&levels](const PixelPeaks& peaks) {
+        const bool isRemote =
+            peaks.nextSolid != PixelPeaks::kNone && peaks.solid - peaks.nextSolid > 2.0 * levels.width();
+        return isRemote ? peaks.nextSolid : peaks.solid;
+    };
+    const double dark = -ordinaryPeak(extremes.dark);
+    const double bright = ordinaryPeak(extremes.bright);
+    const double margin = levels.width() / 2.0;
+    return dark < levels.black - margin || bright > levels.white + margin;
 }
 
 /// Returns why a prediction for the image may be unreliable, or an empty text.
@@ -175,25 +240,11 @@ LocalizedText describeUnfamiliarImage(const ProcessedImage& image, const ImagePr
                             "or its software to the pixel format that was used for training"),
                 {translatable(describePixelType(properties.type))}};
     }
-    if (properties.type != PixelType::uint8) {
-        // Hot pixels and a remote constant for saturation or "no data" are clipped, as they were in training.
-        const PixelLevels& levels = settings.levels;
-        const auto end = [&levels](const PixelPeaks& peaks) {
-            const bool isRemote =
-                peaks.nextSolid != PixelPeaks::kNone && peaks.solid - peaks.nextSolid > 2.0 * levels.width();
-            return isRemote ? peaks.nextSolid : peaks.solid;
-        };
-        const double dark = -end(image.extremes.dark);
-        const double bright = end(image.extremes.bright);
-        const double margin = levels.width() / 2.0;
-        const bool isAllOutside = std::max(image.extremes.bright.solid, -image.extremes.dark.solid) < levels.black ||
-                                  std::min(image.extremes.bright.solid, -image.extremes.dark.solid) > levels.white;
-        if (isAllOutside || dark < levels.black - margin || bright > levels.white + margin) {
-            return {GOSSIP_TEXT("The pixel values, %1 to %2, lie far outside the range of the training images, %3 to "
-                                "%4; check the exposure and the unit"),
-                    {formatPixelValue(-image.extremes.dark.highest), formatPixelValue(image.extremes.bright.highest),
-                     formatPixelValue(levels.black), formatPixelValue(levels.white)}};
-        }
+    if (properties.type != PixelType::uint8 && isFarOutsideLevels(image.extremes, settings.levels)) {
+        return {GOSSIP_TEXT("The pixel values, %1 to %2, lie far outside the range of the training images, %3 to "
+                            "%4; check the exposure and the unit"),
+                {formatPixelValue(-image.extremes.dark.highest), formatPixelValue(image.extremes.bright.highest),
+                 formatPixelValue(settings.levels.black), formatPixelValue(settings.levels.white)}};
     }
     if (properties.hasUnusedContent) {
         return {GOSSIP_TEXT("The file has further pages, frames or channels; only its first image was judged"), {}};
@@ -216,8 +267,8 @@ Result<ImagePreprocessing> parseImagePreprocessing(std::string_view text)
     try {
         const nlohmann::json document = nlohmann::json::parse(text);
         // The settings must serialize to the same document, which rejects unknown, misspelled and rounded values.
-        if (const ImagePreprocessing settings = imagePreprocessingFromJson(document);
-            isValidImagePreprocessing(settings) && imagePreprocessingToJson(settings) == document) {
+        const ImagePreprocessing settings = imagePreprocessingFromJson(document);
+        if (isValidImagePreprocessing(settings) && imagePreprocessingToJson(settings) == document) {
             return settings;
         }
     } catch (const nlohmann::json::exception&) {  // Reported below.

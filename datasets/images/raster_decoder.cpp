@@ -29,7 +29,10 @@ PixelType pixelTypeOf(const RasterLayout& layout)
 template <class Value>
 bool hasUnusedChannel(const std::vector<Value>& values, const RasterLayout& layout)
 {
-    const std::size_t used = layout.colors + (layout.alpha == RasterLayout::Alpha::none ? 0 : 1);
+    std::size_t used = layout.colors;
+    if (layout.alpha != RasterLayout::Alpha::none) {
+        ++used;
+    }
     for (std::size_t channel = used; channel < layout.channels; ++channel) {
         for (std::size_t at = channel; at < values.size(); at += layout.channels) {
             if (values[at] != values[channel]) {
@@ -40,11 +43,98 @@ bool hasUnusedChannel(const std::vector<Value>& values, const RasterLayout& layo
     return false;
 }
 
+/// Returns the stored value of full intensity, which is also that of an opaque pixel's alpha.
+double fullScaleOf(const RasterLayout& layout)
+{
+    if (layout.number == RasterLayout::Number::floatingPoint) {
+        return 1.0;
+    }
+    if (layout.number == RasterLayout::Number::signedInteger) {
+        return std::ldexp(1.0, layout.bits - 1) - 1.0;
+    }
+    return std::ldexp(1.0, layout.bits) - 1.0;
+}
+
+/// Where the pixels of an upright row lie among the stored values. They are a stored row or column.
+struct StoredLine {
+    std::ptrdiff_t first = 0;  ///< The index of the first value of the leftmost pixel.
+    std::ptrdiff_t step = 0;   ///< From one pixel to the next; negative if the line is read backward.
+};
+
+StoredLine storedLineOf(const RasterLayout& layout, ImageSize upright, int row)
+{
+    const int orientation = layout.orientation;
+    const bool isBackward = orientation == 2 || orientation == 3 || orientation == 6 || orientation == 7;
+    const bool isFromEnd = orientation == 3 || orientation == 4 || orientation == 7 || orientation == 8;
+    auto pixelStep = std::ptrdiff_t(layout.channels);
+    std::ptrdiff_t lineStep = pixelStep * layout.size.width;
+    if (swapsAxes(orientation)) {
+        std::swap(pixelStep, lineStep);
+    }
+    const int line = isFromEnd ? upright.height - 1 - row : row;
+    if (isBackward) {
+        return {line * lineStep + (upright.width - 1) * pixelStep, -pixelStep};
+    }
+    return {line * lineStep, pixelStep};
+}
+
+/// Returns one color channel of a stored \p pixel, without regard to its alpha.
+/// \param fullScale  The result of fullScaleOf().
+template <class Value>
+inline double colorOfPixel(const Value* pixel, std::size_t channel, const RasterLayout& layout, double fullScale)
+{
+    if (!layout.palette.empty()) {
+        return layout.palette[std::size_t(pixel[0])][channel];
+    }
+    const bool isUnsigned = layout.number == RasterLayout::Number::unsignedInteger;
+    auto value = double(pixel[channel]);
+    if (layout.isInverted) {
+        const double highest = isUnsigned ? fullScale : 0.0;
+        value = highest - value;
+    }
+    if (isUnsigned && layout.bits < 8) {
+        value = std::round(value * 255.0 / fullScale);
+    }
+    return value;
+}
+
+/// Composites a color \p value with an \p opacity from 0 to 1 over the background \p white.
+double compositeOverWhite(double value, double opacity, double white, const RasterLayout& layout)
+{
+    if (layout.alpha == RasterLayout::Alpha::straight) {
+        value *= opacity;
+    }
+    value = std::min(value + white * (1.0 - opacity), white);
+    if (layout.number == RasterLayout::Number::unsignedInteger) {
+        return std::round(value);
+    }
+    return value;
+}
+
 }  // namespace
+
+RasterDecoder::Values RasterDecoder::emptyValuesFor(const RasterLayout& layout)
+{
+    const bool isUnsigned = layout.number == RasterLayout::Number::unsignedInteger;
+    if (isUnsigned && layout.bits <= 8) {
+        return std::vector<std::uint8_t>();
+    }
+    if (isUnsigned && layout.bits <= 16) {
+        return std::vector<std::uint16_t>();
+    }
+    const int maxBitsInFloat = layout.number == RasterLayout::Number::floatingPoint ? 32 : 24;
+    if (layout.bits <= maxBitsInFloat) {
+        return std::vector<float>();
+    }
+    return std::vector<double>();
+}
 
 ImageSize RasterDecoder::size() const
 {
-    return swapsAxes(m_layout.orientation) ? ImageSize{m_layout.size.width, m_layout.size.height} : m_layout.size;
+    if (swapsAxes(m_layout.orientation)) {
+        return {m_layout.size.width, m_layout.size.height};
+    }
+    return m_layout.size;
 }
 
 Result<void> RasterDecoder::setLayout(RasterLayout layout, double scratchBytes)
@@ -52,12 +142,7 @@ Result<void> RasterDecoder::setLayout(RasterLayout layout, double scratchBytes)
     constexpr double kRowBytesPerPixel = 88.0;  // The buffers of processImage(), which matter for extreme shapes.
     constexpr double kMaxCountedBytes = 1e18;
     m_layout = std::move(layout);
-    if (m_layout.number == RasterLayout::Number::unsignedInteger && m_layout.bits <= 16) {
-        m_values = m_layout.bits <= 8 ? Values(std::vector<std::uint8_t>()) : Values(std::vector<std::uint16_t>());
-    } else {
-        const int exactBits = m_layout.number == RasterLayout::Number::floatingPoint ? 32 : 24;
-        m_values = m_layout.bits <= exactBits ? Values(std::vector<float>()) : Values(std::vector<double>());
-    }
+    m_values = emptyValuesFor(m_layout);
     const auto valueBytes = double(std::visit([](const auto& values) { return sizeof(values[0]); }, m_values));
     const double bytes = double(size().height) * size().width * double(m_layout.channels) * valueBytes;
     m_memory = std::uint64_t(
@@ -89,7 +174,11 @@ Result<void> RasterDecoder::replaceMissingValues(std::vector<Value>& values)
     if (lowest > highest) {
         return error(GOSSIP_TEXT("No pixel of the image has a value: all are NaN or infinite. Check the measurement"));
     }
-    forEachColor([&](Value& value) { value = isValid(value) ? value : Value(value > 0 ? highest : lowest); });
+    forEachColor([&](Value& value) {
+        if (!isValid(value)) {
+            value = Value(value > 0 ? highest : lowest);
+        }
+    });
     if (m_layout.number != RasterLayout::Number::unsignedInteger) {
         m_white = m_layout.isInverted ? -lowest : highest;
     }
@@ -119,41 +208,24 @@ template <class Value>
 void RasterDecoder::convertRow(const std::vector<Value>& values, int row, std::span<double> planes) const
 {
     const RasterLayout& layout = m_layout;
-    // An upright row is a stored row or column, which is read forward or backward.
-    const int orientation = layout.orientation;
-    const bool isBackward = orientation == 2 || orientation == 3 || orientation == 6 || orientation == 7;
-    const bool isFromEnd = orientation == 3 || orientation == 4 || orientation == 7 || orientation == 8;
     const auto width = std::size_t(size().width);
-    const std::size_t storedRow = layout.channels * std::size_t(layout.size.width);
-    const std::size_t step = swapsAxes(orientation) ? storedRow : layout.channels;
-    const Value* first = values.data() + std::size_t(isFromEnd ? size().height - 1 - row : row) *
-                                             (swapsAxes(orientation) ? layout.channels : storedRow);
-
-    const bool isUnsigned = layout.number == RasterLayout::Number::unsignedInteger;
-    const double full = layout.number == RasterLayout::Number::floatingPoint
-                            ? 1.0
-                            : std::ldexp(1.0, layout.bits - (isUnsigned ? 0 : 1)) - 1.0;
+    const StoredLine line = storedLineOf(layout, size(), row);
+    const Value* first = values.data() + line.first;
+    const double fullScale = fullScaleOf(layout);
+    const bool isGray = layout.colors == 1 && layout.palette.empty();
+    const bool hasAlpha = layout.alpha != RasterLayout::Alpha::none;
     for (std::size_t channel = 0; channel < 3; ++channel) {
         double* plane = planes.data() + channel * width;
-        if (channel >= layout.colors && layout.palette.empty()) {
+        if (isGray && channel > 0) {
             std::copy_n(planes.data(), width, plane);
             continue;
         }
         for (std::size_t x = 0; x < width; ++x) {
-            const Value* pixel = first + (isBackward ? width - 1 - x : x) * step;
-            double value = 0.0;
-            if (layout.palette.empty()) {
-                value = double(pixel[channel]);
-                value = layout.isInverted ? (isUnsigned ? full : 0.0) - value : value;
-                value = isUnsigned && layout.bits < 8 ? std::round(value * 255.0 / full) : value;
-            } else {
-                value = layout.palette[std::size_t(pixel[0])][channel];
-            }
-            if (layout.alpha != RasterLayout::Alpha::none && double(pixel[layout.colors]) < full) {
-                const double opacity = std::max(0.0, double(pixel[layout.colors]) / full);
-                value *= layout.alpha == RasterLayout::Alpha::straight ? opacity : 1.0;
-                value = std::min(value + m_white * (1.0 - opacity), m_white);
-                value = isUnsigned ? std::round(value) : value;
+            const Value* pixel = first + std::ptrdiff_t(x) * line.step;
+            double value = colorOfPixel(pixel, channel, layout, fullScale);
+            if (hasAlpha && double(pixel[layout.colors]) < fullScale) {
+                const double opacity = std::max(0.0, double(pixel[layout.colors]) / fullScale);
+                value = compositeOverWhite(value, opacity, m_white, layout);
             }
             plane[x] = value;
         }

@@ -52,6 +52,7 @@ protected:
     virtual Result<void> readValues(Values& values) = 0;
 
 private:
+    static Values emptyValuesFor(const RasterLayout& layout);
     template <class Value>
     Result<void> replaceMissingValues(std::vector<Value>& values);
     template <class Value>

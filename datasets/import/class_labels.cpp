@@ -25,6 +25,17 @@ constexpr std::size_t kMaxGoodClassChoices = 6;
 /// Maps each found class that is used to the class that it becomes.
 using ClassMapping = std::map<std::string, std::string>;
 
+std::set<std::string> foundClassesOf(std::span<const Sample> samples)
+{
+    std::set<std::string> found;
+    for (const Sample& sample : samples) {
+        if (!sample.foundClass.empty()) {
+            found.insert(sample.foundClass);
+        }
+    }
+    return found;
+}
+
 Result<ClassMapping> mapFoundClasses(const std::vector<std::string>& found, const DatasetSpec& spec)
 {
     ClassMapping mapping;
@@ -47,54 +58,82 @@ Result<ClassMapping> mapFoundClasses(const std::vector<std::string>& found, cons
     return mapping;
 }
 
+/// The indices of the usable samples of each class, after merging.
+using SamplesByClass = std::map<std::string, std::vector<std::size_t>>;
+
+/// Sorts the usable samples into their classes, and excludes those whose class is not mapped.
+SamplesByClass sortIntoClasses(std::span<Sample> samples, const ClassMapping& mapping)
+{
+    SamplesByClass members;
+    for (std::size_t i = 0; i < samples.size(); ++i) {
+        Sample& sample = samples[i];
+        if (!sample.isUsable()) {
+            continue;
+        }
+        if (mapping.contains(sample.foundClass)) {
+            members[mapping.at(sample.foundClass)].push_back(i);
+        } else {
+            excludeSample(sample, GOSSIP_TEXT("its class is left out"));
+        }
+    }
+    return members;
+}
+
+/// Excludes each sample that is the only one of its class, with a warning.
+void excludeSingleSamples(ImportReport& report, const std::vector<std::string>& classes, SamplesByClass& members)
+{
+    std::vector<std::string> names;
+    std::vector<std::size_t> samples;
+    for (const std::string& name : classes) {
+        if (members[name].size() == 1) {
+            names.push_back(name);
+            samples.push_back(members[name].front());
+            excludeSample(report.samples[samples.back()], GOSSIP_TEXT("it is the only sample of its class"));
+        }
+    }
+    if (!names.empty()) {
+        const LocalizedText text{GOSSIP_TEXT("Classes that are left out because they have only one sample: %1"),
+                                 {formatNameList(names)}};
+        report.warnings.push_back({DataWarning::Kind::tooFewSamples, true, text, std::move(samples)});
+    }
+}
+
 /// Excludes the samples whose class is not mapped or, without a good class, has no other sample. Returns the remaining
 /// classes in order.
 std::vector<std::string> keepLearnableClasses(ImportReport& report, const ClassMapping& mapping,
                                               const DatasetSpec& spec)
 {
-    const MergedClasses& merged = spec.import.classes;
-    std::map<std::string, std::vector<std::size_t>> members;
-    for (std::size_t i = 0; i < report.samples.size(); ++i) {
-        Sample& sample = report.samples[i];
-        if (sample.isUsable() && mapping.contains(sample.foundClass)) {
-            members[mapping.at(sample.foundClass)].push_back(i);
-        } else if (sample.isUsable()) {
-            excludeSample(sample, GOSSIP_TEXT("its class is left out"));
-        }
+    SamplesByClass members = sortIntoClasses(report.samples, mapping);
+    std::vector<std::string> names;
+    for (const auto& [name, mergedFrom] : spec.import.classes) {
+        names.push_back(name);
     }
-    std::vector<std::string> names = merged.empty() ? report.foundClasses : std::vector<std::string>();
-    for (const auto& each : merged) {
-        names.push_back(each.first);
+    if (names.empty()) {
+        names = report.foundClasses;
     }
-    // A single defect cannot be learned as a kind, but it counts among the misses like any other.
-    const std::size_t needed =
-        findGoodClass(spec.classes.empty() ? names : spec.classes, spec.import.goodClass) ? 1 : 2;
-    DataWarning single{DataWarning::Kind::tooFewSamples, true, {}};
-    std::vector<std::string> singleNames;
-    for (const std::string& name : names) {
-        if (members[name].size() == 1 && needed > 1) {
-            singleNames.push_back(name);
-            single.samples.push_back(members[name].front());
-            excludeSample(report.samples[single.samples.back()], GOSSIP_TEXT("it is the only sample of its class"));
-        }
+    const std::vector<std::string>& allNames = spec.classes.empty() ? names : spec.classes;
+    const bool hasGoodClass = findGoodClass(allNames, spec.import.goodClass).has_value();
+    // A defect type cannot be learned from a single sample, but that sample counts among the misses like any other.
+    std::size_t minSamples = 1;
+    if (!hasGoodClass) {
+        minSamples = 2;
+        excludeSingleSamples(report, names, members);
     }
-    if (!singleNames.empty()) {
-        single.text = {GOSSIP_TEXT("Classes that are left out because they have only one sample: %1"),
-                       {formatNameList(singleNames)}};
-        report.warnings.push_back(std::move(single));
-    }
-    std::erase_if(names, [&](const std::string& name) { return members[name].size() < needed; });
+    std::erase_if(names, [&](const std::string& name) { return members[name].size() < minSamples; });
     return names;
 }
 
 /// Returns true if images have no other class than the good one, and not because the others could not be read.
 bool hasOnlyGoodImages(const ImportReport& report, const std::vector<std::string>& classes, const DatasetSpec& spec)
 {
+    if (report.layout.kind == SourceKind::table || classes.size() != 1 || !spec.classes.empty()) {
+        return false;
+    }
     const bool hasLostSamples = std::ranges::any_of(report.warnings, [](const DataWarning& each) {
         return each.kind == DataWarning::Kind::unusedSamples && each.serious;
     });
-    return report.layout.kind != SourceKind::table && classes.size() == 1 && spec.classes.empty() &&
-           findGoodClass(classes, spec.import.goodClass) && (report.foundClasses.size() == 1 || !hasLostSamples);
+    const bool mayHaveLostClasses = hasLostSamples && report.foundClasses.size() != 1;
+    return findGoodClass(classes, spec.import.goodClass) && !mayHaveLostClasses;
 }
 
 /// Returns the setting that uses each of \p names as a class and leaves out all others.
@@ -103,7 +142,9 @@ std::string settingToKeepClasses(const std::vector<std::string>& names, const st
 {
     auto classes = nlohmann::ordered_json::object();
     for (const std::string& name : names) {
-        classes[std::ranges::count(merged, name) > 0 ? merged.front() : name].push_back(name);
+        const bool isMerged = std::ranges::count(merged, name) > 0;
+        const std::string& target = isMerged ? merged.front() : name;
+        classes[target].push_back(name);
     }
     return "dataset.import.classes=" + classes.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
 }
@@ -115,10 +156,15 @@ void askAboutUnlabeledClasses(ImportReport& report)
     std::vector<std::string> labeled;
     std::vector<std::string> unlabeled;
     for (const std::string& name : report.foundClasses) {
-        (suggestsMissingLabel(name) ? unlabeled : labeled).push_back(name);
+        if (suggestsMissingLabel(name)) {
+            unlabeled.push_back(name);
+        } else {
+            labeled.push_back(name);
+        }
     }
     for (std::size_t i = 0; i < report.samples.size(); ++i) {
-        if (report.samples[i].isUsable() && std::ranges::count(unlabeled, report.samples[i].foundClass) > 0) {
+        const bool isUnlabeled = std::ranges::count(unlabeled, report.samples[i].foundClass) > 0;
+        if (isUnlabeled && report.samples[i].isUsable()) {
             question.samples.push_back(i);
         }
     }
@@ -134,31 +180,42 @@ void askAboutUnlabeledClasses(ImportReport& report)
     report.questions.push_back(std::move(question));
 }
 
-/// Asks whether the classes are one whose names say that they are good, or begin like the good class.
-void askAboutSeveralGoodClasses(ImportReport& report, const std::vector<std::string>& names, const ImportSpec& options)
+/// Returns \p goodClass, followed by the other classes whose names mean good parts or begin like it.
+std::vector<std::string> classesThatSeemGood(const std::vector<std::string>& names, const std::string& goodClass)
 {
     std::vector<std::string> good;
     for (const std::string& name : names) {
         const ClassMeaning meaning = meaningOfClassName(name);
+        const bool meansGood = meaning == ClassMeaning::good || meaning == ClassMeaning::likelyGood;
         const bool isNamedAlike =
-            report.goodClass.size() > 1 && name.starts_with(report.goodClass) && meaning != ClassMeaning::defect;
-        if (name == report.goodClass || isNamedAlike || meaning == ClassMeaning::good ||
-            meaning == ClassMeaning::likelyGood) {
-            good.insert(name == report.goodClass ? good.begin() : good.end(), name);
+            goodClass.size() > 1 && name.starts_with(goodClass) && meaning != ClassMeaning::defect;
+        if (name == goodClass) {
+            good.insert(good.begin(), name);
+        } else if (meansGood || isNamedAlike) {
+            good.push_back(name);
         }
     }
+    return good;
+}
+
+/// If several classes seem to hold good parts, asks whether to merge them. Until then, only the first counts as good.
+void askAboutSeveralGoodClasses(ImportReport& report, const std::vector<std::string>& names, const ImportSpec& options)
+{
+    const std::vector<std::string> good = classesThatSeemGood(names, report.goodClass);
     const bool isAnswered = !options.classes.empty() && !options.goodClass.empty();
-    if (good.size() < 2 || good.size() == names.size() || isAnswered ||
-        std::ranges::any_of(options.classes, [](const auto& each) { return each.second != std::vector{each.first}; })) {
+    const bool hasRearrangedClasses =
+        std::ranges::any_of(options.classes, [](const auto& each) { return each.second != std::vector{each.first}; });
+    if (good.size() < 2 || good.size() == names.size() || isAnswered || hasRearrangedClasses) {
         return;
     }
     report.goodClass = good.front();
     const std::string naming = tableSetting("good_class", good.front());
-    report.questions.push_back({Question::Kind::goodClass,
-                                {GOSSIP_TEXT("Do all of %1 hold good parts?"), {formatNameList(good)}},
-                                {GOSSIP_TEXT("Good parts that count as defects would appear as missed defects."), {}},
-                                {{{GOSSIP_TEXT("Only %1"), {good.front()}}, {naming, settingToKeepClasses(names)}},
-                                 {{GOSSIP_TEXT("All of them"), {}}, {naming, settingToKeepClasses(names, good)}}}});
+    report.questions.push_back(
+        {.kind = Question::Kind::goodClass,
+         .text = {GOSSIP_TEXT("Do all of %1 hold good parts?"), {formatNameList(good)}},
+         .detail = {GOSSIP_TEXT("Good parts that count as defects would appear as missed defects."), {}},
+         .choices = {{{GOSSIP_TEXT("Only %1"), {good.front()}}, {naming, settingToKeepClasses(names)}},
+                     {{GOSSIP_TEXT("All of them"), {}}, {naming, settingToKeepClasses(names, good)}}}});
 }
 
 Question askAboutGoodClass(std::vector<ClassReport> classes)
@@ -198,30 +255,28 @@ void excludeSample(Sample& sample, const char* reason)
 
 void takeOnlyClassAsGood(std::span<Sample> samples, const DatasetSpec& spec)
 {
-    std::set<std::string> names;
-    for (const Sample& sample : samples) {
-        names.insert(sample.foundClass);
+    const bool namesClasses = !spec.classes.empty() || !spec.import.classes.empty();
+    const bool namesOtherGoodClass = !spec.import.goodClass.empty() && spec.import.goodClass != kDefaultGoodClass;
+    const std::set<std::string> names = foundClassesOf(samples);
+    if (namesClasses || namesOtherGoodClass || names.size() != 1) {
+        return;
     }
-    names.erase("");
-    const bool isOpen = spec.classes.empty() && spec.import.classes.empty() &&
-                        (spec.import.goodClass.empty() || spec.import.goodClass == kDefaultGoodClass);
-    // The name of a kind of defect is known by its negation, as in "no scratch".
-    if (isOpen && names.size() == 1 && meaningOfClassName(*names.begin()) == ClassMeaning::unknown &&
-        meaningOfClassName("no " + *names.begin()) != ClassMeaning::good) {
-        for (Sample& sample : samples) {
-            sample.foundClass = sample.foundClass.empty() ? "" : kDefaultGoodClass;
+    const std::string& name = *names.begin();
+    // The name of a defect type is recognized by its negation, as in "no scratch".
+    const bool isDefectType = meaningOfClassName("no " + name) == ClassMeaning::good;
+    if (isDefectType || meaningOfClassName(name) != ClassMeaning::unknown) {
+        return;
+    }
+    for (Sample& sample : samples) {
+        if (!sample.foundClass.empty()) {
+            sample.foundClass = kDefaultGoodClass;
         }
     }
 }
 
 Result<void> assignLabels(ImportReport& report, const DatasetSpec& spec)
 {
-    std::set<std::string> found;
-    for (const Sample& sample : report.samples) {
-        if (!sample.foundClass.empty()) {
-            found.insert(sample.foundClass);
-        }
-    }
+    const std::set<std::string> found = foundClassesOf(report.samples);
     report.foundClasses.assign(found.begin(), found.end());
     sortNames(report.foundClasses);
     GOSSIP_TRY_ASSIGN(const ClassMapping mapping, mapFoundClasses(report.foundClasses, spec));

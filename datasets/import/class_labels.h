@@ -5,6 +5,7 @@
 
 #include <span>
 
+/// Turns the class names that were found in a source into the classes and labels of the dataset.
 namespace gossip::datasets {
 
 /// Returns true for a name such as "unsorted", which says that its samples have not been inspected yet.

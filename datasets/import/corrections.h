@@ -11,14 +11,21 @@
 /// The labels that a user has corrected. They are kept in one CSV list, so that the user's files stay as they are.
 namespace gossip::datasets {
 
+/// One row of the list: the true class of a sample, or of a new image that is added to the data.
 struct Correction {
     FileLocation location;  ///< The name of the sample. Only a new image, which is not among the data, has a source.
     std::string label;      ///< The true class, or kNone if the sample is left out.
     std::string was = {};   ///< The class with which it was first studied; empty if it is not known.
     std::string site = {};  ///< Of a new image.
 
+    [[nodiscard]] bool isForNewImage() const { return !location.source.empty(); }
+    [[nodiscard]] bool leavesOut() const { return label == kNone; }
     /// Returns false if it confirms a label, or gives a new image its first.
-    [[nodiscard]] bool isChange() const { return label != was && (location.source.empty() || !was.empty()); }
+    [[nodiscard]] bool isChange() const
+    {
+        const bool isFirstLabel = isForNewImage() && was.empty();
+        return label != was && !isFirstLabel;
+    }
 };
 
 /// A correction belongs to a Sample::contentHash, so it follows a file that is renamed or copied, and never applies to
@@ -40,7 +47,7 @@ std::string mergedClassOf(const std::string& found, const MergedClasses& merged)
 /// Appends the confirmed new images to \p scan.
 void addNewImages(ImageScan& scan, const Corrections& corrections);
 /// Changes the found classes of the samples, which must have their hashes, and warns of corrections that fit none.
-/// \param options  Receives the samples to exclude and, if classes are merged, the new kinds.
+/// \param options  Receives the samples to exclude and, if classes are merged, the new classes.
 CorrectionCounts applyCorrections(const Corrections& corrections, ImportReport& report, ImportSpec& options);
 
 }  // namespace gossip::datasets

@@ -21,7 +21,10 @@ void addConflictWarning(ImportReport& report)
     std::vector<std::size_t> pairs;
     for (std::size_t i = 0; i < report.samples.size(); ++i) {
         const Sample& sample = report.samples[i];
-        const std::size_t first = sample.label < 0 ? i : firstUsed.try_emplace(sample.contentHash, i).first->second;
+        if (!sample.isUsed()) {
+            continue;
+        }
+        const std::size_t first = firstUsed.try_emplace(sample.contentHash, i).first->second;
         if (sample.label != report.samples[first].label) {
             pairs.insert(pairs.end(), {first, i});
         }
@@ -39,22 +42,29 @@ void addFewSamplesWarning(ImportReport& report, bool hasGivenTest)
 {
     constexpr std::size_t kMinTestedSamples = 10;
     constexpr std::size_t kShown = 10;
-    std::string list;
-    std::size_t count = 0;
+    std::vector<std::string> rareClasses;
     std::size_t measurable = 0;
     for (const ClassReport& counts : report.classes) {
-        const std::size_t all = counts.total();
-        const std::size_t tested = hasGivenTest ? counts.test : all;  // Five folds test every sample.
-        measurable += tested >= kMinTestedSamples ? 1 : 0;
-        if (all > 0 && tested < kMinTestedSamples && ++count <= kShown) {
-            list += (list.empty() ? "\"" : ", \"") + counts.name + "\" (" + formatCount(tested) + ")";
+        const std::size_t tested = hasGivenTest ? counts.test : counts.total();  // Five folds test every sample.
+        if (tested >= kMinTestedSamples) {
+            ++measurable;
+        } else if (counts.total() > 0) {
+            rareClasses.push_back("\"" + counts.name + "\" (" + formatCount(tested) + ")");
         }
     }
-    if (count > 0) {
-        const char* text = GOSSIP_TEXT("Only a few samples of %1 can be tested, so the results for them are rough");
-        report.warnings.push_back(
-            {DataWarning::Kind::tooFewSamples, measurable < 2, {text, {list + (count > kShown ? ", …" : "")}}});
+    if (rareClasses.empty()) {
+        return;
     }
+    std::string list = rareClasses.front();
+    for (std::size_t i = 1; i < std::min(rareClasses.size(), kShown); ++i) {
+        list += ", " + rareClasses[i];
+    }
+    if (rareClasses.size() > kShown) {
+        list += ", …";
+    }
+    const char* text = GOSSIP_TEXT("Only a few samples of %1 can be tested, so the results for them are rough");
+    report.warnings.push_back(
+        {.kind = DataWarning::Kind::tooFewSamples, .serious = measurable < 2, .text = {text, {list}}});
 }
 
 void addIdleSiteWarning(ImportReport& report)
@@ -71,11 +81,10 @@ void addIdleSiteWarning(ImportReport& report)
     }
 }
 
-/// Warns of sites that have too little in common, or too much.
-void addSiteWarnings(ImportReport& report)
+void addNoCommonClassWarning(ImportReport& report)
 {
     const auto isShared = [](const ClassReport& counts) {
-        return std::ssize(counts.bySite) - std::ranges::count(counts.bySite, 0U) > 1;
+        return std::ranges::count_if(counts.bySite, [](std::size_t samples) { return samples > 0; }) > 1;
     };
     if (report.sites.size() > 1 && std::ranges::none_of(report.classes, isShared)) {
         const char* text =
@@ -83,16 +92,25 @@ void addSiteWarnings(ImportReport& report)
                         "they only name their classes differently, rename or merge them%1");
         report.warnings.push_back({DataWarning::Kind::conflict, true, {text, {keyHint("dataset.import.classes")}}});
     }
+}
+
+/// Warns of sites whose samples are mostly copies of those of other sites.
+void addCopiedSiteWarning(ImportReport& report)
+{
     std::unordered_map<std::uint64_t, std::set<std::string_view>> sitesOfContent;
     for (const Sample& sample : report.samples) {
-        if (sample.label >= 0 && !sample.site.empty()) {
+        if (sample.isUsed() && !sample.site.empty()) {
             sitesOfContent[sample.contentHash].insert(sample.site);
         }
     }
-    std::map<std::string_view, int> surplus;  // The samples that other sites have too, less those that they do not.
+    std::map<std::string_view, int> surplus;  // A site's shared samples minus those that it alone has.
     for (const auto& [content, sites] : sitesOfContent) {
         for (const std::string_view site : sites) {
-            surplus[site] += sites.size() > 1 ? 1 : -1;
+            if (sites.size() > 1) {
+                ++surplus[site];
+            } else {
+                --surplus[site];
+            }
         }
     }
     std::vector<std::string> copied = report.sites;
@@ -122,17 +140,64 @@ std::vector<DataWarning> joinByKind(std::vector<DataWarning> warnings)
     return joined;
 }
 
+/// Returns the number of classes other than the good one.
+std::size_t countDefectTypes(const ImportReport& report)
+{
+    if (report.goodClass.empty()) {
+        return report.classes.size();
+    }
+    return report.classes.size() - 1;
+}
+
+/// Returns the part of the summary that describes the classes. Its placeholder is for countDefectTypes().
+const char* classSummaryTemplate(const ImportReport& report)
+{
+    if (report.goodClass.empty()) {
+        return GOSSIP_TEXT("%1 classes");
+    }
+    if (report.defectCount() == 0) {
+        return GOSSIP_TEXT("all taken as good parts");
+    }
+    if (countDefectTypes(report) > 1) {
+        return GOSSIP_TEXT("%1 kinds of defects");
+    }
+    return GOSSIP_TEXT("good and defective parts");
+}
+
+/// Returns the number of sites that have samples of every defect type.
+std::size_t countCompleteSites(const ImportReport& report)
+{
+    std::size_t complete = 0;
+    for (std::size_t site = 0; site < report.sites.size(); ++site) {
+        const auto isSeen = [&](const ClassReport& each) {
+            return each.name == report.goodClass || each.bySite[site] > 0;
+        };
+        if (std::ranges::all_of(report.classes, isSeen)) {
+            ++complete;
+        }
+    }
+    return complete;
+}
+
+/// Returns the summary for several sites. Its placeholders are for their number and the description of the classes.
+const char* siteSummaryTemplate(const ImportReport& report)
+{
+    if (countDefectTypes(report) == 1) {
+        return GOSSIP_TEXT("%1 sites, %2.");
+    }
+    const std::size_t completeSites = countCompleteSites(report);
+    if (completeSites == 0) {
+        return GOSSIP_TEXT("%1 sites, %2. No site has seen all of them.");
+    }
+    if (completeSites < report.sites.size()) {
+        return GOSSIP_TEXT("%1 sites, %2. Not every site has seen all of them.");
+    }
+    return GOSSIP_TEXT("%1 sites, %2. Every site has seen all of them.");
+}
+
 LocalizedText summarizeReport(const ImportReport& report)
 {
-    const std::size_t kinds = report.classes.size() - (report.goodClass.empty() ? 0 : 1);
-    const bool hasDefects = std::ranges::any_of(report.classes, [&report](const ClassReport& each) {
-        return each.name != report.goodClass && each.total() > 0;
-    });
-    const LocalizedText classes{report.goodClass.empty() ? GOSSIP_TEXT("%1 classes")
-                                : !hasDefects            ? GOSSIP_TEXT("all taken as good parts")
-                                : kinds > 1              ? GOSSIP_TEXT("%1 kinds of defects")
-                                                         : GOSSIP_TEXT("good and defective parts"),
-                                {formatCount(kinds)}};
+    const LocalizedText classes{classSummaryTemplate(report), {formatCount(countDefectTypes(report))}};
     std::set<std::string_view> trainingSites;
     for (const Sample& sample : report.samples) {
         if (sample.split == Split::training) {
@@ -140,23 +205,19 @@ LocalizedText summarizeReport(const ImportReport& report)
         }
     }
     if (trainingSites.size() < 2) {
-        const auto used = std::ranges::count_if(report.samples, [](const Sample& each) { return each.label >= 0; });
-        return {GOSSIP_TEXT("%1 samples, %2. The data are not divided into sites."),
-                {formatCount(std::size_t(used)), classes}};
+        const auto used = std::size_t(std::ranges::count_if(report.samples, &Sample::isUsed));
+        return {GOSSIP_TEXT("%1 samples, %2. The data are not divided into sites."), {formatCount(used), classes}};
     }
-    std::size_t completeSites = 0;
-    for (std::size_t site = 0; site < report.sites.size(); ++site) {
-        const auto isSeen = [&](const ClassReport& each) {
-            return each.name == report.goodClass || each.bySite[site] > 0;
-        };
-        completeSites += std::ranges::all_of(report.classes, isSeen) ? 1 : 0;
+    return {siteSummaryTemplate(report), {formatCount(report.sites.size()), classes}};
+}
+
+void appendWarningSentence(LocalizedText& text, const LocalizedText& sentence)
+{
+    if (text.text.empty()) {
+        text = sentence;
+    } else {
+        text = {GOSSIP_TEXT("%1 %2"), {text, sentence}};
     }
-    const char* text = kinds == 1           ? GOSSIP_TEXT("%1 sites, %2.")
-                       : completeSites == 0 ? GOSSIP_TEXT("%1 sites, %2. No site has seen all of them.")
-                       : completeSites < report.sites.size()
-                           ? GOSSIP_TEXT("%1 sites, %2. Not every site has seen all of them.")
-                           : GOSSIP_TEXT("%1 sites, %2. Every site has seen all of them.");
-    return {text, {formatCount(report.sites.size()), classes}};
 }
 
 }  // namespace
@@ -166,41 +227,42 @@ void finishReport(ImportReport& report, bool hasGivenTest)
     addConflictWarning(report);
     addFewSamplesWarning(report, hasGivenTest);
     addIdleSiteWarning(report);
-    addSiteWarnings(report);
+    addNoCommonClassWarning(report);
+    addCopiedSiteWarning(report);
     report.warnings = joinByKind(std::move(report.warnings));
     std::ranges::stable_sort(report.questions, {}, &Question::isSafe);
     report.summary = summarizeReport(report);
 }
 
-DataDoubts doubtsAbout(const ImportReport& report, const DatasetSpec& spec)
+DataWarnings warningsAbout(const ImportReport& report, const DatasetSpec& spec)
 {
-    DataDoubts doubts;
+    DataWarnings warnings;
     for (const Question& question : report.questions) {
         if (question.isSafe) {
-            doubts.assumptions.push_back({GOSSIP_TEXT("The study takes “%2” as the answer to “%1”"),
-                                          {question.text, question.choices.front().label}});
+            warnings.assumptions.push_back({GOSSIP_TEXT("The study takes “%2” as the answer to “%1”"),
+                                            {question.text, question.choices.front().label}});
         } else {
-            doubts.toFix.push_back({GOSSIP_TEXT("%1 %2"), {question.text, question.detail}});
+            warnings.toFix.push_back({GOSSIP_TEXT("%1 %2"), {question.text, question.detail}});
         }
     }
     for (const DataWarning& warning : report.warnings) {
         using enum DataWarning::Kind;
         const LocalizedText sentence{GOSSIP_TEXT("%1."), {TextArgument(warning.text)}};
-        if (warning.kind == shortcut || (warning.kind == leak && warning.serious)) {
-            const LocalizedText both{GOSSIP_TEXT("%1 %2"), {doubts.shortcut, sentence}};
-            doubts.shortcut = doubts.shortcut.text.empty() ? sentence : both;
+        const bool inflatesResults = warning.kind == shortcut || (warning.kind == leak && warning.serious);
+        if (inflatesResults) {
+            appendWarningSentence(warnings.shortcut, sentence);
         } else if (warning.kind == shrunkImages) {
-            doubts.shrinking = sentence;
+            warnings.shrinking = sentence;
         }
         if (warning.serious || warning.kind == shortcut || warning.kind == tooFewSamples) {
-            doubts.warnings.push_back(sentence);
+            warnings.general.push_back(sentence);
         }
     }
     if (!spec.import.confirmed.empty()) {
-        doubts.assumptions.push_back({GOSSIP_TEXT("These columns were confirmed as legitimate inputs: %1."),
-                                      {formatNameList(spec.import.confirmed)}});
+        warnings.assumptions.push_back({GOSSIP_TEXT("These columns were confirmed as legitimate inputs: %1."),
+                                        {formatNameList(spec.import.confirmed)}});
     }
-    return doubts;
+    return warnings;
 }
 
 }  // namespace gossip::datasets

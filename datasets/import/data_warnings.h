@@ -4,6 +4,7 @@
 #include "datasets/common/import_report.h"
 #include "engine/learning/data/dataset.h"
 
+/// The checks that end every import, whether of images or of tables.
 namespace gossip::datasets {
 
 /// Adds the warnings about conflicting labels and too few samples, brings the warnings and questions into the order
@@ -12,6 +13,6 @@ void finishReport(ImportReport& report, bool hasGivenTest);
 
 /// Returns what casts doubt on a study of the data. The open questions that are not safe must be fixed. The warnings
 /// are the serious ones, those of few samples, and any sign that a model could score well without seeing the defects.
-DataDoubts doubtsAbout(const ImportReport& report, const DatasetSpec& spec);
+DataWarnings warningsAbout(const ImportReport& report, const DatasetSpec& spec);
 
 }  // namespace gossip::datasets

@@ -33,18 +33,25 @@ bool hasSamplesIn(const ImportReport& report, Split split)
     return std::ranges::find(report.samples, split, &Sample::split) != report.samples.end();
 }
 
+struct UnusableShare {
+    std::size_t unusable = 0;
+    std::size_t all = 0;
+
+    [[nodiscard]] bool exceedsATenth() const { return unusable * 10 > all; }
+};
+
 /// Warns of the samples that cannot be used, except for those that the user has left out. Fails if none can be used.
 Result<void> checkUsableSamples(ImportReport& report, const std::unordered_set<std::string>& excluded)
 {
     std::vector<std::size_t> unusable;
     std::map<std::string_view, std::vector<std::size_t>> byReason;
-    std::map<std::string_view, std::pair<std::size_t, std::size_t>> byClass;  // The unusable samples and all samples.
+    std::map<std::string_view, UnusableShare> byClass;
     for (std::size_t i = 0; i < report.samples.size(); ++i) {
         const Sample& sample = report.samples[i];
         const std::string& reason = sample.reason.text;
-        ++byClass[sample.foundClass].second;
+        ++byClass[sample.foundClass].all;
         if (!reason.empty() && reason != kMaskReason && !excluded.contains(sample.name)) {
-            ++byClass[sample.foundClass].first;
+            ++byClass[sample.foundClass].unusable;
             byReason[reason].push_back(i);
             unusable.push_back(i);
         }
@@ -62,7 +69,7 @@ Result<void> checkUsableSamples(ImportReport& report, const std::unordered_set<s
     }
     // Samples without a class count against the whole.
     byClass[""] = {unusable.size() - byReason[kUnlabeledTestReason].size(), report.samples.size()};
-    const auto losesATenth = [](const auto& each) { return each.second.first * 10 > each.second.second; };
+    const auto losesATenth = [](const auto& each) { return each.second.exceedsATenth(); };
     const bool isSerious = std::ranges::any_of(byClass, losesATenth) || byReason.contains(kContradictionReason);
     report.warnings.push_back({DataWarning::Kind::unusedSamples, isSerious, text, std::move(unusable)});
     return {};
@@ -80,9 +87,11 @@ bool splitReport(ImportReport& report, const PartNumbers& parts, SplitSpec spec)
         // All images may resemble each other. A refusal would keep the user from saying that they show different parts.
         repair = splitSamples(report.samples, findParts(report.samples, {}), spec);
     }
-    const bool isGiven = !(repair && repair->serious) && std::ranges::any_of(report.samples, [](const Sample& sample) {
-        return sample.split == Split::test && sample.givenSplit.value_or(Split::training) != Split::training;
-    });
+    const auto isGivenTestSample = [](const Sample& sample) {
+        return sample.split == Split::test && sample.givenSplit && *sample.givenSplit != Split::training;
+    };
+    const bool isGivenSplitDiscarded = repair && repair->serious;
+    const bool isGiven = !isGivenSplitDiscarded && std::ranges::any_of(report.samples, isGivenTestSample);
     appendIfAny(report.warnings, std::move(repair));
     return isGiven || spec.isInTimeOrder == Answer::yes;
 }
@@ -95,14 +104,20 @@ void excludeLeakingCopies(ImportReport& report)
     for (std::size_t i = 0; i < samples.size(); ++i) {
         if (samples[i].isUsable()) {
             std::size_t& best = kept.try_emplace(samples[i].contentHash, i).first->second;
-            best = samples[i].split > samples[best].split ? i : best;
+            if (samples[i].split > samples[best].split) {
+                best = i;
+            }
         }
     }
     std::vector<std::size_t> pairs;
     for (std::size_t i = 0; i < samples.size(); ++i) {
-        if (samples[i].isUsable() && samples[i].split != samples[kept.at(samples[i].contentHash)].split) {
+        if (!samples[i].isUsable()) {
+            continue;
+        }
+        const std::size_t keptCopy = kept.at(samples[i].contentHash);
+        if (samples[i].split != samples[keptCopy].split) {
             excludeSample(samples[i], GOSSIP_TEXT("a copy of it is in another split"));
-            pairs.insert(pairs.end(), {kept.at(samples[i].contentHash), i});
+            pairs.insert(pairs.end(), {keptCopy, i});
         }
     }
     if (!pairs.empty()) {
@@ -125,16 +140,20 @@ void applyLimit(std::span<Sample> samples, Split split, int limit, std::uint64_t
             classes[samples[i].label].emplace_back(samplingRank(samples[i].name, seed), i);
         }
     }
-    std::vector<std::tuple<double, std::uint64_t, std::size_t>> order;  // The quantile within the class comes first.
+    // Sorting by the quantile within the class interleaves the classes in proportion.
+    std::vector<std::tuple<double, std::uint64_t, std::size_t>> order;
     for (auto& [label, members] : classes) {
         std::ranges::sort(members);
         for (std::size_t k = 0; k < members.size(); ++k) {
-            order.emplace_back((double(k) + 0.5) / double(members.size()), members[k].first, members[k].second);
+            const double quantile = (double(k) + 0.5) / double(members.size());
+            const auto [rank, sample] = members[k];
+            order.emplace_back(quantile, rank, sample);
         }
     }
     std::ranges::sort(order);
     for (auto k = std::size_t(limit); k < order.size(); ++k) {
-        excludeSample(samples[std::get<2>(order[k])], GOSSIP_TEXT("beyond the scenario's sample limit"));
+        const auto [quantile, rank, sample] = order[k];
+        excludeSample(samples[sample], GOSSIP_TEXT("beyond the scenario's sample limit"));
     }
 }
 
@@ -142,7 +161,7 @@ Result<void> findSites(ImportReport& report)
 {
     std::set<std::string> sites;
     for (const Sample& sample : report.samples) {
-        if (sample.label >= 0 && !sample.site.empty()) {
+        if (sample.isUsed() && !sample.site.empty()) {
             sites.insert(sample.site);
         }
     }
@@ -156,6 +175,7 @@ Result<void> findSites(ImportReport& report)
     return {};
 }
 
+/// Fails, naming the most likely cause, unless there are two classes, training samples and test samples.
 Result<void> checkSamplesRemain(const ImportReport& report)
 {
     const bool hasBothSides = hasSamplesIn(report, Split::training) && hasSamplesIn(report, Split::test);
@@ -183,6 +203,23 @@ Result<void> checkSamplesRemain(const ImportReport& report)
                  {report.source});
 }
 
+void countInSplit(ClassReport& counts, Split split)
+{
+    switch (split) {
+    case Split::training:
+        ++counts.training;
+        break;
+    case Split::validation:
+        ++counts.validation;
+        break;
+    case Split::test:
+        ++counts.test;
+        break;
+    case Split::excluded:
+        break;
+    }
+}
+
 /// Distributes the used samples over the splits of a new dataset, and counts them in the report.
 Dataset collectSamples(ImportReport& report, const PartNumbers& parts)
 {
@@ -195,14 +232,14 @@ Dataset collectSamples(ImportReport& report, const PartNumbers& parts)
     const bool hasParts = std::set(parts.begin(), parts.end()).size() < parts.size();
     for (std::size_t i = 0; i < report.samples.size(); ++i) {
         Sample& sample = report.samples[i];
-        if (sample.label < 0) {
+        if (!sample.isUsed()) {
             continue;
         }
         ClassReport& counts = report.classes[std::size_t(sample.label)];
-        counts.training += sample.split == Split::training ? 1 : 0;
-        counts.validation += sample.split == Split::validation ? 1 : 0;
-        counts.test += sample.split == Split::test ? 1 : 0;
-        data.sourceBytes += sample.split == Split::test ? 0 : sample.bytes;
+        countInSplit(counts, sample.split);
+        if (sample.split != Split::test) {
+            data.sourceBytes += sample.bytes;
+        }
         LabeledSamples& target = samplesIn(data, sample.split);
         sample.indexInSplit = target.count();
         target.labels.push_back(std::uint16_t(sample.label));
@@ -212,7 +249,8 @@ Dataset collectSamples(ImportReport& report, const PartNumbers& parts)
         if (hasParts) {
             target.parts.push_back(parts[i]);
         }
-        if (const auto site = std::ranges::find(report.sites, sample.site); site != report.sites.end()) {
+        const auto site = std::ranges::find(report.sites, sample.site);
+        if (site != report.sites.end()) {
             target.groups.push_back(std::uint16_t(site - report.sites.begin()));
             ++counts.bySite[target.groups.back()];
         }
@@ -220,35 +258,42 @@ Dataset collectSamples(ImportReport& report, const PartNumbers& parts)
     return data;
 }
 
-/// Numbers the parts that have several views. A complete part has as many as is usual at the site with the fewest.
+/// Numbers the parts that have several views, and sets the number of views of a complete part. That is the smallest
+/// of the sites' medians, not counting sites with one view per part.
 void collectViews(Dataset& data, const ImportReport& report)
 {
     std::map<std::string_view, std::uint32_t> numbers;
     std::map<std::string_view, std::map<std::uint32_t, std::set<std::string_view>>> viewsBySite;
     for (const Sample& sample : report.samples) {
-        if (sample.label >= 0) {
+        if (sample.isUsed()) {
             const std::string& part = sample.viewOf.empty() ? sample.name : sample.viewOf;
             const std::uint32_t number = numbers.try_emplace(part, numbers.size()).first->second;
             samplesIn(data, sample.split).viewOf.push_back(number);
             viewsBySite[sample.site][number].insert(sample.view);
         }
     }
-    std::set<std::size_t> usual;
+    std::set<std::size_t> medians;
     for (const auto& [site, parts] : viewsBySite) {
         std::vector<std::size_t> counts;
         std::ranges::transform(parts, std::back_inserter(counts), [](const auto& part) { return part.second.size(); });
         std::ranges::sort(counts);
-        usual.insert(counts[counts.size() / 2]);
+        medians.insert(counts[counts.size() / 2]);
     }
-    const auto several = usual.upper_bound(1);
-    data.views.count = several == usual.end() ? 1 : int(*several);
+    const auto several = medians.upper_bound(1);
+    data.views.count = several == medians.end() ? 1 : int(*several);
 }
 
 }  // namespace
 
 LabeledSamples& samplesIn(Dataset& data, Split split)
 {
-    return split == Split::training ? data.train : split == Split::validation ? data.validation : data.test;
+    if (split == Split::training) {
+        return data.train;
+    }
+    if (split == Split::validation) {
+        return data.validation;
+    }
+    return data.test;
 }
 
 Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> similar, const DatasetSpec& spec)
@@ -256,7 +301,11 @@ Result<Dataset> buildDataset(ImportReport& report, std::span<const SamplePair> s
     const std::unordered_set<std::string> excluded = excludedNames(spec.import);
     GOSSIP_TRY(checkUsableSamples(report, excluded));
     const Answer keepsSimilar = spec.split.keepSimilarTogether;
-    const PartNumbers parts = findParts(report.samples, keepsSimilar == Answer::no ? similar.first(0) : similar);
+    std::span<const SamplePair> keptTogether;
+    if (keepsSimilar != Answer::no) {
+        keptTogether = similar;
+    }
+    const PartNumbers parts = findParts(report.samples, keptTogether);
     const bool hasGivenTest = splitReport(report, parts, spec.split);
     for (Sample& sample : report.samples) {
         if (excluded.contains(sample.name)) {

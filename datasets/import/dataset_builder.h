@@ -7,6 +7,7 @@
 
 #include <span>
 
+/// The last step of an import, which images and tables share.
 namespace gossip::datasets {
 
 /// Splits the samples of \p report, gives them their labels and applies the exclusions and limits of \p spec. It fills

@@ -8,6 +8,7 @@
 namespace gossip::datasets {
 namespace {
 
+/// Returns an empty image if the file cannot be decoded.
 /// \param preprocessing  Gives the value range of images of more than 8 bits.
 ExampleImage decodeExample(std::span<const std::uint8_t> file, ImagePreprocessing preprocessing, int side,
                            const ImageArea& crop)
@@ -45,7 +46,9 @@ std::vector<ExampleImage> readExamples(const ImportResult& result, std::span<con
     std::map<std::size_t, ExampleImage> decoded;
     // If the source can no longer be read, the remaining examples stay empty.
     static_cast<void>(result.files->visit(wanted, [&](std::size_t number, Result<std::vector<std::uint8_t>> content) {
-        decoded[number] = content ? decodeExample(*content, *preprocessing, side, crop) : ExampleImage();
+        if (content) {
+            decoded[number] = decodeExample(*content, *preprocessing, side, crop);
+        }
         return true;
     }));
     std::ranges::transform(samples, examples.begin(), [&decoded](std::size_t i) { return decoded[i]; });

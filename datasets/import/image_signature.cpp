@@ -15,6 +15,7 @@ constexpr int kDetailMargin = 2;    ///< The largest shift, in cells.
 constexpr int kDetailLimit = 100;   ///< The largest magnitude in an ImageDetail.
 constexpr int kStepsPerLevel = 64;  ///< The fixed-point resolution of a Thumbnail.
 
+/// A gray image of kDetailSide × kDetailSide cells, row by row.
 using Thumbnail = std::array<std::int32_t, kDetailCells>;
 
 Thumbnail thumbnailOf(std::span<const std::uint8_t> sample, const ImageShape& shape, PixelRange rows,
@@ -96,7 +97,9 @@ ImageSketch sketchOf(const Thumbnail& image)
     const Thumbnail soft = smoothed(clippedHighPass<13>(image), std::array{1, 2, 3, 2, 1});
     ImageSketch sketch{};
     for (std::size_t i = 0; i < soft.size(); ++i) {
-        std::int16_t& cell = sketch[i / kDetailSide / kBlock * kSketchSide + i % kDetailSide / kBlock];
+        const std::size_t row = i / kDetailSide / kBlock;
+        const std::size_t column = i % kDetailSide / kBlock;
+        std::int16_t& cell = sketch[row * kSketchSide + column];
         cell = std::int16_t(cell + soft[i]);
     }
     const double length = std::max(1.0, std::sqrt(double(dotProduct(sketch, sketch))));
@@ -106,16 +109,20 @@ ImageSketch sketchOf(const Thumbnail& image)
     return sketch;
 }
 
+/// Copies a square of Side × Side cells in one of the kSymmetries.
 template <int Side, class Value>
 void transformSquare(const Value* from, int symmetry, std::int16_t* to)
 {
     const bool flipsX = symmetry % 2 == 1;
     const bool flipsY = symmetry / 2 % 2 == 1;
-    const int alongX = symmetry < 4 ? 1 : Side;
-    const int alongY = symmetry < 4 ? Side : 1;
+    const bool transposes = symmetry >= 4;
+    const int strideX = transposes ? Side : 1;
+    const int strideY = transposes ? 1 : Side;
     for (int y = 0; y < Side; ++y) {
+        const int sourceY = flipsY ? Side - 1 - y : y;
         for (int x = 0; x < Side; ++x) {
-            *to++ = std::int16_t{from[(flipsY ? Side - 1 - y : y) * alongY + (flipsX ? Side - 1 - x : x) * alongX]};
+            const int sourceX = flipsX ? Side - 1 - x : x;
+            to[y * Side + x] = std::int16_t{from[sourceY * strideY + sourceX * strideX]};
         }
     }
 }
@@ -134,42 +141,84 @@ DetailWindow makeWindow(const ValueAt& valueAt)
     return window;
 }
 
-/// Returns the window of \p turned that fits \p target best.
-DetailWindow shiftedWindow(const DetailWindow& turned, const DetailWindow& target)
+/// A position between a cell and its neighbor along one axis.
+struct CellFraction {
+    int neighborOffset = 0;  ///< From the index of the cell to that of the neighbor.
+    int weight = 0;          ///< Of the neighbor, in fixed point.
+};
+
+/// Interpolates bilinearly between \p cell and three of its neighbors. A weight of \p One selects the neighbor alone.
+template <int One>
+int interpolateCells(const std::int16_t* cell, CellFraction x, CellFraction y)
 {
-    constexpr int kShifts = 2 * kDetailMargin + 1;
-    constexpr int kFirst = kDetailMargin * kDetailSide + kDetailMargin;
-    constexpr int kFractions = 8;
-    const auto offsetOf = [](int shift) { return shift / kShifts * kDetailSide + shift % kShifts; };
-    std::array<std::int32_t, std::size_t{kShifts} * kShifts> scores{};
+    const std::int16_t* nextRow = cell + y.neighborOffset;
+    const int inRow = (One - x.weight) * cell[0] + x.weight * cell[x.neighborOffset];
+    const int inNextRow = (One - x.weight) * nextRow[0] + x.weight * nextRow[x.neighborOffset];
+    return ((One - y.weight) * inRow + y.weight * inNextRow) / (One * One);
+}
+
+constexpr int kShiftsPerAxis = 2 * kDetailMargin + 1;
+constexpr int kFirstWindowCell = kDetailMargin * kDetailSide + kDetailMargin;
+constexpr int kFractionsPerCell = 8;
+
+/// The cross-correlation of two windows for each shift by whole cells, row by row.
+using ShiftScores = std::array<std::int32_t, std::size_t{kShiftsPerAxis} * kShiftsPerAxis>;
+
+/// Returns the index of the cell that a shift moves to kFirstWindowCell.
+int firstCellOfShift(int shift)
+{
+    return shift / kShiftsPerAxis * kDetailSide + shift % kShiftsPerAxis;
+}
+
+ShiftScores scoreShifts(const DetailWindow& turned, const DetailWindow& target)
+{
+    ShiftScores scores{};
+    const std::int16_t* fixed = target.data() + kFirstWindowCell;
     for (std::size_t shift = 0; shift < scores.size(); ++shift) {
-        const std::int16_t* fixed = target.data() + kFirst;
-        const std::int16_t* moved = turned.data() + offsetOf(int(shift));
+        const std::int16_t* moved = turned.data() + firstCellOfShift(int(shift));
         std::int32_t sum = 0;
-        for (int i = 0; i < kDetailCells - 2 * kFirst; ++i) {
+        for (int i = 0; i < kDetailCells - 2 * kFirstWindowCell; ++i) {
             sum += fixed[i] * moved[i];
         }
         scores[shift] = sum;
     }
+    return scores;
+}
+
+/// Refines the best shift along one axis to a fraction of a cell, by the vertex of a parabola through three scores.
+/// \param peak  The highest of the ShiftScores.
+/// \param position  Its position along the axis.
+/// \param scoreStride  The distance between neighboring scores along the axis.
+/// \param cellStride  The same for the cells of a window.
+CellFraction refineShift(const std::int32_t* peak, int position, int scoreStride, int cellStride)
+{
+    if (position == 0 || position == kShiftsPerAxis - 1) {
+        return {};
+    }
+    const std::int32_t before = peak[-scoreStride];
+    const std::int32_t after = peak[scoreStride];
+    const int curvature = 2 * *peak - before - after;
+    if (curvature == 0) {
+        return {};
+    }
+    const int fraction = kFractionsPerCell * (after - before) / (2 * curvature);
+    if (fraction == 0) {
+        return {};
+    }
+    return {.neighborOffset = fraction > 0 ? cellStride : -cellStride, .weight = std::abs(fraction)};
+}
+
+/// Returns the window of \p turned that fits \p target best.
+DetailWindow shiftedWindow(const DetailWindow& turned, const DetailWindow& target)
+{
+    const ShiftScores scores = scoreShifts(turned, target);
     const std::int32_t* peak = &*std::ranges::max_element(scores);
     const int best = int(peak - scores.data());
-    // The vertex of a parabola through three scores gives the fraction of a cell.
-    const auto fraction = [peak](int position, int step) {
-        const int curvature = position == 0 || position == kShifts - 1 ? 0 : 2 * *peak - peak[-step] - peak[step];
-        return curvature == 0 ? 0 : kFractions * (peak[step] - peak[-step]) / (2 * curvature);
-    };
-    const int right = fraction(best % kShifts, 1);
-    const int down = fraction(best / kShifts, kShifts);
-    const int stepX = right == 0 ? 0 : right / std::abs(right);
-    const int stepY = down == 0 ? 0 : down / std::abs(down) * kDetailSide;
-    const int x = std::abs(right);
-    const int y = std::abs(down);
-    return makeWindow([&, cells = turned.data(), offset = offsetOf(best) - kFirst](int i) {
-        const std::int16_t* here = cells + (i + offset);
-        return ((kFractions - y) * ((kFractions - x) * here[0] + x * here[stepX]) +
-                y * ((kFractions - x) * here[stepY] + x * here[stepY + stepX])) /
-               (kFractions * kFractions);
-    });
+    const CellFraction x = refineShift(peak, best % kShiftsPerAxis, 1, 1);
+    const CellFraction y = refineShift(peak, best / kShiftsPerAxis, kShiftsPerAxis, kDetailSide);
+    const int offset = firstCellOfShift(best) - kFirstWindowCell;
+    const std::int16_t* cells = turned.data();
+    return makeWindow([=](int i) { return interpolateCells<kFractionsPerCell>(cells + (i + offset), x, y); });
 }
 
 /// Rotates about the center by about 4° per step. What comes in from outside is zero.
@@ -184,15 +233,14 @@ DetailWindow rotatedBy(const DetailWindow& image, int steps)
     for (int row = 0; row < kDetailSide; ++row) {
         int x = kCenter + (-cosine * kCenter - sine * (row * kOne - kCenter)) / kOne;
         int y = kCenter + (-sine * kCenter + cosine * (row * kOne - kCenter)) / kOne;
-        for (int column = 0; column < kDetailSide; ++column, ++to, x += cosine, y += sine) {
+        for (int column = 0; column < kDetailSide; ++column) {
             if (x >= 0 && y >= 0 && x < 2 * kCenter && y < 2 * kCenter) {
                 const std::int16_t* from = image.data() + (y / kOne * kDetailSide + x / kOne);
-                const int right = x % kOne;
-                const int down = y % kOne;
-                *to = std::int16_t(((kOne - down) * ((kOne - right) * from[0] + right * from[1]) +
-                                    down * ((kOne - right) * from[kDetailSide] + right * from[kDetailSide + 1])) /
-                                   (kOne * kOne));
+                *to = std::int16_t(interpolateCells<kOne>(from, {1, x % kOne}, {kDetailSide, y % kOne}));
             }
+            ++to;
+            x += cosine;
+            y += sine;
         }
     }
     return result;
@@ -229,22 +277,23 @@ double correlationOf(const DetailWindow& a, const DetailWindow& b)
 
 DetailWindow alignedWindow(const ImageDetail& detail, int symmetry, const DetailWindow& target)
 {
-    constexpr double kMinPromise = 0.25;  // Rotating unrelated images would only cost time.
+    constexpr double kMinCorrelationToRotate = 0.25;  // Rotating unrelated images would only cost time.
     constexpr int kMaxSteps = 4;
     DetailWindow turned{};
     transformSquare<kDetailSide>(detail.data(), symmetry, turned.data());
     DetailWindow best = shiftedWindow(turned, target);
-    double most = correlationOf(best, target);
+    double bestCorrelation = correlationOf(best, target);
+    // The rotation grows while it improves the fit. The other direction is tried only if the first does not help.
     bool isRotated = false;
     for (const int direction : {1, -1}) {
-        for (int steps = 1; steps <= kMaxSteps && most >= kMinPromise; ++steps) {
+        for (int steps = 1; steps <= kMaxSteps && bestCorrelation >= kMinCorrelationToRotate; ++steps) {
             const DetailWindow next = shiftedWindow(rotatedBy(turned, direction * steps), target);
             const double correlation = correlationOf(next, target);
-            if (correlation <= most) {
+            if (correlation <= bestCorrelation) {
                 break;
             }
             best = next;
-            most = correlation;
+            bestCorrelation = correlation;
             isRotated = true;
         }
         if (isRotated) {

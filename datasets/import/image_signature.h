@@ -38,8 +38,10 @@ ImageSignature signatureOf(std::span<const std::uint8_t> sample, const ImageShap
 /// Returns \p sketch flipped and turned by one of the kSymmetries.
 ImageSketch transformed(const ImageSketch& sketch, int symmetry);
 
+/// Returns \p detail with its margin set to zero.
 DetailWindow windowOf(const ImageDetail& detail);
 
+/// Returns the cosine similarity, from -1 to 1.
 double correlationOf(const DetailWindow& a, const DetailWindow& b);
 
 /// Returns \p detail flipped and turned by \p symmetry, and then rotated by up to 16° and shifted by up to a sixteenth

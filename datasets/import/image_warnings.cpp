@@ -19,7 +19,7 @@ constexpr double kNotableShare = 0.1;
 /// The used images that have some property.
 struct AffectedImages {
     std::vector<std::size_t> samples;
-    double lowestShare = 1.0;  ///< Among the shares that they have in each class.
+    double lowestShare = 1.0;  ///< Their share of the class in which they are rarest.
     double highestShare = 0.0;
     double highestDefectShare = 0.0;  ///< Without the good class.
 
@@ -32,18 +32,24 @@ template <class Predicate>
 AffectedImages findAffectedImages(const ImportReport& report, const DecodedImages& images, const Predicate& has)
 {
     AffectedImages found;
-    std::map<int, std::pair<double, double>> counts;  // For each label, the affected images and all images.
+    struct Counts {
+        double affected = 0.0;
+        double all = 0.0;
+    };
+    std::map<int, Counts> countsByLabel;
     for (std::size_t i = 0; i < images.metadata.size(); ++i) {
-        if (const int label = report.samples[i].label; label >= 0) {
-            ++counts[label].second;
-            if (has(images.metadata[i].pixels)) {
-                ++counts[label].first;
-                found.samples.push_back(i);
-            }
+        if (!report.samples[i].isUsed()) {
+            continue;
+        }
+        Counts& counts = countsByLabel[report.samples[i].label];
+        ++counts.all;
+        if (has(images.metadata[i].pixels)) {
+            ++counts.affected;
+            found.samples.push_back(i);
         }
     }
-    for (const auto& [label, count] : counts) {
-        const double share = count.first / count.second;
+    for (const auto& [label, counts] : countsByLabel) {
+        const double share = counts.affected / counts.all;
         found.lowestShare = std::min(found.lowestShare, share);
         found.highestShare = std::max(found.highestShare, share);
         if (report.classes[std::size_t(label)].name != report.goodClass) {
@@ -57,7 +63,7 @@ void addMixedTypeWarning(ImportReport& report, const DecodedImages& images, cons
 {
     std::map<PixelType, std::size_t> counts;
     for (std::size_t i = 0; i < images.metadata.size(); ++i) {
-        if (report.samples[i].label >= 0) {
+        if (report.samples[i].isUsed()) {
             ++counts[images.metadata[i].pixels.type];
         }
     }
@@ -66,7 +72,10 @@ void addMixedTypeWarning(ImportReport& report, const DecodedImages& images, cons
     }
     std::string list;
     for (const auto& [type, count] : counts) {
-        list += (list.empty() ? "" : ", ") + formatCount(count) + " × " + nameOf(type);
+        if (!list.empty()) {
+            list += ", ";
+        }
+        list += formatCount(count) + " × " + nameOf(type);
     }
     const PixelType usual = std::ranges::max_element(counts, {}, [](const auto& each) { return each.second; })->first;
     AffectedImages others = findAffectedImages(
@@ -74,8 +83,9 @@ void addMixedTypeWarning(ImportReport& report, const DecodedImages& images, cons
     // A range that the user has chosen may make the types match, whereas a measured one hardly ever does.
     const bool isChosen = options.range == ImportRange::full || !options.pixelRange.empty();
     const bool isSerious = isChosen ? others.marksAClass() : others.highestShare >= kNotableShare;
+    const auto kind = isSerious ? DataWarning::Kind::shortcut : DataWarning::Kind::changedData;
     report.warnings.push_back(
-        {isSerious ? DataWarning::Kind::shortcut : DataWarning::Kind::changedData,
+        {kind,
          isSerious,
          {GOSSIP_TEXT("The images differ in bit depth: %1. Their brightness is scaled differently, so the model may "
                       "learn the file format instead of the defect. Save all images with the same bit depth"),
@@ -83,34 +93,43 @@ void addMixedTypeWarning(ImportReport& report, const DecodedImages& images, cons
          std::move(others.samples)});
 }
 
-void addPixelWarnings(ImportReport& report, const DecodedImages& images)
+AffectedImages findImagesWith(const ImportReport& report, const DecodedImages& images, bool PixelProperties::*property)
+{
+    return findAffectedImages(report, images, [property](const PixelProperties& pixels) { return pixels.*property; });
+}
+
+void warnIfAffected(ImportReport& report, DataWarning::Kind kind, bool serious, LocalizedText text,
+                    const AffectedImages& affected)
+{
+    if (!affected.samples.empty()) {
+        report.warnings.push_back({kind, serious, std::move(text), affected.samples});
+    }
+}
+
+/// Warns of pages, frames and channels that are not used, and of pixels without a value.
+void addLostContentWarnings(ImportReport& report, const DecodedImages& images)
 {
     using Kind = DataWarning::Kind;
-    const auto having = [&](bool PixelProperties::*property) {
-        return findAffectedImages(report, images,
-                                  [property](const PixelProperties& properties) { return properties.*property; });
-    };
-    const auto warn = [&](Kind kind, bool serious, LocalizedText text, const AffectedImages& affected) {
-        if (!affected.samples.empty()) {
-            report.warnings.push_back({kind, serious, std::move(text), affected.samples});
-        }
-    };
-    const AffectedImages unused = having(&PixelProperties::hasUnusedContent);
-    warn(
-        Kind::unusedData, unused.highestShare >= kNotableShare,
+    const AffectedImages unused = findImagesWith(report, images, &PixelProperties::hasUnusedContent);
+    warnIfAffected(
+        report, Kind::unusedData, unused.highestShare >= kNotableShare,
         {GOSSIP_TEXT("Files with further pages, frames or channels that are not used: %1. Only the first image of each "
                      "file is read. If a defect shows in the others, save those as files of their own"),
          {unused.count()}},
         unused);
-    const AffectedImages missing = having(&PixelProperties::hasMissingPixels);
-    warn(Kind::changedData, false,
-         {GOSSIP_TEXT("Images with pixels that have no value (NaN or infinite): %1. These pixels get the lowest value "
-                      "of their image, or the highest for positive infinity"),
-          {missing.count()}},
-         missing);
-    if (!images.has16BitImages) {
-        return;
-    }
+    const AffectedImages missing = findImagesWith(report, images, &PixelProperties::hasMissingPixels);
+    warnIfAffected(
+        report, Kind::changedData, false,
+        {GOSSIP_TEXT("Images with pixels that have no value (NaN or infinite): %1. These pixels get the lowest value "
+                     "of their image, or the highest for positive infinity"),
+         {missing.count()}},
+        missing);
+}
+
+/// Says how images of more than 8 bits are reduced to 8, and warns if that clips them or takes their contrast.
+void addLevelWarnings(ImportReport& report, const DecodedImages& images)
+{
+    using Kind = DataWarning::Kind;
     const std::string black = formatPixelValue(images.levels.black);
     const std::string white = formatPixelValue(images.levels.white);
     report.warnings.push_back(
@@ -118,21 +137,25 @@ void addPixelWarnings(ImportReport& report, const DecodedImages& images)
          false,
          {GOSSIP_TEXT("In images of more than 8 bits, the value %1 becomes black and %2 becomes white"),
           {black, white}}});
-    const AffectedImages clipped = having(&PixelProperties::isClipped);
-    warn(Kind::changedData, clipped.marksAClass(),
-         {GOSSIP_TEXT("Images with values outside %2 to %3, such as hot pixels or tiny defects: %1. These values are "
-                      "clipped to black or white. If the differences among them matter, widen the pixel range%4"),
-          {clipped.count(), black, white, keyHint("dataset.import.pixel_range")}},
-         clipped);
+    const AffectedImages clipped = findImagesWith(report, images, &PixelProperties::isClipped);
+    warnIfAffected(
+        report, Kind::changedData, clipped.marksAClass(),
+        {GOSSIP_TEXT("Images with values outside %2 to %3, such as hot pixels or tiny defects: %1. These values are "
+                     "clipped to black or white. If the differences among them matter, widen the pixel range%4"),
+         {clipped.count(), black, white, keyHint("dataset.import.pixel_range")}},
+        clipped);
     // In dark-field images, good parts look blank and defects are a few extreme pixels. If every class has such pixels,
     // they are rather a reflection or a flaw of the sensor.
-    const AffectedImages dominated = having(&PixelProperties::isDominated);
-    const AffectedImages flattened = dominated.lowestShare >= 0.5 ? dominated : having(&PixelProperties::isFlattened);
-    warn(Kind::changedData, flattened.highestDefectShare >= 0.5,
-         {GOSSIP_TEXT("Images with almost no contrast in the range %2 to %3: %1. Faint defects in them are lost. Check "
-                      "that all images use the same unit and offset, or set the pixel range%4"),
-          {flattened.count(), black, white, keyHint("dataset.import.pixel_range")}},
-         flattened);
+    const AffectedImages dominated = findImagesWith(report, images, &PixelProperties::isDominated);
+    const bool isUsualInEveryClass = dominated.lowestShare >= 0.5;
+    const AffectedImages flattened =
+        isUsualInEveryClass ? dominated : findImagesWith(report, images, &PixelProperties::isFlattened);
+    warnIfAffected(
+        report, Kind::changedData, flattened.highestDefectShare >= 0.5,
+        {GOSSIP_TEXT("Images with almost no contrast in the range %2 to %3: %1. Faint defects in them are lost. Check "
+                     "that all images use the same unit and offset, or set the pixel range%4"),
+         {flattened.count(), black, white, keyHint("dataset.import.pixel_range")}},
+        flattened);
 }
 
 void addShortcutWarning(ImportReport& report, const ImageFiles& files, const DecodedImages& images)
@@ -163,9 +186,9 @@ void addShrinkingWarning(ImportReport& report, const DecodedImages& images, Impo
     for (std::size_t i = 0; i < images.metadata.size(); ++i) {
         const double vertical = double(images.metadata[i].height) / images.shape.height;
         const double horizontal = double(images.metadata[i].width) / images.shape.width;
-        if (report.samples[i].label >= 0) {
-            factors.emplace_back(
-                fit == ImportFit::cut ? std::min(vertical, horizontal) : std::max(vertical, horizontal), i);
+        const double factor = fit == ImportFit::cut ? std::min(vertical, horizontal) : std::max(vertical, horizontal);
+        if (report.samples[i].isUsed()) {
+            factors.emplace_back(factor, i);
         }
     }
     // The upper quartile notices one site with a finer camera, which the median would not, and ignores stray files.
@@ -190,7 +213,10 @@ void addImageWarnings(ImportReport& report, const ImageFiles& files, const Decod
                       const ImportSpec& options)
 {
     addMixedTypeWarning(report, images, options);
-    addPixelWarnings(report, images);
+    addLostContentWarnings(report, images);
+    if (images.has16BitImages) {
+        addLevelWarnings(report, images);
+    }
     addShortcutWarning(report, files, images);
     addShrinkingWarning(report, images, options.fit);
     if (!images.cacheWarning.text.empty()) {

@@ -20,9 +20,9 @@ namespace {
 
 // The first three values were chosen on photographs of steel, thermal images, Fashion-MNIST, CIFAR-10 and drawn parts.
 constexpr double kMinDetailCorrelation = 0.75;
-/// What near duplicates do not share is at most this fraction of what the rest of the set cannot explain.
+/// The difference between near duplicates is at most this fraction of what the rest of the set cannot explain of them.
 constexpr double kMaxDifferenceRatio = 0.33;
-/// Is added to each difference, so that nothing stands out in a set whose images are all nearly equal.
+/// This is added to each difference, so that nothing stands out in a set whose images are all nearly equal.
 constexpr double kDifferenceFloor = 0.01;
 constexpr std::size_t kCandidatesPerImage = 16;
 constexpr std::size_t kMaxReferenceImages = 1024;
@@ -31,15 +31,17 @@ constexpr std::size_t kMaxLeafViews = 1024;
 constexpr int kProjectionTrees = 8;
 
 /// An image in one orientation, with a score whose meaning depends on the use. The highest score sorts first.
-struct ImageView {
+struct OrientedImage {
     std::int32_t score = 0;
     std::uint32_t image = 0;
     int symmetry = 0;
 
-    bool operator<(const ImageView& other) const
+    bool operator<(const OrientedImage& other) const
     {
-        return score != other.score ? score > other.score
-                                    : std::tie(image, symmetry) < std::tie(other.image, other.symmetry);
+        if (score != other.score) {
+            return score > other.score;
+        }
+        return std::tie(image, symmetry) < std::tie(other.image, other.symmetry);
     }
 };
 
@@ -81,27 +83,34 @@ public:
     bool verifyCandidates(std::vector<SamplePair>& found);
 
 private:
+    [[nodiscard]] bool isCanceled() const { return m_progress && !m_progress(1.0); }
+    /// Checks for cancellation only at some steps, because the callback may be slow.
     [[nodiscard]] bool shouldContinue(std::size_t step) const
     {
-        return step % 256 != 255 || !m_progress || m_progress(1.0);
+        constexpr std::size_t kStepsPerCheck = 256;
+        const bool isCheckDue = (step + 1) % kStepsPerCheck == 0;
+        return !(isCheckDue && isCanceled());
     }
     [[nodiscard]] std::string_view classOf(std::size_t image) const { return m_input[m_samples[image]].foundClass; }
-    bool searchTree(std::span<ImageView> views, std::mt19937& random);
-    bool searchLeaf(std::span<const ImageView> views);
-    void offerCandidate(std::size_t image, const ImageView& view);
-    [[nodiscard]] std::size_t possibleCopies(std::size_t image, std::span<const ImageView> nearest) const;
+    bool searchTree(std::span<OrientedImage> views, std::mt19937& random);
+    bool searchLeaf(std::span<const OrientedImage> views);
+    void offerCandidate(std::size_t image, const OrientedImage& view);
+    [[nodiscard]] std::size_t possibleCopies(std::size_t image, std::span<const OrientedImage> nearest) const;
+    [[nodiscard]] std::vector<OrientedImage> nearestReferences(std::size_t image) const;
     double individualityOf(std::size_t image);
 
     std::span<const Sample> m_input;
     const LoadProgress& m_progress;
     std::vector<std::size_t> m_samples;  ///< The sample of each image.
     std::vector<ImageSignature> m_signatures;
-    std::vector<std::vector<ImageView>> m_candidates;  ///< For each image, the views with the most similar sketches.
-    std::vector<ImageSketch> m_references;             ///< The first images, each in all kSymmetries.
+    /// For each image, the views with the most similar sketches.
+    std::vector<std::vector<OrientedImage>> m_candidates;
+    std::vector<ImageSketch> m_references;  ///< The first images, each in all kSymmetries.
     std::map<std::string_view, std::size_t> m_referencesPerClass;
-    std::vector<std::optional<double>> m_individuality;
+    std::vector<std::optional<double>> m_individuality;  ///< Caches individualityOf().
 };
 
+/// Computes the signatures of the usable images of one site, without exact duplicates.
 bool SimilarImageSearch::describeImages(const DecodedImages& images, ImportFit fit, std::string_view site)
 {
     for (std::size_t i = 0; i < images.metadata.size(); ++i) {
@@ -119,9 +128,10 @@ bool SimilarImageSearch::describeImages(const DecodedImages& images, ImportFit f
     for (const std::size_t i : m_samples) {
         const ImagePlacement frame =
             placementFor({images.metadata[i].height, images.metadata[i].width}, {shape.height, shape.width}, fit);
-        m_signatures.push_back(signatureOf(std::span(images.pixels).subspan(i * shape.size(), shape.size()), shape,
-                                           {double(frame.top), double(frame.top + frame.size.height)},
-                                           {double(frame.left), double(frame.left + frame.size.width)}));
+        const PixelRange rows{double(frame.top), double(frame.top + frame.size.height)};
+        const PixelRange columns{double(frame.left), double(frame.left + frame.size.width)};
+        const auto pixels = std::span(images.pixels).subspan(i * shape.size(), shape.size());
+        m_signatures.push_back(signatureOf(pixels, shape, rows, columns));
         if (!shouldContinue(m_signatures.size())) {
             return false;
         }
@@ -140,7 +150,7 @@ bool SimilarImageSearch::describeImages(const DecodedImages& images, ImportFit f
 /// Uses a forest of random projection trees (Dasgupta and Freund 2008) over all orientations of all images.
 bool SimilarImageSearch::findCandidates()
 {
-    std::vector<ImageView> views;
+    std::vector<OrientedImage> views;
     for (std::uint32_t image = 0; image < m_samples.size(); ++image) {
         for (int symmetry = 0; symmetry < kSymmetries; ++symmetry) {
             views.push_back({0, image, symmetry});
@@ -158,10 +168,11 @@ bool SimilarImageSearch::findCandidates()
     return true;
 }
 
-bool SimilarImageSearch::searchTree(std::span<ImageView> views, std::mt19937& random)
+/// Halves the views along a random direction until few enough are left to compare them all.
+bool SimilarImageSearch::searchTree(std::span<OrientedImage> views, std::mt19937& random)
 {
     if (views.size() <= kMaxLeafViews) {
-        return searchLeaf(views) && (!m_progress || m_progress(1.0));
+        return searchLeaf(views) && !isCanceled();
     }
     ImageSketch direction{};
     std::ranges::generate(direction, [&] { return std::int16_t(random() % 2 == 0 ? 1 : -1); });
@@ -170,7 +181,7 @@ bool SimilarImageSearch::searchTree(std::span<ImageView> views, std::mt19937& ra
     constexpr std::array<int, kSymmetries> kInverse{0, 1, 2, 3, 4, 6, 5, 7};
     std::array<ImageSketch, kSymmetries> directions{};
     std::ranges::transform(kInverse, directions.begin(), [&](int inverse) { return transformed(direction, inverse); });
-    for (ImageView& view : views) {
+    for (OrientedImage& view : views) {
         view.score = dotProduct(m_signatures[view.image].sketch, directions[std::size_t(view.symmetry)]);
     }
     const std::size_t half = views.size() / 2;
@@ -179,10 +190,10 @@ bool SimilarImageSearch::searchTree(std::span<ImageView> views, std::mt19937& ra
 }
 
 /// Compares each upright view with all others.
-bool SimilarImageSearch::searchLeaf(std::span<const ImageView> views)
+bool SimilarImageSearch::searchLeaf(std::span<const OrientedImage> views)
 {
     std::vector<ImageSketch> sketches;
-    for (const ImageView& view : views) {
+    for (const OrientedImage& view : views) {
         sketches.push_back(transformed(m_signatures[view.image].sketch, view.symmetry));
     }
     std::size_t searched = 0;
@@ -191,13 +202,16 @@ bool SimilarImageSearch::searchLeaf(std::span<const ImageView> views)
             continue;
         }
         const std::uint32_t image = views[i].image;
-        const std::vector<ImageView>& known = m_candidates[image];
-        std::int32_t least = 1;
+        const std::vector<OrientedImage>& known = m_candidates[image];
+        std::int32_t minScore = 1;
         for (std::size_t j = 0; j < views.size(); ++j) {
-            if (const std::int32_t score = dotProduct(sketches[i], sketches[j]);
-                score >= least && views[j].image != image) {
-                offerCandidate(image, {score, views[j].image, views[j].symmetry});
-                least = known.size() == kCandidatesPerImage ? known.back().score : least;
+            const std::int32_t score = dotProduct(sketches[i], sketches[j]);
+            if (score < minScore || views[j].image == image) {
+                continue;
+            }
+            offerCandidate(image, {score, views[j].image, views[j].symmetry});
+            if (known.size() == kCandidatesPerImage) {
+                minScore = known.back().score;
             }
         }
         if (!shouldContinue(searched++)) {
@@ -207,12 +221,13 @@ bool SimilarImageSearch::searchLeaf(std::span<const ImageView> views)
     return true;
 }
 
-void SimilarImageSearch::offerCandidate(std::size_t image, const ImageView& view)
+/// Keeps the best candidates of \p image in order, with at most one orientation of each other image.
+void SimilarImageSearch::offerCandidate(std::size_t image, const OrientedImage& view)
 {
-    std::vector<ImageView>& known = m_candidates[image];
-    auto replaced = std::ranges::find(known, view.image, &ImageView::image);
+    std::vector<OrientedImage>& known = m_candidates[image];
+    auto replaced = std::ranges::find(known, view.image, &OrientedImage::image);
     if (replaced == known.end() && known.size() == kCandidatesPerImage) {
-        --replaced;
+        replaced = known.end() - 1;  // The list is full, so the worst candidate may have to go.
     }
     if (replaced != known.end()) {
         if (!(view < *replaced)) {
@@ -223,18 +238,47 @@ void SimilarImageSearch::offerCandidate(std::size_t image, const ImageView& view
     known.insert(std::lower_bound(known.begin(), known.end(), view), view);
 }
 
-/// Returns how many of the \p nearest references may be copies of the image, and so must not be used to explain it.
-/// A longer series of frames shows as a gap after images of the same class, of which it is a minority.
-std::size_t SimilarImageSearch::possibleCopies(std::size_t image, std::span<const ImageView> nearest) const
+/// Returns the other reference images, each in the orientation that fits \p image best, from the most similar.
+std::vector<OrientedImage> SimilarImageSearch::nearestReferences(std::size_t image) const
 {
-    constexpr std::size_t kUsual = 32;
-    constexpr std::int32_t kGap = 3;
+    const ImageSketch& sketch = m_signatures[image].sketch;
+    std::vector<OrientedImage> nearest;
+    for (std::uint32_t other = 0; other < m_references.size() / kSymmetries; ++other) {
+        if (other == image) {
+            continue;
+        }
+        OrientedImage best{-kSketchNorm * kSketchNorm, other, 0};
+        for (int symmetry = 0; symmetry < kSymmetries; ++symmetry) {
+            const std::size_t view = std::size_t{other} * kSymmetries + std::size_t(symmetry);
+            const std::int32_t score = dotProduct(sketch, m_references[view]);
+            if (score > best.score) {
+                best = {score, other, symmetry};
+            }
+        }
+        nearest.push_back(best);
+    }
+    std::sort(nearest.begin(), nearest.end());
+    return nearest;
+}
+
+/// Returns how many of the \p nearest references may be copies of the image, and so must not be used to explain it.
+/// A long series of frames is recognized by a gap in the distances after a run of images of the same class. Such a
+/// series may make up at most half of the class.
+std::size_t SimilarImageSearch::possibleCopies(std::size_t image, std::span<const OrientedImage> nearest) const
+{
+    constexpr std::size_t kAssumedCopies = 32;
+    constexpr std::int32_t kGapRatio = 3;
     const auto distance = [&](std::size_t rank) { return kSketchNorm * kSketchNorm - nearest[rank].score; };
     const auto ofClass = m_referencesPerClass.find(classOf(image));
-    const std::size_t most = ofClass == m_referencesPerClass.end() ? 0 : ofClass->second / 2;
-    std::size_t count = std::min(kUsual, (nearest.size() + 1) / 4);
-    for (std::size_t k = 1; k <= most && k < nearest.size() && classOf(nearest[k - 1].image) == classOf(image); ++k) {
-        count = k > count && distance(k) > kGap * distance(k - 1) ? k : count;
+    const std::size_t longestSeries = ofClass == m_referencesPerClass.end() ? 0 : ofClass->second / 2;
+    std::size_t count = std::min(kAssumedCopies, (nearest.size() + 1) / 4);
+    for (std::size_t k = 1; k <= longestSeries && k < nearest.size(); ++k) {
+        if (classOf(nearest[k - 1].image) != classOf(image)) {
+            break;
+        }
+        if (k > count && distance(k) > kGapRatio * distance(k - 1)) {
+            count = k;
+        }
     }
     return count;
 }
@@ -247,25 +291,12 @@ double SimilarImageSearch::individualityOf(std::size_t image)
     if (m_individuality[image]) {
         return *m_individuality[image];
     }
-    const ImageSignature& own = m_signatures[image];
-    std::vector<ImageView> nearest;
-    for (std::uint32_t other = 0; other < m_references.size() / kSymmetries; ++other) {
-        ImageView best{-kSketchNorm * kSketchNorm, other, 0};
-        for (int symmetry = 0; symmetry < kSymmetries; ++symmetry) {
-            const std::size_t view = std::size_t{other} * kSymmetries + std::size_t(symmetry);
-            if (const std::int32_t score = dotProduct(own.sketch, m_references[view]); score > best.score) {
-                best = {score, other, symmetry};
-            }
-        }
-        if (other != image) {
-            nearest.push_back(best);
-        }
-    }
-    std::sort(nearest.begin(), nearest.end());
-    const DetailWindow target = windowOf(own.detail);
+    const std::vector<OrientedImage> nearest = nearestReferences(image);
+    const std::size_t first = possibleCopies(image, nearest);
+    const std::size_t end = std::min(nearest.size(), first + kExplainingImages);
+    const DetailWindow target = windowOf(m_signatures[image].detail);
     std::vector<DetailWindow> windows;
-    for (std::size_t k = possibleCopies(image, nearest); k < nearest.size() && windows.size() < kExplainingImages;
-         ++k) {
+    for (std::size_t k = first; k < end; ++k) {
         windows.push_back(alignedWindow(m_signatures[nearest[k].image].detail, nearest[k].symmetry, target));
     }
     windows.push_back(target);
@@ -278,12 +309,13 @@ bool SimilarImageSearch::verifyCandidates(std::vector<SamplePair>& found)
     for (std::size_t image = 0; image < m_samples.size(); ++image) {
         const DetailWindow target = windowOf(m_signatures[image].detail);
         int misses = 0;
-        for (const ImageView& view : m_candidates[image]) {
+        for (const OrientedImage& view : m_candidates[image]) {
             const double correlation =
                 correlationOf(target, alignedWindow(m_signatures[view.image].detail, view.symmetry, target));
             const double needed = (1.0 - correlation + kDifferenceFloor) / kMaxDifferenceRatio;
-            if (correlation >= kMinDetailCorrelation && individualityOf(image) > needed &&
-                individualityOf(view.image) > needed) {
+            const bool isNearDuplicate = correlation >= kMinDetailCorrelation && individualityOf(image) > needed &&
+                                         individualityOf(view.image) > needed;
+            if (isNearDuplicate) {
                 found.emplace_back(std::minmax(m_samples[image], m_samples[view.image]));
             } else if (++misses == kMaxMisses) {
                 break;

@@ -32,7 +32,7 @@ std::set<std::string> findClassesInOnePart(std::span<const Sample> samples, cons
     std::map<std::string_view, std::size_t> classSizes;
     std::map<std::pair<std::string_view, std::uint32_t>, std::size_t> countsByClassAndPart;
     for (std::size_t i = 0; i < samples.size(); ++i) {
-        if (samples[i].label >= 0) {
+        if (samples[i].isUsed()) {
             ++classSizes[samples[i].foundClass];
             ++countsByClassAndPart[{samples[i].foundClass, parts[i]}];
         }
@@ -87,11 +87,12 @@ std::optional<DataWarning> findDividedParts(std::span<const Sample> samples, con
     std::set<std::uint32_t> divided;
     std::vector<std::size_t> pairs;
     for (std::size_t i = 0; i < samples.size(); ++i) {
-        if (samples[i].label < 0) {
+        if (!samples[i].isUsed()) {
             continue;
         }
         const std::size_t first = firstUsed.try_emplace(parts[i], i).first->second;
-        if (samples[first].split != samples[i].split && divided.insert(parts[i]).second) {
+        if (samples[first].split != samples[i].split && !divided.contains(parts[i])) {
+            divided.insert(parts[i]);
             pairs.insert(pairs.end(), {first, i});
         }
     }
@@ -101,7 +102,9 @@ std::optional<DataWarning> findDividedParts(std::span<const Sample> samples, con
     constexpr double kSeriousShare = 0.02;
     double leaked = 0.0;
     for (std::size_t i = 0; i < samples.size(); ++i) {
-        leaked += samples[i].split == Split::test && divided.contains(parts[i]) ? 1.0 : 0.0;
+        if (samples[i].split == Split::test && divided.contains(parts[i])) {
+            leaked += 1.0;
+        }
     }
     const LocalizedText text{
         GOSSIP_TEXT(
@@ -117,7 +120,8 @@ void blockGuessesThatJoinAClass(std::span<Question> questions, std::span<const S
 {
     for (Question& question : questions) {
         const bool isAboutSimilarity = question.kind == Question::Kind::similarImages;
-        if (!question.isSafe || !(isAboutSimilarity || question.kind == Question::Kind::part)) {
+        const bool isAboutParts = isAboutSimilarity || question.kind == Question::Kind::part;
+        if (!question.isSafe || !isAboutParts) {
             continue;
         }
         const std::set<std::string> byNames = findClassesInOnePart(samples, findParts(samples, {}));
@@ -144,7 +148,7 @@ std::optional<Question> askAboutSimilarImages(std::span<const Sample> samples, s
     std::set<std::size_t> images;
     std::set<std::uint32_t> groups;
     for (const auto& [a, b] : similar) {
-        if (known[a] == known[b] || samples[a].label < 0 || samples[b].label < 0) {
+        if (known[a] == known[b] || !samples[a].isUsed() || !samples[b].isUsed()) {
             continue;
         }
         if (images.empty()) {

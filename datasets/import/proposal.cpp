@@ -3,6 +3,7 @@
 
 #include "datasets/import/import.h"
 #include "engine/core/text/utf8.h"
+#include "engine/learning/backbone/backbone.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/learning/nn/model_catalog.h"
 #include "engine/learning/nn/table_data.h"
@@ -106,7 +107,6 @@ void proposeBackboneImageSize(ImportSpec& import, const ImportReport& report)
 {
     constexpr double kMaxTotalPixels = 3e8;
     constexpr int kMinSide = 16;
-    constexpr int kMaxSide = 73 * Backbone::kPatchSide;
     const auto median = [&report](int SizeReport::*side) {
         std::vector<int> sides;
         for (const SizeReport& size : report.sizes) {
@@ -118,8 +118,8 @@ void proposeBackboneImageSize(ImportSpec& import, const ImportReport& report)
     int height = median(&SizeReport::height);
     int width = median(&SizeReport::width);
     const auto [rows, columns] = patchGrid(height, width, HUGE_VAL);
-    height = std::min({height, rows * Backbone::kPatchSide, kMaxSide});
-    width = std::min({width, columns * Backbone::kPatchSide, kMaxSide});
+    height = std::min({height, rows * Backbone::kPatchSide, Backbone::kMaxImportSide});
+    width = std::min({width, columns * Backbone::kPatchSide, Backbone::kMaxImportSide});
     const double scale = std::min(1.0, std::sqrt(kMaxTotalPixels / double(report.samples.size()) / height / width));
     import.height = std::max(kMinSide, int(scale * height));
     import.width = std::max(kMinSide, int(scale * width));
@@ -135,10 +135,14 @@ Metric proposedMetric(const ImportReport& report)
 
 std::string scenarioNameFor(const Dataset& data)
 {
-    std::string name = truncateForDisplay(data.id, 60);
+    constexpr std::size_t kMaxNameLength = 60;
+    std::string name = truncateForDisplay(data.id, kMaxNameLength);
     std::replace_if(
         name.begin(), name.end(), [](char c) { return c == '/' || c == '\\'; }, '-');
-    return name.empty() || name.front() == '.' ? "own-data" : name;
+    if (name.empty() || name.front() == '.') {
+        return "own-data";
+    }
+    return name;
 }
 
 }  // namespace
@@ -152,12 +156,21 @@ double proposedValidationShare(const ImportReport& report)
     bool coversEveryClass = true;
     for (const ClassReport& counts : report.classes) {
         const auto expected = std::uint64_t(kValidationShare * double(counts.training + counts.validation));
-        (counts.name == report.goodClass ? good : defective) += expected;
-        coversEveryClass = coversEveryClass && expected >= kMinPerClass;
+        if (counts.name == report.goodClass) {
+            good += expected;
+        } else {
+            defective += expected;
+        }
+        if (expected < kMinPerClass) {
+            coversEveryClass = false;
+        }
     }
     const bool isUserDataset = !report.samples.empty();
-    return isUserDataset && (coversEveryClass || std::min(good, defective) >= kMinGoodAndDefective) ? kValidationShare
-                                                                                                    : 0.0;
+    const bool coversGoodAndDefective = std::min(good, defective) >= kMinGoodAndDefective;
+    if (isUserDataset && (coversEveryClass || coversGoodAndDefective)) {
+        return kValidationShare;
+    }
+    return 0.0;
 }
 
 void applyRecipe(Scenario& scenario, bool isTable, const ImageShape& shape, std::size_t trainingSamples)
@@ -188,9 +201,15 @@ void applyBackboneRecipe(Scenario& scenario, std::optional<std::size_t> defects)
     // The head has more inputs than most users have images, so it needs small steps and strong regularization. The
     // weight decay pulls it toward the heat map of the Gaussian, which hundreds of defects should overrule.
     const bool trustsGaussian = defects && *defects < kManyDefects;
-    scenario.training.learningRate = trustsGaussian ? 0.01 : 0.005;
-    scenario.training.weightDecay = trustsGaussian ? 0.3 : 0.05;
-    setBudget(scenario, trustsGaussian ? 150 : 500, kPushesPerWorker);
+    if (trustsGaussian) {
+        scenario.training.learningRate = 0.01;
+        scenario.training.weightDecay = 0.3;
+        setBudget(scenario, /*steps=*/150, kPushesPerWorker);
+    } else {
+        scenario.training.learningRate = 0.005;
+        scenario.training.weightDecay = 0.05;
+        setBudget(scenario, /*steps=*/500, kPushesPerWorker);
+    }
 }
 
 Scenario proposeScenario(const Scenario& base, const ImportReport& report, const Dataset& data)
@@ -215,11 +234,11 @@ Scenario proposeWithBackbone(Scenario fromScratch, const ImportReport& report)
     if (scenario.dataset.import.height == 0 && !report.samples.empty()) {
         proposeBackboneImageSize(scenario.dataset.import, report);
     }
-    std::size_t defects = 0;
-    for (const ClassReport& each : report.classes) {
-        defects += each.name == report.goodClass ? 0 : each.total();
+    std::optional<std::size_t> defects;
+    if (!report.goodClass.empty()) {
+        defects = report.defectCount();
     }
-    applyBackboneRecipe(scenario, report.goodClass.empty() ? std::nullopt : std::optional(defects));
+    applyBackboneRecipe(scenario, defects);
     return scenario;
 }
 

@@ -5,6 +5,7 @@
 #include "engine/core/spec/scenario.h"
 #include "engine/learning/data/dataset.h"
 
+/// Proposes how to train on a user's data, so that the user need not choose any setting.
 namespace gossip::datasets {
 
 /// Sets the model, the training, the protocol and the budget that are proposed for the workers of \p scenario.

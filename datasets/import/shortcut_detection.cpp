@@ -27,11 +27,15 @@ constexpr double kSiteLead = 0.1;  ///< What the result within the sites must ga
 constexpr std::size_t kTraitFeatureCount = 5;
 using TraitFeatures = std::array<double, kTraitFeatureCount>;
 
+/// A property of the images, which is described by one or more consecutive features.
 struct Trait {
-    const char* text;  ///< See ShortcutFinding::text.
-    std::size_t first;
-    std::size_t count;
+    const char* text;   ///< See ShortcutFinding::text.
+    std::size_t first;  ///< The index of its first feature.
+    std::size_t count;  ///< The number of its features.
 };
+constexpr std::size_t kBrightnessTrait = 0;
+constexpr std::size_t kSharpnessTrait = 1;
+/// The last entry combines all others.
 constexpr std::array<Trait, 5> kTraits{{
     {GOSSIP_TEXT(
          "Brightness alone tells the classes apart: %1 % balanced accuracy, where guessing gives %2 %. The model may "
@@ -77,17 +81,19 @@ std::vector<TraitExample> drawTraitExamples(const ImportReport& report, std::spa
 {
     std::vector<std::tuple<std::uint64_t, std::uint64_t, std::size_t>> drawn;
     for (std::size_t i = 0; i < report.samples.size(); ++i) {
-        if (report.samples[i].label >= 0) {
+        if (report.samples[i].isUsed()) {
             drawn.emplace_back(report.samples[i].contentHash, samplingRank(report.samples[i].name, 0), i);
         }
     }
     std::sort(drawn.begin(), drawn.end());
     drawn.resize(std::min(drawn.size(), kMaxShortcutSamples));
-    std::vector<int> next(report.classes.size(), 0);
+    std::vector<int> drawnOfClass(report.classes.size(), 0);
     std::vector<TraitExample> examples;
     for (const auto& [content, rank, i] : drawn) {
         const auto label = std::size_t(report.samples[i].label);
-        examples.push_back({featuresOf(traits[i]), label, next[label]++ % kFolds, report.samples[i].site});
+        const int fold = drawnOfClass[label] % kFolds;
+        ++drawnOfClass[label];
+        examples.push_back({featuresOf(traits[i]), label, fold, report.samples[i].site});
     }
     return examples;
 }
@@ -98,16 +104,17 @@ void standardizeFeatures(std::vector<TraitExample>& examples)
     const auto count = double(examples.size());
     for (std::size_t f = 0; f < kTraitFeatureCount; ++f) {
         double sum = 0.0;
-        double squares = 0.0;
         for (const TraitExample& example : examples) {
             sum += example.features[f];
         }
+        const double mean = sum / count;
+        double squares = 0.0;
         for (const TraitExample& example : examples) {
-            squares += (example.features[f] - sum / count) * (example.features[f] - sum / count);
+            squares += (example.features[f] - mean) * (example.features[f] - mean);
         }
         const double deviation = std::sqrt(squares / count);
         for (TraitExample& example : examples) {
-            example.features[f] = deviation > 1e-9 ? (example.features[f] - sum / count) / deviation : 0.0;
+            example.features[f] = deviation > 1e-9 ? (example.features[f] - mean) / deviation : 0.0;
         }
     }
 }
@@ -115,29 +122,26 @@ void standardizeFeatures(std::vector<TraitExample>& examples)
 /// Softmax regression on a subset of the features, trained by full-batch gradient descent with balanced class weights.
 class TraitClassifier {
 public:
-    TraitClassifier(std::size_t classes, const Trait& used) : m_used(used), m_weights(classes * (used.count + 1), 0.0)
+    TraitClassifier(std::size_t classes, const Trait& trait)
+        : m_trait(trait),
+          m_weights(classes * (trait.count + 1), 0.0)
     {}
 
     void train(const std::vector<TraitExample>& examples, int heldOutFold)
     {
-        const std::size_t classes = m_weights.size() / (m_used.count + 1);
-        std::vector<double> weight(classes, 0.0);
+        const std::size_t classes = m_weights.size() / (m_trait.count + 1);
+        // Dividing by the size of the class times the number of classes gives all classes the same weight.
+        std::vector<double> divisors(classes, 0.0);
         for (const TraitExample& example : examples) {
-            weight[example.label] += example.fold != heldOutFold ? double(classes) : 0.0;
+            if (example.fold != heldOutFold) {
+                divisors[example.label] += double(classes);
+            }
         }
         for (int step = 0; step < kShortcutTrainingSteps; ++step) {
             std::vector<double> gradient(m_weights.size(), 0.0);
             for (const TraitExample& example : examples) {
-                if (example.fold == heldOutFold) {
-                    continue;
-                }
-                std::vector<double> p = scores(example);
-                const double highest = *std::max_element(p.begin(), p.end());
-                std::transform(p.begin(), p.end(), p.begin(), [highest](double s) { return std::exp(s - highest); });
-                const double sum = std::accumulate(p.begin(), p.end(), 0.0);
-                for (std::size_t c = 0; c < classes; ++c) {
-                    const double error = (p[c] / sum - (c == example.label ? 1.0 : 0.0)) / weight[example.label];
-                    accumulateGradient(gradient, c, example, error);
+                if (example.fold != heldOutFold) {
+                    addGradient(gradient, example, divisors[example.label]);
                 }
             }
             for (std::size_t i = 0; i < m_weights.size(); ++i) {
@@ -156,42 +160,55 @@ private:
     [[nodiscard]] std::vector<double> scores(const TraitExample& example) const
     {
         std::vector<double> all;
-        for (std::size_t i = 0; i < m_weights.size(); i += m_used.count + 1) {
+        for (std::size_t i = 0; i < m_weights.size(); i += m_trait.count + 1) {
             double score = m_weights[i];
-            for (std::size_t f = 0; f < m_used.count; ++f) {
-                score += m_weights[i + 1 + f] * example.features[m_used.first + f];
+            for (std::size_t f = 0; f < m_trait.count; ++f) {
+                score += m_weights[i + 1 + f] * example.features[m_trait.first + f];
             }
             all.push_back(score);
         }
         return all;
     }
 
-    void accumulateGradient(std::vector<double>& gradient, std::size_t c, const TraitExample& example,
-                            double error) const
+    /// Adds the gradient of the cross-entropy of \p example, divided by \p divisor.
+    void addGradient(std::vector<double>& gradient, const TraitExample& example, double divisor) const
     {
-        const std::size_t i = c * (m_used.count + 1);
-        gradient[i] += error;
-        for (std::size_t f = 0; f < m_used.count; ++f) {
-            gradient[i + 1 + f] += error * example.features[m_used.first + f];
+        std::vector<double> exponentials = scores(example);
+        const double highest = std::ranges::max(exponentials);
+        for (double& value : exponentials) {
+            value = std::exp(value - highest);
+        }
+        const double sum = std::accumulate(exponentials.begin(), exponentials.end(), 0.0);
+        for (std::size_t c = 0; c < exponentials.size(); ++c) {
+            const double target = c == example.label ? 1.0 : 0.0;
+            const double residual = (exponentials[c] / sum - target) / divisor;
+            const std::size_t bias = c * (m_trait.count + 1);
+            gradient[bias] += residual;
+            for (std::size_t f = 0; f < m_trait.count; ++f) {
+                gradient[bias + 1 + f] += residual * example.features[m_trait.first + f];
+            }
         }
     }
 
-    Trait m_used;
+    Trait m_trait;
     std::vector<double> m_weights;  ///< For each class, a bias followed by one weight per feature.
 };
 
 /// Returns the cross-validated balanced accuracy.
-double crossValidate(const std::vector<TraitExample>& examples, std::size_t classes, const Trait& used)
+double crossValidate(const std::vector<TraitExample>& examples, std::size_t classes, const Trait& trait)
 {
     std::vector<double> right(classes, 0.0);
     std::vector<double> all(classes, 0.0);
     for (int fold = 0; fold < kFolds; ++fold) {
-        TraitClassifier model(classes, used);
+        TraitClassifier model(classes, trait);
         model.train(examples, fold);
         for (const TraitExample& example : examples) {
-            if (example.fold == fold) {
-                right[example.label] += model.predict(example) == example.label ? 1.0 : 0.0;
-                all[example.label] += 1.0;
+            if (example.fold != fold) {
+                continue;
+            }
+            all[example.label] += 1.0;
+            if (model.predict(example) == example.label) {
+                right[example.label] += 1.0;
             }
         }
     }
@@ -206,16 +223,19 @@ double crossValidate(const std::vector<TraitExample>& examples, std::size_t clas
 /// kept.
 std::size_t dropRareClasses(std::vector<TraitExample>& examples, std::size_t classes)
 {
+    constexpr int kMinExamples = 2 * kFolds;
     std::vector<int> counts(classes, 0);
     for (const TraitExample& example : examples) {
         ++counts[example.label];
     }
-    std::erase_if(examples, [&](const TraitExample& example) { return counts[example.label] < 2 * kFolds; });
+    std::erase_if(examples, [&](const TraitExample& example) { return counts[example.label] < kMinExamples; });
     std::vector<std::size_t> numbers(classes, 0);
     std::size_t kept = 0;
     for (std::size_t c = 0; c < classes; ++c) {
         numbers[c] = kept;
-        kept += counts[c] >= 2 * kFolds ? 1 : 0;
+        if (counts[c] >= kMinExamples) {
+            ++kept;
+        }
     }
     for (TraitExample& example : examples) {
         example.label = numbers[example.label];
@@ -236,7 +256,8 @@ void centerOnSites(std::vector<TraitExample>& examples, std::size_t classes)
     const auto largest = std::size_t(std::ranges::max_element(sizes) - sizes.begin());
     std::map<std::string_view, TraitFeatures> centers;
     for (auto& [site, usual] : examplesBySite) {
-        if (std::ranges::count(usual, largest, &TraitExample::label) > 0) {
+        const bool hasLargestClass = std::ranges::count(usual, largest, &TraitExample::label) > 0;
+        if (hasLargestClass) {
             std::erase_if(usual, [largest](const TraitExample& example) { return example.label != largest; });
         }
         for (std::size_t f = 0; f < kTraitFeatureCount; ++f) {
@@ -252,24 +273,28 @@ void centerOnSites(std::vector<TraitExample>& examples, std::size_t classes)
     }
 }
 
-std::optional<ShortcutFinding> findTellingTrait(std::vector<TraitExample> examples, std::size_t classes)
+/// Returns nullopt unless all traits together predict the classes well. Otherwise, it names the best single trait that
+/// does so too, if there is one.
+std::optional<ShortcutFinding> findPredictiveTrait(std::vector<TraitExample> examples, std::size_t classes)
 {
     standardizeFeatures(examples);
     const double chance = 1.0 / double(classes);
     // Allow three standard deviations for chance, assuming classes of equal size.
     const double chanceMargin = 3.0 * std::sqrt(chance * (1.0 - chance) / double(examples.size()));
-    const double good = chance + std::max(chanceMargin, (1.0 - chance) / 2.0);
+    const double threshold = chance + std::max(chanceMargin, (1.0 - chance) / 2.0);
     const double together = crossValidate(examples, classes, kTraits.back());
-    if (together < good) {
+    if (together < threshold) {
         return std::nullopt;
     }
     ShortcutFinding found{kTraits.back().text, together, chance};
-    double most = good;
+    double best = threshold;
     for (std::size_t t = 0; t + 1 < kTraits.size(); ++t) {
         // A brighter image also has stronger edges, so sharpness must beat brightness clearly.
-        const double lead = t == 1 && found.text == kTraits.front().text ? kSharpnessLead : 0.0;
-        if (const double alone = crossValidate(examples, classes, kTraits[t]); alone >= most + lead) {
-            most = alone;
+        const bool mustBeatBrightness = t == kSharpnessTrait && found.text == kTraits[kBrightnessTrait].text;
+        const double lead = mustBeatBrightness ? kSharpnessLead : 0.0;
+        const double alone = crossValidate(examples, classes, kTraits[t]);
+        if (alone >= best + lead) {
+            best = alone;
             found = {kTraits[t].text, alone, chance};
         }
     }
@@ -285,12 +310,12 @@ std::optional<ShortcutFinding> findShortcut(const ImportReport& report, std::spa
     if (classes < 2 || classes > kMaxTraitClasses) {
         return std::nullopt;
     }
-    const std::optional<ShortcutFinding> overall = findTellingTrait(examples, classes);
+    const std::optional<ShortcutFinding> overall = findPredictiveTrait(examples, classes);
     if (report.sites.size() < 2) {
         return overall;
     }
     centerOnSites(examples, classes);
-    const std::optional<ShortcutFinding> withinSites = findTellingTrait(examples, classes);
+    const std::optional<ShortcutFinding> withinSites = findPredictiveTrait(examples, classes);
     if (!overall || (withinSites && withinSites->balancedAccuracy > overall->balancedAccuracy + kSiteLead)) {
         return withinSites;
     }

@@ -24,14 +24,17 @@ std::vector<SplitUnit> collectUnits(std::span<const Sample> samples, const PartN
     std::map<std::uint32_t, std::size_t> unitOfPart;
     for (std::size_t i = 0; i < samples.size(); ++i) {
         if (samples[i].isUsable()) {
-            const std::size_t unit = unitOfPart.try_emplace(parts[i], units.size()).first->second;
-            units.resize(unitOfPart.size());
-            units[unit].samples.push_back(i);
+            const auto [entry, isNewPart] = unitOfPart.try_emplace(parts[i], units.size());
+            if (isNewPart) {
+                units.emplace_back();
+            }
+            units[entry->second].samples.push_back(i);
         }
     }
     return units;
 }
 
+/// Returns the first Sample::part of a unit in sorted order or, if none of its samples has one, the first name.
 std::string_view nameOfUnit(std::span<const Sample> samples, const SplitUnit& unit)
 {
     const auto nameOfSample = [samples](std::size_t i) {
@@ -68,6 +71,7 @@ public:
     void holdOutAtLeastOne();
 
 private:
+    /// Returns true if a sample of \p unit is in a stratum for which \p isShort holds.
     template <class Predicate>
     [[nodiscard]] bool touches(const SplitUnit& unit, const Predicate& isShort) const
     {
@@ -95,7 +99,9 @@ StratumBalancer::StratumBalancer(std::span<Sample> samples, std::span<const Spli
             const std::string_view site = bySite ? std::string_view(samples[i].site) : std::string_view();
             m_stratumOf[i] = &m_strata[{site, samples[i].foundClass}];
             m_stratumOf[i]->size += 1.0;
-            m_stratumOf[i]->heldOut += samples[i].split == side ? 1.0 : 0.0;
+            if (samples[i].split == side) {
+                m_stratumOf[i]->heldOut += 1.0;
+            }
         }
     }
 }
@@ -103,12 +109,19 @@ StratumBalancer::StratumBalancer(std::span<Sample> samples, std::span<const Spli
 void StratumBalancer::moveUnit(const SplitUnit& unit, Split split)
 {
     for (const std::size_t i : unit.samples) {
-        if (std::exchange(m_samples[i].split, split) != split) {
-            m_stratumOf[i]->heldOut += split == m_side ? 1.0 : -1.0;
+        if (m_samples[i].split == split) {
+            continue;
+        }
+        m_samples[i].split = split;
+        if (split == m_side) {
+            m_stratumOf[i]->heldOut += 1.0;
+        } else {
+            m_stratumOf[i]->heldOut -= 1.0;
         }
     }
 }
 
+/// Holds out the units that a stratum is short of, but takes each move back if a stratum then lacks training samples.
 template <class IsShort, class LacksTraining>
 void StratumBalancer::holdOutWhere(const IsShort& isShort, const LacksTraining& lacksTraining)
 {
@@ -133,8 +146,10 @@ void StratumBalancer::balance(double share)
             moveUnit(unit, Split::training);
         }
     }
-    holdOutWhere([share](const Stratum& stratum) { return stratum.heldOut < std::round(share / 2.0 * stratum.size); },
-                 lacksTraining);
+    const auto lacksHeldOut = [share](const Stratum& stratum) {
+        return stratum.heldOut < std::round(share / 2.0 * stratum.size);
+    };
+    holdOutWhere(lacksHeldOut, lacksTraining);
 }
 
 void StratumBalancer::holdOutAtLeastOne()
@@ -150,19 +165,22 @@ void holdOutByHash(std::span<Sample> samples, std::vector<SplitUnit> units, Spli
     const std::uint64_t seedOfSide = side == Split::test ? seed : ~seed;
     for (SplitUnit& unit : units) {
         unit.rank = samplingRank(nameOfUnit(samples, unit), seedOfSide);
-        if (std::ldexp(double(unit.rank), -64) < share) {
+        const double uniform = std::ldexp(double(unit.rank), -64);  // From 0 to 1.
+        if (uniform < share) {
             assignUnit(samples, unit, side);
         }
     }
     std::ranges::sort(units, {}, &SplitUnit::rank);
-    StratumBalancer sites(samples, units, side, true);
+    StratumBalancer sites(samples, units, side, /*bySite=*/true);
     sites.balance(share);
     if (side == Split::test) {
         sites.holdOutAtLeastOne();
     }
-    StratumBalancer(samples, units, side, false).holdOutAtLeastOne();
+    StratumBalancer classes(samples, units, side, /*bySite=*/false);
+    classes.holdOutAtLeastOne();
 }
 
+/// Holds out the units that begin last at each site, but never all of them.
 void holdOutLatest(std::span<Sample> samples, std::vector<SplitUnit> units, Split side, double share)
 {
     std::map<std::string_view, Stratum> sites;
@@ -173,7 +191,8 @@ void holdOutLatest(std::span<Sample> samples, std::vector<SplitUnit> units, Spli
     for (const SplitUnit& unit : units) {
         Stratum& site = sites[samples[unit.samples.front()].site];
         const auto size = double(unit.samples.size());
-        if (site.heldOut < std::max(1.0, std::round(share * site.size)) && site.training() > size) {
+        const double wanted = std::max(1.0, std::round(share * site.size));
+        if (site.heldOut < wanted && site.training() > size) {
             site.heldOut += size;
             assignUnit(samples, unit, side);
         }
@@ -216,21 +235,32 @@ void applyGivenSplit(std::span<Sample> samples, std::span<const SplitUnit> units
     }
 }
 
+/// Returns true if the training data are empty, or hold a single class although the usable samples have more.
+bool lacksClassesToTrainOn(std::span<const Sample> samples)
+{
+    const auto first = std::ranges::find(samples, Split::training, &Sample::split);
+    if (first == samples.end()) {
+        return true;
+    }
+    const auto isOtherClass = [first](const Sample& each) {
+        return each.isUsable() && each.foundClass != first->foundClass;
+    };
+    return countClassesIn(samples, Split::training) < 2 && std::ranges::any_of(samples, isOtherClass);
+}
+
 /// Repairs a given split that cannot be used as it is, and says so.
 std::optional<DataWarning> repairGivenSplit(std::span<Sample> samples)
 {
     const auto moveAll = [samples](Split from, Split to) {
         for (Sample& sample : samples) {
-            sample.split = sample.split == from ? to : sample.split;
+            if (sample.split == from) {
+                sample.split = to;
+            }
         }
     };
     const bool hasTest = countClassesIn(samples, Split::test) > 0;
     const bool hasValidation = countClassesIn(samples, Split::validation) > 0;
-    const auto first = std::ranges::find(samples, Split::training, &Sample::split);
-    const bool hasOtherClass = first == samples.end() || std::ranges::any_of(samples, [first](const Sample& each) {
-                                   return each.isUsable() && each.foundClass != first->foundClass;
-                               });
-    if ((hasTest || hasValidation) && hasOtherClass && countClassesIn(samples, Split::training) < 2) {
+    if ((hasTest || hasValidation) && lacksClassesToTrainOn(samples)) {
         moveAll(Split::validation, Split::training);
         moveAll(Split::test, Split::training);
         const char* text = GOSSIP_TEXT(

@@ -8,6 +8,7 @@
 #include <span>
 #include <string_view>
 
+/// Divides a user's samples into training, validation and test data.
 namespace gossip::datasets {
 
 /// Returns a pseudo-random number that depends only on its arguments, and is the same on every computer.

@@ -23,11 +23,16 @@ constexpr double kCnnSecondsPerStepAndPixel = 36e-6;
 
 double estimateStudyCpuSeconds(const Scenario& scenario, const Dataset& data)
 {
-    // One site needs one of the three arms, and a given test set one of the five folds.
-    const double steps =
-        double(scenario.stop.steps) / (data.groupNames.size() < 2 ? 3.0 : 1.0) / (data.hasGivenTest ? 5.0 : 1.0);
+    auto steps = double(scenario.stop.steps);
+    if (data.groupNames.size() < 2) {
+        steps /= 3.0;  // One site needs only one of the three arms.
+    }
+    if (data.hasGivenTest) {
+        steps /= 5.0;  // A given test set replaces the five folds.
+    }
     if (isTable(data)) {
-        return steps * (scenario.model.id == kTableModel ? kSoftmaxSecondsPerStep : kMlpSecondsPerStep);
+        const double secondsPerStep = scenario.model.id == kTableModel ? kSoftmaxSecondsPerStep : kMlpSecondsPerStep;
+        return steps * secondsPerStep;
     }
     const double pixels = double(data.shape.height) * double(data.shape.width);
     if (scenario.model.backbone.empty()) {

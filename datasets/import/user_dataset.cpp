@@ -22,19 +22,20 @@ std::vector<SizeReport> countImageSizes(const std::vector<ImageMetadata>& metada
 {
     std::map<std::pair<int, int>, std::size_t> counts;
     for (const ImageMetadata& each : metadata) {
-        counts[{each.height, each.width}] += each.rejection.text.empty() ? 1 : 0;
+        if (each.rejection.text.empty()) {
+            ++counts[{each.height, each.width}];
+        }
     }
     std::vector<SizeReport> sizes;
     for (const auto& [size, count] : counts) {
-        if (count > 0) {
-            sizes.push_back({size.first, size.second, count});
-        }
+        sizes.push_back({.height = size.first, .width = size.second, .count = count});
     }
     std::stable_sort(sizes.begin(), sizes.end(),
                      [](const SizeReport& a, const SizeReport& b) { return a.count > b.count; });
     return sizes;
 }
 
+/// Gives the samples their content hashes, and a reason to those whose files could not be decoded.
 void applyDecoding(std::span<Sample> samples, const DecodedImages& decoded)
 {
     for (std::size_t i = 0; i < decoded.metadata.size(); ++i) {
@@ -52,7 +53,7 @@ void copyPixels(Dataset& data, const DecodedImages& decoded, std::span<const Sam
         split->pixels.reserve(split->count() * size);
     }
     for (std::size_t i = 0; i < samples.size(); ++i) {
-        if (samples[i].label >= 0) {
+        if (samples[i].isUsed()) {
             const auto image = std::span(decoded.pixels).subspan(i * size, size);
             std::vector<std::uint8_t>& pixels = samplesIn(data, samples[i].split).pixels;
             pixels.insert(pixels.end(), image.begin(), image.end());
@@ -70,27 +71,34 @@ std::string labelSourceOf(const Layout& layout)
     return column == layout.columns.end() ? layout.classPattern : column->name;
 }
 
-/// A wrong guess about the roles is the usual cause of a refusal, so it names them, and the question that is open.
+/// Lists the names that are not empty, or returns a dash if there are none.
+std::string nameListOrDash(std::set<std::string> names)
+{
+    names.erase("");
+    if (names.empty()) {
+        return "–";
+    }
+    return formatNameList(std::vector(names.begin(), names.end()));
+}
+
+/// Adds the assumed classes and sites and the open questions to an error, because a wrong guess is its usual cause.
 Error withAssumptions(Error refusal, const ImportReport& report)
 {
+    if (refusal.message.text.starts_with("dataset.")) {
+        return refusal;  // It is about a setting of the user's.
+    }
     std::set<std::string> classes;
     std::set<std::string> sites;
     for (const Sample& sample : report.samples) {
         classes.insert(sample.foundClass);
         sites.insert(sample.site);
     }
-    const auto listed = [](std::set<std::string> names) {
-        names.erase("");
-        return names.empty() ? "–" : formatNameList(std::vector(names.begin(), names.end()));
-    };
-    if (refusal.message.text.starts_with("dataset.")) {
-        return refusal;  // It is about a setting of the user's.
+    TextArgument classSource = labelSourceOf(report.layout);
+    if (classSource.text.empty()) {
+        classSource = translatable(GOSSIP_TEXT("the folders"));
     }
-    const std::string source = labelSourceOf(report.layout);
     refusal.message = {GOSSIP_TEXT("%1. Taken as classes: %2 (from %3). Taken as sites: %4."),
-                       {refusal.message, listed(classes),
-                        source.empty() ? translatable(GOSSIP_TEXT("the folders")) : TextArgument(source),
-                        listed(sites)}};
+                       {refusal.message, nameListOrDash(classes), classSource, nameListOrDash(sites)}};
     for (const Question& question : report.questions) {
         refusal.message = {GOSSIP_TEXT("%1 Still open: %2"), {refusal.message, question.text}};
     }
@@ -99,29 +107,35 @@ Error withAssumptions(Error refusal, const ImportReport& report)
 
 }  // namespace
 
+/// Finds the layout. The source is scanned again only if a setting that the scan depends on has changed.
 Result<void> UserSource::scan(const DatasetSpec& spec, const LoadProgress& progress)
 {
     const auto inputsOf = [](const DatasetSpec& each) {
         return std::tie(each.path, each.import.list, each.import.text, each.import.corrections);
     };
-    if (!(m_images || m_tables) || inputsOf(spec) != inputsOf(m_scannedWith)) {
-        *this = UserSource();
-        GOSSIP_TRY_ASSIGN(const Source source, openSource(spec.path, progress));
-        GOSSIP_TRY_ASSIGN(Corrections corrections,
-                          spec.import.corrections.empty() ? Corrections() : readCorrections(spec.import.corrections));
-        m_corrections = std::move(corrections);
-        if (source.holdsImages) {
-            GOSSIP_TRY_ASSIGN(ImageScan images, scanImages(source, spec));
-            m_images = std::move(images);
-            addNewImages(*m_images, m_corrections);
-        } else {
-            GOSSIP_TRY_ASSIGN(TableScan tables, scanTables(*source.tree, spec.import.text));
-            m_tables = std::move(tables);
-        }
-        m_unusedFiles = findUnusedFiles(source.tree->listing());
-        m_scannedWith = spec;
+    const bool hasScan = m_images || m_tables;
+    if (!hasScan || inputsOf(spec) != inputsOf(m_scannedWith)) {
+        GOSSIP_TRY(scanAnew(spec, progress));
     }
     m_layout = m_images ? layoutOf(*m_images, spec.import) : layoutOf(*m_tables, spec.import);
+    return {};
+}
+
+Result<void> UserSource::scanAnew(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    *this = UserSource();  // The results of all later steps depend on the scan.
+    GOSSIP_TRY_ASSIGN(const Source source, openSource(spec.path, progress));
+    if (!spec.import.corrections.empty()) {
+        GOSSIP_TRY_ASSIGN(m_corrections, readCorrections(spec.import.corrections));
+    }
+    if (source.holdsImages) {
+        GOSSIP_TRY_ASSIGN(m_images, scanImages(source, spec));
+        addNewImages(*m_images, m_corrections);
+    } else {
+        GOSSIP_TRY_ASSIGN(m_tables, scanTables(*source.tree, spec.import.text));
+    }
+    m_unusedFiles = findUnusedFiles(source.tree->listing());
+    m_scannedWith = spec;
     return {};
 }
 
@@ -135,8 +149,7 @@ Result<void> UserSource::decode(const DatasetSpec& spec, const LoadProgress& pro
     }
     m_decoded.reset();  // Two copies may not fit into memory.
     m_searchedClasses.clear();
-    GOSSIP_TRY_ASSIGN(DecodedImages decoded, decodeImages(*m_images->files, spec.path, spec.import, progress));
-    m_decoded = std::move(decoded);
+    GOSSIP_TRY_ASSIGN(m_decoded, decodeImages(*m_images->files, spec.path, spec.import, progress));
     m_decodedWith = spec.import;
     return {};
 }
@@ -148,9 +161,7 @@ Result<void> UserSource::findSimilar(const std::vector<Sample>& samples, const L
         classes.push_back(sample.isUsable() ? sample.site + "/" + sample.foundClass : std::string());
     }
     if (classes != m_searchedClasses) {
-        GOSSIP_TRY_ASSIGN(std::vector<SamplePair> similar,
-                          findSimilarImages(samples, *m_decoded, m_decodedWith.fit, progress));
-        m_similar = std::move(similar);
+        GOSSIP_TRY_ASSIGN(m_similar, findSimilarImages(samples, *m_decoded, m_decodedWith.fit, progress));
         m_searchedClasses = std::move(classes);
     }
     return {};
@@ -176,7 +187,7 @@ Result<Dataset> UserSource::buildCorrected(ImportReport& report, std::span<const
     const CorrectionCounts counts = applyCorrections(m_corrections, report, spec.import);
     Result<Dataset> data = buildDataset(report, similar, spec);
     if (data) {
-        data->doubts.corrections = counts;
+        data->warnings.corrections = counts;
     }
     return data;
 }
@@ -185,8 +196,8 @@ Result<LoadedData> UserSource::readImages(const DatasetSpec& spec, const LoadPro
 {
     GOSSIP_TRY_ASSIGN(ImageManifest found, manifestOf(*m_images, spec.import));
     if (m_images->listProblem.text.empty()) {  // Otherwise, the list may have been meant to give the classes.
-        takeOnlyClassAsGood(
-            std::span(found.manifest.samples).first(found.files->files().size() - m_images->added.size()), spec);
+        const std::size_t imagesInSource = found.files->files().size() - m_images->added.size();
+        takeOnlyClassAsGood(std::span(found.manifest.samples).first(imagesInSource), spec);
     }
     const std::string viewPattern = found.manifest.viewPattern;
     ImportReport report = reportOf(std::move(found.manifest), spec);
@@ -222,7 +233,10 @@ Result<LoadedData> UserSource::readTables(const DatasetSpec& spec)
 Result<LoadedData> UserSource::read(const DatasetSpec& spec, const LoadProgress& progress)
 {
     GOSSIP_TRY(scan(spec, progress));
-    return m_images ? readImages(spec, progress) : readTables(spec);
+    if (m_images) {
+        return readImages(spec, progress);
+    }
+    return readTables(spec);
 }
 
 bool UserSource::mixesTableFormats() const

@@ -39,6 +39,7 @@ public:
 
 private:
     Result<void> scan(const DatasetSpec& spec, const LoadProgress& progress);
+    Result<void> scanAnew(const DatasetSpec& spec, const LoadProgress& progress);
     Result<void> decode(const DatasetSpec& spec, const LoadProgress& progress);
     Result<void> findSimilar(const std::vector<Sample>& samples, const LoadProgress& progress);
     Result<LoadedData> readImages(const DatasetSpec& spec, const LoadProgress& progress);
@@ -54,7 +55,7 @@ private:
     std::optional<DataWarning> m_unusedFiles;
     ImportSpec m_decodedWith;
     std::optional<DecodedImages> m_decoded;
-    /// The class of each sample in the last search for similar images. It is empty for an unusable sample.
+    /// The site and class of each sample in the last search for similar images. It is empty for an unusable sample.
     std::vector<std::string> m_searchedClasses;
     std::vector<SamplePair> m_similar;
 };

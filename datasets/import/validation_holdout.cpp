@@ -21,8 +21,8 @@ std::vector<bool> drawHeldOut(const Dataset& data, const SplitSpec& split)
     using Member = std::tuple<int, std::uint64_t, std::size_t>;  // Site, random rank and index.
     std::vector<std::vector<Member>> classes(data.classNames.size());
     for (std::size_t i = 0; i < train.count(); ++i) {
-        classes[train.labels[i]].emplace_back(train.groups.empty() ? 0 : train.groups[i],
-                                              samplingRank(std::to_string(i), split.seed), i);
+        const int site = train.groups.empty() ? 0 : train.groups[i];
+        classes[train.labels[i]].emplace_back(site, samplingRank(std::to_string(i), split.seed), i);
     }
     std::erase_if(classes, [](const std::vector<Member>& members) { return members.size() < 2; });
     std::vector<bool> isHeldOut(train.count(), false);
@@ -34,7 +34,9 @@ std::vector<bool> drawHeldOut(const Dataset& data, const SplitSpec& split)
         const auto share = std::size_t(std::llround(split.validationShare * double(members.size())));
         const std::size_t wanted = std::clamp<std::size_t>(share, 1, members.size() - 1);
         for (std::size_t k = 0; k < wanted; ++k) {  // Even spacing gives each site its share.
-            isHeldOut[std::get<2>(members[(2 * k + 1) * members.size() / (2 * wanted)])] = true;
+            const std::size_t position = (2 * k + 1) * members.size() / (2 * wanted);
+            const auto [site, rank, image] = members[position];
+            isHeldOut[image] = true;
         }
     }
     return isHeldOut;
@@ -51,8 +53,10 @@ void moveHeldOutRows(std::vector<T>& from, std::vector<T>& to, std::size_t width
         const auto end = row + std::ptrdiff_t(width);
         if (isHeldOut[i]) {
             to.insert(to.end(), row, end);
+        } else if (kept == row) {  // No row has been held out yet, so this one stays in place.
+            kept = end;
         } else {
-            kept = kept == row ? end : std::copy(row, end, kept);
+            kept = std::copy(row, end, kept);
         }
     }
     from.erase(kept, from.end());

@@ -46,7 +46,7 @@ Result<Bytes> readSingleFile(const std::string& path)
     return readSourceFile(path);
 }
 
-/// Whether a path is a folder or an archive with files to try.
+/// Returns true if a path should be opened as a folder or an archive.
 bool isContainer(const std::string& path)
 {
     std::error_code unreadable;
@@ -63,8 +63,8 @@ bool isContainer(const std::string& path)
 /// Returns true if the samples have the model's input size. A model file's preprocessing may contradict its shape.
 bool matchesModelInput(const LabeledSamples& samples, const ModelFile& model)
 {
-    const std::size_t values = samples.count() * model.shape().size();
-    return (model.isTabular() ? samples.values.size() : samples.pixels.size()) == values;
+    const std::size_t size = model.isTabular() ? samples.values.size() : samples.pixels.size();
+    return size == samples.count() * model.shape().size();
 }
 
 /// Returns a warning for an image that is far darker or brighter than the training images, as when the lamp is off.
@@ -73,9 +73,12 @@ LocalizedText checkBrightness(const Bytes& pixels, const ModelFile& model)
     const auto average = [](const auto& values) {
         return std::accumulate(values.begin(), values.end(), 0.0) / double(values.size());
     };
-    // In dark-field inspection, a black image is usual. Elsewhere, it takes little further evidence.
-    const bool isBlank = std::ranges::max(pixels) < 16 || std::ranges::min(pixels) >= 240;
-    if (std::abs(average(pixels) - average(model.mean())) > (isBlank ? 1.0 : 6.0) * average(model.deviation())) {
+    // An all-black or all-white image gets a tighter limit. It is not always reported, because black images are normal
+    // in dark-field inspection.
+    const bool isAllBlack = std::ranges::max(pixels) < 16;
+    const bool isAllWhite = std::ranges::min(pixels) >= 240;
+    const double maxDeviations = isAllBlack || isAllWhite ? 1.0 : 6.0;
+    if (std::abs(average(pixels) - average(model.mean())) > maxDeviations * average(model.deviation())) {
         return {GOSSIP_TEXT("The image is far darker or brighter than the training images; check the lighting"), {}};
     }
     return {};
@@ -93,19 +96,35 @@ LocalizedText checkNotBlank(const Bytes& pixels, const ModelFile& model)
 
 Result<PreparedRows> prepareImage(const Bytes& content, const ModelFile& model)
 {
-    const std::string& known = model.preprocessing();
+    std::string preprocessing = model.preprocessing();
+    if (preprocessing.empty()) {
+        preprocessing = defaultPreprocessing(model.shape());
+    }
     LocalizedText warning;
     std::uint64_t hash = 0;
-    GOSSIP_TRY_ASSIGN(Bytes pixels, applyPreprocessing(known.empty() ? defaultPreprocessing(model.shape()) : known,
-                                                       content, &warning, {model.mean(), model.deviation()}, &hash));
+    GOSSIP_TRY_ASSIGN(Bytes pixels,
+                      applyPreprocessing(preprocessing, content, &warning, {model.mean(), model.deviation()}, &hash));
     if (warning.text.empty()) {
         warning = checkBrightness(pixels, model);
     }
     if (warning.text.empty()) {
         warning = checkNotBlank(pixels, model);
     }
-    return PreparedRows{
-        {.pixels = std::move(pixels), .labels = {0}, .contents = {hash}}, {0}, {LocalizedText()}, {warning}};
+    return PreparedRows{.samples = {.pixels = std::move(pixels), .labels = {0}, .contents = {hash}},
+                        .rowNumbers = {0},
+                        .rejections = {LocalizedText()},
+                        .warnings = {warning}};
+}
+
+Result<PreparedRows> prepareImageOrTable(const Bytes& content, const std::string& name, const ModelFile& model)
+{
+    if (!model.isTabular()) {
+        return prepareImage(content, model);
+    }
+    const TrainedModel& description = model.description();
+    const InputStatistics training{
+        .mean = model.mean(), .deviation = model.deviation(), .sites = description.sites, .site = description.site};
+    return applyTablePreprocessing(description.preprocessing, content, name, training);
 }
 
 /// Buffers predictions from several threads and releases them in file order.
@@ -129,7 +148,7 @@ public:
         }
         return next;
     }
-    /// Number of files; for the consuming thread only.
+    /// Returns the number of files taken so far. Only the thread that takes them may call this.
     [[nodiscard]] std::size_t takenCount() const { return m_taken; }
 
 private:
@@ -148,31 +167,36 @@ public:
         }
     }
 
-    /// Appends to \p ready a file that has no prediction, and a part that is complete.
+    /// Appends \p image to \p ready at once if it was rejected. After the last view of a part, appends its worst view.
     void add(const SamplePrediction& image, std::vector<SamplePrediction>& ready)
     {
         const View& view = m_views[image.file];
         Part& part = m_parts[view.part];
-        (image.rejection.text.empty() ? part.judged : ready).push_back(image);
-        if (--part.remaining > 0 && !view.part.empty()) {
-            return;
+        if (image.rejection.text.empty()) {
+            part.predicted.push_back(image);
+        } else {
+            ready.push_back(image);
         }
-        if (const std::vector<SamplePrediction> judged = std::exchange(part.judged, {}); !judged.empty()) {
-            ready.push_back(worstOf(judged));
+        --part.remaining;
+        // An image that belongs to no part has no other views to wait for.
+        const bool isComplete = part.remaining == 0 || view.part.empty();
+        if (isComplete && !part.predicted.empty()) {
+            ready.push_back(worstOf(part.predicted));
+            part.predicted = std::vector<SamplePrediction>();  // Unlike clear(), this frees the memory.
         }
     }
 
 private:
     struct Part {
-        std::size_t remaining = 0;
-        std::vector<SamplePrediction> judged;
+        std::size_t remaining = 0;  ///< The number of views that have not been added yet.
+        std::vector<SamplePrediction> predicted;
     };
 
-    [[nodiscard]] SamplePrediction worstOf(const std::vector<SamplePrediction>& judged) const
+    [[nodiscard]] SamplePrediction worstOf(const std::vector<SamplePrediction>& predicted) const
     {
-        SamplePrediction worst = std::ranges::max(judged, {}, &SamplePrediction::defectScore);
+        SamplePrediction worst = std::ranges::max(predicted, {}, &SamplePrediction::defectScore);
         std::set<std::string_view> names;
-        for (const SamplePrediction& each : judged) {
+        for (const SamplePrediction& each : predicted) {
             names.insert(m_views[each.file].name);
             if (worst.warning.text.empty() && !each.warning.text.empty()) {
                 worst.warning = {GOSSIP_TEXT("%1: %2"), {m_predictor.fileName(each.file), each.warning}};
@@ -198,18 +222,68 @@ std::string formatShortestFloat(float value)
     return {digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr};
 }
 
+int indexOfLargestProbability(const std::vector<float>& probabilities)
+{
+    return int(std::ranges::max_element(probabilities) - probabilities.begin());
+}
+
+int mostProbableDefectClass(std::vector<float> probabilities, int goodClass)
+{
+    probabilities[std::size_t(goodClass)] = -1.0F;
+    return indexOfLargestProbability(probabilities);
+}
+
+/// Returns one line with the columns of predictionCsvHeader(), without a line end.
+std::string predictionCsvLine(const Predictor& predictor, const SamplePrediction& prediction)
+{
+    const std::vector<std::string>& names = predictor.model().classNames();
+    std::string line = csvField(predictor.fileName(prediction.file)) + ',';
+    if (prediction.row != 0) {
+        line += std::to_string(prediction.row);
+    }
+    line += ',';
+    if (!prediction.rejection.text.empty()) {
+        // The class, its probability and the verdict stay empty, and so do all columns after the error.
+        const std::size_t columnsAfterError = names.size() + 3;
+        return line + ",,," + csvField(prediction.rejection.str()) + std::string(columnsAfterError, ',');
+    }
+    const auto label = std::size_t(prediction.answer.label);
+    line += csvField(names[label]) + ',' + formatShortestFloat(prediction.answer.probabilities[label]) + ',';
+    line += verdictText(prediction) + ',';  // The error column stays empty.
+    for (const float probability : prediction.answer.probabilities) {
+        line += ',' + formatShortestFloat(probability);
+    }
+    line += ',' + csvField(prediction.warning.str()) + ',';
+    if (prediction.verdict == Verdict::none) {
+        return line + ',';
+    }
+    line += formatShortest(prediction.defectScore) + ',';
+    if (prediction.threshold) {
+        line += formatShortest(*prediction.threshold);
+    }
+    return line;
+}
+
 }  // namespace
 
 void decideVerdict(SamplePrediction& prediction, int goodClass, std::optional<double> threshold)
 {
-    std::vector<float> candidates = prediction.answer.probabilities;
+    const std::vector<float>& probabilities = prediction.answer.probabilities;
     prediction.defectScore = defectScore(prediction.answer.logits, goodClass);
-    const bool isDefect = threshold ? prediction.defectScore >= *threshold
-                                    : std::ranges::max_element(candidates) - candidates.begin() != goodClass;
     prediction.threshold = threshold;
-    prediction.verdict = isDefect ? Verdict::defect : Verdict::good;
-    candidates[std::size_t(goodClass)] = -1.0F;
-    prediction.answer.label = isDefect ? int(std::ranges::max_element(candidates) - candidates.begin()) : goodClass;
+    bool isDefect = false;
+    if (threshold) {
+        isDefect = prediction.defectScore >= *threshold;
+    } else {
+        isDefect = indexOfLargestProbability(probabilities) != goodClass;
+    }
+    if (isDefect) {
+        prediction.verdict = Verdict::defect;
+        prediction.answer.label = mostProbableDefectClass(probabilities, goodClass);
+    } else {
+        prediction.verdict = Verdict::good;
+        prediction.answer.label = goodClass;
+    }
 }
 
 std::string verdictText(const SamplePrediction& prediction)
@@ -217,23 +291,30 @@ std::string verdictText(const SamplePrediction& prediction)
     if (prediction.verdict == Verdict::none) {
         return {};
     }
-    return std::string(prediction.verdict == Verdict::good ? "OK" : "NG") +
-           (prediction.warning.text.empty() ? "" : "?");
+    std::string text = prediction.verdict == Verdict::good ? "OK" : "NG";
+    if (!prediction.warning.text.empty()) {
+        text += '?';
+    }
+    return text;
 }
 
 /// A folder, an archive or a single file.
 struct Predictor::Source {
     std::string path;
-    std::unique_ptr<FileTree> tree;         ///< Null for a single file or a source that could not be opened.
-    LocalizedText openError;                ///< Why the source could not be opened.
-    std::vector<std::size_t> wanted = {0};  ///< Ascending indices into `tree`.
+    std::unique_ptr<FileTree> tree;          ///< Null for a single file or a source that could not be opened.
+    std::optional<LocalizedText> openError;  ///< Why the source could not be opened.
+    std::vector<std::size_t> wanted = {0};   ///< Ascending indices into `tree`.
 
     [[nodiscard]] Result<void> visit(std::span<const std::size_t> numbers, const ImageFiles::Visitor& visitor) const
     {
         if (tree) {
             return tree->visit(numbers, visitor);
         }
-        visitor(0, openError.text.empty() ? readSingleFile(path) : Result<Bytes>(Error{openError}));
+        if (openError) {
+            visitor(0, Error{*openError});
+        } else {
+            visitor(0, readSingleFile(path));
+        }
         return {};
     }
 };
@@ -241,8 +322,8 @@ struct Predictor::Source {
 Predictor::Predictor(ModelFilePtr model, const InspectionRule& rule) : m_model(std::move(model)), m_rule(rule)
 {
     const std::vector<std::string>& names = m_model->classNames();
-    m_goodClass = findGoodClass(names, rule.goodClass).value_or(-1);
-    m_rule.goodClass = m_goodClass < 0 ? std::string() : names[std::size_t(m_goodClass)];
+    m_goodClass = findGoodClass(names, rule.goodClass);
+    m_rule.goodClass = m_goodClass ? names[std::size_t(*m_goodClass)] : std::string();
 }
 
 Predictor::~Predictor() = default;
@@ -263,13 +344,15 @@ void Predictor::add(const std::string& path, const LoadProgress& progress)
         source->wanted.clear();
         for (std::size_t number = 0; number < files.size(); ++number) {
             const std::string& name = files[number].name;
-            if (m_model->isTabular() ? looksLikeTable(name) : looksLikeImage(name)) {
+            const bool suitsModel = m_model->isTabular() ? looksLikeTable(name) : looksLikeImage(name);
+            if (suitsModel) {
                 source->wanted.push_back(number);
-                m_files.push_back({m_sources.size(), number, (fs::path(path) / name).string()});
+                m_files.push_back(
+                    {.source = m_sources.size(), .number = number, .name = (fs::path(path) / name).string()});
             }
         }
     } else {
-        m_files.push_back({m_sources.size(), 0, path});
+        m_files.push_back({.source = m_sources.size(), .number = 0, .name = path});
     }
     m_sources.push_back(std::move(source));
 }
@@ -281,15 +364,44 @@ const std::string& Predictor::fileName(std::size_t file) const
 
 Result<PreparedRows> Predictor::preprocess(const Bytes& content, const std::string& name) const
 {
-    const TrainedModel& about = m_model->description();
-    const InputStatistics training{m_model->mean(), m_model->deviation(), about.sites, about.site};
-    Result<PreparedRows> rows = m_model->isTabular()
-                                    ? applyTablePreprocessing(about.preprocessing, content, name, training)
-                                    : prepareImage(content, *m_model);
+    Result<PreparedRows> rows = prepareImageOrTable(content, name, *m_model);
     if (rows && !matchesModelInput(rows->samples, *m_model)) {
         return error(GOSSIP_TEXT("the model's stored preprocessing does not match its input"));
     }
     return rows;
+}
+
+SamplePrediction Predictor::predictSample(std::size_t file, const PreparedRows& prepared, std::size_t number) const
+{
+    SamplePrediction prediction{.file = file, .row = prepared.rowNumbers[number]};
+    const bool isImage = prediction.row == 0;
+    if (isImage) {
+        prediction.contentHash = prepared.samples.contents.front();
+    }
+    if (number == 0) {
+        prediction.fileNotes = prepared.notes;
+    }
+    if (!prepared.rejections[number].text.empty()) {
+        prediction.rejection = prepared.rejections[number];
+        return prediction;
+    }
+    const SiteCalibration* site = prepared.sites.empty() ? nullptr : prepared.sites[number];
+    Prediction answer = m_model->predict(prepared.samples, number, site ? &site->scaling : nullptr);
+    if (!std::ranges::all_of(answer.probabilities, [](float each) { return std::isfinite(each); })) {
+        prediction.rejection = {GOSSIP_TEXT("the model's output is not a number; its training may have diverged"), {}};
+        return prediction;
+    }
+    prediction.answer = std::move(answer);
+    if (!prediction.answer.heat.empty()) {
+        prediction.heatMap = withHeatMap(prepared.samples.pixels, m_model->shape(), prediction.answer.heat);
+    }
+    prediction.warning = prepared.warnings[number];
+    if (m_goodClass) {
+        // Each site has its own threshold, unless the user has replaced the model's.
+        const bool usesSiteThreshold = site && m_rule.threshold == m_model->inspection().threshold;
+        decideVerdict(prediction, *m_goodClass, usesSiteThreshold ? site->threshold : m_rule.threshold);
+    }
+    return prediction;
 }
 
 std::vector<SamplePrediction> Predictor::predict(std::size_t file, const Result<PreparedRows>& prepared) const
@@ -297,35 +409,10 @@ std::vector<SamplePrediction> Predictor::predict(std::size_t file, const Result<
     if (!prepared) {
         return {{.file = file, .rejection = prepared.error().message}};
     }
-    std::vector<SamplePrediction> predictions(prepared->samples.count());
-    for (std::size_t number = 0; number < predictions.size(); ++number) {
-        SamplePrediction& prediction = predictions[number];
-        prediction.file = file;
-        prediction.row = prepared->rowNumbers[number];
-        prediction.contentHash = prediction.row == 0 ? prepared->samples.contents.front() : 0;
-        if (number == 0) {
-            prediction.fileNotes = prepared->notes;
-        }
-        if (!prepared->rejections[number].text.empty()) {
-            prediction.rejection = prepared->rejections[number];
-            continue;
-        }
-        const SiteCalibration* site = prepared->sites.empty() ? nullptr : prepared->sites[number];
-        Prediction answer = m_model->predict(prepared->samples, number, site ? &site->scaling : nullptr);
-        if (!std::ranges::all_of(answer.probabilities, [](float each) { return std::isfinite(each); })) {
-            prediction.rejection = {GOSSIP_TEXT("the model's output is not a number; its training may have diverged"),
-                                    {}};
-            continue;
-        }
-        prediction.answer = std::move(answer);
-        if (!prediction.answer.heat.empty()) {
-            prediction.heatMap = withHeatMap(prepared->samples.pixels, m_model->shape(), prediction.answer.heat);
-        }
-        prediction.warning = prepared->warnings[number];
-        if (m_goodClass >= 0) {
-            const bool followsSite = site && m_rule.threshold == m_model->inspection().threshold;
-            decideVerdict(prediction, m_goodClass, followsSite ? site->threshold : m_rule.threshold);
-        }
+    std::vector<SamplePrediction> predictions;
+    predictions.reserve(prepared->samples.count());
+    for (std::size_t number = 0; number < prepared->samples.count(); ++number) {
+        predictions.push_back(predictSample(file, *prepared, number));
     }
     return predictions;
 }
@@ -362,9 +449,11 @@ void Predictor::runPerFile(const Visitor& visitor) const
         if (!shouldContinue) {
             return;
         }
-        for (std::size_t place = 0; place < wanted.size() && !visited; ++place) {
-            if (!isRead[place]) {
-                reject(first + place, visited.error());
+        if (!visited) {  // The source failed partway, so its remaining files share that error.
+            for (std::size_t place = 0; place < wanted.size(); ++place) {
+                if (!isRead[place]) {
+                    reject(first + place, visited.error());
+                }
             }
         }
         first += wanted.size();
@@ -378,14 +467,19 @@ std::vector<View> Predictor::views() const
     const ViewRule& rule = m_model->description().views;
     std::vector<std::string_view> paths(m_files.size());
     std::ranges::transform(m_files, paths.begin(), [](const File& file) { return std::string_view(file.name); });
-    const auto found = findViews(paths, rule.count > 1 ? rule.pattern : "", m_model->classNames());
-    return found ? *found : std::vector<View>(paths.size());  // If a list gave the views, there is no pattern.
+    const std::string pattern = rule.count > 1 ? rule.pattern : "";
+    const auto found = findViews(paths, pattern, m_model->classNames());
+    if (!found) {  // If a list gave the views in training, there is no pattern to find them with.
+        return std::vector<View>(paths.size());
+    }
+    return *found;
 }
 
 void Predictor::run(const Visitor& visitor) const
 {
     if (m_model->isTabular() || m_model->description().views.count < 2) {
-        return runPerFile(visitor);
+        runPerFile(visitor);
+        return;
     }
     PartCollector parts(*this);
     runPerFile([&](const std::vector<SamplePrediction>& newest, std::size_t done) {
@@ -406,11 +500,10 @@ Result<LabeledSamples> Predictor::samplesOf(std::size_t file) const
         content = std::move(bytes);
         return false;
     });
-    if (!visited || !content) {
-        return visited ? content.error() : visited.error();
-    }
-    Result<PreparedRows> prepared = preprocess(*content, wanted.name);
-    return prepared ? Result<LabeledSamples>(std::move(prepared->samples)) : prepared.error();
+    GOSSIP_TRY(visited);
+    GOSSIP_TRY(content);
+    GOSSIP_TRY_ASSIGN(PreparedRows prepared, preprocess(*content, wanted.name));
+    return std::move(prepared.samples);
 }
 
 std::string predictionCsvHeader(const Predictor& predictor)
@@ -425,37 +518,23 @@ std::string predictionCsvHeader(const Predictor& predictor)
 
 std::string predictionCsvLines(const Predictor& predictor, const std::vector<SamplePrediction>& predictions)
 {
-    const std::vector<std::string>& names = predictor.model().classNames();
     std::string text;
     for (const SamplePrediction& prediction : predictions) {
-        const auto label = std::size_t(prediction.answer.label);
-        text += csvField(predictor.fileName(prediction.file)) + ',' +
-                (prediction.row == 0 ? "" : std::to_string(prediction.row)) + ',';
-        if (!prediction.rejection.text.empty()) {
-            text += ",,," + csvField(prediction.rejection.str()) + std::string(names.size() + 3, ',') + '\n';
-            continue;
-        }
-        text += csvField(names[label]) + ',' + formatShortestFloat(prediction.answer.probabilities[label]) + ',';
-        text += verdictText(prediction) + ',';
-        for (const float probability : prediction.answer.probabilities) {
-            text += ',' + formatShortestFloat(probability);
-        }
-        text += ',' + csvField(prediction.warning.str()) + ',';
-        if (prediction.verdict == Verdict::none) {
-            text += ",\n";
-        } else {
-            text += formatShortest(prediction.defectScore) + ',' +
-                    (prediction.threshold ? formatShortest(*prediction.threshold) : "") + '\n';
-        }
+        text += predictionCsvLine(predictor, prediction) + '\n';
     }
     return text;
 }
 
 Result<void> writeHeatMap(const SamplePrediction& prediction, const ImageShape& shape, const std::string& path)
 {
+    // The heat map has one plane per color, while PNG keeps the colors of each pixel together.
+    constexpr std::size_t kChannels = 3;
+    const std::size_t pixels = prediction.heatMap.size() / kChannels;
     Bytes interleaved(prediction.heatMap.size());
-    for (std::size_t i = 0; i < interleaved.size(); ++i) {
-        interleaved[i] = prediction.heatMap[i % 3 * (interleaved.size() / 3) + i / 3];
+    for (std::size_t pixel = 0; pixel < pixels; ++pixel) {
+        for (std::size_t channel = 0; channel < kChannels; ++channel) {
+            interleaved[pixel * kChannels + channel] = prediction.heatMap[channel * pixels + pixel];
+        }
     }
     png_image image{};
     image.version = PNG_IMAGE_VERSION;

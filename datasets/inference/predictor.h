@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -30,7 +31,7 @@ struct SamplePrediction {
     Prediction answer = {};           ///< Its label is the most probable of the classes that agree with the verdict.
     Verdict verdict = Verdict::none;  ///< `none` if no good class is known.
     double defectScore = 0.0;         ///< The log-odds of a defect; valid only with a verdict.
-    std::optional<double> threshold = {};  ///< The one that has decided. It is that of a row's own site.
+    std::optional<double> threshold = {};  ///< The threshold that was applied, which may be a site's own.
     /// Notes about the whole file, such as which sheet is read. Only its first prediction has them.
     std::vector<LocalizedText> fileNotes = {};
     std::vector<std::uint8_t> heatMap = {};  ///< The result of withHeatMap(); empty if the model gives none.
@@ -63,8 +64,8 @@ public:
     [[nodiscard]] const InspectionRule& rule() const { return m_rule; }
     [[nodiscard]] std::size_t fileCount() const { return m_files.size(); }
     [[nodiscard]] const std::string& fileName(std::size_t file) const;  ///< Includes the path.
-    [[nodiscard]] std::vector<View>
-    views() const;  ///< One for each file. It is empty if the file is no view of a part.
+    /// Returns one entry for each file. An entry is empty if its file is not a view of a part.
+    [[nodiscard]] std::vector<View> views() const;
 
     /// Receives the new predictions and the number of finished files. It returns false to stop.
     using Visitor = std::function<bool(const std::vector<SamplePrediction>& newest, std::size_t done)>;
@@ -88,10 +89,12 @@ private:
     /// An image is returned as one row with the number 0.
     [[nodiscard]] Result<PreparedRows> preprocess(const Bytes& content, const std::string& name) const;
     [[nodiscard]] std::vector<SamplePrediction> predict(std::size_t file, const Result<PreparedRows>& prepared) const;
+    [[nodiscard]] SamplePrediction predictSample(std::size_t file, const PreparedRows& prepared,
+                                                 std::size_t number) const;
 
     ModelFilePtr m_model;
     InspectionRule m_rule;
-    int m_goodClass = -1;
+    std::optional<int> m_goodClass;
     std::vector<std::unique_ptr<Source>> m_sources;
     std::vector<File> m_files;
 };

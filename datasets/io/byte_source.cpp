@@ -59,11 +59,11 @@ struct ByteSource::Impl {
     {
         std::span<std::uint8_t> room = bytes;
         while (!room.empty()) {
-            GOSSIP_TRY_ASSIGN(const bool more, refill());
-            if (!more && memberEnded) {
+            GOSSIP_TRY_ASSIGN(const bool hasInput, refill());
+            if (!hasInput && memberEnded) {
                 break;
             }
-            if (!more) {
+            if (!hasInput) {
                 return error(GOSSIP_TEXT("%1 has truncated gzip data; copy or download it again"), {path});
             }
             const Inflater::Status status = inflater->inflate(input, room);
@@ -100,10 +100,10 @@ Result<std::unique_ptr<ByteSource>> ByteSource::open(const std::string& path)
     }
     std::array<char, 2> start{};
     impl->file.read(start.data(), start.size());
-    const bool gzip = start[0] == '\x1f' && start[1] == '\x8b';
+    const bool isGzip = start[0] == '\x1f' && start[1] == '\x8b';
     impl->file.clear();  // The file may be shorter than two bytes.
     impl->file.seekg(0);
-    if (gzip && !impl->inflater.emplace().isReady()) {
+    if (isGzip && !impl->inflater.emplace().isReady()) {
         return error(GOSSIP_TEXT("Not enough memory to read %1"), {path});
     }
     return std::unique_ptr<ByteSource>(new ByteSource(std::move(impl)));
@@ -111,7 +111,10 @@ Result<std::unique_ptr<ByteSource>> ByteSource::open(const std::string& path)
 
 Result<std::size_t> ByteSource::read(std::span<std::uint8_t> bytes)
 {
-    return m_impl->inflater ? m_impl->readCompressed(bytes) : m_impl->readPlain(bytes);
+    if (m_impl->inflater) {
+        return m_impl->readCompressed(bytes);
+    }
+    return m_impl->readPlain(bytes);
 }
 
 std::uint64_t ByteSource::maxContentSize() const

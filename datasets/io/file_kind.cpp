@@ -25,7 +25,7 @@ constexpr const char* kOtherData =
 struct FileSignature {
     std::string_view bytes;
     const char* refusal;
-    const char* format = "";
+    const char* format = nullptr;  ///< Null if the refusal does not name the format.
 };
 
 constexpr auto kFileSignatures = std::to_array<FileSignature>({
@@ -49,16 +49,26 @@ Result<FileKind> kindOfZipFile(const std::string& path)
 {
     constexpr std::size_t kMaxDocumentEntries = 10000;
     const auto archive = ZipArchive::open(path, kMaxDocumentEntries);
-    if (archive && isWorkbookArchive(**archive)) {
+    if (!archive) {
+        return FileKind::zip;  // The reason is reported when the archive is listed.
+    }
+    if (isWorkbookArchive(**archive)) {
         return FileKind::table;
     }
     const auto marksDocument = [](const ZipEntry& entry) {
         return entry.name == "[Content_Types].xml" || entry.name == "META-INF/manifest.xml";
     };
-    if (archive && std::ranges::any_of((*archive)->entries(), marksDocument)) {
+    if (std::ranges::any_of((*archive)->entries(), marksDocument)) {
         return error(kOtherDocument, {path});
     }
     return FileKind::zip;
+}
+
+/// Returns true if the first block of a file is a tar header, which is binary and has a magic word at a fixed offset.
+bool startsWithTarHeader(std::string_view head)
+{
+    constexpr std::size_t kMagicOffset = 257;
+    return head.find('\0') != std::string_view::npos && head.find("ustar", kMagicOffset) == kMagicOffset;
 }
 
 }  // namespace
@@ -70,31 +80,34 @@ std::optional<Error> refusalOfContent(std::span<const std::uint8_t> bytes, const
         return error(GOSSIP_TEXT("%1 is empty; copy, download or save it again"), {source});
     }
     for (const auto& [start, refusal, format] : kFileSignatures) {
-        if (head.starts_with(start)) {
-            return *format == '\0' ? error(refusal, {source}) : error(refusal, {source, format});
+        if (!head.starts_with(start)) {
+            continue;
         }
+        if (format == nullptr) {
+            return error(refusal, {source});
+        }
+        return error(refusal, {source, format});
     }
     return std::nullopt;
 }
 
 bool isWorkbookArchive(const ZipArchive& archive)
 {
-    return std::ranges::count(archive.entries(), std::string_view("xl/workbook.xml"), &ZipEntry::name) > 0;
+    return std::ranges::any_of(archive.entries(),
+                               [](const ZipEntry& entry) { return entry.name == "xl/workbook.xml"; });
 }
 
 Result<FileKind> kindOfFile(const std::string& path)
 {
-    constexpr std::size_t kTarMagicOffset = 257;
     if (std::error_code unreadable; std::filesystem::is_directory(path, unreadable)) {
         return FileKind::folder;
     }
-    const auto file = ByteSource::open(path);
+    GOSSIP_TRY_ASSIGN(const auto file, ByteSource::open(path));
     std::array<std::uint8_t, 512> bytes{};
-    GOSSIP_TRY_ASSIGN(const std::size_t got, file ? (*file)->read(bytes) : file.error());
+    GOSSIP_TRY_ASSIGN(const std::size_t got, file->read(bytes));
     const std::string_view head(reinterpret_cast<const char*>(bytes.data()), got);
     const std::string extension = lowercaseExtension(path);
-    const bool hasZeros = head.find('\0') != std::string_view::npos;
-    if (hasZeros && head.find("ustar", kTarMagicOffset) == kTarMagicOffset) {
+    if (startsWithTarHeader(head)) {
         return FileKind::tar;
     }
     if (looksLikeImage(path)) {
@@ -103,13 +116,15 @@ Result<FileKind> kindOfFile(const std::string& path)
     if (std::optional<Error> refusal = refusalOfContent(std::span(bytes).first(got), path)) {
         return *refusal;
     }
-    if (head.starts_with("PK\3\4") || head.starts_with("PK\5\6") || extension == "zip") {
+    const bool hasZipSignature = head.starts_with("PK\3\4") || head.starts_with("PK\5\6");
+    if (hasZipSignature || extension == "zip") {
         return kindOfZipFile(path);
     }
     if (extension == "tar" || extension == "tgz" || toLowerAscii(path).ends_with(".tar.gz")) {
         return FileKind::tar;
     }
-    if (!hasZeros || looksLikeTable(path) || extension == "txt") {
+    const bool looksLikeText = head.find('\0') == std::string_view::npos;
+    if (looksLikeText || looksLikeTable(path) || extension == "txt") {
         return FileKind::table;
     }
     return error(GOSSIP_TEXT("%1 is in an unsupported format; choose a folder, an archive (zip, tar, tar.gz) or a "

@@ -27,30 +27,43 @@ std::string replaceNonAscii(std::string name)
     return name;
 }
 
+/// Converts the names that are not valid UTF-8. They are decoded as the lines of one text, because a single name is too
+/// short to reveal its encoding. If that fails, question marks replace their non-ASCII bytes.
+void decodeLegacyNames(std::vector<std::string>& names, const std::string& source)
+{
+    std::vector<std::string*> legacyNames;
+    std::string lines;
+    for (std::string& name : names) {
+        if (validUtf8Length(name) < name.size()) {
+            std::replace(name.begin(), name.end(), '\n', '?');
+            lines += name + '\n';
+            legacyNames.push_back(&name);
+        }
+    }
+    if (legacyNames.empty()) {
+        return;
+    }
+    const std::span bytes(reinterpret_cast<const std::uint8_t*>(lines.data()), lines.size());
+    const Result<std::string> decoded = decodeText(bytes, "auto", source);
+    if (!decoded || std::ranges::count(*decoded, '\n') != std::ssize(legacyNames)) {
+        for (std::string* name : legacyNames) {
+            *name = replaceNonAscii(*name);
+        }
+        return;
+    }
+    std::string_view rest = *decoded;
+    for (std::string* name : legacyNames) {
+        const std::size_t end = rest.find('\n');
+        *name = rest.substr(0, end);
+        rest.remove_prefix(end + 1);
+    }
+}
+
 }  // namespace
 
 void normalizeNames(std::vector<std::string>& names, const std::string& source)
 {
-    std::string unknown;  // The names that are not valid UTF-8, one per line.
-    std::vector<std::size_t> which;
-    for (std::size_t i = 0; i < names.size(); ++i) {
-        if (validUtf8Length(names[i]) < names[i].size()) {
-            std::replace(names[i].begin(), names[i].end(), '\n', '?');
-            unknown += names[i] + '\n';
-            which.push_back(i);
-        }
-    }
-    if (!which.empty()) {
-        const std::span bytes(reinterpret_cast<const std::uint8_t*>(unknown.data()), unknown.size());
-        const Result<std::string> decoded = decodeText(bytes, "auto", source);
-        std::string_view rest = decoded ? std::string_view(*decoded) : std::string_view();
-        const bool whole = std::size_t(std::count(rest.begin(), rest.end(), '\n')) == which.size();
-        for (const std::size_t i : which) {
-            const std::size_t end = rest.find('\n');
-            names[i] = whole ? std::string(rest.substr(0, end)) : replaceNonAscii(names[i]);
-            rest.remove_prefix(whole ? end + 1 : 0);
-        }
-    }
+    decodeLegacyNames(names, source);
     for (std::string& name : names) {
         name = truncateForDisplay(normalizeNfc(name), std::numeric_limits<std::size_t>::max());
     }
@@ -67,22 +80,24 @@ bool isJunkFileName(std::string_view name)
 bool looksLikeImage(std::string_view name)
 {
     // Includes unsupported phone and camera formats, because skipping those files silently would mislead the user.
-    static constexpr auto kEndings = std::to_array<std::string_view>(
+    static constexpr auto kExtensions = std::to_array<std::string_view>(
         {"jpg", "jpeg",  "jpe", "jfif", "pjp",  "pjpeg", "png", "bmp",  "dib", "pgm", "ppm", "pbm", "pnm",
          "tif", "tiff",  "gif", "webp", "heic", "heif",  "hif", "avif", "jp2", "j2k", "jxl", "dng", "cr2",
          "cr3", "nef",   "arw", "tga",  "orf",  "rw2",   "raf", "raw",  "jpf", "jpx", "j2c", "jxr", "jls",
          "dcm", "dicom", "psd", "exr",  "fits", "pfm",   "pam", "qoi",  "btf", "apng"});
     name = fileNameOf(name);
     // Some programs write images without an extension: "0012" counts as an image, "README" does not.
-    const bool number = std::ranges::all_of(name, isAsciiDigit);
-    return number || isOneOf(lowercaseExtension(name), kEndings);
+    const bool isNumber = std::ranges::all_of(name, isAsciiDigit);
+    return isNumber || isOneOf(lowercaseExtension(name), kExtensions);
 }
 
 bool looksLikeTable(std::string_view name)
 {
-    static constexpr auto kEndings = std::to_array<std::string_view>({"csv", "tsv", "xlsx", "xlsm"});
-    name.remove_suffix(lowercaseExtension(name) == "gz" ? 3 : 0);
-    return isOneOf(lowercaseExtension(name), kEndings);
+    static constexpr auto kExtensions = std::to_array<std::string_view>({"csv", "tsv", "xlsx", "xlsm"});
+    if (lowercaseExtension(name) == "gz") {
+        name.remove_suffix(std::string_view(".gz").size());
+    }
+    return isOneOf(lowercaseExtension(name), kExtensions);
 }
 
 std::string_view folderPartOf(std::string_view path)

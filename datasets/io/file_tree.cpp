@@ -26,35 +26,56 @@ std::optional<std::string> sanitizeEntryPath(std::string name, bool allowBacksla
         if (isJunkFileName(part)) {  // Also matches "..".
             return std::nullopt;
         }
-        tidy.append(tidy.empty() ? "" : "/").append(part);
+        if (!tidy.empty()) {
+            tidy += '/';
+        }
+        tidy += part;
     }
-    return tidy.empty() ? std::nullopt : std::optional(tidy);
+    if (tidy.empty()) {
+        return std::nullopt;
+    }
+    return tidy;
 }
 
-/// Takes out the subfolders that hold a study, a run or a comparison, because their tables are results and not data.
-void removeResultFolders(FileListing& listing)
+using FolderSet = std::set<std::string, std::less<>>;  ///< Each path ends with a slash.
+
+/// Returns the subfolders that hold a study, a run or a comparison.
+FolderSet findResultFolders(const FileListing& listing)
 {
     const auto has = [&listing](const std::string& name) {
         return std::ranges::binary_search(listing.otherFiles, name) ||
                std::ranges::binary_search(listing.files, name, {}, &TreeFile::name);
     };
-    std::set<std::string, std::less<>> folders;
+    FolderSet folders;
     for (const std::string& name : listing.otherFiles) {
-        const std::string folder = name.substr(0, name.rfind('/') + 1);
-        if (name.ends_with("/scenario.json") ? has(folder + "study.json") || has(folder + "metrics.csv")
-                                             : name.ends_with("/experiment.json") && has(folder + "runs.csv")) {
+        const std::string folder(folderPartOf(name));
+        const bool marksStudyOrRun =
+            name.ends_with("/scenario.json") && (has(folder + "study.json") || has(folder + "metrics.csv"));
+        const bool marksComparison = name.ends_with("/experiment.json") && has(folder + "runs.csv");
+        if (marksStudyOrRun || marksComparison) {
             folders.insert(folder);
         }
     }
-    const auto isResult = [&folders](std::string_view name) {
-        std::size_t slash = name.find('/');
-        while (slash != std::string_view::npos && !folders.contains(name.substr(0, slash + 1))) {
-            slash = name.find('/', slash + 1);
+    return folders;
+}
+
+/// Returns true if the file \p path lies in or below one of the \p folders.
+bool isInAnyFolder(std::string_view path, const FolderSet& folders)
+{
+    for (std::size_t slash = path.find('/'); slash != std::string_view::npos; slash = path.find('/', slash + 1)) {
+        if (folders.contains(path.substr(0, slash + 1))) {
+            return true;
         }
-        return slash != std::string_view::npos;
-    };
-    std::erase_if(listing.otherFiles, isResult);
-    std::erase_if(listing.files, [&isResult](const TreeFile& file) { return isResult(file.name); });
+    }
+    return false;
+}
+
+/// Removes the folders that this program has written, because their tables are results and not data.
+void removeResultFolders(FileListing& listing)
+{
+    const FolderSet folders = findResultFolders(listing);
+    std::erase_if(listing.otherFiles, [&](const std::string& name) { return isInAnyFolder(name, folders); });
+    std::erase_if(listing.files, [&](const TreeFile& file) { return isInAnyFolder(file.name, folders); });
 }
 
 }  // namespace
@@ -64,14 +85,20 @@ Error fileTooLargeError()
     return error(GOSSIP_TEXT("it is larger than %1 bytes"), {std::to_string(kMaxSourceFileBytes)});
 }
 
-Result<void> ListingBuilder::addFile(const std::string& place, std::uint64_t bytes, std::int64_t modifiedNs,
+Error tooManyFilesError()
+{
+    return error(GOSSIP_TEXT("There are more than %1 files; choose a folder that contains only the images"),
+                 {std::to_string(kMaxEntries)});
+}
+
+Result<void> ListingBuilder::addFile(const std::string& path, std::uint64_t bytes, std::int64_t modifiedNs,
                                      std::size_t entry, std::int64_t changeTime)
 {
     if (m_entries.size() >= kMaxEntries) {
-        return error(GOSSIP_TEXT("There are more than %1 files; choose a folder that contains only the images"),
-                     {std::to_string(kMaxEntries)});
+        return tooManyFilesError();
     }
-    m_entries.push_back({place, bytes, modifiedNs, entry, changeTime});
+    m_entries.push_back(
+        {.name = path, .bytes = bytes, .modifiedNs = modifiedNs, .entry = entry, .changeTime = changeTime});
     return {};
 }
 
@@ -87,10 +114,13 @@ FileListing ListingBuilder::finish(const std::string& source, bool allowBackslas
     listing.folderErrors = std::move(m_folderErrors);
     for (std::size_t i = 0; i < names.size(); ++i) {
         std::optional<std::string> name = sanitizeEntryPath(std::move(names[i]), allowBackslashes);
-        if (name && (looksLikeImage(*name) || looksLikeTable(*name))) {
+        if (!name) {
+            continue;
+        }
+        if (looksLikeImage(*name) || looksLikeTable(*name)) {
             m_entries[i].name = std::move(*name);
             listing.files.push_back(std::move(m_entries[i]));
-        } else if (name) {
+        } else {
             listing.otherFiles.push_back(std::move(*name));
         }
     }
@@ -108,19 +138,24 @@ Result<std::unique_ptr<FileTree>> openFileTree(const std::string& path, const Lo
     if (kind == FileKind::image || kind == FileKind::table) {
         return error(GOSSIP_TEXT("%1 is a single image; choose the folder that contains the class folders"), {path});
     }
-    return kind == FileKind::zip   ? openZipTree(path)
-           : kind == FileKind::tar ? openTarTree(path, progress)
-                                   : openFolderTree(path, progress);
+    if (kind == FileKind::zip) {
+        return openZipTree(path);
+    }
+    if (kind == FileKind::tar) {
+        return openTarTree(path, progress);
+    }
+    return openFolderTree(path, progress);
 }
 
 Result<std::vector<std::uint8_t>> readTreeFile(const FileTree& tree, std::size_t number)
 {
     Result<std::vector<std::uint8_t>> content = std::vector<std::uint8_t>();
-    const Result<void> visited = tree.visit(std::span(&number, 1), [&](std::size_t, auto bytes) {
+    const auto keepContent = [&content](std::size_t, Result<std::vector<std::uint8_t>> bytes) {
         content = std::move(bytes);
         return true;
-    });
-    return visited ? std::move(content) : visited.error();
+    };
+    GOSSIP_TRY(tree.visit(std::span(&number, 1), keepContent));
+    return content;
 }
 
 }  // namespace gossip::datasets

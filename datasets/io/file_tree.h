@@ -69,9 +69,9 @@ std::unique_ptr<FileTree> openSingleFile(const std::string& folder, const std::s
 class ListingBuilder {
 public:
     /// Adds a file. Fails if there are more than kMaxEntries entries.
-    /// \param place  Raw path in the container, in any encoding.
+    /// \param path  Raw path in the container, in any encoding.
     /// \param entry  See TreeFile::entry.
-    Result<void> addFile(const std::string& place, std::uint64_t bytes, std::int64_t modifiedNs, std::size_t entry,
+    Result<void> addFile(const std::string& path, std::uint64_t bytes, std::int64_t modifiedNs, std::size_t entry,
                          std::int64_t changeTime = 0);
     void addFolderError(LocalizedText why) { m_folderErrors.push_back(std::move(why)); }
     /// Normalizes and sorts the names and returns the listing.
@@ -89,5 +89,8 @@ Result<std::vector<std::uint8_t>> readSourceFile(const std::string& path);
 
 /// Returns the error for a file larger than kMaxSourceFileBytes. The message does not include the file name.
 Error fileTooLargeError();
+
+/// Returns the error for a source with more than kMaxEntries files.
+Error tooManyFilesError();
 
 }  // namespace gossip::datasets

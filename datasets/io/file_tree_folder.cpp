@@ -24,7 +24,10 @@ std::int64_t modificationTimeNs(const fs::path& path)
 {
     std::error_code vanished;
     const fs::file_time_type time = fs::last_write_time(path, vanished);
-    return vanished ? 0 : std::chrono::nanoseconds(std::chrono::file_clock::to_sys(time).time_since_epoch()).count();
+    if (vanished) {
+        return 0;
+    }
+    return std::chrono::nanoseconds(std::chrono::file_clock::to_sys(time).time_since_epoch()).count();
 }
 
 /// Lists a folder recursively. Names are kept as the raw bytes that the system returns.
@@ -43,8 +46,8 @@ private:
         std::error_code failure;
         const fs::path real = fs::canonical(m_root / folder, failure);
         // A link to an ancestor folder would cause endless recursion.
-        const bool loop = std::find(m_ancestors.begin(), m_ancestors.end(), real) != m_ancestors.end();
-        if (loop || m_ancestors.size() >= kMaxFolderDepth) {
+        const bool isCycle = std::find(m_ancestors.begin(), m_ancestors.end(), real) != m_ancestors.end();
+        if (isCycle || m_ancestors.size() >= kMaxFolderDepth) {
             return {};
         }
         fs::directory_iterator entries(m_root / folder, failure);
@@ -64,24 +67,27 @@ private:
         return {};
     }
 
-    Result<void> addEntry(const fs::directory_entry& entry, const fs::path& place)
+    Result<void> addEntry(const fs::directory_entry& entry, const fs::path& relativePath)
     {
-        if (++m_seen > kMaxEntries) {  // Folders count too, because links can multiply them.
-            return error(GOSSIP_TEXT("There are more than %1 files; choose a folder that contains only the images"),
-                         {std::to_string(kMaxEntries)});
+        ++m_seen;  // Folders count too, because links can multiply them.
+        if (m_seen > kMaxEntries) {
+            return tooManyFilesError();
         }
         if (m_seen % kFolderCancelCheckInterval == 0 && m_progress && !m_progress(0.0)) {
             return loadCancelled();
         }
         std::error_code vanished;
         if (entry.is_directory(vanished)) {
-            return isJunkFileName(place.filename().string()) ? Result<void>() : enter(place);
+            if (isJunkFileName(relativePath.filename().string())) {
+                return {};
+            }
+            return enter(relativePath);
         }
         const std::uint64_t bytes = entry.file_size(vanished);  // Fails for special files.
         if (vanished) {
             return {};
         }
-        filePaths.push_back(place.generic_string());
+        filePaths.push_back(relativePath.generic_string());
         return builder.addFile(filePaths.back(), bytes, modificationTimeNs(entry.path()), filePaths.size() - 1,
                                platform::changeTime(entry.path().string()));
     }
@@ -94,10 +100,10 @@ private:
 
 class FolderTree : public FileTree {
 public:
-    FolderTree(std::string root, std::vector<std::string> places, FileListing listing)
+    FolderTree(std::string root, std::vector<std::string> filePaths, FileListing listing)
         : FileTree(std::move(listing)),
           m_root(std::move(root)),
-          m_filePaths(std::move(places))
+          m_filePaths(std::move(filePaths))
     {}
 
     Result<void> visit(std::span<const std::size_t> wanted, const ImageFiles::Visitor& visitor) const override
@@ -139,7 +145,8 @@ std::unique_ptr<FileTree> openSingleFile(const std::string& folder, const std::s
     normalizeNames(name, path.string());
     std::error_code vanished;  // Reading the file reports it.
     FileListing listing;
-    listing.files.push_back({name.front(), fs::file_size(path, vanished), modificationTimeNs(path)});
+    listing.files.push_back(
+        {.name = name.front(), .bytes = fs::file_size(path, vanished), .modifiedNs = modificationTimeNs(path)});
     return std::make_unique<FolderTree>(folder, std::vector{file}, std::move(listing));
 }
 

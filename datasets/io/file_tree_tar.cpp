@@ -13,7 +13,8 @@ namespace {
 
 constexpr std::size_t kTarCancelCheckInterval = 256;  ///< Number of files between checks for cancellation.
 
-constexpr TarLimits kUserTarLimits{std::int64_t(kMaxEntries), std::int64_t(kMaxArchiveContentBytes)};
+constexpr TarLimits kUserTarLimits{.entries = std::int64_t(kMaxEntries),
+                                   .content = std::int64_t(kMaxArchiveContentBytes)};
 
 /// A tar archive has no index, so it is scanned once to list its files and again to read them.
 class TarTree : public FileTree {
@@ -28,14 +29,14 @@ public:
         }
         GOSSIP_TRY_ASSIGN(const auto archive, TarReader::open(m_path, kUserTarLimits));
         std::size_t entry = 0;
-        for (const auto& [place, number] : numbers) {
-            for (; entry <= place; ++entry) {
-                const Result<std::optional<TarEntry>> next = archive->nextEntry();
-                if (!next || !*next) {
-                    return next ? error(GOSSIP_TEXT("%1 was changed while it was read"), {m_path}) : next.error();
+        for (const auto& [position, number] : numbers) {
+            for (; entry <= position; ++entry) {
+                GOSSIP_TRY_ASSIGN(const std::optional<TarEntry> next, archive->nextEntry());
+                if (!next) {
+                    return error(GOSSIP_TEXT("%1 was changed while it was read"), {m_path});
                 }
             }
-            if (!visitor(number, content(*archive, m_listing.files[number].bytes))) {
+            if (!visitor(number, readCurrentFile(*archive, m_listing.files[number].bytes))) {
                 break;
             }
         }
@@ -43,7 +44,7 @@ public:
     }
 
 private:
-    static Result<std::vector<std::uint8_t>> content(TarReader& archive, std::uint64_t size)
+    static Result<std::vector<std::uint8_t>> readCurrentFile(TarReader& archive, std::uint64_t size)
     {
         if (size > kMaxSourceFileBytes) {
             return fileTooLargeError();
@@ -82,8 +83,8 @@ Result<std::unique_ptr<FileTree>> openTarTree(const std::string& path, const Loa
         if (!next) {
             break;
         }
-        if (const TarEntry& found = *next; !found.folder) {
-            GOSSIP_TRY(builder.addFile(found.path, found.size, found.modifiedNs, entry, changeTime));
+        if (!next->isFolder) {
+            GOSSIP_TRY(builder.addFile(next->path, next->size, next->modifiedNs, entry, changeTime));
         }
     }
     return std::unique_ptr<FileTree>(std::make_unique<TarTree>(path, builder.finish(path)));

@@ -48,10 +48,10 @@ Result<std::unique_ptr<FileTree>> openZipTree(const std::string& path)
     ListingBuilder builder;
     for (std::size_t i = 0; i < entries.size(); ++i) {
         const ZipEntry& entry = entries[i];
-        if (entry.link || entry.name.ends_with('/')) {
+        if (entry.isLink || entry.name.ends_with('/')) {
             continue;
         }
-        // The checksum serves as the fraction of the second, which tells the versions of a file apart.
+        // Zip stores only whole seconds. The checksum serves as the fraction, so that a changed file gets a new time.
         constexpr std::int64_t kSecondNs = 1'000'000'000;
         const std::int64_t modifiedNs = entry.modifiedS * kSecondNs + entry.checksum % kSecondNs;
         GOSSIP_TRY(builder.addFile(std::string(entry.name), entry.size, modifiedNs, i));

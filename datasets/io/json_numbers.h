@@ -3,6 +3,7 @@
 
 #include <cstdint>
 
+/// Reads numbers from JSON that may have been tampered with.
 namespace gossip::datasets {
 
 /// Returns a non-negative integer from untrusted JSON. Throws the library's exception for any other type. The library's

@@ -5,6 +5,7 @@
 
 #include <memory>
 
+/// Finds images again from their stored locations, which may lie in several folders and archives.
 namespace gossip::datasets {
 
 /// Where an image was when it was last seen.

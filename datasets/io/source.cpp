@@ -22,11 +22,13 @@ std::size_t countImagesIn(const FileTree& tree)
 /// Returns true if a cell at the beginning of a text file ends with the extension of an image.
 bool mentionsImages(const std::string& path)
 {
-    std::string head(16384, '\0');
+    constexpr std::size_t kHeadBytes = 16384;
+    std::string head(kHeadBytes, '\0');
     std::ifstream(path, std::ios::binary).read(head.data(), std::ssize(head));
     std::erase(head, '\0');
-    std::ranges::replace_if(
-        head, [](char c) { return std::string_view(",;\t\r\n\"").find(c) != std::string_view::npos; }, '/');
+    // With a slash in place of each delimiter, pathComponents() splits the text into its cells.
+    const auto isDelimiter = [](char c) { return std::string_view(",;\t\r\n\"").find(c) != std::string_view::npos; };
+    std::ranges::replace_if(head, isDelimiter, '/');
     return std::ranges::any_of(pathComponents(head), [](std::string_view cell) {
         return !lowercaseExtension(cell).empty() && looksLikeImage(cell);
     });
@@ -36,15 +38,47 @@ Result<Source> openTableOrList(const std::filesystem::path& path, const LoadProg
 {
     const std::string folder = path.has_parent_path() ? path.parent_path().string() : ".";
     const std::string file = path.filename().string();
-    std::shared_ptr<const FileTree> alone = openSingleFile(folder, file);
-    const std::string name = alone->listing().files.front().name;
+    std::shared_ptr<const FileTree> singleFile = openSingleFile(folder, file);
+    const std::string name = singleFile->listing().files.front().name;
     if (mentionsImages(path.string())) {
         GOSSIP_TRY_ASSIGN(std::unique_ptr<FileTree> tree, openFolderTree(folder, progress));
         if (countImagesIn(*tree) > 0) {
-            return Source{std::move(tree), true, name};
+            return Source{.tree = std::move(tree), .holdsImages = true, .chosenFile = name};
         }
     }
-    return Source{std::move(alone), false, name};
+    return Source{.tree = std::move(singleFile), .holdsImages = false, .chosenFile = name};
+}
+
+std::vector<std::string> findNestedArchives(const FileListing& listing)
+{
+    const std::set<std::string> extensions{"zip", "tar", "tgz", "gz", "7z", "rar", "xz", "bz2", "zst", "lzh"};
+    std::vector<std::string> archives;
+    for (const std::string& name : listing.otherFiles) {
+        if (extensions.contains(lowercaseExtension(name))) {
+            archives.push_back(name);
+        }
+    }
+    return archives;
+}
+
+/// Returns one example of each type of unused file that may hold data. With more, a single list could go unnoticed
+/// among thousands of annotations.
+std::vector<std::string> examplesOfUnusedData(const FileListing& listing)
+{
+    const std::set<std::string> documentExtensions{"", "md", "pdf", "docx", "pptx", "html", "py", "ipynb"};
+    std::set<std::string> seenExtensions;
+    std::vector<std::string> examples;
+    for (const std::string& name : listing.otherFiles) {
+        const std::string file = toLowerAscii(fileNameOf(name));
+        const std::string extension = lowercaseExtension(file);
+        const bool isNotice = file.starts_with("readme") || file.starts_with("licen");
+        if (isNotice || documentExtensions.contains(extension) || seenExtensions.contains(extension)) {
+            continue;
+        }
+        seenExtensions.insert(extension);
+        examples.push_back(name);
+    }
+    return examples;
 }
 
 }  // namespace
@@ -52,7 +86,8 @@ Result<Source> openTableOrList(const std::filesystem::path& path, const LoadProg
 Result<Source> openSource(const std::string& path, const LoadProgress& progress)
 {
     constexpr std::size_t kMaxSiteTables = 100;
-    if (const Result<FileKind> kind = kindOfFile(path); kind && *kind == FileKind::table) {
+    const Result<FileKind> kind = kindOfFile(path);
+    if (kind && *kind == FileKind::table) {
         return openTableOrList(path, progress);
     }
     GOSSIP_TRY_ASSIGN(std::unique_ptr<FileTree> tree, openFileTree(path, progress));
@@ -63,39 +98,32 @@ Result<Source> openSource(const std::string& path, const LoadProgress& progress)
                                  "choose another folder"),
                      {path});
     }
-    return Source{std::move(tree), images > std::min(tables, kMaxSiteTables)};
+    return Source{.tree = std::move(tree), .holdsImages = images > std::min(tables, kMaxSiteTables)};
 }
 
 std::optional<DataWarning> findUnusedFiles(const FileListing& listing)
 {
     if (!listing.folderErrors.empty()) {
-        return DataWarning{DataWarning::Kind::unusedSamples, true, listing.folderErrors.front()};
+        return DataWarning{
+            .kind = DataWarning::Kind::unusedSamples, .serious = true, .text = listing.folderErrors.front()};
     }
-    const std::set<std::string> packed{"zip", "tar", "tgz", "gz", "7z", "rar", "xz", "bz2", "zst", "lzh"};
-    std::vector<std::string> archives = listing.otherFiles;
-    std::erase_if(archives, [&packed](const std::string& name) { return !packed.contains(lowercaseExtension(name)); });
+    const std::vector<std::string> archives = findNestedArchives(listing);
     if (!archives.empty()) {
-        const char* text =
-            GOSSIP_TEXT("Archives inside the data are not read: %1. Unpack them, or move them elsewhere");
-        return DataWarning{DataWarning::Kind::unusedSamples, true, {text, {formatNameList(archives)}}};
+        return DataWarning{
+            .kind = DataWarning::Kind::unusedSamples,
+            .serious = true,
+            .text = {GOSSIP_TEXT("Archives inside the data are not read: %1. Unpack them, or move them elsewhere"),
+                     {formatNameList(archives)}}};
     }
-    std::set<std::string> extensions{"", "md", "pdf", "docx", "pptx", "html", "py", "ipynb"};  // These hold no data.
-    std::vector<std::string> examples;  // One per type, so that a list does not disappear among annotations.
-    for (const std::string& name : listing.otherFiles) {
-        const std::string file = toLowerAscii(fileNameOf(name));
-        const bool isNotice = file.starts_with("readme") || file.starts_with("licen");
-        if (!isNotice && extensions.insert(lowercaseExtension(file)).second) {
-            examples.push_back(name);
-        }
-    }
+    const std::vector<std::string> examples = examplesOfUnusedData(listing);
     if (examples.empty()) {
         return std::nullopt;
     }
-    return DataWarning{DataWarning::Kind::unusedData,
-                       false,
-                       {GOSSIP_TEXT("Files such as %1 are not used. If they hold samples or classes, unpack them, or "
-                                    "convert them to PNG images or CSV tables"),
-                        {formatNameList(examples)}}};
+    return DataWarning{
+        .kind = DataWarning::Kind::unusedData,
+        .text = {GOSSIP_TEXT("Files such as %1 are not used. If they hold samples or classes, unpack them, or "
+                             "convert them to PNG images or CSV tables"),
+                 {formatNameList(examples)}}};
 }
 
 }  // namespace gossip::datasets

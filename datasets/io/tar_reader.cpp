@@ -2,6 +2,7 @@
 #include "datasets/io/tar_reader.h"
 
 #include "datasets/io/byte_source.h"
+#include "datasets/io/file_names.h"
 
 #include <archive.h>
 #include <archive_entry.h>
@@ -16,6 +17,15 @@ namespace {
 
 constexpr std::size_t kMaxTarPaddingBytes = std::size_t{1} << 24U;  ///< Padding allowed after the end of the archive.
 
+/// Returns the modification time in nanoseconds since 1970. The untrusted seconds are clamped to prevent overflow.
+std::int64_t tarEntryTimeNs(archive_entry* entry)
+{
+    constexpr std::int64_t kSecondNs = 1'000'000'000;
+    constexpr std::int64_t kMaxSeconds = std::numeric_limits<std::int64_t>::max() / kSecondNs - 1;
+    const auto seconds = std::clamp<std::int64_t>(archive_entry_mtime(entry), 0, kMaxSeconds);
+    return seconds * kSecondNs + archive_entry_mtime_nsec(entry);
+}
+
 }  // namespace
 
 struct TarReader::Impl {
@@ -25,8 +35,8 @@ struct TarReader::Impl {
     std::array<std::uint8_t, 65536> block{};
     std::optional<Error> failure;  ///< Error of the ByteSource, which is reported instead of the generic one.
     archive* tar = archive_read_new();
-    std::int64_t entries = 0;
-    std::int64_t content = 0;
+    std::int64_t entries = 0;  ///< The number of entries so far.
+    std::int64_t content = 0;  ///< Their total size in bytes.
 
     Impl() = default;
     Impl(const Impl&) = delete;
@@ -47,16 +57,29 @@ struct TarReader::Impl {
 
     Error damaged() const
     {
-        return failure ? *failure
-                       : error(GOSSIP_TEXT(
-                                   "%1 is not a tar archive, or it is damaged or truncated; copy or download it again"),
-                               {path});
+        if (failure) {
+            return *failure;
+        }
+        return error(GOSSIP_TEXT("%1 is not a tar archive, or it is damaged or truncated; copy or download it again"),
+                     {path});
     }
 
     Error tooLarge() const
     {
         return error(GOSSIP_TEXT("%1 is far too large for a dataset of this kind; it is damaged or the wrong file"),
                      {path});
+    }
+
+    /// Counts an entry of \p size bytes toward the limits, and fails if it exceeds them.
+    Result<void> countEntry(std::int64_t size)
+    {
+        ++entries;
+        // The size is untrusted, so compare it before adding it to avoid overflow.
+        if (entries > limits.entries || size < 0 || size > limits.content - content) {
+            return tooLarge();
+        }
+        content += size;
+        return {};
     }
 
     /// Reads what follows the archive's last block, so that the source reaches its end.
@@ -97,26 +120,21 @@ Result<std::optional<TarEntry>> TarReader::nextEntry()
         archive_entry* entry = nullptr;
         const int status = archive_read_next_header(m_impl->tar, &entry);
         if (status == ARCHIVE_EOF) {
-            const Result<void> ended = m_impl->drain();
-            return ended ? Result<std::optional<TarEntry>>(std::nullopt) : ended.error();
+            GOSSIP_TRY(m_impl->drain());
+            return std::optional<TarEntry>();
         }
         if (status != ARCHIVE_OK && status != ARCHIVE_WARN) {
             return m_impl->damaged();
         }
         const std::int64_t size = archive_entry_size(entry);
-        // The size is untrusted, so compare it before adding it to avoid overflow.
-        if (++m_impl->entries > m_impl->limits.entries || size < 0 || size > m_impl->limits.content - m_impl->content) {
-            return m_impl->tooLarge();
-        }
-        m_impl->content += size;
+        GOSSIP_TRY(m_impl->countEntry(size));
         const char* name = archive_entry_pathname(entry);
         const auto type = archive_entry_filetype(entry);
-        const bool file = type == AE_IFREG && archive_entry_hardlink(entry) == nullptr;
-        if ((file || type == AE_IFDIR) && name != nullptr) {
-            constexpr std::int64_t kLatest = std::numeric_limits<std::int64_t>::max() / 1'000'000'000 - 1;
-            const auto seconds = std::clamp<std::int64_t>(archive_entry_mtime(entry), 0, kLatest);
-            return std::optional(
-                TarEntry{name, !file, std::uint64_t(size), seconds * 1'000'000'000 + archive_entry_mtime_nsec(entry)});
+        const bool isFile = type == AE_IFREG && archive_entry_hardlink(entry) == nullptr;
+        const bool isFolder = type == AE_IFDIR;
+        if ((isFile || isFolder) && name != nullptr) {
+            return std::optional(TarEntry{
+                .path = name, .isFolder = isFolder, .size = std::uint64_t(size), .modifiedNs = tarEntryTimeNs(entry)});
         }
     }
 }
@@ -128,9 +146,8 @@ Result<std::optional<std::string>> TarReader::nextFile()
         if (!entry) {
             return std::optional<std::string>();
         }
-        if (!entry->folder) {
-            const std::string& whole = entry->path;
-            return std::optional(whole.substr(whole.rfind('/') + 1));
+        if (!entry->isFolder) {
+            return std::optional(std::string(fileNameOf(entry->path)));
         }
     }
 }

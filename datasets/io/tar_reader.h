@@ -21,7 +21,7 @@ struct TarLimits {
 /// A file or folder in a tar archive.
 struct TarEntry {
     std::string path;  ///< Raw path as stored in the archive, in any encoding.
-    bool folder = false;
+    bool isFolder = false;
     std::uint64_t size = 0;       ///< Size in bytes.
     std::int64_t modifiedNs = 0;  ///< Modification time in nanoseconds since 1970.
 };
@@ -30,6 +30,7 @@ struct TarEntry {
 /// and devices are skipped, the number of entries and their total size are bounded, and damage is reported as an error.
 class TarReader {
 public:
+    /// Fails if \p path cannot be read or is not a tar archive.
     static Result<std::unique_ptr<TarReader>> open(const std::string& path, const TarLimits& limits = {});
     ~TarReader();
 

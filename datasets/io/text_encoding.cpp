@@ -22,15 +22,21 @@ std::string_view charactersOf(Bytes bytes)
 
 std::optional<std::string> convertToUtf8(std::string_view text, const std::string& encoding)
 {
-    if (encoding == "UTF-8") {
-        return validUtf8Length(text) == text.size() ? std::optional<std::string>(text) : std::nullopt;
+    if (encoding != "UTF-8") {
+        return platform::decodeCodePage(text, encoding == "CP932" ? 932 : 1252);
     }
-    return platform::decodeCodePage(text, encoding == "CP932" ? 932 : 1252);
+    if (validUtf8Length(text) != text.size()) {
+        return std::nullopt;
+    }
+    return std::string(text);
 }
 
-/// Bisects an invalid text at its line feeds, which are never part of another character. Lines count from 1.
+/// Returns the first line of an invalid text that cannot be decoded, counted from 1. It bisects the text at its line
+/// feeds, which are never part of another character.
 std::ptrdiff_t firstInvalidLine(std::string_view text, const std::string& encoding)
 {
+    // The text is cut at the first line feed from the middle on, or else at the last one before the middle. A final
+    // line feed is ignored, so that neither half is empty.
     const std::string_view inner = text.substr(0, text.size() - 1);
     const std::size_t end = std::min(inner.find('\n', inner.size() / 2), inner.rfind('\n'));
     if (end == std::string_view::npos) {
@@ -38,8 +44,10 @@ std::ptrdiff_t firstInvalidLine(std::string_view text, const std::string& encodi
     }
     const std::string_view head = text.substr(0, end + 1);
     const bool isHeadValid = convertToUtf8(head, encoding).has_value();
-    return isHeadValid ? std::ranges::count(head, '\n') + firstInvalidLine(text.substr(end + 1), encoding)
-                       : firstInvalidLine(head, encoding);
+    if (!isHeadValid) {
+        return firstInvalidLine(head, encoding);
+    }
+    return std::ranges::count(head, '\n') + firstInvalidLine(text.substr(end + 1), encoding);
 }
 
 /// Statistics of a run of consecutive non-ASCII Shift_JIS characters.
@@ -50,8 +58,27 @@ struct JapaneseRun {
     int certain = 0;   ///< Two-byte characters that cannot be letters of a Western text.
 
     /// Returns a positive value if the run is more likely Japanese than Western.
-    [[nodiscard]] int score() const { return characters > 1 ? characters - 2 * rare : certain - rare - halfKana; }
+    [[nodiscard]] int score() const
+    {
+        if (characters > 1) {
+            return characters - 2 * rare;
+        }
+        return certain - rare - halfKana;
+    }
 };
+
+bool isHalfWidthKatakana(int byte)
+{
+    return byte >= 0xA1 && byte <= 0xDF;
+}
+
+/// Returns true if two bytes form one Shift_JIS character. \p lead must be neither ASCII nor half-width katakana.
+bool isShiftJisPair(int lead, int trail)
+{
+    const bool isValidLead = lead != 0x80 && lead != 0xA0 && lead <= 0xFC;
+    const bool isValidTrail = trail >= 0x40 && trail != 0x7F && trail <= 0xFC;
+    return isValidLead && isValidTrail;
+}
 
 }  // namespace
 
@@ -67,24 +94,30 @@ std::int64_t scoreAsJapanese(Bytes bytes)
             continue;
         }
         ++run.characters;
-        if (first >= 0xA1 && first <= 0xDF) {
+        if (isHalfWidthKatakana(first)) {
             ++run.halfKana;
             continue;
         }
         const int second = i + 1 < bytes.size() ? bytes[i + 1] : 0;
-        if (first == 0x80 || first == 0xA0 || first > 0xFC || second < 0x40 || second == 0x7F || second > 0xFC) {
+        if (!isShiftJisPair(first, second)) {
             return -1;
         }
-        run.rare += first >= 0xE0 ? 1 : 0;
-        run.certain += first < 0xA0 && second >= 0x80 ? 1 : 0;
-        ++i;
+        if (first >= 0xE0) {
+            ++run.rare;
+        } else if (first < 0xA0 && second >= 0x80) {
+            ++run.certain;
+        }
+        ++i;  // Skips the second byte.
     }
     return score + run.score();
 }
 
 Result<std::string> decodeText(Bytes bytes, const std::string& encoding, const std::string& source)
 {
-    const std::string name = encoding != "auto" ? encoding : scoreAsJapanese(bytes) > 0 ? "CP932" : "CP1252";
+    std::string name = encoding;
+    if (encoding == "auto") {
+        name = scoreAsJapanese(bytes) > 0 ? "CP932" : "CP1252";
+    }
     std::optional<std::string> converted = convertToUtf8(charactersOf(bytes), name);
     if (!converted) {
         return error(GOSSIP_TEXT("%1, line %2: the text is not valid %3. Save the file as UTF-8"),

@@ -14,8 +14,10 @@ namespace gossip::datasets {
 
 std::string normalizeNfc(std::string_view utf8)
 {
-    const bool ascii = std::ranges::all_of(utf8, isAscii);
-    const std::optional<std::vector<char32_t>> characters = ascii ? std::nullopt : decodeUtf8(utf8);
+    if (std::ranges::all_of(utf8, isAscii)) {
+        return std::string(utf8);
+    }
+    const std::optional<std::vector<char32_t>> characters = decodeUtf8(utf8);
     if (!characters) {
         return std::string(utf8);
     }
@@ -23,8 +25,10 @@ std::string normalizeNfc(std::string_view utf8)
     buffer.push_back(0);  // utf8proc overwrites the buffer with UTF-8 and needs room for a terminating zero.
     const utf8proc_ssize_t bytes = utf8proc_reencode(buffer.data(), std::ssize(*characters),
                                                      utf8proc_option_t(UTF8PROC_COMPOSE | UTF8PROC_STABLE));
-    return std::string(bytes < 0 ? utf8
-                                 : std::string_view(reinterpret_cast<const char*>(buffer.data()), std::size_t(bytes)));
+    if (bytes < 0) {
+        return std::string(utf8);
+    }
+    return std::string(reinterpret_cast<const char*>(buffer.data()), std::size_t(bytes));
 }
 
 }  // namespace gossip::datasets

@@ -19,6 +19,7 @@ std::string_view withoutXmlPrefix(std::string_view name)
     return name.substr(name.find(':') + 1);
 }
 
+/// The state of one call of readXml(). Expat passes it to the callbacks as their user data.
 struct XmlReading {
     XML_Parser parser;
     const XmlHandlers& handlers;
@@ -37,7 +38,8 @@ struct XmlReading {
     void open(const char* name, const char** attributes)
     {
         text.clear();
-        if (++depth > kMaxXmlDepth) {
+        ++depth;
+        if (depth > kMaxXmlDepth) {
             stop();
         } else if (!isStopped) {
             handlers.open(withoutXmlPrefix(name), XmlAttributes(attributes));
@@ -84,8 +86,9 @@ bool readXml(std::span<const std::uint8_t> bytes, const XmlHandlers& handlers)
         parser.get(), [](void* self, const char*, const char*, const char*, int) { XmlReading::of(self).stop(); });
     do {
         const std::size_t size = std::min(bytes.size(), kXmlChunkBytes);
-        if (XML_Parse(parser.get(), reinterpret_cast<const char*>(bytes.data()), int(size),
-                      size == bytes.size() ? 1 : 0) != XML_STATUS_OK) {
+        const char* chunk = reinterpret_cast<const char*>(bytes.data());
+        const bool isLastChunk = size == bytes.size();
+        if (XML_Parse(parser.get(), chunk, int(size), int(isLastChunk)) != XML_STATUS_OK) {
             return false;
         }
         bytes = bytes.subspan(size);

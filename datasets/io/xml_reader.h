@@ -17,9 +17,10 @@ public:
     [[nodiscard]] std::string_view operator[](std::string_view name) const;
 
 private:
-    const char** m_pairs;
+    const char** m_pairs;  ///< Names and values in turn, followed by a null pointer.
 };
 
+/// The functions that readXml() calls at the start tag and at the end tag of each element.
 struct XmlHandlers {
     std::function<void(std::string_view name, const XmlAttributes& attributes)> open;
     /// Receives the text since the last tag, which is the content of an element without children. Returning false stops

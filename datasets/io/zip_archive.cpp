@@ -18,9 +18,12 @@
 #include <sstream>
 #include <system_error>
 
-namespace gossip {
+namespace gossip::datasets {
 namespace {
 
+constexpr std::string_view kZipEndRecordSignature = "PK\5\6";
+constexpr std::string_view kZip64EndRecordSignature = "PK\6\6";
+constexpr std::string_view kZip64LocatorSignature = "PK\6\7";
 constexpr std::size_t kZipEndRecordBytes = 22;
 constexpr std::size_t kZip64EndRecordBytes = 56;
 constexpr std::size_t kZip64LocatorBytes = 20;
@@ -50,25 +53,47 @@ struct ZipDirectory {
     {
         return size <= position && offset <= position - size;
     }
+
+    /// Returns true if the directory lies before its end records, and is large enough for its entries.
+    [[nodiscard]] bool isPlausible() const { return fitsBefore(end) && entries <= size / kMinZipEntryBytes; }
 };
+
+/// Returns true if \p bytes begin with an end record, including all of its comment.
+bool startsWithZipEndRecord(std::string_view bytes)
+{
+    if (!bytes.starts_with(kZipEndRecordSignature)) {
+        return false;
+    }
+    const std::uint64_t commentBytes = fromLittleEndian(bytes, 20, 2);
+    return kZipEndRecordBytes + commentBytes <= bytes.size();
+}
 
 /// Parses the end record that lies at \p position in the file, or the Zip64 record that supersedes it.
 std::optional<ZipDirectory> parseZipEndRecord(std::istream& file, std::string_view record, std::uint64_t position,
                                               std::uint64_t archiveStart)
 {
-    const std::string locator =
-        position >= kZip64LocatorBytes ? platform::readAt(file, position - kZip64LocatorBytes, kZip64LocatorBytes) : "";
-    if (!locator.starts_with("PK\6\7")) {
-        return ZipDirectory{fromLittleEndian(record, 10, 2), fromLittleEndian(record, 12, 4),
-                            fromLittleEndian(record, 16, 4), position};
+    std::string locator;
+    if (position >= kZip64LocatorBytes) {
+        locator = platform::readAt(file, position - kZip64LocatorBytes, kZip64LocatorBytes);
     }
-    const std::uint64_t end = archiveStart + fromLittleEndian(locator, 8, 8);
-    const std::string zip64 = end < position ? platform::readAt(file, end, kZip64EndRecordBytes) : "";
-    if (!zip64.starts_with("PK\6\6")) {
+    if (!locator.starts_with(kZip64LocatorSignature)) {
+        return ZipDirectory{.entries = fromLittleEndian(record, 10, 2),
+                            .size = fromLittleEndian(record, 12, 4),
+                            .offset = fromLittleEndian(record, 16, 4),
+                            .end = position};
+    }
+    const std::uint64_t zip64Position = archiveStart + fromLittleEndian(locator, 8, 8);
+    if (zip64Position >= position) {
         return std::nullopt;
     }
-    return ZipDirectory{fromLittleEndian(zip64, 32, 8), fromLittleEndian(zip64, 40, 8), fromLittleEndian(zip64, 48, 8),
-                        end};
+    const std::string zip64 = platform::readAt(file, zip64Position, kZip64EndRecordBytes);
+    if (!zip64.starts_with(kZip64EndRecordSignature)) {
+        return std::nullopt;
+    }
+    return ZipDirectory{.entries = fromLittleEndian(zip64, 32, 8),
+                        .size = fromLittleEndian(zip64, 40, 8),
+                        .offset = fromLittleEndian(zip64, 48, 8),
+                        .end = zip64Position};
 }
 
 /// Does the two things that libzip does not do. It returns the number of bytes in front of the archive that its offsets
@@ -83,13 +108,12 @@ Result<std::uint64_t> checkZipEndRecords(std::istream& file, std::uint64_t fileS
     std::uint64_t allowedBytes = std::uint64_t{maxEntries} * kMeanZipEntryBytes;
     for (std::size_t at = tail.size(); at-- > 0;) {
         const std::string_view record = std::string_view(tail).substr(at);
-        if (!record.starts_with("PK\5\6") || kZipEndRecordBytes + fromLittleEndian(record, 20, 2) > record.size()) {
+        if (!startsWithZipEndRecord(record)) {
             continue;
         }
         const auto directory = parseZipEndRecord(file, record, tailStart + at, archiveStart.value_or(0));
-        if (!archiveStart) {
-            if (!directory || !directory->fitsBefore(directory->end) ||
-                directory->entries > directory->size / kMinZipEntryBytes) {
+        if (!archiveStart) {  // The last record in the file tells where the archive starts.
+            if (!directory || !directory->isPlausible()) {
                 break;
             }
             archiveStart = directory->end - directory->size - directory->offset;
@@ -101,7 +125,10 @@ Result<std::uint64_t> checkZipEndRecords(std::istream& file, std::uint64_t fileS
             allowedBytes -= directory->size;
         }
     }
-    return archiveStart ? Result<std::uint64_t>(*archiveStart) : damagedZipError(path);
+    if (!archiveStart) {
+        return damagedZipError(path);
+    }
+    return *archiveStart;
 }
 
 /// Undoes libzip's conversion from this computer's time zone, so that an entry's time is the same everywhere.
@@ -119,8 +146,11 @@ bool isZipLink(zip_t* archive, zip_uint64_t index)
     constexpr zip_uint32_t kLinkType = 0xA000;
     zip_uint8_t system = 0;
     zip_uint32_t attributes = 0;
-    return zip_file_get_external_attributes(archive, index, 0, &system, &attributes) == 0 && system == ZIP_OPSYS_UNIX &&
-           (attributes >> 16U & kFileTypeMask) == kLinkType;
+    if (zip_file_get_external_attributes(archive, index, 0, &system, &attributes) != 0) {
+        return false;
+    }
+    const zip_uint32_t unixMode = attributes >> 16U;
+    return system == ZIP_OPSYS_UNIX && (unixMode & kFileTypeMask) == kLinkType;
 }
 
 }  // namespace
@@ -185,8 +215,8 @@ Result<void> ZipArchive::listEntries(const std::string& path, std::uint64_t file
         }
         allowedBytes -= entry.size;
         m_entries.push_back({.name = entry.name,
-                             .link = isZipLink(m_handle, i),
-                             .encrypted = entry.encryption_method != ZIP_EM_NONE,
+                             .isLink = isZipLink(m_handle, i),
+                             .isEncrypted = entry.encryption_method != ZIP_EM_NONE,
                              .method = entry.comp_method,
                              .checksum = entry.crc,
                              .size = entry.size,
@@ -198,7 +228,7 @@ Result<void> ZipArchive::listEntries(const std::string& path, std::uint64_t file
 Result<std::vector<std::uint8_t>> ZipArchive::read(std::size_t index) const
 {
     const ZipEntry& entry = m_entries[index];
-    if (entry.encrypted) {
+    if (entry.isEncrypted) {
         return error(GOSSIP_TEXT("it is password-protected; extract the archive and choose the folder"));
     }
     // Other methods can exceed kMaxDeflateRatio, and each further decoder would add attack surface.
@@ -209,14 +239,15 @@ Result<std::vector<std::uint8_t>> ZipArchive::read(std::size_t index) const
     }
     const Lock lock(m_mutex);
     const std::unique_ptr<zip_file_t, int (*)(zip_file_t*)> file(zip_fopen_index(m_handle, index, 0), zip_fclose);
-    // The buffer grows only as data arrives.
+    // The buffer grows only as data arrives, because the claimed size is untrusted.
     constexpr std::uint64_t kStep = std::uint64_t{1} << 22U;
     std::vector<std::uint8_t> content;
     bool intact = file != nullptr;
     while (intact && content.size() < entry.size) {
-        const auto wanted = std::size_t(std::min(kStep, entry.size - content.size()));
-        content.resize(content.size() + wanted);
-        intact = zip_fread(file.get(), &content[content.size() - wanted], wanted) == zip_int64_t(wanted);
+        const std::size_t done = content.size();
+        const auto wanted = std::size_t(std::min(kStep, entry.size - done));
+        content.resize(done + wanted);
+        intact = zip_fread(file.get(), &content[done], wanted) == zip_int64_t(wanted);
     }
     // libzip verifies the checksum only when a read reaches past the end.
     std::uint8_t excess = 0;
@@ -226,4 +257,4 @@ Result<std::vector<std::uint8_t>> ZipArchive::read(std::size_t index) const
     return content;
 }
 
-}  // namespace gossip
+}  // namespace gossip::datasets

@@ -15,15 +15,16 @@
 struct zip;
 struct zip_source;
 
-namespace gossip {
+/// Reads zip archives, including Excel workbooks.
+namespace gossip::datasets {
 
 /// An entry of a zip archive's central directory.
 struct ZipEntry {
     /// The undecoded name: UTF-8 or the encoding of the system that created the archive. The name of a folder ends with
     /// a slash. The view is valid for the lifetime of the ZipArchive.
     std::string_view name;
-    bool link = false;           ///< True for a symbolic link.
-    bool encrypted = false;      ///< True if the entry needs a password.
+    bool isLink = false;         ///< True for a symbolic link.
+    bool isEncrypted = false;    ///< True if the entry needs a password.
     std::uint16_t method = 0;    ///< Compression method: 0 is stored, 8 is deflated.
     std::uint32_t checksum = 0;  ///< CRC-32 of the content.
     std::uint64_t size = 0;      ///< Uncompressed size in bytes, as claimed by the archive.
@@ -63,4 +64,4 @@ private:
     std::vector<ZipEntry> m_entries;
 };
 
-}  // namespace gossip
+}  // namespace gossip::datasets

@@ -20,8 +20,9 @@ namespace gossip::datasets {
 namespace {
 
 constexpr std::size_t kMaxSites = 64;
-constexpr std::size_t kMaxChoices = 4;
+constexpr std::size_t kMaxChoices = 4;  ///< The number of columns that a question offers.
 
+/// A key under `dataset.import` that names the column for a role.
 struct RoleSetting {
     const char* key;
     std::string ImportSpec::*member;
@@ -48,7 +49,7 @@ public:
 
     ColumnRoles choose()
     {
-        summarize(std::nullopt);
+        summarize(/*label=*/std::nullopt);
         applySettings();
         proposeSplit();
         proposeSite();
@@ -59,7 +60,10 @@ public:
         proposeProduct();
         proposePart();
         for (std::size_t column = 0; column < m_cells.size(); ++column) {
-            finish(column);
+            settleInputRole(column);
+            if (!m_roles.hasTimeColumn && m_cells[column].distinct > 1 && isTime(column)) {
+                m_roles.hasTimeColumn = true;
+            }
         }
         offerSiteColumns();
         return std::move(m_roles);
@@ -75,19 +79,34 @@ private:
     }
     [[nodiscard]] bool isIn(const std::vector<std::string>& names, std::size_t column) const
     {
-        return std::ranges::count(names, nameOf(column)) > 0;
+        return std::ranges::find(names, nameOf(column)) != names.end();
     }
     [[nodiscard]] bool hasListedCategories(std::size_t column) const
     {
         return std::ranges::any_of(m_options.categories,
                                    [&](const auto& each) { return each.first == nameOf(column); });
     }
-    [[nodiscard]] bool names(std::size_t column, ColumnWord word) const;
+    /// Returns true if the column's name is, or ends in, one of the usual words.
+    [[nodiscard]] bool nameEndsIn(std::size_t column, ColumnWord word) const
+    {
+        return match(column, word) >= WordMatch::last;
+    }
+    /// Returns true if the settings list the inputs. Several PCs can then share them, and must arrive at the same roles
+    /// whatever their rows are.
+    [[nodiscard]] bool hasListedInputs() const { return !m_options.columns.empty(); }
+    [[nodiscard]] bool isOpen(std::size_t column) const { return std::ranges::find(m_open, column) != m_open.end(); }
+    [[nodiscard]] bool identifies(std::size_t column, ColumnWord word) const;
     [[nodiscard]] bool holdsNames(std::size_t column) const;
     [[nodiscard]] bool isIdentifier(std::size_t column) const;
     [[nodiscard]] bool isLot(std::size_t column) const;
     [[nodiscard]] bool mayBePart(std::size_t column) const;
-    [[nodiscard]] double separation(std::size_t column) const;
+    [[nodiscard]] bool mayBeProduct(std::size_t column) const;
+    [[nodiscard]] bool mayBeSite(std::size_t column) const;
+    [[nodiscard]] bool isCategory(std::size_t column) const;
+    [[nodiscard]] bool isConstant(std::size_t column) const;
+    [[nodiscard]] bool followsTheClass(std::size_t column) const;
+    [[nodiscard]] double explainedVarianceShare(std::size_t column) const;
+    [[nodiscard]] double scoreAsUnnamedProduct(std::size_t column) const;
     [[nodiscard]] bool isTime(std::size_t column) const;
     [[nodiscard]] LocalizedText reasonToSkip(std::size_t column) const;
 
@@ -99,6 +118,7 @@ private:
     /// Gives \p role to the first open column that fits, if \p setting leaves the role open.
     std::optional<std::size_t> propose(const std::string& setting, Role role,
                                        const std::function<bool(std::size_t)>& fits);
+    /// Summarizes the columns over the rows that have no problem and, if \p label is given, a class in that column.
     void summarize(std::optional<std::size_t> label);
     void applySettings();
     void proposeSplit();
@@ -106,14 +126,15 @@ private:
     void proposeLabel();
     void proposeProduct();
     void proposePart();
-    void finish(std::size_t column);
+    /// Decides whether a column without a special role is a number, a category or unused.
+    void settleInputRole(std::size_t column);
     void offerSiteColumns();
 
     const TableRows& m_rows;
     const ImportSpec& m_options;
-    std::vector<std::size_t> m_used;  ///< The rows that are summarized.
-    std::vector<CellSummary> m_cells;
-    std::vector<std::size_t> m_open;  ///< The columns that the rules may still give a role.
+    std::vector<std::size_t> m_used;   ///< The rows that are summarized.
+    std::vector<CellSummary> m_cells;  ///< One for each column.
+    std::vector<std::size_t> m_open;   ///< The columns that the rules may still give a role.
     ColumnRoles m_roles;
 };
 
@@ -121,26 +142,30 @@ void RoleChooser::summarize(std::optional<std::size_t> label)
 {
     m_used.clear();
     for (std::size_t row = 0; row < m_rows.count(); ++row) {
-        if (m_rows.problemOf(row).text.empty() && !(label && isBlank(m_rows.cell(row, *label)))) {
+        const bool lacksClass = label && isBlank(m_rows.cell(row, *label));
+        if (!m_rows.hasProblem(row) && !lacksClass) {
             m_used.push_back(row);
         }
     }
-    if (m_cells.empty() || m_used.size() < m_rows.count()) {
-        m_cells.clear();
-        for (std::size_t column = 0; column < m_rows.columns().size(); ++column) {
-            m_cells.push_back(summarizeCells(m_rows, m_used, column));
-        }
+    const bool isUpToDate = !m_cells.empty() && m_used.size() == m_rows.count();
+    if (isUpToDate) {
+        return;
+    }
+    m_cells.clear();
+    for (std::size_t column = 0; column < m_rows.columns().size(); ++column) {
+        m_cells.push_back(summarizeCells(m_rows, m_used, column));
     }
 }
 
 void RoleChooser::applySettings()
 {
     for (std::size_t column = 0; column < m_cells.size(); ++column) {
+        const bool isListedInput = isIn(m_options.columns, column) || hasListedCategories(column);
+        const bool isConfirmedInput = isIn(m_options.confirmed, column) && !isLot(column);
         if (isIn(m_options.leaveOut, column)) {
             assign(column, Role::unused);
-        } else if (isIn(m_options.columns, column) || hasListedCategories(column) ||
-                   (isIn(m_options.confirmed, column) && !isLot(column))) {
-            assign(column, Role::number);
+        } else if (isListedInput || isConfirmedInput) {
+            assign(column, Role::number);  // settleInputRole() may still make it a category.
         }
         for (const RoleSetting& setting : kRoleSettings) {
             if (m_options.*setting.member == nameOf(column)) {
@@ -153,7 +178,10 @@ void RoleChooser::applySettings()
 std::optional<std::size_t> RoleChooser::propose(const std::string& setting, Role role,
                                                 const std::function<bool(std::size_t)>& fits)
 {
-    const auto found = setting.empty() ? std::ranges::find_if(m_open, fits) : m_open.end();
+    if (!setting.empty()) {
+        return std::nullopt;
+    }
+    const auto found = std::ranges::find_if(m_open, fits);
     if (found == m_open.end()) {
         return std::nullopt;
     }
@@ -166,31 +194,38 @@ void RoleChooser::proposeSplit()
 {
     propose(m_options.splitColumn, Role::split, [this](std::size_t column) {
         const CellSummary& cells = m_cells[column];
-        return cells.distinct > 1 &&
-               (2 * cells.splitNames > cells.filled || match(column, ColumnWord::split) == WordMatch::whole);
+        const bool holdsSplitNames = 2 * cells.splitNames > cells.filled;
+        const bool isCalledSplit = match(column, ColumnWord::split) == WordMatch::whole;
+        return cells.distinct > 1 && (holdsSplitNames || isCalledSplit);
     });
 }
 
 void RoleChooser::proposeSite()
 {
+    if (m_options.filesAreSites == Answer::yes) {
+        return;
+    }
     const auto site = propose(m_options.siteColumn, Role::site, [this](std::size_t column) {
         const CellSummary& cells = m_cells[column];
-        const WordMatch name = match(column, ColumnWord::site);
-        const bool hasFewValues = cells.distinct <= kMaxSites && !cells.hasFractions;
-        return m_options.filesAreSites != Answer::yes && name != WordMatch::none && cells.distinct > 1 && hasFewValues;
+        const bool hasFewValues = cells.distinct > 1 && cells.distinct <= kMaxSites && !cells.hasFractions;
+        return hasFewValues && match(column, ColumnWord::site) != WordMatch::none;
     });
     if (site && match(*site, ColumnWord::site) != WordMatch::whole) {
         m_roles.questions.push_back(
-            {Question::Kind::sites,
-             {GOSSIP_TEXT("Does the column \"%1\" name the site?"), {nameOf(*site)}},
-             {GOSSIP_TEXT("Each site trains on its own rows. Without sites, only one model is trained."), {}},
-             {{{GOSSIP_TEXT("Yes"), {}}, {tableSetting("site_column", nameOf(*site))}},
-              {{GOSSIP_TEXT("No"), {}}, {tableSetting("site_column", kNone)}}}});
+            {.kind = Question::Kind::sites,
+             .text = {GOSSIP_TEXT("Does the column \"%1\" name the site?"), {nameOf(*site)}},
+             .detail = {GOSSIP_TEXT("Each site trains on its own rows. Without sites, only one model is trained."), {}},
+             .choices =
+                 yesOrNoChoices(tableSetting("site_column", nameOf(*site)), tableSetting("site_column", kNone))});
     }
 }
 
 void RoleChooser::proposeLabel()
 {
+    if (!m_options.labelColumn.empty()) {
+        return;
+    }
+    // The order is reversed, so that the last column wins among those with equally good names.
     std::vector<std::size_t> candidates(m_open.rbegin(), m_open.rend());
     std::erase_if(candidates, [this](std::size_t column) {
         const CellSummary& cells = m_cells[column];
@@ -198,19 +233,20 @@ void RoleChooser::proposeLabel()
             cells.distinct > 1 && cells.distinct <= kMaxCategories && !cells.hasFractions && !cells.isDate();
         return !hasFewValues && match(column, ColumnWord::label) != WordMatch::whole;
     });
-    if (!m_options.labelColumn.empty() || candidates.empty()) {
+    if (candidates.empty()) {
         return;
     }
     const auto evidence = [this](std::size_t column) { return match(column, ColumnWord::label); };
     std::ranges::stable_sort(candidates, std::greater<>(), evidence);
     assign(candidates.front(), Role::label);
-    if (candidates.size() == 1 || std::ranges::count(candidates, WordMatch::whole, evidence) == 1) {
+    const bool hasOneClearName = std::ranges::count(candidates, WordMatch::whole, evidence) == 1;
+    if (candidates.size() == 1 || hasOneClearName) {
         return;
     }
-    Question question{Question::Kind::classes,
-                      {GOSSIP_TEXT("Which column holds the class?"), {}},
-                      {GOSSIP_TEXT("The model learns to predict this column from the others."), {}},
-                      {}};
+    Question question{.kind = Question::Kind::classes,
+                      .text = {GOSSIP_TEXT("Which column holds the class?"), {}},
+                      .detail = {GOSSIP_TEXT("The model learns to predict this column from the others."), {}},
+                      .choices = {}};
     question.isSafe = evidence(candidates.front()) == WordMatch::last && evidence(candidates[1]) == WordMatch::none;
     candidates.resize(std::min(candidates.size(), kMaxChoices));
     for (const std::size_t column : candidates) {
@@ -219,24 +255,35 @@ void RoleChooser::proposeLabel()
     m_roles.questions.insert(m_roles.questions.begin(), std::move(question));
 }
 
-/// Recognizes "machine", "machine no" and "molding machine", but no numbers such as "time in machine".
-bool RoleChooser::names(std::size_t column, ColumnWord word) const
+/// Returns true if the column's name says that each cell identifies a \p word, such as a machine. That holds for
+/// "machine", "machine no" and "molding machine", but not for numbers such as "time in machine".
+bool RoleChooser::identifies(std::size_t column, ColumnWord word) const
 {
     const WordMatch found = match(column, word);
-    const bool isCoded =
-        std::max(match(column, ColumnWord::identifier), match(column, ColumnWord::code)) >= WordMatch::last;
-    return found == WordMatch::whole || (found != WordMatch::none && isCoded) ||
-           (found == WordMatch::last && !m_cells[column].isNumeric());
+    if (found == WordMatch::none) {
+        return false;
+    }
+    const bool endsInCodeWord = nameEndsIn(column, ColumnWord::identifier) || nameEndsIn(column, ColumnWord::code);
+    if (found == WordMatch::whole || endsInCodeWord) {
+        return true;
+    }
+    return found == WordMatch::last && !m_cells[column].isNumeric();
 }
 
+/// Returns true if the cells are names rather than quantities: text, or whole numbers under a name such as "machine
+/// no".
 bool RoleChooser::holdsNames(std::size_t column) const
 {
-    constexpr std::array kWords{ColumnWord::product, ColumnWord::kind, ColumnWord::identifier};
-    const bool isCode =
-        match(column, ColumnWord::code) >= WordMatch::last && m_cells[column].distinct <= kMaxCategories;
-    const bool isNamed =
-        isCode || isLot(column) || std::ranges::any_of(kWords, [&](ColumnWord word) { return names(column, word); });
-    return !m_cells[column].isNumeric() || (isNamed && !m_cells[column].hasFractions);
+    const CellSummary& cells = m_cells[column];
+    if (!cells.isNumeric()) {
+        return true;
+    }
+    if (cells.hasFractions) {
+        return false;
+    }
+    const bool isCode = nameEndsIn(column, ColumnWord::code) && cells.distinct <= kMaxCategories;
+    return isCode || isLot(column) || identifies(column, ColumnWord::product) || identifies(column, ColumnWord::kind) ||
+           identifies(column, ColumnWord::identifier);
 }
 
 /// Recognizes "job no", and also "job number" and "job code" if they have too many values for a category.
@@ -244,15 +291,15 @@ bool RoleChooser::isIdentifier(std::size_t column) const
 {
     const CellSummary& cells = m_cells[column];
     const bool hasManyNumbers = cells.isNumeric() && cells.distinct > kMaxCategories;
-    return match(column, ColumnWord::identifier) >= WordMatch::last ||
-           (hasManyNumbers && match(column, ColumnWord::code) >= WordMatch::last);
+    return nameEndsIn(column, ColumnWord::identifier) || (hasManyNumbers && nameEndsIn(column, ColumnWord::code));
 }
 
 bool RoleChooser::isLot(std::size_t column) const
 {
     const CellSummary& cells = m_cells[column];
-    return (names(column, ColumnWord::lot) || match(column, ColumnWord::lot) == WordMatch::last) &&
-           !names(column, ColumnWord::kind) && cells.distinct > 1 && cells.hasRepeats() && !cells.hasFractions;
+    const bool isCalledLot = identifies(column, ColumnWord::lot) || nameEndsIn(column, ColumnWord::lot);
+    const bool groupsRows = cells.distinct > 1 && cells.hasRepeats() && !cells.hasFractions;
+    return isCalledLot && groupsRows && !identifies(column, ColumnWord::kind);
 }
 
 bool RoleChooser::mayBePart(std::size_t column) const
@@ -260,65 +307,120 @@ bool RoleChooser::mayBePart(std::size_t column) const
     constexpr std::size_t kMinParts = 10;
     constexpr std::size_t kMinRuns = 5;
     const CellSummary& cells = m_cells[column];
-    const bool isNamed = match(column, ColumnWord::part) >= WordMatch::last || isIdentifier(column);
-    const bool hasManyValues = cells.isFreeText() && cells.distinct > kMaxCategories && !cells.isDate();
-    // A name that never returns tells nothing about new rows.
-    const bool neverReturns = cells.runs == cells.distinct && cells.runs >= kMinRuns && holdsNames(column) &&
-                              !cells.isDate() && match(column, ColumnWord::label) == WordMatch::none;
-    return (neverReturns || ((isNamed || hasManyValues) && cells.distinct >= kMinParts)) && cells.hasRepeats() &&
-           !cells.hasFractions && !names(column, ColumnWord::kind);
+    if (!cells.hasRepeats() || cells.hasFractions || identifies(column, ColumnWord::kind)) {
+        return false;
+    }
+    const bool isCalledPart = nameEndsIn(column, ColumnWord::part) || isIdentifier(column);
+    const bool hasManyNames = cells.isFreeText() && cells.distinct > kMaxCategories && !cells.isDate();
+    if ((isCalledPart || hasManyNames) && cells.distinct >= kMinParts) {
+        return true;
+    }
+    // If each name has one block of rows and never returns, new rows will have new names. So it is useless as an input.
+    const bool neverReturns = cells.runs == cells.distinct && cells.runs >= kMinRuns;
+    return neverReturns && holdsNames(column) && !cells.isDate() && match(column, ColumnWord::label) == WordMatch::none;
 }
 
-/// Returns the largest share of a measurement's variance within the sites that the column explains. It is 0 if the
-/// values come with one class each, as those of a part or of a kind of defect do.
-double RoleChooser::separation(std::size_t column) const
+bool RoleChooser::mayBeProduct(std::size_t column) const
 {
-    std::set<std::array<std::string_view, 2>> pairs;
-    for (const std::size_t row : m_used) {
-        pairs.insert({m_rows.cell(row, column), m_rows.cell(row, m_roles.find(Role::label).value_or(column))});
+    if (m_roles.columns[column].role != Role::number) {
+        return false;
     }
-    const std::size_t values = m_cells[column].distinct;
-    const std::vector site(m_roles.find(Role::site) ? 1 : 0, m_roles.find(Role::site).value_or(0));
-    std::vector both = site;
-    both.push_back(column);
+    if (hasListedInputs()) {
+        return hasListedCategories(column);
+    }
+    constexpr std::size_t kMinRowsPerProduct = 4;
+    const CellSummary& cells = m_cells[column];
+    const bool hasFewValues =
+        cells.distinct > 1 && cells.distinct <= kMaxProducts && kMinRowsPerProduct * cells.distinct <= cells.filled;
+    const bool isMostlyFilled = 10 * cells.filled >= 9 * m_used.size();
+    return hasFewValues && isMostlyFilled && !isTime(column) && !isLot(column);
+}
+
+/// Returns true if nearly every value comes with only one class, as the values of a part or of a defect type do.
+bool RoleChooser::followsTheClass(std::size_t column) const
+{
+    const std::size_t label = m_roles.find(Role::label).value_or(column);
+    std::set<std::array<std::string_view, 2>> valueClassPairs;
+    for (const std::size_t row : m_used) {
+        valueClassPairs.insert({m_rows.cell(row, column), m_rows.cell(row, label)});
+    }
+    return 4 * valueClassPairs.size() <= 5 * m_cells[column].distinct;  // At most 1.25 classes per value.
+}
+
+/// Returns the largest share of a measurement's variance within the sites that the column explains.
+double RoleChooser::explainedVarianceShare(std::size_t column) const
+{
+    std::vector<std::size_t> bySite;
+    if (const std::optional<std::size_t> site = m_roles.find(Role::site)) {
+        bySite.push_back(*site);
+    }
+    std::vector<std::size_t> bySiteAndColumn = bySite;
+    bySiteAndColumn.push_back(column);
     double best = 0.0;
-    for (std::size_t other = 0; other < m_cells.size() && 4 * pairs.size() > 5 * values; ++other) {
-        if (m_roles.columns[other].role == Role::number && m_cells[other].distinct > 2 * values && !holdsNames(other) &&
-            reasonToSkip(other).text.empty()) {
-            best = std::fmax(best, 1.0 - varianceWithin(m_rows, m_used, other, both) /
-                                             varianceWithin(m_rows, m_used, other, site));
+    for (std::size_t other = 0; other < m_cells.size(); ++other) {
+        const bool hasMoreValues = m_cells[other].distinct > 2 * m_cells[column].distinct;
+        if (m_roles.columns[other].role != Role::number || !hasMoreValues) {
+            continue;
+        }
+        const bool isMeasurement = !holdsNames(other) && reasonToSkip(other).text.empty();
+        if (isMeasurement) {
+            const double unexplained = varianceWithin(m_rows, m_used, other, bySiteAndColumn);
+            const double total = varianceWithin(m_rows, m_used, other, bySite);
+            best = std::fmax(best, 1.0 - unexplained / total);  // Unlike std::max, this ignores NaN.
         }
     }
     return best;
 }
 
+/// Returns explainedVarianceShare() if it is large enough to suggest a product, and otherwise 0.
+double RoleChooser::scoreAsUnnamedProduct(std::size_t column) const
+{
+    constexpr double kMinShareForNames = 1.0 / 3.0;
+    constexpr double kMinShareForOthers = 0.9;  // For numbers, and for names that may be those of parts.
+    if (followsTheClass(column)) {
+        return 0.0;
+    }
+    const bool holdsPlainNames = holdsNames(column) && !mayBePart(column);
+    const double minShare = holdsPlainNames ? kMinShareForNames : kMinShareForOthers;
+    const double share = explainedVarianceShare(column);
+    if (share < minShare) {
+        return 0.0;
+    }
+    return share;
+}
+
+/// Chooses the column with the highest score, and the last one in a tie. A column that is named like a product scores
+/// 1 or more, and any other at most 1.
 void RoleChooser::proposeProduct()
 {
     constexpr std::size_t kMaxUnnamedCodes = 12;
-    int trials = 8;  // Each takes a pass over the table.
-    std::pair best{0.0, std::size_t{0}};
-    for (std::size_t column = 0; column < m_cells.size() && m_options.productColumn.empty(); ++column) {
-        const CellSummary& cells = m_cells[column];
-        // Several PCs share listed columns, and must come to the same roles whatever their rows are.
-        const bool fits = m_options.columns.empty()
-                              ? cells.distinct > 1 && cells.distinct <= kMaxProducts &&
-                                    4 * cells.distinct <= cells.filled && 10 * cells.filled >= 9 * m_used.size() &&
-                                    !isTime(column) && !isLot(column)
-                              : hasListedCategories(column);
-        if (!fits || m_roles.columns[column].role != Role::number) {
+    constexpr int kMaxUnnamedCandidates = 8;  // Each takes a pass over the table.
+    if (!m_options.productColumn.empty()) {
+        return;
+    }
+    int unnamedCandidates = 0;
+    std::optional<std::size_t> best;
+    double bestScore = 0.0;
+    for (std::size_t column = 0; column < m_cells.size(); ++column) {
+        if (!mayBeProduct(column)) {
             continue;
         }
-        if (names(column, ColumnWord::product)) {
-            best = std::max(best, {m_options.columns.empty() ? double(cells.distinct) : 1.0, column});
-        } else if (m_options.columns.empty() && best.first < 1.0 &&
-                   (holdsNames(column) || cells.distinct <= kMaxUnnamedCodes) && trials-- > 0) {
-            const double share = separation(column);
-            const double needed = holdsNames(column) && !mayBePart(column) ? 1.0 / 3.0 : 0.9;
-            best = share < needed ? best : std::max(best, {share, column});
+        const std::size_t values = m_cells[column].distinct;
+        const bool looksForUnnamed = !hasListedInputs() && bestScore < 1.0 && unnamedCandidates < kMaxUnnamedCandidates;
+        double score = 0.0;
+        if (identifies(column, ColumnWord::product)) {
+            score = hasListedInputs() ? 1.0 : double(values);
+        } else if (looksForUnnamed && (holdsNames(column) || values <= kMaxUnnamedCodes)) {
+            ++unnamedCandidates;
+            score = scoreAsUnnamedProduct(column);
+        }
+        if (score > 0.0 && score >= bestScore) {
+            best = column;
+            bestScore = score;
         }
     }
-    if (best.first > 0.0) {
-        m_roles.columns[best.second].role = Role::product;  // It stays open, because it could also name the site.
+    if (best) {
+        m_roles.columns[*best].role = Role::product;  // It stays open, because it could also name the site.
     }
 }
 
@@ -329,40 +431,42 @@ void RoleChooser::proposePart()
             return m_roles.columns[column].role == Role::number && mayBePart(column);
         });
     }
-    if (const auto part = m_roles.find(Role::part); part && m_options.partColumn.empty()) {
+    const std::optional<std::size_t> part = m_roles.find(Role::part);
+    if (part && m_options.partColumn.empty()) {
         m_roles.questions.push_back(
-            {Question::Kind::part,
-             {GOSSIP_TEXT("Does the column \"%1\" name the part or lot?"), {nameOf(*part)}},
-             {GOSSIP_TEXT(
-                  "Its values repeat. The rows of one part must stay in one split, or the test result is too good."),
-              {}},
-             {{{GOSSIP_TEXT("Yes"), {}}, {tableSetting("part_column", nameOf(*part))}},
-              {{GOSSIP_TEXT("No"), {}}, {tableSetting("part_column", kNone)}}},
-             true});
+            {.kind = Question::Kind::part,
+             .text = {GOSSIP_TEXT("Does the column \"%1\" name the part or lot?"), {nameOf(*part)}},
+             .detail = {GOSSIP_TEXT("Its values repeat. The rows of one part must stay in one split, or the test "
+                                    "result is too good."),
+                        {}},
+             .choices = yesOrNoChoices(tableSetting("part_column", nameOf(*part)), tableSetting("part_column", kNone)),
+             .isSafe = true});
     }
 }
 
 bool RoleChooser::isTime(std::size_t column) const
 {
     const CellSummary& cells = m_cells[column];
-    const bool isCalledDate = match(column, ColumnWord::date) >= WordMatch::last;
     // A duration has the same names as a point in time, but it does not keep rising.
-    const bool isRisingTime = match(column, ColumnWord::time) != WordMatch::none && 10 * cells.rises > 9 * cells.filled;
-    return cells.isDate() || isCalledDate || isRisingTime;
+    const bool keepsRising = 10 * cells.rises > 9 * cells.filled;
+    const bool isRisingTime = keepsRising && match(column, ColumnWord::time) != WordMatch::none;
+    return cells.isDate() || nameEndsIn(column, ColumnWord::date) || isRisingTime;
 }
 
+bool RoleChooser::isConstant(std::size_t column) const
+{
+    const CellSummary& cells = m_cells[column];
+    // A column with one value and blanks, such as a check mark, still tells the rows apart.
+    const std::size_t label = m_roles.find(Role::label).value_or(column);
+    const bool hasBlanks = cells.filled < m_cells[label].filled;
+    return cells.distinct == 0 || (cells.distinct == 1 && !hasBlanks);
+}
+
+/// Returns why a column should not be an input, or an empty text if it may be one.
 LocalizedText RoleChooser::reasonToSkip(std::size_t column) const
 {
     const CellSummary& cells = m_cells[column];
-    const bool hasManyValues =
-        !cells.hasRepeats() || (cells.distinct > kMaxCategories && !names(column, ColumnWord::kind));
-    const bool isNumbered = isIdentifier(column) || names(column, ColumnWord::lot);
-    const bool isSerial = (isNumbered && hasManyValues && !cells.hasFractions) || isLot(column);
-    // A column with one value and blanks, such as a check mark, still tells the rows apart.
-    const bool isConstant =
-        cells.distinct == 0 ||
-        (cells.distinct == 1 && cells.filled >= m_cells[m_roles.find(Role::label).value_or(column)].filled);
-    if (isConstant) {
+    if (isConstant(column)) {
         return {GOSSIP_TEXT("it is the same in all rows"), {}};
     }
     if (isTime(column)) {
@@ -371,56 +475,83 @@ LocalizedText RoleChooser::reasonToSkip(std::size_t column) const
     if (cells.isRowCounter()) {
         return {GOSSIP_TEXT("it counts the rows"), {}};
     }
-    if (isSerial || cells.isFreeText()) {
+    const bool hasManyValues =
+        !cells.hasRepeats() || (cells.distinct > kMaxCategories && !identifies(column, ColumnWord::kind));
+    const bool isCalledIdentifier = isIdentifier(column) || identifies(column, ColumnWord::lot);
+    const bool isSerialNumber = isCalledIdentifier && hasManyValues && !cells.hasFractions;
+    if (isSerialNumber || isLot(column) || cells.isFreeText()) {
         return {GOSSIP_TEXT("it holds identifiers or free text"), {}};
     }
     return {};
 }
 
-void RoleChooser::finish(std::size_t column)
+bool RoleChooser::isCategory(std::size_t column) const
+{
+    const CellSummary& cells = m_cells[column];
+    if (hasListedCategories(column)) {
+        return true;
+    }
+    if (cells.filled == 0) {
+        return false;
+    }
+    if (hasListedInputs()) {
+        return !cells.isNumeric();
+    }
+    return holdsNames(column);
+}
+
+void RoleChooser::settleInputRole(std::size_t column)
 {
     Column& chosen = m_roles.columns[column];
-    const CellSummary& cells = m_cells[column];
-    if (m_roles.timeColumn.empty() && cells.distinct > 1 && isTime(column)) {
-        m_roles.timeColumn = chosen.name;
-    }
     if (chosen.role != Role::number) {
         return;
     }
-    if (!m_options.columns.empty() && !isIn(m_options.columns, column)) {
+    if (hasListedInputs() && !isIn(m_options.columns, column)) {
         chosen.role = Role::unused;
         return;
     }
-    if (std::ranges::count(m_open, column) > 0 && !isIn(m_options.confirmed, column)) {
+    if (isOpen(column) && !isIn(m_options.confirmed, column)) {
         chosen.reason = reasonToSkip(column);
     }
     if (!chosen.reason.text.empty()) {
         chosen.role = Role::unused;
-    } else if (hasListedCategories(column) ||
-               (cells.filled > 0 && (m_options.columns.empty() ? holdsNames(column) : !cells.isNumeric()))) {
+    } else if (isCategory(column)) {
         chosen.role = Role::category;
     }
 }
 
+bool RoleChooser::mayBeSite(std::size_t column) const
+{
+    const std::size_t values = m_cells[column].distinct;
+    const Role role = m_roles.columns[column].role;
+    const bool isUnnamedProduct = role == Role::product && !identifies(column, ColumnWord::product);
+    return (role == Role::category || isUnnamedProduct) && values > 1 && values <= kMaxSites;
+}
+
 void RoleChooser::offerSiteColumns()
 {
-    Question question{Question::Kind::sites,
-                      {GOSSIP_TEXT("Does a column name the site?"), {}},
-                      {GOSSIP_TEXT("Each site trains on its own rows. Without sites, only one model is trained."), {}},
-                      {{{GOSSIP_TEXT("No such column"), {}}, {tableSetting("site_column", kNone)}}}};
-    question.isSafe = true;
+    const bool areSitesSettled =
+        !m_options.siteColumn.empty() || m_options.filesAreSites == Answer::yes || m_roles.find(Role::site).has_value();
+    if (areSitesSettled) {
+        return;
+    }
+    std::vector<Question::Choice> choices;
     for (const std::size_t column : m_open) {
-        const std::size_t values = m_cells[column].distinct;
-        const Role role = m_roles.columns[column].role;
-        if ((role == Role::category || (role == Role::product && !names(column, ColumnWord::product))) && values > 1 &&
-            values <= kMaxSites && question.choices.size() <= kMaxChoices) {
-            question.choices.push_back({{"%1", {nameOf(column)}}, {tableSetting("site_column", nameOf(column))}});
+        if (mayBeSite(column) && choices.size() < kMaxChoices) {
+            choices.push_back({{"%1", {nameOf(column)}}, {tableSetting("site_column", nameOf(column))}});
         }
     }
-    const bool isOpen = m_options.siteColumn.empty() && m_options.filesAreSites != Answer::yes;
-    if (isOpen && !m_roles.find(Role::site) && question.choices.size() > 1) {
-        m_roles.questions.push_back(std::move(question));
+    if (choices.empty()) {
+        return;
     }
+    const Question::Choice none{{GOSSIP_TEXT("No such column"), {}}, {tableSetting("site_column", kNone)}};
+    choices.insert(choices.begin(), none);
+    m_roles.questions.push_back(
+        {.kind = Question::Kind::sites,
+         .text = {GOSSIP_TEXT("Does a column name the site?"), {}},
+         .detail = {GOSSIP_TEXT("Each site trains on its own rows. Without sites, only one model is trained."), {}},
+         .choices = std::move(choices),
+         .isSafe = true});
 }
 
 /// Returns each column name that the settings have, with its key.
@@ -428,17 +559,19 @@ std::vector<std::pair<const char*, std::string>> columnsNamedIn(const ImportSpec
 {
     std::vector<std::pair<const char*, std::string>> named;
     for (const RoleSetting& setting : kRoleSettings) {
-        if (const std::string& name = options.*setting.member; !name.empty() && name != kNone) {
+        const std::string& name = options.*setting.member;
+        if (!name.empty() && name != kNone) {
             named.emplace_back(setting.key, name);
         }
     }
-    for (const auto& [key, names] :
-         {std::pair("leave_out", &options.leaveOut), std::pair("confirmed", &options.confirmed),
-          std::pair("columns", &options.columns)}) {
-        for (const std::string& name : *names) {
+    const auto addList = [&named](const char* key, const std::vector<std::string>& names) {
+        for (const std::string& name : names) {
             named.emplace_back(key, name);
         }
-    }
+    };
+    addList("leave_out", options.leaveOut);
+    addList("confirmed", options.confirmed);
+    addList("columns", options.columns);
     for (const auto& each : options.categories) {
         named.emplace_back("categories", each.first);
     }
@@ -453,7 +586,10 @@ std::vector<std::pair<const char*, std::string>> columnsNamedIn(const ImportSpec
 std::optional<std::size_t> ColumnRoles::find(Column::Role role) const
 {
     const auto found = std::ranges::find(columns, role, &Column::role);
-    return found == columns.end() ? std::nullopt : std::optional(std::size_t(found - columns.begin()));
+    if (found == columns.end()) {
+        return std::nullopt;
+    }
+    return std::size_t(found - columns.begin());
 }
 
 std::vector<std::size_t> ColumnRoles::features(const ImportSpec& options) const
@@ -464,8 +600,10 @@ std::vector<std::size_t> ColumnRoles::features(const ImportSpec& options) const
             indices.push_back(column);
         }
     }
-    std::ranges::stable_sort(
-        indices, {}, [&](std::size_t column) { return std::ranges::find(options.columns, columns[column].name); });
+    const auto positionInList = [&](std::size_t column) {
+        return std::ranges::find(options.columns, columns[column].name) - options.columns.begin();
+    };
+    std::ranges::stable_sort(indices, {}, positionInList);
     return indices;
 }
 
@@ -484,8 +622,9 @@ Result<void> checkColumnRoles(const TableRows& rows, const ColumnRoles& roles, c
         }
     }
     for (const RoleSetting& setting : kRoleSettings) {
-        if (const std::string& name = options.*setting.member;
-            file.table.columnNamed(name) && !roles.find(setting.role)) {
+        // If the named column exists but lacks the role, a later setting has given it another one.
+        const std::string& name = options.*setting.member;
+        if (file.table.columnNamed(name) && !roles.find(setting.role)) {
             return error(GOSSIP_TEXT("The column \"%1\" has two roles. Choose another one for dataset.import.%2"),
                          {name, setting.key});
         }
@@ -512,6 +651,12 @@ std::string tableSetting(const char* key, const std::string& value)
 std::string tableListSetting(const char* key, const std::vector<std::string>& values)
 {
     return std::string("dataset.import.") + key + '=' + nlohmann::json(values).dump();
+}
+
+std::vector<Question::Choice> yesOrNoChoices(const std::string& settingForYes, const std::string& settingForNo)
+{
+    return {{.label = {GOSSIP_TEXT("Yes"), {}}, .settings = {settingForYes}},
+            {.label = {GOSSIP_TEXT("No"), {}}, .settings = {settingForNo}}};
 }
 
 }  // namespace gossip::datasets

@@ -19,17 +19,20 @@
 ///    category. Or it has five or more names, none of which returns after the next one has begun.
 /// 7. Dates, row numbers, identifiers, free text and constant columns are unused, unless they are confirmed.
 /// 8. A column with mostly numbers is a number unless its name says that they are names. Any other is a category.
-/// The site and the class are asked about unless the whole name says what the column is. The part always is,
-/// but without blocking.
-/// The question about the class does not block if only one name, such as "Machine failure", ends in a word for it.
-/// It is not asked if only one column fits. Without a site column, categories are offered in a question that does not
-/// block.
+///
+/// The user is asked to confirm some of these proposals. A question blocks training unless it is Question::isSafe.
+/// - The site is asked about unless its whole name is a word for a site. Without a site column, a safe question offers
+///   the categories.
+/// - The class is asked about unless only one column fits, or exactly one whole name is a word for the class. The
+///   question is safe if only one name, such as "Machine failure", ends in such a word.
+/// - The part is always asked about, in a safe question.
 namespace gossip::datasets {
 
+/// The role of each column of a table, and the questions about the roles that were only guessed.
 struct ColumnRoles {
     std::vector<Column> columns;
     std::vector<Question> questions = {};
-    std::string timeColumn = {};  ///< The first column with dates or rising times; empty if there is none.
+    bool hasTimeColumn = false;  ///< True if a column holds dates or rising times.
 
     /// Returns the first column with a role.
     [[nodiscard]] std::optional<std::size_t> find(Column::Role role) const;
@@ -37,7 +40,7 @@ struct ColumnRoles {
     [[nodiscard]] std::vector<std::size_t> features(const ImportSpec& options) const;
 };
 
-/// Ignores settings that name no column.
+/// Applies the rules above. Settings that name no column of the table are ignored.
 ColumnRoles chooseColumnRoles(const TableRows& rows, const ImportSpec& options);
 
 /// Fails if a setting names no column or one column has two roles, or if there is no class column or no feature.
@@ -46,5 +49,8 @@ Result<void> checkColumnRoles(const TableRows& rows, const ColumnRoles& roles, c
 /// Return the `--set` assignment of a key under `dataset.import`.
 std::string tableSetting(const char* key, const std::string& value);
 std::string tableListSetting(const char* key, const std::vector<std::string>& values);
+
+/// Returns the choices "Yes" and "No" of a question, each with the `--set` assignment that it makes.
+std::vector<Question::Choice> yesOrNoChoices(const std::string& settingForYes, const std::string& settingForNo);
 
 }  // namespace gossip::datasets

@@ -22,7 +22,7 @@ namespace gossip::datasets {
 
 namespace {
 
-constexpr std::size_t kMinTellingCount = 10;  // Fewer values may differ or rise by chance.
+constexpr std::size_t kMinCellsForEvidence = 10;  // Fewer values may differ or rise by chance.
 
 const std::vector<std::string>& usualColumnWords(ColumnWord word)
 {
@@ -56,11 +56,15 @@ std::string spacedWordsOf(std::string_view name)
     for (const char c : name) {
         const bool startsWord =
             isAsciiUpper(c) && !separated.empty() && (isAsciiLower(separated.back()) || !isAscii(separated.back()));
-        separated.append(startsWord ? " " : "").push_back(c);
+        if (startsWord) {
+            separated += ' ';
+        }
+        separated += c;
     }
     const std::string folded = foldCaseAndWidth(separated);
+    const std::string withoutUnit = folded.substr(0, folded.find_first_of("(["));
     std::string words = " ";
-    for (const char c : folded.substr(0, folded.find_first_of("([")) + ' ') {
+    for (const char c : withoutUnit + ' ') {
         if (isAsciiLower(c) || isAsciiDigit(c) || !isAscii(c)) {
             words += c;
         } else if (!words.ends_with(' ')) {
@@ -73,10 +77,14 @@ std::string spacedWordsOf(std::string_view name)
 /// Replaces each run of digits with one 0, so that "2026-03-01" becomes "0-0-0".
 std::string digitPatternOf(std::string_view cell)
 {
+    // Folding turns full-width digits into ASCII digits.
+    const std::string text = std::ranges::all_of(cell, isAscii) ? std::string(cell) : foldCaseAndWidth(cell);
     std::string pattern;
-    for (const char c : std::ranges::all_of(cell, isAscii) ? std::string(cell) : foldCaseAndWidth(cell)) {
-        if (!isAsciiDigit(c) || !pattern.ends_with('0')) {
-            pattern += isAsciiDigit(c) ? '0' : c;
+    for (const char c : text) {
+        if (!isAsciiDigit(c)) {
+            pattern += c;
+        } else if (!pattern.ends_with('0')) {
+            pattern += '0';
         }
     }
     return pattern;
@@ -84,9 +92,8 @@ std::string digitPatternOf(std::string_view cell)
 
 bool isDatePattern(std::string_view pattern)
 {
-    const auto begins = [pattern](const char* start) { return pattern.starts_with(start); };
-    return pattern.find("0:0") != std::string_view::npos ||
-           std::ranges::any_of(std::array{"0-0-0", "0/0/0", "0年0月"}, begins);
+    const bool hasTime = pattern.find("0:0") != std::string_view::npos;
+    return hasTime || pattern.starts_with("0-0-0") || pattern.starts_with("0/0/0") || pattern.starts_with("0年0月");
 }
 
 /// Returns true for YYYYMMDD, which the time of day may follow as hhmm or hhmmss.
@@ -117,12 +124,70 @@ bool isAmountPattern(std::string_view pattern)
     }
     const auto isLetter = [](char c) { return isAsciiLower(c) || isAsciiUpper(c) || c == '#'; };
     const std::string_view unit = pattern.substr(std::min(pattern.find_first_not_of("0.,' ", first), pattern.size()));
-    const bool hasOneNumber =
-        unit.substr(0, unit.size() - 1).find('0') == std::string_view::npos && !unit.starts_with('-');
+    const bool hasLetterInPrefix = std::ranges::any_of(pattern.substr(0, first), isLetter);
+    if (hasLetterInPrefix || unit.size() > kMaxUnitBytes) {
+        return false;
+    }
     const bool hasFraction = pattern.find("0.0") == first || pattern.find("0,0") == first;
     // Without a fraction, 12A3 is a code rather than an amount with a unit such as mm2.
-    return std::ranges::none_of(pattern.substr(0, first), isLetter) && unit.size() <= kMaxUnitBytes &&
-           (hasFraction || (hasOneNumber && !unit.ends_with('0')));
+    const bool isPlainUnit = unit.find('0') == std::string_view::npos && !unit.starts_with('-');
+    return hasFraction || isPlainUnit;
+}
+
+/// Counts a cell that holds a plain number.
+/// \param previous  The number before it in the column, or NaN if it is the first.
+void countNumberCell(CellSummary& summary, double number, double previous, bool isNewValue)
+{
+    ++summary.numbers;
+    if (isNumericDate(number)) {
+        ++summary.numericDates;
+    }
+    if (isNewValue) {
+        ++summary.distinctAmounts;
+    }
+    if (number > previous) {
+        ++summary.rises;
+    }
+    if (number - previous == 1.0) {
+        ++summary.risesByOne;
+    }
+    if (number != std::floor(number)) {
+        summary.hasFractions = true;
+    }
+}
+
+void countTextCell(CellSummary& summary, std::string_view cell, bool isNewValue)
+{
+    const std::string pattern = digitPatternOf(cell);
+    if (isDatePattern(pattern)) {
+        ++summary.dates;
+    } else if (isNewValue && isAmountPattern(pattern)) {
+        ++summary.distinctAmounts;
+    }
+}
+
+using CellCounts = std::unordered_map<std::string_view, std::size_t>;  ///< How often each value occurs.
+
+std::size_t countCellsWithSplitNames(const CellCounts& counts)
+{
+    std::size_t cells = 0;
+    for (const auto& [value, count] : counts) {
+        if (splitFromName(value)) {
+            cells += count;
+        }
+    }
+    return cells;
+}
+
+std::size_t countCellsWithFrequentValues(const CellCounts& counts)
+{
+    std::vector<std::size_t> sizes;
+    for (const auto& [value, count] : counts) {
+        sizes.push_back(count);
+    }
+    std::ranges::sort(sizes, std::greater<>());
+    sizes.resize(kMaxCategories);
+    return std::accumulate(sizes.begin(), sizes.end(), std::size_t{0});
 }
 
 }  // namespace
@@ -147,23 +212,23 @@ WordMatch matchColumnName(std::string_view name, ColumnWord word)
 
 bool CellSummary::isNumeric() const
 {
-    return 2 * numbers > filled || (distinctAmounts > kMinTellingCount && 2 * distinctAmounts > distinct);
+    return 2 * numbers > filled || (distinctAmounts > kMinCellsForEvidence && 2 * distinctAmounts > distinct);
 }
 
 bool CellSummary::isFreeText() const
 {
-    return !isNumeric() && filled >= kMinTellingCount && (2 * distinct > filled || 2 * inCategories < filled);
+    return !isNumeric() && filled >= kMinCellsForEvidence && (2 * distinct > filled || 2 * inCategories < filled);
 }
 
 bool CellSummary::isRowCounter() const
 {
-    return numbers >= kMinTellingCount && 20 * risesByOne >= 19 * (filled - 1);
+    return numbers >= kMinCellsForEvidence && 20 * risesByOne >= 19 * (filled - 1);
 }
 
 CellSummary summarizeCells(const TableRows& rows, std::span<const std::size_t> used, std::size_t column)
 {
     CellSummary summary;
-    std::unordered_map<std::string_view, std::size_t> counts;
+    CellCounts counts;
     double previous = std::nan("");
     std::string_view previousCell;
     for (const std::size_t row : used) {
@@ -172,31 +237,24 @@ CellSummary summarizeCells(const TableRows& rows, std::span<const std::size_t> u
             continue;
         }
         ++summary.filled;
-        summary.runs += std::exchange(previousCell, cell) == cell ? 0U : 1U;
-        const bool isNew = ++counts[cell] == 1;
+        if (cell != previousCell) {
+            ++summary.runs;
+        }
+        previousCell = cell;
+        const std::size_t occurrences = ++counts[cell];
+        const bool isNewValue = occurrences == 1;
         if (const std::optional<double> number = rows.number(row, column)) {
-            ++summary.numbers;
-            summary.numericDates += isNumericDate(*number) ? 1U : 0U;
-            summary.distinctAmounts += isNew ? 1U : 0U;
-            summary.rises += *number > previous ? 1U : 0U;
-            summary.risesByOne += *number - previous == 1.0 ? 1U : 0U;
-            summary.hasFractions = summary.hasFractions || *number != std::floor(*number);
+            countNumberCell(summary, *number, previous, isNewValue);
             previous = *number;
-        } else if (const std::string pattern = digitPatternOf(cell); isDatePattern(pattern)) {
-            ++summary.dates;
         } else {
-            summary.distinctAmounts += isNew && isAmountPattern(pattern) ? 1U : 0U;
+            countTextCell(summary, cell, isNewValue);
         }
     }
     summary.distinct = counts.size();
-    std::vector<std::size_t> sizes;
-    for (const auto& [cell, count] : counts) {
-        sizes.push_back(count);
-        summary.splitNames += counts.size() <= kMaxCategories && splitFromName(cell) ? count : 0;
+    if (counts.size() <= kMaxCategories) {
+        summary.splitNames = countCellsWithSplitNames(counts);
     }
-    std::ranges::sort(sizes, std::greater<>());
-    sizes.resize(kMaxCategories);
-    summary.inCategories = std::accumulate(sizes.begin(), sizes.end(), std::size_t{0});
+    summary.inCategories = countCellsWithFrequentValues(counts);
     return summary;
 }
 
@@ -204,22 +262,36 @@ double varianceWithin(const TableRows& rows, std::span<const std::size_t> used, 
                       const std::vector<std::size_t>& groupColumns)
 {
     constexpr double kMinDegreesOfFreedom = 30.0;
-    std::unordered_map<std::string, std::array<double, 2>> groups;
-    double squares = 0.0;
-    double freedom = 0.0;
+    struct Group {
+        double count = 0.0;
+        double mean = 0.0;
+    };
+    std::unordered_map<std::string, Group> groups;
+    double sumOfSquares = 0.0;
+    double degreesOfFreedom = 0.0;
     for (const std::size_t row : used) {
-        if (const std::optional<double> number = rows.number(row, column); number && !isErrorCode(*number)) {
-            std::string key;
-            for (const std::size_t each : groupColumns) {
-                key.append(rows.cell(row, each)).push_back('\n');
-            }
-            auto& [count, mean] = groups[key];  // This is Welford's update.
-            freedom += ++count > 1.0 ? 1.0 : 0.0;
-            squares += std::pow(*number - mean, 2) * (count - 1.0) / count;
-            mean += (*number - mean) / count;
+        const std::optional<double> number = rows.number(row, column);
+        if (!number || isErrorCode(*number)) {
+            continue;
         }
+        std::string key;
+        for (const std::size_t each : groupColumns) {
+            key += rows.cell(row, each);
+            key += '\n';
+        }
+        // This is Welford's update. The first row of each group only determines its mean.
+        Group& group = groups[key];
+        group.count += 1.0;
+        if (group.count > 1.0) {
+            degreesOfFreedom += 1.0;
+        }
+        sumOfSquares += std::pow(*number - group.mean, 2) * (group.count - 1.0) / group.count;
+        group.mean += (*number - group.mean) / group.count;
     }
-    return freedom < kMinDegreesOfFreedom ? std::nan("") : squares / freedom;
+    if (degreesOfFreedom < kMinDegreesOfFreedom) {
+        return std::nan("");
+    }
+    return sumOfSquares / degreesOfFreedom;
 }
 
 }  // namespace gossip::datasets

@@ -10,7 +10,8 @@
 /// Describes a column by its name and by its cells, for the rules in column_roles.h.
 namespace gossip::datasets {
 
-/// `kind` is anything else that a column names, such as a machine, and `code` is a word such as "code" or "name".
+/// A group of words that occur in the names of columns. `kind` has other things that a column can name, such as
+/// "machine" and "operator". `code` has words such as "code" and "name", and `identifier` has "id" and "no".
 enum class ColumnWord { label, site, split, part, lot, product, kind, identifier, code, date, time };
 /// How a name contains one of the usual words for a role, from the weakest evidence to the strongest.
 enum class WordMatch { none, inside, last, whole };
@@ -40,10 +41,13 @@ struct CellSummary {
     [[nodiscard]] bool isFreeText() const;
     /// Returns true if most cells are dates. Numbers may look like one by chance, so nearly all of them must.
     [[nodiscard]] bool isDate() const { return 2 * dates > filled || 20 * numericDates > 19 * filled; }
+    /// Returns true if nearly every number is the one before it plus 1.
     [[nodiscard]] bool isRowCounter() const;
+    /// Returns true if more than a tenth of the cells repeat an earlier value.
     [[nodiscard]] bool hasRepeats() const { return 10 * distinct < 9 * filled; }
 };
 
+/// Counts the kinds of cells in \p column.
 /// \param used  The rows to look at, in ascending order.
 CellSummary summarizeCells(const TableRows& rows, std::span<const std::size_t> used, std::size_t column);
 

@@ -31,10 +31,14 @@ std::vector<std::string> columnNamesIn(const CellGrid& grid, std::size_t header)
     std::map<std::string, int> uses;
     for (std::size_t column = 0; column < std::min(widest, grid.writtenCount(header)); ++column) {
         const std::string_view cell = grid.cell(header, column);
-        const std::string plain = cell.empty() ? "column " + std::to_string(column + 1) : std::string(cell);
+        std::string plain(cell);
+        if (plain.empty()) {
+            plain = "column " + std::to_string(column + 1);
+        }
         std::string name = plain;
         while (uses.contains(name)) {
-            name = plain + " (" + std::to_string(++uses[plain]) + ")";
+            const int copy = ++uses[plain];
+            name = plain + " (" + std::to_string(copy) + ")";
         }
         uses[name] = 1;
         names.push_back(std::move(name));
@@ -48,7 +52,7 @@ std::vector<std::vector<std::string>> previewOfGrid(const CellGrid& grid, int he
     const auto last = std::size_t(std::max(headerRow, 1) + kRowsBelowHeader);
     std::vector<std::vector<std::string>> rows;
     for (std::size_t row = 0; row < grid.rowCount() && grid.number(row) <= last; ++row) {
-        rows.resize(grid.number(row));
+        rows.resize(grid.number(row));  // The preview has the empty rows too.
         for (std::size_t column = 0; column < grid.filledCount(row); ++column) {
             rows.back().emplace_back(grid.cell(row, column));
         }
@@ -62,18 +66,29 @@ struct FractionCount {
     std::size_t likeThousands = 0;  ///< Such as 1,152, but not 0,152 or 1,15.
 };
 
+/// Returns true if the decimal sign in a plain number could also be a thousands separator.
+bool looksLikeThousands(std::string_view number, std::string_view decimal)
+{
+    number.remove_prefix(number.find_first_not_of("+-"));
+    const std::size_t sign = number.find(decimal);
+    const std::string_view before = number.substr(0, sign);
+    const std::string_view after = number.substr(sign + 1);
+    const bool hasLeadingGroup = !before.empty() && before.size() <= 3 && before.front() != '0';
+    return hasLeadingGroup && after.size() == 3 && std::ranges::all_of(after, isAsciiDigit);
+}
+
 FractionCount countFractions(const CsvTable& table, std::string_view decimal)
 {
     FractionCount count;
     for (std::size_t row = 0; row < table.rowCount(); ++row) {
         for (std::size_t column = 0; column < table.columns.size(); ++column) {
-            std::string_view cell = table.cell(row, column);
-            if (cell.find(decimal) != std::string_view::npos && parsePlainNumber(cell, decimal)) {
-                cell.remove_prefix(cell.find_first_not_of("+-"));
-                const std::size_t sign = cell.find(decimal);
-                const bool isGrouped = sign >= 1 && sign <= 3 && cell.size() == sign + 4 && cell.front() != '0';
-                ++count.all;
-                count.likeThousands += isGrouped && std::ranges::all_of(cell.substr(sign + 1), isAsciiDigit) ? 1U : 0U;
+            const std::string_view cell = table.cell(row, column);
+            if (cell.find(decimal) == std::string_view::npos || !parsePlainNumber(cell, decimal)) {
+                continue;
+            }
+            ++count.all;
+            if (looksLikeThousands(cell, decimal)) {
+                ++count.likeThousands;
             }
         }
     }
@@ -84,7 +99,9 @@ Result<CsvTable> readSheetTable(std::span<const std::uint8_t> bytes, const std::
                                 const TextFormat& options)
 {
     GOSSIP_TRY_ASSIGN(Worksheet sheet, readWorkbook(bytes, source, options.sheet));
-    CsvTable table(std::move(sheet.cells), {"UTF-8", ",", ".", options.headerRow, sheet.name});
+    CsvTable table(
+        std::move(sheet.cells),
+        {.encoding = "UTF-8", .separator = ",", .decimal = ".", .headerRow = options.headerRow, .sheet = sheet.name});
     table.sheets = std::move(sheet.visibleSheets);
     return table;
 }
@@ -96,8 +113,9 @@ Result<CsvTable> readTextTable(std::span<const std::uint8_t> bytes, const std::s
         return error(GOSSIP_TEXT("%1 is not text in UTF-8 or CP932. Save the table as \"CSV UTF-8\""), {source});
     }
     if (format.encoding == "auto") {
-        format.encoding = raw.starts_with(kByteOrderMark) || validUtf8Length(raw) == raw.size() ? "UTF-8" : "CP932";
-        if (format.encoding == "CP932" && scoreAsJapanese(bytes) < 0) {
+        const bool isUtf8 = raw.starts_with(kByteOrderMark) || validUtf8Length(raw) == raw.size();
+        format.encoding = isUtf8 ? "UTF-8" : "CP932";
+        if (!isUtf8 && scoreAsJapanese(bytes) < 0) {
             return error(
                 GOSSIP_TEXT("%1 is not UTF-8 and does not look like Japanese in CP932. Save it as \"CSV UTF-8\", or "
                             "set dataset.import.encoding to CP932 if it is Japanese"),
@@ -112,7 +130,8 @@ Result<CsvTable> readTextTable(std::span<const std::uint8_t> bytes, const std::s
     format.sheet.clear();
     CsvTable table(std::move(grid), format);
     if (format.decimal == "auto") {
-        table.format.decimal = countFractions(table, ",").all > countFractions(table, ".").all ? "," : ".";
+        const bool hasMoreCommas = countFractions(table, ",").all > countFractions(table, ".").all;
+        table.format.decimal = hasMoreCommas ? "," : ".";
     }
     return table;
 }
@@ -127,8 +146,26 @@ Result<CsvTable> readUnpackedTable(std::span<const std::uint8_t> bytes, const st
         return tableTooLargeError(source);
     }
     const bool isZip =
-        std::ranges::equal(bytes.first(std::min<std::size_t>(4, bytes.size())), std::string_view("PK\3\4"));
-    return isZip ? readSheetTable(bytes, source, options) : readTextTable(bytes, source, options);
+        std::string_view(reinterpret_cast<const char*>(bytes.data()), bytes.size()).starts_with("PK\3\4");
+    if (isZip) {
+        return readSheetTable(bytes, source, options);
+    }
+    return readTextTable(bytes, source, options);
+}
+
+Result<CsvTable> readPossiblyGzippedTable(std::span<const std::uint8_t> bytes, const std::string& source,
+                                          const TextFormat& options)
+{
+    const bool isGzip = bytes.size() > 1 && bytes[0] == 0x1F && bytes[1] == 0x8B;
+    if (!isGzip) {
+        return readUnpackedTable(bytes, source, options);
+    }
+    const auto unpacked = inflateAll(bytes, kMaxCsvBytes);
+    if (!unpacked) {
+        return error(GOSSIP_TEXT("%1: its gzip data is damaged or truncated, or holds more than %2 MB"),
+                     {source, std::to_string(kMaxCsvBytes >> 20U)});
+    }
+    return readUnpackedTable(*unpacked, source, options);
 }
 
 }  // namespace
@@ -141,7 +178,8 @@ CsvTable::CsvTable(CellGrid grid, TextFormat textFormat) : format(std::move(text
     }
     if (m_firstRow < m_grid.rowCount()) {
         format.headerRow = int(m_grid.number(m_firstRow));
-        columns = columnNamesIn(m_grid, m_firstRow++);
+        columns = columnNamesIn(m_grid, m_firstRow);
+        ++m_firstRow;
     }
 }
 
@@ -155,7 +193,8 @@ LocalizedText CsvTable::problemOf(std::size_t row) const
     const std::size_t written = m_grid.writtenCount(m_firstRow + row);
     // Workbooks do not store the empty cells at the end of a row.
     const bool isShort = sheets.empty() && written < columns.size();
-    if (!isShort && m_grid.filledCount(m_firstRow + row) <= columns.size()) {
+    const bool isLong = m_grid.filledCount(m_firstRow + row) > columns.size();
+    if (!isShort && !isLong) {
         return {};
     }
     return {GOSSIP_TEXT("it has %1 cells, but the table has %2 columns"),
@@ -165,46 +204,45 @@ LocalizedText CsvTable::problemOf(std::size_t row) const
 std::optional<std::size_t> CsvTable::columnNamed(std::string_view name) const
 {
     const auto found = std::ranges::find(columns, name);
-    return found == columns.end() ? std::nullopt : std::optional(std::size_t(found - columns.begin()));
+    if (found == columns.end()) {
+        return std::nullopt;
+    }
+    return std::size_t(found - columns.begin());
 }
 
 Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string& source, const TextFormat& options)
 {
-    std::vector<std::uint8_t> unpacked;
-    const bool isGzip = bytes.size() > 1 && bytes[0] == 0x1F && bytes[1] == 0x8B;
-    if (isGzip) {
-        auto content = inflateAll(bytes, kMaxCsvBytes);
-        if (!content) {
-            return error(GOSSIP_TEXT("%1: its gzip data is damaged or truncated, or holds more than %2 MB"),
-                         {source, std::to_string(kMaxCsvBytes >> 20U)});
-        }
-        unpacked = std::move(*content);
-    }
-    Result<CsvTable> table =
-        readUnpackedTable(isGzip ? std::span<const std::uint8_t>(unpacked) : bytes, source, options);
-    GOSSIP_TRY(table);
-    if (table->rowCount() * table->columns.size() > kMaxCsvCells) {
+    GOSSIP_TRY_ASSIGN(CsvTable table, readPossiblyGzippedTable(bytes, source, options));
+    if (table.rowCount() * table.columns.size() > kMaxCsvCells) {
         return tableTooLargeError(source);
     }
-    table->fileBytes = bytes.size();
+    table.fileBytes = bytes.size();
     return table;
 }
 
 std::optional<double> parsePlainNumber(std::string_view cell, std::string_view decimal)
 {
     constexpr double kOverload = 1e30;
-    std::string text(cell.starts_with('+') && !cell.starts_with("+-") ? cell.substr(1) : cell);
+    if (cell.starts_with('+') && !cell.starts_with("+-")) {
+        cell.remove_prefix(1);
+    }
+    std::string text(cell);
     if (decimal == ",") {
-        std::ranges::replace(text, '.', '?');
+        std::ranges::replace(text, '.', '?');  // A point makes the number invalid.
         std::ranges::replace(text, ',', '.');
     }
     const std::optional<double> number = parseCsvNumber(text);
-    return number && std::abs(*number) < kOverload ? number : std::nullopt;
+    if (number && std::abs(*number) < kOverload) {
+        return number;
+    }
+    return std::nullopt;
 }
 
-bool isDecimalSignInDoubt(const CsvTable& table)
+bool isDecimalSignAmbiguous(const CsvTable& table)
 {
-    if (!table.sheets.empty() || (table.format.decimal == "." && table.format.separator != ";")) {
+    const bool isWorkbook = !table.sheets.empty();
+    const bool isUsualPoint = table.format.decimal == "." && table.format.separator != ";";
+    if (isWorkbook || isUsualPoint) {
         return false;
     }
     const FractionCount count = countFractions(table, table.format.decimal);

@@ -56,13 +56,13 @@ Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string&
                          const TextFormat& options = {});
 
 /// Parses a plain number: an optional sign, digits with an optional decimal sign, and an optional exponent. Returns
-/// nullopt for anything else, and from 1e30, which instruments write for an overload.
+/// nullopt for anything else, and for magnitudes of 1e30 or more, which instruments write for an overload.
 /// engine/learning/model_files/predict.py repeats this for exported models, so the two must be changed together.
 /// \param decimal  "." or ",".
 std::optional<double> parsePlainNumber(std::string_view cell, std::string_view decimal);
 
 /// Returns true if the table has numbers with its decimal sign, and in all of them the sign could also separate
-/// thousands, as in 1,152. A point raises no doubt unless the separator is the semicolon, and a workbook raises none.
-bool isDecimalSignInDoubt(const CsvTable& table);
+/// thousands, as in 1,152. A point is ambiguous only if the cell separator is the semicolon, and a workbook never is.
+bool isDecimalSignAmbiguous(const CsvTable& table);
 
 }  // namespace gossip::datasets

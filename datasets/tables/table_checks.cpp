@@ -2,6 +2,7 @@
 #include "datasets/tables/table_checks.h"
 
 #include "datasets/common/label_names.h"
+#include "datasets/io/ascii.h"
 #include "datasets/tables/column_summary.h"
 #include "datasets/tables/table_preprocessing.h"
 #include "datasets/tables/target_leakage.h"
@@ -40,14 +41,17 @@ Result<void> checkClassColumn(const TableRows& rows, std::span<const std::size_t
         return parsePlainNumber(each, file.table.format.decimal).has_value();
     };
     const auto hasNameAsClass = [&](std::size_t row) { return rows.cell(row, label) == name; };
-    if (std::ranges::any_of(rows.columns(), isNumber) && std::ranges::any_of(used, hasNameAsClass)) {
+    const bool headerHoldsData =
+        std::ranges::any_of(rows.columns(), isNumber) && std::ranges::any_of(used, hasNameAsClass);
+    if (headerHoldsData) {
         return error(
             GOSSIP_TEXT("%1, row %2 holds data rather than names. Insert a row above it that names the columns"),
             {file.name, std::to_string(file.table.format.headerRow)});
     }
     const CellSummary cells = summarizeCells(rows, used, label);
-    if (cells.distinct > kMaxClasses ||
-        (cells.distinct > kFewClasses && (cells.hasFractions || 2 * cells.distinct > cells.filled))) {
+    const bool hardlyRepeats = 2 * cells.distinct > cells.filled;
+    const bool looksLikeQuantity = cells.distinct > kFewClasses && (cells.hasFractions || hardlyRepeats);
+    if (cells.distinct > kMaxClasses || looksLikeQuantity) {
         return error(GOSSIP_TEXT("%1: the column \"%2\" has %3 distinct values in %4 rows. Gossip Lab predicts "
                                  "classes, not quantities; add a column that assigns each row to one of a few classes"),
                      {file.name, name, std::to_string(cells.distinct), std::to_string(cells.filled)});
@@ -55,17 +59,23 @@ Result<void> checkClassColumn(const TableRows& rows, std::span<const std::size_t
     return {};
 }
 
+/// Returns true if every cell of a row is filled with text that does not begin with a digit.
+bool looksLikeHeaderRow(const TableRows& rows, std::size_t row)
+{
+    for (std::size_t column = 0; column < rows.columns().size(); ++column) {
+        const std::string_view cell = rows.cell(row, column);
+        if (cell.empty() || isAsciiDigit(cell.front()) || rows.number(row, column)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 Error notANumberError(const TableRows& rows, std::size_t row, std::size_t column)
 {
     constexpr std::size_t kShownCharacters = 40;
     const std::string& file = rows.files()[rows.fileOf(row)]->name;
-    bool looksLikeHeader = true;
-    for (std::size_t each = 0; each < rows.columns().size(); ++each) {
-        const std::string_view cell = rows.cell(row, each);
-        looksLikeHeader =
-            looksLikeHeader && !cell.empty() && cell.find_first_of("0123456789") != 0 && !rows.number(row, each);
-    }
-    if (looksLikeHeader) {
+    if (looksLikeHeaderRow(rows, row)) {
         return error(GOSSIP_TEXT("%1, row %2 has no numbers. If the table begins there, make it the header row "
                                  "(dataset.import.header_row); otherwise delete it"),
                      {file, rows.numberOf(row)});
@@ -77,31 +87,42 @@ Error notANumberError(const TableRows& rows, std::size_t row, std::size_t column
          rows.columns()[column]});
 }
 
-void askAboutTableFormat(Manifest& manifest, const TableRows& rows, const TextFormat& options)
+void askAboutSheet(Manifest& manifest, const TableRows& rows, const TextFormat& options)
 {
     const CsvTable& first = rows.firstFile().table;
     if (options.sheet.empty() && first.sheets.size() > 1) {
         Question question{
-            Question::Kind::format,
-            {GOSSIP_TEXT("Which sheet holds the table?"), {}},
-            {GOSSIP_TEXT("Only one sheet is read. For one table per site, save each sheet as a file of its own."), {}},
-            {}};
+            .kind = Question::Kind::format,
+            .text = {GOSSIP_TEXT("Which sheet holds the table?"), {}},
+            .detail = {GOSSIP_TEXT(
+                           "Only one sheet is read. For one table per site, save each sheet as a file of its own."),
+                       {}},
+            .choices = {}};
         for (const std::string& sheet : first.sheets) {
             question.choices.push_back({{"%1", {sheet}}, {tableSetting("sheet", sheet)}});
         }
         manifest.questions.push_back(std::move(question));
     }
+}
+
+/// Asks about the first file whose decimal sign could also be a thousands separator.
+void askAboutDecimalSign(Manifest& manifest, const TableRows& rows, const TextFormat& options)
+{
+    if (options.decimal != "auto") {
+        return;
+    }
     for (const TableFile* file : rows.files()) {
-        if (const std::string& sign = file->table.format.decimal;
-            options.decimal == "auto" && isDecimalSignInDoubt(file->table)) {
-            manifest.questions.push_back(
-                {Question::Kind::format,
-                 {GOSSIP_TEXT("Is \"%1\" the decimal separator in %2?"), {sign, file->name}},
-                 {GOSSIP_TEXT("It is always followed by three digits, so it could also separate thousands."), {}},
-                 {{{GOSSIP_TEXT("Yes"), {}}, {tableSetting("decimal", sign)}},
-                  {{GOSSIP_TEXT("No"), {}}, {tableSetting("decimal", sign == "," ? "." : ",")}}}});
-            return;
+        if (!isDecimalSignAmbiguous(file->table)) {
+            continue;
         }
+        const std::string& sign = file->table.format.decimal;
+        const std::string otherSign = sign == "," ? "." : ",";
+        manifest.questions.push_back(
+            {.kind = Question::Kind::format,
+             .text = {GOSSIP_TEXT("Is \"%1\" the decimal separator in %2?"), {sign, file->name}},
+             .detail = {GOSSIP_TEXT("It is always followed by three digits, so it could also separate thousands."), {}},
+             .choices = yesOrNoChoices(tableSetting("decimal", sign), tableSetting("decimal", otherSign))});
+        return;
     }
 }
 
@@ -114,29 +135,35 @@ bool classesComeInRuns(const Manifest& manifest, std::span<const std::size_t> us
     for (std::size_t i = 0; i < used.size(); ++i) {
         const std::string& name = manifest.samples[used[i]].foundClass;
         counts[name] += 1.0;
-        changes += i > 0 && name != manifest.samples[used[i - 1]].foundClass ? 1U : 0U;
+        if (i > 0 && name != manifest.samples[used[i - 1]].foundClass) {
+            ++changes;
+        }
     }
-    double expected = 0.0;
+    double changesIfShuffled = 0.0;
     for (const auto& [name, count] : counts) {
-        expected += count * (1.0 - count / double(used.size()));
+        changesIfShuffled += count * (1.0 - count / double(used.size()));
     }
-    return changes >= kMinRunsPerClass * counts.size() && 2.0 * double(changes) < expected;
+    return changes >= kMinRunsPerClass * counts.size() && 2.0 * double(changes) < changesIfShuffled;
 }
 
 void askAboutTimeOrder(Manifest& manifest, const ColumnRoles& roles, std::span<const std::size_t> used)
 {
-    if (roles.timeColumn.empty() && (roles.find(Column::Role::part) || !classesComeInRuns(manifest, used))) {
+    // With a part column, runs of one class are to be expected and say nothing about time.
+    const bool mayBeTimeSeries =
+        roles.hasTimeColumn || (!roles.find(Column::Role::part) && classesComeInRuns(manifest, used));
+    if (!mayBeTimeSeries) {
         return;
     }
     manifest.questions.push_back(
-        {Question::Kind::timeOrder,
-         {GOSSIP_TEXT("Are the rows in time order?"), {}},
-         {GOSSIP_TEXT(
-              "Neighboring rows of a time series are alike, so a random split gives too good a test result. With "
-              "\"Yes\", the last rows are tested; sort the rows by time first."),
-          {}},
-         {{{GOSSIP_TEXT("No"), {}}, {"dataset.split.time_order=no"}},
-          {{GOSSIP_TEXT("Yes"), {}}, {"dataset.split.time_order=yes"}}}});
+        {.kind = Question::Kind::timeOrder,
+         .text = {GOSSIP_TEXT("Are the rows in time order?"), {}},
+         .detail =
+             {GOSSIP_TEXT(
+                  "Neighboring rows of a time series are alike, so a random split gives too good a test result. With "
+                  "\"Yes\", the last rows are tested; sort the rows by time first."),
+              {}},
+         .choices = {{{GOSSIP_TEXT("No"), {}}, {"dataset.split.time_order=no"}},
+                     {{GOSSIP_TEXT("Yes"), {}}, {"dataset.split.time_order=yes"}}}});
 }
 
 void askAboutLeaks(Manifest& manifest, const TargetLeakage& leakage, const ImportSpec& options)
@@ -147,21 +174,24 @@ void askAboutLeaks(Manifest& manifest, const TargetLeakage& leakage, const Impor
     };
     if (!leakage.suspects.empty()) {
         manifest.questions.push_back(
-            {Question::Kind::leak,
-             {GOSSIP_TEXT("Are these columns known before the class is: %1?"), {formatNameList(leakage.suspects)}},
-             {GOSSIP_TEXT(
-                  "They give the class away. If they are filled in afterward, the model is useless in production."),
-              {}},
-             {{{GOSSIP_TEXT("Yes, use them"), {}}, {tableListSetting("confirmed", withSuspects(options.confirmed))}},
-              {{GOSSIP_TEXT("No, leave them out"), {}},
-               {tableListSetting("leave_out", withSuspects(options.leaveOut))}}}});
+            {.kind = Question::Kind::leak,
+             .text = {GOSSIP_TEXT("Are these columns known before the class is: %1?"),
+                      {formatNameList(leakage.suspects)}},
+             .detail =
+                 {GOSSIP_TEXT(
+                      "They give the class away. If they are filled in afterward, the model is useless in production."),
+                  {}},
+             .choices = {
+                 {{GOSSIP_TEXT("Yes, use them"), {}}, {tableListSetting("confirmed", withSuspects(options.confirmed))}},
+                 {{GOSSIP_TEXT("No, leave them out"), {}},
+                  {tableListSetting("leave_out", withSuspects(options.leaveOut))}}}});
     }
     if (!leakage.measurements.empty()) {
-        manifest.warnings.push_back({DataWarning::Kind::shortcut,
-                                     false,
-                                     {GOSSIP_TEXT("Each of these columns alone nearly decides the class: %1. Leave out "
-                                                  "any that is filled in after the class is known"),
-                                      {formatNameList(leakage.measurements)}}});
+        manifest.warnings.push_back(
+            {.kind = DataWarning::Kind::shortcut,
+             .text = {GOSSIP_TEXT("Each of these columns alone nearly decides the class: %1. Leave out "
+                                  "any that is filled in after the class is known"),
+                      {formatNameList(leakage.measurements)}}});
     }
 }
 
@@ -172,17 +202,23 @@ std::vector<std::size_t> rowsWithErrorCodes(const TableRows& rows, std::size_t c
     double low = std::numeric_limits<double>::infinity();
     double high = -low;
     for (std::size_t row = 0; row < rows.count(); ++row) {
-        const std::optional<double> number = rows.problemOf(row).text.empty() ? rows.number(row, column) : std::nullopt;
-        if (number && isErrorCode(*number)) {
+        const std::optional<double> number = rows.number(row, column);
+        if (!number || rows.hasProblem(row)) {
+            continue;
+        }
+        if (isErrorCode(*number)) {
             found.push_back(row);
-        } else if (number) {
+        } else {
             low = std::min(low, *number);
             high = std::max(high, *number);
         }
     }
-    std::erase_if(found, [&](std::size_t row) {
-        return low >= high || std::abs(*rows.number(row, column) - (low + high) / 2.0) <= 2.0 * (high - low);
-    });
+    if (low >= high) {  // Without a range, nothing can be said to lie outside of it.
+        return {};
+    }
+    const double middle = (low + high) / 2.0;
+    const double maxDistance = 2.0 * (high - low);
+    std::erase_if(found, [&](std::size_t row) { return std::abs(*rows.number(row, column) - middle) <= maxDistance; });
     return found;
 }
 
@@ -196,16 +232,16 @@ void warnAboutFilledCells(Manifest& manifest, const TableRows& rows, const Colum
         const auto isMissing = [&](std::size_t row) {
             return isMissingCell(rows.cell(row, column), roles.columns[column].role);
         };
-        if (const auto count = std::size_t(std::ranges::count_if(used, isMissing)); count > 0) {
+        const auto count = std::size_t(std::ranges::count_if(used, isMissing));
+        if (count > 0) {
             names.push_back(rows.columns()[column]);
             cells += count;
         }
     }
     if (cells > 0) {
-        manifest.warnings.push_back({DataWarning::Kind::changedData,
-                                     false,
-                                     {GOSSIP_TEXT("Empty cells are filled with a typical value: %1 in %2"),
-                                      {std::to_string(cells), formatNameList(names)}}});
+        manifest.warnings.push_back({.kind = DataWarning::Kind::changedData,
+                                     .text = {GOSSIP_TEXT("Empty cells are filled with a typical value: %1 in %2"),
+                                              {std::to_string(cells), formatNameList(names)}}});
     }
 }
 
@@ -219,11 +255,11 @@ void warnAboutUnusedColumns(Manifest& manifest, const ColumnRoles& roles)
     }
     if (!names.empty()) {
         manifest.warnings.push_back(
-            {DataWarning::Kind::unusedData,
-             false,
-             {GOSSIP_TEXT(
-                  "These columns are not used, because they hold identifiers, times, free text or a constant: %1"),
-              {formatNameList(names)}}});
+            {.kind = DataWarning::Kind::unusedData,
+             .text = {
+                 GOSSIP_TEXT(
+                     "These columns are not used, because they hold identifiers, times, free text or a constant: %1"),
+                 {formatNameList(names)}}});
     }
 }
 
@@ -233,17 +269,20 @@ std::vector<DataWarning> blankErrorCodes(TableRows& rows, const ColumnRoles& rol
 {
     std::vector<DataWarning> warnings;
     for (const std::size_t column : roles.features(options)) {
-        const auto& [name, role, reason] = roles.columns[column];
-        const bool isChecked = role == Column::Role::number && std::ranges::count(options.confirmed, name) == 0;
-        const std::vector<std::size_t> found =
-            isChecked ? rowsWithErrorCodes(rows, column) : std::vector<std::size_t>();
-        if (!found.empty()) {
-            const LocalizedText text{
-                GOSSIP_TEXT("In the column \"%1\", %2 is read as a code for a missing value. If it "
-                            "was measured, list the column as confirmed%3"),
-                {name, std::string(rows.cell(found.front(), column)), keyHint("dataset.import.confirmed")}};
-            warnings.push_back({DataWarning::Kind::changedData, false, text, found});
+        const std::string& name = roles.columns[column].name;
+        const bool isConfirmed = std::ranges::find(options.confirmed, name) != options.confirmed.end();
+        if (roles.columns[column].role != Column::Role::number || isConfirmed) {
+            continue;
         }
+        const std::vector<std::size_t> found = rowsWithErrorCodes(rows, column);
+        if (found.empty()) {
+            continue;
+        }
+        const LocalizedText text{
+            GOSSIP_TEXT("In the column \"%1\", %2 is read as a code for a missing value. If it "
+                        "was measured, list the column as confirmed%3"),
+            {name, std::string(rows.cell(found.front(), column)), keyHint("dataset.import.confirmed")}};
+        warnings.push_back({.kind = DataWarning::Kind::changedData, .text = text, .samples = found});
         for (const std::size_t row : found) {
             rows.blank(row, column);
         }
@@ -261,8 +300,8 @@ Result<void> checkTableCells(const TableRows& rows, const ColumnRoles& roles, co
     }
     for (const std::size_t row : used) {
         for (std::size_t column = 0; column < roles.columns.size(); ++column) {
-            if (roles.columns[column].role == Column::Role::number && !rows.number(row, column) &&
-                !isBlank(rows.cell(row, column))) {
+            const bool isNumeric = roles.columns[column].role == Column::Role::number;
+            if (isNumeric && !rows.number(row, column) && !isBlank(rows.cell(row, column))) {
                 return notANumberError(rows, row, column);
             }
         }
@@ -273,7 +312,8 @@ Result<void> checkTableCells(const TableRows& rows, const ColumnRoles& roles, co
 void reviewTable(Manifest& manifest, const TableRows& rows, const ColumnRoles& roles, const DatasetSpec& spec)
 {
     const std::vector<std::size_t> used = usableRowsOf(manifest);
-    askAboutTableFormat(manifest, rows, spec.import.text);
+    askAboutSheet(manifest, rows, spec.import.text);
+    askAboutDecimalSign(manifest, rows, spec.import.text);
     if (spec.split.isInTimeOrder == Answer::unanswered && !manifest.samples[used.front()].givenSplit) {
         askAboutTimeOrder(manifest, roles, used);
     }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Implements encodeTable() of table_source.h.
 #include "datasets/tables/column_roles.h"
 #include "datasets/tables/table_checks.h"
 #include "datasets/tables/table_preprocessing.h"
@@ -29,20 +30,29 @@ std::vector<std::size_t> rowsInSplit(std::span<const Sample> samples, Split spli
     return found;
 }
 
+double medianOfSortedCells(const std::vector<double>& numbers)
+{
+    if (numbers.empty()) {
+        return 0.0;
+    }
+    return (numbers[(numbers.size() - 1) / 2] + numbers[numbers.size() / 2]) / 2.0;
+}
+
+/// Sets the fill value of a numeric column, and an offset if its numbers are too close together for a float.
 void fitNumbers(FeatureColumn& feature, std::vector<double> numbers, const ImportSpec& options)
 {
     constexpr double kMinRelativeSpread = 1e-5;  // About a hundred steps of a float.
     constexpr std::size_t kMinShared = 11;       // An offset from fewer values would reveal a cell to other sites.
     std::ranges::sort(numbers);
-    const double median =
-        numbers.empty() ? 0.0 : (numbers[(numbers.size() - 1) / 2] + numbers[numbers.size() / 2]) / 2.0;
+    const double median = medianOfSortedCells(numbers);
     const auto given = options.fill.find(feature.name);
     feature.usual = given == options.fill.end() ? median : given->second;
     double distances = 0.0;
     for (const double number : numbers) {
         distances += std::abs(number - median);
     }
-    if (distances == 0.0 || distances >= kMinRelativeSpread * std::abs(median) * double(numbers.size())) {
+    const bool isSpreadEnough = distances >= kMinRelativeSpread * std::abs(median) * double(numbers.size());
+    if (distances == 0.0 || isSpreadEnough) {
         return;
     }
     if (options.columns.empty()) {
@@ -65,15 +75,22 @@ std::vector<std::string> frequentCategories(const std::map<std::string, std::siz
     return names;
 }
 
+/// Sets the categories of a column: those that the settings list, or else the \p limit most frequent ones. The first of
+/// them becomes the fill value.
 Result<void> fitCategories(FeatureColumn& feature, const std::map<std::string, std::size_t>& counts, std::size_t limit,
                            const ImportSpec& options)
 {
     const auto listed =
         std::ranges::find_if(options.categories, [&](const auto& each) { return each.first == feature.name; });
-    const bool isListed = listed != options.categories.end();
     std::vector<std::string>& names = feature.categories;
-    names = isListed ? listed->second : frequentCategories(counts, limit);
-    feature.hasOthers = isListed ? std::erase(names, kOtherCategories) > 0 : counts.size() > names.size();
+    if (listed != options.categories.end()) {
+        names = listed->second;
+        const std::size_t wildcards = std::erase(names, kOtherCategories);
+        feature.hasOthers = wildcards > 0;
+    } else {
+        names = frequentCategories(counts, limit);
+        feature.hasOthers = counts.size() > names.size();
+    }
     const std::string usual = names.front();
     std::ranges::sort(names);
     feature.usual = double(std::ranges::find(names, usual) - names.begin());
@@ -95,23 +112,75 @@ Result<FeatureColumn> fitFeature(const TableRows& rows, std::span<const std::siz
                                  Column::Role role, const ImportSpec& options)
 {
     FeatureColumn feature{rows.columns()[column]};
-    std::vector<double> numbers;
+    if (role == Column::Role::number) {
+        std::vector<double> numbers;
+        for (const std::size_t row : training) {
+            if (const std::optional<double> number = rows.number(row, column)) {
+                numbers.push_back(*number);
+            }
+        }
+        fitNumbers(feature, std::move(numbers), options);
+        return feature;
+    }
     std::map<std::string, std::size_t> counts;
     for (const std::size_t row : training) {
-        if (role != Column::Role::number) {
-            ++counts[std::string(rows.cell(row, column))];
-        } else if (const std::optional<double> number = rows.number(row, column)) {
-            numbers.push_back(*number);
+        ++counts[std::string(rows.cell(row, column))];
+    }
+    counts.erase("");
+    const std::size_t limit = role == Column::Role::product ? kMaxProducts : kMaxCategories;
+    GOSSIP_TRY(fitCategories(feature, counts, limit, options));
+    return feature;
+}
+
+/// Decides how rows are encoded. The result has one column for each of ColumnRoles::features(), in that order.
+Result<TablePreprocessing> fitTablePreprocessing(const TableRows& rows, const ColumnRoles& roles,
+                                                 const ImportSpec& options, std::span<const Sample> samples)
+{
+    // With listed columns, several sites share the description, so it must hold nothing that is found in one file.
+    const bool isShared = !options.columns.empty();
+    const TextFormat& format = isShared ? options.text : rows.firstFile().table.format;
+    TablePreprocessing encoding;
+    encoding.decimal = format.decimal == "," ? "," : ".";
+    encoding.headerRow = format.headerRow;
+    const std::optional<std::size_t> site = roles.find(Column::Role::site);
+    if (site && (!isShared || !options.siteColumn.empty())) {
+        encoding.siteColumn = rows.columns()[*site];
+    }
+    const std::optional<std::size_t> product = roles.find(Column::Role::product);
+    if (product) {
+        encoding.productColumn = rows.columns()[*product];
+    }
+    const std::vector<std::size_t> training = rowsInSplit(samples, Split::training);
+    // A study trains on the test rows too, and a rare product must keep its name there.
+    std::vector<std::size_t> testAndTraining = rowsInSplit(samples, Split::test);
+    testAndTraining.insert(testAndTraining.end(), training.begin(), training.end());
+    for (const std::size_t column : roles.features(options)) {
+        const std::vector<std::size_t>& fitted = column == product ? testAndTraining : training;
+        GOSSIP_TRY_ASSIGN(FeatureColumn feature, fitFeature(rows, fitted, column, roles.columns[column].role, options));
+        encoding.columns.push_back(std::move(feature));
+    }
+    return encoding;
+}
+
+/// Appends the encoded inputs of the rows \p wanted to \p set.
+void appendEncodedRows(LabeledSamples& set, const std::vector<std::size_t>& wanted, const TableRows& rows,
+                       const ColumnRoles& roles, const ImportSpec& options, const TablePreprocessing& encoding)
+{
+    const std::vector<std::size_t> features = roles.features(options);
+    const std::optional<std::size_t> product = roles.find(Column::Role::product);
+    for (const std::size_t row : wanted) {
+        const std::string& decimal = rows.tableOf(row).format.decimal;
+        for (std::size_t i = 0; i < features.size(); ++i) {
+            const FeatureColumn& feature = encoding.columns[i];
+            const std::optional<double> value = feature.read(rows.cell(row, features[i]), decimal);
+            feature.encode(value, set.values);
+            const bool isMissingNumber = feature.isNumeric() && !value;
+            set.isImputed.resize(set.values.size(), isMissingNumber);
+            if (features[i] == product) {
+                set.products.push_back(std::uint16_t(value.value_or(feature.usual)));
+            }
         }
     }
-    if (role != Column::Role::number) {
-        counts.erase("");
-        GOSSIP_TRY(
-            fitCategories(feature, counts, role == Column::Role::product ? kMaxProducts : kMaxCategories, options));
-    } else {
-        fitNumbers(feature, std::move(numbers), options);
-    }
-    return feature;
 }
 
 }  // namespace
@@ -122,44 +191,11 @@ Result<void> encodeTable(Dataset& data, const TableScan& scan, const DatasetSpec
     TableRows rows(scan, options);
     const ColumnRoles roles = chooseColumnRoles(rows, options);
     GOSSIP_TRY(checkColumnRoles(rows, roles, options));
-    blankErrorCodes(rows, roles, options);
-    const std::vector<std::size_t> features = roles.features(options);
-    const std::vector<std::size_t> training = rowsInSplit(samples, Split::training);
-
-    // With listed columns, several sites share the description, so it must hold nothing that is found in one file.
-    const bool isShared = !options.columns.empty();
-    const TextFormat& format = isShared ? options.text : rows.firstFile().table.format;
-    TablePreprocessing encoding{{}, format.decimal == "," ? "," : ".", format.headerRow};
-    if (const auto site = roles.find(Column::Role::site); site && (!isShared || !options.siteColumn.empty())) {
-        encoding.siteColumn = rows.columns()[*site];
-    }
-    const std::optional<std::size_t> product = roles.find(Column::Role::product);
-    encoding.productColumn = product ? rows.columns()[*product] : "";
-    // A study trains on the test rows too, and a rare product must keep its name there.
-    std::vector<std::size_t> withTest = rowsInSplit(samples, Split::test);
-    withTest.insert(withTest.end(), training.begin(), training.end());
-    for (const std::size_t column : features) {
-        GOSSIP_TRY_ASSIGN(FeatureColumn feature, fitFeature(rows, column == product ? withTest : training, column,
-                                                            roles.columns[column].role, options));
-        encoding.columns.push_back(std::move(feature));
-    }
-
-    for (const auto& [split, set] :
-         {std::pair(Split::training, &data.train), std::pair(Split::validation, &data.validation),
-          std::pair(Split::test, &data.test)}) {
-        for (const std::size_t row : rowsInSplit(samples, split)) {
-            for (std::size_t i = 0; i < features.size(); ++i) {
-                const FeatureColumn& feature = encoding.columns[i];
-                const std::optional<double> value =
-                    feature.read(rows.cell(row, features[i]), rows.tableOf(row).format.decimal);
-                feature.encode(value, set->values);
-                set->isImputed.resize(set->values.size(), feature.categories.empty() && !value);
-                if (features[i] == product) {
-                    set->products.push_back(std::uint16_t(value.value_or(feature.usual)));
-                }
-            }
-        }
-    }
+    blankErrorCodes(rows, roles, options);  // manifestOf() has already reported the warnings.
+    GOSSIP_TRY_ASSIGN(const TablePreprocessing encoding, fitTablePreprocessing(rows, roles, options, samples));
+    appendEncodedRows(data.train, rowsInSplit(samples, Split::training), rows, roles, options, encoding);
+    appendEncodedRows(data.validation, rowsInSplit(samples, Split::validation), rows, roles, options, encoding);
+    appendEncodedRows(data.test, rowsInSplit(samples, Split::test), rows, roles, options, encoding);
     data.shape = {int(encoding.width()), 1, 1};
     data.preprocessing = toJson(encoding);
     data.labelColumn = rows.columns()[*roles.find(Column::Role::label)];

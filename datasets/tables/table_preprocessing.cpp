@@ -22,7 +22,7 @@ using Json = nlohmann::ordered_json;
 Json featureColumnToJson(const FeatureColumn& column)
 {
     Json document{{"name", column.name}};
-    if (!column.categories.empty()) {
+    if (!column.isNumeric()) {
         document["categories"] = column.categories;
         document["others"] = column.hasOthers;
     }
@@ -45,9 +45,43 @@ FeatureColumn featureColumnFromJson(const Json& document)
 
 bool isValidFeatureColumn(const FeatureColumn& column)
 {
-    return column.categories.size() <= kMaxProducts && std::ranges::is_sorted(column.categories) &&
-           std::abs(column.usual) + std::abs(column.offset) <= double(std::numeric_limits<float>::max()) / 2.0 &&
-           (column.categories.empty() || (column.usual >= 0.0 && column.usual < double(column.width())));
+    const bool fitsInFloat =
+        std::abs(column.usual) + std::abs(column.offset) <= double(std::numeric_limits<float>::max()) / 2.0;
+    if (column.isNumeric()) {
+        return fitsInFloat;
+    }
+    const bool areCategoriesValid =
+        column.categories.size() <= kMaxProducts && std::ranges::is_sorted(column.categories);
+    const bool isUsualAnIndex = column.usual >= 0.0 && column.usual < double(column.width());
+    return fitsInFloat && areCategoriesValid && isUsualAnIndex;
+}
+
+/// Returns nullopt if \p json is malformed or does not describe a table.
+std::optional<TablePreprocessing> tablePreprocessingFromJson(std::string_view json)
+try {
+    constexpr std::size_t kMaxJsonBytes = std::size_t{1} << 26U;
+    const Json document = Json::parse(json.substr(0, kMaxJsonBytes));
+    if (document.at("kind") != "table") {
+        return std::nullopt;
+    }
+    TablePreprocessing preprocessing;
+    preprocessing.decimal = document.value("decimal", ".") == "," ? "," : ".";
+    preprocessing.siteColumn = document.value("site_column", "");
+    preprocessing.productColumn = document.value("product_column", "");
+    if (document.contains("header_row")) {
+        preprocessing.headerRow = int(std::min<std::uint64_t>(jsonUnsigned(document["header_row"]), kMaxCsvRows));
+    }
+    for (const Json& column : document.at("columns")) {
+        preprocessing.columns.push_back(featureColumnFromJson(column));
+    }
+    return preprocessing;
+} catch (const Json::exception&) {
+    return std::nullopt;
+}
+
+bool areValidFeatureColumns(const std::vector<FeatureColumn>& columns)
+{
+    return !columns.empty() && columns.size() <= kMaxCsvColumns && std::ranges::all_of(columns, isValidFeatureColumn);
 }
 
 }  // namespace
@@ -60,12 +94,12 @@ bool isMissingCell(std::string_view cell, Column::Role role)
 bool isErrorCode(double number)
 {
     constexpr std::array kCodes{999.0, 999.9, 999.99, 9999.0, 9999.9, 99999.0, 999999.0, 32767.0, 32768.0, 65535.0};
-    return std::ranges::count(kCodes, std::abs(number)) > 0;
+    return std::ranges::find(kCodes, std::abs(number)) != kCodes.end();
 }
 
 std::optional<double> FeatureColumn::read(std::string_view cell, std::string_view decimal) const
 {
-    if (categories.empty() || cell.empty()) {
+    if (isNumeric() || cell.empty()) {
         return parsePlainNumber(cell, decimal);
     }
     return double(std::ranges::find(categories, cell) - categories.begin());
@@ -73,7 +107,7 @@ std::optional<double> FeatureColumn::read(std::string_view cell, std::string_vie
 
 void FeatureColumn::encode(std::optional<double> value, std::vector<float>& values) const
 {
-    if (categories.empty()) {
+    if (isNumeric()) {
         values.push_back(float(value.value_or(usual) - offset));
         return;
     }
@@ -95,42 +129,23 @@ std::string toJson(const TablePreprocessing& preprocessing)
     for (const FeatureColumn& column : preprocessing.columns) {
         document["columns"].push_back(featureColumnToJson(column));
     }
-    for (const auto& [key, name] : {std::pair("site_column", preprocessing.siteColumn),
-                                    std::pair("product_column", preprocessing.productColumn)}) {
-        if (!name.empty()) {
-            document[key] = name;
-        }
+    if (!preprocessing.siteColumn.empty()) {
+        document["site_column"] = preprocessing.siteColumn;
+    }
+    if (!preprocessing.productColumn.empty()) {
+        document["product_column"] = preprocessing.productColumn;
     }
     return document.dump();
 }
 
 Result<TablePreprocessing> parseTablePreprocessing(std::string_view json)
 {
-    constexpr std::size_t kMaxJsonBytes = std::size_t{1} << 26U;
-    TablePreprocessing preprocessing;
-    try {
-        const Json document = Json::parse(json.substr(0, kMaxJsonBytes));
-        if (document.at("kind") == "table") {
-            preprocessing.decimal = document.value("decimal", ".") == "," ? "," : ".";
-            preprocessing.siteColumn = document.value("site_column", "");
-            preprocessing.productColumn = document.value("product_column", "");
-            if (document.contains("header_row")) {
-                preprocessing.headerRow =
-                    int(std::min<std::uint64_t>(jsonUnsigned(document["header_row"]), kMaxCsvRows));
-            }
-            for (const Json& column : document.at("columns")) {
-                preprocessing.columns.push_back(featureColumnFromJson(column));
-            }
-        }
-    } catch (const Json::exception&) {
-        preprocessing.columns.clear();
-    }
-    if (preprocessing.columns.empty() || preprocessing.columns.size() > kMaxCsvColumns ||
-        !std::ranges::all_of(preprocessing.columns, isValidFeatureColumn)) {
+    std::optional<TablePreprocessing> preprocessing = tablePreprocessingFromJson(json);
+    if (!preprocessing || !areValidFeatureColumns(preprocessing->columns)) {
         return error(GOSSIP_TEXT(
             "The model has no valid column information; it was not trained on a table, or has been modified"));
     }
-    return preprocessing;
+    return std::move(*preprocessing);
 }
 
 }  // namespace gossip::datasets

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+/// Describes how the cells of a table become a model's inputs, in training and in prediction alike.
 namespace gossip::datasets {
 
 inline constexpr std::size_t kMaxProducts = 256;  ///< Takes the place of kMaxCategories for the product column.
@@ -27,11 +28,19 @@ struct FeatureColumn {
     std::vector<std::string> categories = {};  ///< Sorted; empty for a numeric column.
     bool hasOthers = false;                    ///< True if there is an extra slot for all other categories.
     double usual = 0.0;                        ///< Fill value for empty cells: a number or a category index.
-    /// Is subtracted in double precision, because the model's input is a float and would lose small differences between
-    /// large numbers. It is 0 for most columns.
+    /// The offset is subtracted in double precision, because the model's input is a float and would lose small
+    /// differences between large numbers. It is 0 for most columns.
     double offset = 0.0;
 
-    [[nodiscard]] std::size_t width() const { return categories.empty() ? 1 : categories.size() + (hasOthers ? 1 : 0); }
+    [[nodiscard]] bool isNumeric() const { return categories.empty(); }
+    /// Returns the number of model inputs that the column takes.
+    [[nodiscard]] std::size_t width() const
+    {
+        if (isNumeric()) {
+            return 1;
+        }
+        return hasOthers ? categories.size() + 1 : categories.size();
+    }
     /// Returns the cell's number or category index; an unknown category gives categories.size(). Returns nullopt for an
     /// empty cell and for a cell of a numeric column that is not a plain number.
     [[nodiscard]] std::optional<double> read(std::string_view cell, std::string_view decimal) const;
@@ -48,7 +57,7 @@ struct FeatureColumn {
 /// Where they apply, a column also has "offset", and the table "site_column" and "product_column".
 struct TablePreprocessing {
     std::vector<FeatureColumn> columns;
-    std::string decimal = ".";       ///< Applies to a new file only if its own decimal sign is in doubt.
+    std::string decimal = ".";       ///< Applies to a new file only if its own decimal sign is ambiguous.
     int headerRow = 1;               ///< Applies to a new file only if its first row does not name the columns.
     std::string siteColumn = {};     ///< Empty if there is none. A new file need not have it.
     std::string productColumn = {};  ///< One of `columns`, or empty.

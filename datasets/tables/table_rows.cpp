@@ -1,16 +1,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/table_rows.h"
 
-#include "datasets/io/unicode_normalization.h"
+#include "datasets/io/file_names.h"
 #include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <array>
-#include <set>
+#include <unordered_set>
 
 namespace gossip::datasets {
 
 namespace {
+
+bool isFirstOfItsValue(const CsvTable& table, std::size_t row, std::size_t column)
+{
+    const std::string_view cell = table.cell(row, column);
+    for (std::size_t earlier = 0; earlier < row; ++earlier) {
+        if (table.cell(earlier, column) == cell) {
+            return false;
+        }
+    }
+    return true;
+}
 
 /// Returns true if a cell of the row says that it is a total. Words such as "average" can also be categories, so they
 /// count only in the last rows, and only if the column does not have them earlier.
@@ -22,20 +33,16 @@ bool isSummaryRow(const CsvTable& table, std::size_t row)
     static constexpr auto kStatistics = std::to_array<std::string_view>(
         {"total",   "totals", "sum",   "count", "average", "avg",    "mean", "median", "min",    "max",    "minimum",
          "maximum", "std",    "stdev", "計",    "平均",    "平均値", "最小", "最大",   "最小値", "最大値", "標準偏差"});
+    const bool isInFooter = row + kFooterRows >= table.rowCount();
     for (std::size_t column = 0; column < table.columns.size(); ++column) {
         const std::string_view cell = table.cell(row, column);
         const std::string word = toLowerAscii(cell.substr(0, cell.find(':')));
-        if (std::ranges::count(kTotals, word) > 0) {
+        if (std::ranges::find(kTotals, word) != kTotals.end()) {
             return true;
         }
-        if (row + kFooterRows >= table.rowCount() && std::ranges::count(kStatistics, word) > 0) {
-            std::size_t first = 0;
-            while (table.cell(first, column) != cell) {
-                ++first;
-            }
-            if (first == row) {
-                return true;
-            }
+        const bool isStatistic = isInFooter && std::ranges::find(kStatistics, word) != kStatistics.end();
+        if (isStatistic && isFirstOfItsValue(table, row, column)) {
+            return true;
         }
     }
     return false;
@@ -47,14 +54,14 @@ Result<void> checkRowsFitHeader(const TableFile& file)
     if (table.rowCount() == 0) {
         return error(GOSSIP_TEXT("%1 has no rows below its header"), {file.name});
     }
-    std::size_t misfits = 0;
-    std::size_t misfit = 0;
+    std::vector<std::size_t> misfits;
     for (std::size_t row = 0; row < table.rowCount(); ++row) {
-        if (!table.problemOf(row).text.empty() && misfits++ == 0) {
-            misfit = row;
+        if (!table.problemOf(row).text.empty()) {
+            misfits.push_back(row);
         }
     }
-    if (2 * misfits > table.rowCount()) {
+    if (2 * misfits.size() > table.rowCount()) {
+        const std::size_t misfit = misfits.front();
         return error(
             GOSSIP_TEXT("%1: most rows do not have as many cells as row %2. Row %3 is an example: %4. Add any missing "
                         "name, such as that of a first column with row names, or set the header row "
@@ -88,10 +95,7 @@ TableRows::TableRows(const TableScan& scan, const ImportSpec& options)
     : m_first(&scan.files.front()),
       m_hasSeveralFiles(scan.files.size() > 1)
 {
-    std::set<std::string> excluded;
-    for (const std::string& name : options.exclude) {
-        excluded.insert(normalizeNfc(name));
-    }
+    const std::unordered_set<std::string> excluded = excludedNames(options);
     for (const TableFile& file : scan.files) {
         if (excluded.contains(file.name)) {
             continue;
@@ -103,7 +107,7 @@ TableRows::TableRows(const TableScan& scan, const ImportSpec& options)
             m_places.back().push_back(file.table.columnNamed(name));
         }
         for (std::size_t row = 0; row < file.table.rowCount(); ++row) {
-            m_rows.push_back({m_files.size() - 1, row, file.table.problemOf(row)});
+            m_rows.push_back({.file = m_files.size() - 1, .inFile = row, .problem = file.table.problemOf(row)});
             if (excluded.contains(nameOf(count() - 1))) {
                 m_rows.back().problem = {GOSSIP_TEXT("excluded manually"), {}};
             } else if (isSummaryRow(file.table, row)) {
@@ -120,14 +124,19 @@ std::string TableRows::numberOf(std::size_t row) const
 
 std::string TableRows::nameOf(std::size_t row) const
 {
-    return (m_hasSeveralFiles ? m_files[fileOf(row)]->name + ", row " : "row ") + numberOf(row);
+    if (m_hasSeveralFiles) {
+        return m_files[fileOf(row)]->name + ", row " + numberOf(row);
+    }
+    return "row " + numberOf(row);
 }
 
 std::string_view TableRows::cell(std::size_t row, std::size_t column) const
 {
     const std::optional<std::size_t> place = m_places[fileOf(row)][column];
-    return place && !m_blanked.contains({row, column}) ? tableOf(row).cell(m_rows[row].inFile, *place)
-                                                       : std::string_view();
+    if (!place || m_blanked.contains({row, column})) {
+        return {};
+    }
+    return tableOf(row).cell(m_rows[row].inFile, *place);
 }
 
 std::optional<double> TableRows::number(std::size_t row, std::size_t column) const

@@ -27,15 +27,17 @@ public:
     /// Returns an index into files().
     [[nodiscard]] std::size_t fileOf(std::size_t row) const { return m_rows[row].file; }
     [[nodiscard]] const CsvTable& tableOf(std::size_t row) const { return m_files[fileOf(row)]->table; }
-    /// Returns the number that a spreadsheet shows, as text.
+    /// Returns the row number that a spreadsheet shows, as text.
     [[nodiscard]] std::string numberOf(std::size_t row) const;
     [[nodiscard]] std::string nameOf(std::size_t row) const;  ///< See Sample::name.
     /// The cell is empty if the row's file lacks the column.
     [[nodiscard]] std::string_view cell(std::size_t row, std::size_t column) const;
+    /// Returns the value of a cell, or nullopt if it is not a plain number.
     [[nodiscard]] std::optional<double> number(std::size_t row, std::size_t column) const;
-    /// Returns why a row is no sample, whatever the roles: it is excluded, has the wrong number of cells, or is a total
-    /// or a statistic. The text is empty for all other rows.
+    /// Returns why a row is not a sample, whatever the roles: it is excluded, has the wrong number of cells, or is a
+    /// total or a statistic. The text is empty for all other rows.
     [[nodiscard]] const LocalizedText& problemOf(std::size_t row) const { return m_rows[row].problem; }
+    [[nodiscard]] bool hasProblem(std::size_t row) const { return !problemOf(row).text.empty(); }
 
     void blank(std::size_t row, std::size_t column) { m_blanked.emplace(row, column); }  ///< Makes a cell empty.
 
@@ -44,8 +46,8 @@ public:
 
 private:
     struct Row {
-        std::size_t file = 0;
-        std::size_t inFile = 0;
+        std::size_t file = 0;    ///< Index into m_files.
+        std::size_t inFile = 0;  ///< The row in that file's table.
         LocalizedText problem = {};
     };
     const TableFile* m_first;
@@ -53,7 +55,7 @@ private:
     std::vector<const TableFile*> m_files;
     std::vector<std::vector<std::optional<std::size_t>>> m_places;  ///< For each file, where it has each column.
     std::vector<Row> m_rows;
-    std::set<std::pair<std::size_t, std::size_t>> m_blanked;
+    std::set<std::pair<std::size_t, std::size_t>> m_blanked;  ///< Pairs of a row and a column.
 };
 
 }  // namespace gossip::datasets

@@ -26,62 +26,116 @@ struct TableOrigin {
     std::optional<Split> split;
 };
 
-/// Takes the split from a folder or file called "train" or "data_train", and the site from the rest of the path.
-/// Names that all paths share are dropped, so the sites are empty if nothing else differs.
+using TablePath = std::vector<std::string_view>;  ///< The folders of a table, and then its name without extensions.
+
+TablePath tablePathOf(const TableFile& file)
+{
+    TablePath path = pathComponents(file.name);
+    std::string_view& name = path.back();
+    if (lowercaseExtension(name) == "gz") {
+        name = stemOf(name);
+    }
+    name = stemOf(name);
+    return path;
+}
+
+/// If \p name is the name of a split or ends in one, as "data_train" does, removes that word and returns the split.
+std::optional<Split> takeSplitWord(std::string_view& name)
+{
+    if (const std::optional<Split> split = splitFromName(name)) {
+        name = {};
+        return split;
+    }
+    const std::size_t delimiter = name.find_last_of("_- ");
+    if (delimiter == std::string_view::npos) {
+        return std::nullopt;
+    }
+    const std::optional<Split> split = splitFromName(name.substr(delimiter + 1));
+    if (split) {
+        name = name.substr(0, delimiter);
+    }
+    return split;
+}
+
+/// Joins the names in \p path that not all paths share. The result is empty if there are none.
+std::string distinctivePartOf(const TablePath& path, const std::vector<TablePath>& allPaths)
+{
+    std::string joined;
+    for (const std::string_view name : path) {
+        const auto hasName = [name](const TablePath& other) { return std::ranges::find(other, name) != other.end(); };
+        if (name.empty() || std::ranges::all_of(allPaths, hasName)) {
+            continue;
+        }
+        if (!joined.empty()) {
+            joined += '/';
+        }
+        joined += trimmed(name);
+    }
+    return joined;
+}
+
+/// Takes the split from a folder or file called "train" or "data_train", and the site from the rest of the path. The
+/// splits count only if every file has one and they are not all the same.
 std::vector<TableOrigin> originsOf(const std::vector<const TableFile*>& files)
 {
     std::vector<TableOrigin> origins(files.size());
-    std::vector<std::vector<std::string_view>> paths;
+    std::vector<TablePath> paths;
     for (std::size_t i = 0; i < files.size(); ++i) {
-        std::vector<std::string_view>& names = paths.emplace_back(pathComponents(files[i]->name));
-        names.back() = stemOf(lowercaseExtension(names.back()) == "gz" ? stemOf(names.back()) : names.back());
-        for (std::string_view& name : names) {
-            const std::size_t lastWord = splitFromName(name) ? 0 : name.find_last_of("_- ") + 1;
-            if (const std::optional<Split> split = splitFromName(name.substr(lastWord))) {
+        paths.push_back(tablePathOf(*files[i]));
+        for (std::string_view& name : paths.back()) {
+            if (const std::optional<Split> split = takeSplitWord(name)) {
                 origins[i].split = split;
-                name = name.substr(0, lastWord == 0 ? 0 : lastWord - 1);
             }
         }
     }
-    const bool hasSplits =
-        std::ranges::all_of(origins, [](const TableOrigin& each) { return each.split.has_value(); }) &&
-        std::ranges::any_of(origins, [&](const TableOrigin& each) { return each.split != origins.front().split; });
+    const auto hasSplit = [](const TableOrigin& each) { return each.split.has_value(); };
+    const auto differsFromFirst = [&](const TableOrigin& each) { return each.split != origins.front().split; };
+    const bool pathsGiveSplits =
+        std::ranges::all_of(origins, hasSplit) && std::ranges::any_of(origins, differsFromFirst);
     for (std::size_t i = 0; i < files.size(); ++i) {
-        std::string& site = origins[i].site;
-        for (const std::string_view name : paths[i]) {
-            const auto hasName = [name](const auto& path) { return std::ranges::count(path, name) > 0; };
-            if (!name.empty() && !std::ranges::all_of(paths, hasName)) {
-                site.append(site.empty() ? "" : "/").append(trimmed(name));
-            }
+        origins[i].site = distinctivePartOf(paths[i], paths);
+        if (!pathsGiveSplits) {
+            origins[i].split.reset();
         }
-        origins[i].split = hasSplits ? origins[i].split : std::nullopt;
     }
     return origins;
 }
 
-/// Decides whether the files are sites, and asks unless the settings or their names say so. Otherwise their sites are
-/// cleared.
-void settleFileSites(std::vector<TableOrigin>& origins, const TableRows& rows, Answer answer, Manifest& manifest)
+/// Clears the sites of the \p origins if the files are not sites, and otherwise gives every file one. Asks the user
+/// unless \p filesAreSites or the names settle it.
+void settleFileSites(std::vector<TableOrigin>& origins, const TableRows& rows, Answer filesAreSites, Manifest& manifest)
 {
     const bool areDistinct = std::ranges::any_of(origins, [](const TableOrigin& each) { return !each.site.empty(); });
+    if (!areDistinct || filesAreSites == Answer::no) {
+        for (TableOrigin& origin : origins) {
+            origin.site.clear();
+        }
+        return;
+    }
     std::set<std::string> sites;
     for (std::size_t i = 0; i < origins.size(); ++i) {
-        std::string& site = origins[i].site;
-        if (!areDistinct || answer == Answer::no) {
-            site.clear();
-        } else {
-            site = site.empty() ? rows.files()[i]->name : site;
-            sites.insert(site);
+        if (origins[i].site.empty()) {
+            origins[i].site = rows.files()[i]->name;
         }
+        sites.insert(origins[i].site);
     }
-    if (answer == Answer::unanswered && !std::ranges::all_of(sites, hasSiteWord)) {
-        manifest.questions.push_back({Question::Kind::sites,
-                                      {GOSSIP_TEXT("Is each file one site?"), {}},
-                                      {GOSSIP_TEXT("The sites would be %1. Otherwise the rows are combined."),
-                                       {formatNameList(std::vector<std::string>(sites.begin(), sites.end()))}},
-                                      {{{GOSSIP_TEXT("Yes"), {}}, {"dataset.import.files_are_sites=yes"}},
-                                       {{GOSSIP_TEXT("No"), {}}, {"dataset.import.files_are_sites=no"}}}});
+    if (filesAreSites == Answer::unanswered && !std::ranges::all_of(sites, hasSiteWord)) {
+        manifest.questions.push_back(
+            {.kind = Question::Kind::sites,
+             .text = {GOSSIP_TEXT("Is each file one site?"), {}},
+             .detail = {GOSSIP_TEXT("The sites would be %1. Otherwise the rows are combined."),
+                        {formatNameList(std::vector<std::string>(sites.begin(), sites.end()))}},
+             .choices = yesOrNoChoices("dataset.import.files_are_sites=yes", "dataset.import.files_are_sites=no")});
     }
+}
+
+/// Returns a row's share of the size of its file. The shares are rounded so that they add up to that size.
+std::uint64_t bytesOfRow(const TableRows& rows, std::size_t row)
+{
+    const CsvTable& table = rows.tableOf(row);
+    const std::uint64_t start = table.fileBytes * row / table.rowCount();
+    const std::uint64_t end = table.fileBytes * (row + 1) / table.rowCount();
+    return end - start;
 }
 
 /// Fills in the class, site, part and split from the cells of a row. Fails if its split has an unknown name.
@@ -95,8 +149,10 @@ Result<void> readRoleCells(Sample& sample, const TableRows& rows, std::size_t ro
     if (const std::optional<std::size_t> part = roles.find(Column::Role::part)) {
         sample.part = cleanName(rows.cell(row, *part));
     }
-    if (sample.foundClass.empty() || (site && sample.site.empty())) {
-        sample.reason = {sample.foundClass.empty() ? kNoClassReason : kNoSiteReason, {}};
+    if (sample.foundClass.empty()) {
+        sample.reason = {kNoClassReason, {}};
+    } else if (site && sample.site.empty()) {
+        sample.reason = {kNoSiteReason, {}};
     } else if (const std::optional<std::size_t> split = roles.find(Column::Role::split)) {
         sample.givenSplit = splitFromName(rows.cell(row, *split));
         if (!sample.givenSplit) {
@@ -119,6 +175,8 @@ void readFeatureCells(std::vector<Sample>& samples, const TableRows& rows, const
     std::vector<FastHash> hashes(samples.size());
     std::vector<double> combinations(samples.size(), 1.0);
     for (const std::size_t column : roles.features(options)) {
+        const Column::Role role = roles.columns[column].role;
+        const bool isRequired = options.missing == MissingValues::drop || role == Column::Role::product;
         std::unordered_set<std::string_view> values;
         for (std::size_t row = 0; row < samples.size(); ++row) {
             values.insert(rows.cell(row, column));
@@ -130,10 +188,9 @@ void readFeatureCells(std::vector<Sample>& samples, const TableRows& rows, const
             } else {
                 hashes[row].add(std::as_bytes(std::span(cell)));
             }
-            if (!isMissingCell(cell, roles.columns[column].role)) {
+            if (!isMissingCell(cell, role)) {
                 combinations[row] *= double(values.size());
-            } else if (samples[row].isUsable() && (options.missing == MissingValues::drop ||
-                                                   roles.columns[column].role == Column::Role::product)) {
+            } else if (isRequired && samples[row].isUsable()) {
                 samples[row].reason = {GOSSIP_TEXT("\"%1\" is missing"), {rows.columns()[column]}};
             }
         }
@@ -188,18 +245,19 @@ Result<Manifest> manifestOf(const TableScan& scan, const DatasetSpec& spec)
     GOSSIP_TRY(rows.checkHeaders());
     const ColumnRoles roles = chooseColumnRoles(rows, spec.import);
     GOSSIP_TRY(checkColumnRoles(rows, roles, spec.import));
-    Manifest manifest{{}, roles.questions, blankErrorCodes(rows, roles, spec.import)};
+    Manifest manifest;
+    manifest.questions = roles.questions;
+    manifest.warnings = blankErrorCodes(rows, roles, spec.import);
     std::vector<TableOrigin> origins = originsOf(rows.files());
-    settleFileSites(origins, rows, roles.find(Column::Role::site) ? Answer::no : spec.import.filesAreSites, manifest);
+    const Answer filesAreSites = roles.find(Column::Role::site) ? Answer::no : spec.import.filesAreSites;
+    settleFileSites(origins, rows, filesAreSites, manifest);
     for (std::size_t row = 0; row < rows.count(); ++row) {
         const TableOrigin& origin = origins[rows.fileOf(row)];
-        // The shares are rounded so that they add up to the size of the file.
-        const CsvTable& file = rows.tableOf(row);
         Sample sample{.name = rows.nameOf(row),
                       .site = origin.site,
                       .givenSplit = origin.split,
                       .reason = rows.problemOf(row),
-                      .bytes = file.fileBytes * (row + 1) / file.rowCount() - file.fileBytes * row / file.rowCount()};
+                      .bytes = bytesOfRow(rows, row)};
         if (sample.isUsable()) {
             GOSSIP_TRY(readRoleCells(sample, rows, row, roles));
         }

@@ -17,6 +17,7 @@ namespace {
 
 constexpr std::size_t kMaxQuotedCharacters = 60;
 
+/// Returns the index in \p table of each column of \p encoding.
 Result<std::vector<std::size_t>> findFeatureColumns(const TablePreprocessing& encoding, const CsvTable& table)
 {
     std::vector<std::size_t> places;
@@ -26,8 +27,10 @@ Result<std::vector<std::size_t>> findFeatureColumns(const TablePreprocessing& en
         if (!place) {
             return error(GOSSIP_TEXT("The column \"%1\" is missing; the model was trained with it"), {shown});
         }
-        const std::string twin = column.name + " (2)";
-        if (table.columnNamed(twin) && std::ranges::count(encoding.columns, twin, &FeatureColumn::name) == 0) {
+        const std::string duplicate = column.name + " (2)";  // This is how CsvTable renames a repeated column.
+        const bool wasDuplicateInTraining =
+            std::ranges::find(encoding.columns, duplicate, &FeatureColumn::name) != encoding.columns.end();
+        if (table.columnNamed(duplicate) && !wasDuplicateInTraining) {
             return error(GOSSIP_TEXT("Several columns are called \"%1\"; rename those that the model should not use"),
                          {shown});
         }
@@ -36,14 +39,16 @@ Result<std::vector<std::size_t>> findFeatureColumns(const TablePreprocessing& en
     return places;
 }
 
+/// Reads a table. The header row and the decimal sign of the training data apply only where the file leaves them open.
 Result<CsvTable> readForPrediction(const TablePreprocessing& encoding, std::span<const std::uint8_t> bytes,
                                    const std::string& source)
 {
     Result<CsvTable> table = readCsv(bytes, source);
-    if (encoding.headerRow > 1 && !(table && findFeatureColumns(encoding, *table))) {
+    const bool hasAllColumns = table && findFeatureColumns(encoding, *table);
+    if (!hasAllColumns && encoding.headerRow > 1) {
         table = readCsv(bytes, source, {.headerRow = encoding.headerRow});
     }
-    if (table && isDecimalSignInDoubt(*table)) {
+    if (table && isDecimalSignAmbiguous(*table)) {
         table->format.decimal = encoding.decimal;
     }
     return table;
@@ -55,67 +60,145 @@ LocalizedText cellText(const char* text, std::string_view column, std::string_vi
 }
 
 struct CellProblem {
-    const char* text = nullptr;  ///< It takes the column and the cell as arguments. It is null if there is no problem.
-    bool isRejection = false;
+    const char* text = nullptr;  ///< It takes the column and the cell as arguments.
+    bool isRejection = false;    ///< False if it is only a warning.
 };
 
 /// \param value  The result of FeatureColumn::read().
 /// \param input  The index of the column's first model input.
-CellProblem findCellProblem(const FeatureColumn& column, std::string_view cell, std::optional<double> value,
-                            const InputStatistics& training, std::size_t input)
+std::optional<CellProblem> findCellProblem(const FeatureColumn& column, std::string_view cell,
+                                           std::optional<double> value, const InputStatistics& training,
+                                           std::size_t input)
 {
     constexpr double kMaxDeviations = 6.0;
     if (!value) {
-        return isBlank(cell)
-                   ? CellProblem{GOSSIP_TEXT("\"%1\" is missing, so a typical value was used")}
-                   : CellProblem{GOSSIP_TEXT("\"%1\" is \"%2\", which is not a plain number or is an overload code"),
-                                 true};
+        if (isBlank(cell)) {
+            return CellProblem{GOSSIP_TEXT("\"%1\" is missing, so a typical value was used")};
+        }
+        return CellProblem{.text = GOSSIP_TEXT("\"%1\" is \"%2\", which is not a plain number or is an overload code"),
+                           .isRejection = true};
     }
-    if (!column.categories.empty()) {
-        return {*value == double(column.width()) ? GOSSIP_TEXT("\"%1\" is \"%2\", which did not occur in training")
-                                                 : nullptr};
+    if (!column.isNumeric()) {
+        const bool hasNoSlot = *value == double(column.width());
+        if (hasNoSlot) {
+            return CellProblem{GOSSIP_TEXT("\"%1\" is \"%2\", which did not occur in training")};
+        }
+        return std::nullopt;
     }
-    if (input >= std::min(training.mean.size(), training.deviation.size()) ||
-        std::abs(*value - column.offset - double(training.mean[input])) <=
-            kMaxDeviations * double(training.deviation[input])) {
-        return {};
+    if (input >= training.mean.size() || input >= training.deviation.size()) {
+        return std::nullopt;
     }
-    return isErrorCode(*value) ? CellProblem{GOSSIP_TEXT("\"%1\" is \"%2\", which is an overload or error code"), true}
-                               : CellProblem{GOSSIP_TEXT("\"%1\" is \"%2\", which is far outside the training range")};
+    const double distance = std::abs(*value - column.offset - double(training.mean[input]));
+    if (distance <= kMaxDeviations * double(training.deviation[input])) {
+        return std::nullopt;
+    }
+    if (isErrorCode(*value)) {
+        return CellProblem{.text = GOSSIP_TEXT("\"%1\" is \"%2\", which is an overload or error code"),
+                           .isRejection = true};
+    }
+    return CellProblem{GOSSIP_TEXT("\"%1\" is \"%2\", which is far outside the training range")};
 }
 
-/// Appends the site and the product of a row to \p rows, warns if either is unknown, and returns their statistics.
-InputStatistics findNominalValues(const TablePreprocessing& encoding, const CsvTable& table, std::size_t row,
-                                  const SiteCalibration* site, std::span<const SiteCalibration> sites,
-                                  PreparedRows& rows)
-{
-    const auto warn = [&](const char* text, std::size_t place) {
-        if (rows.warnings.back().text.empty()) {
-            rows.warnings.back() = cellText(text, table.columns[place], table.cell(row, place));
+/// Encodes the rows of one table for prediction. Each object can be used once.
+class RowPreparer {
+public:
+    /// \param places  The result of findFeatureColumns().
+    RowPreparer(const TablePreprocessing& encoding, const CsvTable& table, std::span<const std::size_t> places)
+        : m_encoding(encoding),
+          m_table(table),
+          m_places(places)
+    {}
+
+    PreparedRows prepare(const InputStatistics& training)
+    {
+        const auto defaultSite = std::ranges::find(training.sites, training.site, &SiteCalibration::name);
+        m_rows.samples.labels.assign(m_table.rowCount(), 0);
+        for (std::size_t row = 0; row < m_table.rowCount(); ++row) {
+            m_rows.rowNumbers.push_back(m_table.rowNumber(row));
+            m_rows.rejections.push_back(m_table.problemOf(row));
+            m_rows.warnings.emplace_back();
+            if (defaultSite == training.sites.end()) {
+                appendValues(row, training);
+                continue;
+            }
+            const SiteCalibration& site = siteOf(row, *defaultSite, training.sites);
+            const std::uint16_t product = productOf(row, site);
+            m_rows.sites.push_back(&site);
+            m_rows.samples.products.push_back(product);
+            appendValues(row, {.mean = site.scaling.of(product).mean, .deviation = site.scaling.of(product).deviation});
         }
-    };
-    if (const std::optional<std::size_t> place = table.columnNamed(encoding.siteColumn); place && !site->name.empty()) {
-        const auto named = std::ranges::find(sites, table.cell(row, *place), &SiteCalibration::name);
+        return std::move(m_rows);
+    }
+
+private:
+    /// Records a problem with a cell. Each row keeps only its first rejection and its first warning.
+    void report(const CellProblem& problem, std::size_t row, std::size_t place)
+    {
+        LocalizedText& message = problem.isRejection ? m_rows.rejections[row] : m_rows.warnings[row];
+        if (message.text.empty()) {
+            message = cellText(problem.text, m_table.columns[place], m_table.cell(row, place));
+        }
+    }
+
+    /// Returns the site that a row names, or else \p defaultSite. An unknown name gives a warning.
+    const SiteCalibration& siteOf(std::size_t row, const SiteCalibration& defaultSite,
+                                  std::span<const SiteCalibration> sites)
+    {
+        const std::optional<std::size_t> place = m_table.columnNamed(m_encoding.siteColumn);
+        if (!place || defaultSite.name.empty()) {
+            return defaultSite;
+        }
+        const auto named = std::ranges::find(sites, m_table.cell(row, *place), &SiteCalibration::name);
         if (named == sites.end()) {
-            warn(GOSSIP_TEXT("\"%1\" is \"%2\", a site for which this model has no settings"), *place);
-        } else {
-            site = &*named;
+            report({GOSSIP_TEXT("\"%1\" is \"%2\", a site for which this model has no settings")}, row, *place);
+            return defaultSite;
+        }
+        return *named;
+    }
+
+    /// Returns the index of a row's product, which is 0 without a product column. One that \p site does not know gives
+    /// a warning.
+    std::uint16_t productOf(std::size_t row, const SiteCalibration& site)
+    {
+        const auto column = std::ranges::find(m_encoding.columns, m_encoding.productColumn, &FeatureColumn::name);
+        if (column == m_encoding.columns.end() || column->isNumeric()) {
+            return 0;
+        }
+        const std::size_t place = *m_table.columnNamed(column->name);
+        const std::optional<double> value = column->read(m_table.cell(row, place), {});
+        const auto product = std::uint16_t(value.value_or(column->usual));
+        if (!value || !site.scaling.has(product)) {
+            report({GOSSIP_TEXT("\"%1\" is \"%2\", a product whose nominal values are not known here")}, row, place);
+        }
+        return product;
+    }
+
+    void appendValues(std::size_t row, const InputStatistics& statistics)
+    {
+        std::vector<float>& values = m_rows.samples.values;
+        const std::size_t start = values.size();
+        for (std::size_t i = 0; i < m_places.size(); ++i) {
+            const FeatureColumn& column = m_encoding.columns[i];
+            const std::string_view cell = m_table.cell(row, m_places[i]);
+            const std::optional<double> value = column.read(cell, m_table.format.decimal);
+            const std::size_t input = values.size() - start;
+            if (const std::optional<CellProblem> problem = findCellProblem(column, cell, value, statistics, input)) {
+                report(*problem, row, m_places[i]);
+            }
+            column.encode(value, values);
+            // For a study's model, the mean of the row's own site and product replaces a missing number.
+            const bool isMissingNumber = column.isNumeric() && !value;
+            if (isMissingNumber && !m_rows.sites.empty() && input < statistics.mean.size()) {
+                values.back() = statistics.mean[input];
+            }
         }
     }
-    std::uint16_t product = 0;
-    if (const auto column = std::ranges::find(encoding.columns, encoding.productColumn, &FeatureColumn::name);
-        column != encoding.columns.end() && !column->categories.empty()) {
-        const std::size_t place = *table.columnNamed(column->name);
-        const std::optional<double> value = column->read(table.cell(row, place), {});
-        product = std::uint16_t(value.value_or(column->usual));
-        if (!value || !site->scaling.has(product)) {
-            warn(GOSSIP_TEXT("\"%1\" is \"%2\", a product whose nominal values are not known here"), place);
-        }
-    }
-    rows.sites.push_back(site);
-    rows.samples.products.push_back(product);
-    return {site->scaling.of(product).mean, site->scaling.of(product).deviation};
-}
+
+    const TablePreprocessing& m_encoding;
+    const CsvTable& m_table;
+    std::span<const std::size_t> m_places;
+    PreparedRows m_rows;
+};
 
 }  // namespace
 
@@ -128,35 +211,9 @@ Result<PreparedRows> applyTablePreprocessing(std::string_view preprocessing, std
     if (table.rowCount() == 0) {
         return error(GOSSIP_TEXT("%1 has no rows below its header"), {source});
     }
-    PreparedRows rows;
+    PreparedRows rows = RowPreparer(encoding, table, places).prepare(training);
     if (table.sheets.size() > 1) {
         rows.notes.push_back({GOSSIP_TEXT("Only the sheet \"%1\" is read"), {table.format.sheet}});
-    }
-    const auto site = std::ranges::find(training.sites, training.site, &SiteCalibration::name);
-    rows.samples.labels.assign(table.rowCount(), 0);
-    for (std::size_t row = 0; row < table.rowCount(); ++row) {
-        rows.rowNumbers.push_back(table.rowNumber(row));
-        rows.rejections.push_back(table.problemOf(row));
-        rows.warnings.emplace_back();
-        const InputStatistics usual = site == training.sites.end()
-                                          ? training
-                                          : findNominalValues(encoding, table, row, &*site, training.sites, rows);
-        const std::size_t start = rows.samples.values.size();
-        for (std::size_t i = 0; i < places.size(); ++i) {
-            const FeatureColumn& column = encoding.columns[i];
-            const std::string_view cell = table.cell(row, places[i]);
-            const std::optional<double> value = column.read(cell, table.format.decimal);
-            const std::size_t input = rows.samples.values.size() - start;
-            const CellProblem problem = findCellProblem(column, cell, value, usual, input);
-            LocalizedText& first = problem.isRejection ? rows.rejections.back() : rows.warnings.back();
-            if (problem.text != nullptr && first.text.empty()) {
-                first = cellText(problem.text, column.name, cell);
-            }
-            column.encode(value, rows.samples.values);
-            if (!value && column.categories.empty() && !rows.sites.empty() && input < usual.mean.size()) {
-                rows.samples.values.back() = usual.mean[input];
-            }
-        }
     }
     return rows;
 }

@@ -33,7 +33,7 @@ struct PreparedRows {
     std::vector<LocalizedText> rejections;  ///< Why the row must get no prediction; empty if it may get one.
     std::vector<LocalizedText> warnings;    ///< Why its prediction may be unreliable; empty if there is no reason.
     std::vector<LocalizedText> notes = {};  ///< About the whole file, such as which of its sheets is read.
-    std::vector<const SiteCalibration*> sites = {};  ///< Into InputStatistics::sites; empty if that is.
+    std::vector<const SiteCalibration*> sites = {};  ///< Pointers into InputStatistics::sites; empty without sites.
 };
 
 /// Encodes the rows of another table exactly like the training data, one sample per row and in order. The format is

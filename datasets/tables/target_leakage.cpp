@@ -20,9 +20,10 @@ namespace {
 struct ValueBin {
     std::map<std::size_t, std::size_t> classCounts;
     std::size_t rows = 0;
-    std::size_t values = 0;
+    std::size_t values = 0;  ///< The number of distinct values.
 };
 
+/// The usable rows of a table with their classes, which are numbered in the order of their first rows.
 struct LabeledRows {
     std::vector<std::pair<std::size_t, std::size_t>> labels;  ///< Pairs of a row and its class.
     std::vector<std::size_t> classCounts;
@@ -31,21 +32,27 @@ struct LabeledRows {
     [[nodiscard]] double share(std::size_t count) const { return double(count) / double(labels.size()); }
 };
 
+/// \param columns  The number of columns that will be tested, each of which could raise a false alarm.
 /// \param only  If not empty, all other classes count as one.
 LabeledRows labelUsableRows(std::span<const Sample> samples, std::size_t columns, const std::string& only = {})
 {
     constexpr double kTablesPerFalseAlarm = 1000.0;
-    LabeledRows labeled{{}, {}, std::log(kTablesPerFalseAlarm * double(columns))};
+    LabeledRows labeled;
+    labeled.thresholdNats = std::log(kTablesPerFalseAlarm * double(columns));
     std::map<std::string, std::size_t> classes;
     for (std::size_t row = 0; row < samples.size(); ++row) {
-        if (samples[row].isUsable()) {
-            const std::string& name = samples[row].foundClass;
-            const std::size_t label =
-                classes.try_emplace(only.empty() || name == only ? name : "", classes.size()).first->second;
-            labeled.labels.emplace_back(row, label);
-            labeled.classCounts.resize(classes.size());
-            ++labeled.classCounts[label];
+        if (!samples[row].isUsable()) {
+            continue;
         }
+        std::string name = samples[row].foundClass;
+        if (!only.empty() && name != only) {
+            name.clear();
+        }
+        const auto entry = classes.try_emplace(std::move(name), classes.size()).first;
+        const std::size_t label = entry->second;
+        labeled.labels.emplace_back(row, label);
+        labeled.classCounts.resize(classes.size());
+        ++labeled.classCounts[label];
     }
     return labeled;
 }
@@ -62,7 +69,10 @@ std::string usualClass(std::span<const Sample> samples, const ImportSpec& option
         names.push_back(name);
     }
     std::ranges::stable_sort(names, std::greater(), [&counts](const std::string& name) { return counts[name]; });
-    return names.empty() ? "" : names[std::size_t(findGoodClass(names, options.goodClass).value_or(0))];
+    if (names.empty()) {
+        return {};
+    }
+    return names[std::size_t(findGoodClass(names, options.goodClass).value_or(0))];
 }
 
 /// Gives each value its own bin if there are few, and otherwise divides the numbers into ranges of equal size. Blank
@@ -71,14 +81,20 @@ std::vector<ValueBin> binRows(const TableRows& rows, const LabeledRows& labeled,
 {
     constexpr std::size_t kRanges = 20;
     constexpr double kBlank = std::numeric_limits<double>::lowest();
-    std::map<std::string_view, double> codes;
+    std::map<std::string_view, double> codes;  // Numbers the categories in the order of their first rows.
+    const auto valueOf = [&](std::size_t row) {
+        if (isNumber) {
+            return rows.number(row, column).value_or(kBlank);
+        }
+        const auto entry = codes.try_emplace(rows.cell(row, column), double(codes.size())).first;
+        return entry->second;
+    };
     std::map<double, std::vector<std::size_t>> labelsByValue;
     for (const auto& [row, label] : labeled.labels) {
-        const double value = isNumber ? rows.number(row, column).value_or(kBlank)
-                                      : codes.try_emplace(rows.cell(row, column), double(codes.size())).first->second;
-        labelsByValue[value].push_back(label);
+        labelsByValue[valueOf(row)].push_back(label);
     }
-    const std::size_t binSize = isNumber && labelsByValue.size() > kRanges ? labeled.labels.size() / kRanges : 1;
+    const bool usesRanges = isNumber && labelsByValue.size() > kRanges;
+    const std::size_t binSize = usesRanges ? labeled.labels.size() / kRanges : 1;
     std::vector<ValueBin> bins;
     for (const auto& [value, labels] : labelsByValue) {
         if (bins.empty() || bins.back().rows >= binSize || labels.size() >= binSize) {
@@ -96,46 +112,85 @@ std::vector<ValueBin> binRows(const TableRows& rows, const LabeledRows& labeled,
 /// Returns true if an observed share is so far above chance that the Chernoff bound rules chance out.
 bool isBeyondChance(double share, double chance, std::size_t rows, double thresholdNats)
 {
-    const double rest = share < 1.0 ? (1.0 - share) * std::log((1.0 - share) / (1.0 - chance)) : 0.0;
-    return share > chance && double(rows) * (share * std::log(share / chance) + rest) > thresholdNats;
+    if (share <= chance) {
+        return false;
+    }
+    // The bound is exp(-rows × D), where D is the Kullback-Leibler divergence of the two Bernoulli distributions.
+    double missTerm = 0.0;
+    if (share < 1.0) {
+        missTerm = (1.0 - share) * std::log((1.0 - share) / (1.0 - chance));
+    }
+    const double divergence = share * std::log(share / chance) + missTerm;
+    return double(rows) * divergence > thresholdNats;
 }
 
-/// Tests a leave-one-out majority vote within each bin.
+/// Returns true if a leave-one-out majority vote within each bin gets nearly all rows right.
 bool predictsNearlyAllRows(const std::vector<ValueBin>& bins, const LabeledRows& labeled)
 {
     constexpr double kMinErrorReduction = 0.8;  // Relative to always predicting the majority class.
-    std::size_t right = 0;
+    std::size_t correct = 0;
     for (const ValueBin& bin : bins) {
-        std::vector<std::size_t> counts{0};
+        std::vector<std::size_t> counts{0};  // With the zero, even a bin of one class has a runner-up.
         for (const auto& [label, count] : bin.classCounts) {
             counts.push_back(count);
         }
         std::ranges::sort(counts, std::greater<>());
-        right += counts[0] > counts[1] + 1 ? counts[0] : 0;
+        const bool winsWithoutOwnVote = counts[0] > counts[1] + 1;
+        if (winsWithoutOwnVote) {
+            correct += counts[0];
+        }
     }
     const double chance = labeled.share(std::ranges::max(labeled.classCounts));
-    return labeled.share(right) >= chance + kMinErrorReduction * (1.0 - chance) &&
-           isBeyondChance(labeled.share(right), chance, labeled.labels.size(), labeled.thresholdNats);
+    const double accuracy = labeled.share(correct);
+    return accuracy >= chance + kMinErrorReduction * (1.0 - chance) &&
+           isBeyondChance(accuracy, chance, labeled.labels.size(), labeled.thresholdNats);
 }
 
 /// Returns true if nearly all rows with one value have the same minority class, and are a tenth of it or more.
-bool hasTellingValue(const std::vector<ValueBin>& bins, const LabeledRows& labeled)
+bool hasRevealingValue(const std::vector<ValueBin>& bins, const LabeledRows& labeled)
 {
     constexpr double kMinPurity = 0.95;
+    // Each bin is another chance for a false alarm.
+    const double thresholdNats = labeled.thresholdNats + std::log(double(bins.size()));
     return std::ranges::any_of(bins, [&](const ValueBin& bin) {
         const auto& [label, count] =
             *std::ranges::max_element(bin.classCounts, {}, [](const auto& each) { return each.second; });
         const double purity = double(count) / double(bin.rows);
         const double chance = labeled.share(labeled.classCounts[label]);
-        return bin.values == 1 && purity >= kMinPurity && chance <= 0.5 && 10 * count >= labeled.classCounts[label] &&
-               isBeyondChance(purity, chance, bin.rows, labeled.thresholdNats + std::log(double(bins.size())));
+        const bool isPureValue = bin.values == 1 && purity >= kMinPurity;
+        const bool isMinorityClass = chance <= 0.5;
+        const bool coversATenth = 10 * count >= labeled.classCounts[label];
+        return isPureValue && isMinorityClass && coversATenth &&
+               isBeyondChance(purity, chance, bin.rows, thresholdNats);
     });
+}
+
+bool revealsTheClass(const std::vector<ValueBin>& bins, const LabeledRows& labeled)
+{
+    return predictsNearlyAllRows(bins, labeled) || hasRevealingValue(bins, labeled);
+}
+
+/// Returns true for a flag: a column with two values, of which one is rare.
+bool isFlagColumn(const std::vector<ValueBin>& bins, const LabeledRows& labeled)
+{
+    constexpr double kRareShare = 0.1;
+    return bins.size() == 2 && labeled.share(std::min(bins[0].rows, bins[1].rows)) < kRareShare;
+}
+
+/// Returns true if a column has many values, and none of them is very frequent.
+bool looksLikeMeasurement(const std::vector<ValueBin>& bins, const LabeledRows& labeled)
+{
+    constexpr double kUsualShare = 0.25;
+    const auto isRange = [](const ValueBin& bin) { return bin.values > 1; };
+    const auto isUsual = [&](const ValueBin& bin) { return labeled.share(bin.rows) > kUsualShare; };
+    return std::ranges::any_of(bins, isRange) && std::ranges::none_of(bins, isUsual);
 }
 
 /// Adds the flags that adjoin a suspect flag, because they were recorded in the same way.
 void addAdjoiningFlags(std::set<std::size_t>& suspects, const std::set<std::size_t>& flags)
 {
-    for (const std::size_t start : std::set(suspects)) {
+    const std::set<std::size_t> starts = suspects;
+    for (const std::size_t start : starts) {
         for (std::size_t column = start; flags.contains(column); ++column) {
             suspects.insert(column);
         }
@@ -150,35 +205,35 @@ void addAdjoiningFlags(std::set<std::size_t>& suspects, const std::set<std::size
 TargetLeakage findTargetLeakage(const TableRows& rows, const ColumnRoles& roles, const ImportSpec& options,
                                 std::span<const Sample> samples)
 {
-    constexpr double kRareShare = 0.1;
-    constexpr double kUsualShare = 0.25;
     const std::vector<std::size_t> features = roles.features(options);
     const LabeledRows labeled = labelUsableRows(samples, features.size());
-    // A column may give away whether a part is good without telling the kind of defect.
-    const LabeledRows judged = labelUsableRows(samples, features.size(), usualClass(samples, options));
+    if (labeled.classCounts.size() < 2) {
+        return {};
+    }
+    // A column may give away whether a part is good without telling the defect type.
+    const LabeledRows goodOrNot = labelUsableRows(samples, features.size(), usualClass(samples, options));
     TargetLeakage leakage;
     std::set<std::size_t> suspects;
     std::set<std::size_t> flags;
     for (const std::size_t column : features) {
         const Column& feature = roles.columns[column];
-        if (labeled.classCounts.size() < 2 || std::ranges::count(options.confirmed, feature.name) > 0) {
+        const bool isConfirmed = std::ranges::find(options.confirmed, feature.name) != options.confirmed.end();
+        if (isConfirmed) {
             continue;
         }
-        const std::vector<ValueBin> bins = binRows(rows, labeled, column, feature.role == Column::Role::number);
-        if (bins.size() == 2 && labeled.share(std::min(bins[0].rows, bins[1].rows)) < kRareShare) {
+        const bool isNumber = feature.role == Column::Role::number;
+        const std::vector<ValueBin> bins = binRows(rows, labeled, column, isNumber);
+        if (isFlagColumn(bins, labeled)) {
             flags.insert(column);
         }
-        const std::vector<ValueBin> verdicts = binRows(rows, judged, column, feature.role == Column::Role::number);
-        if (!predictsNearlyAllRows(bins, labeled) && !hasTellingValue(bins, labeled) &&
-            !predictsNearlyAllRows(verdicts, judged) && !hasTellingValue(verdicts, judged)) {
+        const std::vector<ValueBin> goodOrNotBins = binRows(rows, goodOrNot, column, isNumber);
+        if (!revealsTheClass(bins, labeled) && !revealsTheClass(goodOrNotBins, goodOrNot)) {
             continue;
         }
-        const auto isSingleValue = [](const ValueBin& bin) { return bin.values == 1; };
-        const auto isUsual = [&](const ValueBin& bin) { return labeled.share(bin.rows) > kUsualShare; };
-        if (std::ranges::all_of(bins, isSingleValue) || std::ranges::any_of(bins, isUsual)) {
-            suspects.insert(column);
-        } else {
+        if (looksLikeMeasurement(bins, labeled)) {
             leakage.measurements.push_back(feature.name);
+        } else {
+            suspects.insert(column);
         }
     }
     if (suspects.size() > 1) {

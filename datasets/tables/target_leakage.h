@@ -8,14 +8,16 @@
 #include <string>
 #include <vector>
 
+/// Detects target leakage: inputs that reveal the class because they were recorded after it was known.
 namespace gossip::datasets {
 
 /// The names of the columns that give the class away.
 struct TargetLeakage {
     /// Columns with few values or one usual value. They are often filled in after the class is known, which makes the
-    /// model useless in production. If there are several, the flags right beside them are included.
+    /// model useless in production. If there are several, adjacent columns with two values, one of them rare, are
+    /// included.
     std::vector<std::string> suspects;
-    /// Columns whose values are spread out. A measurement with a tolerance decides the class by right.
+    /// Columns whose values are spread out. A measurement with a tolerance may legitimately decide the class.
     std::vector<std::string> measurements;
 };
 

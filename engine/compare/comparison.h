@@ -12,22 +12,22 @@
 #include <string>
 #include <vector>
 
-/// An experiment runs a list of scenario variants and writes them into one folder. It can
+/// A comparison runs the variants of a scenario and writes their results into one folder. It can
 /// be resumed after being stopped or killed at any point. Any number of processes may work on one folder: each claims
 /// the next free run, and waits for the runs of the others so that it can take over if they are killed.
 namespace gossip {
 
 /// Settings for Comparison::start().
 struct ComparisonOptions {
-    std::string folder = {};  ///< Must be new or empty, or hold this experiment, which is then continued.
-    bool resume = false;      ///< Accepts a complete experiment without loading its data to check that it is the same.
+    std::string folder = {};  ///< Must be new or empty, or hold this comparison, which is then continued.
+    bool resume = false;      ///< Accepts a complete comparison without loading its data to check that it is the same.
     /// Number of runs that execute in parallel. 0 means one per thread on the simulated clock, as far as memory allows,
     /// and otherwise one.
     int parallelRuns = 0;
     int threads = 0;  ///< Total number of training threads for all runs, or 0 for one per core.
 };
 
-/// The progress of a running experiment.
+/// The progress of a running comparison.
 struct ComparisonProgress {
     std::size_t ended = 0;  ///< Ended runs, including those of other processes and from before a resume.
     std::size_t total = 0;
@@ -36,13 +36,13 @@ struct ComparisonProgress {
     std::optional<double> secondsLeft;  ///< Estimated real time remaining, or nullopt if it is too early to estimate.
 };
 
-/// A run that could not be executed. It is retried when the experiment is resumed.
+/// A run that could not be executed. It is retried when the comparison is resumed.
 struct ComparisonProblem {
     std::string name;  ///< Trial::name
     LocalizedText reason;
 };
 
-/// The results of an experiment that has ended or was read from its folder.
+/// The results of a comparison that has ended or was read from its folder.
 struct ComparisonOutcome {
     ComparisonPlan plan;
     std::vector<TrialResult> rows;  ///< One per ended run, in the order of the plan.
@@ -51,9 +51,9 @@ struct ComparisonOutcome {
     std::optional<Error> failure;  ///< Set if the folder could not be written. No run was started after that.
 };
 
-/// Executes the runs of an ComparisonPlan on background threads and writes the experiment folder.
+/// Executes the runs of a ComparisonPlan on background threads and writes the comparison's folder.
 /// Threading: all members may be called from any one controlling thread; only wait() blocks. The destructor stops the
-/// experiment.
+/// comparison.
 class Comparison {
 public:
     /// Checks the first run against its data, prepares the folder and starts. Fails if the folder has no file locks,
@@ -74,7 +74,7 @@ public:
     /// Returns the current plan. With tuning it grows with each round.
     [[nodiscard]] std::shared_ptr<const ComparisonPlan> plan() const;
     [[nodiscard]] bool hasEnded() const;
-    /// Blocks until the experiment has ended and all files are written.
+    /// Blocks until the comparison has ended and all files are written.
     const ComparisonOutcome& wait();
 
 private:
@@ -83,16 +83,17 @@ private:
     std::unique_ptr<Impl> m_impl;
 };
 
+/// Returns true if \p folder holds the plan of a comparison, which need not be valid.
 bool isComparisonFolder(const std::string& folder);
 
-/// Returns the folder of one run inside the experiment's \p folder.
+/// Returns the folder of one run inside the comparison's \p folder.
 std::string trialFolder(const std::string& folder, const Trial& run);
 
-/// Reads the plan and results from an experiment's folder without changing it. Fails if the folder has no readable plan
-/// or holds runs of another experiment.
+/// Reads the plan and results from a comparison's folder without changing it. Fails if the folder has no readable plan
+/// or holds runs of another comparison.
 Result<ComparisonOutcome> readComparisonFolder(const std::string& folder);
 
-/// Returns the indices of the runs in execution order. They are ordered by seed, so that an experiment that is stopped
+/// Returns the indices of the runs in execution order. They are ordered by seed, so that a comparison that is stopped
 /// early has tried every setting.
 std::vector<std::size_t> executionOrder(const ComparisonPlan& plan);
 

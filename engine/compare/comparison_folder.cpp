@@ -56,25 +56,27 @@ Result<ComparisonPlan> compare::readPlan(const std::string& folder)
 
 Result<void> compare::writePlan(const ComparisonPlan& plan, const std::string& folder)
 {
-    GOSSIP_TRY(writeFileIn(folder, kPlanFile, experimentJson(plan, folder)));
+    GOSSIP_TRY(writeFileIn(folder, kPlanFile, storedPlanJson(plan, folder)));
     // The window and the command line take the scenario from this file.
     return writeFileIn(folder, "scenario.json", plan.scenario.fileText(folder));
 }
 
 Result<ComparisonOutcome> readComparisonFolder(const std::string& folder)
 {
-    GOSSIP_TRY_ASSIGN(ComparisonPlan plan, compare::readPlan(folder));
     ComparisonOutcome outcome;
-    outcome.plan = std::move(plan);
-    std::size_t first = 0;
-    for (Result<bool> hasGrown = true; *hasGrown;) {
+    GOSSIP_TRY_ASSIGN(outcome.plan, compare::readPlan(folder));
+    // The folder stores only the first round of the plan. Each later round follows from the rows before it.
+    bool hasUnreadRound = true;
+    while (hasUnreadRound) {
+        const std::size_t first = outcome.rows.size();
         GOSSIP_TRY_ASSIGN(const std::vector<TrialResult> rows, compare::readFinishedRows(outcome.plan, first, folder));
         outcome.rows.insert(outcome.rows.end(), rows.begin(), rows.end());
-        first = outcome.plan.runs.size();
-        hasGrown = outcome.rows.size() == first ? compare::addTunedRound(outcome.plan, outcome.rows) : false;
-        GOSSIP_TRY(hasGrown);
+        if (outcome.rows.size() != outcome.plan.runs.size()) {
+            return outcome;
+        }
+        hasUnreadRound = compare::addTunedRound(outcome.plan, outcome.rows);
     }
-    outcome.isComplete = outcome.rows.size() == first;  // If all runs have rows here, no further round follows.
+    outcome.isComplete = true;
     return outcome;
 }
 

@@ -5,14 +5,15 @@
 
 #include <string>
 
-/// The files of an experiment's folder, apart from its runs.
+/// The files of a comparison's folder, apart from its runs.
 namespace gossip::compare {
 
-/// Reads the plan in an experiment's folder, with the runs of its first round.
+/// Reads the plan in a comparison's folder, with the runs of its first round.
 Result<ComparisonPlan> readPlan(const std::string& folder);
+/// Writes experiment.json and scenario.json.
 Result<void> writePlan(const ComparisonPlan& plan, const std::string& folder);
 
-/// Rewrites the files that are derived from the runs.
+/// Rewrites runs.csv, which has a row for each ended run.
 Result<void> writeResultFiles(const ComparisonOutcome& outcome, const std::string& folder);
 
 /// Writes comparison.csv and curves.csv. That reads the tables of all runs, which is too slow to repeat after each one.

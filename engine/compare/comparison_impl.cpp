@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/compare/comparison_impl.h"
 
+#include "engine/compare/claims.h"
 #include "engine/compare/comparison_folder.h"
 #include "engine/compare/plan/planning.h"
-#include "engine/compare/result/claims.h"
 #include "engine/compare/trial_directory.h"
 #include "engine/compare/trial_metrics.h"
 #include "engine/core/platform/process.h"
@@ -31,11 +31,16 @@ constexpr std::chrono::milliseconds kClaimRetryInterval{250};
 int automaticParallelRuns(const RunSetup& setup, std::size_t runs)
 {
     constexpr double kMemoryMargin = 4.0;  // Checkpoints and the protocol's own arrays take memory too.
+    if (setup.scenario.clock != Clock::simulated) {
+        return 1;
+    }
+    double most = std::min(double(setup.threads), double(runs));
     const double available = platform::systemMemory().available;
     const double needed = kMemoryMargin * runMemoryBytes(setup, setup.scenario.workers.count);
-    const double fitting = available > 0.0 && needed > 0.0 ? available / needed : double(runs);
-    const double most = std::min({double(setup.threads), double(runs), fitting});
-    return setup.scenario.clock == Clock::simulated ? std::max(1, int(most)) : 1;
+    if (available > 0.0 && needed > 0.0) {
+        most = std::min(most, available / needed);
+    }
+    return std::max(1, int(most));
 }
 
 std::string settingsApartFromSeeds(const ComparisonPlan& plan)
@@ -54,30 +59,42 @@ Result<void> Comparison::Impl::joinFolder(const ComparisonPlan& wanted)
     const std::string& folder = m_options.folder;
     GOSSIP_TRY(compare::createSharedFolder(folder));
     GOSSIP_TRY_ASSIGN(const platform::FolderLock held, compare::lockSharedFiles(folder));
-    return isComparisonFolder(folder) ? adoptPlan(wanted) : compare::writePlan(*plan(), folder);
+    if (isComparisonFolder(folder)) {
+        return adoptPlan(wanted);
+    }
+    return compare::writePlan(*plan(), folder);
 }
 
+/// Continues with the plan in the folder. It must equal \p wanted, except that a resumed comparison may add seeds.
 Result<void> Comparison::Impl::adoptPlan(const ComparisonPlan& wanted)
 {
-    Result<ComparisonPlan> there = compare::readPlan(m_options.folder);
-    const Result<ComparisonPlan> measured = there ? compare::withMeasuredSettings(wanted, there->firstScenario) : there;
-    if (measured && measured->seeds != there->seeds &&
-        settingsApartFromSeeds(*measured) == settingsApartFromSeeds(*there)) {
+    const Error otherSettings =
+        error(GOSSIP_TEXT("%1 holds a comparison with other settings; choose another folder"), {m_options.folder});
+    Result<ComparisonPlan> stored = compare::readPlan(m_options.folder);
+    if (!stored) {
+        return otherSettings;
+    }
+    const Result<ComparisonPlan> measured = compare::withMeasuredSettings(wanted, stored->firstScenario);
+    if (!measured) {
+        return otherSettings;
+    }
+    const bool differsOnlyInSeeds =
+        measured->seeds != stored->seeds && settingsApartFromSeeds(*measured) == settingsApartFromSeeds(*stored);
+    if (differsOnlyInSeeds) {
         if (!m_options.resume) {
             return error(
                 GOSSIP_TEXT(
                     "%1 holds this comparison with other seeds; add yours with --resume, or choose another folder"),
                 {m_options.folder});
         }
-        there = withMoreSeeds(*there, wanted.seeds);
-        GOSSIP_TRY(there);
+        stored = withMoreSeeds(*stored, wanted.seeds);
+        GOSSIP_TRY(stored);
         m_hasNewSeeds = true;
-    } else if (!measured || measured->specification != there->specification) {
-        return error(GOSSIP_TEXT("%1 holds an experiment with other settings; choose another folder"),
-                     {m_options.folder});
+    } else if (measured->specification != stored->specification) {
+        return otherSettings;
     }
     const Lock lock(m_mutex);
-    m_plan = std::make_shared<const ComparisonPlan>(std::move(*there));
+    m_plan = std::make_shared<const ComparisonPlan>(std::move(*stored));
     return {};
 }
 
@@ -114,7 +131,8 @@ Result<void> Comparison::Impl::loadRowsOfOthers()
     const std::shared_ptr<const ComparisonPlan> all = plan();
     for (const std::size_t run : waitingRuns()) {
         // Most runs have not begun, and this is much faster than working out their scenarios.
-        if (std::error_code ignored; fs::exists(trialFolder(m_options.folder, all->runs[run]), ignored)) {
+        std::error_code ignored;
+        if (fs::exists(trialFolder(m_options.folder, all->runs[run]), ignored)) {
             GOSSIP_TRY(loadRow(run));
         }
     }
@@ -124,10 +142,9 @@ Result<void> Comparison::Impl::loadRowsOfOthers()
 /// Like loadRowsOfOthers(), but also adds the rounds that follow from the rows.
 Result<void> Comparison::Impl::catchUp()
 {
-    for (Result<bool> hasGrown = true; *hasGrown;) {
+    GOSSIP_TRY(loadRowsOfOthers());
+    while (addRound()) {
         GOSSIP_TRY(loadRowsOfOthers());
-        hasGrown = addRound();
-        GOSSIP_TRY(hasGrown);
     }
     return {};
 }
@@ -157,20 +174,25 @@ Result<void> Comparison::Impl::checkDataUnchanged()
 Result<void> Comparison::Impl::checkFirstRun()
 {
     const std::vector<std::size_t> waiting = waitingRuns();
-    if (waiting.empty()) {
-        return m_options.resume ? Result<void>() : checkDataUnchanged();
+    if (waiting.empty() && m_options.resume) {
+        return {};
     }
     GOSSIP_TRY(checkDataUnchanged());
-    const Result<Scenario> scenario = trialScenario(*plan(), plan()->runs[waiting.front()]);
-    GOSSIP_TRY_ASSIGN(const DatasetPtr data, scenario ? m_datasetCache.get(*scenario) : scenario.error());
+    if (waiting.empty()) {
+        return {};
+    }
+    GOSSIP_TRY_ASSIGN(const Scenario scenario, trialScenario(*plan(), plan()->runs[waiting.front()]));
+    GOSSIP_TRY_ASSIGN(const DatasetPtr data, m_datasetCache.get(scenario));
     const int threads = m_options.threads > 0 ? m_options.threads : platform::coreCount();
-    GOSSIP_TRY_ASSIGN(const RunSetup setup,
-                      prepareRun(*scenario, data, std::max(1, threads / std::max(1, m_options.parallelRuns))));
+    const int threadsPerRun = std::max(1, threads / std::max(1, m_options.parallelRuns));
+    GOSSIP_TRY_ASSIGN(const RunSetup setup, prepareRun(scenario, data, threadsPerRun));
     GOSSIP_TRY_ASSIGN(ComparisonPlan measured, compare::withMeasuredSettings(*plan(), setup.scenario));
     const Lock lock(m_mutex);
     m_plan = std::make_shared<const ComparisonPlan>(std::move(measured));
-    m_parallelRuns = m_options.parallelRuns > 0 ? m_options.parallelRuns
-                                                : automaticParallelRuns(setup, m_plan->totalRuns - m_rows.size());
+    m_parallelRuns = m_options.parallelRuns;
+    if (m_parallelRuns == 0) {
+        m_parallelRuns = automaticParallelRuns(setup, m_plan->totalRuns - m_rows.size());
+    }
     m_threads = std::max(1, threads / m_parallelRuns);
     return checkThreadsAvailable(m_parallelRuns * (m_threads + kAuxiliaryThreadsPerRun));
 }
@@ -179,14 +201,18 @@ Result<void> Comparison::Impl::prepare()
 {
     const std::shared_ptr<const ComparisonPlan> wanted = plan();
     const bool hasPlan = isComparisonFolder(m_options.folder);
-    GOSSIP_TRY(hasPlan ? joinFolder(*wanted) : Result<void>());
+    if (hasPlan) {
+        GOSSIP_TRY(joinFolder(*wanted));
+    }
     queueRuns(0);
     if (hasPlan) {
         const Lock folderLock(m_folderMutex);
         GOSSIP_TRY(catchUp());
     }
     GOSSIP_TRY(checkFirstRun());
-    GOSSIP_TRY(hasPlan ? Result<void>() : joinFolder(*wanted));  // A refused experiment leaves no folder behind.
+    if (!hasPlan) {  // A new folder is created only now, so that a refused comparison leaves none behind.
+        GOSSIP_TRY(joinFolder(*wanted));
+    }
     if (m_hasNewSeeds) {
         GOSSIP_TRY_ASSIGN(const platform::FolderLock held, compare::lockSharedFiles(m_options.folder));
         GOSSIP_TRY(compare::writePlan(*plan(), m_options.folder));
@@ -211,7 +237,7 @@ void Comparison::Impl::controlLoop()
         for (int i = 0; i < m_parallelRuns; ++i) {
             workerThreads.emplace_back([this] { workerLoop(); });
         }
-        workerThreads.clear();
+        workerThreads.clear();  // This waits for the threads to end.
         {
             const Lock folderLock(m_folderMutex);
             failOn(catchUp());
@@ -228,15 +254,15 @@ void Comparison::Impl::controlLoop()
 }
 
 /// Queues the next round if all runs so far have ended. Returns false if there is none to queue.
-Result<bool> Comparison::Impl::addRound()
+bool Comparison::Impl::addRound()
 {
     ComparisonOutcome now = outcome();
     const std::size_t first = now.plan.runs.size();
     if (now.failure || now.rows.size() < first) {
         return false;
     }
-    if (Result<bool> added = compare::addTunedRound(now.plan, now.rows); !added || !*added) {
-        return added;
+    if (!compare::addTunedRound(now.plan, now.rows)) {
+        return false;
     }
     {
         const Lock lock(m_mutex);
@@ -262,11 +288,16 @@ std::optional<Comparison::Impl::Claim> Comparison::Impl::claimNextRun()
             break;
         }
         auto claim = compare::claimRun(m_options.folder, plan()->runs[run]);
-        if (claim && !*claim) {
+        if (!claim) {
+            fail(claim.error());
+            continue;
+        }
+        const bool isTaken = !claim->has_value();
+        if (isTaken) {
             continue;
         }
         // The previous holder of the claim may have finished the run.
-        const Result<bool> hasRow = claim ? loadRow(run) : Result<bool>(claim.error());
+        const Result<bool> hasRow = loadRow(run);
         if (!hasRow) {
             fail(hasRow.error());
         } else if (!*hasRow) {
@@ -278,55 +309,60 @@ std::optional<Comparison::Impl::Claim> Comparison::Impl::claimNextRun()
     return std::nullopt;
 }
 
-/// Returns null after recording the problem if the run cannot start.
-std::unique_ptr<Run> Comparison::Impl::startRun(std::size_t run)
+Result<std::unique_ptr<Run>> Comparison::Impl::startRun(std::size_t run)
 {
     const std::shared_ptr<const ComparisonPlan> all = plan();
-    const Result<Scenario> scenario = trialScenario(*all, all->runs[run]);
-    const Result<DatasetPtr> data = scenario ? m_datasetCache.get(*scenario) : scenario.error();
-    Result<std::unique_ptr<Run>> running =
-        data ? compare::TrialDirectory(m_options.folder, *all, run).start(*scenario, *data, m_threads) : data.error();
-    if (!running) {
-        recordProblem(run, running.error());
-        return nullptr;
+    GOSSIP_TRY_ASSIGN(const Scenario scenario, trialScenario(*all, all->runs[run]));
+    GOSSIP_TRY_ASSIGN(const DatasetPtr data, m_datasetCache.get(scenario));
+    const compare::TrialDirectory directory(m_options.folder, *all, run);
+    Result<std::unique_ptr<Run>> running = directory.start(scenario, data, m_threads);
+    if (running) {
+        const Lock lock(m_mutex);
+        m_active[run] = compare::emptyRow(*all, run, TrialResult::State::running);
     }
-    const Lock lock(m_mutex);
-    m_active[run] = compare::emptyRow(*all, run, TrialResult::State::running);
-    return std::move(*running);
+    return running;
 }
 
 void Comparison::Impl::executeRun(std::size_t run)
 {
-    std::unique_ptr<Run> started = startRun(run);
+    Result<std::unique_ptr<Run>> started = startRun(run);
     if (!started) {
+        recordProblem(run, started.error());
         return;
     }
-    TargetAccuracyMonitor target(started->scenario());
+    TargetAccuracyMonitor target((*started)->scenario());
     const auto onProgress = [&](Run& running, const RunUpdate& update) {
-        bool mustStop = false;
-        {
-            const Lock lock(m_mutex);
-            TrialResult& row = m_active[run];
-            compare::addRecords(row, update.delta.records, running.scenario().evaluation.metric, target);
-            row.timeS = update.status.timeS;
-            row.steps = update.status.steps;
-            row.messages = update.status.messagesSent;
-            row.bytesSent = double(update.status.bytesSent);
-            row.progress = shareDone(running.scenario().stop, update.status);
-            mustStop = m_failure.has_value();
-        }
-        if (mustStop) {
-            running.requestStop();
-        }
+        recordProgress(run, running, update, target);
     };
-    recordResult(run, compare::runToEnd(std::move(started), onProgress, m_stop.get_token()));
+    recordResult(run, compare::runToEnd(std::move(*started), onProgress, m_stop.get_token()));
 }
 
-/// Reads the row from the run's folder, exactly as a resumed experiment would.
+/// Updates the row of an active run, and stops the run if the comparison has failed.
+void Comparison::Impl::recordProgress(std::size_t run, Run& running, const RunUpdate& update,
+                                      TargetAccuracyMonitor& target)
+{
+    bool mustStop = false;
+    {
+        const Lock lock(m_mutex);
+        TrialResult& row = m_active[run];
+        compare::addRecords(row, update.delta.records, running.scenario().evaluation.metric, target);
+        row.timeS = update.status.timeS;
+        row.steps = update.status.steps;
+        row.messages = update.status.messagesSent;
+        row.bytesSent = double(update.status.bytesSent);
+        row.progress = shareDone(running.scenario().stop, update.status);
+        mustStop = m_failure.has_value();
+    }
+    if (mustStop) {
+        running.requestStop();
+    }
+}
+
+/// Reads the row from the run's folder, exactly as a resumed comparison would.
 void Comparison::Impl::recordResult(std::size_t run, const Summary& summary)
 {
     Result<bool> hasRow = Error{summary.reason};
-    if (summary.stoppedBy != "error") {
+    if (summary.stoppedBy != StoppedBy::error) {
         const Lock folderLock(m_folderMutex);
         hasRow = loadRow(run);
     }
@@ -334,12 +370,18 @@ void Comparison::Impl::recordResult(std::size_t run, const Summary& summary)
         fail(hasRow.error());
     }
     if (!hasRow || !*hasRow) {
-        const Lock lock(m_mutex);
-        m_active[run].state = TrialResult::State::ended;
-        m_active[run].outcome = RunState::stopped;
+        recordInterruption(run);
         return;
     }
     failOn(writeResults(Moment::afterRun));
+}
+
+/// Keeps a run that has ended without a row among the active ones, marked as stopped.
+void Comparison::Impl::recordInterruption(std::size_t run)
+{
+    const Lock lock(m_mutex);
+    m_active[run].state = TrialResult::State::ended;
+    m_active[run].outcome = RunState::stopped;
 }
 
 void Comparison::Impl::recordProblem(std::size_t run, const Error& reason)
@@ -350,10 +392,13 @@ void Comparison::Impl::recordProblem(std::size_t run, const Error& reason)
     }
 }
 
+/// Ends the comparison after the active runs have stopped. Only the first reason is kept.
 void Comparison::Impl::fail(const Error& reason)
 {
     const Lock lock(m_mutex);
-    m_failure = m_failure ? m_failure : reason;
+    if (!m_failure) {
+        m_failure = reason;
+    }
 }
 
 ComparisonOutcome Comparison::Impl::outcome() const
@@ -373,10 +418,17 @@ Result<void> Comparison::Impl::writeResults(Moment moment)
 {
     const Lock folderLock(m_folderMutex);
     GOSSIP_TRY_ASSIGN(const platform::FolderLock held, compare::lockSharedFiles(m_options.folder));
-    GOSSIP_TRY(moment == Moment::afterRun ? loadRowsOfOthers() : catchUp());
+    if (moment == Moment::afterRun) {
+        GOSSIP_TRY(loadRowsOfOthers());
+    } else {
+        GOSSIP_TRY(catchUp());
+    }
     const ComparisonOutcome now = outcome();
     GOSSIP_TRY(compare::writeResultFiles(now, m_options.folder));
-    return moment == Moment::atEnd ? compare::writeFinalFiles(now, m_options.folder) : Result<void>();
+    if (moment == Moment::atEnd) {
+        GOSSIP_TRY(compare::writeFinalFiles(now, m_options.folder));
+    }
+    return {};
 }
 
 void Comparison::Impl::failOn(const Result<void>& result)

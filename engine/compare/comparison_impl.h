@@ -7,6 +7,7 @@
 #include "engine/core/mutex.h"
 #include "engine/core/platform/folder_lock.h"
 #include "engine/core/platform/system_info.h"
+#include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/run.h"
 
 #include <algorithm>
@@ -18,7 +19,7 @@
 
 namespace gossip {
 
-/// Executes the remaining runs of an experiment. One control thread steps through the rounds. For each round it starts
+/// Executes the remaining runs of a comparison. One control thread steps through the rounds. For each round it starts
 /// m_parallelRuns threads, each of which claims and executes one run after another.
 struct Comparison::Impl {
     Impl(ComparisonPlan wanted, DataLoader load, ComparisonOptions given)
@@ -28,6 +29,7 @@ struct Comparison::Impl {
     {}
     ~Impl() { requestStop(); }
 
+    // --- Preparing the folder and catching up with it ---
     Result<void> prepare();
     Result<void> joinFolder(const ComparisonPlan& wanted);
     Result<void> adoptPlan(const ComparisonPlan& wanted);
@@ -48,9 +50,11 @@ struct Comparison::Impl {
     }
     void requestStop();
 
+    // --- Executing runs ---
     void controlLoop();
-    Result<bool> addRound();
+    bool addRound();
     void workerLoop();
+    /// The right to execute a run, which lasts as long as the lock.
     struct Claim {
         std::size_t run;
         platform::FolderLock lock;
@@ -61,13 +65,17 @@ struct Comparison::Impl {
         const Lock lock(m_mutex);
         return !m_stop.stop_requested() && !m_failure && !m_waiting.empty();
     }
-    std::unique_ptr<Run> startRun(std::size_t run);
+    Result<std::unique_ptr<Run>> startRun(std::size_t run);
     void executeRun(std::size_t run);
+    void recordProgress(std::size_t run, Run& running, const RunUpdate& update, TargetAccuracyMonitor& target);
+
+    // --- Results and failures ---
     void recordResult(std::size_t run, const Summary& summary);
+    void recordInterruption(std::size_t run);
     void recordProblem(std::size_t run, const Error& reason);
     void fail(const Error& reason);
     [[nodiscard]] ComparisonOutcome outcome() const;
-    /// Only the control thread adds rounds, so only it brings the plan up to date before it writes.
+    /// When results are written. Only the control thread, which writes at the start and the end, may add rounds.
     enum class Moment { afterRun, atStart, atEnd };
     Result<void> writeResults(Moment moment);
     void failOn(const Result<void>& result);

@@ -17,9 +17,10 @@ Result<void> writeLongTable(const std::string& path, std::vector<std::string> la
     for (const LabeledRun& run : runs) {
         // A table that the user has deleted has no rows, and a last line without its ending is still being written.
         const std::string rows = platform::readFile(run.folder + '/' + table, kMaxTableBytes).value_or("");
-        for (std::size_t from = rows.find('\n') + 1, end = 0; (end = rows.find('\n', from)) != std::string::npos;
-             from = end + 1) {
-            text.append(run.labels).append(1, ',').append(rows, from, end + 1 - from);
+        std::size_t start = rows.find('\n') + 1;  // The first line is the header.
+        for (std::size_t end = rows.find('\n', start); end != std::string::npos; end = rows.find('\n', start)) {
+            text.append(run.labels).append(1, ',').append(rows, start, end + 1 - start);
+            start = end + 1;
         }
     }
     return platform::writeFileAtomically(path, text);

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+/// Joins the tables of several runs into one.
 namespace gossip {
 
 /// The folder of a run, and the CSV fields that tell its rows from those of other runs.
@@ -16,7 +17,7 @@ struct LabeledRun {
 
 /// Writes the rows of the CSV file \p table of all \p runs to \p path, each after the labels of its run. This long
 /// format is the one that data frames expect. The runs may be in progress.
-/// \param columns  Those of \p table.
+/// \param columns  The names of the columns of \p table.
 Result<void> writeLongTable(const std::string& path, std::vector<std::string> labelNames,
                             const std::vector<std::string>& columns, const std::string& table,
                             const std::vector<LabeledRun>& runs);

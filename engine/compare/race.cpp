@@ -17,13 +17,11 @@ namespace gossip {
 Result<std::array<Scenario, 2>> raceScenarios(const ScenarioDocument& scenario, const std::string& rival,
                                               const DatasetPtr& data)
 {
-    const Result<ScenarioDocument> simulated = scenario.with({"clock=simulated"});
-    GOSSIP_TRY(simulated);
-    const Scenario& own = simulated->scenario();
-    GOSSIP_TRY_ASSIGN(
-        const ComparisonPlan plan,
-        planComparison({.scenario = *simulated, .protocols = {own.protocol.id, rival}, .seeds = {own.seed}},
-                       [&data](const Scenario&) { return data; }));
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument simulated, scenario.with({"clock=simulated"}));
+    const Scenario& own = simulated.scenario();
+    const ComparisonRequest request{.scenario = simulated, .protocols = {own.protocol.id, rival}, .seeds = {own.seed}};
+    const DataLoader load = [&data](const Scenario&) { return data; };
+    GOSSIP_TRY_ASSIGN(const ComparisonPlan plan, planComparison(request, load));
     GOSSIP_TRY_ASSIGN(const Scenario second, trialScenario(plan, plan.runs.back()));
     GOSSIP_TRY(checkRuleOf(second.protocol));
     return std::array{plan.firstScenario, second};
@@ -33,14 +31,16 @@ std::vector<LocalizedText> raceNotes(const std::array<Scenario, 2>& racers)
 {
     std::vector<LocalizedText> notes;
     for (std::size_t i = 0; i < racers.size(); ++i) {
+        const Scenario& rival = racers[1 - i];
         std::vector<std::string> keys;
         for (const UnusedSetting& unused : unusedSettings(racers[i])) {
-            if (hasEffect(racers[1 - i], unused.path)) {
+            if (hasEffect(rival, unused.path)) {
                 keys.push_back(unused.path);
             }
         }
-        // That a worker alone does not use the network goes without saying.
-        if (const std::string& id = racers[i].protocol.id; !keys.empty() && findProtocol(id)->exchanges) {
+        // A protocol that sends nothing needs no note that it ignores the network.
+        const std::string& id = racers[i].protocol.id;
+        if (!keys.empty() && findProtocol(id)->exchanges) {
             notes.push_back({kUnusedSettingsNote, {translatable(findProtocol(id)->label), settingLabels(id, keys)}});
         }
     }
@@ -67,11 +67,13 @@ void Race::advance(const std::array<const RunStatus*, 2>& statuses)
         if (state == RunState::running || state == RunState::stalled || state == RunState::paused) {
             racing.push_back(i);
             slowestS = std::min(slowestS, statuses[i]->timeS);
-            areAbreast = areAbreast && (state == RunState::paused || statuses[i]->timeS > m_horizonS - kRoundingS);
+            const bool hasHalted = state == RunState::paused || statuses[i]->timeS > m_horizonS - kRoundingS;
+            areAbreast = areAbreast && hasHalted;
         }
     }
     // While commands wait, the horizon stays, so that both runs come to a halt there.
-    if (racing.empty() || !(m_actions.empty() || areAbreast)) {
+    const bool mustWait = !m_actions.empty() && !areAbreast;
+    if (racing.empty() || mustWait) {
         return;
     }
     m_horizonS = slowestS + kMaxLeadS;

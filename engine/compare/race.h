@@ -9,6 +9,7 @@
 #include <memory>
 #include <vector>
 
+/// A race runs two protocols side by side on the same scenario.
 namespace gossip {
 
 /// Returns the scenarios of a race between the protocol of \p scenario and \p rival. They are the variants of a
@@ -30,6 +31,7 @@ public:
     /// \param runs  Must have been started with RunOptions::horizonS = 0 and a pace.
     explicit Race(std::array<std::shared_ptr<Run>, 2> runs) : m_runs(std::move(runs)) {}
 
+    /// Queues \p action for both runs. advance() applies it once their clocks agree.
     void submit(Action action) { m_actions.push_back(std::move(action)); }
     /// Lets the runs proceed a little, given their latest statuses. Call it many times a second.
     void advance(const std::array<const RunStatus*, 2>& statuses);

@@ -34,28 +34,30 @@ constexpr double kProgressIntervalS = 0.1;  // In real time.
 /// Returns a text that is equal for two runs of the same scenario, wherever their data are stored.
 std::string scenarioIdentity(Scenario scenario)
 {
-    scenario.dataset.path = scenario.dataset.path.empty() ? "" : "data";
+    if (!scenario.dataset.path.empty()) {
+        scenario.dataset.path = "data";
+    }
     return toEffectiveJson(withoutFolders(std::move(scenario)));
 }
 
 }  // namespace
 
-TrialDirectory::TrialDirectory(const std::string& experimentFolder, const ComparisonPlan& plan, std::size_t run)
+TrialDirectory::TrialDirectory(const std::string& comparisonFolder, const ComparisonPlan& plan, std::size_t run)
     : m_plan(plan),
       m_run(run),
-      m_folder(trialFolder(experimentFolder, plan.runs[run]))
+      m_folder(trialFolder(comparisonFolder, plan.runs[run]))
 {}
 
 Result<std::optional<TrialResult>> TrialDirectory::readRow(const Scenario& wanted) const
 {
     const std::optional<SummaryFile> file = readSummaryFile(m_folder);
-    if (!file || file->summary.outcome == RunState::stopped || file->summary.stoppedBy == "error") {
+    if (!file || file->summary.outcome == RunState::stopped || file->summary.stoppedBy == StoppedBy::error) {
         return std::optional<TrialResult>();
     }
     const auto json = platform::readFile(m_folder + "/scenario.json", kMaxDocumentBytes);
     const Result<Scenario> there = parseScenario(json.value_or(""));
     if (!there || scenarioIdentity(*there) != scenarioIdentity(wanted)) {
-        return error(GOSSIP_TEXT("%1 holds a run of another experiment; choose another folder"), {m_folder});
+        return error(GOSSIP_TEXT("%1 holds a run of another comparison; choose another folder"), {m_folder});
     }
     TrialResult row = emptyRow(m_plan, m_run, TrialResult::State::ended);
     if (const Result<RunFiles> files = readRunFolder(m_folder)) {
@@ -105,8 +107,12 @@ Result<std::optional<TrialResult>> RowReader::read(const ComparisonPlan& plan, s
 {
     GOSSIP_TRY_ASSIGN(const Scenario scenario, trialScenario(plan, plan.runs[run]));
     Result<std::optional<TrialResult>> row = TrialDirectory(folder, plan, run).readRow(scenario);
-    const std::string data = row && *row ? (*row)->data : "";
-    if (!data.empty() && m_fingerprints.try_emplace(DatasetCache::keyOf(scenario), data).first->second != data) {
+    if (!row || !*row || (*row)->data.empty()) {
+        return row;
+    }
+    const std::string& fingerprint = (*row)->data;
+    const auto earliest = m_fingerprints.try_emplace(DatasetCache::keyOf(scenario), fingerprint).first;
+    if (earliest->second != fingerprint) {
         return error(GOSSIP_TEXT("%1 used different data from the earlier runs, so they cannot be compared"),
                      {trialFolder(folder, plan.runs[run])});
     }
@@ -134,13 +140,15 @@ Summary runToEnd(std::unique_ptr<Run> run, const std::function<void(Run&, const 
     const std::stop_callback onStop(stop, [&owned] { owned->requestStop(); });
     double untilS = 0.0;
     double slice = kFirstTrialSliceS;
-    for (bool isRunning = true; isRunning;) {
+    bool isRunning = true;
+    while (isRunning) {
         RunUpdate update;
         owned->drain(update);
         onProgress(*owned, update);
         untilS = std::max(untilS, update.status.timeS) + slice;  // A resumed run does not start at time 0.
         const Steady::time_point began = Steady::now();
         isRunning = owned->runUntil(untilS);
+        // The slice of simulated time grows or shrinks until it takes about one progress interval of real time.
         slice *= std::clamp(kProgressIntervalS / std::max(secondsSince(began), 1e-6), 0.5, 2.0);
     }
     return owned->wait();

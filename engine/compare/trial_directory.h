@@ -14,13 +14,14 @@
 #include <string>
 #include <vector>
 
+/// Starts the single runs of a comparison in their folders, and reads their results back.
 namespace gossip::compare {
 
-/// The folder of one run of an experiment. It may be empty or hold what an earlier attempt left behind.
+/// The folder of one run of a comparison. It may be empty or hold what an earlier attempt left behind.
 class TrialDirectory {
 public:
     /// \param plan  Must outlive this object.
-    TrialDirectory(const std::string& experimentFolder, const ComparisonPlan& plan, std::size_t run);
+    TrialDirectory(const std::string& comparisonFolder, const ComparisonPlan& plan, std::size_t run);
 
     /// Returns the run's result, or nullopt if it has not ended. Fails if the folder holds a run of a scenario other
     /// than \p wanted.
@@ -37,7 +38,7 @@ private:
     std::string m_folder;
 };
 
-/// Reads the rows of an experiment's runs one by one, and remembers which data they used.
+/// Reads the rows of a comparison's runs one by one, and remembers which data they used.
 class RowReader {
 public:
     /// Like TrialDirectory::readRow(), but also fails if the run should share its data with an earlier one and did not.
@@ -47,7 +48,7 @@ private:
     std::map<std::string, std::string> m_fingerprints;  ///< By dataset.
 };
 
-/// Reads the rows of the ended runs in an experiment's folder, starting at run index \p first. Fails like RowReader.
+/// Reads the rows of the ended runs in a comparison's folder, starting at run index \p first. Fails like RowReader.
 Result<std::vector<TrialResult>> readFinishedRows(const ComparisonPlan& plan, std::size_t first,
                                                   const std::string& folder);
 

@@ -20,7 +20,6 @@
 #include <cmath>
 #include <cstdint>
 #include <limits>
-#include <tuple>
 #include <utility>
 
 namespace gossip {
@@ -43,18 +42,24 @@ CurvePoint curvePointOf(const Record& record, Metric metric, std::optional<doubl
 {
     constexpr double kMissing = std::numeric_limits<double>::quiet_NaN();
     const MetricsRow& row = record.metrics;
-    return {row.timeS,
-            row.bytesSent,
-            scoreOf(row, metric).value_or(kMissing),
-            row.trainLoss.value_or(kMissing),
-            row.consensusDistance.value_or(kMissing),
-            averagingError(record, trueMean).value_or(kMissing),
-            record.averagedModelAttainable ? averagedScore(row, metric).value_or(kMissing) : kMissing};
+    CurvePoint point{.timeS = row.timeS,
+                     .bytes = row.bytesSent,
+                     .accuracy = scoreOf(row, metric).value_or(kMissing),
+                     .loss = row.trainLoss.value_or(kMissing),
+                     .consensusDistance = row.consensusDistance.value_or(kMissing),
+                     .averagingError = averagingError(record, trueMean).value_or(kMissing)};
+    if (record.averagedModelAttainable) {
+        point.averagedAccuracy = averagedScore(row, metric).value_or(kMissing);
+    }
+    return point;
 }
 
 std::optional<double> shareOfTime(std::optional<double> seconds, double timeS)
 {
-    return seconds && timeS > 0.0 ? std::optional(*seconds / timeS) : std::nullopt;
+    if (seconds && timeS > 0.0) {
+        return *seconds / timeS;
+    }
+    return std::nullopt;
 }
 
 /// Returns the name of the replica with the largest value, and that value.
@@ -87,7 +92,10 @@ std::vector<std::string> trialLabelNames(const ComparisonPlan& plan)
 /// Returns the values of trialLabelNames() for each of \p rows.
 std::vector<CsvBuilder> trialLabels(const ComparisonPlan& plan, const std::vector<TrialResult>& rows)
 {
-    const std::vector<ChosenTrials> chosen = plan.tunes() ? chosenTrials(plan, rows) : std::vector<ChosenTrials>();
+    std::vector<ChosenTrials> chosen;
+    if (plan.tunes()) {
+        chosen = chosenTrials(plan, rows);
+    }
     std::vector<CsvBuilder> labels;
     for (const TrialResult& row : rows) {
         const Trial& run = plan.runs[row.run];
@@ -98,7 +106,8 @@ std::vector<CsvBuilder> trialLabels(const ComparisonPlan& plan, const std::vecto
             csv.field(compare::valueText(plan.keys[i], plan.variants[run.variant].values[i]));
         }
         if (plan.tunes()) {
-            csv.field(std::ranges::count(chosen[run.variant].runs, row.run)).field(run.learningRate);
+            const bool isChosen = std::ranges::count(chosen[run.variant].runs, row.run) > 0;
+            csv.field(int(isChosen)).field(run.learningRate);
         }
         if (plan.searches) {
             csv.field(run.exchangeRate);
@@ -131,11 +140,18 @@ std::string trialsCsv(const ComparisonPlan& plan, const std::vector<TrialResult>
     for (std::size_t i = 0; i < rows.size(); ++i) {
         const TrialResult& row = rows[i];
         CsvBuilder& csv = lines[i];
-        csv.field(nameOf(row.outcome)).field(row.stoppedBy).field(row.busiestReplica).field(row.bottleneckReplica);
+        csv.field(nameOf(row.outcome))
+            .field(nameOf(row.stoppedBy))
+            .field(row.busiestReplica)
+            .field(row.bottleneckReplica);
         for (const compare::MetricColumn& column : compare::kMetricColumns) {
             const std::optional<double> value = column.of(row);
             const bool isCount = value && *value == std::trunc(*value) && std::abs(*value) <= kMaxSafeInteger;
-            isCount ? csv.field(std::int64_t(*value)) : csv.field(value);  // Writes 1000000 instead of 1e+06.
+            if (isCount) {
+                csv.field(std::int64_t(*value));  // This writes 1000000 instead of 1e+06.
+            } else {
+                csv.field(value);
+            }
         }
         text += csv.text() + '\n';
     }
@@ -208,10 +224,11 @@ void addSummary(TrialResult& row, const SummaryFile& file, const Scenario& scena
     row.messagesToTarget = summary.messagesToTarget;
     row.stepsToTarget = summary.stepsToTarget;
     row.score = summary.score;
-    takeEvaluation(row, summary.outcome == RunState::failed ? MetricsRow() : last, scenario.evaluation.metric);
+    const bool hasFailed = summary.outcome == RunState::failed;
+    takeEvaluation(row, hasFailed ? MetricsRow() : last, scenario.evaluation.metric);
     // The final record has no training loss if no step has ended since the record before it.
     for (const CurvePoint& point : row.curve) {
-        if (summary.outcome != RunState::failed && !std::isnan(point.loss)) {
+        if (!hasFailed && !std::isnan(point.loss)) {
             row.trainLoss = point.loss;
         }
     }
@@ -228,7 +245,9 @@ void addSummary(TrialResult& row, const SummaryFile& file, const Scenario& scena
     }
     row.notes = shortfallNotes(scenario, summary);
     row.data = summary.data;
-    std::tie(row.busiestReplica, row.busiestReplicaBytes) = busiestOf(summary.bytesByReplica, scenario);
+    const auto [busiest, busiestBytes] = busiestOf(summary.bytesByReplica, scenario);
+    row.busiestReplica = busiest;
+    row.busiestReplicaBytes = busiestBytes;
     const auto [bottleneck, busyS] = busiestOf(summary.busySByReplica, scenario);
     row.bottleneckReplica = bottleneck;
     row.bottleneckShare = shareOfTime(busyS, last.timeS);

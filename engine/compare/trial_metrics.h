@@ -11,10 +11,10 @@
 #include <string>
 #include <vector>
 
-/// Fills the rows of an experiment from what its runs report.
+/// Fills the rows of a comparison from what its runs report.
 namespace gossip::compare {
 
-/// A numeric column of the experiment's table.
+/// A numeric column of the comparison's table.
 struct MetricColumn {
     const char* name;
     std::optional<double> (*of)(const TrialResult&);

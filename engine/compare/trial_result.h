@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-/// The results of the single runs of an experiment.
+/// The results of the single runs of a comparison.
 namespace gossip {
 
 /// One measurement of a run. Counts are cumulative, and a metric that was not measured is NaN.
@@ -30,7 +30,7 @@ struct CurvePoint {
 /// Returns one point per record. The first record must be that of the start.
 std::vector<CurvePoint> curveOf(const std::vector<Record>& records, Metric metric);
 
-/// One run of an experiment. Once it has ended, this is read from its folder and is a row of the experiment's table.
+/// One run of a comparison. Once it has ended, this is read from its folder and is a row of the comparison's table.
 /// Until then it has the latest values. A metric is nullopt if the run does not have it.
 struct TrialResult {
     enum class State { running, ended };
@@ -63,12 +63,12 @@ struct TrialResult {
     std::optional<double> consensusDistance;
     std::optional<double> trainLoss;
     std::optional<double> testLoss;
-    std::vector<CurvePoint> curve;  ///< One point per evaluation. Of an ended run, only a comparison reads it back.
+    std::vector<CurvePoint> curve;  ///< One point per evaluation. An ended run's is read from its folder.
 
     // The following fields are set when the run ends.
     RunState outcome = RunState::finished;
-    LocalizedText reason;                   ///< Summary::reason
-    std::string stoppedBy;                  ///< Summary::stoppedBy
+    LocalizedText reason;  ///< Summary::reason
+    StoppedBy stoppedBy = StoppedBy::unknown;
     std::optional<double> validationScore;  ///< Summary::validationScore
     bool hasLostTarget = false;             ///< See TargetOutcome::lost.
     bool hasNotLearned = false;             ///< RunWarning::notLearned
@@ -89,7 +89,7 @@ struct TrialResult {
 /// \param rows  In the order of the plan.
 std::string trialsCsv(const ComparisonPlan& plan, const std::vector<TrialResult>& rows);
 
-/// Writes curves.csv of the experiment in \p folder: the metrics.csv of every run in \p rows.
+/// Writes curves.csv of the comparison in \p folder: the metrics.csv of every run in \p rows.
 Result<void> writeCurves(const ComparisonPlan& plan, const std::vector<TrialResult>& rows, const std::string& folder);
 
 /// The runs that are one variant's results. The runs that lost the tuning are not among them.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Plans the runs of an experiment round by round. With tuning, the first seed chooses the settings of the others.
+// Plans the runs of a comparison round by round. With tuning, the first seed chooses the settings of the others.
 #include "engine/compare/plan/planning.h"
 #include "engine/compare/plan/varied_keys.h"
 #include "engine/run/metrics/ranking.h"
@@ -15,63 +15,132 @@ namespace {
 
 constexpr int kMaxSearchRounds = 12;
 
+/// See Trial::name.
+std::string trialName(const ComparisonPlan& plan, const Trial& run)
+{
+    std::string name;
+    const bool variantsShareProtocols = plan.variants.size() > plan.protocols.size();
+    if (variantsShareProtocols) {
+        const std::string number = std::to_string(run.variant + 1);
+        const std::size_t digits = std::to_string(plan.variants.size()).size();
+        name = std::string(digits - number.size(), '0') + number + "-";
+    }
+    name += run.protocol + "-" + std::to_string(run.seed);
+    if (run.learningRate) {
+        name += "-lr" + compare::canonicalJson(*run.learningRate);
+    }
+    if (run.exchangeRate) {
+        name += "-x" + compare::canonicalJson(*run.exchangeRate);
+    }
+    return name;
+}
+
 /// Names \p run and appends it.
 void addTrial(ComparisonPlan& plan, Trial run)
 {
-    run.name = run.protocol + "-" + std::to_string(run.seed) +
-               (run.learningRate ? "-lr" + compare::canonicalJson(*run.learningRate) : "") +
-               (run.exchangeRate ? "-x" + compare::canonicalJson(*run.exchangeRate) : "");
-    if (plan.variants.size() > plan.protocols.size()) {
-        const std::string number = std::to_string(run.variant + 1);
-        run.name =
-            std::string(std::to_string(plan.variants.size()).size() - number.size(), '0') + number + "-" + run.name;
-    }
+    run.name = trialName(plan, run);
     plan.runs.push_back(std::move(run));
 }
 
-/// Gives \p run the values from which its variant's search starts. An exchange rate that the variant sets is not
-/// searched.
-Result<void> setSearchStart(const ComparisonPlan& plan, Trial& run)
+/// Appends a run of every variant.
+void addTrialPerVariant(ComparisonPlan& plan, std::uint64_t seed, std::optional<double> learningRate)
 {
+    for (std::size_t variant = 0; variant < plan.variants.size(); ++variant) {
+        const std::string& protocol = plan.variants[variant].protocol;
+        addTrial(plan, {.protocol = protocol, .seed = seed, .variant = variant, .learningRate = learningRate});
+    }
+}
+
+/// Returns true if \p variant has its own value of the protocol's \p parameter.
+bool variantSetsParameter(const ComparisonPlan& plan, const Variant& variant, const ParameterInfo& parameter)
+{
+    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+        const bool isParameter = plan.keys[i].starts_with("protocol") && plan.keys[i].ends_with("." + parameter.key);
+        if (isParameter && !variant.values[i].empty()) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/// Returns the run from which the search of \p variant starts. An exchange rate that the variant sets is not searched.
+Result<Trial> searchStart(const ComparisonPlan& plan, std::size_t variant)
+{
+    Trial run{.protocol = plan.variants[variant].protocol, .seed = plan.seeds.front(), .variant = variant};
     GOSSIP_TRY_ASSIGN(const Scenario own, trialScenario(plan, run));
     run.learningRate = own.training.learningRate;
     const ParameterInfo* rate = compare::exchangeRateParameter(run.protocol);
-    for (std::size_t i = 0; rate != nullptr && i < plan.keys.size(); ++i) {
-        const bool isRate = plan.keys[i].starts_with("protocol") && plan.keys[i].ends_with("." + rate->key);
-        rate = isRate && !plan.variants[run.variant].values[i].empty() ? nullptr : rate;
+    if (rate != nullptr && !variantSetsParameter(plan, plan.variants[variant], *rate)) {
+        run.exchangeRate = own.protocol.parameters.at(rate->key);
     }
-    run.exchangeRate = rate != nullptr ? std::optional(own.protocol.parameters.at(rate->key)) : std::nullopt;
-    return {};
+    return run;
+}
+
+/// Returns true if two rates are too close to be worth trying both. Either both are set, or neither is.
+bool areCloseRates(std::optional<double> a, std::optional<double> b)
+{
+    constexpr double kMinRatio = 1.4;
+    return a == b || std::max(*a, *b) < kMinRatio * std::min(*a, *b);
+}
+
+/// Appends \p candidate, unless its variant has already tried nearly the same rates.
+void addTrialIfNew(ComparisonPlan& plan, const Trial& candidate)
+{
+    const auto isAlike = [&candidate](const Trial& run) {
+        return run.variant == candidate.variant && areCloseRates(run.learningRate, candidate.learningRate) &&
+               areCloseRates(run.exchangeRate, candidate.exchangeRate);
+    };
+    if (std::ranges::none_of(plan.runs, isAlike)) {
+        addTrial(plan, candidate);
+    }
 }
 
 /// Appends the settings next to \p center that its variant has not tried, so that the best one ends up surrounded.
+/// \param center  A copy, because the plan's runs move when more are appended.
 /// \param isFarOff  True if nothing has learned yet, in which case close neighbors would not show the way.
 void addNeighbors(ComparisonPlan& plan, Trial center, int round, bool isFarOff)
 {
-    const auto isClose = [](std::optional<double> a, std::optional<double> b) {
-        return a == b || std::max(*a, *b) < 1.4 * std::min(*a, *b);
-    };
-    const auto addIfNew = [&](double learningRate, std::optional<double> exchangeRate) {
-        if (std::ranges::none_of(plan.runs, [&](const Trial& run) {
-                return run.variant == center.variant && isClose(run.learningRate, learningRate) &&
-                       isClose(run.exchangeRate, exchangeRate);
-            })) {
-            addTrial(plan, {{}, center.protocol, center.seed, center.variant, learningRate, round, exchangeRate});
-        }
-    };
-    const FieldInfo range = describeKey(compare::kLearningRateKey);
-    for (const double factor : isFarOff ? std::vector{0.5, 2.0, 0.125, 8.0, 1.0 / 64, 512.0} : std::vector{0.5, 2.0}) {
-        addIfNew(std::clamp(compare::roundedToDigits(factor * *center.learningRate, 3), range.minimum, range.maximum),
-                 center.exchangeRate);
+    center.round = round;
+    std::vector<double> factors{0.5, 2.0};
+    if (isFarOff) {
+        factors.insert(factors.end(), {0.125, 8.0, 1.0 / 64, 512.0});
     }
-    for (const double factor : center.exchangeRate ? std::vector{1.0 / 3, 3.0} : std::vector<double>()) {
-        const ParameterInfo& rate = *compare::exchangeRateParameter(center.protocol);
-        const double value = compare::roundedToDigits(factor * *center.exchangeRate, 2);
-        addIfNew(*center.learningRate,
-                 std::clamp(rate.integer ? std::round(value) : value, rate.minimum, rate.maximum));
+    const FieldInfo range = describeKey(compare::kLearningRateKey);
+    for (const double factor : factors) {
+        const double value = compare::roundedToDigits(factor * *center.learningRate, 3);
+        Trial neighbor = center;
+        neighbor.learningRate = std::clamp(value, range.minimum, range.maximum);
+        addTrialIfNew(plan, neighbor);
+    }
+    if (!center.exchangeRate) {
+        return;
+    }
+    const ParameterInfo& rate = *compare::exchangeRateParameter(center.protocol);
+    for (const double factor : {1.0 / 3, 3.0}) {
+        double value = compare::roundedToDigits(factor * *center.exchangeRate, 2);
+        if (rate.integer) {
+            value = std::round(value);
+        }
+        Trial neighbor = center;
+        neighbor.exchangeRate = std::clamp(value, rate.minimum, rate.maximum);
+        addTrialIfNew(plan, neighbor);
     }
 }
 
+/// Appends the start of each variant's search, and then its neighbors.
+Result<void> addFirstSearchRound(ComparisonPlan& plan)
+{
+    for (std::size_t variant = 0; variant < plan.variants.size(); ++variant) {
+        GOSSIP_TRY_ASSIGN(Trial start, searchStart(plan, variant));
+        addTrial(plan, std::move(start));
+    }
+    for (std::size_t variant = 0; variant < plan.variants.size(); ++variant) {
+        addNeighbors(plan, plan.runs[variant], 0, false);
+    }
+    return {};
+}
+
+/// Appends the runs of all seeds but the first, at the rates that the tuning has chosen.
 void addOtherSeeds(ComparisonPlan& plan, const std::vector<TrialResult>& rows, int round)
 {
     std::vector<Trial> best;
@@ -87,34 +156,33 @@ void addOtherSeeds(ComparisonPlan& plan, const std::vector<TrialResult>& rows, i
     }
 }
 
+/// Sets ComparisonPlan::totalRuns.
 void countRuns(ComparisonPlan& plan)
 {
+    plan.totalRuns = plan.runs.size();
     const bool hasAllSeeds = plan.runs.back().seed == plan.seeds.back();
-    plan.totalRuns = plan.runs.size() + (hasAllSeeds ? 0 : plan.variants.size() * (plan.seeds.size() - 1));
+    if (!hasAllSeeds) {
+        plan.totalRuns += plan.variants.size() * (plan.seeds.size() - 1);
+    }
 }
 
 }  // namespace
 
 Result<void> compare::addFirstRound(ComparisonPlan& plan)
 {
-    const std::size_t runsPerVariant = plan.searches ? 1 : plan.tunes() ? plan.learningRates.size() : plan.seeds.size();
-    for (std::size_t i = 0; i < runsPerVariant; ++i) {
-        for (std::size_t variant = 0; variant < plan.variants.size(); ++variant) {
-            Trial run{{},
-                      plan.variants[variant].protocol,
-                      plan.seeds[plan.tunes() ? 0 : i],
-                      variant,
-                      plan.learningRates.empty() ? std::nullopt : std::optional(plan.learningRates[i])};
-            GOSSIP_TRY(plan.searches ? setSearchStart(plan, run) : Result<void>());
-            addTrial(plan, std::move(run));
+    if (plan.searches) {
+        GOSSIP_TRY(addFirstSearchRound(plan));
+    } else if (plan.tunes()) {
+        for (const double learningRate : plan.learningRates) {
+            addTrialPerVariant(plan, plan.seeds.front(), learningRate);
+        }
+    } else {
+        for (const std::uint64_t seed : plan.seeds) {
+            addTrialPerVariant(plan, seed, std::nullopt);
         }
     }
-    for (std::size_t variant = 0; plan.searches && variant < plan.variants.size(); ++variant) {
-        addNeighbors(plan, plan.runs[variant], 0, false);
-    }
     countRuns(plan);
-    GOSSIP_TRY_ASSIGN(Scenario first, trialScenario(plan, plan.runs.front()));
-    plan.firstScenario = std::move(first);
+    GOSSIP_TRY_ASSIGN(plan.firstScenario, trialScenario(plan, plan.runs.front()));
     return {};
 }
 
@@ -132,12 +200,13 @@ std::vector<ChosenTrials> chosenTrials(const ComparisonPlan& plan, const std::ve
         return standings[run] && (!standings[other] || ranksBefore(*standings[run], *standings[other], Quality::score));
     };
     // The runs of the first seed come first in the plan.
-    const auto tried = std::ranges::count(plan.runs, plan.seeds.front(), &Trial::seed);
-    const bool isTuned = plan.tunes() && std::count(standings.begin(), standings.begin() + tried, std::nullopt) == 0;
-    std::vector<ChosenTrials> all(plan.variants.size(), {isTuned, {}});
+    const auto firstSeedRuns = std::ranges::count(plan.runs, plan.seeds.front(), &Trial::seed);
+    const bool hasFirstSeedEnded = std::count(standings.begin(), standings.begin() + firstSeedRuns, std::nullopt) == 0;
+    const ChosenTrials noneYet{.isTuned = plan.tunes() && hasFirstSeedEnded, .runs = {}};
+    std::vector<ChosenTrials> all(plan.variants.size(), noneYet);
     for (std::size_t run = 0; run < plan.runs.size(); ++run) {
         std::vector<std::size_t>& chosen = all[plan.runs[run].variant].runs;
-        if (chosen.empty() || run >= std::size_t(tried)) {
+        if (chosen.empty() || run >= std::size_t(firstSeedRuns)) {
             chosen.push_back(run);
         } else if (isBetter(run, chosen.front())) {
             chosen.front() = run;
@@ -146,17 +215,21 @@ std::vector<ChosenTrials> chosenTrials(const ComparisonPlan& plan, const std::ve
     return all;
 }
 
-Result<bool> compare::addTunedRound(ComparisonPlan& plan, const std::vector<TrialResult>& rows)
+bool compare::addTunedRound(ComparisonPlan& plan, const std::vector<TrialResult>& rows)
 {
     const std::vector<ChosenTrials> chosen = chosenTrials(plan, rows);
-    if (!chosen.front().isTuned || plan.runs.back().seed != plan.seeds.front()) {
+    const bool hasOtherSeeds = plan.runs.back().seed != plan.seeds.front();
+    if (!chosen.front().isTuned || hasOtherSeeds) {
         return false;
     }
     const std::size_t before = plan.runs.size();
     const int round = plan.runs.back().round + 1;
-    for (std::size_t variant = 0; plan.searches && round < kMaxSearchRounds && variant < chosen.size(); ++variant) {
-        const TrialResult& best = *std::ranges::find(rows, chosen[variant].runs.front(), &TrialResult::run);
-        addNeighbors(plan, plan.runs[best.run], round, best.outcome == RunState::failed || best.hasNotLearned);
+    if (plan.searches && round < kMaxSearchRounds) {
+        for (const ChosenTrials& ofVariant : chosen) {
+            const TrialResult& best = *std::ranges::find(rows, ofVariant.runs.front(), &TrialResult::run);
+            const bool isFarOff = best.outcome == RunState::failed || best.hasNotLearned;
+            addNeighbors(plan, plan.runs[best.run], round, isFarOff);
+        }
     }
     if (plan.runs.size() == before && plan.seeds.size() > 1) {
         addOtherSeeds(plan, rows, round);

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+/// Aligned arrays of parameters, and a pool that reuses them.
 namespace gossip {
 
 /// Allocates memory aligned to 64 bytes, the size of a cache line and of the widest vector register.
@@ -33,6 +34,7 @@ using FlatArray = std::vector<float, AlignedAllocator<float>>;
 /// Threading: thread-safe. The pool must outlive every array acquired from it.
 class ArrayPool {
 public:
+    /// \param size  The number of floats in a whole array.
     explicit ArrayPool(std::size_t size) : m_size(size) {}
 
     /// Deleter that returns an array to its pool.
@@ -58,30 +60,38 @@ public:
     {
         const Lock lock(m_mutex);
         ++m_lentCount;
-        auto& free = size == m_size ? m_free : m_freeParts;
+        FreeList& free = freeListFor(size);
         if (free.empty()) {
             return PooledArray(new FlatArray(size), Deleter{this});
         }
         free.back()->resize(size);
-        PooledArray loan(free.back().release(), Deleter{this});
+        PooledArray array(free.back().release(), Deleter{this});
         free.pop_back();
-        return loan;
+        return array;
     }
 
 private:
+    using FreeList = std::vector<std::unique_ptr<FlatArray>>;
+
+    /// Shorter arrays are kept apart, so that whole arrays never need to be resized.
+    FreeList& freeListFor(std::size_t size) GOSSIP_REQUIRES(m_mutex)
+    {
+        return size == m_size ? m_freeWhole : m_freeShorter;
+    }
+
     void recycle(std::unique_ptr<FlatArray> array)
     {
         const Lock lock(m_mutex);
         --m_lentCount;
-        auto& free = array->size() == m_size ? m_free : m_freeParts;
+        FreeList& free = freeListFor(array->size());
         free.push_back(std::move(array));
     }
 
     std::size_t m_size;
     mutable Mutex m_mutex;
     std::size_t m_lentCount GOSSIP_GUARDED_BY(m_mutex) = 0;
-    std::vector<std::unique_ptr<FlatArray>> m_free GOSSIP_GUARDED_BY(m_mutex);
-    std::vector<std::unique_ptr<FlatArray>> m_freeParts GOSSIP_GUARDED_BY(m_mutex);
+    FreeList m_freeWhole GOSSIP_GUARDED_BY(m_mutex);
+    FreeList m_freeShorter GOSSIP_GUARDED_BY(m_mutex);
 };
 
 }  // namespace gossip

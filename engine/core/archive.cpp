@@ -71,7 +71,10 @@ std::string Archive::finish()
 Result<void> Archive::end()
 {
     require(m_remaining.empty());
-    return m_failure ? Result<void>(*m_failure) : Result<void>();
+    if (m_failure) {
+        return *m_failure;
+    }
+    return {};
 }
 
 void Archive::require(bool condition)
@@ -99,6 +102,7 @@ void Archive::section(std::string_view name)
 bool Archive::optionalSection(std::string_view name)
 {
     if (m_isLoading) {
+        // To look ahead, compare the input with the bytes that saving this section's start would give.
         Archive expected(false);
         expected.section(name);
         if (!m_remaining.starts_with(expected.m_saved)) {
@@ -135,8 +139,11 @@ void Archive::floats(std::span<float> values)
         }
     } else if (!m_isLoading) {
         m_saved.append(reinterpret_cast<const char*>(values.data()), values.size_bytes());
-    } else if (const std::string_view bytes = readBytes(values.size_bytes()); !bytes.empty()) {
-        std::memcpy(values.data(), bytes.data(), bytes.size());
+    } else {
+        const std::string_view bytes = readBytes(values.size_bytes());
+        if (!bytes.empty()) {
+            std::memcpy(values.data(), bytes.data(), bytes.size());
+        }
     }
 }
 
@@ -144,12 +151,16 @@ void Archive::floatsFrom(int source, std::span<float> values)
 {
     std::vector<float>& latest = m_latestFloats[source];
     const bool canRepeat = !values.empty() && latest.size() == values.size();
-    // The bits are compared, because 0 equals −0 and NaN equals nothing.
-    if (canRepeat && flag(!m_isLoading && std::memcmp(latest.data(), values.data(), values.size_bytes()) == 0)) {
-        if (m_isLoading) {
-            std::ranges::copy(latest, values.begin());
+    if (canRepeat) {
+        // The bits are compared, because 0 equals −0 and NaN equals nothing.
+        const bool hasSameBits = !m_isLoading && std::memcmp(latest.data(), values.data(), values.size_bytes()) == 0;
+        const bool isRepeated = flag(hasSameBits);
+        if (isRepeated) {
+            if (m_isLoading) {
+                std::ranges::copy(latest, values.begin());
+            }
+            return;
         }
-        return;
     }
     floats(values);
     latest.assign(values.begin(), values.end());

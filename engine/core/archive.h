@@ -203,14 +203,30 @@ private:
             value = static_cast<T>(copy);
         }
     }
+    /// Makes \p value hold a default-constructed alternative of an \p index that is known only at run time.
+    template <std::size_t Candidate = 0, class... Kinds>
+    static void emplaceAlternative(std::variant<Kinds...>& value, std::size_t index)
+    {
+        if constexpr (Candidate < sizeof...(Kinds)) {
+            if (index == Candidate) {
+                value.template emplace<Candidate>();
+            } else {
+                emplaceAlternative<Candidate + 1>(value, index);
+            }
+        }
+    }
+    /// Saves or loads the bit pattern of \p value without checking it.
     void bitsOf(double& value);
+    /// Saves or loads the lowest \p bytes bytes of \p value.
     void littleEndian(std::uint64_t& value, std::size_t bytes);
+    /// Consumes the next bytes of the input. If there are too few, loading fails and the result is empty.
     [[nodiscard]] std::string_view readBytes(std::size_t bytes);
+    /// Records that the current section is invalid, unless there was an earlier failure.
     void fail();
 
     bool m_isLoading;
-    std::string m_saved;
-    std::string_view m_remaining;
+    std::string m_saved;                               ///< The output so far.
+    std::string_view m_remaining;                      ///< The input that has not been read yet.
     std::map<int, std::vector<float>> m_latestFloats;  ///< By source; see floatsFrom().
     std::string m_section;
     std::optional<Error> m_failure;
@@ -223,14 +239,15 @@ template <class Container, class Function>
 void Archive::sequence(Container& items, Function serializeItem)
 {
     using Item = typename Container::value_type;
-    std::size_t left = count(items.size());
+    const std::size_t size = count(items.size());
     if (!m_isLoading) {
         for (const Item& item : items) {
             serializeItem(const_cast<Item&>(item));  // The elements of a set are constant, and saving only reads them.
         }
         return;
     }
-    for (items.clear(); left > 0; --left) {
+    items.clear();
+    for (std::size_t i = 0; i < size; ++i) {
         Item item{};
         serializeItem(item);
         if (failed()) {
@@ -243,7 +260,7 @@ void Archive::sequence(Container& items, Function serializeItem)
 template <class Key, class Value, class Function>
 void Archive::map(std::map<Key, Value>& entries, Function serializeEntry)
 {
-    std::size_t left = count(entries.size());
+    const std::size_t size = count(entries.size());
     if (!m_isLoading) {
         for (auto& entry : entries) {
             Key key = entry.first;
@@ -251,7 +268,8 @@ void Archive::map(std::map<Key, Value>& entries, Function serializeEntry)
         }
         return;
     }
-    for (entries.clear(); left > 0; --left) {
+    entries.clear();
+    for (std::size_t i = 0; i < size; ++i) {
         Key key{};
         Value value{};
         serializeEntry(key, value);
@@ -293,8 +311,7 @@ void Archive::field(std::variant<Kinds...>& value)
     auto index = std::uint8_t(value.index());
     bounded(index, 0, sizeof...(Kinds) - 1);
     if (m_isLoading) {
-        int position = 0;
-        ((position++ == index ? void(value.template emplace<Kinds>()) : void()), ...);
+        emplaceAlternative(value, index);
     }
     std::visit([this](auto& held) { this->field(held); }, value);
 }
@@ -327,7 +344,10 @@ template <class T>
     Archive archive = Archive::forLoading(bytes);
     T value{};
     archive(value);
-    return archive.end() ? std::optional<T>(std::move(value)) : std::nullopt;
+    if (!archive.end()) {
+        return std::nullopt;
+    }
+    return std::optional<T>(std::move(value));
 }
 
 }  // namespace gossip

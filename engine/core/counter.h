@@ -23,6 +23,7 @@ public:
         m_count.store(before + amount, std::memory_order_release);
         return before;
     }
+    /// Relies on the wraparound of unsigned numbers.
     void subtract(std::uint64_t amount) { add(0 - amount); }
     void set(std::uint64_t count) { m_count = count; }
     [[nodiscard]] std::uint64_t load() const { return m_count.load(); }

@@ -22,10 +22,13 @@ void changeReservedThreads(int change)
     static std::unique_ptr<tbb::global_control> limit;
     const Lock lock(mutex);
     reserved += change;
-    // One more than the arenas' threads: TBB reserves a slot for the calling thread, which only enqueues.
-    limit = reserved == 0 ? nullptr
-                          : std::make_unique<tbb::global_control>(tbb::global_control::max_allowed_parallelism,
-                                                                  std::size_t(reserved) + 1);
+    if (reserved == 0) {
+        limit.reset();
+        return;
+    }
+    // TBB also counts a slot for the calling thread, which only enqueues.
+    const std::size_t slots = std::size_t(reserved) + 1;
+    limit = std::make_unique<tbb::global_control>(tbb::global_control::max_allowed_parallelism, slots);
 }
 
 }  // namespace
@@ -60,14 +63,15 @@ void Executor::enqueue(std::function<void()> task)
 void Executor::runNext()
 {
     thread_local bool hasLowPriority = false;
-    if (!std::exchange(hasLowPriority, true)) {
+    if (!hasLowPriority) {
         platform::lowerThreadPriority();
+        hasLowPriority = true;
     }
     const Lock lock(m_mutex);
     if (!m_isClosing) {
         std::function<void()> task = std::move(m_queue.front());
         m_queue.pop_front();
-        const ScopedUnlock meanwhile(m_mutex);
+        const ScopedUnlock unlocked(m_mutex);
         attempt(task);
         task = nullptr;  // Its captures must be gone before it counts as finished.
     }
@@ -97,7 +101,9 @@ void Executor::throwIfFailed() const
 void Executor::keepFailure(const std::exception_ptr& failure)
 {
     const Lock lock(m_mutex);
-    m_failure = m_failure ? m_failure : failure;
+    if (!m_failure) {
+        m_failure = failure;
+    }
 }
 
 int Executor::threadIndex()

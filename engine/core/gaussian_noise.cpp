@@ -19,9 +19,12 @@ constexpr std::size_t kBoxMullerPairs = 8;  // Vector lanes; each lane produces 
 /// Natural logarithm of a normal positive float; relative error about 1e-7 (polynomial of Cephes' logf).
 inline float fastLog(float value)
 {
+    constexpr int kMantissaBits = 23;
+    constexpr std::int32_t kBitsOfSqrtHalf = 0x3F3504F3;
+    // Write the value as (1 + x) · 2^exponent with 1 + x in [√½, √2), where the polynomial is accurate.
     const auto bits = std::bit_cast<std::int32_t>(value);
-    const std::int32_t exponent = (bits - 0x3F3504F3) >> 23;  // mantissa in [√½, √2)
-    const float x = std::bit_cast<float>(bits - exponent * (1 << 23)) - 1.0F;
+    const std::int32_t exponent = (bits - kBitsOfSqrtHalf) >> kMantissaBits;
+    const float x = std::bit_cast<float>(bits - exponent * (1 << kMantissaBits)) - 1.0F;
     float p = 7.0376836292e-2F;
     for (const float c : {-1.1514610310e-1F, 1.1676998740e-1F, -1.2420140846e-1F, 1.4249322787e-1F, -1.6668057665e-1F,
                           2.0000714765e-1F, -2.4999993993e-1F, 3.3333331174e-1F}) {
@@ -45,10 +48,21 @@ inline SinCos sinCosOfTurns(float turns)
     const float s = x + x * z * (-1.6666654611e-1F + z * (8.3321608736e-3F - z * 1.9515295891e-4F));
     const float c =
         1.0F - 0.5F * z + z * z * (4.166664568298827e-2F + z * (-1.388731625493765e-3F + z * 2.443315711809948e-5F));
-    const bool swapped = (quarter & 1) != 0;
-    const float sine = swapped ? c : s;
-    const float cosine = swapped ? s : c;
-    return {(quarter & 2) != 0 ? -sine : sine, ((quarter + 1) & 2) != 0 ? -cosine : cosine};
+    // Each quarter turn maps (s, c) to (c, −s). Selecting instead of branching keeps the caller's loop vectorized.
+    const bool isSwapped = (quarter & 1) != 0;
+    const bool isSineNegated = (quarter & 2) != 0;
+    const bool isCosineNegated = ((quarter + 1) & 2) != 0;
+    const float sine = isSwapped ? c : s;
+    const float cosine = isSwapped ? s : c;
+    const float signedSine = isSineNegated ? -sine : sine;
+    const float signedCosine = isCosineNegated ? -cosine : cosine;
+    return {signedSine, signedCosine};
+}
+
+/// Returns the upper 24 bits of \p word, which a float holds exactly.
+inline float upper24Bits(std::uint32_t word)
+{
+    return float(std::int32_t(word >> 8U));
 }
 
 }  // namespace
@@ -61,8 +75,9 @@ void addGaussianNoise(std::span<float> x, RandomStream& random)
         const std::size_t count = std::min(normals.size(), x.size() - first);
         std::generate(words.begin(), words.end(), std::ref(random));
         for (std::size_t i = 0; i < kBoxMullerPairs; ++i) {
-            const float u = (float(std::int32_t(words[i] >> 8U)) + 0.5F) * 0x1p-24F;
-            const SinCos direction = sinCosOfTurns(float(std::int32_t(words[kBoxMullerPairs + i] >> 8U)) * 0x1p-24F);
+            const float u = (upper24Bits(words[i]) + 0.5F) * 0x1p-24F;  // The half keeps the logarithm finite.
+            const float turns = upper24Bits(words[kBoxMullerPairs + i]) * 0x1p-24F;
+            const SinCos direction = sinCosOfTurns(turns);
             const float radius = std::sqrt(-2.0F * fastLog(u));
             normals[i] = radius * direction.cosine;
             normals[kBoxMullerPairs + i] = radius * direction.sine;

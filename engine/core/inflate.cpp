@@ -34,7 +34,8 @@ Inflater::Status Inflater::inflate(std::span<const std::uint8_t>& input, std::sp
         inflateReset(m_stream.get());
         return Status::finished;
     }
-    return status == Z_OK || status == Z_BUF_ERROR ? Status::unfinished : Status::damaged;
+    const bool canContinue = status == Z_OK || status == Z_BUF_ERROR;
+    return canContinue ? Status::unfinished : Status::damaged;
 }
 
 std::optional<std::vector<std::uint8_t>> inflateAll(std::span<const std::uint8_t> data, std::size_t maxBytes)
@@ -55,6 +56,7 @@ std::optional<std::vector<std::uint8_t>> inflateAll(std::span<const std::uint8_t
         if (status == Inflater::Status::damaged || truncated || size > maxBytes) {
             return std::nullopt;
         }
+        // A gzip file may have several members, each of which starts with these two bytes.
         const bool memberFollows = data.size() > 1 && data[0] == 0x1F && data[1] == 0x8B;
         if (status == Inflater::Status::finished && !memberFollows) {
             content.resize(size);

@@ -50,10 +50,8 @@ private:
 class GOSSIP_THREAD_ANNOTATION(scoped_lockable) ScopedUnlock {
 public:
     explicit ScopedUnlock(Mutex& held) GOSSIP_RELEASE(held) : m_mutex(held) { m_mutex.unlock(); }
-    ~ScopedUnlock() GOSSIP_RELEASE()
-    {
-        m_mutex.lock();
-    }  // Clang uses GOSSIP_RELEASE for the end of either kind of scope.
+    // Clang uses GOSSIP_RELEASE for the end of either kind of scope.
+    ~ScopedUnlock() GOSSIP_RELEASE() { m_mutex.lock(); }
     ScopedUnlock(const ScopedUnlock&) = delete;
     ScopedUnlock& operator=(const ScopedUnlock&) = delete;
 

@@ -6,7 +6,8 @@
 
 namespace gossip {
 
-/// Global, so that it predates every thread pool. ThreadSanitizer could not see the construction of a member either.
+/// The atomic through which every OrderedTask synchronizes; its value means nothing. It is global so that it exists
+/// before any thread pool. As a member, its own construction would look like a race to ThreadSanitizer.
 inline std::atomic<unsigned> orderedTasks{0};
 
 /// Wraps a function that TBB or Qt passes to another thread with an explicit happens-before edge, which covers its

@@ -19,7 +19,7 @@ void RandomStream::refill()
 {
     m_words = philox4x32({std::uint32_t(m_block), std::uint32_t(m_block >> 32), m_worker, m_purpose}, m_key);
     ++m_block;
-    m_left += 4;
+    m_left += kBlockWords;
 }
 
 std::uint32_t RandomStream::below(std::uint32_t bound)
@@ -43,9 +43,10 @@ double RandomStream::normal()
 
 void RandomStream::undoNormal()
 {
+    static_assert(kNormalWords == kBlockWords, "The stream is rewound by one block.");
     if (m_left > 0) {  // The buffered words are ahead of the new position and will be recomputed.
         --m_block;
-        m_left -= 4;
+        m_left -= kBlockWords;
     }
     --m_block;
 }
@@ -58,13 +59,24 @@ void RandomStream::skipTo(std::uint64_t block)
 
 void RandomStream::serialize(Archive& archive)
 {
-    std::uint64_t block = m_left < 0 ? m_block + 1 : m_block;
-    auto left = std::uint8_t(m_left < 0 ? m_left + 4 : m_left);
-    archive(block);
-    archive.bounded(left, 0, 4);
-    if (archive.isLoading()) {
-        skipTo(left > 0 ? block - 1 : block);  // The previous block may still have unused words.
-        discard((4 - left) % 4);
+    // The position is stored as the next block and the number of unused words before it, which is never negative.
+    std::uint64_t nextBlock = m_block;
+    int left = m_left;
+    if (left < 0) {
+        ++nextBlock;
+        left += kBlockWords;
+    }
+    auto unusedWords = std::uint8_t(left);
+    archive(nextBlock);
+    archive.bounded(unusedWords, 0, kBlockWords);
+    if (!archive.isLoading()) {
+        return;
+    }
+    if (unusedWords == 0) {
+        skipTo(nextBlock);
+    } else {
+        skipTo(nextBlock - 1);
+        discard(kBlockWords - unusedWords);
     }
 }
 

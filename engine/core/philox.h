@@ -35,20 +35,25 @@ public:
     static constexpr int kUniformWords = 2;  ///< Number of 32-bit words that one call of uniform() consumes.
     static constexpr int kNormalWords = 4;   ///< Number of 32-bit words that one call of normal() consumes.
 
+    /// \param counter  The block of four words at which the stream starts.
     RandomStream(std::uint64_t seed, RandomPurpose purpose, std::uint32_t worker, std::uint64_t counter = 0);
 
-    std::uint32_t next()  ///< Returns 32 uniform random bits.
+    /// Returns 32 uniform random bits.
+    std::uint32_t next()
     {
         if (m_left <= 0) {
             refill();
         }
-        return m_words[std::size_t(4 - m_left--)];
+        const std::uint32_t word = m_words[std::size_t(kBlockWords - m_left)];
+        --m_left;
+        return word;
     }
-    double uniform()  ///< Returns a uniform value in [0, 1) with 53 random bits.
+    /// Returns a uniform value in [0, 1) with 53 random bits.
+    double uniform()
     {
-        const std::uint64_t high = next() >> 5;
-        const std::uint64_t low = next() >> 6;
-        return double(high * 67108864U + low) / 9007199254740992.0;
+        const std::uint64_t upper27Bits = next() >> 5;
+        const std::uint64_t lower26Bits = next() >> 6;
+        return double((upper27Bits << 26) + lower26Bits) / 0x1p53;
     }
     /// Returns an unbiased uniform integer in [0, bound). Requires bound ≥ 1.
     std::uint32_t below(std::uint32_t bound);
@@ -59,7 +64,8 @@ public:
     void discard(int words)
     {
         m_left -= words;
-        for (; m_left <= -4; m_left += 4) {
+        while (m_left <= -kBlockWords) {
+            m_left += kBlockWords;
             ++m_block;
         }
     }
@@ -73,12 +79,15 @@ public:
     result_type operator()() { return next(); }
 
 private:
+    static constexpr int kBlockWords = 4;
+
     void refill();
+
     std::array<std::uint32_t, 2> m_key{};
     std::uint32_t m_worker;
     std::uint32_t m_purpose;
-    std::uint64_t m_block;
-    std::array<std::uint32_t, 4> m_words{};
+    std::uint64_t m_block;  ///< The block that refill() computes next.
+    std::array<std::uint32_t, kBlockWords> m_words{};
     int m_left = 0;  ///< Unused words in m_words. If negative, the number of words to discard from the next block.
 };
 

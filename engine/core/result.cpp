@@ -1,7 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/result.h"
 
+#include <optional>
+#include <string_view>
+
 namespace gossip {
+
+namespace {
+
+/// Returns the index of the argument, from 0, if \p text starts with one of the placeholders %1 to %9.
+std::optional<std::size_t> leadingPlaceholder(std::string_view text)
+{
+    if (text.size() < 2 || text[0] != '%' || text[1] < '1' || text[1] > '9') {
+        return std::nullopt;
+    }
+    return std::size_t(text[1] - '1');
+}
+
+}  // namespace
 
 TextArgument::TextArgument(const LocalizedText& message)
     : text(message.text),
@@ -17,14 +33,15 @@ std::string TextArgument::str() const
 std::string LocalizedText::str() const
 {
     std::string filled;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        const bool isPlaceholder = text[i] == '%' && i + 1 < text.size() && text[i + 1] >= '1' && text[i + 1] <= '9';
-        const std::size_t number = isPlaceholder ? std::size_t(text[i + 1] - '1') : arguments.size();
-        if (number < arguments.size()) {
-            filled += arguments[number].str();
-            ++i;
+    std::string_view rest = text;
+    while (!rest.empty()) {
+        const std::optional<std::size_t> index = leadingPlaceholder(rest);
+        if (index && *index < arguments.size()) {
+            filled += arguments[*index].str();
+            rest.remove_prefix(2);
         } else {
-            filled += text[i];
+            filled += rest.front();
+            rest.remove_prefix(1);
         }
     }
     return filled;

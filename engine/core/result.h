@@ -36,6 +36,7 @@
 #define GOSSIP_JOIN(first, second) GOSSIP_JOIN_EXPANDED(first, second)
 #define GOSSIP_JOIN_EXPANDED(first, second) first##second
 
+/// Results that hold a value or an error, and the translatable texts that errors consist of.
 namespace gossip {
 
 struct LocalizedText;

@@ -7,6 +7,7 @@
 #include <bit>
 #include <cmath>
 #include <cstdint>
+#include <utility>
 
 namespace gossip {
 
@@ -31,14 +32,19 @@ public:
     }
     SumWeight& operator+=(const SumWeight& other)
     {
+        // The lesser weight is scaled to the exponent of the greater one, which can underflow but not overflow.
+        SumWeight lesser = other;
         const bool isOtherGreater = isZero() || (!other.isZero() && m_exponent < other.m_exponent);
-        // Scaling to the larger exponent can underflow but not overflow.
-        const SumWeight lesser = isOtherGreater ? *this : other;
-        *this = isOtherGreater ? other : *this;
+        if (isOtherGreater) {
+            std::swap(*this, lesser);
+        }
         m_mantissa += scaled(lesser.m_mantissa, lesser.m_exponent - m_exponent);
-        const int carry = m_mantissa >= 1.0 ? 1 : 0;
-        m_mantissa = scaled(m_mantissa, -carry);
-        m_exponent = isZero() ? 0 : m_exponent + carry;
+        if (m_mantissa >= 1.0) {
+            m_mantissa *= 0.5;
+            ++m_exponent;
+        } else if (isZero()) {
+            m_exponent = 0;
+        }
         return *this;
     }
     friend SumWeight operator+(SumWeight a, const SumWeight& b) { return a += b; }
@@ -71,14 +77,15 @@ private:
     /// Returns value · 2^exponent. The slow ldexp is called only if the power of two is not a normal double.
     static double scaled(double value, std::int64_t exponent)
     {
-        constexpr std::int64_t kBias = 1023;
+        constexpr std::int64_t kBias = 1023;  // A double stores its exponent plus this bias above the mantissa.
+        constexpr unsigned kMantissaBits = 52;
         if (std::abs(exponent) < kBias) {
-            return value * std::bit_cast<double>((exponent + kBias) << 52U);
+            return value * std::bit_cast<double>((exponent + kBias) << kMantissaBits);
         }
         return std::ldexp(value, int(std::clamp(exponent, -2 * kBias, 2 * kBias)));
     }
 
-    double m_mantissa = 0.0;  ///< 0 or in [0.5, 1)
+    double m_mantissa = 0.0;  ///< It is 0 or in [0.5, 1).
     std::int64_t m_exponent = 0;
 };
 

@@ -13,6 +13,7 @@ namespace {
 // Independent partial sums let the compiler vectorize without reordering additions.
 constexpr std::size_t kSumLanes = 8;
 
+/// Returns the sum of term(i) for all i below \p count.
 template <class Term>
 double laneSum(std::size_t count, Term term)
 {
@@ -74,11 +75,11 @@ bool allFinite(std::span<const float> x)
     // A float is NaN or infinite exactly when all exponent bits are set. The integer test vectorizes; isfinite() does
     // not.
     constexpr std::uint32_t kExponent = 0x7F800000U;
-    std::uint32_t bad = 0;
+    std::uint32_t anyNonFinite = 0;
     for (const float value : x) {
-        bad |= std::uint32_t((std::bit_cast<std::uint32_t>(value) & kExponent) == kExponent);
+        anyNonFinite |= std::uint32_t((std::bit_cast<std::uint32_t>(value) & kExponent) == kExponent);
     }
-    return bad == 0;
+    return anyNonFinite == 0;
 }
 
 }  // namespace gossip

@@ -32,7 +32,7 @@ public:
     void beforeStep(Worker& worker) override
     {
         for (const Message& message : m_inbox) {
-            const bool isStale = message.header.as<Header>().round + 1 < m_steps / m_tau;
+            const bool isStale = message.header.as<Header>().round + 1 < currentRound();
             worker.mix(message, isStale ? 0.25 : 0.5);
         }
         m_inbox.clear();
@@ -40,11 +40,16 @@ public:
 
     void afterStep(Worker& worker) override
     {
-        if (++m_steps % m_tau == 0 && worker.workers() > 1 && worker.linkIsFree()) {
-            worker.send({.to = (worker.id() + m_hop) % worker.workers(),
-                         .values = worker.parameters(),
-                         .header = Header{m_steps / m_tau}});
-            m_hop = 2 * m_hop < worker.workers() ? 2 * m_hop : 1;
+        ++m_steps;
+        const bool isPushDue = m_steps % m_tau == 0;
+        if (!isPushDue || worker.workers() < 2 || !worker.linkIsFree()) {
+            return;
+        }
+        const int receiver = (worker.id() + m_hop) % worker.workers();
+        worker.send({.to = receiver, .values = worker.parameters(), .header = Header{currentRound()}});
+        m_hop *= 2;
+        if (m_hop >= worker.workers()) {
+            m_hop = 1;
         }
     }
 
@@ -65,9 +70,11 @@ public:
     }
 
 private:
+    [[nodiscard]] unsigned currentRound() const { return m_steps / m_tau; }
+
     unsigned m_tau;
     unsigned m_steps = 0;
-    int m_hop = 1;
+    int m_hop = 1;  // The next push goes to the worker this many places ahead.
     std::vector<Message> m_inbox;
 };
 
@@ -89,9 +96,9 @@ Result<void> compareWithGoSgd()
     const auto load = [](const Scenario& run) { return datasets::loadForTraining(run); };
     FolderReservation reservation;
     const std::string folder = reservation.reserve(defaultRunFolder(document.scenario()));
-    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Comparison> experiment, Comparison::start(plan, load, {.folder = folder}));
+    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Comparison> comparison, Comparison::start(plan, load, {.folder = folder}));
 
-    const ComparisonResult result = comparisonResult(experiment->wait(), folder);
+    const ComparisonResult result = comparisonResult(comparison->wait(), folder);
     std::printf("mean of 5 seeds      final score  lowest worker  consensus distance\n");
     for (const VariantResult& each : result.variants) {
         std::printf("%-16s  %14.3f  %13.3f  %18.3f\n", each.variant.protocol.c_str(), each.score.value().mean,
@@ -107,6 +114,7 @@ int main()
     const Result<void> done = compareWithGoSgd();
     if (!done) {
         std::fprintf(stderr, "%s\n", done.error().str().c_str());
+        return 1;
     }
-    return done ? 0 : 1;
+    return 0;
 }

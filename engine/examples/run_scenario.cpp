@@ -17,12 +17,11 @@ constexpr const char* kScenario = R"({
 
 Result<void> runScenario()
 {
-    // parseScenario() reads a ScenarioDocument and returns its Scenario.
-    const Result<Scenario> scenario = parseScenario(kScenario);
-    GOSSIP_TRY(scenario);  // Returns the error, if there is one.
-    GOSSIP_TRY_ASSIGN(const DatasetPtr dataset, datasets::loadForTraining(*scenario));
+    // GOSSIP_TRY_ASSIGN takes the value of a Result, or returns its error from this function.
+    GOSSIP_TRY_ASSIGN(const Scenario scenario, parseScenario(kScenario));
+    GOSSIP_TRY_ASSIGN(const DatasetPtr dataset, datasets::loadForTraining(scenario));
     // With RunOptions::folder, the run would also write its CSV files, checkpoints and model.
-    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Run> run, Run::start(*scenario, dataset, RunOptions()));
+    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Run> run, Run::start(scenario, dataset, RunOptions()));
 
     const Summary& summary = run->wait();
     if (summary.outcome != RunState::finished) {
@@ -32,7 +31,8 @@ Result<void> runScenario()
     run->drain(update);  // This can also be called repeatedly while the run is in progress.
     std::printf("time [s]  accuracy  consensus distance  messages lost\n");
     for (const Record& record : update.delta.records) {
-        if (const MetricsRow& row = record.metrics; row.testAccuracy) {
+        const MetricsRow& row = record.metrics;
+        if (row.testAccuracy) {
             std::printf("%8.2f  %8.3f  %18.3f  %13ju\n", row.timeS, *row.testAccuracy, row.consensusDistance.value(),
                         std::uintmax_t(row.messagesLost));
         }
@@ -47,6 +47,7 @@ int main()
     const Result<void> done = runScenario();
     if (!done) {
         std::fprintf(stderr, "%s\n", done.error().str().c_str());
+        return 1;
     }
-    return done ? 0 : 1;
+    return 0;
 }

@@ -15,12 +15,25 @@ namespace {
 
 constexpr std::size_t kMaxRacesBytes = 1 << 20;
 
+/// Counts test images, and those among them that were classified as good.
+struct InspectionCounts {
+    double images = 0.0;
+    double passed = 0.0;
+
+    /// \param predictions  A row of a confusion matrix, in which the good class comes first.
+    void add(const std::vector<std::uint64_t>& predictions)
+    {
+        images += double(std::accumulate(predictions.begin(), predictions.end(), std::uint64_t{0}));
+        passed += double(predictions.front());
+    }
+};
+
 /// Throws if \p json lacks a value or has an empty curve.
 Result<MeasuredRaces> measuredRacesOf(const nlohmann::json& json, const ScenarioDocument& threeFactories)
 {
     const auto racer = [&json](const char* protocol) {
         const nlohmann::json& curve = json.at("protocols").at(protocol).at("times_to_accuracy");
-        std::ignore = curve.at(0);
+        std::ignore = curve.at(0);  // This throws if the curve is empty.
         return MeasuredRaces::Racer{protocol, curve};
     };
     const auto rival = [&](const char* protocol) {
@@ -59,18 +72,21 @@ Result<ScenarioDocument> demoScenario(const ScenarioDocument& threeFactories, De
 
 Result<DemoErrors> demoErrors(Run& run)
 {
-    std::array<double, 2> images = {};  // Of good parts, which are class 0, and of defects.
-    std::array<double, 2> passed = {};
+    InspectionCounts good;
+    InspectionCounts defects;
     for (int worker = 0; worker < run.scenario().workers.count; ++worker) {
         GOSSIP_TRY_ASSIGN(const Evaluation tested, run.evaluate({worker}));
         for (std::size_t label = 0; label < tested.confusion.size(); ++label) {
-            const std::vector<std::uint64_t>& answers = tested.confusion[label];
-            images[label > 0 ? 1 : 0] += double(std::accumulate(answers.begin(), answers.end(), std::uint64_t{0}));
-            passed[label > 0 ? 1 : 0] += double(answers.front());
+            if (label == 0) {
+                good.add(tested.confusion[label]);
+            } else {
+                defects.add(tested.confusion[label]);
+            }
         }
     }
-    return DemoErrors{passed[1] / images[1], 1.0 - passed[0] / images[0],
-                      std::uint64_t(images[1]) / run.scenario().workers.count};
+    return DemoErrors{.missed = defects.passed / defects.images,
+                      .falseAlarms = 1.0 - good.passed / good.images,
+                      .defects = std::uint64_t(defects.images) / run.scenario().workers.count};
 }
 
 Result<DemoRaces> readDemoRaces(const ScenarioDocument& threeFactories)

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+/// The scenarios and measurements of the guided demo, in which three factories train alone and together.
 namespace gossip {
 
 /// The name of the bundled scenario that the guided demo runs.
@@ -21,6 +22,7 @@ inline constexpr std::uint64_t kDemoSteps = 900;
 /// The worker that loses its link for a while in DemoRun::broken.
 inline constexpr int kDemoCutWorker = 1;
 
+/// The runs of the demo: without communication, with gossip, and with gossip during a network partition.
 enum class DemoRun { alone, together, broken };
 
 /// Returns \p threeFactories as the demo runs it.

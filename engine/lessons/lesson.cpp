@@ -23,9 +23,10 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* kStepsFile = "lesson.json";
-constexpr const char* kExperimentFile = "scenario.json";
+constexpr const char* kScenarioFile = "scenario.json";
 constexpr std::size_t kMaxAnswers = 4;
 constexpr std::size_t kMaxReadingLinks = 4;
+constexpr std::size_t kMaxIdLength = 40;  // For the id of a step and the name of a metric.
 constexpr double kMaxMetricValue = 1e6;
 
 using NameList = std::vector<std::string>;
@@ -41,12 +42,31 @@ bool isOneOf(const NameList& names, const std::string& name)
     return std::find(names.begin(), names.end(), name) != names.end();
 }
 
-Result<std::string> readLessonFile(const fs::path& folder, const std::string& name)
+/// Returns the names of the metrics that the run of \p step has.
+const NameList& metricNamesOf(const LessonStep& step)
+{
+    return step.scenario().workload == Workload::training ? kTrainingMetrics : kDatalessMetrics;
+}
+
+/// Returns a setting for ScenarioDocument::with(). Invalid UTF-8 in \p value is replaced.
+std::string jsonSetting(const std::string& key, const Json& value)
+{
+    return key + "=" + value.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+/// Refuses anything but a regular file, because reading a pipe could block forever.
+std::optional<std::string> readRegularFile(const fs::path& path)
 {
     std::error_code missing;
-    const std::string path = (folder / name).string();
-    const std::optional<std::string> bytes =
-        fs::is_regular_file(path, missing) ? platform::readFile(path, kMaxDocumentBytes) : std::nullopt;
+    if (!fs::is_regular_file(path, missing)) {
+        return std::nullopt;
+    }
+    return platform::readFile(path.string(), kMaxDocumentBytes);
+}
+
+Result<std::string> readLessonFile(const fs::path& folder, const std::string& name)
+{
+    const std::optional<std::string> bytes = readRegularFile(folder / name);
     if (!bytes) {
         return error(
             GOSSIP_TEXT("%1 cannot be read. A lesson folder needs lesson.json, scenario.json, and en.md or ja.md."),
@@ -58,6 +78,16 @@ Result<std::string> readLessonFile(const fs::path& folder, const std::string& na
 Error errorInFile(const std::string& place, const Error& reason)
 {
     return error(GOSSIP_TEXT("%1: %2"), {place, reason.message});
+}
+
+/// Returns \p result, with \p place put before its error if it has one.
+template <class T>
+Result<T> withPlace(const std::string& place, Result<T> result)
+{
+    if (!result) {
+        return errorInFile(place, result.error());
+    }
+    return result;
 }
 
 Result<std::vector<double>> readAscendingValues(const Json& json, const std::string& path, std::size_t maxValues)
@@ -78,7 +108,7 @@ Result<TypicalResult> readTypicalResult(const Json& json, const std::string& pat
     if (values.size() != 3) {
         return error(GOSSIP_TEXT("%1: expected three numbers: minimum, median and maximum"), {path});
     }
-    return TypicalResult{values[0], values[1], values[2]};
+    return TypicalResult{.minimum = values[0], .median = values[1], .maximum = values[2]};
 }
 
 Result<NameList> readControls(const Json& json, const std::string& path)
@@ -95,7 +125,7 @@ Result<NameList> readControls(const Json& json, const std::string& path)
 }
 
 /// Returns the lesson's scenario with the step's \p changes applied.
-Result<ScenarioDocument> scenarioWithChanges(const ScenarioDocument& experiment, const Json& changes,
+Result<ScenarioDocument> scenarioWithChanges(const ScenarioDocument& document, const Json& changes,
                                              const std::string& path)
 {
     GOSSIP_TRY(requireObject(changes, path));
@@ -103,30 +133,26 @@ Result<ScenarioDocument> scenarioWithChanges(const ScenarioDocument& experiment,
     for (const auto& [key, value] : changes.items()) {
         settings.push_back(key + "=" + value.dump());
     }
-    Result<ScenarioDocument> read = experiment.with(settings);
-    const Result<void> isUsed =
-        read ? refuseUnusedChoices(unusedSettings(read->scenario()), experiment.json(), settings) : read.error();
-    return isUsed ? read : errorInFile(path, isUsed.error());
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument changed, withPlace(path, document.with(settings)));
+    GOSSIP_TRY(withPlace(path, refuseUnusedChoices(unusedSettings(changed.scenario()), document.json(), settings)));
+    return changed;
 }
 
-/// Returns \p experiment with the rule whose file in the lesson's \p folder is named by \p name.
-Result<ScenarioDocument> scenarioWithRule(const ScenarioDocument& experiment, const Json& name, const fs::path& folder,
+/// Returns \p document with the rule whose file in the lesson's \p folder is named by \p name.
+Result<ScenarioDocument> scenarioWithRule(const ScenarioDocument& document, const Json& name, const fs::path& folder,
                                           const std::string& path)
 {
     GOSSIP_TRY_ASSIGN(const std::string file, readText(name, path, 1, 80));
-    std::error_code missing;
-    const std::optional<std::string> script =
-        fs::path(file).filename() == file && fs::is_regular_file(folder / file, missing)
-            ? platform::readFile((folder / file).string(), kMaxDocumentBytes)
-            : std::nullopt;
+    const bool staysInFolder = fs::path(file).filename() == file;
+    const std::optional<std::string> script = staysInFolder ? readRegularFile(folder / file) : std::nullopt;
     if (!script) {
         return error(GOSSIP_TEXT("%1: the lesson's folder has no readable file %2"), {path, file});
     }
-    const Result<ScenarioDocument> read = experiment.with(
-        {"protocol.id=" + Json(kRuleId).dump(),
-         "protocol.script=" + Json(scriptFromFile(*script)).dump(-1, ' ', false, Json::error_handler_t::replace)});
-    const Result<void> compiles = read ? checkRuleOf(read->scenario().protocol) : read.error();
-    return compiles ? read : errorInFile(path, compiles.error());
+    const Settings settings{jsonSetting("protocol.id", kRuleId),
+                            jsonSetting("protocol.script", scriptFromFile(*script))};
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument changed, withPlace(path, document.with(settings)));
+    GOSSIP_TRY(withPlace(path, checkRuleOf(changed.scenario().protocol)));
+    return changed;
 }
 
 Result<void> readStepKey(const std::string& key, const Json& value, const std::string& path, LessonStep& step)
@@ -137,10 +163,10 @@ Result<void> readStepKey(const std::string& key, const Json& value, const std::s
         return {};
     };
     if (key == "id") {
-        return assign(readText(value, path, 1, 40), step.id);
+        return assign(readText(value, path, 1, kMaxIdLength), step.id);
     }
     if (key == "race") {
-        return assign(readText(value, path, 1, 40), step.rival);
+        return assign(readText(value, path, 1, kMaxIdLength), step.rival);
     }
     if (key == "do") {
         return assign(scenarioWithChanges(step.document, value, path), step.document);
@@ -149,10 +175,10 @@ Result<void> readStepKey(const std::string& key, const Json& value, const std::s
         return assign(readControls(value, path), step.controls);
     }
     if (key == "observe") {
-        return assign(readText(value, path, 1, 40), step.observed);
+        return assign(readText(value, path, 1, kMaxIdLength), step.observed);
     }
     if (key == "chart") {
-        return assign(readText(value, path, 1, 40), step.charted);
+        return assign(readText(value, path, 1, kMaxIdLength), step.charted);
     }
     if (key == "limits") {
         return assign(readAscendingValues(value, path, kMaxAnswers - 1), step.limits);
@@ -178,7 +204,7 @@ Result<void> checkStep(const LessonStep& step, const std::string& path)
                                  "\"simulated\" and stop.seconds"),
                      {path});
     }
-    const NameList& metricNames = step.scenario().workload == Workload::training ? kTrainingMetrics : kDatalessMetrics;
+    const NameList& metricNames = metricNamesOf(step);
     for (const auto& [key, metric] : {std::pair("observe", step.observed), std::pair("chart", step.charted)}) {
         if (!metric.empty() && !isOneOf(metricNames, metric)) {
             return notAllowed(pathTo(path, key), Json(metric), metricNames);
@@ -192,10 +218,10 @@ Result<LessonStep> readStep(const Json& json, const std::string& path, const Sce
 {
     GOSSIP_TRY(requireObject(json, path));
     LessonStep step;
-    GOSSIP_TRY_ASSIGN(const ScenarioDocument start,
-                      json.contains("rule") ? scenarioWithRule(common, json["rule"], folder, pathTo(path, "rule"))
-                                            : common);
-    step.document = start;
+    step.document = common;
+    if (json.contains("rule")) {
+        GOSSIP_TRY_ASSIGN(step.document, scenarioWithRule(common, json["rule"], folder, pathTo(path, "rule")));
+    }
     for (const auto& [key, value] : json.items()) {
         GOSSIP_TRY(readStepKey(key, value, pathTo(path, key), step));
     }
@@ -219,6 +245,7 @@ NameList entryLocations(const std::string& text, const std::string& list)
     std::istringstream stream(text);
     NameList locations;
     bool isInList = false;
+    // The parser does not report lines, so they are counted up to its position in the stream whenever an entry begins.
     std::ignore = Json::parse(stream, [&](int depth, Event event, const Json& value) {
         if (depth == 1 && event == Event::key) {
             isInList = value == list;
@@ -232,17 +259,21 @@ NameList entryLocations(const std::string& text, const std::string& list)
     return locations;
 }
 
-/// Reads the list \p key of lesson.json, parsing each entry with \p read.
-template <class Entry, class Read>
-Result<std::vector<Entry>> readLessonList(const std::string& text, const Json& json, const std::string& key,
-                                          std::size_t maxEntries, const Read& read)
+/// An entry of a list in lesson.json, and its location for error messages.
+struct LocatedEntry {
+    Json json;
+    std::string location;
+};
+
+/// Returns the entries of the list \p key of lesson.json, which is given both as \p text and as \p json.
+Result<std::vector<LocatedEntry>> readLessonList(const std::string& text, const Json& json, const std::string& key,
+                                                 std::size_t maxEntries)
 {
     const Json list = json.value(key, Json::array());
     GOSSIP_TRY(requireList(list, kStepsFile + (": " + key), maxEntries));
-    std::vector<Entry> entries;
-    for (const std::string& place : entryLocations(text, key)) {
-        GOSSIP_TRY_ASSIGN(Entry entry, read(list[entries.size()], place));
-        entries.push_back(std::move(entry));
+    std::vector<LocatedEntry> entries;
+    for (const std::string& location : entryLocations(text, key)) {
+        entries.push_back({.json = list[entries.size()], .location = location});
     }
     return entries;
 }
@@ -250,70 +281,80 @@ Result<std::vector<Entry>> readLessonList(const std::string& text, const Json& j
 Result<FurtherReading> readFurtherReading(const Json& json, const std::string& path)
 {
     GOSSIP_TRY(requireObject(json, path, {"title", "address"}));
-    const Result<std::string> title = readText(json.value("title", Json()), pathTo(path, "title"), 1, 160);
-    const Result<std::string> address = readText(json.value("address", Json()), pathTo(path, "address"), 1, 200);
-    if (!title || !address) {
-        return title ? address.error() : title.error();
+    FurtherReading link;
+    GOSSIP_TRY_ASSIGN(link.title, readText(json.value("title", Json()), pathTo(path, "title"), 1, 160));
+    GOSSIP_TRY_ASSIGN(link.address, readText(json.value("address", Json()), pathTo(path, "address"), 1, 200));
+    if (!link.address.starts_with("https://")) {  // A click must not launch anything but a browser.
+        return notAllowed(pathTo(path, "address"), Json(link.address), {"https://…"});
     }
-    if (!address->starts_with("https://")) {  // A click must not launch anything but a browser.
-        return notAllowed(pathTo(path, "address"), Json(*address), {"https://…"});
-    }
-    return FurtherReading{*title, *address};
+    return link;
 }
 
-Result<Lesson> readLessonStructure(const fs::path& folder)
+/// Returns a text that is equal for two steps with the same data.
+std::string dataKeyOf(const LessonStep& step)
 {
-    const Result<std::string> text = readLessonFile(folder, kStepsFile);
-    const Result<std::string> experiment = readLessonFile(folder, kExperimentFile);
-    if (!text || !experiment) {
-        return text ? experiment.error() : text.error();
+    Json document = Json::parse(toJson(step.scenario()));
+    return document["workload"].dump() + document["dataset"].dump();
+}
+
+/// Reads the steps, and checks that their ids are distinct and that each rival is an earlier step with the same data.
+Result<std::vector<LessonStep>> readSteps(const std::vector<LocatedEntry>& entries, const ScenarioDocument& common,
+                                          const fs::path& folder)
+{
+    std::vector<LessonStep> steps;
+    NameList ids;
+    std::map<std::string, NameList> idsByData;
+    for (const LocatedEntry& entry : entries) {
+        GOSSIP_TRY_ASSIGN(LessonStep step, readStep(entry.json, entry.location, common, folder));
+        if (isOneOf(ids, step.id)) {
+            return listedTwice(pathTo(entry.location, "id"), Json(step.id));
+        }
+        NameList& idsWithSameData = idsByData[dataKeyOf(step)];  // The two runs of a race share one dataset.
+        if (!step.rival.empty() && !isOneOf(idsWithSameData, step.rival)) {
+            return notAllowed(pathTo(entry.location, "race"), Json(step.rival), idsWithSameData);
+        }
+        idsWithSameData.push_back(step.id);
+        ids.push_back(step.id);
+        steps.push_back(std::move(step));
     }
-    const Result<ScenarioDocument> common = ScenarioDocument::parse(*experiment);
-    if (!common) {
-        return errorInFile(kExperimentFile, common.error());
-    }
-    const Result<Json> json = parseStrictJson(*text);
-    if (!json) {
-        return errorInFile(kStepsFile, json.error());
-    }
-    const std::string top = std::string(kStepsFile) + ": ";
-    GOSSIP_TRY(requireObject(*json, kStepsFile));
-    for (const auto& [key, value] : json->items()) {
-        if (key != "schema_version" && key != "steps" && key != "reading") {
-            return unknownKey(top + key, key, {"schema_version", "steps", "reading"});
+    return steps;
+}
+
+/// Checks the top-level keys and the version of lesson.json.
+Result<void> checkLessonHeader(const Json& json)
+{
+    const NameList allowed = {"schema_version", "steps", "reading"};
+    const std::string prefix = std::string(kStepsFile) + ": ";
+    GOSSIP_TRY(requireObject(json, kStepsFile));
+    for (const auto& [key, value] : json.items()) {
+        if (!isOneOf(allowed, key)) {
+            return unknownKey(prefix + key, key, allowed);
         }
     }
-    const Json version = json->value("schema_version", Json());
-    GOSSIP_TRY(readInteger(version, top + "schema_version", 1, 1));
-    NameList ids;
-    std::map<std::string, NameList> idsByData;  // The two runs of a race share one dataset.
-    const auto dataOf = [](const LessonStep& step) {
-        Json document = Json::parse(toJson(step.scenario()));
-        return document["workload"].dump() + document["dataset"].dump();
-    };
-    const auto steps = readLessonList<LessonStep>(
-        *text, *json, "steps", kMaxLessonSteps, [&](const Json& entry, const std::string& path) {
-            Result<LessonStep> step = readStep(entry, path, *common, folder);
-            if (step && isOneOf(ids, step->id)) {
-                step = listedTwice(pathTo(path, "id"), Json(step->id));
-            } else if (step && !step->rival.empty() && !isOneOf(idsByData[dataOf(*step)], step->rival)) {
-                step = notAllowed(pathTo(path, "race"), Json(step->rival), idsByData[dataOf(*step)]);
-            } else if (step) {
-                idsByData[dataOf(*step)].push_back(step->id);
-                ids.push_back(step->id);
-            }
-            return step;
-        });
-    const auto reading = readLessonList<FurtherReading>(*text, *json, "reading", kMaxReadingLinks, readFurtherReading);
-    if (!steps || !reading) {
-        return steps ? reading.error() : steps.error();
-    }
-    if (steps->empty()) {
-        return error(GOSSIP_TEXT("%1: a lesson needs at least one step"), {top + "steps"});
-    }
+    GOSSIP_TRY(readInteger(json.value("schema_version", Json()), prefix + "schema_version", 1, 1));
+    return {};
+}
+
+/// Reads lesson.json and scenario.json, which hold everything but the texts.
+Result<Lesson> readLessonStructure(const fs::path& folder)
+{
+    GOSSIP_TRY_ASSIGN(const std::string text, readLessonFile(folder, kStepsFile));
+    GOSSIP_TRY_ASSIGN(const std::string scenarioText, readLessonFile(folder, kScenarioFile));
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument common, withPlace(kScenarioFile, ScenarioDocument::parse(scenarioText)));
+    GOSSIP_TRY_ASSIGN(const Json json, withPlace(kStepsFile, parseStrictJson(text)));
+    GOSSIP_TRY(checkLessonHeader(json));
+
     Lesson lesson;
-    lesson.steps = *steps;
-    lesson.reading = *reading;
+    GOSSIP_TRY_ASSIGN(const auto steps, readLessonList(text, json, "steps", kMaxLessonSteps));
+    GOSSIP_TRY_ASSIGN(lesson.steps, readSteps(steps, common, folder));
+    GOSSIP_TRY_ASSIGN(const auto links, readLessonList(text, json, "reading", kMaxReadingLinks));
+    for (const LocatedEntry& entry : links) {
+        GOSSIP_TRY_ASSIGN(FurtherReading link, readFurtherReading(entry.json, entry.location));
+        lesson.reading.push_back(std::move(link));
+    }
+    if (lesson.steps.empty()) {
+        return error(GOSSIP_TEXT("%1: a lesson needs at least one step"), {std::string(kStepsFile) + ": steps"});
+    }
     return lesson;
 }
 
@@ -321,13 +362,15 @@ Result<Lesson> readLessonStructure(const fs::path& folder)
 std::optional<std::string> findUnknownPlaceholder(const std::vector<LessonStep>& steps, std::size_t index,
                                                   const std::string& explanation)
 {
-    NameList known = steps[index].scenario().workload == Workload::training ? kTrainingMetrics : kDatalessMetrics;
+    NameList known = metricNamesOf(steps[index]);
     for (std::size_t i = 0; i < index; ++i) {
         known.push_back(steps[i].id);
     }
     std::optional<std::string> unknown;
     fillPlaceholders(explanation, [&](const std::string& placeholder) {
-        unknown = unknown || isOneOf(known, placeholder) ? unknown : placeholder;
+        if (!unknown && !isOneOf(known, placeholder)) {
+            unknown = placeholder;
+        }
         return std::string();
     });
     return unknown;
@@ -345,10 +388,56 @@ Result<void> checkLimits(const LessonStep& step, std::size_t index, bool isOpenQ
             GOSSIP_TEXT("%1: a step with a solution is an exercise, and has an answer instead of an explanation"),
             {pathTo(std::string(kStepsFile) + ": steps", index)});
     }
-    if (!isOpenQuestion && !step.observed.empty() && step.limits.empty() && !isOneOf(kAccuracyMetrics, step.observed)) {
+    const bool isGuessedAsNumber = !isOpenQuestion && !step.observed.empty() && step.limits.empty();
+    if (isGuessedAsNumber && !isOneOf(kAccuracyMetrics, step.observed)) {
         return error(GOSSIP_TEXT("%1: only accuracies can be predicted as a number; add limits between the answers, "
                                  "such as [0.1, 0.5]"),
                      {path});
+    }
+    return {};
+}
+
+/// Checks that the \p texts in \p file fit the step with this \p index.
+Result<void> checkStepTexts(const std::vector<LessonStep>& steps, std::size_t index, const lessons::StepContent& texts,
+                            const std::string& file)
+{
+    const LessonStep& step = steps[index];
+    GOSSIP_TRY(checkLimits(step, index, texts.explanation.empty()));
+    const std::string line = std::to_string(texts.line);
+    const std::size_t answers = step.limits.empty() ? 0 : step.limits.size() + 1;
+    if (texts.answers.size() != answers) {
+        return error(GOSSIP_TEXT("%1, line %2: this step has %3 answers but needs %4, one more than it has limits"),
+                     {file, line, std::to_string(texts.answers.size()), std::to_string(answers)});
+    }
+    if (const std::optional<std::string> placeholder = findUnknownPlaceholder(steps, index, texts.explanation)) {
+        return error(
+            GOSSIP_TEXT("%1, line %2: unknown placeholder {%3}; use a metric name or the id of an earlier step"),
+            {file, line, *placeholder});
+    }
+    return {};
+}
+
+/// Adds the \p texts of one language to \p step. Its scenario gets the lesson's title and the step's description.
+Result<void> addStepTexts(LessonStep& step, const std::string& language, const std::string& lessonTitle,
+                          const lessons::StepContent& texts)
+{
+    LessonText title = step.scenario().title;
+    LessonText description = step.scenario().description;
+    title[language] = lessonTitle;
+    description[language] = texts.description;
+    const Settings settings{jsonSetting("title", title), jsonSetting("description", description)};
+    GOSSIP_TRY_ASSIGN(step.document, step.document.with(settings));
+
+    step.name[language] = texts.name;
+    step.question[language] = texts.question;
+    step.formula[language] = texts.formula;
+    step.modelAnswer[language] = texts.modelAnswer;
+    step.answers.resize(texts.answers.size());
+    for (std::size_t i = 0; i < texts.answers.size(); ++i) {
+        step.answers[i][language] = texts.answers[i];
+    }
+    if (!texts.explanation.empty()) {
+        step.explanation[language] = texts.explanation;
     }
     return {};
 }
@@ -372,45 +461,20 @@ Result<void> addLessonTexts(Lesson& lesson, const std::string& language, const l
                     "%1: step %2 is \"%3\" here and \"%4\" in lesson.json; list the same steps in the same order"),
                 {file, std::to_string(i + 1), found, wanted});
         }
-        LessonStep& step = lesson.steps[i];
-        const lessons::StepContent& stepContent = content.steps[i];
-        GOSSIP_TRY(checkLimits(step, i, stepContent.explanation.empty()));
-        const std::string line = std::to_string(stepContent.line);
-        const std::size_t answers = step.limits.empty() ? 0 : step.limits.size() + 1;
-        if (stepContent.answers.size() != answers) {
-            return error(GOSSIP_TEXT("%1, line %2: this step has %3 answers but needs %4, one more than it has limits"),
-                         {file, line, std::to_string(stepContent.answers.size()), std::to_string(answers)});
-        }
-        if (const std::optional<std::string> placeholder =
-                findUnknownPlaceholder(lesson.steps, i, stepContent.explanation)) {
-            return error(
-                GOSSIP_TEXT("%1, line %2: unknown placeholder {%3}; use a metric name or the id of an earlier step"),
-                {file, line, *placeholder});
-        }
-        const auto withText = [&](const std::string& key, LessonText texts, const std::string& text) {
-            texts[language] = text;
-            return key + "=" + Json(texts).dump(-1, ' ', false, Json::error_handler_t::replace);
-        };
-        Result<ScenarioDocument> described =
-            step.document.with({withText("title", step.scenario().title, content.title),
-                                withText("description", step.scenario().description, stepContent.description)});
-        if (!described) {
-            return errorInFile(file, described.error());
-        }
-        step.document = std::move(*described);
-        step.name[language] = stepContent.name;
-        step.question[language] = stepContent.question;
-        step.formula[language] = stepContent.formula;
-        step.modelAnswer[language] = stepContent.modelAnswer;
-        step.answers.resize(answers);
-        for (std::size_t k = 0; k < answers; ++k) {
-            step.answers[k][language] = stepContent.answers[k];
-        }
-        if (!stepContent.explanation.empty()) {
-            step.explanation[language] = stepContent.explanation;
-        }
+        GOSSIP_TRY(checkStepTexts(lesson.steps, i, content.steps[i], file));
+        GOSSIP_TRY(withPlace(file, addStepTexts(lesson.steps[i], language, content.title, content.steps[i])));
     }
     return {};
+}
+
+/// Returns the name of the file with the texts in \p language. A lesson in only one language uses that for both.
+std::string textFileOf(const fs::path& folder, const std::string& language)
+{
+    const std::string own = language + ".md";
+    const std::string other = language == "en" ? "ja.md" : "en.md";
+    std::error_code missing;
+    const bool hasOnlyOther = !fs::exists(folder / own, missing) && fs::exists(folder / other, missing);
+    return hasOnlyOther ? other : own;
 }
 
 }  // namespace
@@ -418,29 +482,21 @@ Result<void> addLessonTexts(Lesson& lesson, const std::string& language, const l
 Result<Lesson> readLesson(const std::string& folder)
 {
     const fs::path path = fs::absolute(folder).lexically_normal();
-    GOSSIP_TRY_ASSIGN(Lesson read, readLessonStructure(path));
-    Lesson lesson = std::move(read);
-    lesson.id = (path.has_filename() ? path : path.parent_path()).filename().string();
+    GOSSIP_TRY_ASSIGN(Lesson lesson, readLessonStructure(path));
+    const fs::path withoutTrailingSlash = path.has_filename() ? path : path.parent_path();
+    lesson.id = withoutTrailingSlash.filename().string();
     lesson.folder = path.string();
-    std::error_code missing;
-    for (const auto& [language, own, other] :
-         {std::tuple("en", "en.md", "ja.md"), std::tuple("ja", "ja.md", "en.md")}) {
-        const bool isOnlyOther = !fs::exists(path / own, missing) && fs::exists(path / other, missing);
-        // A lesson written in only one language uses that text for both.
-        const std::string file = isOnlyOther ? other : own;
-        const Result<std::string> text = readLessonFile(path, file);
-        GOSSIP_TRY_ASSIGN(const lessons::LessonContent content,
-                          text ? lessons::parseLessonMarkdown(*text, file) : text.error());
+    for (const char* language : {"en", "ja"}) {
+        const std::string file = textFileOf(path, language);
+        GOSSIP_TRY_ASSIGN(const std::string text, readLessonFile(path, file));
+        GOSSIP_TRY_ASSIGN(const lessons::LessonContent content, lessons::parseLessonMarkdown(text, file));
         GOSSIP_TRY(addLessonTexts(lesson, language, content, file));
     }
+    // Each scenario is named after the lesson, and its paths are resolved against the lesson's folder.
+    const Settings naming{jsonSetting("name", lesson.id)};
     for (LessonStep& step : lesson.steps) {
-        Result<ScenarioDocument> checked = ScenarioDocument::parse(
-            step.document.json(), {"name=" + Json(lesson.id).dump(-1, ' ', false, Json::error_handler_t::replace)},
-            path.string());
-        if (!checked) {
-            return errorInFile(kExperimentFile, checked.error());
-        }
-        step.document = std::move(*checked);
+        const Result<ScenarioDocument> named = ScenarioDocument::parse(step.document.json(), naming, lesson.folder);
+        GOSSIP_TRY_ASSIGN(step.document, withPlace(kScenarioFile, named));
     }
     return lesson;
 }

@@ -43,7 +43,8 @@ struct LessonStep {
     /// What the student may change: "exchange_rate", "loss", "faults" or "links".
     std::vector<std::string> controls;
     std::string observed;  ///< The metric to measure (see lessonMetrics()). May be empty.
-    std::string charted;   ///< The metric whose course the Lab shows below the accuracy. If empty, it is `observed`.
+    /// The metric whose time series the Lab shows below the accuracy. If empty, it is `observed`.
+    std::string charted;
     /// The increasing boundaries between the multiple-choice answers, in the metric's unit. If empty, an accuracy is
     /// guessed as a percentage instead. An open question has none, because nothing is guessed.
     std::vector<double> limits;
@@ -91,11 +92,13 @@ Result<Lesson> readLesson(const std::string& folder);
 /// \param first  The first row of the run's metrics.
 LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, const Summary& summary);
 
-/// Returns the metrics that have a course over time, as of \p record. At the end they are those of lessonMetrics().
+/// Returns the metrics that form a time series, as of \p record. At the end they are those of lessonMetrics().
 /// \param modelBytes  The size of the uncompressed model.
-LessonMetrics lessonCourse(const Scenario& scenario, const MetricsRow& first, const Record& record, double modelBytes);
+LessonMetrics lessonTimeSeriesAt(const Scenario& scenario, const MetricsRow& first, const Record& record,
+                                 double modelBytes);
 
-/// Returns what the formulas of the bundled lessons predict for lessonCourse() at a time [s], where they apply.
+/// Returns what the formulas of the bundled lessons predict for lessonTimeSeriesAt() at a time [s], where they
+/// apply.
 std::function<LessonMetrics(double)> lessonFormulas(const Scenario& scenario);
 
 /// Returns the index of the answer that is correct for the value \p measured.
@@ -123,8 +126,8 @@ std::string fillPlaceholders(const std::string& text, const Lesson& lesson, cons
 /// The measured results of one step.
 struct StepAnswers {
     std::vector<LessonMetrics> seeds;  ///< First for the step's own seed, then for the following seeds.
-    /// For the step's own seed: lessonCourse() and the workers' mean accuracy, by metric and time [s].
-    std::map<std::string, std::map<double, double>> courses;
+    /// For the step's own seed: lessonTimeSeriesAt() and the workers' mean accuracy, by metric and time [s].
+    std::map<std::string, std::map<double, double>> timeSeries;
 };
 using LessonAnswers = std::map<std::string, StepAnswers>;  ///< Keyed by step id.
 

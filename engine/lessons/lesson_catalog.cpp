@@ -22,7 +22,9 @@ std::vector<fs::path> lessonFoldersIn(const fs::path& parent)
     std::error_code failed;
     for (fs::directory_iterator each(parent, failed); !failed && each != fs::directory_iterator();
          each.increment(failed)) {
-        if (std::error_code gone; each->is_directory(gone) && !each->path().filename().string().starts_with('.')) {
+        std::error_code gone;
+        const bool isHidden = each->path().filename().string().starts_with('.');
+        if (each->is_directory(gone) && !isHidden) {
             folders.push_back(each->path());
         }
     }
@@ -59,12 +61,14 @@ bool namesLesson(const std::string& folderOrId)
 
 Result<Lesson> findLesson(const std::string& folderOrId)
 {
-    if (std::error_code missing; fs::is_directory(folderOrId, missing)) {
+    std::error_code missing;
+    if (fs::is_directory(folderOrId, missing)) {
         return readLesson(folderOrId);
     }
     std::vector<std::string> ids;
     for (const fs::path& folder : lessonFolders()) {
-        if (ids.emplace_back(folder.filename().string()) == folderOrId) {
+        ids.push_back(folder.filename().string());
+        if (ids.back() == folderOrId) {
             return readLesson(folder.string());
         }
     }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// The formulas that the bundled lessons teach, whose predictions the Lab draws next to the measured curves.
 #include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/topology/topology.h"
@@ -24,38 +25,64 @@ std::optional<double> contractionPerStep(const Scenario& scenario)
         return std::exp(-2.0 * rho * (1.0 - rho) * scenario.protocol.parameters.at("probability") * n / (n - 1));
     }
     const Result<Topology> graph = Topology::make(scenario.topology, n, scenario.seed);
-    const bool applies = findProtocol(scenario.protocol.id)->mixing == MixingModel::neighbors && graph &&
-                         graph->period() == 1 && n <= kMaxWorkersForEigenvalues;
-    return applies ? std::optional(1.0 - spectralGap(*graph).gap) : std::nullopt;
+    const bool mixesNeighbors = findProtocol(scenario.protocol.id)->mixing == MixingModel::neighbors;
+    const bool hasFixedGraph = graph && graph->period() == 1;
+    if (!mixesNeighbors || !hasFixedGraph || n > kMaxWorkersForEigenvalues) {
+        return std::nullopt;
+    }
+    return 1.0 - spectralGap(*graph).gap;
+}
+
+/// Returns for how long the workers of \p fault have been down by \p timeS.
+double downtimeBy(const Fault& fault, double timeS)
+{
+    if (fault.kind != FaultKind::crash || fault.workers.empty()) {
+        return 0.0;
+    }
+    return std::clamp(timeS - fault.atS, 0.0, fault.forS.value_or(timeS));
 }
 
 /// Returns the steps per worker by \p timeS, with one lasting slowdown or one crash (lessons 5 and 6).
 std::optional<double> predictedSteps(const Scenario& scenario, double timeS)
 {
-    const std::map<std::string, double>& own = scenario.protocol.parameters;
+    // The default fault, a crash of no worker, stands for a run without faults.
     const Fault fault = scenario.faults.empty() ? Fault() : scenario.faults.front();
-    const bool isCovered =
-        fault.kind == FaultKind::crash || (fault.kind == FaultKind::slow && fault.atS == 0.0 && !fault.forS);
+    const bool isLastingSlowdown = fault.kind == FaultKind::slow && fault.atS == 0.0 && !fault.forS;
+    const bool isCovered = fault.kind == FaultKind::crash || isLastingSlowdown;
     if (!isCovered || scenario.faults.size() > 1 || !scenario.workers.speed.empty()) {
         return std::nullopt;
     }
     const double n = scenario.workers.count;
-    const double hit = double(fault.workers.size()) / n;
-    const double downS = fault.kind == FaultKind::crash && hit > 0.0
-                             ? std::clamp(timeS - fault.atS, 0.0, fault.forS.value_or(timeS))
-                             : 0.0;
+    const double affectedShare = double(fault.workers.size()) / n;
+    const double downS = downtimeBy(fault, timeS);
     const double stepS = 1e-3 * scenario.workers.stepMs;
+
+    // With push gossip no worker waits, so only the affected workers lose steps.
     if (findProtocol(scenario.protocol.id)->mixing == MixingModel::pushes) {
-        return (timeS - hit * downS) * (1.0 - hit + hit / fault.factor) / stepS;
+        return (timeS - affectedShare * downS) * (1.0 - affectedShare + affectedShare / fault.factor) / stepS;
     }
-    if (!own.contains("collective") || own.contains("period") ||
-        (Collective(own.at("collective")) != Collective::ring && scenario.network.latencyMs > 0.0)) {
+
+    // With a collective, all workers move at the pace of the slowest, and wait for a crashed one until the timeout.
+    const std::map<std::string, double>& parameters = scenario.protocol.parameters;
+    if (!parameters.contains("collective") || parameters.contains("period")) {
+        return std::nullopt;
+    }
+    const bool isRing = Collective(parameters.at("collective")) == Collective::ring;
+    if (!isRing && scenario.network.latencyMs > 0.0) {
         return std::nullopt;
     }
     const double timeoutS = effectiveTimeout(scenario.protocol);
     const double stalledS = timeoutS > 0.0 ? std::min(downS, timeoutS) : downS;
-    const double ringS = 2e-3 * (n - 1.0) * scenario.network.latencyMs / (own.contains("tau") ? own.at("tau") : 1.0);
-    return (timeS - stalledS - hit * (downS - stalledS)) / (stepS * fault.factor + ringS);
+    const double stepsPerRound = parameters.contains("tau") ? parameters.at("tau") : 1.0;
+    const double ringS = 2e-3 * (n - 1.0) * scenario.network.latencyMs / stepsPerRound;
+    return (timeS - stalledS - affectedShare * (downS - stalledS)) / (stepS * fault.factor + ringS);
+}
+
+/// Returns true for push gossip with a fixed probability, which excludes a rule and an adaptive probability.
+bool pushesWithFixedProbability(const ProtocolSpec& protocol)
+{
+    const bool isAdaptive = protocol.parameters.contains("adapt") && protocol.parameters.at("adapt") != 0.0;
+    return findProtocol(protocol.id)->mixing == MixingModel::pushes && protocol.id != kRuleId && !isAdaptive;
 }
 
 }  // namespace
@@ -72,14 +99,13 @@ std::function<LessonMetrics(double)> lessonFormulas(const Scenario& scenario)
         if (const std::optional<double> steps = predictedSteps(scenario, timeS)) {
             values[lessons::kStepsDone] = *steps * stepS / scenario.stop.seconds;
         }
-        // These are the formulas of lessons 3 and 4. The second neglects headers, which only a model can afford.
-        // Neither holds for a rule or for an adaptive p.
-        const std::map<std::string, double>& own = scenario.protocol.parameters;
-        const bool pushes = findProtocol(scenario.protocol.id)->mixing == MixingModel::pushes &&
-                            scenario.protocol.id != kRuleId && (!own.contains("adapt") || own.at("adapt") == 0.0);
-        if (pushes && scenario.workload != Workload::training) {
+        if (!pushesWithFixedProbability(scenario.protocol)) {
+            return values;
+        }
+        // These are the formulas of lessons 3 and 4. The second neglects headers, which are small only beside a model.
+        if (scenario.workload != Workload::training) {
             values[lessons::kMeanError] = 0.0;
-        } else if (pushes) {
+        } else {
             values[lessons::kTrafficShare] =
                 initialExchangeProbability(scenario.protocol).value_or(1.0) * n / (2.0 * (n - 1.0));
         }

@@ -5,9 +5,7 @@
 
 #include <algorithm>
 #include <cctype>
-#include <numeric>
 #include <optional>
-#include <tuple>
 #include <utility>
 
 namespace gossip::lessons {
@@ -29,16 +27,23 @@ int displayColumns(const std::string& text)
 {
     constexpr char32_t kFirstWide = 0x1100;
     const std::vector<char32_t> characters = decodeUtf8(text).value_or(std::vector<char32_t>());
-    return std::accumulate(characters.begin(), characters.end(), 0,
-                           [](int sum, char32_t each) { return sum + (each < kFirstWide ? 1 : 2); });
+    int columns = 0;
+    for (const char32_t character : characters) {
+        const int width = character < kFirstWide ? 1 : 2;
+        columns += width;
+    }
+    return columns;
 }
 
 /// Appends a line to a paragraph. A space is inserted unless the paragraph ends in a non-ASCII character, as Japanese
 /// text does.
 void appendParagraphLine(std::string& text, std::string_view line)
 {
-    const bool blank = !text.empty() && (text.back() & 0x80) == 0;
-    text.append(blank ? " " : "").append(line);
+    const bool endsInAscii = !text.empty() && (text.back() & 0x80) == 0;
+    if (endsInAscii) {
+        text += ' ';
+    }
+    text += line;
 }
 
 std::string_view trimMarkdownLine(std::string_view line)
@@ -75,6 +80,78 @@ bool hasMarkup(std::string_view line)
     return contains("**") || contains("`") || contains("](") || hasHtmlTag(line);
 }
 
+/// A text whose width is limited, and where an error message locates it.
+struct LimitedText {
+    int line = 0;
+    std::string text;
+    int maxColumns = 0;
+    std::string heading;
+};
+
+/// Returns the texts of \p content whose width must be checked. Optional texts that are absent are left out.
+std::vector<LimitedText> limitedTextsOf(const LessonContent& content)
+{
+    std::vector<LimitedText> texts;
+    const auto addOptional = [&texts](const LimitedText& optional) {
+        if (!optional.text.empty()) {
+            texts.push_back(optional);
+        }
+    };
+    texts.push_back({1, content.title, kMaxTitleColumns, "#"});
+    texts.push_back({1, content.summary, kMaxSummaryColumns, "# " + content.title});
+    addOptional({1, content.concepts, kMaxConceptsColumns, "### concepts"});
+    addOptional({1, content.setup, kMaxPrintedColumns, "### setup"});
+    addOptional({1, content.formula, kMaxFormulaColumns, "### formula"});
+    addOptional({1, content.notation, kMaxPrintedColumns, "### notation"});
+    for (const StepContent& step : content.steps) {
+        texts.push_back({step.line, step.description, kMaxDescriptionColumns, "## " + step.id});
+        texts.push_back({step.line, step.question, kMaxQuestionColumns, "### ask"});
+        for (const std::string& answer : step.answers) {
+            texts.push_back({step.line, answer, kMaxAnswersColumns / int(step.answers.size()), "- " + answer});
+        }
+        addOptional({step.line, step.formula, kMaxFormulaColumns, "### formula"});
+        addOptional({step.line, step.explanation, kMaxExplanationColumns, "### explain"});
+        addOptional({step.line, step.modelAnswer, kMaxPrintedColumns, "### answer"});
+    }
+    return texts;
+}
+
+/// Returns the text of the lesson's introduction that \p heading begins, or null if there is none.
+std::string* introductionTextAt(std::string_view heading, LessonContent& content)
+{
+    if (heading == "### concepts") {
+        return &content.concepts;
+    }
+    if (heading == "### setup") {
+        return &content.setup;
+    }
+    if (heading == "### formula") {
+        return &content.formula;
+    }
+    if (heading == "### notation") {
+        return &content.notation;
+    }
+    return nullptr;
+}
+
+/// Returns the text of \p step that \p heading begins, or null if there is none.
+std::string* stepTextAt(std::string_view heading, StepContent& step)
+{
+    if (heading == "### formula") {
+        return &step.formula;
+    }
+    if (heading == "### ask") {
+        return &step.question;
+    }
+    if (heading == "### explain") {
+        return &step.explanation;
+    }
+    if (heading == "### answer") {
+        return &step.modelAnswer;
+    }
+    return nullptr;
+}
+
 /// A line-by-line parser for a lesson's Markdown file.
 class LessonMarkdownParser {
 public:
@@ -83,8 +160,8 @@ public:
     Result<void> parseLine(std::string_view line, int number)
     {
         m_line = number;
-        if (const std::optional<std::vector<char32_t>> characters = decodeUtf8(line);
-            !characters || std::any_of(characters->begin(), characters->end(), isControl)) {
+        const std::optional<std::vector<char32_t>> characters = decodeUtf8(line);
+        if (!characters || std::any_of(characters->begin(), characters->end(), isControl)) {
             return errorAtLine(
                 GOSSIP_TEXT("%1, line %2: this is not plain text; save the file as UTF-8 without control characters"));
         }
@@ -110,30 +187,9 @@ public:
         if (m_content.title.empty()) {
             return errorAtLine(GOSSIP_TEXT("%1, line %2: the file must begin with # and the title"));
         }
-        std::vector<std::tuple<int, const std::string*, int, std::string>> texts = {
-            {1, &m_content.title, kMaxTitleColumns, "#"},
-            {1, &m_content.summary, kMaxSummaryColumns, "# " + m_content.title}};
-        const auto addOptional = [&texts](int line, const std::string& text, int maxColumns, const char* heading) {
-            if (!text.empty()) {
-                texts.emplace_back(line, &text, maxColumns, heading);
-            }
-        };
-        addOptional(1, m_content.concepts, kMaxConceptsColumns, "### concepts");
-        addOptional(1, m_content.setup, kMaxPrintedColumns, "### setup");
-        addOptional(1, m_content.formula, kMaxFormulaColumns, "### formula");
-        addOptional(1, m_content.notation, kMaxPrintedColumns, "### notation");
-        for (const StepContent& step : m_content.steps) {
-            texts.emplace_back(step.line, &step.description, kMaxDescriptionColumns, "## " + step.id);
-            texts.emplace_back(step.line, &step.question, kMaxQuestionColumns, "### ask");
-            for (const std::string& answer : step.answers) {
-                texts.emplace_back(step.line, &answer, kMaxAnswersColumns / int(step.answers.size()), "- " + answer);
-            }
-            addOptional(step.line, step.formula, kMaxFormulaColumns, "### formula");
-            addOptional(step.line, step.explanation, kMaxExplanationColumns, "### explain");
-            addOptional(step.line, step.modelAnswer, kMaxPrintedColumns, "### answer");
-        }
-        for (const auto& [line, text, maxColumns, place] : texts) {
-            if (const int columns = displayColumns(*text); columns == 0 || columns > maxColumns) {
+        for (const auto& [line, text, maxColumns, place] : limitedTextsOf(m_content)) {
+            const int columns = displayColumns(text);
+            if (columns == 0 || columns > maxColumns) {
                 return error(GOSSIP_TEXT("%1, line %2: the text at %3 is %4 columns wide but must be 1 to %5 (a "
                                          "Japanese character counts as two)"),
                              {m_file, std::to_string(line), truncateForDisplay(place, 40), std::to_string(columns),
@@ -149,35 +205,40 @@ private:
         return error(std::move(format), {m_file, std::to_string(m_line)});
     }
 
+    /// Begins a step at a heading of the form "## id" or "## id: name".
+    void beginStep(std::string_view heading)
+    {
+        constexpr std::size_t kMarkLength = 3;
+        const std::size_t colon = std::min(heading.find(": "), heading.size());
+        const bool hasName = colon < heading.size();
+        StepContent& step = m_content.steps.emplace_back();
+        step.id = trimMarkdownLine(heading.substr(kMarkLength, colon - kMarkLength));
+        step.name = heading.substr(hasName ? colon + 2 : kMarkLength);
+        step.line = m_line;
+        m_paragraph = &step.description;
+    }
+
+    /// Directs the following lines to the text that the heading \p line begins.
     Result<void> parseHeading(std::string_view line)
     {
+        m_paragraph = nullptr;
         m_answers = nullptr;
-        const bool isInIntroduction = !m_content.title.empty() && m_content.steps.empty();
-        if (line.starts_with("# ") && m_content.title.empty()) {
-            m_content.title = trimMarkdownLine(line.substr(2));
-            m_paragraph = &m_content.summary;
-        } else if (line.starts_with("## ") && !m_content.title.empty()) {
-            const std::size_t colon = std::min(line.find(": "), line.size());
-            m_content.steps.push_back(
-                {std::string(trimMarkdownLine(line.substr(3, colon - 3))), m_line, {}, {}, {}, {}, {}});
-            m_content.steps.back().name = colon < line.size() ? line.substr(colon + 2) : line.substr(3);
-            m_paragraph = &m_content.steps.back().description;
-        } else if (line == "### concepts" && isInIntroduction) {
-            m_paragraph = &m_content.concepts;
-        } else if (line == "### setup" && isInIntroduction) {
-            m_paragraph = &m_content.setup;
-        } else if (line == "### formula" && !m_content.title.empty()) {
-            m_paragraph = isInIntroduction ? &m_content.formula : &m_content.steps.back().formula;
-        } else if (line == "### notation" && isInIntroduction) {
-            m_paragraph = &m_content.notation;
-        } else if (line == "### ask" && !m_content.steps.empty()) {
-            m_paragraph = &m_content.steps.back().question;
-            m_answers = &m_content.steps.back().answers;
-        } else if (line == "### explain" && !m_content.steps.empty()) {
-            m_paragraph = &m_content.steps.back().explanation;
-        } else if (line == "### answer" && !m_content.steps.empty()) {
-            m_paragraph = &m_content.steps.back().modelAnswer;
+        if (m_content.title.empty()) {
+            if (line.starts_with("# ")) {
+                m_content.title = trimMarkdownLine(line.substr(2));
+                m_paragraph = &m_content.summary;
+            }
+        } else if (line.starts_with("## ")) {
+            beginStep(line);
+        } else if (m_content.steps.empty()) {
+            m_paragraph = introductionTextAt(line, m_content);
         } else {
+            m_paragraph = stepTextAt(line, m_content.steps.back());
+            if (line == "### ask") {
+                m_answers = &m_content.steps.back().answers;
+            }
+        }
+        if (m_paragraph == nullptr) {
             return errorAtLine(
                 GOSSIP_TEXT("%1, line %2: unexpected heading; the title (#) may be followed by ### concepts, setup, "
                             "formula and notation, and each step (##) by ### formula, ask, explain and answer"));

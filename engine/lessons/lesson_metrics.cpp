@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Measures and formats the metrics of lessons, and computes their answer keys.
 #include "engine/core/text/format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/lessons/lesson.h"
@@ -18,9 +19,13 @@ namespace {
 
 using MaybeNumber = std::optional<double>;
 
+/// Returns nullopt unless both numbers are set, \p whole is positive and the quotient is finite.
 MaybeNumber ratio(MaybeNumber part, MaybeNumber whole)
 {
-    return part && whole && *whole > 0.0 && std::isfinite(*part / *whole) ? MaybeNumber(*part / *whole) : std::nullopt;
+    if (part && whole && *whole > 0.0 && std::isfinite(*part / *whole)) {
+        return *part / *whole;
+    }
+    return std::nullopt;
 }
 
 /// Returns the plain mean of \p column over the running workers, or nullopt if none has a value there.
@@ -40,8 +45,10 @@ MaybeNumber meanOfWorkers(const Record& record, MaybeNumber WorkerRow::*column)
 MaybeNumber meanError(const MetricsRow& first, const Record& last)
 {
     const MaybeNumber mean = meanOfWorkers(last, &WorkerRow::value);
-    return mean && first.valueMean ? ratio(std::abs(*mean - *first.valueMean), std::abs(*first.valueMean))
-                                   : std::nullopt;
+    if (!mean || !first.valueMean) {
+        return std::nullopt;
+    }
+    return ratio(std::abs(*mean - *first.valueMean), std::abs(*first.valueMean));
 }
 
 MaybeNumber stepsDone(const Scenario& scenario, const MetricsRow& last)
@@ -51,6 +58,20 @@ MaybeNumber stepsDone(const Scenario& scenario, const MetricsRow& last)
     return ratio(double(last.steps), possible);
 }
 
+double uncompressedModelBytes(const Summary& summary)
+{
+    return double(sizeof(float)) * double(summary.modelParameters);
+}
+
+/// Returns the number of decimals that shows a percentage with about two significant digits.
+int decimalsForPercent(double percent)
+{
+    if (percent < 0.095) {
+        return 2;
+    }
+    return percent < 9.95 ? 1 : 0;
+}
+
 void addIfMeasured(LessonMetrics& values, const char* name, MaybeNumber value)
 {
     if (value) {
@@ -58,13 +79,14 @@ void addIfMeasured(LessonMetrics& values, const char* name, MaybeNumber value)
     }
 }
 
-void addCourses(const Scenario& scenario, const std::vector<Record>& records, double modelBytes, StepAnswers& answers)
+void addTimeSeries(const Scenario& scenario, const std::vector<Record>& records, double modelBytes,
+                   StepAnswers& answers)
 {
     for (const Record& record : records) {
-        LessonMetrics values = lessonCourse(scenario, records.front().metrics, record, modelBytes);
+        LessonMetrics values = lessonTimeSeriesAt(scenario, records.front().metrics, record, modelBytes);
         addIfMeasured(values, lessons::kAccuracyMean, scoreOf(record.metrics, scenario.evaluation.metric));
         for (const auto& [metric, value] : values) {
-            answers.courses[metric][record.metrics.timeS] = value;
+            answers.timeSeries[metric][record.metrics.timeS] = value;
         }
     }
 }
@@ -77,12 +99,11 @@ Result<void> runLessonStep(const LessonStep& step, DatasetPtr data, const std::s
     if (!step.solution.empty()) {
         scenario.protocol.script = step.solution;
     }
-    Result<std::unique_ptr<Run>> run = Run::start(scenario, std::move(data), {});
-    GOSSIP_TRY(run);
-    const std::stop_callback onStop(stop, [&run] { (*run)->requestStop(); });
-    const Summary& summary = (*run)->wait();
+    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Run> run, Run::start(scenario, std::move(data), {}));
+    const std::stop_callback onStop(stop, [&run] { run->requestStop(); });
+    const Summary& summary = run->wait();
     RunUpdate update;
-    (*run)->drain(update);
+    run->drain(update);
     if (summary.outcome != RunState::finished || update.delta.records.empty()) {
         return Error{summary.reason};
     }
@@ -92,7 +113,7 @@ Result<void> runLessonStep(const LessonStep& step, DatasetPtr data, const std::s
                      {step.id, step.observed});
     }
     if (answers.seeds.empty()) {
-        addCourses(scenario, update.delta.records, 4.0 * double(summary.modelParameters), answers);
+        addTimeSeries(scenario, update.delta.records, uncompressedModelBytes(summary), answers);
     }
     answers.seeds.push_back(std::move(values));
     return {};
@@ -100,7 +121,8 @@ Result<void> runLessonStep(const LessonStep& step, DatasetPtr data, const std::s
 
 }  // namespace
 
-LessonMetrics lessonCourse(const Scenario& scenario, const MetricsRow& first, const Record& record, double modelBytes)
+LessonMetrics lessonTimeSeriesAt(const Scenario& scenario, const MetricsRow& first, const Record& record,
+                                 double modelBytes)
 {
     const MetricsRow& now = record.metrics;
     LessonMetrics values;
@@ -118,7 +140,7 @@ LessonMetrics lessonCourse(const Scenario& scenario, const MetricsRow& first, co
 
 LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, const Summary& summary)
 {
-    LessonMetrics values = lessonCourse(scenario, first, summary.final, 4.0 * double(summary.modelParameters));
+    LessonMetrics values = lessonTimeSeriesAt(scenario, first, summary.final, uncompressedModelBytes(summary));
     addIfMeasured(values, lessons::kAccuracy, averagedScore(summary.final.metrics, scenario.evaluation.metric));
     addIfMeasured(values, lessons::kAccuracyMean, scoreOf(summary.final.metrics, scenario.evaluation.metric));
     addIfMeasured(values, lessons::kTimeToTarget, summary.timeToTargetS);
@@ -135,7 +157,7 @@ std::string formatLessonValue(const std::string& metric, double value)
         // Targets are whole percentages, and a result that misses one must not be rounded up to it.
         return formatFixed(std::min(percent, std::floor(percent + 1e-9) + 0.9), 1) + " %";
     }
-    return formatFixed(percent, percent < 0.095 ? 2 : percent < 9.95 ? 1 : 0) + " %";
+    return formatFixed(percent, decimalsForPercent(percent)) + " %";
 }
 
 std::optional<LocalizedText> describeTypicalResult(const LessonStep& step)
@@ -198,13 +220,15 @@ Result<LessonAnswers> computeLessonAnswers(const Lesson& lesson, const AnswerOpt
         if (!step.isInAnswerKey()) {
             continue;
         }
-        GOSSIP_TRY_ASSIGN(const DatasetPtr data, step.scenario().workload == Workload::training
-                                                     ? options.load(step.scenario())
-                                                     : DatasetPtr());
+        DatasetPtr data;
+        if (step.scenario().workload == Workload::training) {
+            GOSSIP_TRY_ASSIGN(data, options.load(step.scenario()));
+        }
         for (int seed = 0; seed < options.seeds; ++seed) {
             GOSSIP_TRY(runLessonStep(step, data, options.stop, answers[step.id]));
+            ++done;
             if (options.progress) {
-                options.progress(++done / double(runs));
+                options.progress(done / double(runs));
             }
         }
     }
@@ -228,8 +252,8 @@ Result<std::map<std::string, TypicalResult>> computeTypicalResults(Lesson lesson
             values.push_back(metrics.at(step.observed));
         }
         std::sort(values.begin(), values.end());
-        results[step.id] = {values.front(), 0.5 * (values[(kTypicalSeeds - 1) / 2] + values[kTypicalSeeds / 2]),
-                            values.back()};
+        const double median = 0.5 * (values[(kTypicalSeeds - 1) / 2] + values[kTypicalSeeds / 2]);
+        results[step.id] = {.minimum = values.front(), .median = median, .maximum = values.back()};
     }
     return results;
 }

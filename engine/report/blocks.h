@@ -22,7 +22,7 @@ struct Paragraph {
     enum class Kind {
         plain,
         heading,   ///< Begins a section.
-        question,  ///< What an experiment was to find out.
+        question,  ///< What a comparison or a lesson was to find out.
         headline,  ///< The result in one sentence; further sentences explain it.
         listItem,  ///< A list item; its first sentence is the heading.
         note,      ///< Small print below the block that it explains.

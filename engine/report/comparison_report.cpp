@@ -11,6 +11,7 @@
 #include <charconv>
 #include <cmath>
 #include <functional>
+#include <string_view>
 #include <utility>
 
 namespace gossip::report {
@@ -21,12 +22,17 @@ constexpr std::size_t kMaxVariantCurves = 12;
 constexpr std::size_t kMaxHeatMapSide = 16;
 constexpr double kSingleRunWidth = 0.15;  // Points.
 
+/// Returns a variant's text in one column of the table, or nullopt if it has no value there.
 using VariantCell = std::function<std::optional<LocalizedText>(const VariantResult&)>;
 
 VariantCell meanCell(std::optional<Estimate> VariantResult::*metric, std::string (*format)(double))
 {
-    return [metric, format](const VariantResult& variant) {
-        return variant.*metric ? std::optional(verbatim(format((variant.*metric)->mean))) : std::nullopt;
+    return [metric, format](const VariantResult& variant) -> std::optional<LocalizedText> {
+        const std::optional<Estimate>& estimate = variant.*metric;
+        if (!estimate) {
+            return std::nullopt;
+        }
+        return verbatim(format(estimate->mean));
     };
 }
 
@@ -44,17 +50,22 @@ std::optional<LocalizedText> exchangeRateText(const ComparisonResult& result, co
     if (variant.variant.trafficBudget > 0.0 && index < variant.variant.values.size()) {
         return labeled(variant.variant.values[index]);
     }
-    return result.matchesTraffic() ? std::optional(LocalizedText{GOSSIP_TEXT("not matched"), {}}) : std::nullopt;
+    if (result.matchesTraffic()) {
+        return LocalizedText{GOSSIP_TEXT("not matched"), {}};
+    }
+    return std::nullopt;
 }
 
-VariantCell targetCell(std::string (*format)(const VariantResult&))
+/// Returns the time or the traffic that \p variant needed to reach the target, whichever \p format writes.
+LocalizedText amountToTargetText(const VariantResult& variant, std::string (*format)(const VariantResult&))
 {
-    return [format](const VariantResult& variant) {
-        if (variant.hasRuleError) {
-            return LocalizedText{GOSSIP_TEXT("failed"), {}};
-        }
-        return variant.runs > 0 ? targetText(variant, verbatim(format(variant))) : verbatim("–");
-    };
+    if (variant.hasRuleError) {
+        return {GOSSIP_TEXT("failed"), {}};
+    }
+    if (variant.runs == 0) {
+        return verbatim("–");
+    }
+    return targetText(variant, verbatim(format(variant)));
 }
 
 std::string formatBytesToTarget(const VariantResult& variant)
@@ -71,7 +82,10 @@ LocalizedText timeTitle(const ComparisonResult& result)
 CurveSet emptyCurveSet(const Scenario& scenario)
 {
     const double target = scenario.workload == Workload::training ? scenario.effectiveTargetAccuracy() : 0.0;
-    return {{}, scenario.evaluation.metric, target, scenario.clock == Clock::simulated};
+    return {.groups = {},
+            .metric = scenario.evaluation.metric,
+            .targetAccuracy = target,
+            .isSimulated = scenario.clock == Clock::simulated};
 }
 
 /// Returns true if the runs end at the target. The final accuracy of those that reach it then says nothing.
@@ -92,8 +106,12 @@ LineFigure seriesFigure(const ComparisonResult& result, CurveMetric metric,
             series.groups.push_back({variant.series, variant.variant.protocol, {}});
             points.emplace_back();
         }
-        if (const Point at = result.qualityOf(variant) ? pointOf(variant) : Point{NAN}; std::isfinite(at.x + at.y)) {
-            points.back().push_back(at);
+        if (!result.qualityOf(variant)) {
+            continue;
+        }
+        const Point point = pointOf(variant);
+        if (std::isfinite(point.x + point.y)) {
+            points.back().push_back(point);
         }
     }
     LineFigure figure = curveFigure(series, metric, CurveAxis::traffic);  // Supplies the axes and the line styles.
@@ -104,7 +122,7 @@ LineFigure seriesFigure(const ComparisonResult& result, CurveMetric metric,
     return figure;
 }
 
-/// A protocol that was not matched is a single dot.
+/// Draws the quality of each protocol against its traffic. A protocol whose traffic was not matched is a single dot.
 LineFigure measureAgainstTraffic(const ComparisonResult& result, CurveMetric metric)
 {
     LineFigure figure = seriesFigure(result, metric, [&](const VariantResult& variant) {
@@ -117,7 +135,8 @@ LineFigure measureAgainstTraffic(const ComparisonResult& result, CurveMetric met
     return figure;
 }
 
-/// Draws what ranks the variants against the number `plan.keys[key]`. Those that miss the target lie at the time limit.
+/// Draws the value that ranks the variants against the network setting `plan.keys[key]`. Variants that miss the target
+/// are drawn at the time limit.
 LineFigure measureAgainstNetwork(const ComparisonResult& result, CurveMetric metric, std::size_t key)
 {
     const FieldInfo field = describeKey(result.plan.keys[key]);
@@ -127,23 +146,26 @@ LineFigure measureAgainstNetwork(const ComparisonResult& result, CurveMetric met
         const std::string& json = variant.variant.values[key];
         double x = NAN;
         std::from_chars(json.data(), json.data() + json.size(), x);
+        if (field.isPercent) {
+            x *= 100.0;
+        }
         const Estimate y = result.rankedValueOf(variant).value_or(miss);
-        return Point{field.isPercent ? 100.0 * x : x, y.mean, y.interval};
+        return Point{x, y.mean, y.interval};
     });
-    figure.x = {{"%1 [%2]", {translatable(field.label), translatable(field.isPercent ? "%" : field.unit)}}};
+    const std::string unit = field.isPercent ? "%" : field.unit;
+    figure.x = {.title = {"%1 [%2]", {translatable(field.label), translatable(unit)}}};
     if (result.ranksByTime) {
         const auto hasKeptTarget = [](const VariantResult& variant) { return variant.timeToKeptTargetS().has_value(); };
         const bool hasMiss = limitS > 0.0 && !std::ranges::all_of(result.variants, hasKeptTarget);
-        figure.y = {timeTitle(result)};
+        figure.y = {.title = timeTitle(result)};
         figure.targetLine.reset();
         if (hasMiss) {
             figure.targetLine = {{GOSSIP_TEXT("not reached"), {}}, limitS};
             figure.y.maximum = 1.1 * limitS;  // This leaves room for the name.
         }
     }
-    figure.title = {int(result.plan.seeds.size()) >= kMinSeedsForClaim
-                        ? GOSSIP_TEXT("%1 (mean and 95 % confidence interval over seeds)")
-                        : "%1",
+    const bool hasIntervals = int(result.plan.seeds.size()) >= kMinSeedsForClaim;
+    figure.title = {hasIntervals ? GOSSIP_TEXT("%1 (mean and 95 % confidence interval over seeds)") : "%1",
                     {figure.y.title}};
     return figure;
 }
@@ -171,41 +193,64 @@ LineFigure raceFigure(CurveSet curves, const ComparisonResult& result)
             }
         }
         for (const std::vector<CurvePoint>& run : curves.groups[i].seeds) {
-            const std::vector<Point> points = meanCurve({{}, {}, {run}}, CurveMetric::accuracy, CurveAxis::time);
-            figure.lines.push_back({{}, figure.lines[i].colorRole, points, {}, kSingleRunWidth});
+            const CurveGroup singleRun{.name = {}, .protocol = {}, .seeds = {run}};
+            figure.lines.push_back({.name = {},
+                                    .colorRole = figure.lines[i].colorRole,
+                                    .points = meanCurve(singleRun, CurveMetric::accuracy, CurveAxis::time),
+                                    .width = kSingleRunWidth});
         }
     }
     return figure;
 }
 
-/// A setting in which the variants differ.
+/// A setting in which the variants differ, as the rows or the columns of a heat map.
 struct GridSide {
     LocalizedText title;
-    std::vector<LocalizedText> names;  ///< Of the distinct values.
-    std::vector<std::size_t> placeOfVariant;
+    std::vector<LocalizedText> names;         ///< The labels of the setting's distinct values.
+    std::vector<std::size_t> placeOfVariant;  ///< For each variant, the index of its value in `names`.
 };
 
+/// Collects the distinct values of the setting \p key, in the order in which the variants have them.
+GridSide gridSideOf(const std::string& key, const std::vector<std::string>& valueOfVariant,
+                    const std::function<LocalizedText(const std::string&)>& labelOf)
+{
+    GridSide side{.title = keyLabel(key), .names = {}, .placeOfVariant = {}};
+    std::vector<std::string> distinct;
+    for (const std::string& value : valueOfVariant) {
+        const auto place = std::size_t(std::ranges::find(distinct, value) - distinct.begin());
+        side.placeOfVariant.push_back(place);
+        if (place == distinct.size()) {
+            distinct.push_back(value);
+            side.names.push_back(labelOf(value));
+        }
+    }
+    return side;
+}
+
+/// Returns the settings that have several values among the variants. The protocol comes last.
 std::vector<GridSide> gridSidesOf(const ComparisonPlan& plan)
 {
     std::vector<GridSide> sides;
-    for (std::size_t key = 0; key <= plan.keys.size(); ++key) {
-        const bool isProtocol = key == plan.keys.size();
-        GridSide side{keyLabel(isProtocol ? "protocol.id" : plan.keys[key]), {}, {}};
+    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+        const std::string& key = plan.keys[i];
         std::vector<std::string> values;
         for (const Variant& variant : plan.variants) {
-            const std::string& value = isProtocol ? variant.protocol : variant.values[key];
-            side.placeOfVariant.push_back(std::size_t(std::ranges::find(values, value) - values.begin()));
-            if (side.placeOfVariant.back() == values.size()) {
-                values.push_back(value);
-                side.names.push_back(isProtocol      ? nameMessage(protocolLabel(value))
-                                     : value.empty() ? verbatim("–")
-                                                     : valueLabel(plan.keys[key], value));
-            }
+            values.push_back(variant.values[i]);
         }
-        if (values.size() > 1) {
-            sides.push_back(std::move(side));
-        }
+        const auto labelOfValue = [&key](const std::string& value) {
+            return value.empty() ? verbatim("–") : valueLabel(key, value);
+        };
+        sides.push_back(gridSideOf(key, values, labelOfValue));
     }
+
+    std::vector<std::string> protocolIds;
+    for (const Variant& variant : plan.variants) {
+        protocolIds.push_back(variant.protocol);
+    }
+    const auto labelOfProtocol = [](const std::string& id) { return localizedName(protocolLabel(id)); };
+    sides.push_back(gridSideOf("protocol.id", protocolIds, labelOfProtocol));
+
+    std::erase_if(sides, [](const GridSide& side) { return side.names.size() <= 1; });
     return sides;
 }
 
@@ -234,89 +279,159 @@ HeatMap gridHeatMap(const ComparisonResult& result, const GridSide& across, cons
         HeatMap::Cell& cell = map.cells[down.placeOfVariant[i]][across.placeOfVariant[i]];
         if (const std::optional<Estimate> measure = result.rankedValueOf(result.variants[i])) {
             const auto [low, high] = std::ranges::minmax(means);
+            const double worst = isHigherBetter ? low : high;
+            const double best = isHigherBetter ? high : low;
             cell = {.text = verbatim(formatQuality(measure->mean, result.quality())),
-                    .score = isHigherBetter ? sharePosition(low, high, measure->mean)
-                                            : sharePosition(high, low, measure->mean),
+                    .score = sharePosition(worst, best, measure->mean),
                     .isBest = result.hasWinner && result.leader == i};
         }
         if (result.ranksByTime) {
-            cell.text = *targetCell(formatTimeToTarget)(result.variants[i]);
+            cell.text = amountToTargetText(result.variants[i], formatTimeToTarget);
         }
     }
     return map;
+}
+
+/// Returns true if every combination of the values of exactly two settings is a variant, and a heat map can show them.
+bool isSmallFullGrid(const std::vector<GridSide>& sides, std::size_t variantCount)
+{
+    if (sides.size() != 2) {
+        return false;
+    }
+    const std::size_t columns = sides[0].names.size();
+    const std::size_t rows = sides[1].names.size();
+    return columns * rows == variantCount && std::max(columns, rows) <= kMaxHeatMapSide;
+}
+
+/// Returns true if the networks of the comparison differ only in the latency or only in the message loss.
+bool variesLatencyOrLoss(const ComparisonResult& result)
+{
+    if (result.networkKeys.size() != 1) {
+        return false;
+    }
+    const std::string& key = result.plan.keys[result.networkKeys[0]];
+    return key == "network.latency_ms" || key == "network.loss";
+}
+
+/// Returns the time to the target. If the table has no column for the final score, a variant that never reached the
+/// target shows that score here.
+LocalizedText timeToTargetCell(const VariantResult& variant, bool showsFinalValues)
+{
+    if (!showsFinalValues && variant.reached == 0 && variant.score) {
+        return {GOSSIP_TEXT("ends at %1"), {formatPercent(variant.score->mean)}};
+    }
+    return amountToTargetText(variant, formatTimeToTarget);
+}
+
+std::optional<LocalizedText> qualityCell(const ComparisonResult& result, const VariantResult& variant)
+{
+    if (variant.hasRuleError) {
+        return LocalizedText{GOSSIP_TEXT("failed"), {}};
+    }
+    const std::optional<Estimate>& quality = result.qualityOf(variant);
+    if (!quality) {
+        return std::nullopt;
+    }
+    const auto format = result.quality() == Quality::score ? formatPercentagePoints : formatDistance;
+    return verbatim(formatEstimate(*quality, format));
+}
+
+std::optional<LocalizedText> learningRateCell(const VariantResult& variant)
+{
+    if (!variant.firstRun.learningRate) {
+        return std::nullopt;
+    }
+    return verbatim(formatSignificant(*variant.firstRun.learningRate, 3));
+}
+
+/// Says what the values in the table of variants are means of.
+LocalizedText variantMeansNote(const ComparisonResult& result)
+{
+    if (endsAtTarget(result)) {
+        return {GOSSIP_TEXT("Means over the seeds. A run ends when two tests in a row meet the target."), {}};
+    }
+    if (result.quality() == Quality::score) {
+        return {GOSSIP_TEXT("Means over the seeds. From three seeds, the 95 % confidence interval in "
+                            "parentheses covers the seeds and the choice of test samples."),
+                {}};
+    }
+    return {GOSSIP_TEXT("Means over the seeds and the last half of each run. From three seeds, the 95 % "
+                        "confidence interval is in parentheses."),
+            {}};
+}
+
+LocalizedText variantTableNote(const ComparisonResult& result)
+{
+    LocalizedText note = variantMeansNote(result);
+    const StopSpec& stop = result.plan.firstScenario.stop;
+    const bool hasOnlyTimeLimit = stop.seconds > 0.0 && stop.epochs == 0.0 && stop.steps == 0;
+    const bool variesLimits =
+        std::ranges::any_of(result.plan.keys, [](const std::string& key) { return key.starts_with("stop"); });
+    if (hasOnlyTimeLimit && !variesLimits) {
+        note = {GOSSIP_TEXT("Every variant had %2 s. %1"), {note, formatSeconds(stop.seconds)}};
+    }
+    if (result.plan.firstScenario.dataset.split.validationShare > 0.0) {
+        note = {GOSSIP_TEXT("%1 The target and the curves refer to the validation data."), {note}};
+    }
+    if (result.plan.hasProtocol(kCentralizedId)) {
+        note = {GOSSIP_TEXT("%1 For centralized training, the table includes the data upload, but the curves do not."),
+                {note}};
+    }
+    return note;
+}
+
+/// Appends a column of numbers to \p table, unless no variant has a value for it.
+void addVariantColumn(Table& table, const std::vector<VariantResult>& variants, LocalizedText title,
+                      const VariantCell& cellOf)
+{
+    const auto hasValue = [&cellOf](const VariantResult& variant) { return cellOf(variant).has_value(); };
+    if (std::ranges::none_of(variants, hasValue)) {
+        return;
+    }
+    table.columns.push_back({.title = std::move(title), .isNumber = true});
+    for (std::size_t i = 0; i < variants.size(); ++i) {
+        table.rows[i].cells.push_back(cellOf(variants[i]).value_or(verbatim("–")));
+    }
 }
 
 }  // namespace
 
 Table variantTable(const ComparisonResult& result)
 {
-    Table table{.title = {}, .columns = {{{GOSSIP_TEXT("Variant"), {}}}}, .rows = {}};
+    Table table{.title = {}, .columns = {{{GOSSIP_TEXT("Variant"), {}}}}, .rows = {}, .note = variantTableNote(result)};
     for (const VariantResult& variant : result.variants) {
         table.rows.push_back({{variant.name}});
     }
-    const bool showsEnd = !endsAtTarget(result);
-    const bool hasScores = result.quality() == Quality::score;
-    const auto addColumn = [&](LocalizedText title, const VariantCell& cellOf, bool isShown = true) {
-        if (isShown && std::ranges::any_of(result.variants,
-                                           [&](const VariantResult& variant) { return cellOf(variant).has_value(); })) {
-            table.columns.push_back({std::move(title), true});
-            for (std::size_t i = 0; i < result.variants.size(); ++i) {
-                table.rows[i].cells.push_back(cellOf(result.variants[i]).value_or(verbatim("–")));
-            }
-        }
+    const auto addColumn = [&](LocalizedText title, const VariantCell& cellOf) {
+        addVariantColumn(table, result.variants, std::move(title), cellOf);
     };
-    if (emptyCurveSet(result.plan.firstScenario).targetAccuracy > 0.0) {
-        addColumn(timeTitle(result), [&](const VariantResult& variant) {
-            return !showsEnd && variant.reached == 0 && variant.score
-                       ? LocalizedText{GOSSIP_TEXT("ends at %1"), {formatPercent(variant.score->mean)}}
-                       : targetCell(formatTimeToTarget)(variant);
-        });
-        addColumn({GOSSIP_TEXT("Traffic to target"), {}}, targetCell(formatBytesToTarget));
+    const bool showsFinalValues = !endsAtTarget(result);
+    const bool hasTarget = emptyCurveSet(result.plan.firstScenario).targetAccuracy > 0.0;
+    if (hasTarget) {
+        addColumn(timeTitle(result),
+                  [&](const VariantResult& variant) { return timeToTargetCell(variant, showsFinalValues); });
+        addColumn({GOSSIP_TEXT("Traffic to target"), {}},
+                  [](const VariantResult& variant) { return amountToTargetText(variant, formatBytesToTarget); });
     }
-    const VariantCell measureCell = [&](const VariantResult& variant) {
-        const std::optional<Estimate>& measure = result.qualityOf(variant);
-        const auto format = hasScores ? formatPercentagePoints : formatDistance;
-        return variant.hasRuleError ? LocalizedText{GOSSIP_TEXT("failed"), {}}
-               : measure            ? std::optional(verbatim(formatEstimate(*measure, format)))
-                                    : std::nullopt;
-    };
-    addColumn({hasScores ? "%1 [%]" : "%1", {measureTitle(result)}}, measureCell, showsEnd);
-    addColumn({GOSSIP_TEXT("Share waited"), {}},
+    if (showsFinalValues) {
+        const LocalizedText title{result.quality() == Quality::score ? "%1 [%]" : "%1", {measureTitle(result)}};
+        addColumn(title, [&](const VariantResult& variant) { return qualityCell(result, variant); });
+    }
+    addColumn({GOSSIP_TEXT("Idle time"), {}},
               meanCell(&VariantResult::waitedShare, [](double share) { return formatPercent(share, 0); }));
-    addColumn({GOSSIP_TEXT("Averaged model"), {}}, meanCell(&VariantResult::averagedScore, formatPercentagePoints),
-              showsEnd);
-    if (std::ranges::count(result.plan.protocols, kRuleId) > 0) {  // A rule decides for itself how often it sends.
-        addColumn({GOSSIP_TEXT("Messages"), {}}, meanCell(&VariantResult::messagesSent, [](double count) {
-                      return formatCount(std::uint64_t(std::round(count)));
-                  }));
+    if (showsFinalValues) {
+        addColumn({GOSSIP_TEXT("Averaged model"), {}}, meanCell(&VariantResult::averagedScore, formatPercentagePoints));
     }
-    addColumn({GOSSIP_TEXT("Data sent"), {}}, meanCell(&VariantResult::bytesSent, formatBytes), showsEnd);
+    if (result.plan.hasProtocol(kRuleId)) {  // A rule decides for itself how often it sends.
+        const auto formatMeanCount = [](double count) { return formatCount(std::uint64_t(std::round(count))); };
+        addColumn({GOSSIP_TEXT("Messages"), {}}, meanCell(&VariantResult::messagesSent, formatMeanCount));
+    }
+    if (showsFinalValues) {
+        addColumn({GOSSIP_TEXT("Data sent"), {}}, meanCell(&VariantResult::bytesSent, formatBytes));
+    }
     addColumn({GOSSIP_TEXT("Exchange rate"), {}},
               [&](const VariantResult& variant) { return exchangeRateText(result, variant); });
-    addColumn({GOSSIP_TEXT("Learning rate"), {}}, [](const VariantResult& variant) {
-        const std::optional<double>& rate = variant.firstRun.learningRate;
-        return rate ? std::optional(verbatim(formatSignificant(*rate, 3))) : std::nullopt;
-    });
-    table.note = {!showsEnd ? GOSSIP_TEXT("Means over the seeds. A run ends when two tests in a row meet the target.")
-                  : hasScores
-                      ? GOSSIP_TEXT("Means over the seeds. From three seeds, the 95 % confidence interval in "
-                                    "parentheses covers the seeds and the choice of test samples.")
-                      : GOSSIP_TEXT("Means over the seeds and the last half of each run. From three seeds, the 95 % "
-                                    "confidence interval is in parentheses."),
-                  {}};
-    const StopSpec& stop = result.plan.firstScenario.stop;
-    if (stop.seconds > 0.0 && stop.epochs == 0.0 && stop.steps == 0 &&
-        std::ranges::none_of(result.plan.keys, [](const std::string& key) { return key.starts_with("stop"); })) {
-        table.note = {GOSSIP_TEXT("Every variant had %2 s. %1"), {table.note, formatSeconds(stop.seconds)}};
-    }
-    if (result.plan.firstScenario.dataset.split.validationShare > 0.0) {
-        table.note = {GOSSIP_TEXT("%1 The target and the curves refer to the validation data."), {table.note}};
-    }
-    if (std::ranges::count(result.plan.protocols, "pooled") > 0) {
-        table.note = {
-            GOSSIP_TEXT("%1 For centralized training, the table includes the data upload, but the curves do not."),
-            {table.note}};
-    }
+    addColumn({GOSSIP_TEXT("Learning rate"), {}}, learningRateCell);
     return table;
 }
 
@@ -325,20 +440,18 @@ std::vector<Figure> variantFigures(const ComparisonResult& result, const std::ve
     const CurveMetric measure = curveMetricOf(result.quality());
     std::vector<Figure> figures;
     const std::vector<GridSide> sides = gridSidesOf(result.plan);
-    const std::string network = result.networkKeys.size() == 1 ? result.plan.keys[result.networkKeys[0]] : "";
     if (result.matchesTraffic()) {
         figures.emplace_back(measureAgainstTraffic(result, measure));
-    } else if (network == "network.latency_ms" || network == "network.loss") {
+    } else if (variesLatencyOrLoss(result)) {
         figures.emplace_back(measureAgainstNetwork(result, measure, result.networkKeys[0]));
-    } else if (sides.size() == 2 && sides[0].names.size() * sides[1].names.size() == result.variants.size() &&
-               std::max(sides[0].names.size(), sides[1].names.size()) <= kMaxHeatMapSide) {
+    } else if (isSmallFullGrid(sides, result.variants.size())) {
         figures.emplace_back(gridHeatMap(result, sides[0], sides[1]));
     }
 
     CurveSet curves = emptyCurveSet(result.plan.firstScenario);
     for (std::size_t i = 0; i < std::min(result.variants.size(), kMaxVariantCurves); ++i) {
-        curves.groups.push_back(
-            {result.variants[i].name, result.variants[i].variant.protocol, result.variants[i].curves});
+        const VariantResult& variant = result.variants[i];
+        curves.groups.push_back({variant.name, variant.variant.protocol, variant.curves});
     }
     // The chart of the race ends soon after the last arrival, and would hide that the target was lost again.
     if (result.ranksByTime && std::ranges::none_of(result.variants, &VariantResult::hasLostTarget)) {
@@ -347,9 +460,15 @@ std::vector<Figure> variantFigures(const ComparisonResult& result, const std::ve
     if (endsAtTarget(result)) {  // Means over the seeds would end with the fastest run.
         return figures;
     }
-    const std::vector ofTraining{measure, CurveMetric::loss, CurveMetric::consensusDistance};
-    for (const CurveMetric metric : result.quality() == Quality::score ? ofTraining : std::vector{measure}) {
-        std::get<LineFigure>(figures.emplace_back(curveFigure(curves, metric))).faultSpans = faults;
+    const auto addCurves = [&](CurveMetric metric) {
+        LineFigure figure = curveFigure(curves, metric);
+        figure.faultSpans = faults;
+        figures.emplace_back(std::move(figure));
+    };
+    addCurves(measure);
+    if (result.quality() == Quality::score) {
+        addCurves(CurveMetric::loss);
+        addCurves(CurveMetric::consensusDistance);
     }
     return figures;
 }
@@ -368,8 +487,11 @@ Blocks comparisonOverview(const ComparisonResult& result)
 {
     const bool hasRuns =
         std::ranges::any_of(result.variants, [](const VariantResult& variant) { return variant.runs > 0; });
-    Blocks blocks{Paragraph{Paragraph::Kind::headline, {result.verdict}},
-                  FigureRow{{hasRuns ? variantFigures(result).front() : Figure(HeatMap())}}, variantTable(result)};
+    Figure chart = HeatMap();  // An empty heat map is blank.
+    if (hasRuns) {
+        chart = variantFigures(result).front();
+    }
+    Blocks blocks{Paragraph{Paragraph::Kind::headline, {result.verdict}}, FigureRow{{chart}}, variantTable(result)};
     addParagraph(blocks, Paragraph::Kind::warning, variantWarnings(result));
     addParagraph(blocks, Paragraph::Kind::note, result.notes);
     return blocks;

@@ -12,15 +12,15 @@ namespace gossip::report {
 /// Returns one row per variant, in the order of the plan. Columns for which no variant has a value are left out.
 Table variantTable(const ComparisonResult& result);
 
-/// Returns the charts, the most telling first: the measure against the traffic if that was matched, one line per
-/// protocol over the latency or the loss, or a heat map of another grid of two settings. Then follow the race to the
-/// target and the curves over time, of at most twelve variants. The curves show \p faults.
+/// Returns the charts, the most informative first. Depending on what was varied, that is the quality against the
+/// matched traffic, one line per protocol over the latency or the loss, or a heat map of a grid of two settings. The
+/// race to the target and the curves over time follow, for at most twelve variants. The curves show \p faults.
 std::vector<Figure> variantFigures(const ComparisonResult& result, const std::vector<FaultSpan>& faults = {});
 
 /// Returns the warnings of all variants, in their order.
 std::vector<LocalizedText> variantWarnings(const ComparisonResult& result);
 
-/// Returns the verdict, the most telling chart, the table and the warnings. The chart is blank until a run has ended.
+/// Returns the verdict, the first chart, the table and the warnings. The chart is blank until a run has ended.
 Blocks comparisonOverview(const ComparisonResult& result);
 
 }  // namespace gossip::report

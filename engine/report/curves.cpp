@@ -17,8 +17,11 @@ namespace gossip::report {
 
 namespace {
 
-constexpr double kDivergedPeakRatio = 20.0;   // Of the peak of a line to the next lower peak.
-constexpr double kSqueezedLengthRatio = 5.0;  // Of the longest to the shortest line.
+/// A line has diverged if its peak exceeds the next lower peak by this factor.
+constexpr double kDivergedPeakRatio = 20.0;
+/// The x axis becomes logarithmic if the longest line exceeds the shortest by this factor.
+constexpr double kSqueezedLengthRatio = 5.0;
+/// The y axis is zoomed in if all trained models are more accurate than this.
 constexpr double kZoomedAccuracy = 0.6;
 
 double curveValueOf(const CurvePoint& point, CurveMetric metric)
@@ -47,12 +50,15 @@ std::vector<Point> seedCurve(const std::vector<CurvePoint>& run, CurveMetric met
     return points;
 }
 
-/// \p x must not lie before the first point.
+/// Interpolates linearly, and returns the last value beyond the last point. \p x must not lie before the first point.
 double interpolateCurve(const std::vector<Point>& points, double x)
 {
     const auto after = std::ranges::upper_bound(points, x, {}, &Point::x);
     const Point& before = *(after - 1);
-    return after == points.end() ? before.y : std::lerp(before.y, after->y, (x - before.x) / (after->x - before.x));
+    if (after == points.end()) {
+        return before.y;
+    }
+    return std::lerp(before.y, after->y, (x - before.x) / (after->x - before.x));
 }
 
 Axis curveAxisOf(const CurveSet& curves, CurveAxis axis)
@@ -68,16 +74,17 @@ Axis curveAxisOf(const CurveSet& curves, CurveAxis axis)
 void styleCurves(const std::vector<CurveGroup>& groups, std::vector<Line>& lines)
 {
     constexpr std::array kColors{ColorRole::gossip,   ColorRole::allReduce, ColorRole::server,
-                                 ColorRole::localSgd, ColorRole::isolated,  ColorRole::pooled};
+                                 ColorRole::localSgd, ColorRole::localOnly, ColorRole::centralized};
     std::set<std::string> protocols;
     std::set<ColorRole> taken;
-    std::vector<Line*> repeated;
-    std::vector<Line*> related;
+    std::vector<Line*> repeated;  // An earlier line has the same protocol.
+    std::vector<Line*> related;   // An earlier line has another protocol of the same family.
     for (std::size_t i = 0; i < groups.size(); ++i) {
         lines[i].colorRole = colorRoleOf(groups[i].protocol);
         lines[i].dashes = dashPatternOf(groups[i].protocol);
         const bool isNewColor = taken.insert(lines[i].colorRole).second;
-        if (!protocols.insert(groups[i].protocol).second) {
+        const bool isNewProtocol = protocols.insert(groups[i].protocol).second;
+        if (!isNewProtocol) {
             repeated.push_back(&lines[i]);
         } else if (!isNewColor && groups.size() <= kColors.size()) {
             related.push_back(&lines[i]);
@@ -92,7 +99,7 @@ void styleCurves(const std::vector<CurveGroup>& groups, std::vector<Line>& lines
     }
     std::vector<double> dashes;
     for (Line* line : repeated) {
-        if (taken.size() == kColors.size()) {
+        if (taken.size() == kColors.size()) {  // The colors are used again, now with dashes.
             taken.clear();
             dashes = {4, 2, 1, 2, 1, 2};
         }
@@ -125,11 +132,17 @@ std::optional<double> divergedAxisLimit(const std::vector<Line>& lines, CurveMet
     }
     std::ranges::sort(peaks);
     // All losses start alike, but the distances of synchronous protocols are close to zero and must not set the scale.
-    const auto first = peaks.begin() + (metric == CurveMetric::loss ? 0 : std::ssize(peaks) / 2);
-    const auto last = std::adjacent_find(first, peaks.end(), [](double lower, double higher) {
+    auto first = peaks.begin();
+    if (metric != CurveMetric::loss) {
+        first += std::ssize(peaks) / 2;
+    }
+    const auto lastInRange = std::adjacent_find(first, peaks.end(), [](double lower, double higher) {
         return lower > 0.0 && higher > kDivergedPeakRatio * lower;
     });
-    return last == peaks.end() ? std::nullopt : std::optional(1.5 * *last);
+    if (lastInRange == peaks.end()) {
+        return std::nullopt;
+    }
+    return 1.5 * *lastInRange;
 }
 
 /// If all accuracies but those of the untrained models are high, leaves these out and starts the y axis just below the
@@ -150,8 +163,20 @@ void zoomToTrainedModels(LineFigure& figure)
     }
     if (hasUntrained && lowest > kZoomedAccuracy) {
         figure.lines = std::move(lines);
-        figure.y.minimum = (std::ceil(10.0 * lowest) - 1.0) / 10.0;
+        figure.y.minimum = (std::ceil(10.0 * lowest) - 1.0) / 10.0;  // The next lower multiple of 10 %.
     }
+}
+
+/// Returns the title of a chart of \p subject, which says what its lines and bands are.
+LocalizedText titleOverSeeds(const TextArgument& subject, int seeds)
+{
+    if (seeds >= kMinSeedsForClaim) {
+        return {GOSSIP_TEXT("%1 (mean and 95 % confidence interval over seeds)"), {subject}};
+    }
+    if (seeds > 1) {
+        return {GOSSIP_TEXT("%1 (mean over seeds)"), {subject}};
+    }
+    return {"%1", {subject}};
 }
 
 }  // namespace
@@ -217,19 +242,18 @@ std::string curveMetricTitle(CurveMetric metric, Metric score)
 LineFigure curveFigure(const CurveSet& curves, CurveMetric metric, CurveAxis axis)
 {
     const std::string name = curveMetricTitle(metric, curves.metric);
-    LineFigure figure{
-        .title = {}, .x = curveAxisOf(curves, axis), .y = {{name, {}}, metric == CurveMetric::accuracy}, .lines = {}};
+    LineFigure figure{.title = {},
+                      .x = curveAxisOf(curves, axis),
+                      .y = {.title = {name, {}}, .isPercent = metric == CurveMetric::accuracy},
+                      .lines = {}};
     int seeds = 0;
     for (const CurveGroup& group : curves.groups) {
         figure.lines.push_back({.name = group.name, .points = meanCurve(group, metric, axis)});
         seeds = std::max(seeds, int(group.seeds.size()));
     }
     styleCurves(curves.groups, figure.lines);
-    figure.title = {
-        seeds >= kMinSeedsForClaim ? GOSSIP_TEXT("%1 (mean and 95 % confidence interval over seeds)")
-        : seeds > 1                ? GOSSIP_TEXT("%1 (mean over seeds)")
-                                   : "%1",
-        {translatable(metric == CurveMetric::consensusDistance ? GOSSIP_TEXT("Parameter divergence") : name)}};
+    const std::string subject = metric == CurveMetric::consensusDistance ? GOSSIP_TEXT("Parameter divergence") : name;
+    figure.title = titleOverSeeds(translatable(subject), seeds);
     if (metric == CurveMetric::accuracy && curves.targetAccuracy > 0.0) {
         figure.targetLine = {targetAccuracyLabel(curves.targetAccuracy), curves.targetAccuracy};
     }

@@ -19,7 +19,7 @@ enum class CurveAxis { time, traffic };
 struct CurveGroup {
     LocalizedText name;
     std::string protocol;
-    std::vector<std::vector<CurvePoint>> seeds;
+    std::vector<std::vector<CurvePoint>> seeds;  ///< One curve per seed.
 };
 
 /// The curves that one chart compares.
@@ -34,6 +34,7 @@ struct CurveSet {
 /// The result covers only the range that all seeds cover, because a mean of the longer runs alone would be biased.
 std::vector<Point> meanCurve(const CurveGroup& group, CurveMetric metric, CurveAxis axis);
 
+/// Returns the curve that shows \p quality over the course of a run.
 CurveMetric curveMetricOf(Quality quality);
 
 /// Returns the translatable name of \p metric. The accuracy is named after \p score.

@@ -18,7 +18,7 @@ std::size_t firstPatternOf(ProtocolFamily family)
         return 2;
     case ProtocolFamily::localSgd:
         return 3;
-    case ProtocolFamily::isolated:
+    case ProtocolFamily::localOnly:
         return 4;
     case ProtocolFamily::server:
         return 5;

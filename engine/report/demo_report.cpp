@@ -15,38 +15,68 @@ namespace {
 TextArgument racerName(const MeasuredRaces::Racer& racer)
 {
     // Beside "Local SGD" and "GoSGD", a third name with "SGD" would be hard to tell apart.
-    return racer.protocol == "allreduce" ? translatable(GOSSIP_TEXT("All-reduce")) : protocolLabel(racer.protocol);
+    if (racer.protocol == "allreduce") {
+        return translatable(GOSSIP_TEXT("All-reduce"));
+    }
+    return protocolLabel(racer.protocol);
+}
+
+/// The verdict on update gossip against one rival, from the worst to the best.
+enum class GossipVerdict { lost, undecided, won };
+
+GossipVerdict verdictAgainst(const MeasuredRaces::Rival& rival)
+{
+    if (rival.winner.empty()) {
+        return GossipVerdict::undecided;
+    }
+    return rival.winner == rival.protocol ? GossipVerdict::lost : GossipVerdict::won;
+}
+
+/// Compares the errors of training alone and together, as soon as both are known.
+LocalizedText demoErrorsText(const std::optional<DemoErrors>& alone, const std::optional<DemoErrors>& together)
+{
+    if (!alone || !together) {
+        return {GOSSIP_TEXT("The factories are still training…"), {}};
+    }
+    return {GOSSIP_TEXT("Defects taken for good: %1 alone, %2 together, out of %5. False alarms: %3 and %4."),
+            {formatPercent(alone->missed), formatPercent(together->missed), formatPercent(alone->falseAlarms),
+             formatPercent(together->falseAlarms), formatCount(together->defects)}};
 }
 
 }  // namespace
 
 LocalizedText raceHeadline(const MeasuredRaces& races)
 {
-    const auto lead = [](const MeasuredRaces::Rival& rival) {
-        return rival.winner.empty() ? 0 : rival.winner == rival.protocol ? -1 : 1;
-    };
-    const auto [weaker, stronger] = std::ranges::minmax(races.allReduce, races.localSgd, std::greater(), lead);
+    // The weaker rival is the one against which gossip did better. After equal verdicts, it is all-reduce.
+    const auto [weaker, stronger] =
+        std::ranges::minmax(races.allReduce, races.localSgd, std::greater(), verdictAgainst);
     const std::string loss = formatCompactPercent(races.typicalRace.scenario().network.loss);
-    if (lead(stronger) < 0) {
+    if (verdictAgainst(stronger) == GossipVerdict::lost) {
         return {GOSSIP_TEXT("At %1 message loss, update gossip loses to %2."), {loss, racerName(stronger)}};
     }
-    return {lead(stronger) > 0 ? GOSSIP_TEXT("At %1 message loss, update gossip beats %2 and %3.")
-            : lead(weaker) > 0 ? GOSSIP_TEXT("At %1 message loss, update gossip beats %2 but not %3.")
-                               : GOSSIP_TEXT("At %1 message loss, update gossip does not beat %2 or %3."),
-            {loss, racerName(weaker), racerName(stronger)}};
+    const std::vector<TextArgument> arguments{loss, racerName(weaker), racerName(stronger)};
+    if (verdictAgainst(stronger) == GossipVerdict::won) {
+        return {GOSSIP_TEXT("At %1 message loss, update gossip beats %2 and %3."), arguments};
+    }
+    if (verdictAgainst(weaker) == GossipVerdict::won) {
+        return {GOSSIP_TEXT("At %1 message loss, update gossip beats %2 but not %3."), arguments};
+    }
+    return {GOSSIP_TEXT("At %1 message loss, update gossip does not beat %2 or %3."), arguments};
 }
 
 LocalizedText raceCause(const MeasuredRaces& races)
 {
-    return {races.typicalRace.scenario().network.loss > 0.0
-                ? GOSSIP_TEXT("All-reduce waits for the others at every step, so lost messages slow it most. Local SGD "
-                              "waits only now and then.")
-                : GOSSIP_TEXT("All-reduce still waits at every step, but needs fewer steps. Its small lead over update "
-                              "gossip may be chance."),
+    if (races.typicalRace.scenario().network.loss > 0.0) {
+        return {GOSSIP_TEXT("All-reduce waits for the others at every step, so lost messages slow it most. Local SGD "
+                            "waits only now and then."),
+                {}};
+    }
+    return {GOSSIP_TEXT("All-reduce still waits at every step, but needs fewer steps. Its small lead over update "
+                        "gossip may be chance."),
             {}};
 }
 
-LocalizedText raceTally(const MeasuredRaces& races)
+LocalizedText raceWinCounts(const MeasuredRaces& races)
 {
     const auto against = [&races](const MeasuredRaces::Rival& rival) {
         return LocalizedText{GOSSIP_TEXT("won %2, lost %3 and tied %4 against %1"),
@@ -82,11 +112,18 @@ LineFigure measuredRacesFigure(const MeasuredRaces& races)
             racer.protocol == races.goSgd.protocol ? ColorRole::resting : colorRoleOf(racer.protocol);
         const double arrivalS = racer.timeToTargetS();
         const LocalizedText time{GOSSIP_TEXT("%1 s"), {formatFixed(arrivalS, 1)}};
-        figure.lines.push_back({{}, color, {{arrivalS, 0.0}, {arrivalS, 100.0 * target}}, {2, 2}, 0.8});
-        figure.lines.push_back({{GOSSIP_TEXT("%1: %2"), {racerName(racer), time}}, color, {}, {}, 1.8});
+        const Line arrivalMark{.name = {},
+                               .colorRole = color,
+                               .points = {{arrivalS, 0.0}, {arrivalS, 100.0 * target}},
+                               .dashes = {2, 2},
+                               .width = 0.8};
+        Line curve{
+            .name = {GOSSIP_TEXT("%1: %2"), {racerName(racer), time}}, .colorRole = color, .points = {}, .width = 1.8};
         for (const auto& [timeS, accuracy] : racer.curve) {
-            figure.lines.back().points.push_back({timeS, 100.0 * accuracy});
+            curve.points.push_back({timeS, 100.0 * accuracy});
         }
+        figure.lines.push_back(arrivalMark);
+        figure.lines.push_back(curve);
     }
     return figure;
 }
@@ -97,23 +134,20 @@ DemoSummary demoSummary(const DemoRaces& races, const std::optional<DemoErrors>&
     const auto item = [](const char* heading, const char* text) {
         return DemoSummary::Item{{heading, {}}, {text, {}}};
     };
-    LocalizedText errors{GOSSIP_TEXT("The factories are still training…"), {}};
-    if (alone && together) {
-        errors = {GOSSIP_TEXT("Defects taken for good: %1 alone, %2 together, out of %5. False alarms: %3 and %4."),
-                  {formatPercent(alone->missed), formatPercent(together->missed), formatPercent(alone->falseAlarms),
-                   formatPercent(together->falseAlarms), formatCount(together->defects)}};
-    }
     DemoSummary summary{
-        {GOSSIP_TEXT("Gossip shares what the factories know, but not their images."), {}},
-        {GOSSIP_TEXT("These numbers come from synthetic images. Real ones are harder, so try your own."), {}},
-        {{}, {GOSSIP_TEXT("The images stay here"), {}}, {GOSSIP_TEXT("Only learning travels"), {}}},
-        {}};
+        .headline = {GOSSIP_TEXT("Gossip shares what the factories know, but not their images."), {}},
+        .explanation = {GOSSIP_TEXT("These numbers come from synthetic images. Real ones are harder, so try your own."),
+                        {}},
+        .drawing = {.sites = {},
+                    .siteCaption = {GOSSIP_TEXT("The images stay here"), {}},
+                    .linkCaption = {GOSSIP_TEXT("Only learning travels"), {}}},
+        .lists = {}};
     for (std::size_t i = 0; i < summary.drawing.sites.size(); ++i) {
         summary.drawing.sites[i] = {GOSSIP_TEXT("PC of Factory %1"), {std::string(1, char('A' + i))}};
     }
     summary.lists[0] = {
         {GOSSIP_TEXT("What gossip is for"), {}},
-        {{{GOSSIP_TEXT("Shared knowledge."), {}}, errors},
+        {{{GOSSIP_TEXT("Shared knowledge."), {}}, demoErrorsText(alone, together)},
          item(GOSSIP_TEXT("No images moved."), GOSSIP_TEXT("The PCs send only what their models have learned.")),
          item(GOSSIP_TEXT("No server."), GOSSIP_TEXT("One ordinary PC per factory is enough, without a GPU.")),
          {{GOSSIP_TEXT("No waiting."), {}}, raceHeadline(races.withLoss)}}};

@@ -13,11 +13,11 @@ namespace gossip::report {
 
 /// Returns the verdicts on update gossip against each of its rivals.
 LocalizedText raceHeadline(const MeasuredRaces& races);
-/// Returns why they ended so, in words for people who do not know the protocols.
+/// Explains the outcome of the races, in words for people who do not know the protocols.
 LocalizedText raceCause(const MeasuredRaces& races);
 /// Returns how many races update gossip won against each rival.
-LocalizedText raceTally(const MeasuredRaces& races);
-/// Returns the network, and what the protocols send.
+LocalizedText raceWinCounts(const MeasuredRaces& races);
+/// Describes the network, and what the protocols send.
 LocalizedText raceConditions(const MeasuredRaces& races);
 /// Returns the accuracy in percent over the mean seconds that it takes, with one line per protocol.
 LineFigure measuredRacesFigure(const MeasuredRaces& races);
@@ -38,6 +38,7 @@ struct DemoSummary {
     std::array<List, 2> lists;  ///< What gossip is for, and what it is not for.
 };
 
+/// Returns the texts of the last scene.
 /// \param alone, together  Nullopt while they are still being measured.
 DemoSummary demoSummary(const DemoRaces& races, const std::optional<DemoErrors>& alone,
                         const std::optional<DemoErrors>& together);

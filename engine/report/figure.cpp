@@ -1,12 +1,35 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/report/figure.h"
 
-#include "engine/report/report_format.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
 
 #include <algorithm>
 #include <cmath>
 
 namespace gossip::report {
+
+ColorRole colorRoleOf(const std::string& protocol)
+{
+    const ProtocolInfo* info = findProtocol(protocol);
+    if (info == nullptr) {
+        return ColorRole::gossip;
+    }
+    switch (info->family) {
+    case ProtocolFamily::gossip:
+        return ColorRole::gossip;
+    case ProtocolFamily::allReduce:
+        return ColorRole::allReduce;
+    case ProtocolFamily::localSgd:
+        return ColorRole::localSgd;
+    case ProtocolFamily::server:
+        return ColorRole::server;
+    case ProtocolFamily::localOnly:
+        return ColorRole::localOnly;
+    case ProtocolFamily::centralized:
+        return ColorRole::centralized;
+    }
+    return ColorRole::ink;
+}
 
 double sharePosition(double from, double to, double value)
 {
@@ -15,20 +38,10 @@ double sharePosition(double from, double to, double value)
     const bool isWide = low > 0.0 && std::max(from, to) > kWideRatio * low;
     const auto placeOf = [isWide](double each) { return isWide ? std::log(each) : each; };
     const double width = placeOf(to) - placeOf(from);
-    return width == 0.0 ? 1.0 : (placeOf(value) - placeOf(from)) / width;
-}
-
-std::vector<Point> downsamplePoints(const std::vector<Point>& points)
-{
-    constexpr std::size_t kMaxLinePoints = 400;
-    const std::size_t stride = points.size() / kMaxLinePoints + 1;
-    std::vector<Point> kept;
-    for (std::size_t i = 0; i < points.size(); ++i) {
-        if (i % stride == 0 || i + 1 == points.size()) {
-            kept.push_back(points[i]);
-        }
+    if (width == 0.0) {
+        return 1.0;
     }
-    return kept;
+    return (placeOf(value) - placeOf(from)) / width;
 }
 
 }  // namespace gossip::report

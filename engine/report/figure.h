@@ -23,8 +23,8 @@ enum class ColorRole {
     allReduce,
     localSgd,
     server,
-    isolated,
-    pooled,
+    localOnly,
+    centralized,
     running,
     slow,
     failed,
@@ -97,7 +97,7 @@ struct HeatMap {
         std::optional<double> score = {};  ///< From 0 to 1 (strongest color); nullopt if the cell has no value.
         bool isBest = false;
         bool isMistake = false;  ///< Colors the cell red.
-        int item = -1;
+        int item = -1;           ///< Identifies the cell when the user points at it; -1 if it does not react.
     };
     LocalizedText title;
     LocalizedText rowTitle;     ///< Title of the row axis.

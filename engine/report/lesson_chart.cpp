@@ -11,7 +11,8 @@ namespace gossip::report {
 ColorRole lessonStepColor(const std::vector<LessonStep>& steps, std::size_t index)
 {
     std::vector colors = {ColorRole::gossip, ColorRole::allReduce, ColorRole::localSgd,
-                          ColorRole::server, ColorRole::isolated,  ColorRole::pooled};
+                          ColorRole::server, ColorRole::localOnly, ColorRole::centralized};
+    // Step i gets colors[i], so each step moves its protocol's color there, unless an earlier step has taken it.
     for (std::size_t i = 0; i <= index && i < colors.size(); ++i) {
         const auto next = colors.begin() + std::ptrdiff_t(i);
         const auto own = std::find(next, colors.end(), colorRoleOf(steps[i].scenario().protocol.id));
@@ -25,10 +26,10 @@ ColorRole lessonStepColor(const std::vector<LessonStep>& steps, std::size_t inde
 Line lessonStepLine(std::size_t index, ColorRole color)
 {
     const std::vector<std::vector<double>> dashes = {{4, 2}, {1, 2}, {4, 2, 1, 2}, {4, 2, 1, 2, 1, 2}};
-    return {{}, color, {}, dashes[index % dashes.size()], 1.1};
+    return {.name = {}, .colorRole = color, .points = {}, .dashes = dashes[index % dashes.size()], .width = 1.1};
 }
 
-std::optional<Axis> lessonCourseAxis(const std::string& metric)
+std::optional<Axis> lessonTimeSeriesAxis(const std::string& metric)
 {
     static const std::map<std::string, Axis> axes = {
         {lessons::kDifferencesLeft,
@@ -37,7 +38,10 @@ std::optional<Axis> lessonCourseAxis(const std::string& metric)
         {lessons::kProbability, {.title = {GOSSIP_TEXT("Mean gossip probability p [%]"), {}}}},
         {lessons::kStepsDone, {.title = {GOSSIP_TEXT("Share of all possible steps [%]"), {}}}},
         {lessons::kTrafficShare, {.title = {GOSSIP_TEXT("Traffic relative to all-reduce [%]"), {}}}}};
-    return axes.contains(metric) ? std::optional(axes.at(metric)) : std::nullopt;
+    if (!axes.contains(metric)) {
+        return std::nullopt;
+    }
+    return axes.at(metric);
 }
 
 }  // namespace gossip::report

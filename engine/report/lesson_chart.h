@@ -17,7 +17,8 @@ ColorRole lessonStepColor(const std::vector<LessonStep>& steps, std::size_t inde
 /// Returns the style of a step's curve among the others. Neighbors differ in their dashes as well as in color.
 Line lessonStepLine(std::size_t index, ColorRole color);
 
-/// Returns the axis for a metric of lessonCourse() in percent, or nullopt if the metric is read from the accuracy.
-std::optional<Axis> lessonCourseAxis(const std::string& metric);
+/// Returns the axis for a metric of lessonTimeSeriesAt() in percent, or nullopt if the metric is read from the
+/// accuracy.
+std::optional<Axis> lessonTimeSeriesAxis(const std::string& metric);
 
 }  // namespace gossip::report

@@ -8,7 +8,7 @@
 #include "engine/report/report_format.h"
 #include "engine/report/sections.h"
 #include "engine/report/sites_result.h"
-#include "engine/report/study_report.h"
+#include "engine/report/study/study_report.h"
 #include "engine/run/folder/cluster_result_text.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/metrics/derived_metrics.h"
@@ -36,12 +36,18 @@ std::string modificationDateOf(const std::string& folder, const char* name)
 {
     std::error_code failed;
     const auto written = std::filesystem::last_write_time(std::filesystem::path(folder) / name, failed);
-    return failed ? std::string() : formatLocalDate(std::chrono::file_clock::to_sys(written));
+    if (failed) {
+        return std::string();
+    }
+    return formatLocalDate(std::chrono::file_clock::to_sys(written));
 }
 
 TextByLanguage titleOf(const Scenario& scenario)
 {
-    return scenario.title.empty() ? TextByLanguage{{"en", scenario.name}} : scenario.title;
+    if (scenario.title.empty()) {
+        return TextByLanguage{{"en", scenario.name}};
+    }
+    return scenario.title;
 }
 
 bool isSynthetic(const Scenario& scenario)
@@ -51,7 +57,19 @@ bool isSynthetic(const Scenario& scenario)
 
 LocalizedText markedIfSynthetic(const LocalizedText& kind, const Scenario& scenario)
 {
-    return isSynthetic(scenario) ? LocalizedText{GOSSIP_TEXT("%1 (synthetic data)"), {kind}} : kind;
+    if (isSynthetic(scenario)) {
+        return LocalizedText{GOSSIP_TEXT("%1 (synthetic data)"), {kind}};
+    }
+    return kind;
+}
+
+/// Names the dataset. Of a user's data, it gives only the file name, because the folders are private.
+LocalizedText datasetCaption(const Scenario& scenario)
+{
+    if (scenario.dataset.path.empty()) {
+        return localizedName(translatable(datasets::labelOf(scenario.dataset)));
+    }
+    return verbatim(std::filesystem::path(scenario.dataset.path).filename().string());
 }
 
 /// Names the dataset and the model for the caption of a chart, except those that one of \p variedKeys changes.
@@ -62,14 +80,11 @@ std::vector<LocalizedText> dataAndModelLabels(const Scenario& scenario, const st
                std::ranges::none_of(variedKeys, [&key](const std::string& varied) { return key.starts_with(varied); });
     };
     std::vector<LocalizedText> labels;
-    if (isShared("dataset.id") && isShared("dataset.path")) {  // Only the file name: the user's folders are private.
-        const std::string& path = scenario.dataset.path;
-        labels.push_back({"%1",
-                          {path.empty() ? translatable(datasets::labelOf(scenario.dataset))
-                                        : TextArgument(std::filesystem::path(path).filename().string())}});
+    if (isShared("dataset.id") && isShared("dataset.path")) {
+        labels.push_back(datasetCaption(scenario));
     }
-    if (isShared("model.id") && isShared("model.layers") && isShared("model.backbone") &&
-        !(scenario.model.id.empty() && scenario.model.backbone.empty())) {
+    const bool hasModelName = !scenario.model.id.empty() || !scenario.model.backbone.empty();
+    if (hasModelName && isShared("model.id") && isShared("model.layers") && isShared("model.backbone")) {
         labels.push_back(modelLabel(scenario.model));
     }
     return labels;
@@ -87,6 +102,7 @@ Scenario scenarioAsRun(const RunFiles& files)
     return scenario;
 }
 
+/// Returns the shell command that repeats the run in its folder, including the faults that were injected by hand.
 std::string repeatCommand(const Scenario& asRun, const RunFiles& files)
 {
     const std::string subcommand = startSubcommand(asRun);
@@ -103,15 +119,19 @@ std::string repeatCommand(const Scenario& asRun, const RunFiles& files)
 
 std::optional<double> stoppedAtS(const RunFiles& files)
 {
-    const bool wasStopped = files.summary && files.summary->outcome == RunState::stopped;
-    return wasStopped ? std::optional(files.summary->final.metrics.timeS) : std::nullopt;
+    if (!files.summary || files.summary->outcome != RunState::stopped) {
+        return std::nullopt;
+    }
+    return files.summary->final.metrics.timeS;
 }
 
 std::vector<LocalizedText> warningsOf(const RunReportData& run)
 {
     std::vector<LocalizedText> warnings;
-    if (const auto partial = run.clusterResult ? partialModelWarning(*run.clusterResult) : std::nullopt) {
-        warnings.push_back(*partial);
+    if (run.clusterResult) {
+        if (const std::optional<LocalizedText> partial = partialModelWarning(*run.clusterResult)) {
+            warnings.push_back(*partial);
+        }
     }
     for (const RunWarning warning : run.summary.warnings) {
         warnings.push_back(describeWarning(warning, run.scenario(), run.summary));
@@ -190,10 +210,9 @@ std::vector<Table::Row> variantSettingRows(const ComparisonResult& result)
     for (std::size_t i = 0; i < settings.size(); ++i) {
         const VariantResult& variant = result.variants[i];
         for (const EffectiveSetting& setting : settings[i]) {
-            rows.push_back(
-                {{{GOSSIP_TEXT("%1: %2"), {variant.name, settingLabel(variant.variant.protocol, setting.key)}},
-                  valueLabel(setting.key, setting.value),
-                  verbatim(setting.key)}});
+            const LocalizedText name{GOSSIP_TEXT("%1: %2"),
+                                     {variant.name, settingLabel(variant.variant.protocol, setting.key)}};
+            rows.push_back({{name, valueLabel(setting.key, setting.value), verbatim(setting.key)}});
         }
     }
     return rows;
@@ -215,6 +234,46 @@ LocalizedText comparisonQuestion(const ComparisonResult& result)
     return {GOSSIP_TEXT("Which variant gives the smallest consensus distance?"), {}};
 }
 
+Section comparisonResultsSection(const ComparisonResult& result, const std::vector<FaultSpan>& faults)
+{
+    Section section{{GOSSIP_TEXT("Results"), {}}, {variantTable(result)}};
+    addParagraph(section.blocks, Paragraph::Kind::note, result.notes);
+    for (Figure& figure : variantFigures(result, faults)) {
+        section.blocks.emplace_back(FigureRow{{std::move(figure)}});
+    }
+    return section;
+}
+
+/// Appends the text of each rule once, even if several variants run it.
+void addVariantRuleSections(Blocks& blocks, const ComparisonResult& result)
+{
+    std::set<std::string> shownRules;
+    for (const VariantResult& variant : result.variants) {
+        const ProtocolSpec protocol = trialScenario(result.plan, variant.firstRun)->protocol;
+        const bool isNew = shownRules.insert(variant.variant.name + '\n' + protocol.script).second;
+        if (isNew) {
+            addSection(blocks, ruleSection({GOSSIP_TEXT("Rule: %1"), {variant.name}}, protocol));
+        }
+    }
+}
+
+/// Lists the settings, and the environment of \p featuredRun if its folder could be read.
+Section comparisonSettingsSection(const ComparisonResult& result, const Scenario& scenario,
+                                  const Result<RunReportData>& featuredRun)
+{
+    ReproductionInfo reproduction{.scenario = scenario,
+                                  .versions = {},
+                                  .machine = {},
+                                  .commandLine = "gossiplab-cli compare experiment.json",
+                                  .isSingleProtocol = false,
+                                  .variantRows = variantSettingRows(result)};
+    if (featuredRun) {
+        reproduction.versions = featuredRun->files.versions;
+        reproduction.machine = featuredRun->files.machine;
+    }
+    return settingsSection(reproduction);
+}
+
 Document buildComparisonReport(const ComparisonResult& result, const std::string& folder)
 {
     const ComparisonPlan& plan = result.plan;
@@ -233,7 +292,9 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     document.chartContext = dataAndModelLabels(scenario, plan.keys);
     std::vector<LocalizedText> warnings = variantWarnings(result);
     const Result<RunReportData> run = readRun(trialFolder(folder, featured.firstRun));
+    std::vector<FaultSpan> faults;
     if (run) {
+        faults = run->faultSpans;
         warnings.insert(warnings.end(), run->files.readWarnings.begin(), run->files.readWarnings.end());
     }
     if (!result.isComplete) {
@@ -249,25 +310,9 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     addParagraph(blocks, Paragraph::Kind::headline, {result.verdict});
     blocks.emplace_back(Description{scenario.description});
 
-    Section results{{GOSSIP_TEXT("Results"), {}}, {variantTable(result)}};
-    addParagraph(results.blocks, Paragraph::Kind::note, result.notes);
-    for (Figure& figure : variantFigures(result, run ? run->faultSpans : std::vector<FaultSpan>())) {
-        results.blocks.emplace_back(FigureRow{{std::move(figure)}});
-    }
-    addSection(blocks, results);
-    std::set<std::string> shownRules;
-    for (const VariantResult& variant : result.variants) {
-        const ProtocolSpec protocol = trialScenario(plan, variant.firstRun)->protocol;
-        if (shownRules.insert(variant.variant.name + '\n' + protocol.script).second) {
-            addSection(blocks, ruleSection({GOSSIP_TEXT("Rule: %1"), {variant.name}}, protocol));
-        }
-    }
-    addSection(blocks, settingsSection({.scenario = scenario,
-                                        .versions = run ? run->files.versions : "",
-                                        .machine = run ? run->files.machine : "",
-                                        .commandLine = "gossiplab-cli compare experiment.json",
-                                        .isSingleProtocol = false,
-                                        .variantRows = variantSettingRows(result)}));
+    addSection(blocks, comparisonResultsSection(result, faults));
+    addVariantRuleSections(blocks, result);
+    addSection(blocks, comparisonSettingsSection(result, scenario, run));
     addSection(blocks, limitationsSection({.scenario = scenario,
                                            .run = run ? &*run : nullptr,
                                            .seeds = std::max(1, featured.runs),
@@ -299,13 +344,17 @@ Result<Document> buildReport(const std::string& folder, const StudyReportOptions
 {
     if (isStudyFolder(folder)) {
         GOSSIP_TRY_ASSIGN(const Study study, readStudyAtPrices(folder, options.prices));
-        return buildStudyReport(study, options.hasImages ? readStudyImages(folder) : StudyImages(), options);
+        StudyImages images;
+        if (options.hasImages) {
+            images = readStudyImages(folder);
+        }
+        return buildStudyReport(study, images, options);
     }
     if (isComparisonFolder(folder)) {
-        const Result<ComparisonResult> result = readComparisonResult(folder);
-        return result ? Result<Document>(buildComparisonReport(*result, folder)) : result.error();
+        GOSSIP_TRY_ASSIGN(const ComparisonResult result, readComparisonResult(folder));
+        return buildComparisonReport(result, folder);
     }
-    GOSSIP_TRY_ASSIGN(RunReportData run, readRun(folder));
+    GOSSIP_TRY_ASSIGN(const RunReportData run, readRun(folder));
     return buildRunReport(run);
 }
 

@@ -4,9 +4,9 @@
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/report/blocks.h"
+#include "engine/report/study/study_page.h"
 #include "engine/study/prices.h"
 #include "engine/study/study_folder.h"
-#include "engine/study/study_page.h"
 
 #include <optional>
 #include <string>

@@ -18,7 +18,10 @@ namespace {
 
 TextArgument replicaName(const Scenario& scenario, int replica)
 {
-    return replica == kServerReplica ? translatable(GOSSIP_TEXT("Server")) : scenario.workerName(replica);
+    if (replica == kServerReplica) {
+        return translatable(GOSSIP_TEXT("Server"));
+    }
+    return scenario.workerName(replica);
 }
 
 /// Formats replica names as "2, 5". A long list is cut short and followed by its length.
@@ -30,9 +33,15 @@ TextArgument formatReplicaNames(const std::vector<int>& replicas, const Scenario
     constexpr std::size_t kShown = 4;
     std::string names;
     for (std::size_t i = 0; i < std::min(replicas.size(), kShown); ++i) {
-        names += (i == 0 ? "" : ", ") + replicaName(scenario, replicas[i]).text;
+        if (i > 0) {
+            names += ", ";
+        }
+        names += replicaName(scenario, replicas[i]).text;
     }
-    return replicas.size() > kShown ? names + " … (" + std::to_string(replicas.size()) + ")" : names;
+    if (replicas.size() > kShown) {
+        names += " … (" + std::to_string(replicas.size()) + ")";
+    }
+    return names;
 }
 
 /// Lists the values that \p fault gives to links, such as "latency 20 ms, message loss 5 %".
@@ -40,7 +49,11 @@ LocalizedText linkSettingsText(const Fault& fault)
 {
     LocalizedText all;
     const auto add = [&all](const LocalizedText& setting) {
-        all = all.text.empty() ? setting : LocalizedText{GOSSIP_TEXT("%1, %2"), {all, setting}};
+        if (all.text.empty()) {
+            all = setting;
+        } else {
+            all = {GOSSIP_TEXT("%1, %2"), {all, setting}};
+        }
     };
     if (fault.latencyMs) {
         add({GOSSIP_TEXT("latency %1 ms"), {formatSignificant(*fault.latencyMs, 5)}});
@@ -63,10 +76,10 @@ LocalizedText linkSettingsText(const Fault& fault)
 
 LocalizedText verbatim(std::string text)
 {
-    return nameMessage(std::move(text));
+    return localizedName(std::move(text));
 }
 
-LocalizedText nameMessage(TextArgument name)
+LocalizedText localizedName(TextArgument name)
 {
     return {"%1", {std::move(name)}};
 }
@@ -81,12 +94,12 @@ LocalizedText percentOrDash(std::optional<double> share)
     return verbatim(share ? formatPercent(*share) : "–");
 }
 
-LocalizedText secondsMessage(double seconds, double resolutionS)
+LocalizedText localizedSeconds(double seconds, double resolutionS)
 {
     return {GOSSIP_TEXT("%1 s"), {formatSeconds(seconds, resolutionS)}};
 }
 
-LocalizedText bytesMessage(double bytes)
+LocalizedText localizedBytes(double bytes)
 {
     return verbatim(formatBytes(bytes));
 }
@@ -100,30 +113,26 @@ std::string formatLocalDate(std::chrono::system_clock::time_point time)
     return isValid ? text : "";
 }
 
-ColorRole colorRoleOf(const std::string& protocol)
+std::vector<Point> downsamplePoints(const std::vector<Point>& points)
 {
-    const ProtocolInfo* info = findProtocol(protocol);
-    switch (info != nullptr ? info->family : ProtocolFamily::gossip) {
-    case ProtocolFamily::gossip:
-        return ColorRole::gossip;
-    case ProtocolFamily::allReduce:
-        return ColorRole::allReduce;
-    case ProtocolFamily::localSgd:
-        return ColorRole::localSgd;
-    case ProtocolFamily::server:
-        return ColorRole::server;
-    case ProtocolFamily::isolated:
-        return ColorRole::isolated;
-    case ProtocolFamily::pooled:
-        return ColorRole::pooled;
+    constexpr std::size_t kMaxLinePoints = 400;
+    const std::size_t stride = points.size() / kMaxLinePoints + 1;
+    std::vector<Point> kept;
+    for (std::size_t i = 0; i < points.size(); ++i) {
+        if (i % stride == 0 || i + 1 == points.size()) {
+            kept.push_back(points[i]);
+        }
     }
-    return ColorRole::ink;
+    return kept;
 }
 
 TextArgument protocolLabel(const std::string& protocol)
 {
     const ProtocolInfo* info = findProtocol(protocol);
-    return info != nullptr ? translatable(info->label) : protocol;
+    if (info == nullptr) {
+        return protocol;
+    }
+    return translatable(info->label);
 }
 
 TextArgument classLabel(const std::string& name, bool isBuiltIn)
@@ -134,9 +143,10 @@ TextArgument classLabel(const std::string& name, bool isBuiltIn)
 LocalizedText faultLabel(const Fault& fault, const Scenario& scenario)
 {
     const FaultKindInfo& info = faultKindInfo(fault.kind);
-    return {info.texts.band,
-            {info.takes(FaultField::probability) ? TextArgument(formatCompactPercent(fault.probability))
-                                                 : formatReplicaNames(fault.workers, scenario)}};
+    if (info.takes(FaultField::probability)) {
+        return {info.texts.band, {formatCompactPercent(fault.probability)}};
+    }
+    return {info.texts.band, {formatReplicaNames(fault.workers, scenario)}};
 }
 
 LocalizedText describeFault(const Fault& fault, Event::Phase phase)
@@ -156,7 +166,7 @@ LocalizedText describeFault(const Fault& fault, Event::Phase phase)
 LocalizedText faultTargets(const Fault& fault, const Scenario& scenario)
 {
     if (!fault.workers.empty()) {
-        return nameMessage(formatReplicaNames(fault.workers, scenario));
+        return localizedName(formatReplicaNames(fault.workers, scenario));
     }
     if (fault.from != kNoReplica) {
         return {"%1 → %2", {formatReplicaNames({fault.from}, scenario), formatReplicaNames({fault.to}, scenario)}};
@@ -165,36 +175,52 @@ LocalizedText faultTargets(const Fault& fault, const Scenario& scenario)
         return {GOSSIP_TEXT("all"), {}};
     }
     constexpr std::size_t kMaxSides = 4;
-    LocalizedText sides = nameMessage(formatReplicaNames(fault.groups.front(), scenario));
+    LocalizedText sides = localizedName(formatReplicaNames(fault.groups.front(), scenario));
     for (std::size_t i = 1; i < std::min(fault.groups.size(), kMaxSides); ++i) {
         sides = {"%1 | %2", {sides, formatReplicaNames(fault.groups[i], scenario)}};
     }
-    return fault.groups.size() > kMaxSides ? LocalizedText{"%1 | …", {sides}} : sides;
+    if (fault.groups.size() > kMaxSides) {
+        return {"%1 | …", {sides}};
+    }
+    return sides;
 }
 
 ColorRole colorRoleOf(FaultKind kind)
 {
-    const FaultStyle style = faultKindInfo(kind).style;
-    return style == FaultStyle::failure ? ColorRole::failed
-           : style == FaultStyle::cut   ? ColorRole::cut
-                                        : ColorRole::slow;
+    switch (faultKindInfo(kind).style) {
+    case FaultStyle::failure:
+        return ColorRole::failed;
+    case FaultStyle::cut:
+        return ColorRole::cut;
+    case FaultStyle::neutral:
+    case FaultStyle::slowdown:
+        break;
+    }
+    return ColorRole::slow;
 }
 
 std::string clockName(const Scenario& scenario)
 {
-    return scenario.clock == Clock::simulated     ? GOSSIP_TEXT("simulated time")
-           : scenario.clock == Clock::distributed ? GOSSIP_TEXT("real time on several PCs")
-                                                  : GOSSIP_TEXT("real time on one PC");
+    switch (scenario.clock) {
+    case Clock::simulated:
+        return GOSSIP_TEXT("simulated time");
+    case Clock::distributed:
+        return GOSSIP_TEXT("real time on several PCs");
+    case Clock::live:
+        break;
+    }
+    return GOSSIP_TEXT("real time on one PC");
 }
 
 Axis timeAxis(const Scenario& scenario)
 {
-    return {{scenario.clock == Clock::simulated ? GOSSIP_TEXT("Simulated time [s]") : GOSSIP_TEXT("Time [s]"), {}}};
+    return {.title = {scenario.clock == Clock::simulated ? GOSSIP_TEXT("Simulated time [s]") : GOSSIP_TEXT("Time [s]"),
+                      {}}};
 }
 
 Axis accuracyAxis(const Scenario& scenario)
 {
-    return {{metricTitle(scenario.evaluation.metric), {}}, true};
+    return {.title = {metricTitle(scenario.evaluation.metric), {}}, .isPercent = true};
 }
 
 LocalizedText targetAccuracyLabel(double target)

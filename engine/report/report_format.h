@@ -16,12 +16,12 @@ namespace gossip::report {
 /// Wraps text that must not be translated, such as a number or a name given by the user.
 LocalizedText verbatim(std::string text);
 /// Wraps a name, which is translated only if it is marked as translatable.
-LocalizedText nameMessage(TextArgument name);
+LocalizedText localizedName(TextArgument name);
 
-std::string formatPercentRange(double low, double high);           ///< "82.8–86.0 %"
-LocalizedText percentOrDash(std::optional<double> share);          ///< "84.4 %" or "–"
-LocalizedText secondsMessage(double seconds, double resolutionS);  ///< "2.4 s"; see formatSeconds().
-LocalizedText bytesMessage(double bytes);                          ///< "47.0 MB"
+std::string formatPercentRange(double low, double high);             ///< "82.8–86.0 %"
+LocalizedText percentOrDash(std::optional<double> share);            ///< "84.4 %" or "–"
+LocalizedText localizedSeconds(double seconds, double resolutionS);  ///< "2.4 s"; see formatSeconds().
+LocalizedText localizedBytes(double bytes);                          ///< "47.0 MB"
 
 /// Returns the date in this computer's time zone, such as "2026-12-22".
 std::string formatLocalDate(std::chrono::system_clock::time_point time);
@@ -29,6 +29,7 @@ std::string formatLocalDate(std::chrono::system_clock::time_point time);
 /// Keeps at most about 400 evenly spaced points, including the last. More cannot be told apart in a chart.
 std::vector<Point> downsamplePoints(const std::vector<Point>& points);
 
+/// Returns the translatable name of the protocol with this ID, or the ID itself if it is unknown.
 TextArgument protocolLabel(const std::string& protocol);
 /// Returns a class name, which is translatable only if it belongs to a built-in dataset.
 TextArgument classLabel(const std::string& name, bool isBuiltIn);

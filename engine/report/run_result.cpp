@@ -59,7 +59,11 @@ void addRunScore(const Scenario& scenario, const Summary& summary, RankedMetrics
     }
     const std::string value = formatPercent(score->value);
     const LocalizedText name{metricTitle(score->metric), {}};
-    metrics.key.push_back({name, verbatim(value), score->interval ? intervalNote(*score->interval) : LocalizedText()});
+    MetricGroup::Item primary{name, verbatim(value)};
+    if (score->interval) {
+        primary.note = intervalNote(*score->interval);
+    }
+    metrics.key.push_back(primary);
     if (score->otherValue && formatPercent(*score->otherValue) != value) {
         metrics.details.push_back(namedValue(metricTitle(score->otherMetric()),
                                              verbatim(formatPercent(*score->otherValue)),
@@ -67,9 +71,10 @@ void addRunScore(const Scenario& scenario, const Summary& summary, RankedMetrics
     }
     if (score->averaged && effectiveWorkerCount(scenario) > 1) {
         const ProtocolInfo* protocol = findProtocol(scenario.protocol.id);
-        metrics.details.push_back(namedValue(
-            protocol != nullptr && protocol->hasServer ? GOSSIP_TEXT("Server's model") : GOSSIP_TEXT("Averaged model"),
-            verbatim(formatPercent(*score->averaged)), {GOSSIP_TEXT("the model that is exported"), {}}));
+        const bool hasServer = protocol != nullptr && protocol->hasServer;
+        const char* modelName = hasServer ? GOSSIP_TEXT("Server's model") : GOSSIP_TEXT("Averaged model");
+        metrics.details.push_back(namedValue(modelName, verbatim(formatPercent(*score->averaged)),
+                                             {GOSSIP_TEXT("the model that is exported"), {}}));
     }
     if (summary.groupLimit) {
         metrics.details.push_back(namedValue(GOSSIP_TEXT("Single-site limit"),
@@ -92,9 +97,9 @@ void addRunTarget(const Scenario& scenario, const Summary& summary, RankedMetric
     MetricGroup::Item time{name, targetOutcomeText(outcome), {}};
     const double intervalS = evaluationIntervalS(scenario, summary.final.metrics, 0.0);
     if (outcome == TargetOutcome::lost) {
-        time.note = {GOSSIP_TEXT("first reached after %1"), {secondsMessage(*summary.timeToTargetS, intervalS)}};
+        time.note = {GOSSIP_TEXT("first reached after %1"), {localizedSeconds(*summary.timeToTargetS, intervalS)}};
     } else if (outcome == TargetOutcome::reached) {
-        time.value = secondsMessage(*summary.timeToTargetS, intervalS);
+        time.value = localizedSeconds(*summary.timeToTargetS, intervalS);
         time.note = {GOSSIP_TEXT("after %1 sent"), {formatBytes(double(summary.bytesToTarget.value_or(0)))}};
     }
     metrics.key.push_back(std::move(time));
@@ -107,12 +112,15 @@ void addRunTarget(const Scenario& scenario, const Summary& summary, RankedMetric
 /// Adds the worst class, the missed defects and the false alarms.
 void addRunErrors(const Scenario& scenario, const Summary& summary, RankedMetrics& metrics)
 {
-    if (const std::optional<RunScore> score = finalScore(scenario, summary); score && score->worstClass) {
+    const std::optional<RunScore> score = finalScore(scenario, summary);
+    if (score && score->worstClass) {
+        const bool hasSeveralModels = effectiveWorkerCount(scenario) > 1;
+        const bool isBuiltIn = scenario.dataset.path.empty();
+        const LocalizedText note{hasSeveralModels ? GOSSIP_TEXT("recall of “%1” in the local models")
+                                                  : GOSSIP_TEXT("recall of “%1”"),
+                                 {classLabel(score->worstClass->name, isBuiltIn)}};
         metrics.details.push_back(
-            namedValue(GOSSIP_TEXT("Worst class"), verbatim(formatPercent(*score->worstClass->localRecall)),
-                       {effectiveWorkerCount(scenario) > 1 ? GOSSIP_TEXT("recall of “%1” in the local models")
-                                                           : GOSSIP_TEXT("recall of “%1”"),
-                        {classLabel(score->worstClass->name, scenario.dataset.path.empty())}}));
+            namedValue(GOSSIP_TEXT("Worst class"), verbatim(formatPercent(*score->worstClass->localRecall)), note));
     }
     const auto add = [&metrics](const char* name, const std::optional<Proportion>& share) {
         if (share) {
@@ -130,35 +138,53 @@ void addRunErrors(const Scenario& scenario, const Summary& summary, RankedMetric
     }
 }
 
+/// Returns the note on the data sent: the upload that came before it, or its ratio to the traffic of all-reduce. The
+/// note is empty if neither applies.
+LocalizedText dataSentNote(const Scenario& scenario, const Summary& summary)
+{
+    if (summary.dataUpload.bytes > 0) {
+        return {GOSSIP_TEXT("after an upload of %1"), {formatBytes(double(summary.dataUpload.bytes))}};
+    }
+    const MetricsRow& last = summary.final.metrics;
+    const double modelBytes = double(sizeof(float) * summary.modelParameters);
+    double allReduce = 0.0;
+    if (modelBytes > 0.0) {
+        allReduce = allReduceBytes(scenario, scenario.workers.count, modelBytes, last.steps);
+    }
+    const bool hasRatio = scenario.workload == Workload::training && last.bytesSent > 0 && allReduce > 0.0;
+    // Messages that a partition prevents are not a saving.
+    if (!hasRatio || !summary.final.averagedModelAttainable) {
+        return {};
+    }
+    const std::string ratio = formatRatio(double(last.bytesSent) / allReduce);
+    return {ratio.starts_with("1/") ? GOSSIP_TEXT("%1 of all-reduce") : GOSSIP_TEXT("%1 × all-reduce"), {ratio}};
+}
+
+/// Adds a transfer before or after the training, unless it is empty.
+void addExtraTransfer(const char* name, const Transfer& transfer, RankedMetrics& metrics)
+{
+    if (transfer.bytes > 0) {
+        const LocalizedText note{GOSSIP_TEXT("%1 s; calculated, in addition to the data sent"),
+                                 {formatSeconds(transfer.seconds)}};
+        metrics.details.push_back(namedValue(name, localizedBytes(double(transfer.bytes)), note));
+    }
+}
+
 void addRunTraffic(const Scenario& scenario, const Summary& summary, RankedMetrics& metrics)
 {
     const MetricsRow& last = summary.final.metrics;
-    MetricGroup::Item sent = namedValue(GOSSIP_TEXT("Data sent"), bytesMessage(double(last.bytesSent)));
-    const double model = double(sizeof(float) * summary.modelParameters);
-    const double allReduce = model > 0.0 ? allReduceBytes(scenario, scenario.workers.count, model, last.steps) : 0.0;
-    // Messages that a partition prevents are not a saving.
-    if (scenario.workload == Workload::training && last.bytesSent > 0 && allReduce > 0.0 &&
-        summary.final.averagedModelAttainable) {
-        const std::string ratio = formatRatio(double(last.bytesSent) / allReduce);
-        sent.note = {ratio.starts_with("1/") ? GOSSIP_TEXT("%1 of all-reduce") : GOSSIP_TEXT("%1 × all-reduce"),
-                     {ratio}};
-    }
-    if (summary.dataUpload.bytes > 0) {
-        sent.note = {GOSSIP_TEXT("after an upload of %1"), {formatBytes(double(summary.dataUpload.bytes))}};
-    }
-    metrics.key.push_back(std::move(sent));
+    metrics.key.push_back(
+        namedValue(GOSSIP_TEXT("Data sent"), localizedBytes(double(last.bytesSent)), dataSentNote(scenario, summary)));
     metrics.key.push_back(namedValue(GOSSIP_TEXT("Time"), {GOSSIP_TEXT("%1 s"), {formatElapsedSeconds(last.timeS)}},
                                      {scenario.clock == Clock::simulated ? GOSSIP_TEXT("simulated time") : "", {}}));
     if (last.messagesSent > 0) {
         metrics.details.push_back(
             namedValue(GOSSIP_TEXT("Messages delivered"), countOutOf({last.messagesDelivered, last.messagesSent})));
     }
-    if (const Transfer& extra = isPooled(scenario.protocol) ? summary.dataUpload : summary.finalAveraging;
-        extra.bytes > 0) {
-        metrics.details.push_back(namedValue(
-            isPooled(scenario.protocol) ? GOSSIP_TEXT("Data upload") : GOSSIP_TEXT("Final averaging"),
-            bytesMessage(double(extra.bytes)),
-            {GOSSIP_TEXT("%1 s; calculated, in addition to the data sent"), {formatSeconds(extra.seconds)}}));
+    if (isCentralized(scenario.protocol)) {
+        addExtraTransfer(GOSSIP_TEXT("Data upload"), summary.dataUpload, metrics);
+    } else {
+        addExtraTransfer(GOSSIP_TEXT("Final averaging"), summary.finalAveraging, metrics);
     }
 }
 
@@ -172,8 +198,8 @@ void addRunNotes(const Scenario& scenario, const Summary& summary, std::vector<L
                          {std::to_string(summary.unscoredAttackers)}});
     }
     std::ranges::move(shortfallNotes(scenario, summary), std::back_inserter(notes));
-    const bool wasToCommunicate = communicates(scenario.protocol) && effectiveWorkerCount(scenario) > 1;
-    if (wasToCommunicate && summary.outcome == RunState::finished && summary.final.metrics.messagesSent == 0) {
+    const bool shouldCommunicate = communicates(scenario.protocol) && effectiveWorkerCount(scenario) > 1;
+    if (shouldCommunicate && summary.outcome == RunState::finished && summary.final.metrics.messagesSent == 0) {
         notes.push_back({GOSSIP_TEXT("The workers never communicated."), {}});
     }
     // Lost weight shifts the mean that plain averaging must find, but says little about a trained model.
@@ -209,9 +235,9 @@ LocalizedText runHeadline(const Scenario& scenario, const Summary& summary)
     if (!score) {
         return {GOSSIP_TEXT("The run has no test result."), {}};
     }
-    return {effectiveWorkerCount(scenario) > 1
-                ? GOSSIP_TEXT("The mean %1 of the workers' own models is %2 (lowest: %3).")
-                : GOSSIP_TEXT("The final %1 is %2."),
+    const bool hasSeveralModels = effectiveWorkerCount(scenario) > 1;
+    return {hasSeveralModels ? GOSSIP_TEXT("The mean %1 of the workers' own models is %2 (lowest: %3).")
+                             : GOSSIP_TEXT("The final %1 is %2."),
             {translatable(metricName(score->metric)), formatPercent(score->value),
              formatPercent(score->lowest.value_or(score->value))}};
 }
@@ -243,15 +269,13 @@ Table classTable(std::vector<ClassScore> classes, bool isBuiltIn, std::size_t ma
                             {{GOSSIP_TEXT("Precision"), {}}, true}},
                 .rows = {}};
     if (classes.size() > maxRows) {
-        std::stable_sort(classes.begin(), classes.end(), [](const ClassScore& a, const ClassScore& b) {
-            return a.recall.value_or(1.0) < b.recall.value_or(1.0);
-        });
+        std::ranges::stable_sort(classes, {}, [](const ClassScore& score) { return score.recall.value_or(1.0); });
         table.note = {GOSSIP_TEXT("The %1 of %2 classes with the lowest recall."),
                       {std::to_string(maxRows), std::to_string(classes.size())}};
         classes.resize(maxRows);
     }
     for (const ClassScore& score : classes) {
-        table.rows.push_back({{nameMessage(classLabel(score.name, isBuiltIn)), verbatim(formatCount(score.samples)),
+        table.rows.push_back({{localizedName(classLabel(score.name, isBuiltIn)), verbatim(formatCount(score.samples)),
                                percentOrDash(score.recall), percentOrDash(score.precision)}});
     }
     return table;
@@ -263,7 +287,9 @@ Summary summarySoFar(const RunFiles& files)
     Summary soFar;
     soFar.outcome = RunState::running;
     soFar.final = files.records.back();
-    soFar.target = scenario.workload == Workload::training ? scenario.effectiveTargetAccuracy() : 0.0;
+    if (scenario.workload == Workload::training) {
+        soFar.target = scenario.effectiveTargetAccuracy();
+    }
     soFar.usedValidation = hasValidationScores(files.records);
     TargetAccuracyMonitor monitor(scenario);
     for (const Record& record : files.records) {

@@ -31,28 +31,31 @@ Result<RunReportData> readRun(const std::string& folder);
 
 /// Returns the headline and the key metrics.
 Blocks runAnswer(const RunReportData& run);
+/// Lists the metrics that runAnswer() leaves out.
 Section summarySection(const RunReportData& run);
+/// Shows the accuracy, the loss and the consensus distance over time, as far as the run has them.
 Section curvesSection(const RunReportData& run);
 /// Shows the confusion matrix of the exported model, and the scores that follow from it.
 Section classesSection(const RunReportData& run);
 
-/// The information needed to reproduce an experiment.
+/// The information needed to reproduce a run or a comparison.
 struct ReproductionInfo {
     const Scenario& scenario;
     std::string versions;
     std::string machine;
-    std::string commandLine;  ///< Shell command that repeats the experiment.
-    bool isSingleProtocol = true;
+    std::string commandLine;       ///< Shell command that repeats it.
+    bool isSingleProtocol = true;  ///< If true, the parameters of the scenario's protocol are listed.
     double wallSeconds = 0.0;
     std::optional<double> stoppedAtS = {};  ///< When the user stopped the run, in its own time.
     /// The effective settings of the variants of a comparison, shown in place of the scenario's values.
     std::vector<Table::Row> variantRows = {};
 };
-Section settingsSection(const ReproductionInfo& making);
+/// Lists the settings, the faults and the environment, and gives the command.
+Section settingsSection(const ReproductionInfo& reproduction);
 /// Shows the text of the rule in \p protocol with its line numbers, or nothing for another protocol.
 Section ruleSection(LocalizedText title, const ProtocolSpec& protocol);
 
-/// The input of the limitations of a comparison, which warn against conclusions that its results do not support.
+/// The facts about a comparison that decide which limitations it has.
 struct LimitationsInput {
     const Scenario& scenario;
     const RunReportData* run;  ///< The first run of the leading variant; nullptr if its run folder was not kept.
@@ -60,6 +63,7 @@ struct LimitationsInput {
     std::size_t settings = 1;  ///< Number of settings from which the best one was selected.
     bool isSynthetic = false;
 };
-Section limitationsSection(const LimitationsInput& reach);
+/// Warns against conclusions that the results of a comparison do not support.
+Section limitationsSection(const LimitationsInput& input);
 
 }  // namespace gossip::report

@@ -21,17 +21,18 @@ namespace {
 
 constexpr std::size_t kMaxKeyMetrics = 3;
 
+/// Replays the events of a run to find out when each fault or outage began and ended.
 std::vector<FaultSpan> faultSpansOf(const RunFiles& run)
 {
     const ProtocolInfo* protocol = findProtocol(run.scenario.protocol.id);
-    ActiveFaults all(run.scenario, protocol != nullptr && protocol->hasServer);
+    ActiveFaults faults(run.scenario, protocol != nullptr && protocol->hasServer);
     OutageTracker outages(run.scenario);
     for (const Event& event : run.events) {
-        all.replay(event);
+        faults.replay(event);
         outages.update(event);
     }
     std::vector<FaultSpan> spans;
-    for (const FaultInstance& each : outages.combinedWith(all)) {
+    for (const FaultInstance& each : outages.combinedWith(faults)) {
         const Fault& fault = each.fault;
         const double endS = std::min(each.endedS, run.records.back().metrics.timeS);
         // A changed setting of the protocol is no failure.
@@ -60,13 +61,14 @@ LineFigure accuracyLines(const RunReportData& run)
         }
     }
     const bool hasSeveralModels = effectiveWorkerCount(scenario) > 1;
+    const Line ownLine{.name = {hasSeveralModels ? GOSSIP_TEXT("Local models (mean)") : GOSSIP_TEXT("Test set"), {}},
+                       .colorRole = colorRoleOf(scenario.protocol.id),
+                       .points = downsamplePoints(own),
+                       .dashes = dashPatternOf(scenario.protocol.id)};
     LineFigure figure{.title = {GOSSIP_TEXT("%1 over time"), {translatable(metricTitle(run.metric()))}},
                       .x = timeAxis(scenario),
                       .y = accuracyAxis(scenario),
-                      .lines = {{{hasSeveralModels ? GOSSIP_TEXT("Local models (mean)") : GOSSIP_TEXT("Test set"), {}},
-                                 colorRoleOf(scenario.protocol.id),
-                                 downsamplePoints(own),
-                                 dashPatternOf(scenario.protocol.id)}},
+                      .lines = {ownLine},
                       .faultSpans = run.faultSpans};
     if (!averaged.empty() && hasSeveralModels) {
         figure.lines.push_back({{GOSSIP_TEXT("Averaged model"), {}}, ColorRole::running, downsamplePoints(averaged)});
@@ -83,7 +85,8 @@ LineFigure accuracyLines(const RunReportData& run)
 
 LineFigure runCurve(const RunReportData& run, CurveMetric metric)
 {
-    const CurveGroup group{{}, run.scenario().protocol.id, {curveOf(run.files.records, run.metric())}};
+    const CurveGroup group{
+        .name = {}, .protocol = run.scenario().protocol.id, .seeds = {curveOf(run.files.records, run.metric())}};
     LineFigure figure =
         curveFigure({.groups = {group}, .isSimulated = run.scenario().clock == Clock::simulated}, metric);
     figure.faultSpans = run.faultSpans;
@@ -101,10 +104,11 @@ HeatMap confusionFigure(const Summary& summary, bool isBuiltIn)
                    .cells = {},
                    .hasSquareCells = true};
     for (std::size_t truth = 0; truth < summary.classes.size(); ++truth) {
-        matrix.rowNames.push_back(nameMessage(classLabel(summary.classes[truth].name, isBuiltIn)));
+        matrix.rowNames.push_back(localizedName(classLabel(summary.classes[truth].name, isBuiltIn)));
         std::vector<HeatMap::Cell>& cells = matrix.cells.emplace_back(summary.classes.size());
         for (std::size_t predicted = 0; predicted < cells.size(); ++predicted) {
-            if (const std::uint64_t count = summary.evaluation->confusion[truth][predicted]; count > 0) {
+            const std::uint64_t count = summary.evaluation->confusion[truth][predicted];
+            if (count > 0) {
                 cells[predicted] = {.text = verbatim(std::to_string(count)),
                                     .score = double(count) / double(std::max(count, summary.classes[truth].samples)),
                                     .isMistake = truth != predicted};
@@ -118,22 +122,23 @@ HeatMap confusionFigure(const Summary& summary, bool isBuiltIn)
 /// Puts all metrics into one table, which the other blocks follow.
 Blocks withMetricsAsTable(const Blocks& blocks)
 {
-    Blocks result{Table{.title = {},
-                        .columns = {{{GOSSIP_TEXT("Metric"), {}}},
-                                    {{GOSSIP_TEXT("Result"), {}}, true},
-                                    {{GOSSIP_TEXT("How it was measured"), {}}}},
-                        .rows = {}}};
+    Table table{.title = {},
+                .columns = {{{GOSSIP_TEXT("Metric"), {}}},
+                            {{GOSSIP_TEXT("Result"), {}}, true},
+                            {{GOSSIP_TEXT("How it was measured"), {}}}},
+                .rows = {}};
+    Blocks result;
     for (const Block& block : blocks) {
         if (const auto* group = std::get_if<MetricGroup>(&block)) {
             for (const auto& [name, value, note] : group->items) {
-                std::get<Table>(result.front()).rows.push_back({{name, value, note}});
+                table.rows.push_back({{name, value, note}});
             }
         } else {
             result.push_back(block);
         }
     }
-    if (std::get<Table>(result.front()).rows.empty()) {
-        result.erase(result.begin());
+    if (!table.rows.empty()) {
+        result.insert(result.begin(), std::move(table));
     }
     return result;
 }
@@ -151,7 +156,11 @@ Result<RunReportData> readRun(const std::string& folder)
     GOSSIP_TRY(requireWholeRunFolder(files.scenario, folder));
     Summary summary = files.summary ? *files.summary : summarySoFar(files);
     std::vector<FaultSpan> spans = faultSpansOf(files);
-    return RunReportData{folder, std::move(files), std::move(summary), std::move(spans), readClusterResult(folder)};
+    return RunReportData{.folder = folder,
+                         .files = std::move(files),
+                         .summary = std::move(summary),
+                         .faultSpans = std::move(spans),
+                         .clusterResult = readClusterResult(folder)};
 }
 
 Blocks runAnswer(const RunReportData& run)

@@ -32,8 +32,10 @@ LocalizedText settingValueOf(const ReproductionInfo& reproduction, const std::st
     if (path == "model.id" && reproduction.scenario.model.id.empty()) {
         return modelLabel(reproduction.scenario.model);
     }
-    return path == "dataset.id" ? LocalizedText{datasets::labelOf(reproduction.scenario.dataset), {}}
-                                : valueLabel(path, fieldValue(withoutFolders(reproduction.scenario), path));
+    if (path == "dataset.id") {
+        return {datasets::labelOf(reproduction.scenario.dataset), {}};
+    }
+    return valueLabel(path, fieldValue(withoutFolders(reproduction.scenario), path));
 }
 
 /// Returns true if the key has a row in ReproductionInfo::variantRows.
@@ -47,13 +49,16 @@ bool wasVaried(const ReproductionInfo& reproduction, const std::string& path)
 std::string speedsText(const std::vector<double>& speeds)
 {
     constexpr std::size_t kShown = 16;
-    const auto [slowest, fastest] = std::minmax_element(speeds.begin(), speeds.end());
     if (speeds.size() > kShown) {
-        return formatShortest(*slowest) + "–" + formatShortest(*fastest);
+        const auto [slowest, fastest] = std::ranges::minmax(speeds);
+        return formatShortest(slowest) + "–" + formatShortest(fastest);
     }
     std::string text;
     for (const double speed : speeds) {
-        text += (text.empty() ? "" : ", ") + formatShortest(speed);
+        if (!text.empty()) {
+            text += ", ";
+        }
+        text += formatShortest(speed);
     }
     return text;
 }
@@ -77,32 +82,40 @@ bool isUnsetLimit(const Scenario& scenario, const std::string& path)
            (path == "evaluation.samples" && scenario.evaluation.samples == 0);
 }
 
+/// Returns true if a setting has an effect, and either is always reported or differs from its default.
+bool isWorthReporting(const Scenario& scenario, const FieldInfo& field)
+{
+    // The row of dataset.id also names a user's data.
+    const bool isUsed = hasEffect(scenario, field.path == "dataset.id" ? "dataset.path" : field.path);
+    if (!isUsed || field.reported == FieldInfo::Reported::never || isUnsetLimit(scenario, field.path)) {
+        return false;
+    }
+    static const Scenario defaults = *parseScenario(R"({"schema_version": 1})");
+    const bool isChanged = fieldValue(scenario, field.path) != fieldValue(defaults, field.path);
+    return isChanged || field.reported == FieldInfo::Reported::always;
+}
+
 Table settingsTable(const ReproductionInfo& reproduction)
 {
     const Scenario& scenario = reproduction.scenario;
-    static const Scenario defaults = *parseScenario(R"({"schema_version": 1})");
     Table table{
         .title = {},
         .columns = {{{GOSSIP_TEXT("Setting"), {}}}, {{GOSSIP_TEXT("Value"), {}}}, {{GOSSIP_TEXT("Scenario key"), {}}}},
         .rows = {}};
     for (const FieldInfo& field : scenarioFields()) {
-        const bool isChanged = fieldValue(scenario, field.path) != fieldValue(defaults, field.path);
-        const bool isOfProtocol = field.path.starts_with("protocol.");
-        // The row of dataset.id also names a user's data.
-        const bool isUsed = hasEffect(scenario, field.path == "dataset.id" ? "dataset.path" : field.path);
-        if (!isUsed || isOfProtocol || wasVaried(reproduction, field.path) ||
-            field.reported == FieldInfo::Reported::never || isUnsetLimit(scenario, field.path) ||
-            (!isChanged && field.reported != FieldInfo::Reported::always)) {
-            continue;
+        // The protocol's parameters and the varied settings are added below.
+        const bool isListedLater = field.path.starts_with("protocol.") || wasVaried(reproduction, field.path);
+        if (!isListedLater && isWorthReporting(scenario, field)) {
+            table.rows.push_back({{{field.label, {}}, settingValueOf(reproduction, field.path), verbatim(field.path)}});
         }
-        table.rows.push_back({{{field.label, {}}, settingValueOf(reproduction, field.path), verbatim(field.path)}});
     }
     if (!scenario.workers.speed.empty()) {
         table.rows.push_back({{{GOSSIP_TEXT("Worker speeds"), {}},
                                verbatim(speedsText(scenario.workers.speed)),
                                verbatim("workers.speed")}});
     }
-    if (const char* path = "topology_changes"; !scenario.topologyChanges.empty()) {
+    if (!scenario.topologyChanges.empty()) {
+        const char* path = "topology_changes";
         table.rows.push_back({{keyLabel(path), settingValueOf(reproduction, path), verbatim(path)}});
     }
     if (reproduction.isSingleProtocol) {
@@ -140,6 +153,24 @@ Table faultsTable(const ReproductionInfo& reproduction)
     return table;
 }
 
+Table environmentTable(const ReproductionInfo& reproduction)
+{
+    Table table{.title = {}, .columns = {{{GOSSIP_TEXT("Environment"), {}}}, {{"", {}}}}, .rows = {}};
+    const auto add = [&table](const char* name, LocalizedText value) {
+        table.rows.push_back({{{name, {}}, std::move(value)}});
+    };
+    if (!reproduction.versions.empty()) {
+        add(GOSSIP_TEXT("Program"), verbatim(reproduction.versions));
+    }
+    if (!reproduction.machine.empty()) {
+        add(GOSSIP_TEXT("Computer"), verbatim(reproduction.machine));
+    }
+    if (reproduction.wallSeconds > 0.0) {
+        add(GOSSIP_TEXT("Wall-clock time"), {GOSSIP_TEXT("%1 s"), {formatSeconds(reproduction.wallSeconds)}});
+    }
+    return table;
+}
+
 LocalizedText describeCommand(const ReproductionInfo& reproduction)
 {
     if (!reproduction.variantRows.empty()) {
@@ -157,7 +188,7 @@ LocalizedText describeCommand(const ReproductionInfo& reproduction)
         {}};
 }
 
-/// \param score  That of one run. Its interval does not belong to the mean of several \p seeds.
+/// Says how many test samples were used. \p score is that of one run, so its interval is given only for a single seed.
 LocalizedText describeSampleSize(const RunScore& score, int seeds)
 {
     constexpr std::uint64_t kSmallTestSetSize = 300;
@@ -174,11 +205,55 @@ LocalizedText describeSampleSize(const RunScore& score, int seeds)
 
 LocalizedText describeSeedCount(int seeds)
 {
-    return {seeds <= 1 ? GOSSIP_TEXT("Only one seed was run, so the run-to-run variance is unknown.")
-            : seeds < kMinSeedsForClaim
-                ? GOSSIP_TEXT("Only %1 seeds were run, which is too few to estimate the run-to-run variance.")
-                : GOSSIP_TEXT("%1 seeds were run. Tables and curves show their mean."),
-            {std::to_string(seeds)}};
+    if (seeds <= 1) {
+        return {GOSSIP_TEXT("Only one seed was run, so the run-to-run variance is unknown."), {}};
+    }
+    if (seeds < kMinSeedsForClaim) {
+        return {GOSSIP_TEXT("Only %1 seeds were run, which is too few to estimate the run-to-run variance."),
+                {std::to_string(seeds)}};
+    }
+    return {GOSSIP_TEXT("%1 seeds were run. Tables and curves show their mean."), {std::to_string(seeds)}};
+}
+
+LocalizedText describeTimingLimits(const Scenario& scenario)
+{
+    if (scenario.clock == Clock::simulated) {
+        return {GOSSIP_TEXT("The training was really computed, but the durations of steps and transfers are "
+                            "simulated. Use them to compare protocols, not to predict the time on your PCs."),
+                {}};
+    }
+    return {GOSSIP_TEXT("The workers shared one PC's processor, so the times cannot be used to compare protocols."),
+            {}};
+}
+
+LocalizedText describeDataLimits(const LimitationsInput& input)
+{
+    if (input.isSynthetic) {
+        return {GOSSIP_TEXT("The data are synthetic. Real data are usually harder."), {}};
+    }
+    if (input.scenario.dataset.path.empty()) {
+        return {GOSSIP_TEXT("The data come from a public dataset. Results on your data need a separate test."), {}};
+    }
+    return {GOSSIP_TEXT("The test data come from the same source as the training data. A different "
+                        "camera, lighting or product needs a new test."),
+            {}};
+}
+
+bool ranWithoutFaults(const LimitationsInput& input)
+{
+    if (input.run == nullptr) {
+        return input.scenario.faults.empty();
+    }
+    // If a file of the run was damaged, its faults may just be missing from the record.
+    return input.run->faultSpans.empty() && input.run->files.readWarnings.empty();
+}
+
+/// Right-aligns a line number in three columns.
+std::string paddedLineNumber(std::size_t number)
+{
+    constexpr std::size_t kWidth = 3;
+    const std::string digits = std::to_string(number);
+    return std::string(kWidth - std::min(digits.size(), kWidth), ' ') + digits;
 }
 
 }  // namespace
@@ -190,21 +265,8 @@ Section settingsSection(const ReproductionInfo& reproduction)
     if (Table faults = faultsTable(reproduction); !faults.rows.empty()) {
         section.blocks.emplace_back(std::move(faults));
     }
-    Table origin{.title = {}, .columns = {{{GOSSIP_TEXT("Environment"), {}}}, {{"", {}}}}, .rows = {}};
-    const auto add = [&origin](const char* name, LocalizedText value) {
-        origin.rows.push_back({{{name, {}}, std::move(value)}});
-    };
-    if (!reproduction.versions.empty()) {
-        add(GOSSIP_TEXT("Program"), verbatim(reproduction.versions));
-    }
-    if (!reproduction.machine.empty()) {
-        add(GOSSIP_TEXT("Computer"), verbatim(reproduction.machine));
-    }
-    if (reproduction.wallSeconds > 0.0) {
-        add(GOSSIP_TEXT("Wall-clock time"), {GOSSIP_TEXT("%1 s"), {formatSeconds(reproduction.wallSeconds)}});
-    }
-    if (!origin.rows.empty()) {
-        section.blocks.emplace_back(std::move(origin));
+    if (Table environment = environmentTable(reproduction); !environment.rows.empty()) {
+        section.blocks.emplace_back(std::move(environment));
     }
     section.blocks.emplace_back(Paragraph{Paragraph::Kind::plain, {describeCommand(reproduction)}});
     section.blocks.emplace_back(Paragraph{Paragraph::Kind::code, {verbatim(reproduction.commandLine)}});
@@ -217,15 +279,21 @@ Section ruleSection(LocalizedText title, const ProtocolSpec& protocol)
     constexpr std::size_t kLinesPerParagraph = 25;
     constexpr std::size_t kBytesPerParagraph = 1500;
     Section section{std::move(title), {}};
-    std::istringstream lines(protocol.id == kRuleId ? scriptOf(protocol) : "");
+    if (protocol.id != kRuleId) {
+        return section;
+    }
+    std::istringstream lines(scriptOf(protocol));
     std::string part;
     std::size_t number = 0;
     for (std::string line; std::getline(lines, line);) {
         std::ranges::replace(line, '\t', ' ');
-        const std::string label = std::to_string(++number);
-        part += (part.empty() ? "" : "\n") + std::string(3 - std::min<std::size_t>(label.size(), 3), ' ') + label +
-                "  " + truncateForDisplay(line, kBytesPerParagraph);
-        if (number % kLinesPerParagraph == 0 || part.size() > kBytesPerParagraph || lines.peek() == EOF) {
+        ++number;
+        if (!part.empty()) {
+            part += '\n';
+        }
+        part += paddedLineNumber(number) + "  " + truncateForDisplay(line, kBytesPerParagraph);
+        const bool isFull = number % kLinesPerParagraph == 0 || part.size() > kBytesPerParagraph;
+        if (isFull || lines.peek() == EOF) {
             addParagraph(section.blocks, Paragraph::Kind::code, {verbatim(std::exchange(part, {}))});
         }
     }
@@ -239,18 +307,11 @@ Section limitationsSection(const LimitationsInput& input)
     const auto add = [&section](const char* heading, LocalizedText sentence) {
         section.blocks.emplace_back(Paragraph{Paragraph::Kind::listItem, {{heading, {}}, std::move(sentence)}});
     };
-    add(GOSSIP_TEXT("Timing."),
-        scenario.clock == Clock::simulated
-            ? LocalizedText{GOSSIP_TEXT(
-                                "The training was really computed, but the durations of steps and transfers are "
-                                "simulated. Use them to compare protocols, not to predict the time on your PCs."),
-                            {}}
-            : LocalizedText{
-                  GOSSIP_TEXT(
-                      "The workers shared one PC's processor, so the times cannot be used to compare protocols."),
-                  {}});
-    const std::optional<RunScore> score =
-        input.run != nullptr ? finalScore(scenario, input.run->summary) : std::nullopt;
+    add(GOSSIP_TEXT("Timing."), describeTimingLimits(scenario));
+    std::optional<RunScore> score;
+    if (input.run != nullptr) {
+        score = finalScore(scenario, input.run->summary);
+    }
     // The accuracy of runs that end at the target says nothing, and the report does not show it.
     if (score && score->interval && scenario.stop.targetAccuracy == 0.0) {
         add(GOSSIP_TEXT("Test set size."), describeSampleSize(*score, input.seeds));
@@ -265,22 +326,13 @@ Section limitationsSection(const LimitationsInput& input)
     if (scenario.workload != Workload::training) {
         return section;
     }
-    add(GOSSIP_TEXT("Your data."),
-        input.isSynthetic ? LocalizedText{GOSSIP_TEXT("The data are synthetic. Real data are usually harder."), {}}
-        : scenario.dataset.path.empty()
-            ? LocalizedText{GOSSIP_TEXT(
-                                "The data come from a public dataset. Results on your data need a separate test."),
-                            {}}
-            : LocalizedText{GOSSIP_TEXT("The test data come from the same source as the training data. A different "
-                                        "camera, lighting or product needs a new test."),
-                            {}});
+    add(GOSSIP_TEXT("Your data."), describeDataLimits(input));
     if (scenario.workers.groups.size() > 1) {
         add(GOSSIP_TEXT("Privacy."),
             {GOSSIP_TEXT("Model parameters can reveal information about the data; there is no differential privacy."),
              {}});
     }
-    if (input.run != nullptr ? input.run->faultSpans.empty() && input.run->files.readWarnings.empty()
-                             : scenario.faults.empty()) {
+    if (ranWithoutFaults(input)) {
         add(GOSSIP_TEXT("Faults."),
             {GOSSIP_TEXT("No worker or link failed here. To test fault tolerance, run a scenario with faults."), {}});
     }

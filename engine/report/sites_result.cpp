@@ -11,7 +11,10 @@ namespace {
 
 LocalizedText siteErrorCell(const std::optional<Proportion>& errors)
 {
-    return verbatim(errors ? formatCount(errors->count) + " / " + formatCount(errors->total) : "–");
+    if (!errors) {
+        return verbatim("–");
+    }
+    return verbatim(formatCount(errors->count) + " / " + formatCount(errors->total));
 }
 
 Table siteTable(const ClusterResult& result)
@@ -30,10 +33,13 @@ Table siteTable(const ClusterResult& result)
         if (!site.contributed && !result.isOfSeparateModels) {
             name = {GOSSIP_TEXT("%1 (not included)"), {site.site}};
         }
-        table.rows.push_back({{name, verbatim(formatCount(site.testSamples)), percentOrDash(site.accuracy),
-                               percentOrDash(site.balancedAccuracy), siteErrorCell(site.errors.misses),
-                               siteErrorCell(site.errors.falseAlarms)}});
-        table.rows.back().cells.resize(table.columns.size());
+        Table::Row row{{name, verbatim(formatCount(site.testSamples)), percentOrDash(site.accuracy),
+                        percentOrDash(site.balancedAccuracy)}};
+        if (result.goodClass) {
+            row.cells.push_back(siteErrorCell(site.errors.misses));
+            row.cells.push_back(siteErrorCell(site.errors.falseAlarms));
+        }
+        table.rows.push_back(row);
     }
     return table;
 }

@@ -14,7 +14,9 @@ namespace {
 
 using Kind = Paragraph::Kind;
 
-/// Appends a paragraph, unless \p text is empty.
+constexpr const char* kWideSpace = "\u3000";  // The ideographic space.
+
+/// Appends a paragraph without its trailing line feeds, unless \p text is empty.
 void addLessonText(Blocks& blocks, Kind kind, const std::string& text)
 {
     if (!text.empty()) {
@@ -24,12 +26,13 @@ void addLessonText(Blocks& blocks, Kind kind, const std::string& text)
 
 /// Returns the chart of \p metric with a curve for each of \p answers. Without any, it has fixed axes to draw on, which
 /// reveal nothing about the result.
-LineFigure courseFigure(const Lesson& lesson, const std::string& metric, const LessonAnswers& answers,
-                        const std::string& language)
+LineFigure timeSeriesFigure(const Lesson& lesson, const std::string& metric, const LessonAnswers& answers,
+                            const std::string& language)
 {
     LineFigure figure;
     figure.x = {.title = {GOSSIP_TEXT("Time [s]"), {}}, .minimum = 0.0};
-    figure.y = lessonCourseAxis(metric).value_or(Axis{.title = {GOSSIP_TEXT("Accuracy [%]"), {}}, .maximum = 100.0});
+    figure.y =
+        lessonTimeSeriesAxis(metric).value_or(Axis{.title = {GOSSIP_TEXT("Accuracy [%]"), {}}, .maximum = 100.0});
     if (answers.empty()) {
         figure.y.minimum = figure.y.scale == Axis::Scale::logarithmic ? 0.1 : 0.0;
         figure.y.maximum = 100.0;
@@ -37,10 +40,10 @@ LineFigure courseFigure(const Lesson& lesson, const std::string& metric, const L
     for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
         const LessonStep& step = lesson.steps[i];
         figure.x.maximum = std::max(figure.x.maximum.value_or(0.0), step.scenario().stop.seconds);
-        if (answers.contains(step.id) && answers.at(step.id).courses.contains(metric)) {
+        if (answers.contains(step.id) && answers.at(step.id).timeSeries.contains(metric)) {
             Line& line = figure.lines.emplace_back(lessonStepLine(i, lessonStepColor(lesson.steps, i)));
             line.name = verbatim(std::to_string(i + 1) + ". " + step.name.at(language));
-            for (const auto& [timeS, value] : answers.at(step.id).courses.at(metric)) {
+            for (const auto& [timeS, value] : answers.at(step.id).timeSeries.at(metric)) {
                 line.points.push_back({timeS, 100.0 * value});
             }
         }
@@ -55,7 +58,7 @@ Section curvesSection(const Lesson& lesson, const LessonAnswers& answers, const 
     for (const LessonStep& step : lesson.steps) {
         if (step.isInAnswerKey()) {
             // The listing of a rule needs the room that a second chart would take.
-            const bool hasOwnChart = lessonCourseAxis(step.observed) && step.scenario().protocol.script.empty();
+            const bool hasOwnChart = lessonTimeSeriesAxis(step.observed) && step.scenario().protocol.script.empty();
             metrics.insert(hasOwnChart ? step.observed : lessons::kAccuracyMean);
         }
     }
@@ -67,7 +70,7 @@ Section curvesSection(const Lesson& lesson, const LessonAnswers& answers, const 
                        {}}});
     }
     for (const std::string& metric : metrics) {
-        section.blocks.emplace_back(FigureRow{{courseFigure(lesson, metric, answers, language)}});
+        section.blocks.emplace_back(FigureRow{{timeSeriesFigure(lesson, metric, answers, language)}});
     }
     return section;
 }
@@ -91,12 +94,11 @@ Document sheetOf(const Lesson& lesson, const LessonAnswers& answers, const std::
     for (const Section& section : {concepts, setup, formula, curvesSection(lesson, answers, language)}) {
         addSection(sheet.blocks, section);
     }
-    int number = 0;
-    for (const LessonStep& step : lesson.steps) {
-        Section section{
-            {GOSSIP_TEXT("Question %1"), {std::to_string(++number)}},
-            {Paragraph{Kind::plain,
-                       {verbatim(step.scenario().description.at(language)), verbatim(step.question.at(language))}}}};
+    for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
+        const LessonStep& step = lesson.steps[i];
+        Section section{{GOSSIP_TEXT("Question %1"), {std::to_string(i + 1)}}, {}};
+        addParagraph(section.blocks, Kind::plain,
+                     {verbatim(step.scenario().description.at(language)), verbatim(step.question.at(language))});
         if (step.solution.empty()) {  // The formula of an exercise describes only the rule that it starts from.
             addLessonText(section.blocks, Kind::formula, step.formula.at(language));
         }
@@ -121,48 +123,98 @@ Paragraph modelAnswerParagraph(const std::string& answer)
     return {Kind::listItem, {{GOSSIP_TEXT("Model answer:"), {}}, verbatim(answer)}};
 }
 
+/// Returns a table of one row, with the measured value for each seed and the answer that this value makes correct.
 Table measuredTable(const LessonStep& step, const std::vector<LessonMetrics>& seeds, const std::string& language)
 {
-    Table table{{}, {}, {{}}};
+    Table table;
+    Table::Row row;
     for (std::size_t i = 0; i < seeds.size(); ++i) {
+        const LocalizedText title{i == 0 ? GOSSIP_TEXT("Seed %1 (used in the lesson)") : GOSSIP_TEXT("Seed %1"),
+                                  {std::to_string(step.scenario().seed + i)}};
+        table.columns.push_back({title});
         const double measured = seeds[i].at(step.observed);
-        table.columns.push_back({{i == 0 ? GOSSIP_TEXT("Seed %1 (used in the lesson)") : GOSSIP_TEXT("Seed %1"),
-                                  {std::to_string(step.scenario().seed + i)}}});
-        table.rows.front().cells.push_back(verbatim(
-            formatLessonValue(step.observed, measured) +
-            (step.limits.empty() ? "" : "\n" + step.answers[correctAnswerIndex(step, measured)].at(language))));
+        std::string cell = formatLessonValue(step.observed, measured);
+        if (!step.limits.empty()) {
+            cell += "\n" + step.answers[correctAnswerIndex(step, measured)].at(language);
+        }
+        row.cells.push_back(verbatim(cell));
     }
+    table.rows.push_back(row);
     return table;
+}
+
+/// Returns a check box for each possible answer or, if the answer is a number, a line to write it on.
+Paragraph predictionField(const LessonStep& step, const std::string& language)
+{
+    if (step.answers.empty()) {
+        return ruledLine(GOSSIP_TEXT("Prediction [%]"));
+    }
+    Paragraph boxes{Kind::plain, {{GOSSIP_TEXT("Your prediction:"), {}}}};
+    for (const LessonText& answer : step.answers) {
+        boxes.sentences.push_back(verbatim("□ " + answer.at(language) + kWideSpace + kWideSpace));
+    }
+    return boxes;
+}
+
+/// Appends the step's rule, if it has one, and the space in which the student answers.
+void addStudentPart(const Lesson& lesson, const LessonStep& step, const std::string& language, Blocks& blocks)
+{
+    const bool isExercise = !step.solution.empty();
+    addLessonText(blocks, Kind::code, step.scenario().protocol.script);
+    if (isExercise) {
+        addParagraph(blocks, Kind::plain,
+                     {{GOSSIP_TEXT("Start from the rule above. Hand in your rule as a .lua file, and this sheet "
+                                   "with your result and why the rule works. It will be checked with:"),
+                       {}}});
+        addLessonText(blocks, Kind::code, "gossiplab-cli run " + lesson.id + "/" + step.id + " --rule FILE.lua");
+    }
+    const Paragraph emptyLine = ruledLine(kWideSpace);
+    if (step.hasAnswer()) {
+        blocks.emplace_back(predictionField(step, language));
+        blocks.emplace_back(ruledLine(GOSSIP_TEXT("Measured result")));
+        blocks.emplace_back(ruledLine(GOSSIP_TEXT("Explanation in your own words")));
+        blocks.emplace_back(emptyLine);
+        return;
+    }
+    const std::size_t emptyLines = isExercise ? 6 : 2;  // An exercise fills a page.
+    for (const char* title : {GOSSIP_TEXT("What you tried"), GOSSIP_TEXT("What you found")}) {
+        blocks.emplace_back(ruledLine(title));
+        blocks.insert(blocks.end(), emptyLines, emptyLine);
+    }
+}
+
+/// Appends the model answer and the solution of a step that asks for no prediction.
+void addOpenQuestionAnswer(const LessonStep& step, const std::string& language, Blocks& blocks)
+{
+    if (step.solution.empty()) {
+        addParagraph(blocks, Kind::note,
+                     {{GOSSIP_TEXT("Open question: the result depends on what the student tries."), {}}});
+    }
+    const std::string& answer = step.modelAnswer.at(language);
+    if (!answer.empty()) {
+        blocks.emplace_back(modelAnswerParagraph(answer));
+    }
+    addLessonText(blocks, Kind::code, step.solution);
+}
+
+/// Appends the command with which the teacher runs all solutions of an exercise.
+void addGradingCommand(const Lesson& lesson, const LessonStep& step, Blocks& blocks)
+{
+    addParagraph(blocks, Kind::plain,
+                 {{GOSSIP_TEXT("This command marks a folder of handed-in files, with the seed that the students "
+                               "had. Of a scenario file, only the rule counts."),
+                   {}}});
+    addLessonText(blocks, Kind::code,
+                  "gossiplab-cli compare " + lesson.id + "/" + step.id + " --seeds " +
+                      std::to_string(step.scenario().seed) + " --rule homework/*");
 }
 
 }  // namespace
 
 Document worksheetOf(const Lesson& lesson, const std::string& language)
 {
-    const Paragraph emptyLine = ruledLine("\u3000");
     Document sheet = sheetOf(lesson, {}, language, [&](const LessonStep& step, Blocks& blocks) {
-        addLessonText(blocks, Kind::code, step.scenario().protocol.script);
-        if (!step.solution.empty()) {
-            addParagraph(blocks, Kind::plain,
-                         {{GOSSIP_TEXT("Start from the rule above. Hand in your rule as a .lua file, and this sheet "
-                                       "with your result and why the rule works. It will be checked with:"),
-                           {}}});
-            addLessonText(blocks, Kind::code, "gossiplab-cli run " + lesson.id + "/" + step.id + " --rule FILE.lua");
-        }
-        if (!step.hasAnswer()) {
-            for (const char* title : {GOSSIP_TEXT("What you tried"), GOSSIP_TEXT("What you found")}) {
-                blocks.emplace_back(ruledLine(title));
-                blocks.insert(blocks.end(), step.solution.empty() ? 2 : 6, emptyLine);  // An exercise fills a page.
-            }
-            return;
-        }
-        Paragraph boxes{Kind::plain, {{GOSSIP_TEXT("Your prediction:"), {}}}};
-        for (const LessonText& answer : step.answers) {
-            boxes.sentences.push_back(verbatim("□ " + answer.at(language) + "\u3000\u3000"));
-        }
-        blocks.insert(blocks.end(), {step.answers.empty() ? ruledLine(GOSSIP_TEXT("Prediction [%]")) : boxes,
-                                     ruledLine(GOSSIP_TEXT("Measured result")),
-                                     ruledLine(GOSSIP_TEXT("Explanation in your own words")), emptyLine});
+        addStudentPart(lesson, step, language, blocks);
     });
     sheet.kind = {GOSSIP_TEXT("Worksheet"), {}};
     sheet.conditions = {GOSSIP_TEXT("Name: ______________________________    Date: ________________"), {}};
@@ -171,17 +223,10 @@ Document worksheetOf(const Lesson& lesson, const std::string& language)
 
 Document answerSheetOf(const Lesson& lesson, const LessonAnswers& answers, const std::string& language)
 {
-    LessonMetrics observed;
+    LessonMetrics observed;  // The results of the earlier steps, which an explanation may quote.
     Document sheet = sheetOf(lesson, answers, language, [&](const LessonStep& step, Blocks& blocks) {
         if (!step.hasAnswer()) {
-            if (step.solution.empty()) {
-                addParagraph(blocks, Kind::note,
-                             {{GOSSIP_TEXT("Open question: the result depends on what the student tries."), {}}});
-            }
-            if (const std::string& answer = step.modelAnswer.at(language); !answer.empty()) {
-                blocks.emplace_back(modelAnswerParagraph(answer));
-            }
-            addLessonText(blocks, Kind::code, step.solution);
+            addOpenQuestionAnswer(step, language, blocks);
         }
         if (!step.isInAnswerKey()) {
             return;
@@ -195,14 +240,7 @@ Document answerSheetOf(const Lesson& lesson, const LessonAnswers& answers, const
             blocks.emplace_back(
                 modelAnswerParagraph(fillPlaceholders(step.explanation.at(language), lesson, seeds.front(), observed)));
         } else {
-            addParagraph(
-                blocks, Kind::plain,
-                {{GOSSIP_TEXT("This command marks a folder of handed-in files, with the seed that the students "
-                              "had. Of a scenario file, only the rule counts."),
-                  {}}});
-            addLessonText(blocks, Kind::code,
-                          "gossiplab-cli compare " + lesson.id + "/" + step.id + " --seeds " +
-                              std::to_string(step.scenario().seed) + " --rule homework/*");
+            addGradingCommand(lesson, step, blocks);
         }
         observed[step.id] = seeds.front().at(step.observed);
     });

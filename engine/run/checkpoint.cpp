@@ -29,19 +29,65 @@ fs::path stateFile(const std::string& folder)
     return fs::path(folder) / "checkpoint" / "state";
 }
 
+/// See CheckpointHeader::layout.
 std::uint32_t layoutOf(const RunSetup& setup)
 {
     return setup.net ? setup.net->layoutChecksum() : 0;
 }
 
 /// Returns the first key in which two scenarios differ, or "scenario" if no single key shows the difference.
-std::string differingKey(const Scenario& a, const Scenario& b)
+std::string differingKey(const Scenario& saved, const Scenario& wanted)
 {
-    const auto& fields = scenarioFields();
-    const auto found = std::find_if(fields.begin(), fields.end(), [&](const FieldInfo& f) {
-        return hasEffect(b, f.path) && fieldValue(a, f.path) != fieldValue(b, f.path);
-    });
-    return found == fields.end() ? "scenario" : found->path;
+    for (const FieldInfo& field : scenarioFields()) {
+        if (hasEffect(wanted, field.path) && fieldValue(saved, field.path) != fieldValue(wanted, field.path)) {
+            return field.path;
+        }
+    }
+    return "scenario";
+}
+
+/// Returns the key of the limit that ends a run.
+/// \param endEpoch  The result of epochsAtStop() for \p stop.
+const char* keyOfEndingLimit(const StopSpec& stop, double endEpoch)
+{
+    if (endEpoch == 0.0) {
+        return "stop.seconds";
+    }
+    return endEpoch == stop.epochs ? "stop.epochs" : "stop.steps";
+}
+
+/// Fails if the learning rate schedule of \p saved takes its length from the stop limits, and \p setup changes them.
+Result<void> checkScheduleKeepsLength(const Scenario& saved, const RunSetup& setup, const std::string& folder)
+{
+    const ScheduleSpec& schedule = saved.training.schedule;
+    const bool endsWithRun = setup.data && schedule.needsLength() && schedule.epochs == 0.0;
+    if (!endsWithRun) {
+        return {};
+    }
+    const StopSpec& wanted = setup.scenario.stop;
+    const double endEpoch = epochsAtStop(saved.stop, *setup.work);
+    const bool changesEpochs = endEpoch != epochsAtStop(wanted, *setup.work);
+    const bool changesSeconds = endEpoch == 0.0 && saved.stop.seconds != wanted.seconds;
+    if (changesEpochs || changesSeconds) {
+        return error(GOSSIP_TEXT("The learning rate schedule of the run in %1 ends at %2, so the length of the run "
+                                 "cannot change; start a new run with the new limit, or with a fixed length in "
+                                 "training.schedule.epochs"),
+                     {folder, keyOfEndingLimit(saved.stop, endEpoch)});
+    }
+    return {};
+}
+
+/// Returns \p saved with those values of \p wanted that a resumed run may change.
+Scenario withAllowedChanges(Scenario saved, const Scenario& wanted)
+{
+    saved.stop = wanted.stop;
+    saved.checkpointEveryS = wanted.checkpointEveryS;
+    saved.dataset.id = wanted.dataset.id;
+    saved.dataset.path = wanted.dataset.path;
+    if (withoutFolders(saved).model.init == withoutFolders(wanted).model.init) {
+        saved.model.init = wanted.model.init;
+    }
+    return saved;
 }
 
 }  // namespace
@@ -70,12 +116,13 @@ Checkpointer::Checkpointer(const RunSetup& setup, RunFolder* folder, double wall
 
 bool Checkpointer::isDue() const
 {
-    const bool writing =
-        m_writing.valid() && m_writing.wait_for(std::chrono::seconds(0)) == std::future_status::timeout;
-    const std::chrono::duration<double> since = Steady::now() - m_last;
     const double everyS = m_setup.scenario.checkpointEveryS;
-    const std::chrono::duration<double> atLast = m_last - m_started;
-    return m_folder && everyS > 0.0 && since.count() >= checkpointDelayS(everyS, atLast.count()) && !writing;
+    const bool isEnabled = m_folder != nullptr && everyS > 0.0;
+    const bool isWriting =
+        m_writing.valid() && m_writing.wait_for(std::chrono::seconds(0)) == std::future_status::timeout;
+    const std::chrono::duration<double> sinceLast = Steady::now() - m_last;
+    const std::chrono::duration<double> startToLast = m_last - m_started;
+    return isEnabled && !isWriting && sinceLast.count() >= checkpointDelayS(everyS, startToLast.count());
 }
 
 std::string Checkpointer::serialize(const std::function<void(Archive&)>& save)
@@ -83,13 +130,17 @@ std::string Checkpointer::serialize(const std::function<void(Archive&)>& save)
     m_last = Steady::now();
     Scenario stored = m_setup.scenario;
     stored.dataset.path.clear();  // The data is identified by its fingerprint.
-    CheckpointHeader header{toJson(stored),    m_setup.fingerprint, m_layout,
-                            m_folder->marks(), wallSeconds(),       m_setup.initial};
+    CheckpointHeader header{.scenario = toJson(stored),
+                            .fingerprint = m_setup.fingerprint,
+                            .layout = m_layout,
+                            .marks = m_folder->marks(),
+                            .wallSeconds = wallSeconds(),
+                            .initial = m_setup.initial};
     Archive archive = Archive::forSaving(m_expectedBytes);
     archive(header);
     save(archive);
     std::string state = archive.finish();
-    m_expectedBytes = state.size() + state.size() / 16;
+    m_expectedBytes = state.size() + state.size() / 16;  // The next state may be a little larger.
     return state;
 }
 
@@ -109,7 +160,10 @@ Result<void> Checkpointer::write(std::string state)
 
 Result<void> Checkpointer::finish()
 {
-    return m_writing.valid() ? m_writing.get() : Result<void>();
+    if (!m_writing.valid()) {
+        return {};
+    }
+    return m_writing.get();
 }
 
 double Checkpointer::wallSeconds() const
@@ -146,7 +200,8 @@ Result<Scenario> Checkpoint::asStarted(Scenario wanted) const
         wanted.workers.measureStep = false;
         wanted.workers.stepMs = saved.workers.stepMs;
     }
-    if (const Result<Scenario> ofFolder = readFolderScenario(m_folder); ofFolder && ofFolder->faults == wanted.faults) {
+    const Result<Scenario> ofFolder = readFolderScenario(m_folder);
+    if (ofFolder && ofFolder->faults == wanted.faults) {
         wanted.faults = saved.faults;
     }
     return wanted;
@@ -155,40 +210,22 @@ Result<Scenario> Checkpoint::asStarted(Scenario wanted) const
 Result<void> Checkpoint::checkCompatible(const RunSetup& setup) const
 {
     const Scenario& wanted = setup.scenario;
-    GOSSIP_TRY_ASSIGN(Scenario saved, parseScenario(m_header.scenario));
-    const ScheduleSpec& schedule = saved.training.schedule;
-    if (setup.data && schedule.needsLength() && schedule.epochs == 0.0) {
-        const double end = epochsAtStop(saved.stop, *setup.work);
-        if (end != epochsAtStop(wanted.stop, *setup.work) ||
-            (end == 0.0 && saved.stop.seconds != wanted.stop.seconds)) {
-            return error(GOSSIP_TEXT("The learning rate schedule of the run in %1 ends at %2, so the length of the run "
-                                     "cannot change; start a new run with the new limit, or with a fixed length in "
-                                     "training.schedule.epochs"),
-                         {m_folder, end == 0.0                 ? "stop.seconds"
-                                    : end == saved.stop.epochs ? "stop.epochs"
-                                                               : "stop.steps"});
-        }
-    }
-    saved.stop = wanted.stop;
-    saved.checkpointEveryS = wanted.checkpointEveryS;
-    saved.dataset.id = wanted.dataset.id;
-    saved.dataset.path = wanted.dataset.path;
-    if (withoutFolders(saved).model.init == withoutFolders(wanted).model.init) {
-        saved.model.init = wanted.model.init;
-    }
+    GOSSIP_TRY_ASSIGN(const Scenario saved, parseScenario(m_header.scenario));
+    GOSSIP_TRY(checkScheduleKeepsLength(saved, setup, m_folder));
+    const Scenario expected = withAllowedChanges(saved, wanted);
     // The run's scenario.json lacks the settings without effect, whereas the checkpoint has them all.
-    if (toEffectiveJson(saved) != toEffectiveJson(wanted)) {
+    if (toEffectiveJson(expected) != toEffectiveJson(wanted)) {
         return error(
             GOSSIP_TEXT("The run in %1 used a different %2; only the stop limits and the data location may change"),
-            {m_folder, differingKey(saved, wanted)});
+            {m_folder, differingKey(expected, wanted)});
     }
-    if (Result<void> same = m_header.fingerprint.verifyMatches(setup.fingerprint, m_folder);
-        !same || m_header.layout == layoutOf(setup)) {
-        return same;
+    GOSSIP_TRY(m_header.fingerprint.verifyMatches(setup.fingerprint, m_folder));
+    if (m_header.layout != layoutOf(setup)) {
+        return error(GOSSIP_TEXT("The run in %1 used a different processor type or oneDNN version, with a different "
+                                 "model layout. Resume it on the original PC, or start a new run."),
+                     {m_folder});
     }
-    return error(GOSSIP_TEXT("The run in %1 used a different processor type or oneDNN version, with a different model "
-                             "layout. Resume it on the original PC, or start a new run."),
-                 {m_folder});
+    return {};
 }
 
 Result<void> Checkpoint::finishReading()

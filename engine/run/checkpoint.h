@@ -11,6 +11,7 @@
 #include <future>
 #include <memory>
 
+/// Saves the state of a run in its folder, and reads it back to resume the run.
 namespace gossip {
 
 /// Returns the delay until the next checkpoint [s], given that the last one was taken \p lastS after the start (0 if
@@ -57,9 +58,9 @@ private:
     const RunSetup& m_setup;
     RunFolder* m_folder;
     std::uint32_t m_layout;
-    double m_earlierS;
+    double m_earlierS;  ///< The real time that the run took before it was resumed.
     Steady::time_point m_started = Steady::now();
-    Steady::time_point m_last = m_started;
+    Steady::time_point m_last = m_started;  ///< When the latest checkpoint was taken.
     std::size_t m_expectedBytes = 0;
     std::future<Result<void>> m_writing;
 };
@@ -70,8 +71,8 @@ public:
     /// Fails if the checkpoint is missing, damaged or in another format.
     static Result<std::unique_ptr<Checkpoint>> open(const std::string& folder);
 
-    /// Returns \p wanted as the run had it at its start: with the step time that it measured, and without the faults
-    /// that were added to its scenario.json by hand, which the saved state has already.
+    /// Returns \p wanted as it was when the run started. It gets the step time that was measured then. It loses the
+    /// faults that the user injected during the run, which scenario.json lists but the saved state already contains.
     [[nodiscard]] Result<Scenario> asStarted(Scenario wanted) const;
     /// Fails unless the scenario, the data and the model layout match those with which the run started. The stop
     /// limits, the checkpoint interval and the location of the data may differ.

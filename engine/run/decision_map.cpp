@@ -9,6 +9,34 @@
 
 namespace gossip {
 
+namespace {
+
+/// Returns the centers of \p side × \p side cells in the square from -1 to 1, row by row from the top.
+LabeledSamples decisionMapGrid(int side)
+{
+    const auto center = [side](int cell) { return float(2 * cell + 1 - side) / float(side); };
+    LabeledSamples grid;
+    for (int row = 0; row < side; ++row) {
+        for (int column = 0; column < side; ++column) {
+            grid.values.push_back(center(column));
+            grid.values.push_back(-center(row));
+        }
+    }
+    return grid;
+}
+
+/// Encodes the log-odds of class 1; see DecisionMap::cells.
+std::uint8_t decisionMapCell(float logOdds)
+{
+    const double steps = DecisionMap::kStepsPerNat * double(logOdds);
+    if (!std::isfinite(steps)) {
+        return DecisionMap::kUndecided;
+    }
+    return std::uint8_t(std::lround(std::clamp(DecisionMap::kUndecided + steps, 0.0, 255.0)));
+}
+
+}  // namespace
+
 bool hasDecisionMaps(const Scenario& scenario, const Dataset* data)
 {
     const bool isPlane =
@@ -20,14 +48,7 @@ bool hasDecisionMaps(const Scenario& scenario, const Dataset* data)
 DecisionMap computeDecisionMap(const nn::Net& net, nn::ExecutionSlot& slot, const data::BatchGatherer& gather,
                                std::span<const float> parameters, int side)
 {
-    const auto center = [side](int cell) { return float(2 * cell + 1 - side) / float(side); };
-    LabeledSamples grid;
-    for (int row = 0; row < side; ++row) {
-        for (int column = 0; column < side; ++column) {
-            grid.values.push_back(center(column));
-            grid.values.push_back(-center(row));
-        }
-    }
+    const LabeledSamples grid = decisionMapGrid(side);
     std::vector<std::uint32_t> order(std::size_t(side) * std::size_t(side));
     std::iota(order.begin(), order.end(), 0U);
 
@@ -38,9 +59,7 @@ DecisionMap computeDecisionMap(const nn::Net& net, nn::ExecutionSlot& slot, cons
         const std::span<const float> logits =
             slot.infer(parameters, gather, grid, std::span(order).subspan(map.cells.size(), count));
         for (std::size_t i = 0; i < count; ++i) {
-            const double steps = DecisionMap::kStepsPerNat * double(logits[2 * i + 1] - logits[2 * i]);
-            const double cell = DecisionMap::kUndecided + (std::isfinite(steps) ? steps : 0.0);
-            map.cells.push_back(std::uint8_t(std::lround(std::clamp(cell, 0.0, 255.0))));
+            map.cells.push_back(decisionMapCell(logits[2 * i + 1] - logits[2 * i]));
         }
     }
     return map;

@@ -9,7 +9,7 @@
 
 namespace gossip {
 
-/// What a model of the playground answers everywhere in the square from -1 to 1.
+/// The predictions of a playground model on a grid over the square from -1 to 1.
 struct DecisionMap {
     static constexpr int kMaxWorkers = 64;  ///< A run with more workers has no maps.
     static constexpr int kUndecided = 128;  ///< The value of a cell in which both classes are equally probable.
@@ -22,12 +22,13 @@ struct DecisionMap {
 };
 
 /// Returns true if the runs of \p scenario can draw decision maps: it trains few enough workers on points in a plane.
-/// \param data  What was loaded for it, if that is known. On several PCs, the sites' own data can take its place.
+/// \param data  The loaded dataset, or null if it is not known yet. On several PCs, the sites' own data can take its
+/// place.
 bool hasDecisionMaps(const Scenario& scenario, const Dataset* data = nullptr);
 
 /// Evaluates \p parameters, those of a network with two inputs and two classes, on a grid of \p side × \p side points.
 /// Where the model's outputs are not finite, the map is undecided.
-/// Threading: as \p slot.
+/// Threading: no other thread may use \p slot meanwhile.
 DecisionMap computeDecisionMap(const nn::Net& net, nn::ExecutionSlot& slot, const data::BatchGatherer& gather,
                                std::span<const float> parameters, int side);
 

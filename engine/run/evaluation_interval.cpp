@@ -12,15 +12,17 @@ namespace {
 
 constexpr double kEvaluationsPerRun = 40.0;
 constexpr double kShortestIntervalS = 0.001;
+/// A live run is evaluated at least this often, unless that takes more than kMaxEvaluationShare of its time.
 constexpr double kWatchedIntervalS = 1.0;
 constexpr double kMaxEvaluationShare = 0.1;
 
-/// Round intervals give runs of about the same length the same evaluation times.
+/// Rounds down to a number such as 0.25 or 60, so that runs of about the same length are evaluated at the same times.
 double roundedDownInterval(double seconds)
 {
+    constexpr double kRounding = 1e-9;
     const double unit = std::pow(10.0, std::floor(std::log10(seconds)));
     for (const double factor : {8.0, 6.0, 5.0, 4.0, 3.0, 2.5, 2.0, 1.5, 1.2}) {
-        if (factor * unit <= seconds * (1.0 + 1e-9)) {
+        if (factor * unit <= seconds * (1.0 + kRounding)) {
             return factor * unit;
         }
     }

@@ -15,19 +15,28 @@ EvaluationJob::EvaluationJob(std::shared_ptr<const nn::Net> net, std::shared_ptr
 std::size_t EvaluationJob::add(FlatArray parameters, const EvaluateOptions& options)
 {
     const Dataset& data = m_data->dataset->modelInputs();
-    const std::span<const std::uint32_t> all = options.onValidation ? m_data->validationOrder : m_data->testOrder;
-    const std::size_t wanted = options.samples == 0 ? all.size() : std::min(all.size(), std::size_t(options.samples));
+    const LabeledSamples& split = options.onValidation ? data.validation : data.test;
+    std::span<const std::uint32_t> order = options.onValidation ? m_data->validationOrder : m_data->testOrder;
+    if (options.samples != 0) {
+        order = order.first(std::min(order.size(), std::size_t(options.samples)));
+    }
     const std::size_t model = m_models.size();
-    m_models.push_back({std::move(parameters), options.onValidation ? &data.validation : &data.test, all.first(wanted),
-                        std::size_t(options.mistakes), options.probabilities});
+    m_models.push_back({.parameters = std::move(parameters),
+                        .split = &split,
+                        .order = order,
+                        .keptMistakes = std::size_t(options.mistakes),
+                        .keepsProbabilities = options.probabilities});
+    Score score{.scoring = ScoreAccumulator(m_net->classes())};
+    if (options.probabilities) {
+        score.probabilities.resize(order.size() * std::size_t(m_net->classes()));
+    }
     {
-        const std::size_t probabilities = options.probabilities ? wanted * std::size_t(m_net->classes()) : 0;
         const Lock lock(m_mutex);
-        m_scores.push_back({ScoreAccumulator(m_net->classes()), 0, {}, {}, std::vector<float>(probabilities)});
+        m_scores.push_back(std::move(score));
     }
     const auto perChunk = std::size_t(m_net->options().inferenceBatch);
-    for (std::size_t first = 0; first < wanted; first += perChunk) {
-        m_chunks.push_back({model, first, int(std::min(perChunk, wanted - first))});
+    for (std::size_t first = 0; first < order.size(); first += perChunk) {
+        m_chunks.push_back({.model = model, .first = first, .count = int(std::min(perChunk, order.size() - first))});
     }
     return model;
 }
@@ -39,7 +48,8 @@ bool EvaluationJob::runChunk(nn::ExecutionSlot& slot)
         return false;
     }
     const double startedS = platform::threadCpuSeconds();
-    if (const Chunk& chunk = m_chunks[taken]; chunk.mapSide > 0) {
+    const Chunk& chunk = m_chunks[taken];
+    if (chunk.mapSide > 0) {
         Model& model = m_models[chunk.model];
         model.map = std::make_shared<const DecisionMap>(
             computeDecisionMap(*m_net, slot, m_data->gather, model.parameters, chunk.mapSide));
@@ -74,7 +84,7 @@ void EvaluationJob::scoreSamples(const Chunk& chunk, nn::ExecutionSlot& slot)
     }
     const Lock lock(m_mutex);
     Score& score = m_scores[chunk.model];
-    add(score, chunk.first, std::move(scoring));
+    accumulateInOrder(score, chunk.first, std::move(scoring));
     mergeMistakes(score, mistakes, model.keptMistakes);
     if (model.keepsProbabilities) {
         std::copy(probabilities.begin(), probabilities.end(),
@@ -84,12 +94,12 @@ void EvaluationJob::scoreSamples(const Chunk& chunk, nn::ExecutionSlot& slot)
 
 /// Accumulates chunks in sample order, regardless of completion order, so that the sum of the losses is always rounded
 /// the same way.
-void EvaluationJob::add(Score& score, std::size_t first, ScoreAccumulator chunk) const
+void EvaluationJob::accumulateInOrder(Score& score, std::size_t first, ScoreAccumulator chunk) const
 {
     score.early.emplace(first, std::move(chunk));
-    for (auto next = score.early.begin(); next != score.early.end() && next->first == score.scored;
-         next = score.early.erase(next)) {
-        score.scoring.add(next->second);
+    while (!score.early.empty() && score.early.begin()->first == score.scored) {
+        score.scoring.add(score.early.begin()->second);
+        score.early.erase(score.early.begin());
         score.scored += std::size_t(m_net->options().inferenceBatch);
     }
 }
@@ -109,7 +119,9 @@ bool EvaluationJob::isBehind(double passedS, double everyS, int threads) const
 {
     constexpr double kDoneBy = 0.7;  // Fraction of the evaluation interval.
     const double done = shareDone();
-    return done < passedS / (kDoneBy * everyS) && cpuSeconds() <= done * everyS * threads / 2.0;
+    const bool isLate = done < passedS / (kDoneBy * everyS);
+    const bool isAffordable = cpuSeconds() <= done * everyS * threads / 2.0;
+    return isLate && isAffordable;
 }
 
 Evaluation EvaluationJob::result(std::size_t model) const

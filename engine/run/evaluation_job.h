@@ -31,7 +31,8 @@ public:
     /// \param options  Its `progress` callback is ignored.
     /// \return The index to pass to result().
     std::size_t add(FlatArray parameters, const EvaluateOptions& options);
-    /// Also computes the decision map of \p model, with \p side cells in each direction. The same rule applies.
+    /// Also computes the decision map of \p model, with \p side cells in each direction. Must be called before the
+    /// first runChunk().
     void addDecisionMap(std::size_t model, int side) { m_chunks.push_back({.model = model, .mapSide = side}); }
     /// Processes one chunk. Returns false if no chunk is left.
     bool runChunk(nn::ExecutionSlot& slot);
@@ -66,19 +67,21 @@ private:
         ScoreAccumulator scoring;
         std::size_t scored = 0;  ///< Number of leading samples included in `scoring`.
         /// Chunks finished out of order, keyed by first sample.
-        std::map<std::size_t, ScoreAccumulator> early;
+        std::map<std::size_t, ScoreAccumulator> early = {};
         /// Misclassified samples with their position in the evaluation order, ascending.
-        std::vector<std::pair<std::size_t, Mistake>> mistakes;
-        std::vector<float> probabilities;  ///< Shape samples × classes, in evaluation order; empty unless requested.
+        std::vector<std::pair<std::size_t, Mistake>> mistakes = {};
+        /// Shape samples × classes, in evaluation order; empty unless requested.
+        std::vector<float> probabilities = {};
     };
+    /// One unit of work: a batch of samples for one model, or its decision map.
     struct Chunk {
         std::size_t model = 0;
-        std::size_t first = 0;
+        std::size_t first = 0;  ///< A position in Model::order.
         int count = 0;
         int mapSide = 0;  ///< If positive, the chunk is the model's decision map and has no samples.
     };
     void scoreSamples(const Chunk& chunk, nn::ExecutionSlot& slot);
-    void add(Score& score, std::size_t first, ScoreAccumulator chunk) const;
+    void accumulateInOrder(Score& score, std::size_t first, ScoreAccumulator chunk) const;
     static void mergeMistakes(Score& score, const std::vector<std::pair<std::size_t, Mistake>>& found,
                               std::size_t limit);
 

@@ -5,9 +5,11 @@
 #include "engine/core/text/format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/scores/class_scores.h"
+#include "engine/run/metrics/run_state_names.h"
 #include "engine/scenario/parser.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <cstdint>
 #include <filesystem>
@@ -28,7 +30,9 @@ std::string folderMegabytes(const std::string& folder)
     std::error_code ignored;
     double bytes = 0.0;
     for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder, ignored)) {
-        bytes += entry.is_regular_file(ignored) ? double(entry.file_size(ignored)) : 0.0;
+        if (entry.is_regular_file(ignored)) {
+            bytes += double(entry.file_size(ignored));
+        }
     }
     return formatForError(std::max(1.0, std::ceil(bytes * 1e-6)));
 }
@@ -107,11 +111,13 @@ void offerLongerTraining(const StopSpec& stop, const Summary& summary, std::vect
                   {GOSSIP_TEXT("Train three times as long"), {}},
                   {GOSSIP_TEXT("This run ended after %1 steps."), {formatCount(summary.final.metrics.steps)}}};
     bool wasUsedUp = false;
-    for (const auto& [key, limit] : {std::pair("epochs", stop.epochs), std::pair("seconds", stop.seconds),
-                                     std::pair("steps", double(stop.steps))}) {
+    const std::array limits{std::pair(StoppedBy::epochs, stop.epochs), std::pair(StoppedBy::seconds, stop.seconds),
+                            std::pair(StoppedBy::steps, double(stop.steps))};
+    for (const auto& [kind, limit] : limits) {
         if (limit > 0.0) {
-            longer.settings.push_back(std::string("stop.") + key + "=" + formatSignificant(kFactor * limit, 12));
-            wasUsedUp = wasUsedUp || summary.stoppedBy == key;
+            // A limit has the same name in a scenario as in a summary.
+            longer.settings.push_back("stop." + nameOf(kind) + "=" + formatSignificant(kFactor * limit, 12));
+            wasUsedUp = wasUsedUp || summary.stoppedBy == kind;
         }
     }
     if (wasUsedUp) {
@@ -126,7 +132,8 @@ std::vector<Remedy> notLearnedRemedies(const Scenario& scenario, const Summary& 
     const bool wasShort =
         summary.final.metrics.steps < kFewStepsPerWorker * std::uint64_t(effectiveWorkerCount(scenario));
     // A tenth of the lowest rate that is usual for the optimizer. Such steps are too short to do any damage.
-    const bool isRateTiny = training.learningRate < (training.optimizer == Optimizer::adamw ? 1e-5 : 1e-3);
+    const double tinyRate = training.optimizer == Optimizer::adamw ? 1e-5 : 1e-3;
+    const bool isRateTiny = training.learningRate < tinyRate;
     std::vector<Remedy> remedies;
     if (isRateTiny && training.learningRate > 0.0) {
         remedies.push_back(learningRateRemedy(GOSSIP_TEXT("Try ten times the learning rate"), training, 10.0));
@@ -202,8 +209,8 @@ std::vector<Remedy> diskRemedies(FailureKind kind, const std::string& folder)
 /// Drops remedies that give an invalid scenario, such as halving a single worker or a list of named workers.
 std::vector<Remedy> firstValidRemedies(std::vector<Remedy> remedies, const Scenario& scenario)
 {
-    std::erase_if(remedies,
-                  [json = toJson(scenario)](const Remedy& remedy) { return !parseScenario(json, remedy.settings); });
+    const std::string json = toJson(scenario);
+    std::erase_if(remedies, [&json](const Remedy& remedy) { return !parseScenario(json, remedy.settings); });
     remedies.resize(std::min(remedies.size(), kMaxRemedies));
     return remedies;
 }

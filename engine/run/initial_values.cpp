@@ -7,14 +7,17 @@ namespace gossip {
 
 std::vector<double> initialValues(const Scenario& scenario)
 {
+    constexpr double kMaxTotalValues = 1e6;
+    const double totalValues = double(scenario.dimension) * scenario.workers.count;
+    if (scenario.workload != Workload::averaging || totalValues > kMaxTotalValues) {
+        return {};
+    }
+    const std::unique_ptr<WorkFactory> work = makeWorkFactory(scenario, nullptr, nullptr);
+    std::vector<float> parameters(work->flatSize());
     std::vector<double> values;
-    if (scenario.workload == Workload::averaging && double(scenario.dimension) * scenario.workers.count <= 1e6) {
-        const std::unique_ptr<WorkFactory> work = makeWorkFactory(scenario, nullptr, nullptr);
-        std::vector<float> x(work->flatSize());
-        for (int worker = 0; worker < scenario.workers.count; ++worker) {
-            work->initialize(worker, x);
-            values.push_back(double(x.front()));
-        }
+    for (int worker = 0; worker < scenario.workers.count; ++worker) {
+        work->initialize(worker, parameters);
+        values.push_back(double(parameters.front()));
     }
     return values;
 }

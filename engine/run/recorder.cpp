@@ -17,10 +17,33 @@ namespace {
 constexpr std::size_t kMaxScoredWorkers = 16;
 constexpr std::size_t kMaxScoredWorkersAtEnd = 128;
 
-/// Returns the side of the maps. Those of many workers are shown small, and must not take the time for training.
-int decisionMapSide(const Scenario& scenario)
+/// Returns the number of cells along one side of the decision maps, or 0 if the run has none. With many workers, the
+/// maps are coarser, because they are shown small and must not take time from the training.
+int decisionMapSide(const RunSetup& setup)
 {
-    return scenario.workers.count <= int(kMaxScoredWorkers) ? 48 : 32;
+    constexpr int kFineSide = 48;
+    constexpr int kCoarseSide = 32;
+    if (!setup.data || !hasDecisionMaps(setup.scenario, setup.data->dataset.get())) {
+        return 0;
+    }
+    return setup.scenario.workers.count <= int(kMaxScoredWorkers) ? kFineSide : kCoarseSide;
+}
+
+std::vector<std::uint32_t> examplesOfRun(const RunSetup& setup)
+{
+    if (!setup.data) {
+        return {};
+    }
+    return exampleSamples(*setup.data->dataset);
+}
+
+/// Returns how many workers an evaluation during the run covers at most.
+std::size_t maxScoredWorkersDuringRun(const Scenario& scenario)
+{
+    if (hasDecisionMaps(scenario) || scenario.clock == Clock::distributed) {
+        return DecisionMap::kMaxWorkers;
+    }
+    return kMaxScoredWorkers;
 }
 
 /// Returns the first multiple of \p everyS after \p nowS, rounded to the simulated clock's nanosecond.
@@ -54,11 +77,14 @@ class MeanAndLowest {
 public:
     void add(std::optional<double> value)
     {
-        if (value) {
-            // The running mean of equal values is exactly that value.
-            mean = mean.value_or(0.0) + (*value - mean.value_or(0.0)) / ++m_count;
-            lowest = std::min(lowest.value_or(*value), *value);
+        if (!value) {
+            return;
         }
+        ++m_count;
+        // Unlike a sum divided by the count, the running mean of equal values is exactly that value.
+        const double previous = mean.value_or(0.0);
+        mean = previous + (*value - previous) / m_count;
+        lowest = std::min(lowest.value_or(*value), *value);
     }
     std::optional<double> mean;
     std::optional<double> lowest;
@@ -93,16 +119,20 @@ void summarizeWorkerScores(Record& record)
     }
 }
 
+/// Fills in the consensus metrics and the scores of a distributed run from what the other nodes have reported.
 void estimateFromSketches(const RemoteSnapshot& remote, Record& record)
 {
     std::vector<int> workers;
     std::vector<FlatArray> sketches;
     for (WorkerRow& row : record.workers) {
-        if (row.alive && remote.sketches.contains(row.worker)) {
+        if (!row.alive) {
+            continue;
+        }
+        if (remote.sketches.contains(row.worker)) {
             workers.push_back(row.worker);
             sketches.push_back(remote.sketches.at(row.worker));
         }
-        if (row.alive && remote.accuracies.contains(row.worker)) {
+        if (remote.accuracies.contains(row.worker)) {
             row.testAccuracy = remote.accuracies.at(row.worker).plain;
             row.balancedAccuracy = remote.accuracies.at(row.worker).balanced;
         }
@@ -112,6 +142,90 @@ void estimateFromSketches(const RemoteSnapshot& remote, Record& record)
     }
     summarizeWorkerScores(record);
 }
+
+/// Accumulates MetricsRow::valueMean from the first element of each model and of each message.
+class ConservedMean {
+public:
+    /// \param isWeighted  True if the protocol uses sum-weights.
+    explicit ConservedMean(bool isWeighted) : m_isWeighted(isWeighted) {}
+
+    void addModel(const SumWeight& weight, std::span<const float> values)
+    {
+        m_mean += SumWeight::share(weight, m_totalWeight) * (double(values.front()) - m_mean);
+        m_totalWeight += weight;
+    }
+
+    /// Adds what a worker or a message holds. With sum-weights, that is a weighted model. Without them, it is a
+    /// correction that has yet to be added to a model.
+    void addHeld(const SumWeight& weight, std::span<const float> values)
+    {
+        if (weight.isZero() || values.empty() || !std::isfinite(values.front())) {
+            return;
+        }
+        if (m_isWeighted) {
+            addModel(weight, values);
+        } else {
+            m_corrections += double(values.front());
+        }
+    }
+
+    [[nodiscard]] double result(std::size_t liveWorkers) const { return m_mean + m_corrections / double(liveWorkers); }
+
+private:
+    bool m_isWeighted;
+    double m_mean = 0.0;
+    SumWeight m_totalWeight;
+    double m_corrections = 0.0;
+};
+
+/// Returns the messages in flight, ordered by their IDs. Floating-point sums depend on the order, which the calendar of
+/// a resumed run does not preserve.
+std::vector<const RoutedMessage*> messagesInFlight(Scheduler& scheduler)
+{
+    std::vector<const RoutedMessage*> messages;
+    scheduler.visitMessages([&](const RoutedMessage& message) { messages.push_back(&message); });
+    std::sort(messages.begin(), messages.end(), [](const auto* a, const auto* b) { return a->id < b->id; });
+    return messages;
+}
+
+/// Returns the workers of the first of the largest islands, as indices into GroupSnapshot::living.
+std::vector<std::size_t> indicesOfLargestIsland(const GroupSnapshot& snapshot)
+{
+    if (snapshot.islands.empty()) {
+        return {};
+    }
+    const auto sizeOf = [](const std::vector<int>& island) { return island.size(); };
+    std::vector<std::size_t> indices;
+    for (const int worker : *std::ranges::max_element(snapshot.islands, {}, sizeOf)) {
+        indices.push_back(std::size_t(std::ranges::lower_bound(snapshot.living, worker) - snapshot.living.begin()));
+    }
+    return indices;
+}
+
+/// A scheduler job that processes one chunk of an evaluation and then queues itself again, so that the workers' steps
+/// get their turn. If rendering or other programs make the evaluation fall behind, it processes several chunks in a
+/// row.
+struct EvaluationTask {
+    static constexpr int kMaxConsecutiveChunks = 4;
+
+    Scheduler& scheduler;
+    std::shared_ptr<EvaluationJob> job;
+    double begunS;
+    double intervalS;  ///< The time between evaluations.
+
+    void operator()(nn::ExecutionSlot* slot) const
+    {
+        int chunks = 0;
+        while (job->runChunk(*slot)) {
+            ++chunks;
+            if (chunks == kMaxConsecutiveChunks ||
+                !job->isBehind(scheduler.now() - begunS, intervalS, scheduler.threads())) {
+                scheduler.enqueue(*this);
+                return;
+            }
+        }
+    }
+};
 
 }  // namespace
 
@@ -125,12 +239,10 @@ Recorder::Recorder(const RunSetup& setup, Scheduler& scheduler, UpdateQueue& upd
       m_updates(updates),
       m_folder(folder),
       m_target(setup.scenario),
-      m_examples(m_data ? exampleSamples(*m_data->dataset) : std::vector<std::uint32_t>()),
+      m_examples(examplesOfRun(setup)),
       m_usesValidation(m_data && !m_data->validationOrder.empty()),
-      m_maxScoredWorkers(hasDecisionMaps(m_scenario) || isDistributed() ? DecisionMap::kMaxWorkers : kMaxScoredWorkers),
-      m_mapSide(drawsDecisionMaps && m_data && hasDecisionMaps(m_scenario, m_data->dataset.get())
-                    ? decisionMapSide(m_scenario)
-                    : 0)
+      m_maxScoredWorkers(maxScoredWorkersDuringRun(m_scenario)),
+      m_mapSide(drawsDecisionMaps ? decisionMapSide(setup) : 0)
 {}
 
 void Recorder::recordStart()
@@ -156,15 +268,19 @@ void Recorder::poll(DueEvaluation action, const std::optional<RemoteSnapshot>& r
 {
     const double nowS = m_scheduler.now();
     const bool isDue = isEvaluationDue(nowS);
-    const bool evaluate = isDue && action == DueEvaluation::start;
-    const bool waits = isDue && action == DueEvaluation::postpone;
-    // finish() takes the last record, with an evaluation.
-    const bool isLast = m_scheduler.endReason() != EndReason::none;
-    if (!isLast && (evaluate || nowS >= m_nextRecordS + (waits ? m_scenario.recordingEveryS : 0.0))) {
-        takeRecord(nowS, evaluate ? Scope::subset : Scope::none, remote);
+    const bool evaluates = isDue && action == DueEvaluation::start;
+    const bool isPostponed = isDue && action == DueEvaluation::postpone;
+    double recordDueS = m_nextRecordS;
+    if (isPostponed) {  // The record waits for the evaluation, but for at most one interval.
+        recordDueS += m_scenario.recordingEveryS;
+    }
+    // Once the run is ending, finish() takes the last record, with an evaluation.
+    const bool isEnding = m_scheduler.endReason() != EndReason::none;
+    if (!isEnding && (evaluates || nowS >= recordDueS)) {
+        takeRecord(nowS, evaluates ? Scope::subset : Scope::none, remote);
         // Missed records are skipped, because their instants have passed.
         m_nextRecordS = nextMultiple(nowS, m_scenario.recordingEveryS);
-        if (nowS >= m_nextEvaluationS && !waits) {
+        if (nowS >= m_nextEvaluationS && !isPostponed) {
             scheduleEvaluation(m_pending.back().record.metrics);
         }
     }
@@ -180,17 +296,19 @@ std::pair<Record, FinalModels> Recorder::finish(const std::optional<FlatArray>& 
                                                 const std::optional<RemoteSnapshot>& remote,
                                                 const std::atomic<bool>& isStopped)
 {
-    constexpr double kAfterAllS = 1e-9;  // One tick later, as for commands: each instant has at most one record.
+    constexpr double kTickS = 1e-9;  // Each instant has at most one record, so a second one comes a tick later.
     double nowS = m_scheduler.now();
     if (m_scheduler.endReason() == EndReason::stalled) {  // The live clock does not sit out the rest of the time.
         nowS = std::max(nowS, m_scenario.stop.seconds);
     }
-    const bool isTaken = nowS <= m_lastRecordS && !m_net && !isDistributed();
-    if (!isTaken) {
-        takeFinalRecord(nowS > m_lastRecordS ? nowS : m_lastRecordS + kAfterAllS, outputModel, remote, isStopped);
+    // Without an evaluation or other nodes, a second record of the same instant would add nothing.
+    const bool reusesLastRecord = nowS <= m_lastRecordS && !m_net && !isDistributed();
+    if (!reusesLastRecord) {
+        const double recordS = nowS > m_lastRecordS ? nowS : m_lastRecordS + kTickS;
+        takeFinalRecord(recordS, outputModel, remote, isStopped);
     }
-    publish(true);
-    if (isTaken) {  // The record may come from the files of a run killed at its end, which lack waiting times.
+    flush();
+    if (reusesLastRecord) {  // It may come from the files of a run killed at its end, which lack waiting times.
         const std::vector<WorkerRow> rows = m_group.snapshot(nowS).rows;
         for (std::size_t i = 0; i < m_lastRecord->workers.size(); ++i) {
             m_lastRecord->workers[i].waitedS = rows[i].waitedS;
@@ -199,25 +317,44 @@ std::pair<Record, FinalModels> Recorder::finish(const std::optional<FlatArray>& 
     return {*m_lastRecord, std::move(m_finalModels)};
 }
 
+/// Returns true if a stopped run would save time by a final evaluation with Scope::brief.
+bool Recorder::canEndBriefly() const
+{
+    // The nodes of a distributed run report their tests to each other, so these must be complete.
+    if (!m_net || isDistributed()) {
+        return false;
+    }
+    const auto samples = std::size_t(m_scenario.evaluation.samples);
+    const std::size_t largestSplit = std::max(m_data->testOrder.size(), m_data->validationOrder.size());
+    const bool omitsWorkers = std::size_t(m_group.workers()) > m_maxScoredWorkers;
+    const bool omitsSamples = samples > 0 && samples < largestSplit;
+    return omitsWorkers || omitsSamples;
+}
+
 void Recorder::takeFinalRecord(double nowS, const std::optional<FlatArray>& outputModel,
                                const std::optional<RemoteSnapshot>& remote, const std::atomic<bool>& isStopped)
 {
-    // The PCs of a distributed run report their tests to each other, so these must be complete.
-    const auto samples = std::size_t(m_scenario.evaluation.samples);
-    const bool mayBeBrief =
-        m_net && !isDistributed() &&
-        (std::size_t(m_group.workers()) > m_maxScoredWorkers ||
-         (samples > 0 && samples < std::max(m_data->testOrder.size(), m_data->validationOrder.size())));
-    takeRecord(nowS, mayBeBrief && isStopped ? Scope::brief : Scope::whole, remote, outputModel);
+    if (!canEndBriefly()) {
+        takeRecord(nowS, Scope::whole, remote, outputModel);
+        return;
+    }
+    if (isStopped) {
+        takeRecord(nowS, Scope::brief, remote, outputModel);
+        return;
+    }
+    // If the user stops the run during the whole evaluation, a brief one replaces it.
+    takeRecord(nowS, Scope::whole, remote, outputModel);
     const std::shared_ptr<EvaluationJob> job = m_pending.back().job;
-    while (mayBeBrief && m_pending.back().scope == Scope::whole && job && !job->isDone()) {
+    while (job && !job->isDone()) {
         m_scheduler.runPendingWork();
         if (isStopped) {
             job->cancel();
-            Record first = std::move(m_pending.back().record);  // Only it has the means since the previous record.
+            // Keep the first record, because only it has the means since the previous one.
+            Record first = std::move(m_pending.back().record);
             m_pending.pop_back();
             takeRecord(nowS, Scope::brief, remote, outputModel);
             m_pending.back().record = std::move(first);
+            return;
         }
     }
 }
@@ -227,7 +364,9 @@ void Recorder::resume(const std::vector<Record>& past)
     m_lastRecord = past.back();
     m_lastRecordS = past.back().metrics.timeS;
     for (const Record& record : past) {
-        m_lastScores = record.metrics.testAccuracy ? record.metrics : m_lastScores;
+        if (record.metrics.testAccuracy) {
+            m_lastScores = record.metrics;
+        }
     }
 }
 
@@ -249,38 +388,19 @@ GroupSnapshot Recorder::snapshotAt(double nowS)
 /// Returns the conserved mean of the workers' first values; see MetricsRow::valueMean.
 double Recorder::conservedMean(const GroupSnapshot& taken) const
 {
-    double mean = 0.0;
-    SumWeight total;
-    const auto addModel = [&](const SumWeight& weight, std::span<const float> x) {
-        mean += SumWeight::share(weight, total) * (double(x.front()) - mean);
-        total += weight;
-    };
     const bool isWeighted = taken.rows[std::size_t(taken.living.front())].sumWeight.has_value();
-    double toCome = 0.0;  // Without sum-weights: corrections that have yet to be applied.
-    const auto addWaiting = [&](const SumWeight& weight, std::span<const float> x) {
-        if (weight.isZero() || x.empty() || !std::isfinite(x.front())) {
-            return;
-        }
-        if (isWeighted) {
-            addModel(weight, x);
-        } else {
-            toCome += double(x.front());
-        }
-    };
-    m_group.visitWeights(addWaiting);
-    std::vector<const RoutedMessage*> inFlight;
-    m_scheduler.visitMessages([&](const RoutedMessage& message) { inFlight.push_back(&message); });
-    // Floating-point sums depend on the order, which the calendar of a resumed run does not preserve.
-    std::sort(inFlight.begin(), inFlight.end(), [](const auto* a, const auto* b) { return a->id < b->id; });
-    for (const RoutedMessage* message : inFlight) {
-        addWaiting(message->mergePolicy == MergePolicy::bySum ? SumWeight(1.0) : message->weight, message->values());
+    ConservedMean mean(isWeighted);
+    m_group.visitWeights([&](const SumWeight& weight, std::span<const float> values) { mean.addHeld(weight, values); });
+    for (const RoutedMessage* message : messagesInFlight(m_scheduler)) {
+        const SumWeight weight = message->mergePolicy == MergePolicy::bySum ? SumWeight(1.0) : message->weight;
+        mean.addHeld(weight, message->values());
     }
     if (!isWeighted) {
-        for (const FlatArray& x : taken.parameters) {
-            addModel(SumWeight(1.0), x);
+        for (const FlatArray& model : taken.parameters) {
+            mean.addModel(SumWeight(1.0), model);
         }
     }
-    return mean + toCome / double(taken.living.size());
+    return mean.result(taken.living.size());
 }
 
 void Recorder::takeRecord(double nowS, Scope scope, const std::optional<RemoteSnapshot>& remote,
@@ -303,73 +423,81 @@ void Recorder::takeRecord(double nowS, Scope scope, const std::optional<RemoteSn
     } else if (remote) {
         estimateFromSketches(*remote, pending.record);
     }
-    if (scope != Scope::none && m_net && (!snapshot.living.empty() || finalOutput)) {
+    const bool hasModelToScore = m_net && (!snapshot.living.empty() || finalOutput);
+    if (scope != Scope::none && hasModelToScore) {
         pending.job = std::make_shared<EvaluationJob>(m_net, m_data);
         planWorkers(snapshot, pending);
         if (hasAllModels) {
+            listIslands(snapshot, pending.record);
             planOutputModel(snapshot, pending);
         }
         if (finalOutput) {
-            pending.output = planModel(-1, std::move(*finalOutput), pending);
+            pending.output = planModel(ModelChoice::kOutput, std::move(*finalOutput), pending);
         }
         launch(pending.job, evaluationIntervalS(m_scenario, snapshot.metrics, m_lastCostS));
     }
-    if (!m_scheduler.isCallerDriven() && (pending.job || !m_pending.empty())) {
+    const bool mustWait = pending.job || !m_pending.empty();
+    if (mustWait && !m_scheduler.isCallerDriven()) {
         m_updates.onPreview(pending.record);
     }
     m_pending.push_back(std::move(pending));
     m_lastRecordS = nowS;
 }
 
+/// Adds the model of \p worker, which may be ModelChoice::kOutput, to the job of \p pending.
 Recorder::PlannedModel Recorder::planModel(int worker, FlatArray parameters, PendingRecord& pending) const
 {
-    const bool isFinal = pending.isFinal();
-    // The evaluation begins with one sample of each class, so this many mistakes include those on the examples.
-    EvaluateOptions options{.samples = pending.scope == Scope::whole ? 0 : m_scenario.evaluation.samples,
-                            .mistakes = worker >= 0 ? m_net->classes() : 0,
-                            .probabilities = isFinal};
-    PlannedModel planned{worker, pending.job->add(parameters, options)};
+    const bool isLocalModel = worker != ModelChoice::kOutput;
+    EvaluateOptions options{.probabilities = pending.isFinal()};
+    if (pending.scope != Scope::whole) {
+        options.samples = m_scenario.evaluation.samples;
+    }
+    if (isLocalModel) {
+        // The evaluation begins with one sample of each class, so this many mistakes include those on the examples.
+        options.mistakes = m_net->classes();
+    }
+    PlannedModel planned{.worker = worker, .test = pending.job->add(parameters, options)};
     if (m_mapSide > 0) {
         pending.job->addDecisionMap(planned.test, m_mapSide);
     }
-    if (m_usesValidation && (isFinal || worker >= 0)) {
+    if (m_usesValidation && (pending.isFinal() || isLocalModel)) {
         options.onValidation = true;
         planned.validation = pending.job->add(std::move(parameters), options);
     }
     return planned;
 }
 
-/// Plans the output model as it would be if the run ended now, and lists the islands if there are several.
+/// Gives \p record one group per island, if there are several.
+void Recorder::listIslands(const GroupSnapshot& snapshot, Record& record) const
+{
+    if (snapshot.islands.size() <= 1) {
+        return;
+    }
+    for (const std::vector<int>& island : snapshot.islands) {
+        record.groups.push_back({.timeS = snapshot.timeS, .group = nameOfIsland(island), .workers = island});
+    }
+}
+
+/// Plans the evaluation of the output model as it would be if the run ended now.
 void Recorder::planOutputModel(const GroupSnapshot& snapshot, PendingRecord& pending) const
 {
-    std::vector<std::size_t> largest;  // Indices into snapshot.living.
-    for (const std::vector<int>& island : snapshot.islands) {
-        if (snapshot.islands.size() > 1) {
-            pending.record.groups.push_back({snapshot.timeS, nameOfIsland(island), island});
-        }
-        if (island.size() > largest.size()) {
-            largest.clear();
-            for (const int worker : island) {
-                largest.push_back(
-                    std::size_t(std::ranges::lower_bound(snapshot.living, worker) - snapshot.living.begin()));
-            }
-        }
-    }
+    const std::vector<std::size_t> largest = indicesOfLargestIsland(snapshot);
     if (largest.empty()) {  // On the live clock, all workers may have restarted since the islands were computed.
         return;
     }
-    const bool isAlone = m_group.isTrainingAlone();
-    FlatArray model =
-        snapshot.server && !isAlone ? *snapshot.server : metrics::averageModels(snapshot.scoredModels(), largest);
+    const bool isAlone = m_group.isLocalOnlyTraining();
+    const bool isOnServer = snapshot.server && !isAlone;
+    FlatArray model = isOnServer ? *snapshot.server : metrics::averageModels(snapshot.scoredModels(), largest);
     if (m_usesValidation && (pending.record.averagedModelAttainable || isAlone)) {
         pending.bestCandidate =
             pending.job->add(model, {.samples = m_scenario.evaluation.samples, .onValidation = true});
     }
     if (!isAlone && pending.scope == Scope::subset) {
-        pending.output = planModel(-1, std::move(model), pending);
+        pending.output = planModel(ModelChoice::kOutput, std::move(model), pending);
     }
 }
 
+/// Plans the evaluation of the live workers or, if they are too many, of evenly spaced honest ones.
 void Recorder::planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending) const
 {
     const std::size_t limit = pending.scope == Scope::whole ? kMaxScoredWorkersAtEnd : m_maxScoredWorkers;
@@ -386,73 +514,77 @@ void Recorder::planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending
         const int worker = snapshot.living[chosen];
         const FlatArray& model = snapshot.scoredModels()[chosen];
         // The workers of a synchronous protocol hold the same model, which is evaluated only once.
-        const bool isSame = previous != nullptr && model == *previous;
-        pending.workers.push_back(isSame ? pending.workers.back() : planModel(worker, model, pending));
-        pending.workers.back().worker = worker;
+        if (previous != nullptr && model == *previous) {
+            PlannedModel same = pending.workers.back();
+            same.worker = worker;
+            pending.workers.push_back(same);
+        } else {
+            pending.workers.push_back(planModel(worker, model, pending));
+        }
         previous = &model;
     }
 }
 
 void Recorder::launch(const std::shared_ptr<EvaluationJob>& job, double intervalS)
 {
-    // Each chain processes one chunk and then yields to a worker. If rendering or other programs make the job fall
-    // behind, it processes several chunks in a row.
-    constexpr int kMaxConsecutiveChunks = 4;
-    struct Chain {
-        Scheduler& scheduler;
-        std::shared_ptr<EvaluationJob> job;
-        double begunS, everyS;
-        void operator()(nn::ExecutionSlot* slot) const
-        {
-            for (int taken = 1; job->runChunk(*slot); ++taken) {
-                if (taken == kMaxConsecutiveChunks ||
-                    !job->isBehind(scheduler.now() - begunS, everyS, scheduler.threads())) {
-                    return scheduler.enqueue(*this);
-                }
-            }
-        }
-    };
-    for (int chain = 0; chain < m_scheduler.threads(); ++chain) {
-        m_scheduler.enqueue(Chain{m_scheduler, job, m_scheduler.now(), intervalS});
+    for (int thread = 0; thread < m_scheduler.threads(); ++thread) {
+        m_scheduler.enqueue(EvaluationTask{m_scheduler, job, m_scheduler.now(), intervalS});
     }
 }
 
-void Recorder::complete(PendingRecord& pending)
+ScoredModel Recorder::PendingRecord::resultOf(const PlannedModel& planned) const
 {
-    if (!pending.job) {
-        return;
+    ScoredModel model;
+    model.worker = planned.worker;
+    model.test = job->result(planned.test);
+    if (planned.validation) {
+        model.validation = job->result(*planned.validation);
     }
-    const EvaluationJob& job = *pending.job;
-    m_evaluationCpuSeconds += job.cpuSeconds();
-    const auto scored = [&](const PlannedModel& model) {
-        return ScoredModel{model.worker, job.result(model.test),
-                           model.validation ? job.result(*model.validation) : Evaluation(),
-                           pending.isFinal() ? job.parameters(model.test) : FlatArray()};
-    };
+    if (isFinal()) {
+        model.parameters = job->parameters(planned.test);
+    }
+    return model;
+}
+
+/// Enters the results of the local models into the record of \p pending, and returns these models.
+std::vector<ScoredModel> Recorder::enterWorkerScores(PendingRecord& pending) const
+{
     Record& record = pending.record;
-    FinalModels models;
+    std::vector<ScoredModel> models;
     MeanAndLowest loss;
     MeanAndLowest onValidation;
     for (const PlannedModel& planned : pending.workers) {
-        ScoredModel& own = models.local.emplace_back(scored(planned));
-        record.workers[std::size_t(own.worker)].testAccuracy = own.test.accuracy;
-        record.workers[std::size_t(own.worker)].balancedAccuracy = own.test.balancedAccuracy;
-        record.workers[std::size_t(own.worker)].exampleAnswers = answersOnExamples(own.test);
-        record.workers[std::size_t(own.worker)].decisionMap = job.decisionMap(planned.test);
-        own.isScored = record.workers[std::size_t(own.worker)].isScored;
-        if (!own.isScored) {
+        ScoredModel& model = models.emplace_back(pending.resultOf(planned));
+        WorkerRow& row = record.workers[std::size_t(model.worker)];
+        row.testAccuracy = model.test.accuracy;
+        row.balancedAccuracy = model.test.balancedAccuracy;
+        row.exampleAnswers = answersOnExamples(model.test);
+        row.decisionMap = pending.job->decisionMap(planned.test);
+        model.isScored = row.isScored;
+        if (!model.isScored) {
             continue;
         }
-        loss.add(own.test.loss);
+        loss.add(model.test.loss);
         if (planned.validation) {
-            onValidation.add(scoreOf(own.validation, m_scenario.evaluation.metric));
+            onValidation.add(scoreOf(model.validation, m_scenario.evaluation.metric));
         }
     }
     summarizeWorkerScores(record);
     record.metrics.testLoss = loss.mean;
     record.metrics.validationScore = onValidation.mean;
+    return models;
+}
+
+/// Enters the results of the finished job of \p pending into its record.
+void Recorder::complete(PendingRecord& pending)
+{
+    const EvaluationJob& job = *pending.job;
+    m_evaluationCpuSeconds += job.cpuSeconds();
+    Record& record = pending.record;
+    FinalModels models;
+    models.local = enterWorkerScores(pending);
     if (pending.output) {
-        models.output = scored(*pending.output);
+        models.output = pending.resultOf(*pending.output);
         record.metrics.averagedAccuracy = models.output->test.accuracy;
         record.metrics.averagedBalancedAccuracy = models.output->test.balancedAccuracy;
         record.averagedDecisionMap = job.decisionMap(pending.output->test);
@@ -469,6 +601,7 @@ void Recorder::complete(PendingRecord& pending)
     }
 }
 
+/// See WorkerRow::exampleAnswers.
 std::map<std::uint32_t, int> Recorder::answersOnExamples(const Evaluation& evaluation) const
 {
     std::map<std::uint32_t, int> answers;
@@ -488,9 +621,9 @@ void Recorder::keepIfBest(const EvaluationJob& job, std::size_t model)
     const Evaluation evaluation = job.result(model);
     m_lastValidationScore = scoreOf(evaluation, m_scenario.evaluation.metric);
     if (std::isfinite(evaluation.loss) && !isPastBest()) {
-        auto now = std::make_shared<const BestModel>(BestModel{m_lastValidationScore, job.parameters(model)});
+        auto newBest = std::make_shared<const BestModel>(BestModel{m_lastValidationScore, job.parameters(model)});
         const Lock lock(m_bestMutex);
-        m_best = std::move(now);
+        m_best = std::move(newBest);
     }
 }
 
@@ -506,6 +639,8 @@ bool Recorder::isPastBest() const
     return kept && kept->score > m_lastValidationScore;
 }
 
+/// Publishes the pending records in order. At an unfinished evaluation, it blocks if \p wait is true, and otherwise
+/// returns.
 void Recorder::publish(bool wait)
 {
     while (!m_pending.empty()) {
@@ -516,12 +651,13 @@ void Recorder::publish(bool wait)
             }
             m_scheduler.runPendingWork();
         }
-        complete(first);
-        if (first.job) {  // Cool down for as long as the evaluation took, so that evaluations cannot starve training.
+        const bool evaluated = first.job != nullptr;
+        if (evaluated) {
+            complete(first);
+            // Cool down for as long as the evaluation took, so that evaluations cannot starve training.
             m_lastCostS = m_scheduler.now() - first.record.metrics.timeS;
             m_cooldownUntilS = m_scheduler.now() + m_lastCostS;
         }
-        const bool evaluated = first.job != nullptr;
         m_lastRecord = std::move(first.record);
         m_consensusRate.add(m_lastRecord->metrics, m_scenario.workers.count);
         m_pending.pop_front();
@@ -532,17 +668,21 @@ void Recorder::publish(bool wait)
 
 void Recorder::write(const Record& record, bool evaluated)
 {
-    m_lastScores = record.metrics.testAccuracy ? record.metrics : m_lastScores;
-    if (m_folder && m_writeStatus) {
-        Record written = record;
-        if (!record.metrics.testAccuracy && m_lastScores.testAccuracy && record.metrics.workersAlive > 0) {
-            written.metrics = withScoresOf(record.metrics, m_lastScores);
-            written.metrics.repeatsScores = true;
-        }
-        m_writeStatus = m_folder->append(written);
+    const bool hasScores = record.metrics.testAccuracy.has_value();
+    if (hasScores) {
+        m_lastScores = record.metrics;
     }
+    if (m_folder == nullptr || !m_writeStatus) {
+        return;
+    }
+    Record written = record;
+    if (!hasScores && m_lastScores.testAccuracy && record.metrics.workersAlive > 0) {
+        written.metrics = withScoresOf(record.metrics, m_lastScores);
+        written.metrics.repeatsScores = true;
+    }
+    m_writeStatus = m_folder->append(written);
     // The totals are rewritten periodically, so that a killed run leaves recent values.
-    if (m_folder && m_writeStatus && evaluated) {
+    if (m_writeStatus && evaluated) {
         m_writeStatus = m_folder->writeExchanges(m_group.network().exchanges());
     }
 }
@@ -556,7 +696,10 @@ std::string Recorder::nameOfIsland(const std::vector<int>& island) const
     }
     std::string joined;
     for (const int worker : island) {
-        joined += (joined.empty() ? "" : "+") + m_scenario.workerName(worker);
+        if (!joined.empty()) {
+            joined += '+';
+        }
+        joined += m_scenario.workerName(worker);
     }
     return joined;
 }
@@ -567,8 +710,10 @@ void Recorder::serialize(Archive& archive)
     archive(m_target, m_consensusRate);
     archive.seconds(m_nextRecordS, m_nextEvaluationS, m_cooldownUntilS, m_evaluationCpuSeconds);
     archive.bounded(m_lastValidationScore, 0.0, 1.0);
-    const std::shared_ptr<const BestModel> saved = best();
-    std::optional<BestModel> kept = saved ? std::optional(*saved) : std::nullopt;
+    std::optional<BestModel> kept;
+    if (const std::shared_ptr<const BestModel> saved = best()) {
+        kept = *saved;
+    }
     archive.optional(kept, [&](BestModel& model) {
         archive.require(m_usesValidation);
         if (archive.isLoading()) {

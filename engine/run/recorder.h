@@ -80,11 +80,16 @@ public:
     [[nodiscard]] double evaluationCpuSeconds() const { return m_evaluationCpuSeconds; }
 
 private:
-    /// Which samples and workers an evaluation covers. The last two end a run, and `brief` covers those of `subset`.
-    enum class Scope { none, subset, brief, whole };
+    /// Which samples and workers the evaluation of a record covers.
+    enum class Scope {
+        none,    ///< The record has no evaluation.
+        subset,  ///< During the run: `evaluation.samples` samples, and at most m_maxScoredWorkers workers.
+        brief,   ///< The final evaluation of a stopped run, which covers the same as `subset`.
+        whole    ///< The usual final evaluation, on all samples.
+    };
     /// The indices in an EvaluationJob of one model on the test set and on the validation set.
     struct PlannedModel {
-        int worker = -1;
+        int worker = ModelChoice::kOutput;
         std::size_t test = 0;
         std::optional<std::size_t> validation = {};
     };
@@ -99,19 +104,23 @@ private:
         std::optional<std::size_t> bestCandidate;  ///< The output model on the validation samples.
 
         [[nodiscard]] bool isFinal() const { return scope == Scope::brief || scope == Scope::whole; }
+        [[nodiscard]] ScoredModel resultOf(const PlannedModel& planned) const;  ///< The job must be done.
     };
     [[nodiscard]] GroupSnapshot snapshotAt(double nowS);
     [[nodiscard]] double conservedMean(const GroupSnapshot& taken) const;
     [[nodiscard]] bool isDistributed() const { return m_scenario.clock == Clock::distributed; }
     void takeRecord(double nowS, Scope scope, const std::optional<RemoteSnapshot>& remote = {},
                     std::optional<FlatArray> finalOutput = {});
+    [[nodiscard]] bool canEndBriefly() const;
     void takeFinalRecord(double nowS, const std::optional<FlatArray>& outputModel,
                          const std::optional<RemoteSnapshot>& remote, const std::atomic<bool>& isStopped);
     void scheduleEvaluation(const MetricsRow& latest);
     [[nodiscard]] PlannedModel planModel(int worker, FlatArray parameters, PendingRecord& pending) const;
+    void listIslands(const GroupSnapshot& snapshot, Record& record) const;
     void planOutputModel(const GroupSnapshot& snapshot, PendingRecord& pending) const;
     void planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending) const;
     void launch(const std::shared_ptr<EvaluationJob>& job, double intervalS);
+    [[nodiscard]] std::vector<ScoredModel> enterWorkerScores(PendingRecord& pending) const;
     void complete(PendingRecord& pending);
     [[nodiscard]] std::map<std::uint32_t, int> answersOnExamples(const Evaluation& evaluation) const;
     void keepIfBest(const EvaluationJob& job, std::size_t model);
@@ -131,15 +140,15 @@ private:
     std::deque<PendingRecord> m_pending;
     double m_nextRecordS = 0.0;
     double m_nextEvaluationS = 0.0;
-    double m_cooldownUntilS = 0.0;
+    double m_cooldownUntilS = 0.0;  ///< On the live clock, no evaluation starts before this time.
     double m_evaluationCpuSeconds = 0.0;
     double m_lastCostS = 0.0;  ///< How long the latest evaluation took on the run's clock.
     FinalModels m_finalModels;
     const std::vector<std::uint32_t> m_examples;  ///< See exampleSamples().
     const bool m_usesValidation;
-    const std::size_t m_maxScoredWorkers;  ///< Of more live workers, a run evaluates an evenly spaced subset.
-    const int m_mapSide;                   ///< Of the decision maps, or 0 if there are none.
-    double m_lastValidationScore = 0.0;    ///< Of the output model.
+    const std::size_t m_maxScoredWorkers;  ///< The most workers that an evaluation during the run covers.
+    const int m_mapSide;                   ///< DecisionMap::side, or 0 if the run draws no maps.
+    double m_lastValidationScore = 0.0;    ///< The latest validation score of the output model.
     mutable Mutex m_bestMutex;
     std::shared_ptr<const BestModel> m_best GOSSIP_GUARDED_BY(m_bestMutex);
     std::optional<Record> m_lastRecord;

@@ -17,6 +17,7 @@ struct WorkerAccuracies {
 
 /// What is known about all workers of a distributed run when their full models are not available locally.
 struct RemoteSnapshot {
+    /// By worker: a count sketch of its parameters, from which the consensus distance is estimated.
     std::map<int, FlatArray> sketches;
     std::map<int, WorkerAccuracies> accuracies;  ///< By worker: the latest ones measured on the worker's own PC.
     std::optional<WeightAccount> weights = {};

@@ -23,6 +23,7 @@ public:
 private:
     void submit(RunCommand command) override { m_engine->apply(command); }
 
+    /// The body of the control thread.
     void control()
     try {
         m_engine->begin();
@@ -103,8 +104,12 @@ void Run::setHorizon(double untilS)
 
 void Run::setSingleStepping(bool isOn)
 {
-    const std::function<void()> halt = [&scheduler = m_engine->scheduler()] { scheduler.pause(); };
-    m_engine->updates().watchMixes(isOn && m_engine->scheduler().isCallerDriven() ? halt : nullptr);
+    Scheduler& scheduler = m_engine->scheduler();
+    if (isOn && scheduler.isCallerDriven()) {
+        m_engine->updates().watchMixes([&scheduler] { scheduler.pause(); });
+    } else {
+        m_engine->updates().watchMixes(nullptr);
+    }
 }
 
 void Run::setPace(double timesRealTime)
@@ -114,8 +119,8 @@ void Run::setPace(double timesRealTime)
 
 void Run::post(const Fault& command)
 {
-    if (const std::optional<Fault> fitted =
-            m_engine->scheduler().group().activeFaults()->restrictedToExistingReplicas(command)) {
+    const auto faults = m_engine->scheduler().group().activeFaults();
+    if (const std::optional<Fault> fitted = faults->restrictedToExistingReplicas(command)) {
         submit(*fitted);
     }
 }
@@ -158,8 +163,8 @@ Result<TrainedModel> Run::trainedModel(ModelChoice choice)
 
 Result<void> Run::exportModel(const std::string& path, ModelChoice choice)
 try {
-    const Result<TrainedModel> model = trainedModel(choice);
-    return model ? writeModel(*model, path) : model.error();
+    GOSSIP_TRY_ASSIGN(const TrainedModel model, trainedModel(choice));
+    return writeModel(model, path);
 } catch (const std::exception&) {
     return errorOfCurrentException();
 }

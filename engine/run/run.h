@@ -115,7 +115,7 @@ public:
     void post(const Fault& command);
     /// Ends faults early, given their IDs, and restores the conditions that applied before them. Faults that have
     /// already ended are ignored.
-    void endFaults(const std::vector<std::uint64_t>& faults);
+    void endFaults(const std::vector<std::uint64_t>& faultIds);
 
     /// Moves everything produced since the last call into \p update, replacing its vectors. A resumed run first
     /// delivers its earlier records and events.
@@ -140,7 +140,7 @@ public:
     Result<Evaluation> evaluate(ModelChoice choice, const EvaluateOptions& options = {});
 
 protected:
-    /// A subclass has the control thread, which takes \p engine through its stages.
+    /// The subclass owns the control thread, which takes \p engine through its stages.
     explicit Run(std::unique_ptr<RunEngine> engine);
     /// Issues a command to the whole run, across all of its processes.
     virtual void submit(RunCommand command) = 0;

@@ -4,13 +4,14 @@
 #include "engine/core/platform/process.h"
 #include "engine/run/clocks/event_queue.h"
 #include "engine/run/folder/run_files.h"
+#include "engine/run/metrics/run_state_names.h"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 #include <new>
 #include <system_error>
-#include <tuple>
+#include <utility>
 
 namespace gossip {
 
@@ -30,6 +31,28 @@ Result<std::unique_ptr<RunFolder>> createRunFolder(const Scenario& scenario, con
     }
     GOSSIP_TRY_ASSIGN(const ScenarioDocument document, folderDocument(scenario, options));
     return RunFolder::create(options.folder, document, options.logLevel);
+}
+
+SchedulerOptions schedulerOptionsFor(const RunSetup& setup, const RunOptions& options, Checkpoint* checkpoint)
+{
+    return {.threads = setup.threads,
+            .waitWhenStalled = options.waitWhenStalled,
+            .saved = checkpoint ? &checkpoint->archive() : nullptr};
+}
+
+/// Returns the kind of the event that ends a run with \p outcome.
+EventKind endEventKind(RunState outcome)
+{
+    switch (outcome) {
+    case RunState::finished:
+        return EventKind::finished;
+    case RunState::stalled:
+        return EventKind::stalled;
+    case RunState::failed:
+        return EventKind::failed;
+    default:
+        return EventKind::stopped;
+    }
 }
 
 }  // namespace
@@ -58,9 +81,8 @@ RunEngine::RunEngine(RunSetup prepared, std::unique_ptr<RunFolder> folder, const
       m_setup(std::move(prepared)),
       m_folder(std::move(folder)),
       m_updates(options.tracedWorkers),
-      m_scheduler(
-          makeScheduler({m_setup.effective, m_setup.work, m_updates, m_ledger, placement}, m_setup.net,
-                        {m_setup.threads, options.waitWhenStalled, checkpoint ? &checkpoint->archive() : nullptr})),
+      m_scheduler(makeScheduler({m_setup.effective, m_setup.work, m_updates, m_ledger, placement}, m_setup.net,
+                                schedulerOptionsFor(m_setup, options, checkpoint))),
       m_group(m_scheduler->group()),
       m_recorder(m_setup, *m_scheduler, m_updates, m_folder.get(), options.drawsDecisionMaps),
       m_checkpointer(m_setup, m_folder.get(), checkpoint ? checkpoint->wallSeconds() : 0.0),
@@ -84,23 +106,29 @@ Result<std::unique_ptr<RunEngine>> RunEngine::create(const Scenario& scenario, D
                                                      const RunOptions& options, const std::optional<NodeShare>& share,
                                                      const Placement& placement)
 {
-    if (!options.resume) {
-        GOSSIP_TRY_ASSIGN(RunSetup prepared, prepareRun(scenario, std::move(dataset), options.threads, share));
-        GOSSIP_TRY_ASSIGN(std::unique_ptr<RunFolder> folder, createRunFolder(prepared.scenario, options));
-        return std::unique_ptr<RunEngine>(
-            new RunEngine(std::move(prepared), std::move(folder), options, placement, nullptr));
+    if (options.resume) {
+        return restore(scenario, std::move(dataset), options, share, placement);
     }
+    GOSSIP_TRY_ASSIGN(RunSetup prepared, prepareRun(scenario, std::move(dataset), options.threads, share));
+    GOSSIP_TRY_ASSIGN(std::unique_ptr<RunFolder> folder, createRunFolder(prepared.scenario, options));
+    return std::unique_ptr<RunEngine>(
+        new RunEngine(std::move(prepared), std::move(folder), options, placement, nullptr));
+}
+
+Result<std::unique_ptr<RunEngine>> RunEngine::restore(const Scenario& scenario, DatasetPtr dataset,
+                                                      const RunOptions& options, const std::optional<NodeShare>& share,
+                                                      const Placement& placement)
+{
     GOSSIP_TRY_ASSIGN(std::unique_ptr<RunFolder> folder, RunFolder::reopen(options.folder, options.logLevel));
-    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Checkpoint> opened, Checkpoint::open(options.folder));
-    Checkpoint& checkpoint = *opened;
-    GOSSIP_TRY_ASSIGN(const Scenario asStarted, checkpoint.asStarted(scenario));
+    GOSSIP_TRY_ASSIGN(const std::unique_ptr<Checkpoint> checkpoint, Checkpoint::open(options.folder));
+    GOSSIP_TRY_ASSIGN(const Scenario asStarted, checkpoint->asStarted(scenario));
     GOSSIP_TRY_ASSIGN(RunSetup prepared,
-                      prepareRun(asStarted, std::move(dataset), options.threads, share, checkpoint.initialModel()));
-    GOSSIP_TRY(checkpoint.checkCompatible(prepared));
+                      prepareRun(asStarted, std::move(dataset), options.threads, share, checkpoint->initialModel()));
+    GOSSIP_TRY(checkpoint->checkCompatible(prepared));
     std::unique_ptr<RunEngine> engine(
-        new RunEngine(std::move(prepared), std::move(folder), options, placement, &checkpoint));
-    GOSSIP_TRY(checkpoint.finishReading());
-    GOSSIP_TRY(engine->restoreHistory(checkpoint));
+        new RunEngine(std::move(prepared), std::move(folder), options, placement, checkpoint.get()));
+    GOSSIP_TRY(checkpoint->finishReading());
+    GOSSIP_TRY(engine->restoreHistory(*checkpoint));
     return engine;
 }
 
@@ -108,13 +136,9 @@ Result<std::unique_ptr<RunEngine>> RunEngine::create(const Scenario& scenario, D
 Result<void> RunEngine::restoreHistory(const Checkpoint& checkpoint)
 {
     const std::string& folder = m_folder->path();
-    if (m_folder->hasSummary()) {  // Without a summary, the run was killed before it wrote its results.
-        const Result<RunFiles> whole = readRunFolder(folder);
-        const bool wasStopped = whole && whole->summary && whole->summary->outcome == RunState::stopped;
-        if (whole && !wasStopped && !whole->records.empty() && meetsStopLimits(whole->records.back().metrics)) {
-            return error(GOSSIP_TEXT("The run in %1 is finished; to continue it, raise a stop limit"), {folder},
-                         FailureKind::alreadyFinished);
-        }
+    if (isFinishedInFolder()) {
+        return error(GOSSIP_TEXT("The run in %1 is finished; to continue it, raise a stop limit"), {folder},
+                     FailureKind::alreadyFinished);
     }
     GOSSIP_TRY_ASSIGN(const ScenarioDocument document, folderDocument(m_setup.scenario, m_options));
     GOSSIP_TRY(m_folder->resume(checkpoint.marks(), document));
@@ -130,14 +154,29 @@ Result<void> RunEngine::restoreHistory(const Checkpoint& checkpoint)
     return {};
 }
 
+/// Returns true if the folder holds the results of a run that has reached the current stop limits.
+bool RunEngine::isFinishedInFolder() const
+{
+    if (!m_folder->hasSummary()) {  // The run was killed before it wrote its results.
+        return false;
+    }
+    const Result<RunFiles> files = readRunFolder(m_folder->path());
+    if (!files || files->records.empty()) {
+        return false;
+    }
+    const bool wasStopped = files->summary && files->summary->outcome == RunState::stopped;
+    return !wasStopped && meetsStopLimits(files->records.back().metrics);
+}
+
 /// Returns true if a run whose last row is \p end has reached a stop limit.
 bool RunEngine::meetsStopLimits(const MetricsRow& end) const
 {
     constexpr double kRounding = 1e-9;  // The epoch count is a floating-point quotient.
     const StopSpec& stop = m_setup.scenario.stop;
-    return hasReachedTarget() || (stop.steps > 0 && end.steps >= stop.steps) ||
-           (stop.seconds > 0.0 && end.timeS >= stop.seconds) ||
-           (stop.epochs > 0.0 && end.epochs >= stop.epochs * (1.0 - kRounding));
+    const bool meetsSteps = stop.steps > 0 && end.steps >= stop.steps;
+    const bool meetsSeconds = stop.seconds > 0.0 && end.timeS >= stop.seconds;
+    const bool meetsEpochs = stop.epochs > 0.0 && end.epochs >= stop.epochs * (1.0 - kRounding);
+    return hasReachedTarget() || meetsSteps || meetsSeconds || meetsEpochs;
 }
 
 // --- Running ---
@@ -180,28 +219,30 @@ bool RunEngine::hasReachedTarget() const
     return m_setup.scenario.stop.targetAccuracy > 0.0 && m_recorder.target().reached();
 }
 
-bool RunEngine::check(const Result<void>& written)
+void RunEngine::keepFirstFailure(const Result<void>& written)
 {
     if (!written && !m_failure) {
         m_failure = written.error();
     }
-    return !m_failure;
 }
 
 Result<void> RunEngine::writeEvents()
 {
+    const std::vector<Event> events = m_updates.takeUnwrittenEvents();
+    if (!m_folder) {
+        return {};
+    }
+    // The loop continues after a failure, so that the log still gets the events. The folder repeats its first error.
     Result<void> written;
-    for (const Event& event : m_updates.takeUnwrittenEvents()) {
-        if (m_folder) {  // Continue after a failure, so that the log still gets the events.
-            written = m_folder->append(event);
-            m_faultHistory.add(event);
-        }
+    for (const Event& event : events) {
+        written = m_folder->append(event);
+        m_faultHistory.add(event);
     }
     GOSSIP_TRY(written);
     return writeManualFaults();
 }
 
-/// Keeps scenario.json a file that repeats this run, whatever the user has done during it.
+/// Adds the faults that the user has injected or ended to scenario.json, so that the file still reproduces this run.
 Result<void> RunEngine::writeManualFaults()
 {
     if (m_writtenManualChanges == m_faultHistory.manualChanges()) {
@@ -211,8 +252,10 @@ Result<void> RunEngine::writeManualFaults()
     Scenario repeated = m_setup.scenario;
     repeated.faults = m_faultHistory.schedule();
     const Result<ScenarioDocument> document = folderDocument(repeated, m_options);
-    // A program can give commands that no schedule can hold. That is no reason to end its run.
-    return document ? m_folder->writeScenario(*document) : Result<void>();
+    if (!document) {  // A program can post faults that no scenario can express. That is no reason to end its run.
+        return {};
+    }
+    return m_folder->writeScenario(*document);
 }
 
 bool RunEngine::prepareCheckpoint()
@@ -220,22 +263,30 @@ bool RunEngine::prepareCheckpoint()
     if (m_isHalted) {
         m_recorder.flush();
     }
-    if (!check(m_recorder.writeStatus()) || !check(writeEvents()) || !m_folder || !m_options.writesCheckpoints ||
-        m_hasLastCheckpoint || !m_recorder.isFlushed()) {
+    keepFirstFailure(m_recorder.writeStatus());
+    if (!m_failure) {
+        keepFirstFailure(writeEvents());
+    }
+    const bool wantsCheckpoints = m_folder && m_options.writesCheckpoints && !m_hasLastCheckpoint;
+    if (m_failure || !wantsCheckpoints || !m_recorder.isFlushed()) {
         return false;
     }
     // The last checkpoint precedes the final record, so that a resumed run looks as if it had never stopped. That of a
     // simulated run even precedes any effect of the step limit, so resuming with a higher limit gives the same result
     // as having used that limit from the start.
     m_hasLastCheckpoint = m_isHalted || (m_scheduler->isCallerDriven() && m_group.isInLastSteps());
-    return (m_hasLastCheckpoint || m_checkpointer.isDue()) && check(m_checkpointer.finish());
+    if (!m_hasLastCheckpoint && !m_checkpointer.isDue()) {
+        return false;
+    }
+    keepFirstFailure(m_checkpointer.finish());
+    return !m_failure;
 }
 
 std::string RunEngine::captureState(std::vector<std::uint64_t> commandIds)
 {
     std::string bytes;
     m_scheduler->runQuiesced([&] {
-        check(writeEvents());
+        keepFirstFailure(writeEvents());
         bytes = m_checkpointer.serialize([&](Archive& archive) {
             m_scheduler->serialize(archive);
             serialize(archive, commandIds);
@@ -247,7 +298,7 @@ std::string RunEngine::captureState(std::vector<std::uint64_t> commandIds)
 void RunEngine::writeCheckpoint(std::string bytes)
 {
     if (!m_failure) {
-        check(m_checkpointer.write(std::move(bytes)));
+        keepFirstFailure(m_checkpointer.write(std::move(bytes)));
     }
 }
 
@@ -264,20 +315,29 @@ void RunEngine::halt()
     m_isHalted = true;
 }
 
+/// Returns the scheduler's reason for the end, corrected by what is known only afterward.
+EndReason RunEngine::finalEndReason(const FinalModels& models) const
+{
+    const EndReason reason = m_scheduler->endReason();
+    if (models.isBrief && reason != EndReason::diverged) {
+        return EndReason::requested;  // Without its whole evaluation, a run at its limit is not finished.
+    }
+    // On several PCs, no process can tell whether a message for its workers is on the way.
+    if (reason == EndReason::seconds && m_scheduler->isStalled() && m_setup.scenario.clock != Clock::distributed) {
+        return EndReason::stalled;
+    }
+    return reason;
+}
+
 RunEnding RunEngine::conclude(const std::optional<RemoteSnapshot>& remote)
 {
+    auto [finalRecord, finalModels] = m_recorder.finish(m_models.finalOutputModel(), remote, m_stopRequested);
+    keepFirstFailure(m_recorder.writeStatus());
     RunEnding ending;
+    ending.models = std::move(finalModels);
     History& history = ending.history;
-    std::tie(history.final, ending.models) = m_recorder.finish(m_models.finalOutputModel(), remote, m_stopRequested);
-    check(m_recorder.writeStatus());
-    history.end = m_scheduler->endReason();
-    // On several PCs, no process can tell whether a message for its workers is on the way.
-    if (history.end == EndReason::seconds && m_scheduler->isStalled() && m_setup.scenario.clock != Clock::distributed) {
-        history.end = EndReason::stalled;
-    }
-    if (ending.models.isBrief && history.end != EndReason::diverged) {
-        history.end = EndReason::requested;  // Without its whole evaluation, a run at its limit is not finished.
-    }
+    history.final = std::move(finalRecord);
+    history.end = finalEndReason(ending.models);
     history.stopCause = m_stopRequested ? StopCause::user : StopCause::target;
     history.failure = m_failure;
     history.target = m_recorder.target().target();
@@ -296,9 +356,14 @@ RunEnding RunEngine::conclude(const std::optional<RemoteSnapshot>& remote)
         history.end == EndReason::diverged || m_models.hasOutputModelDiverged(history.final.metrics, ending.models);
     history.wasAttacked = std::ranges::any_of(
         faults->all(), [](const FaultInstance& each) { return each.fault.kind == FaultKind::corrupt; });
-    history.needsAveraging = !m_group.isTrainingAlone() && !m_group.server();
+    history.needsAveraging = !m_group.isLocalOnlyTraining() && !m_group.server();
+    addCommunicationTo(history);
+    return ending;
+}
 
-    history.network = faults->network();
+void RunEngine::addCommunicationTo(History& history) const
+{
+    history.network = m_group.activeFaults()->network();
     history.exchanges = m_group.network().exchanges();
     history.bytesByReplica = m_group.network().bytesByReplica();
     history.busySByReplica = m_group.network().busyByReplica(history.final.metrics.timeS);
@@ -310,18 +375,16 @@ RunEnding RunEngine::conclude(const std::optional<RemoteSnapshot>& remote)
     history.meanMoved = m_group.meanDrift();
     history.sumWeightLost = m_ledger.lostWeight();
     history.sumWeightWaiting = m_group.weightAwaitingResend();
-    return ending;
 }
 
 void RunEngine::finish(RunEnding ending)
 {
     m_summary = summarize(m_setup, ending.history, ending.models);
-    logRun(m_summary.outcome == RunState::finished  ? EventKind::finished
-           : m_summary.outcome == RunState::stalled ? EventKind::stalled
-           : m_summary.outcome == RunState::failed  ? EventKind::failed
-                                                    : EventKind::stopped,
-           fmt::format(R"({{"by":"{}"}})", m_summary.stoppedBy));
-    if (m_folder && (m_failure || !check(writeResults(ending)))) {
+    logEnd();
+    if (m_folder && !m_failure) {
+        keepFirstFailure(writeResults(ending));
+    }
+    if (m_folder && m_failure) {  // Record why the run has failed, as far as the folder can still be written.
         ending.history.failure = m_failure;
         m_summary = summarize(m_setup, ending.history, ending.models);
         (void)writeEvents();
@@ -339,8 +402,11 @@ void RunEngine::fail(const Error& why)
     } catch (const std::exception&) {
         // This repeats the exception of a step, which the caller has reported already.
     }
+    // An error in the user's rule is the run's result, and would happen again if the run were resumed. So it gets a
+    // summary, and its files must not depend on where the last time slice ended.
+    const bool isRuleError = why.kind == FailureKind::rule;
     History history;
-    if (why.kind == FailureKind::rule) {  // Its files must not depend on where the last time slice ended.
+    if (isRuleError) {
         if (m_scheduler->isCallerDriven()) {
             m_recorder.flush();
         }
@@ -350,10 +416,10 @@ void RunEngine::fail(const Error& why)
     history.failure = why;
     history.wallSeconds = m_checkpointer.wallSeconds();
     m_summary = summarize(m_setup, history, {});
-    logRun(EventKind::failed, fmt::format(R"({{"by":"{}"}})", m_summary.stoppedBy));
+    logEnd();
     if (m_folder) {
         (void)writeEvents();
-        if (why.kind == FailureKind::rule) {  // It is the run's result, and would happen again if the run were resumed.
+        if (isRuleError) {
             (void)m_folder->writeExchanges(m_summary.exchanges);
             (void)m_folder->writeSummary(m_setup.scenario, m_summary, m_setup.classNames());
         } else {
@@ -384,10 +450,10 @@ Result<void> RunEngine::writeResults(const RunEnding& ending)
     for (const auto& [name, contents] : ending.otherFiles) {
         GOSSIP_TRY(m_folder->writeFile(name, contents));
     }
-    if (m_options.writesPredictions && !ending.models.isBrief && m_summary.score && m_summary.evaluation) {
-        GOSSIP_TRY(m_folder->writeFile(
-            "predictions.csv",
-            predictionsCsv(predictionsOf(ending.models, *m_setup.data->dataset, m_setup.goodClass()))));
+    const bool hasWholeEvaluation = !ending.models.isBrief && m_summary.score && m_summary.evaluation;
+    if (m_options.writesPredictions && hasWholeEvaluation) {
+        const auto predictions = predictionsOf(ending.models, *m_setup.data->dataset, m_setup.goodClass());
+        GOSSIP_TRY(m_folder->writeFile("predictions.csv", predictionsCsv(predictions)));
     }
     GOSSIP_TRY(m_folder->writeExchanges(m_summary.exchanges));
     return m_folder->writeSummary(m_setup.scenario, m_summary, m_setup.classNames());
@@ -397,15 +463,16 @@ Result<void> RunEngine::writeResults(const RunEnding& ending)
 
 void RunEngine::apply(const RunCommand& command, std::optional<double> atS)
 {
-    if (const Command* posted = std::get_if<Command>(&command)) {
-        const Fault* fault = std::get_if<Fault>(posted);
-        const std::optional<Fault> fitted =
-            fault ? m_group.activeFaults()->restrictedToExistingReplicas(*fault) : std::nullopt;
-        if (fitted || !fault) {
-            m_scheduler->post({fitted ? *fitted : *posted, atS});
-        }
-    } else {
-        applyFlow(std::get<FlowCommand>(command));
+    if (const FlowCommand* flow = std::get_if<FlowCommand>(&command)) {
+        applyFlow(*flow);
+        return;
+    }
+    const auto& posted = std::get<Command>(command);
+    const Fault* fault = std::get_if<Fault>(&posted);
+    if (fault == nullptr) {
+        m_scheduler->post({posted, atS});
+    } else if (const std::optional<Fault> fitted = m_group.activeFaults()->restrictedToExistingReplicas(*fault)) {
+        m_scheduler->post({*fitted, atS});
     }
 }
 
@@ -414,14 +481,18 @@ void RunEngine::applyFlow(FlowCommand flow)
     switch (flow) {
     case FlowCommand::pause:
         m_scheduler->pause();
-        return logRun(EventKind::paused);
+        logRun(EventKind::paused);
+        break;
     case FlowCommand::resume:
         logRun(EventKind::resumed);
-        return m_scheduler->resume();
+        m_scheduler->resume();
+        break;
     case FlowCommand::stop:
-        return leave();
+        leave();
+        break;
     case FlowCommand::reached:
-        return m_scheduler->requestStop();
+        m_scheduler->requestStop();
+        break;
     }
 }
 
@@ -439,6 +510,11 @@ void RunEngine::leave()
 void RunEngine::logRun(EventKind kind, const std::string& detail)
 {
     m_updates.onEvent({m_scheduler->now(), kind, "run", detail});
+}
+
+void RunEngine::logEnd()
+{
+    logRun(endEventKind(m_summary.outcome), fmt::format(R"({{"by":"{}"}})", nameOf(m_summary.stoppedBy)));
 }
 
 RunState RunEngine::state() const

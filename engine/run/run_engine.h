@@ -65,7 +65,7 @@ public:
     void fail(const Error& why);
     [[nodiscard]] Recorder& recorder() { return m_recorder; }
 
-    // --- Any thread may call the rest. See Run for the members that it has too. ---
+    // --- Any thread may call the rest. Run describes the members of the same names. ---
 
     /// \param atS  See PostedCommand::atS.
     void apply(const RunCommand& command, std::optional<double> atS = {});
@@ -89,17 +89,25 @@ private:
     /// \param checkpoint  Null to start from the beginning.
     RunEngine(RunSetup prepared, std::unique_ptr<RunFolder> folder, const RunOptions& options,
               const Placement& placement, Checkpoint* checkpoint);
+    /// Does the work of create() for RunOptions::resume.
+    static Result<std::unique_ptr<RunEngine>> restore(const Scenario& scenario, DatasetPtr dataset,
+                                                      const RunOptions& options, const std::optional<NodeShare>& share,
+                                                      const Placement& placement);
     /// Saves or loads the part of a checkpoint that follows the scheduler's.
     void serialize(Archive& archive, std::vector<std::uint64_t>& commandIds);
     Result<void> restoreHistory(const Checkpoint& checkpoint);
+    [[nodiscard]] bool isFinishedInFolder() const;
     [[nodiscard]] bool meetsStopLimits(const MetricsRow& end) const;
     double waitAtHorizon();
+    [[nodiscard]] EndReason finalEndReason(const FinalModels& models) const;
+    void addCommunicationTo(History& history) const;
     void applyFlow(FlowCommand flow);
     void leave();
     void releaseFolderAndWaiters();
     void logRun(EventKind kind, const std::string& detail = {});
-    /// Keeps the first failure. Returns true if there has been none.
-    bool check(const Result<void>& written);
+    void logEnd();  ///< Logs how the run ended, according to m_summary.
+    /// Stores the error of \p written in m_failure, which ends the run, unless there has been an earlier one.
+    void keepFirstFailure(const Result<void>& written);
     Result<void> writeEvents();
     Result<void> writeManualFaults();
     Result<void> writeResults(const RunEnding& ending);
@@ -108,7 +116,7 @@ private:
     const RunSetup m_setup;
     std::unique_ptr<RunFolder> m_folder;
     FaultHistory m_faultHistory{m_setup.scenario};
-    int m_writtenManualChanges = 0;  // Those that the folder's scenario.json contains.
+    int m_writtenManualChanges = 0;  // How many of the user's changes scenario.json contains.
     UpdateQueue m_updates;
     LostWeightLedger m_ledger;
     std::unique_ptr<Scheduler> m_scheduler;

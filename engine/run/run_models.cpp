@@ -19,6 +19,15 @@ namespace gossip {
 
 namespace {
 
+/// Fails if \p parameters is empty, as those of a replica in another process are.
+Result<FlatArray> unlessRemote(FlatArray parameters)
+{
+    if (parameters.empty()) {
+        return error(GOSSIP_TEXT("That model is on another PC, and was not sent here."));
+    }
+    return parameters;
+}
+
 Result<void> saveWithScript(const TrainedModel& model, const std::string& name, RunFolder& folder)
 {
     GOSSIP_TRY_ASSIGN(const std::vector<ExportedFile> files, onnxFiles(model, name));
@@ -26,6 +35,37 @@ Result<void> saveWithScript(const TrainedModel& model, const std::string& name, 
         GOSSIP_TRY(folder.writeFile(file.path, file.bytes));
     }
     return {};
+}
+
+/// Returns how a model file refers to \p backbone: by its name if it is a known one, and otherwise by its absolute
+/// path.
+std::string backboneReference(const std::string& backbone)
+{
+    if (findPretrainedBackbone(backbone)) {
+        return backbone;
+    }
+    return std::filesystem::absolute(backbone).string();
+}
+
+/// Gives \p model the normalization that turns raw samples into the inputs on which it was trained.
+void setInputScaling(const TrainingData& data, TrainedModel& model)
+{
+    const Dataset& dataset = *data.dataset;
+    model.mean = data.scaling.mean;
+    model.deviation = data.scaling.deviation;
+    // The second copy of a table's row was standardized when it was loaded, which the model file must do by itself.
+    for (std::size_t i = dataset.shape.size(); i < dataset.tableScaling.mean.size(); ++i) {
+        model.mean[i] = dataset.tableScaling.mean[i];
+        model.deviation[i] = dataset.tableScaling.deviation[i];
+    }
+    const auto& images = dataset.modelInputs().train.patches;
+    if (!images.empty() && images.front().gaussian) {
+        const data::PatchGaussian& ofFirstSite = *images.front().gaussian;
+        model.mean = ofFirstSite.scaling.mean;
+        model.deviation = ofFirstSite.scaling.deviation;
+        model.whitening = ofFirstSite.whitening;
+        model.heatScale = ofFirstSite.heatScale;
+    }
 }
 
 }  // namespace
@@ -49,26 +89,44 @@ Result<FlatArray> RunModels::parametersOf(ModelChoice choice) const
                      {std::to_string(choice.worker), std::to_string(m_group.workers() - 1)});
     }
     if (choice.worker == ModelChoice::kBest) {
-        if (!m_recorder.usesValidation()) {
-            return noBestModelError();
+        return bestParameters();
+    }
+    if (choice.worker < 0) {
+        return outputParameters();
+    }
+    return unlessRemote(averageOf({choice.worker}));
+}
+
+Result<FlatArray> RunModels::bestParameters() const
+{
+    if (!m_recorder.usesValidation()) {
+        return noBestModelError();
+    }
+    const std::shared_ptr<const Recorder::BestModel> best = m_recorder.best();
+    if (!best) {
+        return error(GOSSIP_TEXT("Nothing has been evaluated yet, so there is no best model."));
+    }
+    return best->parameters;
+}
+
+/// See ModelChoice::kOutput.
+Result<FlatArray> RunModels::outputParameters() const
+{
+    {
+        const Lock lock(m_mutex);
+        if (m_shared && m_shared->parameters) {
+            return *m_shared->parameters;
         }
-        const std::shared_ptr<const Recorder::BestModel> best = m_recorder.best();
-        return best ? Result<FlatArray>(best->parameters)
-                    : error(GOSSIP_TEXT("Nothing has been evaluated yet, so there is no best model."));
     }
-    if (const Lock lock(m_mutex); m_shared && m_shared->parameters && choice.worker < 0) {
-        return *m_shared->parameters;
-    }
-    const bool isAlone = m_group.isTrainingAlone();
-    const std::vector<int> workers = choice.worker >= 0 ? std::vector{choice.worker} : m_group.workersOfOutputModel();
+    const bool isAlone = m_group.isLocalOnlyTraining();
+    const std::vector<int> workers = m_group.workersOfOutputModel();
     FlatArray model;
-    if (choice.worker < 0 && !isAlone && m_group.server()) {
+    if (!isAlone && m_group.server()) {
         m_group.copyParameters(*m_group.server(), model);
     } else if (!workers.empty()) {
-        model = averageOf(isAlone ? std::vector{workers.front()} : workers);
+        model = isAlone ? averageOf({workers.front()}) : averageOf(workers);
     }
-    return model.empty() ? error(GOSSIP_TEXT("That model is on another PC, and was not sent here."))
-                         : Result<FlatArray>(std::move(model));
+    return unlessRemote(std::move(model));
 }
 
 FlatArray RunModels::averageOf(const std::vector<int>& workers) const
@@ -80,14 +138,17 @@ FlatArray RunModels::averageOf(const std::vector<int>& workers) const
 
 std::optional<FlatArray> RunModels::finalOutputModel() const
 {
-    if (!m_setup.net || m_group.isTrainingAlone()) {
+    if (!m_setup.net || m_group.isLocalOnlyTraining()) {
         return std::nullopt;
     }
     // A PC may have got the common model although none of its own workers is left.
     const bool hasSurvivor =
         !m_group.islands().empty() || m_group.server() || m_setup.scenario.clock == Clock::distributed;
-    Result<FlatArray> model = parametersOf({});
-    return model && hasSurvivor ? std::optional(std::move(*model)) : std::nullopt;
+    Result<FlatArray> model = outputParameters();
+    if (!model || !hasSurvivor) {
+        return std::nullopt;
+    }
+    return std::move(*model);
 }
 
 int RunModels::countDivergedWorkers() const
@@ -98,7 +159,9 @@ int RunModels::countDivergedWorkers() const
     for (int worker = 0; worker < int(workers.size()); ++worker) {
         m_group.copyParameters(worker, parameters);
         const bool isMarked = workers[std::size_t(worker)].state == WorkerState::diverged;
-        count += isMarked || (m_setup.net && !allFinite(parameters)) ? 1 : 0;
+        if (isMarked || (m_setup.net && !allFinite(parameters))) {
+            ++count;
+        }
     }
     return count;
 }
@@ -111,10 +174,12 @@ bool RunModels::hasOutputModelDiverged(const MetricsRow& end, const FinalModels&
     if (!m_setup.net) {
         return false;
     }
-    const Result<FlatArray> parameters = parametersOf({});
+    const Result<FlatArray> parameters = outputParameters();
     const ScoredModel* exported = models.exported();
-    return (parameters && !allFinite(*parameters)) || (exported != nullptr && !std::isfinite(exported->test.loss)) ||
-           !std::isfinite(end.consensusDistance.value_or(0.0));
+    const bool hasBadParameters = parameters && !allFinite(*parameters);
+    const bool hasBadLoss = exported != nullptr && !std::isfinite(exported->test.loss);
+    const bool hasBadDistance = !std::isfinite(end.consensusDistance.value_or(0.0));
+    return hasBadParameters || hasBadLoss || hasBadDistance;
 }
 
 Result<Evaluation> RunModels::evaluate(ModelChoice choice, const EvaluateOptions& options) const
@@ -139,16 +204,21 @@ Result<Evaluation> RunModels::evaluate(ModelChoice choice, const EvaluateOptions
     return job.result(model);
 }
 
+bool RunModels::isMarkedAsDiverged(ModelChoice choice) const
+{
+    if (choice.worker >= 0) {
+        return m_group.statuses()[std::size_t(choice.worker)].state == WorkerState::diverged;
+    }
+    return choice.worker != ModelChoice::kBest && m_group.allDiverged();
+}
+
 Result<TrainedModel> RunModels::trainedModel(ModelChoice choice) const
 {
     if (!m_setup.net) {
         return error(GOSSIP_TEXT("This workload trains no network, so there is no model to export."));
     }
     GOSSIP_TRY_ASSIGN(const FlatArray parameters, parametersOf(choice));
-    const bool isMarked = choice.worker >= 0
-                              ? m_group.statuses()[std::size_t(choice.worker)].state == WorkerState::diverged
-                              : choice.worker != ModelChoice::kBest && m_group.allDiverged();
-    if (isMarked || !allFinite(parameters)) {
+    if (isMarkedAsDiverged(choice) || !allFinite(parameters)) {
         return error(GOSSIP_TEXT("The training of this model diverged, so there is nothing to export."));
     }
     return withParameters(describe(choice), parameters);
@@ -157,16 +227,18 @@ Result<TrainedModel> RunModels::trainedModel(ModelChoice choice) const
 Result<void> RunModels::save(const FinalModels& models, const RunOptions& options, RunFolder& folder) const
 {
     // If all workers have crashed, nothing was scored, and the output model is what they held last.
-    const Result<FlatArray> output = models.exported() ? models.exported()->parameters : parametersOf({});
+    const Result<FlatArray> output = models.exported() ? models.exported()->parameters : outputParameters();
     if (!output) {
         return {};
     }
     TrainedModel model = describe({});
-    const std::string& backbone = m_setup.scenario.model.backbone;
-    const std::string source = !model.backbone                    ? ""
-                               : findPretrainedBackbone(backbone) ? backbone
-                                                                  : std::filesystem::absolute(backbone).string();
-    model.backboneSource = options.writesBackbone ? "" : source;
+    std::string source;
+    if (model.backbone) {
+        source = backboneReference(m_setup.scenario.model.backbone);
+    }
+    if (!options.writesBackbone) {
+        model.backboneSource = source;
+    }
     GOSSIP_TRY(saveWithScript(withParameters(model, *output), "model.onnx", folder));
 
     // The missing sites belong to the output model.
@@ -187,7 +259,8 @@ Result<void> RunModels::save(const FinalModels& models, const RunOptions& option
 
 TrainedModel RunModels::withParameters(TrainedModel model, const FlatArray& parameters) const
 {
-    model.leastContrast = (model.backbone ? model.pixelStatistics : m_setup.data->scaling).leastContrast;
+    const data::Standardization& ofPixels = model.backbone ? model.pixelStatistics : m_setup.data->scaling;
+    model.leastContrast = ofPixels.leastContrast;
     model.parameters.resize(m_setup.net->parameterCount());
     nn::useOneThread();
     m_setup.net->exportPlain(parameters, model.parameters);
@@ -205,19 +278,7 @@ TrainedModel RunModels::describe(ModelChoice choice) const
     for (const nn::ParameterView& view : m_setup.net->parameters()) {
         model.dims.push_back(view.dims);
     }
-    model.mean = m_setup.data->scaling.mean;
-    model.deviation = m_setup.data->scaling.deviation;
-    for (std::size_t i = dataset.shape.size(); i < dataset.tableScaling.mean.size(); ++i) {
-        model.mean[i] = dataset.tableScaling.mean[i];
-        model.deviation[i] = dataset.tableScaling.deviation[i];
-    }
-    if (const auto& images = dataset.modelInputs().train.patches; !images.empty() && images.front().gaussian) {
-        const data::PatchGaussian& ofFirstSite = *images.front().gaussian;
-        model.mean = ofFirstSite.scaling.mean;
-        model.deviation = ofFirstSite.scaling.deviation;
-        model.whitening = ofFirstSite.whitening;
-        model.heatScale = ofFirstSite.heatScale;
-    }
+    setInputScaling(*m_setup.data, model);
     model.classNames = dataset.classNames;
     const std::optional<int> good = m_setup.goodClass();
     model.inspection.goodClass =
@@ -225,21 +286,33 @@ TrainedModel RunModels::describe(ModelChoice choice) const
     model.preprocessing = dataset.preprocessing;
     model.views = dataset.views;
     model.backbone = dataset.backbone;
-    if (const Lock lock(m_mutex); m_shared) {
-        model.pixelStatistics = dataset.backbone ? m_shared->pixelStatistics : data::Standardization();
-        model.missingSites =
-            choice.worker == ModelChoice::kOutput ? m_shared->missingSites : std::vector<std::string>();
-        model.provenance = provenanceJson(m_shared->scenario, {});
-        return model;
-    }
+    setOrigin(choice, model);
+    return model;
+}
 
+/// Sets what \p model was trained on and how. In a distributed run, that is what all processes have agreed on.
+void RunModels::setOrigin(ModelChoice choice, TrainedModel& model) const
+{
+    const Dataset& dataset = *m_setup.data->dataset;
+    {
+        const Lock lock(m_mutex);
+        if (m_shared) {
+            if (dataset.backbone) {
+                model.pixelStatistics = m_shared->pixelStatistics;
+            }
+            if (choice.worker == ModelChoice::kOutput) {
+                model.missingSites = m_shared->missingSites;
+            }
+            model.provenance = provenanceJson(m_shared->scenario, {});
+            return;
+        }
+    }
     if (dataset.backbone) {
         model.pixelStatistics = data::computeStandardization(dataset.train, dataset.shape);
     }
     model.trainedImages = trainedImages(m_setup.initial, dataset);
     // Models get shared, so store only the last component of each path rather than the author's folders.
     model.provenance = provenanceJson(withoutFolders(m_setup.scenario), {});
-    return model;
 }
 
 }  // namespace gossip

@@ -50,9 +50,13 @@ public:
     [[nodiscard]] Result<void> save(const FinalModels& models, const RunOptions& options, RunFolder& folder) const;
 
 private:
+    [[nodiscard]] Result<FlatArray> bestParameters() const;
+    [[nodiscard]] Result<FlatArray> outputParameters() const;
+    [[nodiscard]] bool isMarkedAsDiverged(ModelChoice choice) const;
     [[nodiscard]] FlatArray averageOf(const std::vector<int>& workers) const;
     /// Returns everything that a model file holds, except for the parameters.
     [[nodiscard]] TrainedModel describe(ModelChoice choice) const;
+    void setOrigin(ModelChoice choice, TrainedModel& model) const;
     [[nodiscard]] TrainedModel withParameters(TrainedModel model, const FlatArray& parameters) const;
 
     const RunSetup& m_setup;

@@ -36,24 +36,26 @@ constexpr int kAuxiliaryThreads = 4;
 
 /// Returns the evaluation order of a split; see TrainingData::testOrder. Public datasets are already shuffled, but in a
 /// user's folders, images of one production lot or defect type are adjacent, so these are shuffled first.
-std::vector<std::uint32_t> stratifiedOrder(const LabeledSamples& part, int classes)
+std::vector<std::uint32_t> stratifiedOrder(const LabeledSamples& split, int classes)
 {
-    std::vector<std::uint32_t> order(part.count());
+    std::vector<std::uint32_t> order(split.count());
     std::iota(order.begin(), order.end(), 0U);
-    if (!part.names.empty()) {
+    if (!split.names.empty()) {
         std::vector<std::uint32_t> drawn(order.size());
         std::generate(drawn.begin(), drawn.end(), RandomStream(0, RandomPurpose::shuffle, 0));
         std::stable_sort(order.begin(), order.end(), [&](auto a, auto b) { return drawn[a] < drawn[b]; });
     }
+    // Sorting by the relative position of each sample within its class interleaves the classes in proportion.
     std::vector<double> countOfClass(std::size_t(classes), 0.0);
-    std::vector<double> rank(order.size());
+    std::vector<double> position(order.size());
     for (const std::uint32_t i : order) {
-        rank[i] = countOfClass[part.labels[i]]++;
+        position[i] = countOfClass[split.labels[i]]++;
     }
     for (const std::uint32_t i : order) {
-        rank[i] /= countOfClass[part.labels[i]];
+        position[i] /= countOfClass[split.labels[i]];
     }
-    std::stable_sort(order.begin(), order.end(), [&](std::uint32_t a, std::uint32_t b) { return rank[a] < rank[b]; });
+    std::stable_sort(order.begin(), order.end(),
+                     [&](std::uint32_t a, std::uint32_t b) { return position[a] < position[b]; });
     return order;
 }
 
@@ -81,18 +83,38 @@ Scenario restrictedToWorkers(Scenario scenario, const std::vector<int>& workers)
     return scenario;
 }
 
+/// Returns the scenario by which this process divides and labels its dataset.
+Scenario scenarioOfLocalData(const Scenario& scenario, const NodeShare& share)
+{
+    return share.usesLocalDataset ? restrictedToWorkers(scenario, share.workers) : scenario;
+}
+
+/// Returns one part per worker of the whole run. With a local dataset, the parts of other processes' workers are empty.
 Result<data::WorkerParts> partitionForWorkers(const Scenario& scenario, const Dataset& dataset, const NodeShare& share)
 {
-    const Scenario dividing = share.usesLocalDataset ? restrictedToWorkers(scenario, share.workers) : scenario;
-    Result<data::WorkerParts> parts = data::partition(dividing, dataset, dividing.workers.count);
-    if (!parts || !share.usesLocalDataset || share.workers.empty()) {
+    const Scenario dividing = scenarioOfLocalData(scenario, share);
+    GOSSIP_TRY_ASSIGN(data::WorkerParts parts, data::partition(dividing, dataset, dividing.workers.count));
+    if (!share.usesLocalDataset || share.workers.empty()) {
         return parts;
     }
     data::WorkerParts placed(std::size_t(scenario.workers.count));
     for (std::size_t place = 0; place < share.workers.size(); ++place) {
-        placed[std::size_t(share.workers[place])] = std::move((*parts)[place]);
+        placed[std::size_t(share.workers[place])] = std::move(parts[place]);
     }
     return placed;
+}
+
+/// Returns the normalization that the processes have agreed on, or else the one measured on this dataset.
+data::Standardization measuredScaling(const Dataset& dataset, const NodeShare& share)
+{
+    if (!share.scaling.mean.empty()) {
+        return share.scaling;
+    }
+    if (!dataset.tableScaling.mean.empty()) {
+        return dataset.tableScaling;
+    }
+    const Dataset& inputs = dataset.modelInputs();
+    return data::computeStandardization(inputs.train, inputs.shape);
 }
 
 /// Returns the input normalization: the scenario's if specified, else that of the initial model, else the one
@@ -100,17 +122,17 @@ Result<data::WorkerParts> partitionForWorkers(const Scenario& scenario, const Da
 Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Dataset& dataset, const NodeShare& share,
                                                const InitialModel& initial)
 {
-    const Dataset& inputs = dataset.modelInputs();
-    data::Standardization scaling = !share.scaling.mean.empty() ? share.scaling
-                                    : !dataset.tableScaling.mean.empty()
-                                        ? dataset.tableScaling
-                                        : data::computeStandardization(inputs.train, inputs.shape);
-    for (std::size_t i = dataset.shape.size(); isTable(dataset) && i < scaling.mean.size(); ++i) {
-        scaling.mean[i] = 0.0F;  // The second copy of a row is standardized already.
-        scaling.deviation[i] = 1.0F;
+    data::Standardization scaling = measuredScaling(dataset, share);
+    if (isTable(dataset)) {
+        // The inputs after the first shape.size() are a second copy of the row, which is standardized already.
+        for (std::size_t i = dataset.shape.size(); i < scaling.mean.size(); ++i) {
+            scaling.mean[i] = 0.0F;
+            scaling.deviation[i] = 1.0F;
+        }
     }
     if (!initial.scaling.mean.empty()) {
-        scaling = {initial.scaling.mean, initial.scaling.deviation, scaling.leastContrast};
+        scaling.mean = initial.scaling.mean;
+        scaling.deviation = initial.scaling.deviation;
     } else if (dataset.backbone) {
         data::raiseSmallDeviations(scaling.deviation);
     }
@@ -126,6 +148,23 @@ Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Da
     return scaling;
 }
 
+/// Fails if a model would have to be trained from scratch on a user's good samples alone.
+Result<void> checkHasDefects(const Scenario& scenario, const Dataset& dataset)
+{
+    const std::optional<int> good = findGoodClass(dataset.classNames, scenario.dataset.import.goodClass);
+    // The samples of a study's runs have no names, and on several PCs the other sites may have the defects.
+    const bool isSingleRun = !dataset.train.names.empty() && scenario.clock != Clock::distributed;
+    if (!good || !isSingleRun || !scenario.model.init.empty()) {
+        return {};
+    }
+    const auto isGood = [&good](int label) { return label == *good; };
+    if (std::ranges::all_of(dataset.train.labels, isGood)) {
+        return error(GOSSIP_TEXT("A single run needs defects to train on; add some, or run a study with the pretrained "
+                                 "model, which can learn from good images alone."));
+    }
+    return {};
+}
+
 /// \param labels  The labels that the workers train on, including label noise.
 Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario, const DatasetPtr& dataset,
                                                         std::vector<std::uint16_t> labels, const NodeShare& share,
@@ -135,35 +174,35 @@ Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario
         return error(GOSSIP_TEXT("The data was loaded for another model.backbone than that of the scenario."));
     }
     const Dataset& inputs = dataset->modelInputs();
-    GOSSIP_TRY(isTable(*dataset) ? checkTableCompatibility(scenario) : Result<void>());
-    const auto classes = int(dataset->classNames.size());
-    GOSSIP_TRY(checkGoodClass(scenario.dataset.import.goodClass, dataset->classNames));
-    // The trainings of a study have no names, and on several PCs the other sites may have the defects.
-    if (const auto good = findGoodClass(dataset->classNames, scenario.dataset.import.goodClass);
-        good && !dataset->train.names.empty() && scenario.clock != Clock::distributed && scenario.model.init.empty() &&
-        std::ranges::count(dataset->train.labels, *good) == std::ssize(dataset->train.labels)) {
-        return error(GOSSIP_TEXT("A single run needs defects to train on; add some, or run a study with the pretrained "
-                                 "model, which can learn from good images alone."));
+    if (isTable(*dataset)) {
+        GOSSIP_TRY(checkTableCompatibility(scenario));
     }
+    GOSSIP_TRY(checkGoodClass(scenario.dataset.import.goodClass, dataset->classNames));
+    GOSSIP_TRY(checkHasDefects(scenario, *dataset));
     GOSSIP_TRY_ASSIGN(data::Standardization scaling, effectiveScaling(scenario.dataset, *dataset, share, initial));
     GOSSIP_TRY_ASSIGN(const auto window, networkInputShape(scenario.training.augment, inputs.shape));
     data::BatchGatherer gather(inputs.shape, window, scaling);
     // Partition by the true labels: noise affects what a worker learns, not which samples it holds.
     GOSSIP_TRY_ASSIGN(auto parts, partitionForWorkers(scenario, *dataset, share));
+    const auto classes = int(dataset->classNames.size());
     return std::shared_ptr<const TrainingData>(
-        new TrainingData{dataset, std::move(labels), std::move(scaling), std::move(gather), std::move(parts),
-                         stratifiedOrder(dataset->test, classes), stratifiedOrder(dataset->validation, classes),
-                         std::max(share.samples, dataset->train.count())});
+        new TrainingData{.dataset = dataset,
+                         .labels = std::move(labels),
+                         .scaling = std::move(scaling),
+                         .gather = std::move(gather),
+                         .parts = std::move(parts),
+                         .testOrder = stratifiedOrder(dataset->test, classes),
+                         .validationOrder = stratifiedOrder(dataset->validation, classes),
+                         .samplesPerEpoch = std::max(share.samples, dataset->train.count())});
 }
 
 Result<std::shared_ptr<const nn::Net>> compileNet(const Scenario& scenario, const TrainingData& data)
 {
     const ImageShape& input = data.gather.window();
-    GOSSIP_TRY_ASSIGN(auto layers,
-                      resolveModel(scenario.model, input, int(data.dataset->classNames.size()),
-                                   findGoodClass(data.dataset->classNames, scenario.dataset.import.goodClass)));
-    GOSSIP_TRY_ASSIGN(auto weights,
-                      data::classWeights(scenario.training, data.dataset->classNames, data.labels, data.parts));
+    const std::vector<std::string>& classNames = data.dataset->classNames;
+    const std::optional<int> goodClass = findGoodClass(classNames, scenario.dataset.import.goodClass);
+    GOSSIP_TRY_ASSIGN(auto layers, resolveModel(scenario.model, input, int(classNames.size()), goodClass));
+    GOSSIP_TRY_ASSIGN(auto weights, data::classWeights(scenario.training, classNames, data.labels, data.parts));
     nn::useOneThread();
     return nn::Net::compile({.layers = std::move(layers),
                              .input = input,
@@ -231,14 +270,20 @@ double measuredStepMs(const RunSetup& setup)
 Result<void> checkScheduleFitsRun(const ScheduleSpec& schedule, double runEpochs)
 {
     constexpr double kLeastUsedShare = 0.9;
-    const double length = schedule.needsLength() && schedule.epochs > 0.0 ? schedule.epochs : runEpochs;
+    const bool hasOwnLength = schedule.needsLength() && schedule.epochs > 0.0;
+    const double length = hasOwnLength ? schedule.epochs : runEpochs;
     if (length > 0.0 && schedule.warmupEpochs > length) {
         return error(GOSSIP_TEXT("training.schedule.warmup_epochs: a warm-up of %1 epochs never ends in a training of "
                                  "%2 epochs; shorten it, or train longer"),
                      {formatSignificant(schedule.warmupEpochs, 3), formatSignificant(length, 3)});
     }
     const bool stepsToZero = schedule.kind == Schedule::step && schedule.factor == 0.0 && !schedule.atEpochs.empty();
-    const double zeroAt = stepsToZero ? schedule.atEpochs.front() : schedule.decaysToZero() ? length : runEpochs;
+    double zeroAt = runEpochs;  // The epoch from which the learning rate is 0.
+    if (stepsToZero) {
+        zeroAt = schedule.atEpochs.front();
+    } else if (schedule.decaysToZero()) {
+        zeroAt = length;
+    }
     if (zeroAt < kLeastUsedShare * runEpochs) {
         return error(GOSSIP_TEXT("training.schedule: the learning rate is 0 after %1 of %2 epochs, so the rest of the "
                                  "run would learn nothing; end the run there, or change %3"),
@@ -251,14 +296,40 @@ Result<void> checkScheduleFitsRun(const ScheduleSpec& schedule, double runEpochs
 /// Returns those of \p faults that have a target in the scenario \p running.
 std::vector<Fault> applicableFaults(const std::vector<Fault>& faults, const Scenario& running)
 {
-    const ActiveFaults none(running, findProtocol(running.protocol.id)->hasServer);
+    const ActiveFaults noFaults(running, findProtocol(running.protocol.id)->hasServer);
     std::vector<Fault> fitted;
     for (const Fault& fault : faults) {
-        if (auto kept = none.restrictedToExistingReplicas(fault)) {
+        if (auto kept = noFaults.restrictedToExistingReplicas(fault)) {
             fitted.push_back(std::move(*kept));
         }
     }
     return fitted;
+}
+
+/// Adds the initial model, the training data and the network to \p setup, whose scenarios are complete.
+Result<void> prepareTraining(const DatasetPtr& dataset, const NodeShare& share, const InitialModel& initial,
+                             RunSetup& setup)
+{
+    if (!dataset) {
+        return error(GOSSIP_TEXT("Training needs a dataset, but none was loaded."));
+    }
+    GOSSIP_TRY_ASSIGN(auto labels, data::trainingLabels(scenarioOfLocalData(setup.scenario, share), *dataset));
+    GOSSIP_TRY_ASSIGN(setup.initial, loadInitialModel(setup.effective, *dataset, initial));
+    GOSSIP_TRY_ASSIGN(setup.data, prepareData(setup.effective, dataset, std::move(labels), share, setup.initial));
+    GOSSIP_TRY_ASSIGN(setup.net, compileNet(setup.effective, *setup.data));
+    setup.fingerprint = data::DatasetFingerprint(*dataset);
+    return {};
+}
+
+/// Measures the time of a step and enters it into both scenarios of \p setup, so that the run can be repeated.
+void setMeasuredStepTime(RunSetup& setup)
+{
+    // Centralized training is measured with its larger batch, but a scenario states the time for its own.
+    const int batchMultiple = std::max(1, setup.effective.training.batch / setup.scenario.training.batch);
+    setup.scenario.workers.stepMs = measuredStepMs(setup) / batchMultiple;
+    setup.scenario.workers.measureStep = false;
+    setup.effective.workers.stepMs = setup.scenario.workers.stepMs * batchMultiple;
+    setup.effective.workers.measureStep = false;
 }
 
 }  // namespace
@@ -273,7 +344,8 @@ std::vector<std::uint32_t> exampleSamples(const Dataset& dataset)
     const std::size_t count = std::min(kMaxExamples, firstOfClass.size());
     std::vector<std::uint32_t> examples;
     for (std::size_t i = 0; i < count; ++i) {
-        examples.push_back(std::next(firstOfClass.begin(), std::ptrdiff_t(i * firstOfClass.size() / count))->second);
+        const auto evenlySpaced = std::ptrdiff_t(i * firstOfClass.size() / count);
+        examples.push_back(std::next(firstOfClass.begin(), evenlySpaced)->second);
     }
     return examples;
 }
@@ -302,33 +374,16 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
     const Scenario& running = setup.effective;
     setup.effective.faults = applicableFaults(setup.scenario.faults, running);
     if (setup.scenario.workload == Workload::training) {
-        if (!dataset) {
-            return error(GOSSIP_TEXT("Training needs a dataset, but none was loaded."));
-        }
-        GOSSIP_TRY_ASSIGN(auto labels,
-                          data::trainingLabels(own.usesLocalDataset ? restrictedToWorkers(setup.scenario, own.workers)
-                                                                    : setup.scenario,
-                                               *dataset));
-        GOSSIP_TRY_ASSIGN(InitialModel loaded, loadInitialModel(running, *dataset, initial));
-        setup.initial = std::move(loaded);
-        GOSSIP_TRY_ASSIGN(auto data, prepareData(running, dataset, std::move(labels), own, setup.initial));
-        GOSSIP_TRY_ASSIGN(auto net, compileNet(running, *data));
-        setup.fingerprint = data::DatasetFingerprint(*dataset);
-        setup.data = std::move(data);
-        setup.net = std::move(net);
+        GOSSIP_TRY(prepareTraining(dataset, own, initial, setup));
     }
     setup.work = makeWorkFactory(running, setup.net, setup.data, setup.initial.parameters);
     if (setup.data && running.clock != Clock::distributed) {  // On several PCs, each knows only its own samples.
         GOSSIP_TRY(checkScheduleFitsRun(running.training.schedule, epochsAtStop(running.stop, *setup.work)));
     }
-    GOSSIP_TRY(checkMemory(setup, own.workers.empty() ? running.workers.count : int(own.workers.size())));
+    const int localWorkers = own.workers.empty() ? running.workers.count : int(own.workers.size());
+    GOSSIP_TRY(checkMemory(setup, localWorkers));
     if (running.workers.measureStep) {
-        // Centralized training is measured with its larger batch, but a scenario states the time for its own.
-        const int batchMultiple = std::max(1, setup.effective.training.batch / setup.scenario.training.batch);
-        setup.scenario.workers.stepMs = measuredStepMs(setup) / batchMultiple;
-        setup.scenario.workers.measureStep = false;
-        setup.effective.workers.stepMs = setup.scenario.workers.stepMs * batchMultiple;
-        setup.effective.workers.measureStep = false;
+        setMeasuredStepTime(setup);
     }
     return setup;
 }
@@ -351,7 +406,8 @@ double runMemoryBytes(const RunSetup& setup, int workers)
     const ExpectedTraffic sent = expectedTraffic(setup.scenario, setup.work->parameterCount());
     const double modelBytes = sizeof(float) * double(setup.work->flatSize());
     const double perWorker = (kArrays + sent.modelsAtOnce) * modelBytes + sent.messagesAtOnce * kMessageBytes;
-    return perWorker * workers + (setup.net ? double(setup.net->slotBytes()) * setup.threads : 0.0);
+    const double slotsBytes = setup.net ? double(setup.net->slotBytes()) * setup.threads : 0.0;
+    return perWorker * workers + slotsBytes;
 }
 
 }  // namespace gossip

@@ -16,8 +16,12 @@ namespace {
 SplitPredictions splitPredictionsOf(const Evaluation& evaluation, const LabeledSamples& split,
                                     std::optional<int> goodClass)
 {
-    SplitPredictions answers{split.labels, std::vector<std::uint16_t>(split.count()),
-                             std::vector<double>(goodClass ? split.count() : 0)};
+    SplitPredictions answers;
+    answers.labels = split.labels;
+    answers.predicted.resize(split.count());
+    if (goodClass) {
+        answers.defectScores.resize(split.count());
+    }
     const std::size_t classes = evaluation.confusion.size();
     for (std::size_t row = 0; row < evaluation.sampleIndices.size(); ++row) {
         const auto probabilities = std::span(evaluation.probabilities).subspan(row * classes, classes);

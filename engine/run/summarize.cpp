@@ -34,6 +34,16 @@ void addInitialModelWarnings(const RunSetup& setup, Summary& summary)
     }
 }
 
+/// Returns true if the exported model has learned or, if the workers could not form a common model, any local one has.
+bool hasRunLearned(const FinalModels& models, const Record& end)
+{
+    const auto hasLearned = [](const ScoredModel& model) { return !failedToLearn(model.test.confusion); };
+    if (hasLearned(*models.exported())) {
+        return true;
+    }
+    return !end.averagedModelAttainable && std::ranges::any_of(models.local, hasLearned);
+}
+
 /// Adds the warnings, the most serious first.
 void addWarnings(const RunSetup& setup, const History& history, const FinalModels& models, Summary& summary)
 {
@@ -41,9 +51,7 @@ void addWarnings(const RunSetup& setup, const History& history, const FinalModel
         summary.warnings.push_back(RunWarning::ruleWithoutEffect);
     }
     if (models.exported() != nullptr) {
-        const auto learned = [](const ScoredModel& model) { return !failedToLearn(model.test.confusion); };
-        const bool areSeparate = !summary.final.averagedModelAttainable;
-        if (!learned(*models.exported()) && !(areSeparate && std::ranges::any_of(models.local, learned))) {
+        if (!hasRunLearned(models, summary.final)) {
             summary.warnings.push_back(RunWarning::notLearned);
         }
         addInitialModelWarnings(setup, summary);
@@ -55,62 +63,84 @@ void addWarnings(const RunSetup& setup, const History& history, const FinalModel
         summary.deliveryObstacle = history.deliveryObstacle;
     }
     // A run on several PCs averages over the real network, and its result names the sites that are missing.
-    if (setup.scenario.clock != Clock::distributed && summary.averagedWorkers > 0 &&
-        summary.averagedWorkers < end.workersAlive) {
+    const bool isPartial = summary.averagedWorkers > 0 && summary.averagedWorkers < end.workersAlive;
+    if (isPartial && setup.scenario.clock != Clock::distributed) {
         summary.warnings.push_back(RunWarning::partialAveraging);
+    }
+}
+
+/// How a run has ended; see the members of Summary with the same names.
+struct RunOutcome {
+    RunState outcome;
+    StoppedBy stoppedBy;
+    LocalizedText reason;
+};
+
+/// Returns the outcome of a run that was asked to end, by the user or by reaching its target.
+RunOutcome outcomeOfRequest(const History& history, const FinalModels& models)
+{
+    const auto stoppedByUser = [](LocalizedText reason) {
+        return RunOutcome{RunState::stopped, StoppedBy::user, std::move(reason)};
+    };
+    if (history.stopCause == StopCause::left) {
+        return stoppedByUser({GOSSIP_TEXT("This PC has left the run, which was not stopped on the other PCs."), {}});
+    }
+    if (models.isBrief) {
+        return stoppedByUser(
+            {GOSSIP_TEXT("The run was stopped by the user. Its results are estimates from %1 of the test samples "
+                         "and %2 of the workers."),
+             {formatCount(models.exported()->test.sampleIndices.size()), formatCount(models.local.size())}});
+    }
+    if (history.stopCause == StopCause::user) {
+        return stoppedByUser({GOSSIP_TEXT("The run was stopped by the user."), {}});
+    }
+    return {RunState::finished, StoppedBy::targetAccuracy, {GOSSIP_TEXT("The target accuracy was reached."), {}}};
+}
+
+RunOutcome outcomeWithoutFailure(const StopSpec& stop, const History& history, const FinalModels& models)
+{
+    switch (history.end) {
+    case EndReason::stalled:
+        return {RunState::stalled,
+                StoppedBy::stall,
+                {GOSSIP_TEXT("No worker could continue, and no recovery is scheduled."), {}}};
+    case EndReason::seconds:
+        return {RunState::finished, StoppedBy::seconds, {GOSSIP_TEXT("The time limit was reached."), {}}};
+    case EndReason::limit:
+        if (stop.steps > 0 && history.final.metrics.steps >= stop.steps) {
+            return {RunState::finished, StoppedBy::steps, {GOSSIP_TEXT("The step limit was reached."), {}}};
+        }
+        return {RunState::finished, StoppedBy::epochs, {GOSSIP_TEXT("The epoch limit was reached."), {}}};
+    default:
+        return outcomeOfRequest(history, models);
+    }
+}
+
+void setFailure(const Scenario& scenario, const History& history, Summary& summary)
+{
+    summary.outcome = RunState::failed;
+    if (history.failure) {
+        summary.failure = history.failure->kind;
+        summary.ruleLine = history.failure->ruleLine;
+        summary.stoppedBy = summary.failure == FailureKind::rule ? StoppedBy::rule : StoppedBy::error;
+        summary.reason = history.failure->message;
+    } else {
+        summary.failure = FailureKind::diverged;
+        summary.stoppedBy = StoppedBy::divergence;
+        summary.reason = describeFailure(scenario, summary);
     }
 }
 
 void setOutcome(const RunSetup& setup, const History& history, const FinalModels& models, Summary& summary)
 {
-    const auto assign = [&summary](RunState outcome, const char* by, LocalizedText reason) {
-        summary.outcome = outcome;
-        summary.stoppedBy = by;
-        summary.reason = std::move(reason);
-    };
-    const StopSpec& stop = setup.scenario.stop;
-    if (history.failure) {
-        summary.failure = history.failure->kind;
-        summary.ruleLine = history.failure->ruleLine;
-        assign(RunState::failed, summary.failure == FailureKind::rule ? "rule" : "error", history.failure->message);
-        return;
-    }
     if (history.hasFailed()) {
-        summary.failure = FailureKind::diverged;
-        assign(RunState::failed, "divergence", describeFailure(setup.scenario, summary));
+        setFailure(setup.scenario, history, summary);
         return;
     }
-    switch (history.end) {
-    case EndReason::stalled:
-        assign(RunState::stalled, "stall",
-               {GOSSIP_TEXT("No worker could continue, and no recovery is scheduled."), {}});
-        break;
-    case EndReason::seconds:
-        assign(RunState::finished, "seconds", {GOSSIP_TEXT("The time limit was reached."), {}});
-        break;
-    case EndReason::limit:
-        if (stop.steps > 0 && history.final.metrics.steps >= stop.steps) {
-            assign(RunState::finished, "steps", {GOSSIP_TEXT("The step limit was reached."), {}});
-        } else {
-            assign(RunState::finished, "epochs", {GOSSIP_TEXT("The epoch limit was reached."), {}});
-        }
-        break;
-    default:
-        if (history.stopCause == StopCause::left) {
-            assign(RunState::stopped, "user",
-                   {GOSSIP_TEXT("This PC has left the run, which was not stopped on the other PCs."), {}});
-        } else if (models.isBrief) {
-            assign(
-                RunState::stopped, "user",
-                {GOSSIP_TEXT("The run was stopped by the user. Its results are estimates from %1 of the test samples "
-                             "and %2 of the workers."),
-                 {formatCount(models.exported()->test.sampleIndices.size()), formatCount(models.local.size())}});
-        } else if (history.stopCause == StopCause::user) {
-            assign(RunState::stopped, "user", {GOSSIP_TEXT("The run was stopped by the user."), {}});
-        } else {
-            assign(RunState::finished, "target_accuracy", {GOSSIP_TEXT("The target accuracy was reached."), {}});
-        }
-    }
+    RunOutcome end = outcomeWithoutFailure(setup.scenario.stop, history, models);
+    summary.outcome = end.outcome;
+    summary.stoppedBy = end.stoppedBy;
+    summary.reason = std::move(end.reason);
     if (history.divergedWorkers > 0) {
         summary.reason = {
             GOSSIP_TEXT("%1 However, the training of %2 of %3 workers diverged under the Byzantine fault."),
@@ -143,15 +173,16 @@ void accountForTransfers(const RunSetup& setup, const History& history, const Fi
     if (!setup.data || !history.needsAveraging) {
         return;
     }
-    if (isPooled(scenario.protocol)) {
+    if (isCentralized(scenario.protocol)) {
         summary.dataUpload = dataUpload(scenario.network, *setup.data->dataset);
         return;
     }
     summary.averagedWorkers = history.largestIsland;
-    const bool areAlike = std::ssize(models.local) >= summary.averagedWorkers &&
-                          std::ranges::all_of(models.local, [&](const ScoredModel& each) {
-                              return each.parameters == models.local.front().parameters;
-                          });
+    const auto equalsFirst = [&](const ScoredModel& each) {
+        return each.parameters == models.local.front().parameters;
+    };
+    const bool areAllScored = std::ssize(models.local) >= summary.averagedWorkers;
+    const bool areAlike = areAllScored && std::ranges::all_of(models.local, equalsFirst);
     // Workers that hold the same model have nothing to send.
     if (summary.final.metrics.consensusDistance != 0.0 && !areAlike) {
         summary.finalAveraging = finalAveraging(history.network, summary.averagedWorkers, setup.work->parameterCount());
@@ -186,7 +217,9 @@ Summary summarize(const RunSetup& setup, const History& history, const FinalMode
     // The answers of a diverged model mean nothing.
     if (models.exported() != nullptr && !history.hasOutputModelDiverged) {
         summary.evaluation = models.exported()->test;
-        summary.evaluatedWorker = models.output ? std::nullopt : std::optional(models.exported()->worker);
+        if (!models.output) {
+            summary.evaluatedWorker = models.exported()->worker;
+        }
         summary.classes = classScoresOf(models, setup.classNames());
     }
     setOutcome(setup, history, models, summary);

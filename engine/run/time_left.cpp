@@ -15,7 +15,9 @@ double shareDone(const StopSpec& stop, const RunStatus& now)
 {
     double share = 0.0;
     const auto consider = [&share](double done, double limit) {
-        share = limit > 0.0 ? std::max(share, done / limit) : share;
+        if (limit > 0.0) {
+            share = std::max(share, done / limit);
+        }
     };
     consider(now.epochs, stop.epochs);
     consider(now.timeS, stop.seconds);

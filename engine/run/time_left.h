@@ -37,7 +37,7 @@ private:
     StopSpec m_stop;
     std::optional<LimitProgress> m_first;
     LimitProgress m_now;
-    Clock::time_point m_at;
+    Clock::time_point m_at;  ///< The time of the latest update().
     double m_passedS = 0.0;  ///< Real time spent in the running state.
 };
 

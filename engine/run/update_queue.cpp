@@ -30,13 +30,15 @@ void UpdateQueue::onMessage(const MessageTrace& trace)
 
 void UpdateQueue::onActivity(const Activity& activity)
 {
-    if (std::ranges::count(m_tracedWorkers, activity.worker) > 0) {
-        const Lock lock(m_mutex);
-        if (m_activities.size() == kActivityCapacity) {
-            m_activities.erase(m_activities.begin(), m_activities.begin() + kActivityCapacity / 2);
-        }
-        m_activities.push_back(activity);
+    const bool isTraced = std::ranges::find(m_tracedWorkers, activity.worker) != m_tracedWorkers.end();
+    if (!isTraced) {
+        return;
     }
+    const Lock lock(m_mutex);
+    if (m_activities.size() == kActivityCapacity) {  // Drop the older half at once, so that erasing is rare.
+        m_activities.erase(m_activities.begin(), m_activities.begin() + kActivityCapacity / 2);
+    }
+    m_activities.push_back(activity);
 }
 
 void UpdateQueue::onMix(const Mix& mix)

@@ -23,8 +23,11 @@ std::vector<std::string> differingSettings(const Scenario& from, const Scenario&
 {
     std::vector<std::string> settings;
     for (const FieldInfo& field : editableFields(to)) {
-        if (const std::string value = fieldValue(to, field.path);
-            !field.isList() && hasEffect(to, field.path) && value != fieldValue(from, field.path)) {
+        if (field.isList() || !hasEffect(to, field.path)) {
+            continue;
+        }
+        const std::string value = fieldValue(to, field.path);
+        if (value != fieldValue(from, field.path)) {
             settings.push_back(field.path + "=" + value);
         }
     }
@@ -39,12 +42,15 @@ std::optional<std::string> commandFromFile(const Scenario& scenario, const std::
     const std::string json = platform::readFile(path, kMaxDocumentBytes).value_or("");
     const std::string folder = std::filesystem::path(path).parent_path().string();
     const Result<ScenarioDocument> base = ScenarioDocument::parse(json, {}, folder);
+    if (!base) {
+        return std::nullopt;
+    }
     // The protocol applies first, and brings its tuning.
     Settings settings;
-    if (base && base->scenario().protocol.id != scenario.protocol.id) {
+    if (base->scenario().protocol.id != scenario.protocol.id) {
         settings.push_back("protocol.id=" + scenario.protocol.id);
     }
-    const Result<ScenarioDocument> tuned = base ? base->with(settings) : base;
+    const Result<ScenarioDocument> tuned = base->with(settings);
     if (!tuned) {
         return std::nullopt;
     }
@@ -65,7 +71,8 @@ std::optional<std::string> commandFromFile(const Scenario& scenario, const std::
     if (options.size() > kMaxOptionsLength) {
         return std::nullopt;
     }
-    return "gossiplab-cli " + command + " " + shellQuoted(scenario.name) + (settings.empty() ? "" : " ") + options;
+    const std::string plainCommand = "gossiplab-cli " + command + " " + shellQuoted(scenario.name);
+    return options.empty() ? plainCommand : plainCommand + " " + options;
 }
 
 }  // namespace
@@ -78,7 +85,11 @@ std::string shellQuoted(const std::string& text)
     }
     std::string quoted = "'";
     for (const char c : text) {
-        quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
+        if (c == '\'') {
+            quoted += "'\\''";  // This ends the quotation, adds an escaped apostrophe and begins a new quotation.
+        } else {
+            quoted += c;
+        }
     }
     return quoted + "'";
 }
@@ -87,7 +98,10 @@ std::string formatSetOptions(const std::vector<std::string>& settings)
 {
     std::string options;
     for (const std::string& setting : settings) {
-        options += (options.empty() ? "--set " : " --set ") + shellQuoted(setting);
+        if (!options.empty()) {
+            options += ' ';
+        }
+        options += "--set " + shellQuoted(setting);
     }
     return options;
 }
@@ -99,16 +113,20 @@ std::string faultsSetting(const Scenario& scenario)
 
 std::string startSubcommand(const Scenario& scenario)
 {
-    return scenario.clock == Clock::distributed
-               ? "run --pcs " + std::to_string(std::max<std::size_t>(2, scenario.nodes.hosts.size()))
-               : "run";
+    if (scenario.clock != Clock::distributed) {
+        return "run";
+    }
+    return "run --pcs " + std::to_string(std::max<std::size_t>(2, scenario.nodes.hosts.size()));
 }
 
 std::optional<std::string> bundledScenarioCommand(const Scenario& scenario, const std::string& command)
 {
     const std::string path = resourceFolder() + "/scenarios/" + scenario.name + ".json";
     std::error_code ignored;
-    return std::filesystem::exists(path, ignored) ? commandFromFile(scenario, path, command) : std::nullopt;
+    if (!std::filesystem::exists(path, ignored)) {
+        return std::nullopt;
+    }
+    return commandFromFile(scenario, path, command);
 }
 
 }  // namespace gossip

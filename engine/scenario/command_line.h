@@ -26,8 +26,7 @@ std::string faultsSetting(const Scenario& scenario);
 /// \return nullopt if there is no such bundled scenario, or if the differences cannot be expressed briefly with --set.
 std::optional<std::string> bundledScenarioCommand(const Scenario& scenario, const std::string& command);
 
-/// Returns the subcommand that starts a single run of \p scenario: "run", or a "control" command for a distributed
-/// scenario.
+/// Returns the subcommand that starts a single run of \p scenario: "run", or "run --pcs N" for a distributed scenario.
 std::string startSubcommand(const Scenario& scenario);
 
 }  // namespace gossip

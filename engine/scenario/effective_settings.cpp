@@ -29,11 +29,13 @@ std::vector<const Key*> changedKeys(const Scenario& scenario)
         for (const Key& key : *table) {
             const std::string& path = key.info.path;
             const bool isSection = path == "protocol" || path == "topology";
-            // Some keys are written only once a key next to them is set.
+            if (isSection || &key != scenario::findKey(path, scenario)) {
+                continue;  // The second case is a parameter of another protocol or topology.
+            }
+            // The keys in `nodes` write their defaults only on the distributed clock.
             defaults.clock = path.starts_with("nodes.") ? Clock::distributed : Clock::live;
             const Json value = key.write(scenario);
-            if (!isSection && &key == scenario::findKey(path, scenario) && value != omitted() &&
-                value != key.write(defaults)) {
+            if (value != omitted() && value != key.write(defaults)) {
                 changed.push_back(&key);
             }
         }
@@ -52,18 +54,19 @@ const char* whyFaultIsUnused(const Fault& fault, const Scenario& scenario)
     if (target == FaultTarget::protocol && !initialExchangeProbability(scenario.protocol)) {
         return GOSSIP_TEXT("This protocol has no gossip probability.");
     }
-    if (fault.kind == FaultKind::corrupt && fault.mode == CorruptMode::labelFlip) {
-        if (scenario.workload != Workload::training) {
-            return GOSSIP_TEXT("Nothing is trained in this workload.");
-        }
-    } else if (!protocol.exchanges && (target != FaultTarget::workers || fault.kind == FaultKind::corrupt)) {
+    const bool flipsLabels = fault.kind == FaultKind::corrupt && fault.mode == CorruptMode::labelFlip;
+    if (flipsLabels && scenario.workload != Workload::training) {
+        return GOSSIP_TEXT("Nothing is trained in this workload.");
+    }
+    const bool actsOnMessages = !flipsLabels && (target != FaultTarget::workers || fault.kind == FaultKind::corrupt);
+    if (actsOnMessages && !protocol.exchanges) {
         return GOSSIP_TEXT("This protocol sends no messages.");
     }
     Scenario running = scenario;
     adaptToProtocol(running);
     if (!ActiveFaults(running, protocol.hasServer).restrictedToExistingReplicas(fault)) {
-        return isPooled(scenario.protocol) ? GOSSIP_TEXT("Centralized training has one worker with all the data.")
-                                           : GOSSIP_TEXT("This protocol has no server.");
+        return isCentralized(scenario.protocol) ? GOSSIP_TEXT("Centralized training has one worker with all the data.")
+                                                : GOSSIP_TEXT("This protocol has no server.");
     }
     return nullptr;
 }
@@ -81,8 +84,13 @@ std::optional<LocalizedText> whyNoEffect(const Scenario& scenario, std::string_v
     if (key == nullptr && path.starts_with("protocol.")) {
         return LocalizedText{GOSSIP_TEXT("This protocol has no such parameter."), {}};
     }
-    const scenario::Requirement* unmet = key != nullptr ? key->unmetIn(scenario) : nullptr;
-    return unmet != nullptr ? std::optional(unmet->reason) : std::nullopt;
+    if (key == nullptr) {
+        return std::nullopt;
+    }
+    if (const scenario::Requirement* unmet = key->unmetIn(scenario)) {
+        return unmet->reason;
+    }
+    return std::nullopt;
 }
 
 LocalizedText UnusedSetting::text() const
@@ -95,12 +103,12 @@ std::vector<UnusedSetting> unusedSettings(const Scenario& scenario)
     std::vector<UnusedSetting> unused;
     for (const Key* key : changedKeys(scenario)) {
         if (const scenario::Requirement* unmet = key->unmetIn(scenario)) {
-            unused.push_back({key->info.path, unmet->reason, key->isKeptIn(scenario)});
+            unused.push_back({.path = key->info.path, .reason = unmet->reason, .isKept = key->isKeptIn(scenario)});
         }
     }
     for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
         if (const char* reason = whyFaultIsUnused(scenario.faults[i], scenario)) {
-            unused.push_back({pathTo("faults", i), {reason, {}}, true});
+            unused.push_back({.path = pathTo("faults", i), .reason = {reason, {}}, .isKept = true});
         }
     }
     return unused;
@@ -131,10 +139,13 @@ std::string toEffectiveJson(const Scenario& scenario)
         if (scenario::isLeftToProtocol(key, scenario)) {
             return false;
         }
-        // Whether an import key matters depends on the files, so it is written only if it was set.
         const bool isSet = key.write(scenario) != key.write(defaults);
         const bool isUsed = key.unmetIn(scenario) == nullptr;
-        return isUsed ? isSet || !key.info.path.starts_with("dataset.import.") : isSet && key.isKeptIn(scenario);
+        if (!isUsed) {
+            return isSet && key.isKeptIn(scenario);
+        }
+        // Whether an import key matters depends on the files, so it is written only if it was set.
+        return isSet || !key.info.path.starts_with("dataset.import.");
     });
     for (const ParameterInfo& info : findProtocol(scenario.protocol.id)->parameters) {
         if (!hasEffect(scenario, "protocol." + info.key)) {
@@ -166,8 +177,8 @@ std::vector<EffectiveSettings> effectiveSettings(const Scenario& common, std::ve
         std::vector<std::string> keys = differing;
         const std::vector<std::string> parameters = activeParameterKeys(variant.protocol);
         keys.insert(keys.end(), parameters.begin(), parameters.end());
-        if (effectiveTimeout(variant.protocol) !=
-            effectiveTimeout({variant.protocol.id, {}, variant.protocol.parameters})) {
+        const ProtocolSpec withDefaultTimeout{variant.protocol.id, {}, variant.protocol.parameters};
+        if (effectiveTimeout(variant.protocol) != effectiveTimeout(withDefaultTimeout)) {
             keys.emplace_back("protocol.timeout_s");
         }
         EffectiveSettings& settings = all.emplace_back();

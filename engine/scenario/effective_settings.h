@@ -46,6 +46,7 @@ inline constexpr const char* kUnusedSettingsNote = GOSSIP_TEXT("%1 does not use:
 /// form; the protocol between PCs uses toJson(), which loses nothing.
 std::string toEffectiveJson(const Scenario& scenario);
 
+/// A key with the value that it has in a run.
 struct EffectiveSetting {
     std::string key;    ///< For example "training.learning_rate".
     std::string value;  ///< JSON text, as valueLabel() takes it.
@@ -57,8 +58,8 @@ using EffectiveSettings = std::vector<EffectiveSetting>;
 /// \param variants  Resolved scenarios.
 std::vector<EffectiveSettings> effectiveSettings(const Scenario& common, std::vector<Scenario> variants);
 
-/// Returns the keys of the protocol's parameters, such as "protocol.tau", without the variants that are left at their
-/// default and the parameters that only other variants have.
+/// Returns the keys of the protocol's parameters, such as "protocol.tau", without those that have no effect and
+/// those that are left at a default choice or at a default of 0.
 std::vector<std::string> activeParameterKeys(const ProtocolSpec& spec);
 
 /// Like toEffectiveJson(), but converts the paths with portablePath().

@@ -32,7 +32,9 @@ std::vector<FieldInfo> editableFields(const Scenario& scenario)
     for (const Key& key : scenario::keys()) {
         if (!key.info.help.empty() && key.info.path != "schema_version") {
             fields.push_back(key.info);
-            fields.back().maximum = key.maximumIn != nullptr ? key.maximumIn(scenario) : key.info.maximum;
+            if (key.maximumIn != nullptr) {
+                fields.back().maximum = key.maximumIn(scenario);
+            }
         }
         const std::string section = key.info.path + ".";
         for (const Key& parameter : scenario::parameterKeys()) {

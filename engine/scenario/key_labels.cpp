@@ -17,9 +17,10 @@ constexpr std::size_t kMaxValueLabelLength = 100;
 std::string overriddenProtocolId(const std::string& path)
 {
     const std::size_t end = path.rfind('.');
-    return path.starts_with(kOverridesPrefix) && end > kOverridesPrefix.size()
-               ? path.substr(kOverridesPrefix.size(), end - kOverridesPrefix.size())
-               : "";
+    if (!path.starts_with(kOverridesPrefix) || end <= kOverridesPrefix.size()) {
+        return {};
+    }
+    return path.substr(kOverridesPrefix.size(), end - kOverridesPrefix.size());
 }
 
 /// Returns the row that describes \p path, or null.
@@ -37,18 +38,23 @@ const scenario::Key* describingKey(const std::string& path)
 std::optional<std::string> findValueLabel(const std::string& path, const std::string& value)
 {
     const scenario::Key* key = describingKey(path);
-    return key != nullptr && key->labelOf ? key->labelOf(value) : std::nullopt;
+    if (key == nullptr || !key->labelOf) {
+        return std::nullopt;
+    }
+    return key->labelOf(value);
 }
 
 }  // namespace
 
 FieldInfo describeKey(const std::string& path)
 {
-    if (const scenario::Key* key = describingKey(path); key != nullptr && !key->info.label.empty()) {
+    const scenario::Key* key = describingKey(path);
+    if (key != nullptr && !key->info.label.empty()) {
         return key->info;
     }
     FieldInfo field;
-    field.path = field.label = path;
+    field.path = path;
+    field.label = path;
     return field;
 }
 
@@ -56,14 +62,20 @@ LocalizedText keyLabel(const std::string& path)
 {
     const std::string label = describeKey(path).label;
     const ProtocolInfo* owner = findProtocol(overriddenProtocolId(path));
-    return owner != nullptr ? LocalizedText{GOSSIP_TEXT("%1: %2"), {translatable(owner->label), translatable(label)}}
-                            : LocalizedText{label, {}};
+    if (owner == nullptr) {
+        return {label, {}};
+    }
+    return {GOSSIP_TEXT("%1: %2"), {translatable(owner->label), translatable(label)}};
 }
 
 LocalizedText settingLabel(const std::string& protocol, const std::string& path)
 {
     const scenario::Key* key = scenario::findKey(path, protocol);
-    return key != nullptr && !key->owner.empty() ? LocalizedText{key->info.label, {}} : keyLabel(path);
+    const bool isParameter = key != nullptr && !key->owner.empty();
+    if (isParameter) {
+        return {key->info.label, {}};
+    }
+    return keyLabel(path);
 }
 
 LocalizedText settingLabels(const std::string& protocol, const std::vector<std::string>& paths)
@@ -93,8 +105,10 @@ LocalizedText valueLabel(const std::string& path, const std::string& json)
         return {"%1", {translatable(truncateForDisplay(*label, kMaxValueLabelLength))}};
     }
     const std::string text = truncateForDisplay(spelling, kMaxValueLabelLength);
-    return isWord || key.unit.empty() ? LocalizedText{"%1", {text}}
-                                      : LocalizedText{"%1 %2", {text, translatable(key.unit)}};
+    if (isWord || key.unit.empty()) {
+        return {"%1", {text}};
+    }
+    return {"%1 %2", {text, translatable(key.unit)}};
 }
 
 }  // namespace gossip

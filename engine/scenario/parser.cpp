@@ -37,6 +37,7 @@ std::vector<std::string> keyNamesInSection(const std::string& section)
     return names;
 }
 
+/// Rejects the names in \p section and its subsections that the table of keys does not have.
 Result<void> checkSection(const Json& section, const std::string& path)
 {
     const std::vector<std::string> known = keyNamesInSection(path);
@@ -61,7 +62,7 @@ Result<void> applyOwnOverrides(Json& document)
     if (!document.contains(kOverridesKey)) {
         return {};
     }
-    Scenario unused;
+    Scenario unused;  // Values are read into it only to validate them.
     GOSSIP_TRY(findKey(kOverridesKey)->read(document[kOverridesKey], kOverridesKey, unused));
     const ProtocolInfo* protocol = selectedProtocol(document);
     if (protocol == nullptr || !document["protocol"].is_object()) {
@@ -107,11 +108,12 @@ Result<Scenario> resolve(Json document)
             GOSSIP_TRY(key.read(*value, key.info.path, scenario));
         }
     }
-    if (const Json* stop = findValue(document, "stop"); stop == nullptr || stop->empty()) {
+    const Json* stop = findValue(document, "stop");
+    if (stop == nullptr || stop->empty()) {
         scenario.stop = defaultStop(scenario.workload);
     }
-    if (!scenario.model.backbone.empty() && scenario.model.layers.empty() &&
-        findValue(document, "model.id") == nullptr) {
+    const bool choosesModel = !scenario.model.layers.empty() || findValue(document, "model.id") != nullptr;
+    if (!scenario.model.backbone.empty() && !choosesModel) {
         scenario.model.id = kPatchHead;
     }
     if (findValue(document, "workers.step_ms") == nullptr) {

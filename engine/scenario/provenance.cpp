@@ -19,7 +19,15 @@ std::string toEmbeddableJson(const std::string& json)
     std::string plain;
     plain.reserve(line.size());
     for (const char c : line) {  // These characters occur only inside strings, where JSON allows such escapes.
-        plain += c == '<' ? "\\u003c" : c == '>' ? "\\u003e" : c == '&' ? "\\u0026" : std::string(1, c);
+        if (c == '<') {
+            plain += "\\u003c";
+        } else if (c == '>') {
+            plain += "\\u003e";
+        } else if (c == '&') {
+            plain += "\\u0026";
+        } else {
+            plain += c;
+        }
     }
     return plain;
 }
@@ -47,7 +55,10 @@ std::optional<Scenario> scenarioInProvenance(std::string_view document)
         return std::nullopt;
     }
     const Result<Scenario> parsed = parseScenario(json->at("scenario").dump());
-    return parsed ? std::optional(*parsed) : std::nullopt;
+    if (!parsed) {
+        return std::nullopt;
+    }
+    return *parsed;
 }
 
 }  // namespace gossip

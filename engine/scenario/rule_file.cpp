@@ -11,6 +11,39 @@
 
 namespace gossip {
 
+namespace {
+
+Error noRuleError(const std::string& path)
+{
+    return error(GOSSIP_TEXT("%1 has no rule. A rule is plain text of at most %2 characters."),
+                 {path, formatCount(kMaxRuleCharacters)});
+}
+
+Result<std::string> ruleInScenarioFile(const std::string& text, const std::string& path)
+{
+    const Result<ScenarioDocument> document = ScenarioDocument::parse(text);
+    if (!document) {
+        return error(GOSSIP_TEXT("%1: %2"), {path, document.error().message});
+    }
+    // Every scenario has the default rule, which counts only if the scenario selects it.
+    const std::string rule = ruleOf(*document);
+    if (document->scenario().protocol.id != kRuleId && rule == ruleOf(ScenarioDocument())) {
+        return noRuleError(path);
+    }
+    return rule;
+}
+
+Result<std::string> ruleInLuaFile(const std::string& text, const std::string& path)
+{
+    const Result<ScenarioDocument> document = withRule(ScenarioDocument(), scriptFromFile(text));
+    if (!document) {
+        return noRuleError(path);
+    }
+    return ruleOf(*document);
+}
+
+}  // namespace
+
 std::string ruleOf(const ScenarioDocument& document)
 {
     const Result<ScenarioDocument> selected = document.with({std::string("protocol.id=") + kRuleId});
@@ -32,16 +65,10 @@ Result<std::string> readRuleFile(const std::string& path)
     if (!text) {
         return error(GOSSIP_TEXT("%1 cannot be read. Choose a Lua file or a scenario file."), {path});
     }
-    const bool isScenario = lowercaseExtension(path) == "json";
-    const auto document = isScenario ? ScenarioDocument::parse(*text) : withRule({}, scriptFromFile(*text));
-    if (isScenario && !document) {
-        return error(GOSSIP_TEXT("%1: %2"), {path, document.error().message});
+    if (lowercaseExtension(path) == "json") {
+        return ruleInScenarioFile(*text, path);
     }
-    if (!document || (isScenario && document->scenario().protocol.id != kRuleId && ruleOf(*document) == ruleOf({}))) {
-        return error(GOSSIP_TEXT("%1 has no rule. A rule is plain text of at most %2 characters."),
-                     {path, formatCount(kMaxRuleCharacters)});
-    }
-    return ruleOf(*document);
+    return ruleInLuaFile(*text, path);
 }
 
 }  // namespace gossip

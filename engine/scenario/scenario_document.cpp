@@ -55,7 +55,10 @@ Result<Json> parseSettingValue(const std::string& text, const Key* key)
             return Json(entries);
         }
     }
-    return whole && whole->is_structured() ? *whole : Json(text);
+    if (whole && whole->is_structured()) {
+        return *whole;
+    }
+    return Json(text);
 }
 
 Result<Change> parseSetting(const std::string& setting)
@@ -63,7 +66,8 @@ Result<Change> parseSetting(const std::string& setting)
     const std::size_t equals = setting.find('=');
     const std::string path = keyOfSetting(setting);
     const std::vector<std::string> parts = splitPath(path);
-    if (equals == std::string::npos || parts.size() > std::size_t(kMaxDepth) || std::ranges::count(parts, "") > 0) {
+    const bool hasEmptyPart = std::ranges::count(parts, "") > 0;
+    if (equals == std::string::npos || parts.size() > std::size_t(kMaxDepth) || hasEmptyPart) {
         return error(GOSSIP_TEXT("%1: not a valid key path; use key=value, such as training.batch=64"),
                      {truncateForDisplay(setting, 200)});
     }
@@ -74,8 +78,20 @@ Result<Change> parseSetting(const std::string& setting)
     return Change{path, *value};
 }
 
-/// Returns the changes in the order in which they apply: a protocol or topology is chosen before its parameters are
-/// set, and a value for one protocol comes after the general value that would replace it.
+/// The order in which changes apply: a protocol or topology is chosen before its parameters are set, and a value for
+/// one protocol comes after the general value that would replace it.
+enum class ChangePhase { selection, general, perProtocol };
+
+ChangePhase phaseOfChange(const Change& change)
+{
+    const std::string& path = change.path;
+    if (path == "protocol" || path == "topology" || path == "protocol.id" || path == "topology.id") {
+        return ChangePhase::selection;
+    }
+    return isWithin(path, kOverridesKey) ? ChangePhase::perProtocol : ChangePhase::general;
+}
+
+/// Returns the changes in the order in which they apply, without those that a later one replaces.
 Result<std::vector<Change>> parseSettings(const Settings& settings)
 {
     std::vector<Change> changes;
@@ -84,11 +100,7 @@ Result<std::vector<Change>> parseSettings(const Settings& settings)
         std::erase_if(changes, [&](const Change& earlier) { return isWithin(earlier.path, change.path); });
         changes.push_back(std::move(change));
     }
-    std::ranges::stable_sort(changes, {}, [](const Change& change) {
-        const bool selects = change.path == "protocol" || change.path == "topology" || change.path == "protocol.id" ||
-                             change.path == "topology.id";
-        return selects ? 0 : isWithin(change.path, kOverridesKey) ? 2 : 1;
-    });
+    std::ranges::stable_sort(changes, {}, phaseOfChange);
     return changes;
 }
 
@@ -97,7 +109,8 @@ Result<void> setValue(Json& document, const std::string& path, const Json& value
 {
     for (std::size_t dot = path.find('.'); dot != std::string::npos; dot = path.find('.', dot + 1)) {
         const std::string section = path.substr(0, dot);
-        if (const Json* inside = findValue(document, section); inside != nullptr && !inside->is_object()) {
+        const Json* inside = findValue(document, section);
+        if (inside != nullptr && !inside->is_object()) {
             return error(GOSSIP_TEXT("%1: %2 is not a section, so it has no keys"),
                          {truncateForDisplay(path, 200), truncateForDisplay(section, 200)});
         }
@@ -151,7 +164,10 @@ Result<void> putProtocolAside(Json& document, const Json& nextId)
     }
     const bool nextHasProbability =
         nextId.is_string() && findKey(kProbabilityKey, nextId.get<std::string>()) != nullptr;
-    return nextHasProbability ? Result<void>() : passOnProbability(document);
+    if (nextHasProbability) {
+        return {};
+    }
+    return passOnProbability(document);
 }
 
 /// Removes the default parameters of other protocols, which remain when the user changes only the id in a file that
@@ -159,10 +175,16 @@ Result<void> putProtocolAside(Json& document, const Json& nextId)
 void dropDefaultsOfOtherProtocols(Json& document)
 {
     const ProtocolInfo* selected = selectedProtocol(document);
+    if (selected == nullptr) {
+        return;
+    }
     for (const Key& key : parameterKeys()) {
-        const Json* value = key.belongsToProtocol() ? findValue(document, key.info.path) : nullptr;
-        if (value != nullptr && selected != nullptr && findKey(key.info.path, selected->id) == nullptr &&
-            *value == key.write(Scenario())) {
+        const Json* value = findValue(document, key.info.path);
+        if (value == nullptr || !key.belongsToProtocol()) {
+            continue;
+        }
+        const bool isForOtherProtocol = findKey(key.info.path, selected->id) == nullptr;
+        if (isForOtherProtocol && *value == key.write(Scenario())) {
             eraseValue(document, key.info.path);
         }
     }
@@ -181,6 +203,26 @@ void dropTuning(Json& document, const std::string& path)
     }
 }
 
+/// Removes the values that belong to the protocol, topology or model that \p change replaces.
+Result<void> removeConflictingValues(Json& document, const Change& change)
+{
+    const auto& [path, value] = change;
+    const Json* old = findValue(document, path);
+    if (path == "protocol.id") {
+        const Json oldId = old != nullptr ? *old : Json(ProtocolSpec().id);
+        if (value != oldId) {
+            return putProtocolAside(document, value);
+        }
+    } else if (path == "topology.id" && old != nullptr && value != *old) {
+        document.erase("topology");
+    } else if (path == "model.id") {
+        eraseValue(document, "model.layers");
+    } else if (path == "model.layers") {
+        eraseValue(document, "model.id");
+    }
+    return {};
+}
+
 /// Writes a value where it takes effect, and removes what it replaces.
 Result<void> applyChange(Json& document, const Change& change)
 {
@@ -189,14 +231,7 @@ Result<void> applyChange(Json& document, const Change& change)
         eraseValue(document, path);
         return {};
     }
-    const Json* old = findValue(document, path);
-    if (path == "protocol.id" && value != (old != nullptr ? *old : Json(ProtocolSpec().id))) {
-        GOSSIP_TRY(putProtocolAside(document, value));
-    } else if (path == "topology.id" && old != nullptr && value != *old) {
-        document.erase("topology");
-    } else if (path == "model.id" || path == "model.layers") {
-        eraseValue(document, path == "model.id" ? "model.layers" : "model.id");
-    }
+    GOSSIP_TRY(removeConflictingValues(document, change));
     GOSSIP_TRY(setValue(document, path, value));
     for (const Keys* table : {&keys(), &parameterKeys()}) {
         for (const Key& key : *table) {
@@ -232,7 +267,8 @@ std::vector<Change> withFollowingChanges(const Scenario& before, const std::vect
     }
     std::vector<Change> all;
     for (const Key& key : keys()) {
-        if (Json value = key.write(after); value != omitted() && value != key.write(before)) {
+        Json value = key.write(after);
+        if (value != omitted() && value != key.write(before)) {
             all.push_back({key.info.path, std::move(value)});
         }
     }
@@ -257,7 +293,8 @@ std::vector<Change> changesBetween(const Scenario& from, const Scenario& to)
     }
     std::vector<Change> changes;
     for (const Key* key : compared) {
-        if (Json value = key->write(to); value != key->write(from)) {
+        Json value = key->write(to);
+        if (value != key->write(from)) {
             changes.push_back({key->info.path, std::move(value)});
         }
     }
@@ -280,7 +317,44 @@ std::optional<std::string> overlapOf(const std::string& setting, const std::stri
     }
     const Json section = Json::parse(setting.substr(key.size() + 1), nullptr, false);
     const bool holdsPath = findValue(section, path.substr(key.size() + 1)) != nullptr;
-    return holdsPath ? std::optional(path) : std::nullopt;
+    if (!holdsPath) {
+        return std::nullopt;
+    }
+    return path;
+}
+
+/// Moves the parameters and the timeout of \p protocol from `protocol_overrides` into the section `protocol`. Its
+/// overrides of general keys stay where they are.
+void moveOverridesIntoSection(Json& document, const std::string& protocol)
+{
+    for (const Key* key : overridableKeys(protocol)) {
+        const std::string tuned = overridePath(protocol, *key);
+        const Json* value = findValue(document, tuned);
+        if (value != nullptr && key->staysWithProtocol()) {
+            setValueAtPath(document, key->info.path, Json(*value));
+            eraseValue(document, tuned);
+        }
+    }
+}
+
+/// Replaces the values in \p file, which are those of a run of \p scenario, by the general ones that also hold for
+/// other protocols. Those are the values that the user has \p given, or else the defaults.
+void restoreGeneralValues(Json& file, const Json& given, const Scenario& scenario)
+{
+    for (const Key& key : keys()) {
+        const std::string& path = key.info.path;
+        if (path == "protocol" || path == "topology" || path == kOverridesKey) {
+            continue;
+        }
+        const Json* value = findValue(given, path);
+        if (value != nullptr && key.isKeptIn(scenario)) {
+            setValueAtPath(file, path, *value);
+        } else if (key.hasVariableDefault) {
+            eraseValue(file, path);
+        } else if (key.isPerProtocol && findValue(file, path) != nullptr) {
+            setValueAtPath(file, path, key.write(Scenario()));
+        }
+    }
 }
 
 std::string dump(const Json& document, int indent = -1)
@@ -339,7 +413,7 @@ Result<ScenarioDocument> ScenarioDocument::parse(std::string_view json, const Se
 
     Json document = original;
     Result<Scenario> resolved = applyChanges(document, changes);
-    if (!resolved) {
+    if (!resolved) {  // The second attempt lets the keys that depend on the changed ones follow them.
         if (const Result<Scenario> before = resolve(original)) {
             document = original;
             resolved = applyChanges(document, withFollowingChanges(*before, changes));
@@ -391,29 +465,9 @@ std::string ScenarioDocument::fileText(const std::string& folder) const
             dropTuning(given, unused.path);
         }
     }
-    // The selected protocol's own values are all shown in its section, but the general keys keep their general values.
-    for (const Key* key : overridableKeys(m_scenario.protocol.id)) {
-        const std::string tuned = overridePath(m_scenario.protocol.id, *key);
-        if (const Json* value = findValue(given, tuned); value != nullptr && key->staysWithProtocol()) {
-            setValueAtPath(given, key->info.path, Json(*value));
-            eraseValue(given, tuned);
-        }
-    }
+    moveOverridesIntoSection(given, m_scenario.protocol.id);
     Json file = Json::parse(toEffectiveJson(m_scenario));
-    for (const Key& key : keys()) {
-        const std::string& path = key.info.path;
-        const Json* value = findValue(given, path);
-        if (path == "protocol" || path == "topology" || path == kOverridesKey) {
-            continue;
-        }
-        if (value != nullptr && key.isKeptIn(m_scenario)) {
-            setValueAtPath(file, path, *value);
-        } else if (key.hasVariableDefault) {
-            eraseValue(file, path);
-        } else if (key.isPerProtocol && findValue(file, path) != nullptr) {
-            setValueAtPath(file, path, key.write(Scenario()));
-        }
-    }
+    restoreGeneralValues(file, given, m_scenario);
     if (const Json* general = findValue(given, kProbabilityKey)) {
         setValueAtPath(file, kProbabilityKey, *general);
     } else if (std::ranges::count(tunedKeys(), kProbabilityKey) > 0) {
@@ -457,7 +511,8 @@ Result<void> refuseUnusedChoices(const std::vector<UnusedSetting>& unused, std::
                 return Error{UnusedSetting{*path, each.reason}.text()};
             }
         }
-        if (!each.isKept && std::ranges::count(inFile, each.path, &UnusedSetting::path) > 0) {
+        const bool isUnusedInFile = std::ranges::count(inFile, each.path, &UnusedSetting::path) > 0;
+        if (isUnusedInFile && !each.isKept) {
             return Error{each.text()};
         }
     }

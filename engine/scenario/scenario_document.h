@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+/// The editable form of a scenario, and the settings that change it.
 namespace gossip {
 
 /// Changes to a document, each of the form "a.b=value" as `--set` takes it. A value that is not JSON is a text.
@@ -47,6 +48,7 @@ public:
     /// Returns the document whose scenario is \p wanted, which was derived from this one's. It keeps what a scenario
     /// cannot hold, such as the tuning of other protocols. Fails if \p wanted is not valid.
     [[nodiscard]] Result<ScenarioDocument> withValuesOf(const Scenario& wanted) const;
+    /// Returns the document with \p faults in place of its own. Fails if they do not fit the scenario.
     [[nodiscard]] Result<ScenarioDocument> withFaults(std::vector<Fault> faults) const;
 
     [[nodiscard]] const Scenario& scenario() const { return m_scenario; }

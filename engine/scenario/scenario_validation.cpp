@@ -82,7 +82,8 @@ Result<void> checkPartitionClasses(const Scenario& s)
         return error(GOSSIP_TEXT("dataset.partition.kind: only the playground’s points (dataset.id \"points\") have "
                                  "regions; choose another data distribution"));
     }
-    if ((kind != PartitionKind::groups && kind != PartitionKind::sites) || s.workload != Workload::training) {
+    const bool dividesBySite = kind == PartitionKind::groups || kind == PartitionKind::sites;
+    if (!dividesBySite || s.workload != Workload::training) {
         return {};
     }
     if (s.workers.groups.empty()) {
@@ -129,8 +130,8 @@ Result<void> checkTraining(const Scenario& s)
         return error(
             GOSSIP_TEXT("training.schedule: both warmup_epochs and warmup_share are set; use only one of them"));
     }
-    if (schedule.needsLength() && schedule.epochs == 0.0 && s.stop.epochs == 0.0 && s.stop.steps == 0 &&
-        s.stop.seconds == 0.0) {
+    const bool hasLength = schedule.epochs != 0.0 || s.stop.epochs != 0.0 || s.stop.steps != 0 || s.stop.seconds != 0.0;
+    if (schedule.needsLength() && !hasLength) {
         return error(
             GOSSIP_TEXT(
                 "training.schedule: %1 requires the length of the run; set stop.epochs, stop.steps, stop.seconds or "
@@ -165,7 +166,8 @@ Result<void> checkTopologyAndNetwork(const Scenario& s)
                      {s.protocol.id});
     }
     for (std::size_t i = 0; i < s.topologyChanges.size(); ++i) {
-        if (const auto topology = Topology::make(s.topologyChanges[i].topology, s.workers.count, s.seed); !topology) {
+        const Result<Topology> topology = Topology::make(s.topologyChanges[i].topology, s.workers.count, s.seed);
+        if (!topology) {
             return error(GOSSIP_TEXT("%1: %2"), {pathTo("topology_changes", i), topology.error().message});
         }
     }
@@ -176,17 +178,17 @@ Result<void> checkTopologyAndNetwork(const Scenario& s)
     return {};
 }
 
-Result<void> checkHosts(const Scenario& s)
+Result<void> checkNodes(const Scenario& s)
 {
     std::multiset<int> assignedReplicas;
     for (const auto& [name, nodes] : s.nodes.hosts) {
         assignedReplicas.insert(nodes.begin(), nodes.end());
     }
-    const bool oneServer = assignedReplicas.erase(kServerReplica) <= 1;
-    const bool eachOnce =
+    const bool hasAtMostOneServer = assignedReplicas.erase(kServerReplica) <= 1;
+    const bool hasEachWorkerOnce =
         assignedReplicas.size() == std::size_t(s.workers.count) && *assignedReplicas.rbegin() < s.workers.count &&
         std::adjacent_find(assignedReplicas.begin(), assignedReplicas.end()) == assignedReplicas.end();
-    if (s.nodes.hosts.empty() || (oneServer && eachOnce && s.nodes.hosts.size() <= kMaxMembers)) {
+    if (s.nodes.hosts.empty() || (hasAtMostOneServer && hasEachWorkerOnce && s.nodes.hosts.size() <= kMaxMembers)) {
         return {};
     }
     return error(GOSSIP_TEXT("nodes.hosts: list at most %1 PCs, assign each of the workers 0 to %2 exactly once, and "
@@ -197,8 +199,9 @@ Result<void> checkHosts(const Scenario& s)
 Result<void> checkDistributed(const Scenario& s)
 {
     constexpr int kMaxDistributedWorkers = 128;  // Limited because observers receive data for every pair of workers.
-    if (const std::string& why = findProtocol(s.protocol.id)->singleNodeReason; !why.empty()) {
-        return error(why);
+    const std::string& singleNodeReason = findProtocol(s.protocol.id)->singleNodeReason;
+    if (!singleNodeReason.empty()) {
+        return error(singleNodeReason);
     }
     // Nodes parse the scenario that they receive, so this also keeps another PC from making them read a file.
     if (s.workload == Workload::training && !s.model.init.empty()) {
@@ -218,7 +221,7 @@ Result<void> checkDistributed(const Scenario& s)
                                  "nodes.dead_after_s"),
                      {formatForError(s.nodes.silentS)});
     }
-    return checkHosts(s);
+    return checkNodes(s);
 }
 
 /// Rejects settings that need a dataset (epochs, target accuracy, centralized training) in a workload that has none.
@@ -236,7 +239,7 @@ Result<void> checkDatalessWorkload(const Scenario& s)
                                  "stop.steps or stop.seconds"),
                      {formatForError(s.stop.targetAccuracy), workload});
     }
-    if (isPooled(s.protocol)) {
+    if (isCentralized(s.protocol)) {
         return error(
             GOSSIP_TEXT("protocol.id: \"pooled\" cannot be used because the %1 workload has no data to centralize"),
             {workload});
@@ -271,8 +274,13 @@ Result<void> checkCrossKeyConstraints(const Scenario& scenario)
     GOSSIP_TRY(checkHeadCompatibility(scenario));
     GOSSIP_TRY(checkClock(scenario));
     GOSSIP_TRY(checkTopologyAndNetwork(scenario));
-    GOSSIP_TRY(scenario.clock == Clock::distributed ? checkDistributed(scenario) : Result<void>());
-    return scenario.workload == Workload::training ? checkTraining(scenario) : checkDatalessWorkload(scenario);
+    if (scenario.clock == Clock::distributed) {
+        GOSSIP_TRY(checkDistributed(scenario));
+    }
+    if (scenario.workload == Workload::training) {
+        return checkTraining(scenario);
+    }
+    return checkDatalessWorkload(scenario);
 }
 
 }  // namespace gossip::scenario

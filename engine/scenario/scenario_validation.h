@@ -4,6 +4,7 @@
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
 
+/// The constraints and defaults of a scenario that involve more than one key.
 namespace gossip::scenario {
 
 /// Returns the stop condition that applies to \p workload when the scenario specifies none.

@@ -12,31 +12,29 @@ namespace gossip::scenario {
 
 namespace {
 
-/// Returns an unused name for a new worker, derived from its group or, without a group, from its index.
-std::string uniqueWorkerName(const WorkersSpec& workers, int worker, const std::string& group, std::size_t members)
+/// Returns \p name, with as many primes appended as it takes to tell it from the names of the other \p workers.
+std::string uniqueWorkerName(const WorkersSpec& workers, std::string name)
 {
-    const auto isFree = [&](const std::string& name) {
-        return std::find(workers.names.begin(), workers.names.end(), name) == workers.names.end();
-    };
-    std::string name = group.empty() ? std::to_string(worker) : group + "-" + std::to_string(members);
-    while (!isFree(name)) {
+    while (std::ranges::find(workers.names, name) != workers.names.end()) {
         name += "'";
     }
     return name;
 }
 
+/// Adds \p worker to the smallest site and names it after that. Without sites, it is named after its index.
 void addWorker(WorkersSpec& workers, int worker)
 {
-    const auto smallest =
-        std::min_element(workers.groups.begin(), workers.groups.end(),
-                         [](const auto& a, const auto& b) { return a.second.size() < b.second.size(); });
-    const bool grouped = smallest != workers.groups.end();
-    if (grouped) {
-        smallest->second.push_back(worker);
+    std::string name = std::to_string(worker);
+    if (!workers.groups.empty()) {
+        const auto sizeOf = [](const auto& site) { return site.second.size(); };
+        auto& [site, members] = *std::ranges::min_element(workers.groups, {}, sizeOf);
+        members.push_back(worker);
+        if (!site.empty()) {
+            name = site + "-" + std::to_string(members.size());
+        }
     }
     if (!workers.names.empty()) {
-        workers.names.push_back(
-            uniqueWorkerName(workers, worker, grouped ? smallest->first : "", grouped ? smallest->second.size() : 0));
+        workers.names.push_back(uniqueWorkerName(workers, name));
     }
     if (!workers.speed.empty()) {
         workers.speed.push_back(1.0);
@@ -61,19 +59,23 @@ int sideSize(const Fault& partition, int worker, int count)
     return unlisted;
 }
 
-/// Returns a value that is the larger, the less the experiment changes without \p worker.
+/// Returns a sort key that is larger for a worker whose removal changes the scenario less. In this order, it matters
+/// that no site becomes empty, that no fault loses its worker, that the site is large, and that the partition side is.
 auto dispensability(const Scenario& scenario, int worker, int count)
 {
     std::size_t siteSize = 0;
     for (const auto& [name, members] : scenario.workers.groups) {
-        siteSize = listsWorker(members, worker) ? members.size() : siteSize;
+        if (listsWorker(members, worker)) {
+            siteSize = members.size();
+        }
     }
     int smallestSide = count;
     bool isNamedByFault = false;
     for (const Fault& fault : scenario.faults) {
         smallestSide = std::min(smallestSide, sideSize(fault, worker, count));
-        isNamedByFault =
-            isNamedByFault || listsWorker(fault.workers, worker) || fault.from == worker || fault.to == worker;
+        if (listsWorker(fault.workers, worker) || fault.from == worker || fault.to == worker) {
+            isNamedByFault = true;
+        }
     }
     return std::tuple(siteSize != 1, !isNamedByFault, siteSize, smallestSide);
 }
@@ -121,12 +123,15 @@ void removeWorker(Scenario& scenario, int removed)
     }
 }
 
-/// Removes the sites without workers. Their classes go with them, or a site would be best off alone.
+/// Removes the sites without workers. Their classes go with them, because a site that inherited them would no longer
+/// gain from training with the others.
 void removeEmptySites(Scenario& scenario)
 {
     for (const auto& site : scenario.workers.groups) {
-        std::erase_if(scenario.dataset.partition.classes,
-                      [&site](const auto& held) { return site.second.empty() && held.first == site.first; });
+        if (site.second.empty()) {
+            std::erase_if(scenario.dataset.partition.classes,
+                          [&site](const auto& held) { return held.first == site.first; });
+        }
     }
     std::erase_if(scenario.workers.groups, [](const auto& site) { return site.second.empty(); });
 }

@@ -14,11 +14,24 @@ namespace gossip::study {
 
 namespace {
 
-constexpr std::size_t kReplicates = 2001;
-constexpr std::size_t kTested = kStudyArms.size();
-constexpr std::size_t kSumsPerClass = kTested + 1;
-constexpr double kUsableLimit = 0.2;  // Of both false alarms and missed defects.
+constexpr std::size_t kReplicates = 2001;  ///< The estimate itself, and 2,000 with random weights.
 
+// The sums of one class in one replicate are the weighted error of each arm, and then the weight that was tested.
+constexpr auto kLocalIndex = std::size_t(StudyArm::local);
+constexpr auto kGossipIndex = std::size_t(StudyArm::gossip);
+constexpr std::size_t kTestedIndex = kStudyArms.size();
+constexpr std::size_t kSumsPerClass = kTestedIndex + 1;
+
+/// A model is not usable if it clearly misses more than this share of the defects at this rate of false alarms.
+constexpr double kUsableLimit = 0.2;
+
+/// The result of one test over all sites.
+struct TestEstimates {
+    std::array<Estimate, kStudyArms.size()> errors;
+    Estimate gain;  ///< The error of StudyArm::local minus that of StudyArm::gossip.
+};
+
+/// Returns the number of classes that have sums of their own. All kinds of defect count as one.
 std::size_t scoredClasses(const StudyData& data)
 {
     return data.goodClass ? 1 : data.classes.size();
@@ -32,9 +45,10 @@ double orderStatistic(std::vector<double> values, double index)
     return std::lerp(values[std::size_t(index)], values[std::size_t(std::ceil(index))], index - std::floor(index));
 }
 
-/// One model on some of a site's samples.
+/// Tests one model on some of a site's samples.
 class ModelTest {
 public:
+    /// \param tested  The indices of the samples whose errors count. The thresholds come from all good samples.
     ModelTest(const SiteOutputs& site, const Outputs& outputs, std::optional<int> goodClass,
               const std::vector<std::size_t>& tested)
         : m_site(site),
@@ -49,8 +63,8 @@ public:
         const auto scoreOf = [&outputs](std::size_t i) { return outputs[i]; };
         std::ranges::stable_sort(m_good, std::greater(), scoreOf);
         for (const std::size_t i : tested) {
-            m_outscoredBy.push_back(
-                std::size_t(std::ranges::upper_bound(m_good, outputs[i], std::greater(), scoreOf) - m_good.begin()));
+            const auto firstLower = std::ranges::upper_bound(m_good, outputs[i], std::greater(), scoreOf);
+            m_outscoredBy.push_back(std::size_t(firstLower - m_good.begin()));
         }
     }
 
@@ -58,24 +72,33 @@ public:
     /// \p rate at which it passes, which is steadier than a count at one threshold.
     void addTo(double* sums, std::size_t arm, const std::vector<double>& partWeights, double rate) const
     {
-        std::vector<double> running{0.0};
+        std::vector<double> topWeights{0.0};  // Entry n is the weight of the n good samples with the highest scores.
         for (const std::size_t i : m_good) {
-            running.push_back(running.back() + partWeights[m_site.parts[i]]);
+            topWeights.push_back(topWeights.back() + partWeights[m_site.parts[i]]);
         }
         const auto good = double(m_good.size());
         for (std::size_t k = 0; k < m_tested.size(); ++k) {
             const std::size_t i = m_tested[k];
-            double error = m_outputs[i] == m_site.labels[i] ? 0.0 : 1.0;
-            if (!m_good.empty()) {
-                const double rateToCatch = (good * running[m_outscoredBy[k]] / running.back() + 0.5) / (good + 1.0);
+            const double weight = partWeights[m_site.parts[i]];
+            double* ofClass = sums;
+            double error = 0.0;
+            if (m_good.empty()) {
+                ofClass += m_site.labels[i] * kSumsPerClass;
+                error = m_outputs[i] == m_site.labels[i] ? 0.0 : 1.0;
+            } else {
+                // This is the false-alarm rate from which the threshold lies below the defect's score.
+                const double rateToCatch =
+                    (good * topWeights[m_outscoredBy[k]] / topWeights.back() + 0.5) / (good + 1.0);
                 error = std::clamp(rateToCatch / actualFalseAlarmRate(rate, m_good.size()) - 0.5, 0.0, 1.0);
             }
-            double* ofClass = sums + (m_good.empty() ? m_site.labels[i] * kSumsPerClass : 0);
-            ofClass[arm] += error * partWeights[m_site.parts[i]];
-            ofClass[kTested] += arm == 0 ? partWeights[m_site.parts[i]] : 0.0;
+            ofClass[arm] += error * weight;
+            if (arm == kLocalIndex) {  // All arms test the same samples, so one of them counts the weight.
+                ofClass[kTestedIndex] += weight;
+            }
         }
     }
 
+    /// Returns the plain, unweighted results at each of the study's false-alarm rates.
     [[nodiscard]] SiteCurve result(const Study& study) const
     {
         std::vector<double> goodScores;
@@ -87,11 +110,16 @@ public:
             }
         }
         const auto mistakesAt = [&](double rate) { return countMistakes(study.data, thresholdFor(rate, goodScores)); };
-        SiteCurve site{{}, std::uint32_t(scores.size()), {}, mistakesAt(study.falseAlarmRate)};
-        for (const double rate : study.stops()) {
-            site.curve.push_back({.falseAlarms = m_good.empty() ? 0.0 : actualFalseAlarmRate(rate, m_good.size()),
-                                  .error = errorOf(study.data, mistakesAt(rate)),
-                                  .threshold = thresholdFor(rate, scores)});
+        SiteCurve site;
+        site.thresholdSamples = std::uint32_t(scores.size());
+        site.mistakes = mistakesAt(study.falseAlarmRate);
+        for (const double rate : study.falseAlarmRates()) {
+            OperatingPoint point{.error = errorOf(study.data, mistakesAt(rate)),
+                                 .threshold = thresholdFor(rate, scores)};
+            if (!m_good.empty()) {
+                point.falseAlarms = actualFalseAlarmRate(rate, m_good.size());
+            }
+            site.curve.push_back(point);
         }
         return site;
     }
@@ -106,7 +134,8 @@ private:
         }
         double error = 0.0;
         for (const auto& [label, count] : tested) {
-            error += mistakes[label] / (data.goodClass ? double(m_tested.size()) : count * double(tested.size()));
+            const double divisor = data.goodClass ? double(m_tested.size()) : count * double(tested.size());
+            error += mistakes[label] / divisor;
         }
         return std::min(error, 1.0);  // Rounding may exceed it.
     }
@@ -116,10 +145,21 @@ private:
         std::vector<std::uint32_t> mistakes(data.classes.size());
         for (std::size_t i = 0; i < m_outputs.size(); ++i) {
             const std::uint16_t label = m_site.labels[i];
-            mistakes[label] +=
-                data.goodClass ? (m_outputs[i] > threshold) == (label == data.goodClass) : m_outputs[i] != label;
+            if (isMistake(data, m_outputs[i], label, threshold)) {
+                ++mistakes[label];
+            }
         }
         return mistakes;
+    }
+
+    static bool isMistake(const StudyData& data, double output, std::uint16_t label, double threshold)
+    {
+        if (!data.goodClass) {
+            return output != label;
+        }
+        const bool isRejected = output > threshold;
+        const bool isGood = label == data.goodClass;
+        return isRejected == isGood;
     }
 
     const SiteOutputs& m_site;
@@ -129,20 +169,37 @@ private:
     std::vector<std::size_t> m_outscoredBy;  ///< For each tested sample: how many good ones score at least as high.
 };
 
-/// The models of one test, each arm in turn, and the parts that it covers.
+/// A test in which all arms see the same samples with the same random weights.
 struct PairedTest {
-    std::vector<ModelTest> models;
-    std::set<std::uint32_t> parts;
+    std::vector<ModelTest> models;  ///< One for each of kStudyArms, for every call of add().
+    std::set<std::uint32_t> parts;  ///< The parts that are tested.
 
+    /// Compares the local model of the site \p owner with the other arms, on the samples with the indices \p tested.
+    void add(const SiteOutputs& outputs, std::size_t owner, std::optional<int> goodClass,
+             const std::vector<std::size_t>& tested)
+    {
+        for (const std::size_t i : tested) {
+            parts.insert(outputs.parts[i]);
+        }
+        for (const Outputs* ofArm : {&outputs.local[owner], &outputs.gossip, &outputs.centralized}) {
+            const Outputs& available = ofArm->empty() ? outputs.together() : *ofArm;
+            models.emplace_back(outputs, available, goodClass, tested);
+        }
+    }
+
+    /// Returns the sums of all replicates. The first weights every part by 1, and the others by exponential draws.
     [[nodiscard]] TestSums sums(const StudyData& data, std::size_t allParts, double rate, std::uint64_t seed) const
     {
+        if (parts.empty()) {
+            return {};
+        }
         const std::size_t stride = scoredClasses(data) * kSumsPerClass;
-        TestSums all{std::vector<double>(parts.empty() ? 0 : kReplicates * stride), std::uint32_t(parts.size())};
+        TestSums all{std::vector<double>(kReplicates * stride), std::uint32_t(parts.size())};
         RandomStream random(seed, RandomPurpose::noise, 0);
         std::vector<double> weights(allParts, 1.0);
-        for (std::size_t first = 0; first < all.values.size(); first += stride) {
+        for (std::size_t replicate = 0; replicate < kReplicates; ++replicate) {
             for (std::size_t i = 0; i < models.size(); ++i) {
-                models[i].addTo(&all.values[first], i % kStudyArms.size(), weights, rate);
+                models[i].addTo(&all.values[replicate * stride], i % kStudyArms.size(), weights, rate);
             }
             std::ranges::generate(weights, [&random] { return -std::log1p(-random.uniform()); });
         }
@@ -150,102 +207,192 @@ struct PairedTest {
     }
 };
 
-Estimate estimateFromReplicates(const std::vector<double>& values)
+/// Returns the indices of the defects or, without a good class, of all samples.
+std::vector<std::size_t> defectsAmong(const SiteOutputs& outputs, std::optional<int> goodClass)
 {
-    const auto quantile = [&values](double share) {
-        return orderStatistic({values.begin() + 1, values.end()}, share * double(values.size() - 2));
-    };
-    return {1, values[0],
-            ConfidenceInterval{std::min(quantile(0.025), values[0]), std::max(quantile(0.975), values[0])}};
+    std::vector<std::size_t> indices;
+    for (std::size_t i = 0; i < outputs.labels.size(); ++i) {
+        if (outputs.labels[i] != goodClass) {
+            indices.push_back(i);
+        }
+    }
+    return indices;
 }
 
-/// Returns the error of each arm, and then the gain. In the replicates, each of two compared arms also misses half an
-/// imagined part, so that seeing no miss does not prove that there is none.
-std::array<Estimate, kSumsPerClass> summarizeTest(const TestSums& test)
+/// Returns the indices of the samples of \p site whose kind \p owner lacks, and of which \p site has enough parts.
+std::vector<std::size_t> samplesUnseenBy(std::size_t owner, const StudyData& data, std::size_t site,
+                                         const SiteOutputs& outputs)
 {
-    const std::size_t stride = test.values.size() / kReplicates;
-    std::vector<std::size_t> classes;
-    double tested = 0.0;
-    for (std::size_t i = 0; i < stride; i += kSumsPerClass) {
-        if (test.values[i + kTested] > 0.0) {
-            classes.push_back(i);
-            tested += test.values[i + kTested];
+    if (!data.sharesLocalModels) {
+        return {};
+    }
+    const std::vector<std::uint16_t> lacked = data.lackedKinds(owner);
+    std::vector<std::size_t> indices;
+    for (std::size_t i = 0; i < outputs.labels.size(); ++i) {
+        const std::uint16_t label = outputs.labels[i];
+        if (std::ranges::binary_search(lacked, label) && data.sites[site].testParts[label] >= kStudyFolds) {
+            indices.push_back(i);
         }
     }
+    return indices;
+}
+
+/// Returns the first of \p values as the estimate, with the middle 95 % of the others as its interval.
+Estimate estimateFromReplicates(const std::vector<double>& values)
+{
+    const double estimate = values.front();
+    const std::vector<double> replicates(values.begin() + 1, values.end());
+    const auto lastIndex = double(replicates.size() - 1);
+    const double low = orderStatistic(replicates, 0.025 * lastIndex);
+    const double high = orderStatistic(replicates, 0.975 * lastIndex);
+    return {.count = 1,
+            .mean = estimate,
+            .interval = ConfidenceInterval{std::min(low, estimate), std::max(high, estimate)}};
+}
+
+/// Turns the sums of all sites into errors, averaged over the classes. In the replicates, each of two compared arms
+/// also misses half an imagined part. Without this prior, seeing no miss would prove that there is none.
+TestEstimates summarizeTest(const TestSums& test)
+{
+    constexpr double kMinWeight = 1e-12;
+    const std::size_t stride = test.values.size() / kReplicates;
+    std::vector<std::size_t> classOffsets;  // Where the sums of each tested class begin within a replicate.
+    double tested = 0.0;
+    for (std::size_t offset = 0; offset < stride; offset += kSumsPerClass) {
+        if (test.values[offset + kTestedIndex] > 0.0) {
+            classOffsets.push_back(offset);
+            tested += test.values[offset + kTestedIndex];
+        }
+    }
+    const auto classes = double(classOffsets.size());
     RandomStream random(0, RandomPurpose::noise, 0);
-    std::gamma_distribution<double> imagine(0.5 / double(classes.size()), tested / test.parts);
-    std::array<std::vector<double>, kSumsPerClass> replicates;
-    replicates.fill(std::vector<double>(kReplicates));
-    for (std::size_t r = 0; r < kReplicates; ++r) {
-        for (const std::size_t i : classes) {
-            const double* sums = &test.values[r * stride + i];
-            const double alone = r == 0 ? 0.0 : imagine(random);
-            const double shared = r == 0 ? 0.0 : imagine(random);
+    std::gamma_distribution<double> imaginedMiss(0.5 / classes, tested / test.parts);
+    std::array<std::vector<double>, kStudyArms.size()> errors;
+    errors.fill(std::vector<double>(kReplicates));
+    std::vector<double> gains;
+    for (std::size_t replicate = 0; replicate < kReplicates; ++replicate) {
+        for (const std::size_t offset : classOffsets) {
+            const double* sums = &test.values[replicate * stride + offset];
+            double localPrior = 0.0;
+            double sharedPrior = 0.0;
+            if (replicate > 0) {
+                localPrior = imaginedMiss(random);
+                sharedPrior = imaginedMiss(random);
+            }
+            const double weight = std::max(sums[kTestedIndex] + localPrior + sharedPrior, kMinWeight);
             for (std::size_t arm = 0; arm < kStudyArms.size(); ++arm) {
-                replicates[arm][r] += (sums[arm] + (arm == 0 ? alone : shared)) /
-                                      std::max(sums[kTested] + alone + shared, 1e-12) / double(classes.size());
+                const double prior = arm == kLocalIndex ? localPrior : sharedPrior;
+                errors[arm][replicate] += (sums[arm] + prior) / weight / classes;
             }
         }
-        replicates.back()[r] = replicates[0][r] - replicates[1][r];
+        gains.push_back(errors[kLocalIndex][replicate] - errors[kGossipIndex][replicate]);
     }
-    std::array<Estimate, kSumsPerClass> estimates;
-    std::ranges::transform(replicates, estimates.begin(), estimateFromReplicates);
+    TestEstimates estimates;
+    std::ranges::transform(errors, estimates.errors.begin(), estimateFromReplicates);
+    estimates.gain = estimateFromReplicates(gains);
     return estimates;
 }
 
-/// Returns nullopt if no site has tested anything, or if the sums of one are impossible.
-std::optional<std::array<Estimate, kSumsPerClass>>
-summarizeSites(const StudyData& data, const std::vector<SiteTally>& tallies, TestSums SiteTally::*test)
+/// Returns false if untrusted sums are negative or huge, or if an error exceeds the weight that was tested.
+bool areSumsPossible(const std::vector<double>& values)
 {
-    TestSums all{std::vector<double>(kReplicates * scoredClasses(data) * kSumsPerClass)};
-    double tested = 0.0;
-    for (const SiteTally& site : tallies) {
+    constexpr double kMaxSum = 1e12;
+    for (std::size_t i = 0; i < values.size(); ++i) {
+        const double tested = values[i - i % kSumsPerClass + kTestedIndex];
+        if (values[i] < 0.0 || values[i] > std::min(tested, kMaxSum)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/// Summarizes one \p test of all sites. Returns nullopt if no site has tested anything, or if the sums of one are
+/// impossible.
+std::optional<TestEstimates> summarizeSites(const StudyData& data, const std::vector<SiteStatistics>& statistics,
+                                            TestSums SiteStatistics::*test)
+{
+    const std::size_t stride = scoredClasses(data) * kSumsPerClass;
+    TestSums all{std::vector<double>(kReplicates * stride)};
+    double firstReplicateTotal = 0.0;
+    for (const SiteStatistics& site : statistics) {
         const auto& [values, parts] = site.*test;
+        const bool hasValidSize = values.empty() || values.size() == all.values.size();
+        if (!hasValidSize || !areSumsPossible(values)) {
+            return std::nullopt;
+        }
         for (std::size_t i = 0; i < values.size(); ++i) {
-            const std::size_t total = i - i % kSumsPerClass + kTested;
-            if (values.size() != all.values.size() || values[i] < 0.0 || values[i] > std::min(values[total], 1e12)) {
-                return std::nullopt;
-            }
             all.values[i] += values[i];
-            tested += i < values.size() / kReplicates ? values[i] : 0.0;
+            if (i < stride) {
+                firstReplicateTotal += values[i];
+            }
         }
         all.parts += parts;
     }
-    return all.parts > 0 && tested >= 1.0 ? std::optional(summarizeTest(all)) : std::nullopt;
+    if (all.parts > 0 && firstReplicateTotal >= 1.0) {
+        return summarizeTest(all);
+    }
+    return std::nullopt;
 }
 
-/// \param lenient  The error of the better arm at 20 % false alarms.
-StudyVerdict verdictOf(const Study& study, const ConfidenceInterval& lenient)
+/// Returns the result of a test without defects, in which every error is possible.
+TestEstimates unknownEstimates()
+{
+    const Estimate unknown{.count = 1, .mean = 0.0, .interval = ConfidenceInterval{0.0, 1.0}};
+    TestEstimates estimates;
+    estimates.errors.fill(unknown);
+    estimates.gain = unknown;
+    return estimates;
+}
+
+/// Returns true if even the better of local training and gossip fails the \p lenient test.
+bool isUnusable(const StudyData& data, const TestEstimates& lenient)
+{
+    const std::size_t betterArm = lenient.gain.mean < 0.0 ? kLocalIndex : kGossipIndex;
+    const ConfidenceInterval& errorRange = *lenient.errors[betterArm].interval;
+    if (data.goodClass) {
+        return errorRange.low > kUsableLimit;
+    }
+    const double accuracyOfGuessing = 1.0 / double(data.classes.size());
+    return 1.0 - errorRange.high <= accuracyOfGuessing;
+}
+
+bool isClearGain(const Estimate& gain)
+{
+    return gain.interval->low > 0.0 && gain.interval->high >= kWorthwhileGain;
+}
+
+/// \param lenient  The test at 20 % false alarms.
+StudyVerdict verdictOf(const Study& study, const TestEstimates& lenient)
 {
     const StudyData& data = study.data;
-    const auto wins = [](const Estimate& gain) {
-        return gain.interval->low > 0.0 && gain.interval->high >= kWorthwhileGain;
-    };
-    if (!data.doubts.toFix.empty()) {
+    if (!data.warnings.toFix.empty()) {
         return StudyVerdict::checkData;
     }
     if (data.scoredDefects() == 0.0) {
         return StudyVerdict::missesUnknown;
     }
-    if (data.goodClass ? lenient.low > kUsableLimit : 1.0 - lenient.high <= 1.0 / double(data.classes.size())) {
+    if (isUnusable(data, lenient)) {
         return StudyVerdict::notUsable;
     }
     if (!study.hasSites()) {
         return StudyVerdict::singleSite;
     }
-    if (wins(study.ownGain)) {
+    if (isClearGain(study.ownGain)) {
         return StudyVerdict::together;
     }
-    if (study.unseenGain && wins(*study.unseenGain) && study.ownGain.interval->high > -kWorthwhileGain) {
+    const double bestOwnGain = study.ownGain.interval->high;
+    if (study.unseenGain && isClearGain(*study.unseenGain) && bestOwnGain > -kWorthwhileGain) {
         return StudyVerdict::togetherForUnseenKinds;
     }
-    return study.ownGain.interval->high < kWorthwhileGain && !data.lacksConsent() ? StudyVerdict::alone
-                                                                                  : StudyVerdict::open;
+    if (bestOwnGain < kWorthwhileGain && !data.lacksConsent()) {
+        return StudyVerdict::local;
+    }
+    return StudyVerdict::open;
 }
 
 }  // namespace
 
-void SiteTally::serialize(Archive& archive)
+void SiteStatistics::serialize(Archive& archive)
 {
     archive(own.values, own.parts, lenient.values, lenient.parts, unseen.values, unseen.parts);
     for (SiteCurve& arm : arms) {
@@ -268,69 +415,79 @@ double actualFalseAlarmRate(double rate, std::size_t goodSamples)
 double thresholdFor(double rate, const std::vector<double>& goodScores)
 {
     const std::size_t count = goodScores.size();
-    return count == 0 ? 0.0
-                      : orderStatistic(goodScores, double(count + 1) * (1.0 - actualFalseAlarmRate(rate, count)) - 1.0);
+    if (count == 0) {
+        return 0.0;
+    }
+    // A new good sample exceeds the k-th lowest of n scores with probability 1 - k / (n + 1).
+    return orderStatistic(goodScores, double(count + 1) * (1.0 - actualFalseAlarmRate(rate, count)) - 1.0);
 }
 
-SiteTally tallySite(const Study& study, std::size_t site, const SiteOutputs& outputs, std::uint64_t seed)
+SiteStatistics computeSiteStatistics(const Study& study, std::size_t site, const SiteOutputs& outputs,
+                                     std::uint64_t seed)
 {
     const StudyData& data = study.data;
     if (!data.hasThreshold(site)) {
         return {};
     }
     PairedTest own;
+    own.add(outputs, site, data.goodClass, defectsAmong(outputs, data.goodClass));
     PairedTest unseen;
     for (std::size_t owner = 0; owner < data.sites.size(); ++owner) {
-        PairedTest& test = owner == site ? own : unseen;
-        const std::vector<std::uint16_t> lacked =
-            data.sharesLoneModels ? data.lackedKinds(owner) : std::vector<std::uint16_t>();
-        std::vector<std::size_t> tested;
-        for (std::size_t i = 0; i < outputs.labels.size(); ++i) {
-            const std::uint16_t label = outputs.labels[i];
-            if (owner == site
-                    ? label != data.goodClass
-                    : std::ranges::binary_search(lacked, label) && data.sites[site].testParts[label] >= kStudyFolds) {
-                tested.push_back(i);
-                test.parts.insert(outputs.parts[i]);
-            }
+        if (owner == site) {
+            continue;
         }
-        for (const Outputs* ofArm : {&outputs.alone[owner], &outputs.gossip, &outputs.centralized}) {
-            if (owner == site || !tested.empty()) {
-                test.models.emplace_back(outputs, ofArm->empty() ? outputs.together() : *ofArm, data.goodClass, tested);
-            }
+        const std::vector<std::size_t> tested = samplesUnseenBy(owner, data, site, outputs);
+        if (!tested.empty()) {
+            unseen.add(outputs, owner, data.goodClass, tested);
         }
     }
+
     const std::size_t parts = outputs.parts.size();
-    return {own.sums(data, parts, study.falseAlarmRate, seed),
-            data.goodClass ? own.sums(data, parts, kUsableLimit, seed) : TestSums(),
-            unseen.sums(data, parts, study.falseAlarmRate, seed),
-            {own.models[0].result(study), own.models[1].result(study), own.models[2].result(study)}};
+    SiteStatistics statistics;
+    statistics.own = own.sums(data, parts, study.falseAlarmRate, seed);
+    if (data.goodClass) {
+        statistics.lenient = own.sums(data, parts, kUsableLimit, seed);
+    }
+    statistics.unseen = unseen.sums(data, parts, study.falseAlarmRate, seed);
+    for (std::size_t arm = 0; arm < kStudyArms.size(); ++arm) {
+        statistics.arms[arm] = own.models[arm].result(study);
+    }
+    return statistics;
 }
 
-bool conclude(Study& study, const std::vector<SiteTally>& tallies)
+bool conclude(Study& study, const std::vector<SiteStatistics>& statistics)
 {
-    std::array<Estimate, kSumsPerClass> unknown;
-    unknown.fill({1, 0.0, ConfidenceInterval{0.0, 1.0}});
     const bool hasDefects = study.data.scoredDefects() > 0.0;
-    const auto own = hasDefects ? summarizeSites(study.data, tallies, &SiteTally::own) : unknown;
-    const auto lenient =
-        hasDefects && study.data.goodClass ? summarizeSites(study.data, tallies, &SiteTally::lenient) : own;
-    const auto unseen = summarizeSites(study.data, tallies, &SiteTally::unseen);
+    std::optional<TestEstimates> own = unknownEstimates();
+    if (hasDefects) {
+        own = summarizeSites(study.data, statistics, &SiteStatistics::own);
+    }
+    std::optional<TestEstimates> lenient = own;
+    if (hasDefects && study.data.goodClass) {
+        lenient = summarizeSites(study.data, statistics, &SiteStatistics::lenient);
+    }
     if (!own || !lenient) {
         return false;
     }
+    const std::optional<TestEstimates> unseen = summarizeSites(study.data, statistics, &SiteStatistics::unseen);
+
     for (std::size_t arm = 0; arm < kStudyArms.size(); ++arm) {
         if (!study.hasArm(kStudyArms[arm])) {
             continue;
         }
-        study.arms[arm] = {(*own)[arm], unseen ? std::optional((*unseen)[arm]) : std::nullopt, {}};
-        for (const SiteTally& site : tallies) {
-            study.arms[arm]->bySite.push_back(site.arms[arm]);
+        StudyArmResult result;
+        result.own = own->errors[arm];
+        if (unseen) {
+            result.unseen = unseen->errors[arm];
         }
+        for (const SiteStatistics& site : statistics) {
+            result.bySite.push_back(site.arms[arm]);
+        }
+        study.arms[arm] = std::move(result);
     }
-    study.ownGain = own->back();
-    study.unseenGain = unseen ? std::optional(unseen->back()) : std::nullopt;
-    study.verdict = verdictOf(study, *(*lenient)[lenient->back().mean < 0.0 ? 0 : 1].interval);
+    study.ownGain = own->gain;
+    study.unseenGain = unseen ? std::optional(unseen->gain) : std::nullopt;
+    study.verdict = verdictOf(study, *lenient);
     return study.isConsistent();
 }
 

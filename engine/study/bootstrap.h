@@ -12,16 +12,18 @@ namespace gossip::study {
 // parts (Rubin, Annals of Statistics 9, 1981). Each site draws its own replicates, so only sums travel. All functions
 // are pure.
 
+/// The least reduction of the error for which training together is worth the effort.
 inline constexpr double kWorthwhileGain = 0.05;
 
 /// A model's answer to each test sample of a site: the log-odds of a defect or, without a good class, the class.
 using Outputs = std::vector<double>;
 
+/// The answers of all models at one site. Each list has one entry per test sample.
 struct SiteOutputs {
     std::vector<std::uint16_t> labels;
     std::vector<std::uint32_t> parts;  ///< Counted from 0.
     std::vector<int> folds;
-    std::vector<Outputs> alone;  ///< By the site that trained the model. Those that were not tested here are empty.
+    std::vector<Outputs> local;  ///< By the site that trained the model. Those that were not tested here are empty.
     Outputs gossip;              ///< Empty for a single site.
     Outputs centralized;         ///< Empty on several PCs.
 
@@ -36,10 +38,11 @@ struct TestSums {
     std::uint32_t parts = 0;
 };
 
-struct SiteTally {
-    TestSums own;
+/// What one site contributes to the result of a study.
+struct SiteStatistics {
+    TestSums own;      ///< Of the site's models on its own parts.
     TestSums lenient;  ///< The same at 20 % false alarms.
-    TestSums unseen;
+    TestSums unseen;   ///< Of the other sites' models, on the kinds that those sites lack.
     std::array<SiteCurve, kStudyArms.size()> arms;
 
     void serialize(Archive& archive);
@@ -51,10 +54,12 @@ double actualFalseAlarmRate(double rate, std::size_t goodSamples);
 /// Returns the score above which that share of new good samples is expected, or 0 without good samples.
 double thresholdFor(double rate, const std::vector<double>& goodScores);
 
+/// Computes the bootstrap sums and the curves of \p site. They are empty unless StudyData::hasThreshold().
 /// \param seed  Must stay secret, because the weights would let others solve the sums for single parts.
-SiteTally tallySite(const Study& study, std::size_t site, const SiteOutputs& outputs, std::uint64_t seed);
+SiteStatistics computeSiteStatistics(const Study& study, std::size_t site, const SiteOutputs& outputs,
+                                     std::uint64_t seed);
 
-/// Sets the results and the verdict. Returns false if the untrusted \p tallies do not fit the study's data.
-bool conclude(Study& study, const std::vector<SiteTally>& tallies);
+/// Sets the results and the verdict. Returns false if the untrusted \p statistics do not fit the study's data.
+bool conclude(Study& study, const std::vector<SiteStatistics>& statistics);
 
 }  // namespace gossip::study

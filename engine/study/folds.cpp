@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <map>
 #include <numeric>
 #include <set>
@@ -25,7 +26,7 @@ Result<void> checkGroupsAreSites(const Scenario& scenario, const Dataset& data)
         return {};
     }
     for (const std::string& name : scenario.workers.names) {
-        if (std::ranges::count(data.groupNames, name) == 0) {
+        if (std::ranges::find(data.groupNames, name) == data.groupNames.end()) {
             return error(GOSSIP_TEXT("dataset.partition.kind: a study divides the data only by their sites, and they "
                                      "name no site “%1”. Choose \"iid\" for one model, or compare protocols instead."),
                          {name});
@@ -34,19 +35,42 @@ Result<void> checkGroupsAreSites(const Scenario& scenario, const Dataset& data)
     return {};
 }
 
+/// Returns a number that no other sample of any split has.
+std::uint64_t uniqueSampleNumber(LabeledSamples Dataset::*split, std::uint32_t index)
+{
+    std::uint64_t splitNumber = 0;
+    if (split == &Dataset::validation) {
+        splitNumber = 1;
+    } else if (split == &Dataset::test) {
+        splitNumber = 2;
+    }
+    return (splitNumber << 32U) + index;
+}
+
 Folds::Member memberOf(const Dataset& data, LabeledSamples Dataset::*split, std::uint32_t index)
 {
     const LabeledSamples& samples = data.*split;
-    const std::uint64_t number = index + (std::uint64_t(split == &Dataset::test         ? 2
-                                                        : split == &Dataset::validation ? 1
-                                                                                        : 0)
-                                          << 32U);
-    return {split,
-            index,
-            samples.labels[index],
-            samples.keys.empty() ? number : samples.keys[index],
-            samples.parts.empty() ? number : samples.parts[index],
-            split == &Dataset::test ? 0 : -1};
+    const std::uint64_t number = uniqueSampleNumber(split, index);
+    Folds::Member member{.split = split, .index = index, .label = samples.labels[index], .key = number, .part = number};
+    if (!samples.keys.empty()) {
+        member.key = samples.keys[index];
+    }
+    if (!samples.parts.empty()) {
+        member.part = samples.parts[index];
+    }
+    if (split == &Dataset::test) {
+        member.fold = 0;
+    }
+    return member;
+}
+
+/// A held-out part that belongs to no site goes to one of the \p holders that train on its class, or else to any site.
+std::size_t siteForUnassignedPart(std::uint64_t part, const std::set<std::size_t>& holders, std::size_t sites)
+{
+    if (holders.empty()) {
+        return part % sites;
+    }
+    return *std::next(holders.begin(), std::ptrdiff_t(part % holders.size()));
 }
 
 /// Sorts the samples by their hashes, which shuffles them, and numbers the parts in that order.
@@ -69,6 +93,95 @@ std::map<std::size_t, std::vector<Folds::Member>> byProduct(const Dataset& data,
     return products;
 }
 
+using PartMembers = std::vector<Folds::Member*>;
+
+/// Counts what each fold holds, so that every class is spread evenly over the folds.
+class FoldBalancer {
+public:
+    FoldBalancer(const std::vector<Folds::Member>& members, std::size_t classes) : m_classSizes(classes)
+    {
+        for (const Folds::Member& each : members) {
+            ++m_classSizes[each.label];
+        }
+        m_samplesByClass.fill(std::vector<double>(classes));
+    }
+
+    void place(const PartMembers& part, std::size_t fold)
+    {
+        ++m_partCounts[fold];
+        for (Folds::Member* each : part) {
+            each->fold = int(fold);
+            ++m_samplesByClass[fold][each->label];
+        }
+    }
+
+    /// Returns the fold that has least of the classes of \p part, of which the rare ones weigh most. Among equal folds,
+    /// it returns the one with the fewest parts.
+    [[nodiscard]] std::size_t bestFoldFor(const PartMembers& part) const
+    {
+        std::array<std::pair<double, int>, kStudyFolds> loads{};
+        for (std::size_t fold = 0; fold < loads.size(); ++fold) {
+            double classLoad = 0.0;
+            for (const Folds::Member* each : part) {
+                classLoad += m_samplesByClass[fold][each->label] / std::pow(m_classSizes[each->label], 2);
+            }
+            loads[fold] = {classLoad, m_partCounts[fold]};
+        }
+        return std::size_t(std::ranges::min_element(loads) - loads.begin());
+    }
+
+private:
+    std::vector<double> m_classSizes;
+    std::array<std::vector<double>, kStudyFolds> m_samplesByClass;
+    std::array<int, kStudyFolds> m_partCounts{};
+};
+
+/// Replaces the imputed cells in one \p column of \p rows by the median of the others, if there are any.
+void imputeMedianOfRows(Dataset& table, const std::vector<Folds::Member>& rows, std::size_t column)
+{
+    std::vector<double> known;
+    std::vector<float*> missing;
+    for (const Folds::Member& row : rows) {
+        LabeledSamples& split = table.*row.split;
+        const std::size_t cell = row.index * table.shape.size() + column;
+        if (!split.isImputed.empty() && split.isImputed[cell]) {
+            missing.push_back(&split.values[cell]);
+        } else {
+            known.push_back(double(split.values[cell]));
+        }
+    }
+    if (known.empty()) {
+        return;
+    }
+    std::ranges::sort(known);
+    for (float* cell : missing) {
+        *cell = float(known[known.size() / 2]);
+    }
+}
+
+/// Returns \p deviation, or 1 for a column that is practically constant.
+float deviationForScaling(double mean, double deviation)
+{
+    constexpr double kMinRelativeDeviation = 1e-6;
+    const bool varies = deviation > kMinRelativeDeviation * std::abs(mean) && std::isnormal(float(deviation));
+    return varies ? float(deviation) : 1.0F;
+}
+
+/// Returns a dataset that describes its samples as \p data does, but has none yet, and no classes.
+Dataset emptyDatasetLike(const Dataset& data)
+{
+    return {.id = data.id,
+            .shape = data.shape,
+            .classNames = {},
+            .train = {},
+            .test = {},
+            .preprocessing = data.preprocessing,
+            .labelColumn = data.labelColumn,
+            .has16BitImages = data.has16BitImages,
+            .backbone = data.backbone,
+            .views = data.views};
+}
+
 }  // namespace
 
 std::array<double, 2> exactStatistics(std::vector<double> numbers)
@@ -86,6 +199,7 @@ Result<Folds> Folds::make(const Scenario& scenario, const DatasetPtr& data, Colu
     Folds folds;
     folds.m_data = data;
     folds.m_statistics = statistics;
+    // Dataset::sourceBytes does not cover the test set, whose size is therefore extrapolated.
     const auto trained = double(data->train.count() + data->validation.count());
     folds.m_description = {.isTable = isTable(*data),
                            .ownSite = {},
@@ -94,7 +208,7 @@ Result<Folds> Folds::make(const Scenario& scenario, const DatasetPtr& data, Colu
                            .goodClass = findGoodClass(data->classNames, scenario.dataset.import.goodClass),
                            .sites = {},
                            .sourceBytes = double(data->sourceBytes) * (1.0 + double(data->test.count()) / trained),
-                           .doubts = data->doubts};
+                           .warnings = data->warnings};
     GOSSIP_TRY(folds.collectSites(scenario));
     for (std::size_t i = 0; i < folds.m_sites.size(); ++i) {
         Site& site = folds.m_sites[i];
@@ -105,7 +219,9 @@ Result<Folds> Folds::make(const Scenario& scenario, const DatasetPtr& data, Colu
         }
         folds.labelParts(site);
         folds.describe(site, counts);
-        if (std::ranges::count(site.members, 0, &Member::fold) == std::ssize(site.members)) {
+        const bool isAllInFirstFold =
+            std::ranges::all_of(site.members, [](const Member& each) { return each.fold == 0; });
+        if (isAllInFirstFold) {
             return error(GOSSIP_TEXT("All samples of %1 count as one part, so none can be tested. Add other parts, or "
                                      "check what names the part."),
                          {counts.name.empty() ? data->id : counts.name});
@@ -126,24 +242,29 @@ void Folds::addGaussians()
     for (const Site& site : m_sites) {
         images.emplace_back();
         for (const Member& each : site.members) {
-            images.back().push_back({(m_data->modelInputs().*each.split).patches[each.index], each.fold,
-                                     each.label == m_description.goodClass});
+            const LabeledSamples& inputs = m_data->modelInputs().*each.split;
+            images.back().push_back({.features = inputs.patches[each.index],
+                                     .fold = each.fold,
+                                     .isGood = each.label == m_description.goodClass});
         }
     }
     m_gaussians = std::make_shared<Gaussians>(std::move(images));
 }
 
-/// A test part that belongs to no site goes to one of those that train on its class.
+/// Gives each sample to a site.
 Result<void> Folds::collectSites(const Scenario& scenario)
 {
     const Dataset& all = *m_data;
     GOSSIP_TRY(checkGroupsAreSites(scenario, all));
-    const bool hasSites = isDividedBySites(scenario);
-    const std::vector<std::string> names = hasSites ? scenario.workers.names : std::vector<std::string>(1);
-    GOSSIP_TRY_ASSIGN(const data::WorkerParts shards,
-                      data::partition(hasSites ? scenario : Scenario(), all, int(names.size())));
+    std::vector<std::string> names(1);  // Without sites, there is one that has no name.
+    Scenario division;
+    if (isDividedBySites(scenario)) {
+        names = scenario.workers.names;
+        division = scenario;
+    }
+    GOSSIP_TRY_ASSIGN(const data::WorkerParts shards, data::partition(division, all, int(names.size())));
     m_sites.resize(names.size());
-    std::vector<std::set<std::size_t>> holders(all.classNames.size());
+    std::vector<std::set<std::size_t>> holders(all.classNames.size());  // By class: the sites that train on it.
     for (std::size_t site = 0; site < names.size(); ++site) {
         m_description.sites.push_back({names[site]});
         for (const std::uint32_t i : shards[site]) {
@@ -155,13 +276,10 @@ Result<void> Folds::collectSites(const Scenario& scenario)
         const LabeledSamples& samples = all.*split;
         for (std::uint32_t i = 0; i < samples.count(); ++i) {
             const Member member = memberOf(all, split, i);
-            const std::set<std::size_t>& able = holders[member.label];
-            auto site =
-                std::size_t(std::ranges::find(names, samples.groups.empty() ? "" : all.groupNames[samples.groups[i]]) -
-                            names.begin());
+            const std::string group = samples.groups.empty() ? std::string() : all.groupNames[samples.groups[i]];
+            auto site = std::size_t(std::ranges::find(names, group) - names.begin());
             if (site == names.size() || scenario.dataset.partition.kind != PartitionKind::sites) {
-                site = able.empty() ? member.part % names.size()
-                                    : *std::next(able.begin(), std::ptrdiff_t(member.part % able.size()));
+                site = siteForUnassignedPart(member.part, holders[member.label], names.size());
             }
             m_sites[site].members.push_back(member);
         }
@@ -169,45 +287,36 @@ Result<void> Folds::collectSites(const Scenario& scenario)
     return {};
 }
 
-/// Deals whole parts, in random order, to the fold that has least of their classes, or else the fewest parts.
+/// Deals whole parts to the folds. Those of an earlier study keep their fold, and the others follow in random order.
 void Folds::assignFolds(Site& site, std::uint64_t seed, const KeptFolds& kept) const
 {
-    std::vector<double> classSizes(m_description.classes.size());
-    std::vector<std::vector<Member*>> parts;
+    std::vector<PartMembers> unplaced;  // By Member::part, until the empty ones are removed.
     for (Member& each : site.members) {
-        ++classSizes[each.label];
-        parts.resize(std::max(parts.size(), each.part + 1));
-        parts[each.part].push_back(&each);
+        unplaced.resize(std::max(unplaced.size(), each.part + 1));
+        unplaced[each.part].push_back(&each);
     }
-    RandomStream random(seed, RandomPurpose::partition, 0);
-    std::vector filled(kStudyFolds, std::vector<double>(classSizes.size()));
-    std::array<std::pair<double, int>, kStudyFolds> loads{};
-    const auto place = [&](const std::vector<Member*>& part, std::size_t fold) {
-        ++loads[fold].second;
-        for (Member* each : part) {
-            each->fold = int(fold);
-            ++filled[fold][each->label];
-        }
-    };
-    for (const Member& each : site.members) {
-        const auto earlier = kept.empty() ? kept.end() : kept.find((data().*each.split).contents[each.index]);
-        if (earlier != kept.end() && !parts[each.part].empty()) {
-            place(std::exchange(parts[each.part], {}), std::size_t(earlier->second));
-        }
-    }
-    std::erase(parts, std::vector<Member*>());
-    for (; !parts.empty(); parts.pop_back()) {
-        std::swap(parts.back(), parts[random.below(std::uint32_t(parts.size()))]);
-        for (std::size_t fold = 0; fold < loads.size(); ++fold) {
-            loads[fold].first = 0.0;
-            for (const Member* each : parts.back()) {
-                loads[fold].first += filled[fold][each->label] / std::pow(classSizes[each->label], 2);
+    FoldBalancer balancer(site.members, m_description.classes.size());
+    if (!kept.empty()) {
+        for (const Member& each : site.members) {
+            const auto earlier = kept.find((data().*each.split).contents[each.index]);
+            PartMembers& part = unplaced[each.part];
+            if (earlier != kept.end() && !part.empty()) {
+                balancer.place(part, std::size_t(earlier->second));
+                part.clear();
             }
         }
-        place(parts.back(), std::size_t(std::ranges::min_element(loads) - loads.begin()));
+    }
+    std::erase(unplaced, PartMembers());
+
+    RandomStream random(seed, RandomPurpose::partition, 0);
+    while (!unplaced.empty()) {
+        std::swap(unplaced.back(), unplaced[random.below(std::uint32_t(unplaced.size()))]);
+        balancer.place(unplaced.back(), balancer.bestFoldFor(unplaced.back()));
+        unplaced.pop_back();
     }
 }
 
+/// Sets Member::viewOf and Member::partLabel. A part has the label of its first view that is not good.
 void Folds::labelParts(Site& site) const
 {
     std::map<std::pair<std::uint64_t, int>, std::uint16_t> labels;  // A given split may divide a part.
@@ -215,84 +324,99 @@ void Folds::labelParts(Site& site) const
         const std::vector<std::uint32_t>& viewOf = (data().*each.split).viewOf;
         each.viewOf = viewOf.empty() ? labels.size() : viewOf[each.index];
         std::uint16_t& label = labels.try_emplace({each.viewOf, each.fold}, each.label).first->second;
-        label = label == m_description.goodClass ? each.label : label;
+        if (label == m_description.goodClass) {
+            label = each.label;
+        }
     }
     for (Member& each : site.members) {
         each.partLabel = labels.at({each.viewOf, each.fold});
     }
 }
 
+/// Fills in \p counts. The fingerprint and the site's secret are two different pieces of one hash of its samples.
 void Folds::describe(Site& site, SiteCounts& counts) const
 {
-    counts.testSamples = counts.testParts = counts.trainingParts =
-        std::vector<std::uint32_t>(m_description.classes.size());
-    std::set<std::tuple<std::uint64_t, std::uint16_t, int>> seen;
-    std::map<std::pair<std::uint64_t, int>, std::uint32_t> views;
+    const std::size_t classes = m_description.classes.size();
+    counts.testSamples.assign(classes, 0);
+    counts.testParts.assign(classes, 0);
+    counts.trainingParts.assign(classes, 0);
+    std::set<std::tuple<std::uint64_t, std::uint16_t, int>> seenParts;
+    std::map<std::pair<std::uint64_t, int>, std::uint32_t> seenViews;
     std::string contents;
     for (const Member& each : site.members) {
-        const bool isNewPart = seen.emplace(each.part, each.partLabel, each.fold).second;
-        const std::uint32_t view = ++views[{each.viewOf, each.fold}];
-        counts.views = std::max(counts.views, view);
-        counts.testSamples[each.partLabel] += view == 1 && each.fold >= 0 ? 1 : 0;
-        counts.testParts[each.partLabel] += isNewPart && each.fold >= 0 ? 1 : 0;
-        counts.trainingParts[each.partLabel] += isNewPart && (each.fold < 0 || m_description.folds > 1) ? 1 : 0;
+        const bool isNewPart = seenParts.emplace(each.part, each.partLabel, each.fold).second;
+        const std::uint32_t viewNumber = ++seenViews[{each.viewOf, each.fold}];
+        const bool isTested = each.fold >= 0;
+        const bool isTrainedOn = !isTested || m_description.folds > 1;
+        counts.views = std::max(counts.views, viewNumber);
+        if (isTested && viewNumber == 1) {
+            ++counts.testSamples[each.partLabel];
+        }
+        if (isTested && isNewPart) {
+            ++counts.testParts[each.partLabel];
+        }
+        if (isTrainedOn && isNewPart) {
+            ++counts.trainingParts[each.partLabel];
+        }
         contents +=
             std::to_string(each.key) + " " + m_description.classes[each.label] + " " + std::to_string(each.fold) + "\n";
     }
+    constexpr std::size_t kDigits = 16;
+    constexpr int kHexadecimal = 16;
     const std::string hash = weightsChecksum(contents);
-    counts.fingerprint = hash.substr(0, 16);
-    site.secret = std::stoull(hash.substr(16, 16), nullptr, 16);
+    counts.fingerprint = hash.substr(0, kDigits);
+    site.secret = std::stoull(hash.substr(kDigits, kDigits), nullptr, kHexadecimal);
 }
 
-/// The import fills a missing number from all sites and products, which is far off where their nominal values differ.
+/// Imputes a table's missing numbers again, within each site and product. The import has taken them from all rows,
+/// which is far off where the nominal values differ.
 void Folds::imputeBySite()
 {
     const auto table = std::make_shared<Dataset>(*m_data);
-    const std::size_t width = table->shape.size();
-    std::vector<std::vector<Member>> groups;
     for (const Site& site : m_sites) {
-        for (auto& [product, rows] : byProduct(*m_data, site.members)) {
-            groups.push_back(std::move(rows));
-        }
-    }
-    for (const std::vector<Member>& rows : groups) {
-        for (std::size_t column = 0; column < width; ++column) {
-            std::vector<double> numbers;
-            std::vector<float*> missing;
-            for (const Member& row : rows) {
-                LabeledSamples& split = (*table).*row.split;
-                const std::size_t cell = row.index * width + column;
-                !split.isImputed.empty() && split.isImputed[cell] ? missing.push_back(&split.values[cell])
-                                                                  : numbers.push_back(double(split.values[cell]));
-            }
-            std::ranges::sort(numbers);
-            for (float* cell : missing) {
-                *cell = numbers.empty() ? *cell : float(numbers[numbers.size() / 2]);
+        for (const auto& [product, rows] : byProduct(*m_data, site.members)) {
+            for (std::size_t column = 0; column < table->shape.size(); ++column) {
+                imputeMedianOfRows(*table, rows, column);
             }
         }
     }
     m_data = table;
 }
 
+/// Returns the mean and the deviation of each column of a table, over those of \p rows that are not in \p fold.
+/// \param centerClass  If enough rows have this class, the mean is that of these rows only.
 data::Standardization Folds::scalingOf(const std::vector<Member>& rows, int fold, std::optional<int> centerClass) const
 {
     data::Standardization scaling;
-    const std::size_t width = m_description.isTable ? m_data->shape.size() : 0;
+    if (!m_description.isTable) {
+        return scaling;
+    }
+    const std::size_t width = m_data->shape.size();
     for (std::size_t column = 0; column < width; ++column) {
         std::vector<double> numbers;
-        std::vector<double> centering;
+        std::vector<double> ofCenterClass;
         for (const Member& row : rows) {
-            if (row.fold != fold) {
-                numbers.push_back(double((data().*row.split).values[row.index * width + column]));
-                centering.insert(centering.end(), row.label == centerClass ? 1 : 0, numbers.back());
+            if (row.fold == fold) {
+                continue;
+            }
+            numbers.push_back(double((data().*row.split).values[row.index * width + column]));
+            if (row.label == centerClass) {
+                ofCenterClass.push_back(numbers.back());
             }
         }
-        // A flag stays as it is, because a rare 1 would become a huge value.
         const bool isFlag = std::ranges::all_of(numbers, [](double value) { return value == 0.0 || value == 1.0; });
-        const auto [mean, deviation] = isFlag ? std::array{0.0, 1.0} : m_statistics(numbers);
-        scaling.mean.push_back(float(isFlag || centering.size() < kStudyFolds ? mean : m_statistics(centering)[0]));
-        scaling.deviation.push_back(
-            deviation > 1e-6 * std::abs(mean) && std::isnormal(float(deviation)) ? float(deviation) : 1.0F);
+        if (isFlag) {  // It stays as it is, because a rare 1 would become a huge value.
+            scaling.mean.push_back(0.0F);
+            scaling.deviation.push_back(1.0F);
+            continue;
+        }
+        const auto [mean, deviation] = m_statistics(numbers);
+        double center = mean;
+        if (ofCenterClass.size() >= kStudyFolds) {
+            center = m_statistics(ofCenterClass)[0];
+        }
+        scaling.mean.push_back(float(center));
+        scaling.deviation.push_back(deviationForScaling(mean, deviation));
     }
     return scaling;
 }
@@ -307,25 +431,31 @@ data::SiteScaling Folds::siteScaling(std::size_t site, int fold) const
         return scaling;
     }
     auto products = byProduct(*m_data, training);
+    const auto isGood = [this](const Member& row) { return row.label == m_description.goodClass; };
     // A product's own deviation is the only scale that its rows have, so a site's defects must not widen it.
     for (auto& [product, rows] : products) {
-        if (std::ranges::count(rows, m_description.goodClass.value_or(-1), &Member::label) >= kStudyFolds) {
-            std::erase_if(rows, [this](const Member& row) { return row.label != m_description.goodClass; });
+        if (std::ranges::count_if(rows, isGood) >= kStudyFolds) {
+            std::erase_if(rows, std::not_fn(isGood));
         }
     }
     const auto& largest = *std::ranges::max_element(products, {}, [](const auto& each) { return each.second.size(); });
     const std::vector<float> usual = scalingOf(largest.second, fold, std::nullopt).deviation;
     for (const auto& [product, rows] : products) {
-        scaling.byProduct.resize(product);
-        auto& deviation = scaling.byProduct.emplace_back(scalingOf(rows, fold, std::nullopt)).deviation;
-        // A few rows may lie close together by chance, and all further ones would then look far off.
-        for (std::size_t i = 0; rows.size() < kMinRowsForDeviation && i < usual.size(); ++i) {
-            deviation[i] = std::max(deviation[i], usual[i]);
+        data::Standardization ofProduct = scalingOf(rows, fold, std::nullopt);
+        if (rows.size() < kMinRowsForDeviation) {
+            // A few rows may lie close together by chance, and all further ones would then look far off.
+            for (std::size_t i = 0; i < usual.size(); ++i) {
+                ofProduct.deviation[i] = std::max(ofProduct.deviation[i], usual[i]);
+            }
         }
+        scaling.byProduct.resize(product);  // The products that this site lacks stay empty.
+        scaling.byProduct.push_back(std::move(ofProduct));
     }
     return scaling;
 }
 
+/// Appends the raw sample to \p samples, and the model's input to \p features. The input for a table's row is the row
+/// twice: as it is, and standardized by \p scaling.
 void Folds::appendSample(const Member& member, const data::Standardization& scaling, LabeledSamples& samples,
                          LabeledSamples& features) const
 {
@@ -347,63 +477,101 @@ void Folds::appendSample(const Member& member, const data::Standardization& scal
     }
 }
 
+/// Returns true if the local model of \p site has an output for the class \p label.
+bool Folds::hasLocalClass(std::size_t site, std::size_t label) const
+{
+    const std::vector<std::uint32_t>& parts = m_description.sites[site].trainingParts;
+    const auto trainedClasses = std::ranges::count_if(parts, [](std::uint32_t count) { return count > 0; });
+    if (trainedClasses == 1) {
+        return true;  // A classifier needs more than one class, so the model gets all.
+    }
+    const auto hasLabel = [label](const Member& each) { return each.label == label; };
+    return int(label) == m_description.goodClass || std::ranges::any_of(m_sites[site].members, hasLabel);
+}
+
+/// The data of one training, while they are collected.
+struct Folds::TrainingData {
+    StudyArm arm = StudyArm::gossip;  ///< It selects the Gaussians.
+    int fold = 0;
+    Dataset samples;
+    Dataset features;                   ///< The same samples as the model receives them.
+    std::vector<std::uint16_t> labels;  ///< Maps a class of the study to its index among the classes of this training.
+};
+
+void Folds::appendSite(std::size_t site, TrainingData& training) const
+{
+    const data::SiteScaling scaling = siteScaling(site, training.fold);
+    const auto group = std::uint16_t(training.samples.groupNames.size());
+    const auto append = [&](const Member& member, LabeledSamples& samples, LabeledSamples& features) {
+        const std::size_t product = (data().*member.split).productOf(member.index);
+        appendSample(member, scaling.of(product), samples, features);
+        if (m_gaussians) {
+            PatchFeatures& image = features.patches.back();
+            image = m_gaussians->withHeat(site, training.arm, training.fold, image);
+        }
+        samples.labels.push_back(training.labels[member.label]);
+        features.labels.push_back(training.labels[member.label]);
+        samples.groups.push_back(group);
+    };
+    const int testFold = training.fold == kAllData ? 0 : training.fold;
+    const std::vector<Member>& members = m_sites[site].members;
+    for (const Member& member : members) {
+        if (member.fold != training.fold) {
+            append(member, training.samples.train, training.features.train);
+        }
+        // A run needs a test set, so the site's last sample stands in if there is none so far.
+        const bool standsIn = &member == &members.back() && training.samples.test.count() == 0;
+        if (member.fold == testFold || standsIn) {
+            append(member, training.samples.test, training.features.test);
+        }
+    }
+    training.samples.groupNames.push_back(m_description.sites[site].name);
+}
+
+/// Returns the scaling of both copies of a table's row: by all \p sites of the training, and by the first of them.
+data::Standardization Folds::tableScalingOf(const std::vector<std::size_t>& sites, int fold) const
+{
+    std::vector<Member> rows;
+    for (const std::size_t site : sites) {
+        std::ranges::copy(m_sites[site].members, std::back_inserter(rows));
+    }
+    data::Standardization scaling = scalingOf(rows, fold, std::nullopt);
+    const data::Standardization ofSite = siteScaling(sites.front(), fold);
+    std::ranges::copy(ofSite.mean, std::back_inserter(scaling.mean));
+    std::ranges::copy(ofSite.deviation, std::back_inserter(scaling.deviation));
+    return scaling;
+}
+
 DatasetPtr Folds::trainingSet(int fold, std::optional<std::size_t> onlySite) const
 {
-    Dataset set{.id = m_data->id,
-                .shape = m_data->shape,
-                .classNames = {},
-                .train = {},
-                .test = {},
-                .preprocessing = m_data->preprocessing,
-                .labelColumn = m_data->labelColumn,
-                .has16BitImages = m_data->has16BitImages,
-                .backbone = m_data->backbone,
-                .views = m_data->views};
-    std::vector<std::uint16_t> labels;
+    const Dataset& inputs = m_data->modelInputs();
+    TrainingData training{.arm = onlySite ? StudyArm::local : StudyArm::gossip,
+                          .fold = fold,
+                          .samples = emptyDatasetLike(*m_data),
+                          .features = {inputs.id, inputs.shape, {}, {}, {}},
+                          .labels = {}};
+    Dataset& set = training.samples;
     for (std::size_t label = 0; label < m_description.classes.size(); ++label) {
-        labels.push_back(std::uint16_t(set.classNames.size()));
-        const SiteCounts& own = m_description.sites[onlySite.value_or(0)];
-        const bool hasOneClass = std::ranges::count(own.trainingParts, 0U) + 1 == std::ssize(own.trainingParts);
-        if (!onlySite || hasOneClass || std::ranges::count(m_sites[*onlySite].members, label, &Member::label) > 0 ||
-            int(label) == m_description.goodClass) {
+        training.labels.push_back(std::uint16_t(set.classNames.size()));
+        if (!onlySite || hasLocalClass(*onlySite, label)) {
             set.classNames.push_back(m_description.classes[label]);
         }
     }
-    Dataset features{m_data->modelInputs().id, m_data->modelInputs().shape, set.classNames, {}, {}};
-    std::vector<Member> rows;
-    for (std::size_t site = onlySite.value_or(0); site <= onlySite.value_or(m_sites.size() - 1); ++site) {
-        const data::SiteScaling scaling = siteScaling(site, fold);
-        const auto add = [&](const Member& member, LabeledSamples Dataset::*split) {
-            appendSample(member, scaling.of((data().*member.split).productOf(member.index)), set.*split,
-                         features.*split);
-            if (m_gaussians) {
-                PatchFeatures& image = (features.*split).patches.back();
-                image = m_gaussians->judged(site, onlySite ? StudyArm::local : StudyArm::gossip, fold, image);
-            }
-            (set.*split).labels.push_back(labels[member.label]);
-            (features.*split).labels.push_back(labels[member.label]);
-            (set.*split).groups.push_back(std::uint16_t(set.groupNames.size()));
-        };
-        for (const Member& member : m_sites[site].members) {
-            rows.push_back(member);
-            if (member.fold != fold) {
-                add(member, &Dataset::train);
-            }
-            if (member.fold == fold % kAllData || (set.test.count() == 0 && &member == &m_sites[site].members.back())) {
-                add(member, &Dataset::test);
-            }
+    training.features.classNames = set.classNames;
+
+    std::vector<std::size_t> sites;
+    for (std::size_t site = 0; site < m_sites.size(); ++site) {
+        if (!onlySite || site == *onlySite) {
+            sites.push_back(site);
+            appendSite(site, training);
         }
-        set.groupNames.push_back(m_description.sites[site].name);
     }
     if (m_description.isTable) {
-        features.shape.channels *= 2;
-        set.tableScaling = scalingOf(rows, fold, std::nullopt);
-        const data::Standardization second = siteScaling(onlySite.value_or(0), fold);
-        std::ranges::copy(second.mean, std::back_inserter(set.tableScaling.mean));
-        std::ranges::copy(second.deviation, std::back_inserter(set.tableScaling.deviation));
+        training.features.shape.channels *= 2;
+        set.tableScaling = tableScalingOf(sites, fold);
     }
     if (m_description.isTable || set.backbone) {
-        set.features = std::make_shared<const Dataset>(std::move(features));
+        set.features = std::make_shared<const Dataset>(std::move(training.features));
     }
     return std::make_shared<const Dataset>(std::move(set));
 }

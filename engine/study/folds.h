@@ -10,7 +10,7 @@
 
 namespace gossip::study {
 
-/// Returns the mean and the standard deviation of a table's column, or what a site is willing to tell of them.
+/// Returns the mean and the standard deviation of a table's column, or what a site is willing to share of them.
 using ColumnStatistics = std::array<double, 2> (*)(std::vector<double> numbers);
 std::array<double, 2> exactStatistics(std::vector<double> numbers);
 
@@ -19,9 +19,10 @@ std::array<double, 2> exactStatistics(std::vector<double> numbers);
 /// Threading: immutable.
 class Folds {
 public:
+    /// One sample of a site.
     struct Member {
-        LabeledSamples Dataset::*split;
-        std::uint32_t index = 0;
+        LabeledSamples Dataset::*split;  ///< The split of data() that holds the sample.
+        std::uint32_t index = 0;         ///< Within that split.
         std::uint16_t label = 0;
         std::uint64_t key = 0;        ///< See LabeledSamples::keys.
         std::uint64_t part = 0;       ///< Counted from 0 within the site.
@@ -31,7 +32,7 @@ public:
     };
     struct Site {
         std::vector<Member> members;
-        std::uint64_t secret = 0;  ///< Only a holder of the samples can compute it.
+        std::uint64_t secret = 0;  ///< The seed of the bootstrap. It cannot be computed without the samples.
     };
 
     /// The folds of an earlier study, by LabeledSamples::contents. A part with such a sample stays in its fold.
@@ -57,6 +58,8 @@ public:
     [[nodiscard]] data::SiteScaling siteScaling(std::size_t site, int fold) const;
 
 private:
+    struct TrainingData;
+
     Result<void> collectSites(const Scenario& scenario);
     void imputeBySite();
     void labelParts(Site& site) const;
@@ -67,6 +70,9 @@ private:
                                                   std::optional<int> centerClass) const;
     void appendSample(const Member& member, const data::Standardization& scaling, LabeledSamples& samples,
                       LabeledSamples& features) const;
+    void appendSite(std::size_t site, TrainingData& training) const;
+    [[nodiscard]] bool hasLocalClass(std::size_t site, std::size_t label) const;
+    [[nodiscard]] data::Standardization tableScalingOf(const std::vector<std::size_t>& sites, int fold) const;
 
     DatasetPtr m_data;
     ColumnStatistics m_statistics = exactStatistics;

@@ -7,14 +7,27 @@ namespace gossip::study {
 
 namespace {
 
-bool neverStop()
+bool alwaysContinue()
 {
     return true;
 }
 
+/// Returns the mean of an image's patches, which is the first half of its moments.
 std::span<const float> meanOf(const PatchFeatures& image)
 {
     return image.moments.first(image.moments.size() / 2);
+}
+
+bool canEveryFoldFitGaussian(const std::vector<Gaussians::Image>& images)
+{
+    constexpr int kMinGoodImages = 2;
+    for (int fold = 0; fold < kStudyFolds; ++fold) {
+        const auto isTrainedOn = [fold](const Gaussians::Image& image) { return image.isGood && image.fold != fold; };
+        if (std::ranges::count_if(images, isTrainedOn) < kMinGoodImages) {
+            return false;
+        }
+    }
+    return true;
 }
 
 }  // namespace
@@ -24,13 +37,11 @@ Gaussians::Gaussians(std::vector<std::vector<Image>> sites) : m_sites(sites.size
     for (std::size_t i = 0; i < sites.size(); ++i) {
         Site& site = m_sites[i];
         site.images = std::move(sites[i]);
-        site.hasGoodImages = true;
-        for (int fold = 0; fold < kStudyFolds; ++fold) {
-            const auto isTrainedOn = [fold](const Image& image) { return image.isGood && image.fold != fold; };
-            site.hasGoodImages = site.hasGoodImages && std::ranges::count_if(site.images, isTrainedOn) >= 2;
-        }
-        for (Image& image : site.images) {
-            image.isGood = image.isGood || !site.hasGoodImages;
+        site.hasGoodImages = canEveryFoldFitGaussian(site.images);
+        if (!site.hasGoodImages) {
+            for (Image& image : site.images) {
+                image.isGood = true;
+            }
         }
     }
 }
@@ -52,8 +63,8 @@ std::optional<PatchMoments> Gaussians::moments(Site& site, int fold, const std::
         site.momentsByFold = std::move(byFold);
     }
     PatchMoments training = none;
-    for (const auto& [each, sums] : site.momentsByFold) {
-        if (each != fold) {
+    for (const auto& [otherFold, sums] : site.momentsByFold) {
+        if (otherFold != fold) {
             training.add(sums);
         }
     }
@@ -65,7 +76,7 @@ CovarianceSum Gaussians::sum(int fold) const
     CovarianceSum all;
     for (Site& site : m_sites) {
         if (site.hasGoodImages) {
-            all.add(moments(site, fold, neverStop)->covariance());
+            all.add(moments(site, fold, alwaysContinue)->covariance());
         }
     }
     return all;
@@ -81,19 +92,33 @@ bool Gaussians::setPooled(int fold, CovarianceSum pooled)
     return true;
 }
 
+CovarianceSum Gaussians::pooledCovariance(int fold) const
+{
+    if (m_pooled.contains(fold)) {
+        return m_pooled.at(fold);
+    }
+    return sum(fold);
+}
+
 const Gaussians::Fit* Gaussians::fit(Site& site, StudyArm arm, int fold,
                                      const std::function<bool()>& shouldContinue) const
 {
-    const bool isAlone = arm == StudyArm::local;
-    Fit& result = site.fits[isAlone ? 1 : 0][std::size_t(fold)];
+    const bool isLocal = arm == StudyArm::local;
+    FitsByFold& fits = isLocal ? site.localFits : site.pooledFits;
+    Fit& result = fits[std::size_t(fold)];
     const Lock lock(result.mutex);
     if (!result.images.empty()) {
         return &result;
     }
-    const PatchMoments own = *moments(site, fold, neverStop);
-    const CovarianceSum pooled = isAlone ? CovarianceSum() : m_pooled.contains(fold) ? m_pooled.at(fold) : sum(fold);
-    const auto gaussian = std::make_shared<data::PatchGaussian>(
-        fitGaussian(own.mean(), pooled.images > 0 ? pooled : own.covariance()).value());
+    const PatchMoments own = *moments(site, fold, alwaysContinue);
+    CovarianceSum covariance;
+    if (!isLocal) {
+        covariance = pooledCovariance(fold);
+    }
+    if (covariance.images == 0) {
+        covariance = own.covariance();
+    }
+    const auto gaussian = std::make_shared<data::PatchGaussian>(fitGaussian(own.mean(), covariance).value());
     std::vector<std::vector<float>> distances;
     std::vector<std::vector<float>> ofGoodImages;
     for (const Image& image : site.images) {
@@ -115,18 +140,28 @@ const Gaussians::Fit* Gaussians::fit(Site& site, StudyArm arm, int fold,
 
 bool Gaussians::prepare(StudyArm arm, int fold, const std::function<bool()>& shouldContinue) const
 {
-    return std::ranges::all_of(m_sites, [&](Site& site) { return moments(site, fold, shouldContinue).has_value(); }) &&
-           std::ranges::all_of(m_sites, [&](Site& site) { return fit(site, arm, fold, shouldContinue) != nullptr; });
+    // The moments of all sites come first, because a fit would compute them without a way to stop.
+    for (Site& site : m_sites) {
+        if (!moments(site, fold, shouldContinue)) {
+            return false;
+        }
+    }
+    for (Site& site : m_sites) {
+        if (fit(site, arm, fold, shouldContinue) == nullptr) {
+            return false;
+        }
+    }
+    return true;
 }
 
 const data::PatchGaussian& Gaussians::of(std::size_t site, StudyArm arm, int fold) const
 {
-    return *judged(site, arm, fold, m_sites[site].images.front().features).gaussian;
+    return *withHeat(site, arm, fold, m_sites[site].images.front().features).gaussian;
 }
 
-const PatchFeatures& Gaussians::judged(std::size_t site, StudyArm arm, int fold, const PatchFeatures& image) const
+const PatchFeatures& Gaussians::withHeat(std::size_t site, StudyArm arm, int fold, const PatchFeatures& image) const
 {
-    return fit(m_sites[site], arm, fold, neverStop)->images.at(image.values.data());
+    return fit(m_sites[site], arm, fold, alwaysContinue)->images.at(image.values.data());
 }
 
 }  // namespace gossip::study

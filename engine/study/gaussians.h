@@ -31,18 +31,20 @@ public:
     /// \p pooled is no covariance of these features.
     bool setPooled(int fold, CovarianceSum pooled);
 
-    /// Computes what the next two need for a training. Returns false as soon as \p shouldContinue does.
+    /// Computes what of() and withHeat() need for a training. Returns false as soon as \p shouldContinue does.
     bool prepare(StudyArm arm, int fold, const std::function<bool()>& shouldContinue) const;
     [[nodiscard]] const data::PatchGaussian& of(std::size_t site, StudyArm arm, int fold) const;
     /// Returns one of the site's images with its Gaussian and that heat map.
-    [[nodiscard]] const PatchFeatures& judged(std::size_t site, StudyArm arm, int fold,
-                                              const PatchFeatures& image) const;
+    [[nodiscard]] const PatchFeatures& withHeat(std::size_t site, StudyArm arm, int fold,
+                                                const PatchFeatures& image) const;
 
 private:
     struct Fit {
         Mutex mutex;
-        std::map<const std::int16_t*, PatchFeatures> images;  ///< By their values. Empty until the fit is complete.
+        /// By the address of their values. Empty until the fit is complete.
+        std::map<const std::int16_t*, PatchFeatures> images;
     };
+    using FitsByFold = std::array<Fit, kAllData + 1>;
     struct Site {
         std::vector<Image> images;
         /// A site with hardly any good images takes all its images as good, since most patches of a defective one are.
@@ -50,11 +52,16 @@ private:
         bool hasGoodImages = false;
         Mutex mutex;
         std::map<int, PatchMoments> momentsByFold;  ///< Empty until they are complete.
-        std::array<std::array<Fit, kAllData + 1>, 2> fits;
+        FitsByFold localFits;
+        FitsByFold pooledFits;
     };
 
-    /// These two return nothing if \p shouldContinue has returned false.
+    /// Returns the moments of the site's good images outside \p fold, or nullopt if \p shouldContinue has returned
+    /// false.
     static std::optional<PatchMoments> moments(Site& site, int fold, const std::function<bool()>& shouldContinue);
+    /// Returns the sum that setPooled() has given, or else that of this PC.
+    [[nodiscard]] CovarianceSum pooledCovariance(int fold) const;
+    /// Fits the Gaussian unless that has been done. Returns null if \p shouldContinue has returned false.
     const Fit* fit(Site& site, StudyArm arm, int fold, const std::function<bool()>& shouldContinue) const;
 
     mutable std::vector<Site> m_sites;

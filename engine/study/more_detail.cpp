@@ -9,17 +9,22 @@ namespace gossip {
 
 std::optional<Scenario> inMoreDetail(const Study& study)
 {
-    constexpr int kMaxSide = 73 * Backbone::kPatchSide;  // The most whole patches that dataset.import.size allows.
+    const bool areImagesShrunk = !study.data.warnings.shrinking.text.empty();
+    if (!study.isComplete() || !study.hasHeatMaps() || !areImagesShrunk || study.data.isOnSeveralNodes()) {
+        return std::nullopt;
+    }
+    const auto hasMisses = [](const KindResult& kind) { return kind.missed > 0; };
+    if (std::ranges::none_of(study.missesByKind(study.mainArm()), hasMisses)) {
+        return std::nullopt;
+    }
     Scenario detailed = study.scenario;
     ImportSpec& import = detailed.dataset.import;
-    import.height = std::min(2 * import.height, kMaxSide);
-    import.width = std::min(2 * import.width, kMaxSide);
-    const bool mayHelp = study.isComplete() && study.hasHeatMaps() && !study.data.doubts.shrinking.text.empty() &&
-                         std::ranges::any_of(study.missesByKind(study.mainArm()),
-                                             [](const KindResult& kind) { return kind.missed > 0; });
-    const bool isPossible =
-        !study.data.isOnSeveralPcs() && import.height > 0 && checkBackboneImages({1, import.height, import.width});
-    return mayHelp && isPossible ? std::optional(detailed) : std::nullopt;
+    import.height = std::min(2 * import.height, Backbone::kMaxImportSide);
+    import.width = std::min(2 * import.width, Backbone::kMaxImportSide);
+    if (import.height <= 0 || !checkBackboneImages({1, import.height, import.width})) {
+        return std::nullopt;
+    }
+    return detailed;
 }
 
 }  // namespace gossip

@@ -46,9 +46,24 @@ double withoutScalingError(double value)
     return parseCsvNumber(formatSignificant(value, 15)).value_or(value);
 }
 
+/// Returns nullopt if the user has not given the number.
+std::optional<double> givenPrice(const ProductionAssumptions& assumptions, const PriceKey& key)
+{
+    if (key.plain == nullptr) {
+        return assumptions.*key.optional;
+    }
+    if (assumptions.*key.plain > 0.0) {
+        return assumptions.*key.plain;
+    }
+    return std::nullopt;
+}
+
 bool isCurrencyName(const nlohmann::json& value)
 {
-    const auto characters = value.is_string() ? decodeUtf8(value.get<std::string>()) : std::nullopt;
+    if (!value.is_string()) {
+        return false;
+    }
+    const auto characters = decodeUtf8(value.get<std::string>());
     return characters && characters->size() <= kMaxCurrencyLength &&
            std::none_of(characters->begin(), characters->end(), isControl);
 }
@@ -91,7 +106,10 @@ Result<void> readPrice(const std::string& path, const std::string& name, const n
 
 TextArgument currencyName(const std::string& currency)
 {
-    return currency == "JPY" ? translatable(GOSSIP_TEXT("yen")) : TextArgument(currency);
+    if (currency == "JPY") {
+        return translatable(GOSSIP_TEXT("yen"));
+    }
+    return TextArgument(currency);
 }
 
 std::optional<double> yearlyCost(const ProductionAssumptions& assumptions, double missRate, double falseAlarmRate)
@@ -111,7 +129,10 @@ std::optional<double> todaysYearlyCost(const ProductionAssumptions& assumptions)
         return std::nullopt;
     }
     const std::optional<double> misses = yearlyCost(assumptions, *assumptions.todaysMissRate, 0.0);
-    return misses ? std::optional(*misses + kMonthsPerYear * *assumptions.todaysMonthlyCost) : std::nullopt;
+    if (!misses) {
+        return std::nullopt;
+    }
+    return *misses + kMonthsPerYear * *assumptions.todaysMonthlyCost;
 }
 
 Result<ProductionAssumptions> readPricesFile(const std::string& path)
@@ -137,9 +158,7 @@ std::string pricesJson(const ProductionAssumptions& assumptions)
 {
     nlohmann::ordered_json json{{kCurrencyKey, assumptions.currency}};
     for (const PriceKey& key : kPriceKeys) {
-        const bool isPlain = key.plain != nullptr;
-        const std::optional<double> value = isPlain ? assumptions.*key.plain : assumptions.*key.optional;
-        if (value && (!isPlain || *value > 0.0)) {
+        if (const std::optional<double> value = givenPrice(assumptions, key)) {
             json[key.name] = withoutScalingError(*value / key.scale);
         }
     }

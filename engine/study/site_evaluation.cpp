@@ -18,38 +18,108 @@ namespace gossip::study {
 
 namespace {
 
-/// A lone model may know fewer classes than the study.
+/// Converts a model's answer to an entry of Outputs.
+/// \param classes  Those of the model. A local model may know fewer than the study.
 double outputOf(const Prediction& answer, const std::vector<std::string>& classes, const StudyData& data)
 {
     if (!data.goodClass) {
         return double(std::ranges::find(data.classes, classes[std::size_t(answer.label)]) - data.classes.begin());
     }
     const auto good = std::ranges::find(classes, data.classes[std::size_t(*data.goodClass)]);
-    return good == classes.end() ? std::nan("") : defectScore(answer.logits, int(good - classes.begin()));
+    if (good == classes.end()) {
+        return std::nan("");
+    }
+    return defectScore(answer.logits, int(good - classes.begin()));
 }
 
 /// An added image is named by its whole path, of which a report needs only the end.
 std::string shownName(const std::filesystem::path& name)
 {
-    return (name.is_absolute() ? name.parent_path().filename() / name.filename() : name).generic_string();
+    if (name.is_absolute()) {
+        return (name.parent_path().filename() / name.filename()).generic_string();
+    }
+    return name.generic_string();
 }
 
-/// A sample whose score is above its threshold gets the most probable kind of defect.
-void setAnswer(JudgedSample& sample, Prediction answer, const std::vector<std::string>& classes, const StudyData& data)
+/// Sets the score, the answer and the heat map. A sample whose score is above its threshold gets the most probable kind
+/// of defect.
+void setAnswer(PredictedSample& sample, Prediction answer, const std::vector<std::string>& classes,
+               const StudyData& data)
 {
-    sample.score = data.goodClass ? outputOf(answer, classes, data) : double(std::ranges::max(answer.probabilities));
+    if (data.goodClass) {
+        sample.score = outputOf(answer, classes, data);
+    } else {
+        sample.score = double(std::ranges::max(answer.probabilities));
+    }
     if (const auto good = std::ranges::find(classes, goodClassOf(data)); good != classes.end()) {
-        answer.logits[std::size_t(good - classes.begin())] = sample.score > sample.threshold ? -HUGE_VALF : HUGE_VALF;
+        // An infinite logit makes the good class lose or win, as the threshold has decided.
+        const bool isRejected = sample.score > sample.threshold;
+        answer.logits[std::size_t(good - classes.begin())] = isRejected ? -HUGE_VALF : HUGE_VALF;
         answer.label = int(std::ranges::max_element(answer.logits) - answer.logits.begin());
     }
     sample.answer = classes[std::size_t(answer.label)];
     sample.heat = std::move(answer.heat);
 }
 
-/// The page has room for nine images.
+/// The page has room for nine images. Without defects, they all have the same outcome.
 int examplesPerOutcome(const StudyData& data)
 {
     return data.scoredDefects() > 0.0 ? 3 : 9;
+}
+
+bool doesModelFitData(const TrainedModel& model, const Dataset& data, bool isTable)
+{
+    const auto isKnown = [&data](const std::string& name) {
+        return std::ranges::find(data.classNames, name) != data.classNames.end();
+    };
+    const bool hasSameSamples = model.sampleShape == data.shape && model.isTable == isTable;
+    const bool agreesOnBackbone = bool(model.backbone) == bool(data.backbone);
+    const bool hasSameFeatures = !data.backbone || model.input == data.features->shape;
+    return hasSameSamples && agreesOnBackbone && hasSameFeatures && std::ranges::all_of(model.classNames, isKnown);
+}
+
+template <class T>
+std::vector<T> valuesAtIndices(const std::vector<T>& values, const std::vector<std::size_t>& indices)
+{
+    std::vector<T> selected;
+    selected.reserve(indices.size());
+    for (const std::size_t i : indices) {
+        selected.push_back(values[i]);
+    }
+    return selected;
+}
+
+/// Returns one answer for kScoresFile: a score, a class, or nothing if the model was not tested here.
+std::string scoresCsvCell(const Outputs& outputs, std::size_t row, const StudyData& data)
+{
+    if (outputs.empty()) {
+        return {};
+    }
+    if (data.goodClass) {
+        return formatShortest(outputs[row]);
+    }
+    return csvField(data.classes[std::size_t(outputs[row])]);
+}
+
+/// Returns nullopt for a good part that passes, which is not worth showing.
+std::optional<StudyImage::Outcome> outcomeOfExample(const StudyData& data, std::uint16_t label, double output,
+                                                    double threshold)
+{
+    using enum StudyImage::Outcome;
+    if (!data.goodClass) {
+        return output == label ? found : missed;
+    }
+    if (data.scoredDefects() == 0.0) {
+        return found;
+    }
+    const bool isRejected = output > threshold;
+    if (label != data.goodClass) {
+        return isRejected ? found : missed;
+    }
+    if (isRejected) {
+        return falseAlarm;
+    }
+    return std::nullopt;
 }
 
 }  // namespace
@@ -58,7 +128,7 @@ SiteEvaluation::SiteEvaluation(const Study& study, std::size_t site, const Folds
     : m_study(study),
       m_site(site),
       m_folds(folds),
-      m_siteInFolds(study.data.isOnSeveralPcs() ? 0 : site),
+      m_siteInFolds(study.data.isOnSeveralNodes() ? 0 : site),
       m_folder(std::move(folder))
 {
     std::map<std::uint64_t, std::uint32_t> parts;
@@ -70,18 +140,14 @@ SiteEvaluation::SiteEvaluation(const Study& study, std::size_t site, const Folds
             m_outputs.folds.push_back(member.fold);
         }
     }
-    m_outputs.alone.resize(study.data.sites.size());
+    m_outputs.local.resize(study.data.sites.size());
 }
 
 Result<ModelFilePtr> SiteEvaluation::load(Training training, std::size_t owner) const
 {
     const std::string path = modelPath(m_folder, training, owner);
     GOSSIP_TRY_ASSIGN(TrainedModel model, readFoldModel(m_study, m_folder, training, owner));
-    const Dataset& data = m_folds.data();
-    const auto isKnown = [&data](const std::string& name) { return std::ranges::count(data.classNames, name) > 0; };
-    if (model.sampleShape != data.shape || model.isTable != m_study.data.isTable ||
-        bool(model.backbone) != bool(data.backbone) || (data.backbone && model.input != data.features->shape) ||
-        !std::ranges::all_of(model.classNames, isKnown)) {
+    if (!doesModelFitData(model, m_folds.data(), m_study.data.isTable)) {
         return error(GOSSIP_TEXT("%1 is damaged: %2"), {path, "input"});
     }
     model.whitening.clear();  // The images bring the Gaussian of their own site.
@@ -97,23 +163,26 @@ Prediction SiteEvaluation::predict(const ModelFile& model, StudyArm arm, const F
         return model.predict(inputs, sample.index);
     }
     LabeledSamples image;
-    image.patches = {m_folds.gaussians()->judged(m_siteInFolds, arm, sample.fold, inputs.patches[sample.index])};
+    image.patches = {m_folds.gaussians()->withHeat(m_siteInFolds, arm, sample.fold, inputs.patches[sample.index])};
     return model.predict(image, 0);
 }
 
-Result<void> SiteEvaluation::answer(StudyArm arm, std::size_t owner, Outputs& outputs) const
+Result<void> SiteEvaluation::computeOutputs(StudyArm arm, std::size_t owner, Outputs& outputs) const
 {
     outputs.resize(m_tested.size());
     for (int fold = 0; fold < m_study.data.folds; ++fold) {
         GOSSIP_TRY_ASSIGN(const ModelFilePtr model, load({arm, fold}, owner));
         for (std::size_t i = 0; i < m_tested.size(); ++i) {
-            if (const Folds::Member& sample = m_tested[i]; sample.fold == fold) {
+            const Folds::Member& sample = m_tested[i];
+            if (sample.fold == fold) {
                 outputs[i] = outputOf(predict(*model, arm, sample), model->classNames(), m_study.data);
             }
         }
     }
-    return std::ranges::all_of(outputs, [](double value) { return std::isfinite(value); }) ? Result<void>()
-                                                                                           : divergedError();
+    if (!std::ranges::all_of(outputs, [](double value) { return std::isfinite(value); })) {
+        return divergedError();
+    }
+    return {};
 }
 
 std::vector<std::size_t> SiteEvaluation::worstViews(const Outputs& outputs) const
@@ -133,37 +202,46 @@ std::vector<std::size_t> SiteEvaluation::worstViews(const Outputs& outputs) cons
 
 SiteOutputs SiteEvaluation::outputsByPart() const
 {
-    const auto reduce = [this](auto& values, const Outputs& ranking) {
-        const auto all = std::exchange(values, {});
-        std::ranges::transform(worstViews(ranking), std::back_inserter(values),
-                               [&all](std::size_t i) { return all[i]; });
-    };
-    SiteOutputs parts = m_outputs;
-    reduce(parts.labels, m_outputs.together());
-    reduce(parts.parts, m_outputs.together());
-    reduce(parts.folds, m_outputs.together());
-    reduce(parts.centralized, m_outputs.centralized);
-    reduce(parts.gossip, m_outputs.gossip);
-    for (std::size_t owner = 0; owner < parts.alone.size(); ++owner) {
-        reduce(parts.alone[owner], m_outputs.alone[owner]);
+    const auto worstOutputs = [this](const Outputs& outputs) { return valuesAtIndices(outputs, worstViews(outputs)); };
+    const std::vector<std::size_t> views = worstViews(m_outputs.together());
+    SiteOutputs byPart;
+    byPart.labels = valuesAtIndices(m_outputs.labels, views);
+    byPart.parts = valuesAtIndices(m_outputs.parts, views);
+    byPart.folds = valuesAtIndices(m_outputs.folds, views);
+    byPart.centralized = worstOutputs(m_outputs.centralized);
+    byPart.gossip = worstOutputs(m_outputs.gossip);
+    for (const Outputs& outputs : m_outputs.local) {
+        byPart.local.push_back(worstOutputs(outputs));
     }
-    return parts;
+    return byPart;
 }
 
-Result<SiteTally> SiteEvaluation::run()
+Result<void> SiteEvaluation::computeAllOutputs()
 {
+    if (m_study.hasArm(StudyArm::centralized)) {
+        GOSSIP_TRY(computeOutputs(StudyArm::centralized, 0, m_outputs.centralized));
+    }
+    if (!m_study.hasSites()) {
+        return {};
+    }
+    GOSSIP_TRY(computeOutputs(StudyArm::gossip, 0, m_outputs.gossip));
     const StudyData& data = m_study.data;
-    GOSSIP_TRY(m_study.hasArm(StudyArm::centralized) ? answer(StudyArm::centralized, 0, m_outputs.centralized)
-                                                     : Result<void>());
-    GOSSIP_TRY(m_study.hasSites() ? answer(StudyArm::gossip, 0, m_outputs.gossip) : Result<void>());
-    for (std::size_t owner = 0; m_study.hasSites() && owner < data.sites.size(); ++owner) {
-        if (owner == m_site || (data.sharesLoneModels && !data.lackedKinds(owner).empty())) {
-            GOSSIP_TRY(answer(StudyArm::local, owner, m_outputs.alone[owner]));
+    for (std::size_t owner = 0; owner < data.sites.size(); ++owner) {
+        const bool isTestedOnUnseenKinds = data.sharesLocalModels && !data.lackedKinds(owner).empty();
+        if (owner == m_site || isTestedOnUnseenKinds) {
+            GOSSIP_TRY(computeOutputs(StudyArm::local, owner, m_outputs.local[owner]));
         }
     }
-    SiteTally tally = tallySite(m_study, m_site, outputsByPart(), m_folds.site(m_siteInFolds).secret);
+    return {};
+}
+
+Result<SiteStatistics> SiteEvaluation::run()
+{
+    GOSSIP_TRY(computeAllOutputs());
+    SiteStatistics statistics =
+        computeSiteStatistics(m_study, m_site, outputsByPart(), m_folds.site(m_siteInFolds).secret);
     for (const StudyArm arm : kStudyArms) {
-        SiteCurve& result = tally.arms[std::size_t(arm)];
+        SiteCurve& result = statistics.arms[std::size_t(arm)];
         result.scaling = m_folds.siteScaling(m_siteInFolds, m_study.exportedFold());
         if (m_folds.gaussians() && m_study.hasArm(arm)) {
             const data::PatchGaussian& gaussian = m_folds.gaussians()->of(m_siteInFolds, arm, m_study.exportedFold());
@@ -171,7 +249,7 @@ Result<SiteTally> SiteEvaluation::run()
             result.heatScale = gaussian.heatScale;
         }
     }
-    return tally;
+    return statistics;
 }
 
 std::string scoresCsvHeader(const Study& study)
@@ -196,21 +274,18 @@ std::string SiteEvaluation::csvLines() const
     const std::vector<std::size_t> worst = worstViews(m_outputs.together());
     std::string text;
     for (std::size_t i = 0; i < worst.size(); ++i) {
-        const auto cell = [&](const Outputs& outputs) {
-            return "," + (outputs.empty()  ? ""
-                          : data.goodClass ? formatShortest(outputs[i])
-                                           : csvField(data.classes[std::size_t(outputs[i])]));
-        };
         const Folds::Member& sample = m_tested[worst[i]];
         const std::vector<std::string>& names = (m_folds.data().*sample.split).names;
-        text += csvField(names.empty() ? std::to_string(sample.index) : names[sample.index]) + "," +
-                csvField(data.sites[m_site].name) + "," + std::to_string(parts.parts[i] + 1) + "," +
-                csvField(data.classes[sample.partLabel]) + "," + std::to_string(sample.fold + 1);
-        text += m_study.hasArm(StudyArm::centralized) ? cell(parts.centralized) : "";
+        const std::string name = names.empty() ? std::to_string(sample.index) : names[sample.index];
+        text += csvField(name) + "," + csvField(data.sites[m_site].name) + "," + std::to_string(parts.parts[i] + 1) +
+                "," + csvField(data.classes[sample.partLabel]) + "," + std::to_string(sample.fold + 1);
+        if (m_study.hasArm(StudyArm::centralized)) {
+            text += "," + scoresCsvCell(parts.centralized, i, data);
+        }
         if (m_study.hasSites()) {
-            text += cell(parts.gossip);
-            for (const Outputs& outputs : parts.alone) {
-                text += cell(outputs);
+            text += "," + scoresCsvCell(parts.gossip, i, data);
+            for (const Outputs& outputs : parts.local) {
+                text += "," + scoresCsvCell(outputs, i, data);
             }
         }
         text += "\n";
@@ -220,22 +295,29 @@ std::string SiteEvaluation::csvLines() const
 
 const Outputs& SiteEvaluation::mainOutputs() const
 {
-    const StudyArm arm = m_study.mainArm();
-    return arm == StudyArm::local    ? m_outputs.alone[m_site]
-           : arm == StudyArm::gossip ? m_outputs.gossip
-                                     : m_outputs.centralized;
+    switch (m_study.mainArm()) {
+    case StudyArm::local:
+        return m_outputs.local[m_site];
+    case StudyArm::gossip:
+        return m_outputs.gossip;
+    case StudyArm::centralized:
+        break;
+    }
+    return m_outputs.centralized;
 }
 
 double SiteEvaluation::mainThreshold() const
 {
     std::vector<double> goodScores;
     for (const std::size_t i : worstViews(mainOutputs())) {
-        goodScores.insert(goodScores.end(), m_tested[i].partLabel == m_study.data.goodClass ? 1 : 0, mainOutputs()[i]);
+        if (m_tested[i].partLabel == m_study.data.goodClass) {
+            goodScores.push_back(mainOutputs()[i]);
+        }
     }
     return thresholdFor(m_study.falseAlarmRate, goodScores);
 }
 
-Result<void> SiteEvaluation::appendJudged(std::vector<JudgedSample>& judged) const
+Result<void> SiteEvaluation::appendPredictions(std::vector<PredictedSample>& predictions) const
 {
     const StudyData& data = m_study.data;
     std::vector<ModelFilePtr> models;
@@ -248,75 +330,98 @@ Result<void> SiteEvaluation::appendJudged(std::vector<JudgedSample>& judged) con
     for (const Folds::Member& member : m_folds.site(m_siteInFolds).members) {
         const LabeledSamples& split = m_folds.data().*member.split;
         const std::span row = std::span(split.values).subspan(member.index * width, width);
-        JudgedSample& sample = judged.emplace_back(JudgedSample{.name = split.names[member.index],
-                                                                .content = split.contents[member.index],
-                                                                .site = data.sites[m_site].name,
-                                                                .part = m_site << 32U | member.viewOf,
-                                                                .fold = data.folds > 1 ? member.fold : -1,
-                                                                .label = data.classes[member.label],
-                                                                .threshold = threshold,
-                                                                .values = {row.begin(), row.end()}});
+        PredictedSample sample{.name = split.names[member.index],
+                               .content = split.contents[member.index],
+                               .site = data.sites[m_site].name,
+                               .part = (m_site << 32U) | member.viewOf,
+                               .fold = data.folds > 1 ? member.fold : -1,
+                               .label = data.classes[member.label],
+                               .threshold = threshold,
+                               .values = {row.begin(), row.end()}};
         if (member.fold >= 0 && data.hasThreshold(m_site)) {
             const ModelFile& model = *models[std::size_t(member.fold)];
             setAnswer(sample, predict(model, m_study.mainArm(), member), model.classNames(), data);
         }
+        predictions.push_back(std::move(sample));
     }
     return {};
 }
 
+StudyImage SiteEvaluation::exampleImage(const Folds::Member& sample, StudyImage::Outcome outcome) const
+{
+    const StudyArm arm = m_study.mainArm();
+    std::vector<float> heat;
+    if (outcome != StudyImage::Outcome::missed) {
+        if (const Result<ModelFilePtr> model = load({arm, sample.fold}, m_site)) {
+            heat = predict(**model, arm, sample).heat;
+        }
+    }
+    const ImageShape shape = m_folds.data().shape;
+    const LabeledSamples& split = m_folds.data().*sample.split;
+    const std::span pixels = std::span(split.pixels).subspan(sample.index * shape.size(), shape.size());
+    StudyImage image{.outcome = outcome,
+                     .caption = m_study.data.classes[sample.partLabel],
+                     .shape = {3, shape.height, shape.width},
+                     .pixels = withHeatMap(pixels, shape, heat)};
+    if (m_study.hasSites()) {
+        image.caption += " · " + m_study.data.sites[m_site].name;
+    }
+    if (!split.names.empty()) {
+        image.fileName = shownName(split.names[sample.index]);
+    }
+    return image;
+}
+
 StudyImages SiteEvaluation::examples() const
 {
-    using enum StudyImage::Outcome;
     constexpr std::size_t kMaxImages = 100;
     const StudyData& data = m_study.data;
-    const Dataset& set = m_folds.data();
-    const StudyArm arm = m_study.mainArm();
+    if (data.isTable || !data.hasThreshold(m_site)) {
+        return {};
+    }
     const Outputs& outputs = mainOutputs();
-    std::vector<std::size_t> order = worstViews(data.isTable || !data.hasThreshold(m_site) ? Outputs() : outputs);
+    std::vector<std::size_t> order = worstViews(outputs);
+    if (data.scoredDefects() == 0.0) {
+        std::ranges::stable_sort(order, std::greater(), [&outputs](std::size_t i) { return outputs[i]; });
+    }
     const double threshold = mainThreshold();
-    const bool hasDefects = data.scoredDefects() > 0.0;
-    std::ranges::stable_sort(order, std::greater(), [&](std::size_t i) { return hasDefects ? 0.0 : outputs[i]; });
-    std::map<std::pair<StudyImage::Outcome, int>, int> counts;
+    std::map<std::pair<StudyImage::Outcome, int>, int> countsByClass;
     StudyImages images;
     for (const std::size_t i : order) {
         const Folds::Member& sample = m_tested[i];
-        const bool isGood = sample.partLabel == data.goodClass;
-        const bool isHit = data.goodClass ? outputs[i] > threshold || !hasDefects : outputs[i] == sample.partLabel;
-        const StudyImage::Outcome outcome = isGood && hasDefects ? falseAlarm : isHit ? found : missed;
-        if ((isGood && !isHit) || ++counts[{outcome, sample.partLabel}] > examplesPerOutcome(data) ||
-            images.size() == kMaxImages) {
+        const std::optional<StudyImage::Outcome> outcome =
+            outcomeOfExample(data, sample.partLabel, outputs[i], threshold);
+        if (!outcome) {
             continue;
         }
-        const Result<ModelFilePtr> model = load({arm, sample.fold}, m_site);
-        const std::vector<float> heat = model && isHit ? predict(**model, arm, sample).heat : std::vector<float>();
-        const std::vector<std::string>& names = (set.*sample.split).names;
-        images.push_back(
-            {outcome,
-             data.classes[sample.partLabel] + (m_study.hasSites() ? " · " + data.sites[m_site].name : ""),
-             {3, set.shape.height, set.shape.width},
-             withHeatMap(
-                 std::span((set.*sample.split).pixels).subspan(sample.index * set.shape.size(), set.shape.size()),
-                 set.shape, heat),
-             names.empty() ? "" : shownName(names[sample.index])});
+        int& count = countsByClass[{*outcome, sample.partLabel}];
+        if (count < examplesPerOutcome(data) && images.size() < kMaxImages) {
+            ++count;
+            images.push_back(exampleImage(sample, *outcome));
+        }
     }
     return images;
 }
 
 StudyImages chooseExamples(const StudyData& data, std::span<const SiteEvaluation> sites)
 {
+    // Round n has the n-th image of each class at each site. The images are ordered by their outcome, their round, and
+    // their place among their site's images of that round.
     std::multimap<std::tuple<StudyImage::Outcome, int, int>, StudyImage> ordered;
     for (const SiteEvaluation& site : sites) {
         std::map<std::pair<StudyImage::Outcome, std::string>, int> ofClass;
         std::map<std::pair<StudyImage::Outcome, int>, int> ofRound;
         for (const StudyImage& image : site.examples()) {
             const int round = ofClass[{image.outcome, image.caption}]++;
-            ordered.emplace(std::tuple(image.outcome, round, ofRound[{image.outcome, round}]++), image);
+            const int placeInRound = ofRound[{image.outcome, round}]++;
+            ordered.emplace(std::tuple(image.outcome, round, placeInRound), image);
         }
     }
-    std::array<int, 3> taken{};
+    std::map<StudyImage::Outcome, int> taken;
     StudyImages images;
     for (const auto& [place, image] : ordered) {
-        if (taken[std::size_t(image.outcome)]++ < examplesPerOutcome(data)) {
+        if (taken[image.outcome] < examplesPerOutcome(data)) {
+            ++taken[image.outcome];
             images.push_back(image);
         }
     }

@@ -4,7 +4,7 @@
 #include "engine/learning/model_files/model_file.h"
 #include "engine/study/bootstrap.h"
 #include "engine/study/folds.h"
-#include "engine/study/judged_samples.h"
+#include "engine/study/predicted_samples.h"
 #include "engine/study/study_folder.h"
 
 namespace gossip::study {
@@ -16,16 +16,18 @@ public:
     /// \param site  Its index in the study. On several PCs, \p folds have only that site.
     SiteEvaluation(const Study& study, std::size_t site, const Folds& folds, std::string folder);
 
-    /// Blocks. The other members require that it has succeeded.
-    Result<SiteTally> run();
+    /// Tests all models. It blocks, and the other members require that it has succeeded.
+    Result<SiteStatistics> run();
     [[nodiscard]] std::string csvLines() const;  ///< One line of kScoresFile per part, named after its worst view.
     /// Returns a few images of each outcome, in an order that does not depend on how well they came out. Without
     /// defects, it returns the most unusual images.
     [[nodiscard]] StudyImages examples() const;
     /// Appends all samples of the site, which must be of a user dataset, with the answers of Study::mainArm(). Blocks.
-    Result<void> appendJudged(std::vector<JudgedSample>& judged) const;
+    Result<void> appendPredictions(std::vector<PredictedSample>& predictions) const;
 
 private:
+    /// Loads a model, and sets it up for this site.
+    /// \param owner  The site that has trained it. It matters only for StudyArm::local.
     [[nodiscard]] Result<ModelFilePtr> load(Training training, std::size_t owner) const;
     [[nodiscard]] Prediction predict(const ModelFile& model, StudyArm arm, const Folds::Member& sample) const;
     /// Returns for each part the index in m_tested of its view with the highest of \p outputs.
@@ -33,8 +35,11 @@ private:
     /// Returns m_outputs with one row per part, which has the score of its worst view.
     [[nodiscard]] SiteOutputs outputsByPart() const;
     [[nodiscard]] const Outputs& mainOutputs() const;  ///< Those of Study::mainArm().
-    [[nodiscard]] double mainThreshold() const;        ///< At the study's rate, as the tally has it.
-    Result<void> answer(StudyArm arm, std::size_t owner, Outputs& outputs) const;
+    [[nodiscard]] double mainThreshold() const;        ///< At the study's rate, as SiteCurve::mistakes uses it.
+    /// Fills \p outputs with the out-of-fold answers of one arm. Fails if one is not finite.
+    Result<void> computeOutputs(StudyArm arm, std::size_t owner, Outputs& outputs) const;
+    Result<void> computeAllOutputs();
+    [[nodiscard]] StudyImage exampleImage(const Folds::Member& sample, StudyImage::Outcome outcome) const;
 
     const Study& m_study;
     std::size_t m_site;
@@ -45,6 +50,7 @@ private:
     SiteOutputs m_outputs;
 };
 
+/// Returns the first line of kScoresFile.
 std::string scoresCsvHeader(const Study& study);
 
 /// Returns the images of the page, taking the sites and their classes in turn.

@@ -21,36 +21,37 @@ Result<void> Sites::loadFolds(Scenario& scenario, ColumnStatistics statistics)
     if (m_options.scenario && !scenario.dataset.import.corrections.empty()) {
         GOSSIP_TRY(takeOverCorrections(scenario, m_options.folder));
     }
-    m_before = readJudgedSamples(m_options.folder + kJudgedBeforeFile).samples;
+    m_before = readPredictedSamples(m_options.folder + kEarlierPredictionsFile).samples;
     Folds::KeptFolds kept;
-    for (const JudgedSample& each : m_before) {
+    for (const PredictedSample& each : m_before) {
         if (each.fold >= 0 && !data->train.contents.empty()) {
             kept.emplace(each.content, each.fold);
         }
     }
-    GOSSIP_TRY_ASSIGN(Folds folds, Folds::make(scenario, data, statistics, kept));
-    m_folds = std::move(folds);
+    GOSSIP_TRY_ASSIGN(m_folds, Folds::make(scenario, data, statistics, kept));
     return {};
 }
 
-/// Each training has its own copy of the samples, so large data take turns.
+/// Each training has its own copy of the samples, so fewer run at once on large data.
 int Sites::concurrentTrainings() const
 {
     constexpr std::size_t kMaxBytes = 1'000'000'000;
+    constexpr std::size_t kCopiesOfRow = 3;  // A table's row is held once as a sample and twice as the model's input.
     const LabeledSamples& samples = m_folds.data().train;
-    return int(std::clamp<std::size_t>(kMaxBytes / (samples.pixels.size() + 3 * sizeof(float) * samples.values.size()),
-                                       1, std::size_t(threadBudget())));
+    const std::size_t bytesPerTraining = samples.pixels.size() + kCopiesOfRow * sizeof(float) * samples.values.size();
+    return int(std::clamp<std::size_t>(kMaxBytes / bytesPerTraining, 1, std::size_t(threadBudget())));
 }
 
 Result<double> Sites::train(const Study& study, Training training)
 {
-    const bool isAlone = training.arm == StudyArm::local;
+    const bool isLocal = training.arm == StudyArm::local;
+    const std::size_t sites = study.data.sites.size();
     double bytes = 0.0;
-    if (m_folds.gaussians()) {
-        bytes = poolingBytes(CovarianceSum::bytes(m_folds.data().features->shape.channels),
-                             isAlone ? 1 : study.data.sites.size());
+    if (m_folds.gaussians() && !isLocal) {
+        bytes = poolingBytes(CovarianceSum::bytes(m_folds.data().features->shape.channels), sites);
     }
-    for (std::size_t site = 0; site < (isAlone ? study.data.sites.size() : 1); ++site) {
+    const std::size_t models = isLocal ? sites : 1;
+    for (std::size_t site = 0; site < models; ++site) {
         GOSSIP_TRY_ASSIGN(const TrainedArm trained, trainHere(study, training, site));
         bytes += trained.bytesSent;
     }
@@ -72,9 +73,11 @@ Result<TrainedArm> Sites::trainHere(const Study& study, Training training, std::
     if (m_folds.gaussians() && !m_folds.gaussians()->prepare(training.arm, training.fold, m_options.shouldContinue)) {
         return stoppedError();
     }
-    const std::size_t siteInFolds = study.data.isOnSeveralPcs() ? 0 : site;
-    const DatasetPtr data =
-        m_folds.trainingSet(training.fold, training.arm == StudyArm::local ? std::optional(siteInFolds) : std::nullopt);
+    std::optional<std::size_t> onlySite;
+    if (training.arm == StudyArm::local) {
+        onlySite = study.data.isOnSeveralNodes() ? 0 : site;  // On several nodes, m_folds has only this node's site.
+    }
+    const DatasetPtr data = m_folds.trainingSet(training.fold, onlySite);
     Result<TrainedArm> trained = study::train(trainingScenario(study, training, site), data,
                                               threadBudget() / concurrentTrainings(), m_options.shouldContinue);
     GOSSIP_TRY(trained);
@@ -82,20 +85,23 @@ Result<TrainedArm> Sites::trainHere(const Study& study, Training training, std::
     return trained;
 }
 
-Result<std::vector<SiteTally>> Sites::test(const Study& study)
+Result<std::vector<SiteStatistics>> Sites::test(const Study& study)
 {
-    std::vector<SiteTally> tallies;
+    std::vector<SiteStatistics> statistics;
     std::string scores = scoresCsvHeader(study);
     for (std::size_t site = 0; site < study.data.sites.size(); ++site) {
-        if (study.data.isOnThisPc(site)) {
+        if (study.data.isOnThisNode(site)) {
+            if (!m_options.shouldContinue()) {
+                return stoppedError();
+            }
             SiteEvaluation& tested = m_tests.emplace_back(study, site, m_folds, m_options.folder);
-            GOSSIP_TRY_ASSIGN(SiteTally tally, m_options.shouldContinue() ? tested.run() : stoppedError());
-            tallies.push_back(std::move(tally));
+            GOSSIP_TRY_ASSIGN(SiteStatistics ofSite, tested.run());
+            statistics.push_back(std::move(ofSite));
             scores += tested.csvLines();
         }
     }
     GOSSIP_TRY(platform::writeFileAtomically(m_options.folder + kScoresFile, scores));
-    return tallies;
+    return statistics;
 }
 
 Result<void> Sites::keepForReview(Study& study)
@@ -103,12 +109,12 @@ Result<void> Sites::keepForReview(Study& study)
     if (m_folds.data().train.contents.empty()) {
         return {};  // Built-in data have no files to show or to correct.
     }
-    JudgedSamples judged{m_folds.data().preprocessing, {}};
+    PredictedSamples predictions{m_folds.data().preprocessing, {}};
     for (const SiteEvaluation& site : m_tests) {
-        GOSSIP_TRY(site.appendJudged(judged.samples));
+        GOSSIP_TRY(site.appendPredictions(predictions.samples));
     }
-    study.repeat = compareJudgments(m_before, judged.samples, goodClassOf(study.data));
-    return platform::writeFileAtomically(m_options.folder + kJudgedFile, toBytes(judged));
+    study.repeat = comparePredictions(m_before, predictions.samples, goodClassOf(study.data));
+    return platform::writeFileAtomically(m_options.folder + kPredictionsFile, toBytes(predictions));
 }
 
 }  // namespace gossip::study

@@ -15,15 +15,16 @@ public:
     explicit Sites(const StudyOptions& options) : m_options(options) {}
     virtual ~Sites() = default;
 
-    /// Makes \p scenario the one that the study trains, which a resumed study passes again.
+    /// Loads the data, and turns \p scenario into the one that the study trains. A resumed study passes that one again.
     virtual Result<StudyData> open(Scenario& scenario);
     /// May mark finished trainings as unfinished, by resetting their entries in Study::bytesSent.
     virtual Result<void> prepare(Study&) { return {}; }
+    /// Returns how many calls of train() may run at once.
     [[nodiscard]] virtual int concurrentTrainings() const;
     /// Trains, and stores the models where they will be tested. Returns the traffic in bytes.
     virtual Result<double> train(const Study& study, Training training);
-    /// Returns the tallies of the sites on this PC, and writes their scores.
-    virtual Result<std::vector<SiteTally>> test(const Study& study);
+    /// Tests the models. Returns the statistics of the sites on this PC, and writes their scores.
+    virtual Result<std::vector<SiteStatistics>> test(const Study& study);
     /// Is called when the study has its verdict. It stores what Review shows, and sets Study::repeat.
     Result<void> keepForReview(Study& study);
     [[nodiscard]] StudyImages examples(const Study& study) const { return chooseExamples(study.data, m_tests); }
@@ -31,6 +32,7 @@ public:
 protected:
     /// Loads the data of \p scenario, and divides them into m_folds.
     Result<void> loadFolds(Scenario& scenario, ColumnStatistics statistics);
+    /// Returns the scenario of one run.
     /// \param site  Matters only for StudyArm::local, here and in the next function.
     [[nodiscard]] static Scenario trainingScenario(const Study& study, Training training, std::size_t site);
     /// Trains one model on the simulated clock, and stores it.
@@ -40,7 +42,7 @@ protected:
     Folds m_folds;
 
 private:
-    std::vector<JudgedSample> m_before;  ///< The answers of the study that this one repeats.
+    std::vector<PredictedSample> m_before;  ///< The answers of the study that this one repeats.
     std::vector<SiteEvaluation> m_tests;
 };
 

@@ -9,15 +9,48 @@
 
 namespace gossip {
 
+namespace {
+
+bool isCurveConsistent(const Study& study, const SiteCurve& result, std::size_t site)
+{
+    if (!study.data.hasThreshold(site)) {
+        return result.curve.empty();
+    }
+    const bool hasAllPoints = result.curve.size() == study.falseAlarmRates().size();
+    return hasAllPoints && std::ranges::equal(result.mistakes, study.data.sites[site].testSamples, std::less_equal());
+}
+
+bool isArmConsistent(const Study& study, StudyArm arm)
+{
+    const std::optional<StudyArmResult>& result = study.arm(arm);
+    const bool isExpected = study.isComplete() && study.hasArm(arm);
+    if (!isExpected) {
+        return !result;
+    }
+    if (!result || result->bySite.size() != study.data.sites.size()) {
+        return false;
+    }
+    for (std::size_t site = 0; site < study.data.sites.size(); ++site) {
+        if (!isCurveConsistent(study, result->bySite[site], site)) {
+            return false;
+        }
+    }
+    return result->unseen.has_value() == study.unseenGain.has_value();
+}
+
+}  // namespace
+
 bool StudyData::isConsistent() const
 {
     const auto coversClasses = [this](const SiteCounts& site) {
         return site.testSamples.size() == classes.size() && site.trainingParts.size() == classes.size() &&
                std::ranges::equal(site.testParts, site.testSamples, std::less_equal());
     };
-    return (folds == 1 || folds == kStudyFolds) && std::size_t(goodClass.value_or(0)) < classes.size() &&
-           (ownSite ? std::size_t(*ownSite) < sites.size() && sites.size() > 1 : !sites.empty()) &&
-           std::ranges::all_of(sites, coversClasses);
+    const bool hasValidFolds = folds == 1 || folds == kStudyFolds;
+    const bool hasValidClasses = std::size_t(goodClass.value_or(0)) < classes.size();
+    const std::size_t minSites = ownSite ? 2 : 1;
+    const bool hasValidSites = sites.size() >= minSites && std::size_t(ownSite.value_or(0)) < sites.size();
+    return hasValidFolds && hasValidClasses && hasValidSites && std::ranges::all_of(sites, coversClasses);
 }
 
 double StudyData::goodSamples(std::size_t site) const
@@ -32,14 +65,19 @@ double StudyData::defects(std::size_t site) const
 
 bool StudyData::hasThreshold(std::size_t site) const
 {
-    return !goodClass ? defects(site) > 0 : sites[site].testParts[std::size_t(*goodClass)] >= kStudyFolds;
+    if (!goodClass) {
+        return defects(site) > 0;
+    }
+    return sites[site].testParts[std::size_t(*goodClass)] >= kStudyFolds;
 }
 
 double StudyData::scoredDefects() const
 {
     double sum = 0.0;
     for (std::size_t site = 0; site < sites.size(); ++site) {
-        sum += hasThreshold(site) ? defects(site) : 0.0;
+        if (hasThreshold(site)) {
+            sum += defects(site);
+        }
     }
     return sum;
 }
@@ -51,8 +89,8 @@ std::vector<std::uint16_t> StudyData::lackedKinds(std::size_t site) const
         const auto canTest = [&](const SiteCounts& other) {
             return &other != &sites[site] && other.testParts[kind] >= kStudyFolds;
         };
-        if (int(kind) != goodClass && sites[site].trainingParts[kind] < kStudyFolds &&
-            std::ranges::any_of(sites, canTest)) {
+        const bool isLacking = int(kind) != goodClass && sites[site].trainingParts[kind] < kStudyFolds;
+        if (isLacking && std::ranges::any_of(sites, canTest)) {
             kinds.push_back(std::uint16_t(kind));
         }
     }
@@ -61,7 +99,10 @@ std::vector<std::uint16_t> StudyData::lackedKinds(std::size_t site) const
 
 bool StudyData::lacksConsent() const
 {
-    for (std::size_t site = 0; site < sites.size() && !sharesLoneModels; ++site) {
+    if (sharesLocalModels) {
+        return false;
+    }
+    for (std::size_t site = 0; site < sites.size(); ++site) {
         if (!lackedKinds(site).empty()) {
             return true;
         }
@@ -71,46 +112,41 @@ bool StudyData::lacksConsent() const
 
 bool Study::isConsistent() const
 {
-    bool fits =
-        data.isConsistent() && falseAlarmRate >= kFalseAlarmStops.front() && falseAlarmRate <= kFalseAlarmStops.back();
-    for (const StudyArm which : kStudyArms) {
-        const bool isExpected = isComplete() && hasArm(which);
-        fits = fits && (isExpected ? arm(which) && arm(which)->bySite.size() == data.sites.size() &&
-                                         bool(arm(which)->unseen) == bool(unseenGain)
-                                   : !arm(which));
-        for (std::size_t site = 0; fits && isExpected && site < data.sites.size(); ++site) {
-            const SiteCurve& result = arm(which)->bySite[site];
-            fits = data.hasThreshold(site)
-                       ? result.curve.size() == stops().size() &&
-                             std::ranges::equal(result.mistakes, data.sites[site].testSamples, std::less_equal())
-                       : result.curve.empty();
-        }
+    const bool hasValidRate = falseAlarmRate >= kFalseAlarmRates.front() && falseAlarmRate <= kFalseAlarmRates.back();
+    if (!data.isConsistent() || !hasValidRate) {
+        return false;
     }
-    return fits;
+    return std::ranges::all_of(kStudyArms, [this](StudyArm which) { return isArmConsistent(*this, which); });
 }
 
 bool Study::hasArm(StudyArm which) const
 {
-    return which == StudyArm::centralized ? !data.isOnSeveralPcs() : hasSites();
+    if (which == StudyArm::centralized) {
+        return !data.isOnSeveralNodes();
+    }
+    return hasSites();
 }
 
 StudyArm Study::mainArm() const
 {
-    return !hasSites() ? StudyArm::centralized : verdict == StudyVerdict::alone ? StudyArm::local : StudyArm::gossip;
+    if (!hasSites()) {
+        return StudyArm::centralized;
+    }
+    return verdict == StudyVerdict::local ? StudyArm::local : StudyArm::gossip;
 }
 
-std::vector<double> Study::stops() const
+std::vector<double> Study::falseAlarmRates() const
 {
     std::set<double> rates{falseAlarmRate};
     if (data.goodClass) {
-        rates.insert(kFalseAlarmStops.begin(), kFalseAlarmStops.end());
+        rates.insert(kFalseAlarmRates.begin(), kFalseAlarmRates.end());
     }
     return {rates.begin(), rates.end()};
 }
 
-std::size_t Study::ownStop() const
+std::size_t Study::defaultPoint() const
 {
-    return std::size_t(std::ranges::count_if(stops(), [this](double rate) { return rate < falseAlarmRate; }));
+    return std::size_t(std::ranges::count_if(falseAlarmRates(), [this](double rate) { return rate < falseAlarmRate; }));
 }
 
 bool Study::isLinear() const
@@ -120,24 +156,25 @@ bool Study::isLinear() const
 
 int Study::exportedFold() const
 {
-    return data.folds > 1 && (isLinear() || !data.goodClass) ? kAllData : 0;
+    const bool canTrainAgain = isLinear() || !data.goodClass;
+    return data.folds > 1 && canTrainAgain ? kAllData : 0;
 }
 
-OperatingPoint Study::overAllSites(StudyArm which, std::size_t stop) const
+OperatingPoint Study::overAllSites(StudyArm which, std::size_t point) const
 {
     OperatingPoint sum;
     double good = 0.0;
     double defects = 0.0;
     for (std::size_t site = 0; site < data.sites.size(); ++site) {
         if (data.hasThreshold(site)) {
-            const OperatingPoint& point = arm(which)->bySite[site].curve[stop];
-            sum.falseAlarms += point.falseAlarms * data.goodSamples(site);
-            sum.error += point.error * data.defects(site);
+            const OperatingPoint& ofSite = arm(which)->bySite[site].curve[point];
+            sum.falseAlarms += ofSite.falseAlarms * data.goodSamples(site);
+            sum.error += ofSite.error * data.defects(site);
             good += data.goodSamples(site);
             defects += data.defects(site);
         }
     }
-    return {sum.falseAlarms / std::max(good, 1.0), sum.error / std::max(defects, 1.0)};
+    return {.falseAlarms = sum.falseAlarms / std::max(good, 1.0), .error = sum.error / std::max(defects, 1.0)};
 }
 
 std::vector<KindResult> Study::missesByKind(StudyArm which) const
@@ -151,34 +188,41 @@ std::vector<KindResult> Study::missesByKind(StudyArm which) const
                 kind.tested += data.sites[site].testSamples[label];
             }
         }
-        kinds.insert(kinds.end(), kind.tested > 0.0 ? 1 : 0, kind);
+        if (kind.tested > 0.0) {
+            kinds.push_back(kind);
+        }
     }
     std::ranges::stable_sort(kinds, std::greater(), [](const KindResult& kind) { return kind.missed / kind.tested; });
     return kinds;
 }
 
-std::optional<double> Study::costAt(StudyArm which, std::size_t stop) const
+std::optional<double> Study::costAt(StudyArm which, std::size_t point) const
 {
     const double defects = data.scoredDefects();
-    const OperatingPoint point = overAllSites(which, stop);
-    return data.goodClass && defects > 0.0
-               ? yearlyCost(prices, (point.error * defects + 1.0) / (defects + 1.0), point.falseAlarms)
-               : std::nullopt;
+    if (!data.goodClass || defects == 0.0) {
+        return std::nullopt;
+    }
+    const OperatingPoint rates = overAllSites(which, point);
+    const double missRate = (rates.error * defects + 1.0) / (defects + 1.0);
+    return yearlyCost(prices, missRate, rates.falseAlarms);
 }
 
-std::size_t Study::cheapestStop(StudyArm which) const
+std::size_t Study::cheapestPoint(StudyArm which) const
 {
-    std::size_t best = ownStop();
-    for (std::size_t stop = 0; stop < stops().size(); ++stop) {
-        best = costAt(which, stop) < costAt(which, best) ? stop : best;
+    std::size_t best = defaultPoint();
+    for (std::size_t point = 0; point < falseAlarmRates().size(); ++point) {
+        if (costAt(which, point) < costAt(which, best)) {
+            best = point;
+        }
     }
     return best;
 }
 
 Result<void> checkStudyPrices(const ProductionAssumptions& prices)
 {
-    if (!prices.isBlank() &&
-        std::min({prices.partsPerMonth, prices.defectsPerThousand, prices.missPrice, prices.falseAlarmPrice}) <= 0.0) {
+    const bool lacksNumber =
+        std::min({prices.partsPerMonth, prices.defectsPerThousand, prices.missPrice, prices.falseAlarmPrice}) <= 0.0;
+    if (!prices.isBlank() && lacksNumber) {
         return error(GOSSIP_TEXT("Costs need four numbers above 0: the parts per month, the defect rate, and the costs "
                                  "of a missed defect and of a false alarm."));
     }

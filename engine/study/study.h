@@ -14,9 +14,13 @@
 
 namespace gossip {
 
-/// A study says how good a model is on the user's data, and whether training it together by gossip is worth it. It
-/// trains each site alone, by gossip and centralized. resources/docs/comparisons.md defines every number. An error is
-/// the share of missed defects or, without a good class, 1 minus the balanced accuracy.
+// A study says how good a model is on the user's data, and whether training it together by gossip is worth it. This
+// header holds its result, and resources/docs/comparisons.md defines every number. These terms are used throughout:
+// - A part is one physical piece or lot, of which there may be several samples. A fold never divides a part.
+// - A kind is a class of defect, which is every class but the good one.
+// - An error is the share of missed defects or, without a good class, 1 minus the balanced accuracy.
+
+/// The ways of training that a study compares: each site by itself, all sites by gossip, and all data in one place.
 enum class StudyArm { local, gossip, centralized };
 inline constexpr std::array kStudyArms = {StudyArm::local, StudyArm::gossip, StudyArm::centralized};
 
@@ -30,12 +34,13 @@ struct EnumNames<StudyArm> {
 inline constexpr int kStudyFolds = 5;
 inline constexpr int kAllData = kStudyFolds;  ///< As a fold, it leaves no sample out of the training.
 inline constexpr double kDefaultFalseAlarmRate = 0.05;
-inline constexpr std::array kFalseAlarmStops{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5};
+/// The false-alarm rates that the user can choose, in ascending order.
+inline constexpr std::array kFalseAlarmRates{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5};
 
-/// What a site tells about its data. The counts are by class.
+/// What a site shares about its data. The counts are by class.
 struct SiteCounts {
-    std::string name;  ///< Empty if the data name no sites.
-    std::string fingerprint = {};
+    std::string name;              ///< Empty if the data name no sites.
+    std::string fingerprint = {};  ///< A hash of its samples, labels and folds, which reveals changed data.
     std::vector<std::uint32_t> testSamples = {};
     std::vector<std::uint32_t> testParts = {};
     std::vector<std::uint32_t> trainingParts = {};  ///< With five folds, these are the test parts.
@@ -45,21 +50,22 @@ struct SiteCounts {
     bool operator==(const SiteCounts&) const = default;
 };
 
+/// Describes the data of a study, without the samples themselves.
 struct StudyData {
     bool isTable = false;
     /// If each site is a PC that has kept its data: the site that this PC is. Only that one has scores and models here.
     std::optional<int> ownSite;
-    bool sharesLoneModels = true;  ///< False if a site has not agreed to the test on unseen kinds.
-    int folds = kStudyFolds;       ///< It is 1 if the test set is given.
+    bool sharesLocalModels = true;  ///< False if a site has not agreed to the test on unseen kinds.
+    int folds = kStudyFolds;        ///< It is 1 if the test set is given.
     std::vector<std::string> classes;
     std::optional<int> goodClass;  ///< An index into `classes`.
     std::vector<SiteCounts> sites;
     double sourceBytes = 0.0;
-    DataDoubts doubts;
+    DataWarnings warnings;
 
     [[nodiscard]] bool isConsistent() const;  ///< The other members require that it is.
-    [[nodiscard]] bool isOnSeveralPcs() const { return ownSite.has_value(); }
-    [[nodiscard]] bool isOnThisPc(std::size_t site) const { return !ownSite || *ownSite == int(site); }
+    [[nodiscard]] bool isOnSeveralNodes() const { return ownSite.has_value(); }
+    [[nodiscard]] bool isOnThisNode(std::size_t site) const { return !ownSite || *ownSite == int(site); }
     [[nodiscard]] double goodSamples(std::size_t site) const;
     [[nodiscard]] double defects(std::size_t site) const;     ///< Without a good class: all test samples.
     [[nodiscard]] bool hasThreshold(std::size_t site) const;  ///< That takes five good parts, or no good class.
@@ -70,7 +76,7 @@ struct StudyData {
     [[nodiscard]] bool lacksConsent() const;  ///< True if a site lacks a kind, and that may not be tested.
 };
 
-/// How a model does at one of Study::stops().
+/// How a model does at one of Study::falseAlarmRates(). A `point` is an index into these rates.
 struct OperatingPoint {
     double falseAlarms = 0.0;  ///< The actual rate, which is higher at a site with few good samples.
     double error = 0.0;
@@ -87,25 +93,25 @@ struct SiteCurve {
     data::HeatScale heatScale = {};
 };
 
-/// The errors come with 95 % intervals.
+/// The errors of one arm, with 95 % intervals.
 struct StudyArmResult {
-    Estimate own;
+    Estimate own;                    ///< Of each site's model on the parts of that site.
     std::optional<Estimate> unseen;  ///< On the kinds that a site lacks, on the parts of the sites that have them.
     std::vector<SiteCurve> bySite;
 };
 
 enum class StudyVerdict {
-    checkData,
-    missesUnknown,
-    notUsable,
-    together,
-    togetherForUnseenKinds,
-    alone,
-    open,
-    singleSite
+    checkData,               ///< A question about the data is still open.
+    missesUnknown,           ///< No defect was tested.
+    notUsable,               ///< The model misses too much even at many false alarms, or is no better than guessing.
+    together,                ///< Gossip is clearly better on a site's own parts.
+    togetherForUnseenKinds,  ///< Gossip is clearly better on the kinds that a site lacks.
+    local,                   ///< Gossip gains little or nothing.
+    open,                    ///< The evidence does not suffice to tell.
+    singleSite               ///< There are no sites to compare.
 };
 
-/// The mistakes of a repeated study and of the study before it, on the parts that both have judged and with the
+/// The mistakes of a repeated study and of the study before it, on the parts that both have tested and with the
 /// corrected labels. Without a good class, every part counts as a defect and every wrong class as a miss.
 struct RepeatComparison {
     struct Counts {
@@ -137,8 +143,8 @@ struct Study {
 
     /// These are unset until the study is complete. Only those of hasArm() are set then.
     std::array<std::optional<StudyArmResult>, kStudyArms.size()> arms;
-    Estimate ownGain;  ///< The error alone minus the error together.
-    std::optional<Estimate> unseenGain;
+    Estimate ownGain;                    ///< The error of StudyArm::local minus that of StudyArm::gossip.
+    std::optional<Estimate> unseenGain;  ///< The same for StudyArmResult::unseen.
     StudyVerdict verdict = StudyVerdict::open;
     std::optional<RepeatComparison> repeat;  ///< Only for a study that repeats another one.
 
@@ -152,21 +158,24 @@ struct Study {
     [[nodiscard]] bool hasHeatMaps() const { return data.goodClass && !scenario.model.backbone.empty(); }
     /// Returns the arm that the headline speaks of, and that is exported unless the user chooses another.
     [[nodiscard]] StudyArm mainArm() const;
-    /// Returns kFalseAlarmStops and the study's rate, in ascending order. Without a good class there is only the
+    /// Returns kFalseAlarmRates and the study's rate, in ascending order. Without a good class there is only the
     /// latter.
-    [[nodiscard]] std::vector<double> stops() const;
-    [[nodiscard]] std::size_t ownStop() const;  ///< The index of the study's rate.
+    [[nodiscard]] std::vector<double> falseAlarmRates() const;
+    [[nodiscard]] std::size_t defaultPoint() const;  ///< The index of the study's rate in falseAlarmRates().
     /// Returns the fold whose models are exported. The thresholds from five folds fit a linear model that is trained
     /// again on all data, but not a neural network, whose scores shift from one training to the next.
     [[nodiscard]] int exportedFold() const;
 
     // These require that the arm has a result.
-    [[nodiscard]] OperatingPoint overAllSites(StudyArm which, std::size_t stop) const;
+
+    /// Returns the mean of the sites' rates, weighted by their samples. It has no threshold.
+    [[nodiscard]] OperatingPoint overAllSites(StudyArm which, std::size_t point) const;
     /// Returns the tested kinds of defect or, without a good class, the classes. The largest share missed comes first.
     [[nodiscard]] std::vector<KindResult> missesByKind(StudyArm which) const;
     /// Returns the yearly cost of errors if the prices suffice. It counts one more missed defect than was seen.
-    [[nodiscard]] std::optional<double> costAt(StudyArm which, std::size_t stop) const;
-    [[nodiscard]] std::size_t cheapestStop(StudyArm which) const;
+    [[nodiscard]] std::optional<double> costAt(StudyArm which, std::size_t point) const;
+    /// Returns the point with the lowest costAt(), or defaultPoint() if none is cheaper.
+    [[nodiscard]] std::size_t cheapestPoint(StudyArm which) const;
 };
 
 /// Fails if \p prices are given only in part, because the missing numbers would have to be invented.

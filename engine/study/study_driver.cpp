@@ -30,14 +30,15 @@ Result<void> checkIsFitForStudy(const Scenario& scenario)
         return error(GOSSIP_TEXT("A study cannot use model.init, whose model may have seen the test samples. To train "
                                  "again, repeat the study on all data."));
     }
-    if (const ProtocolSpec& protocol = scenario.protocol; !isGossip(protocol.id) || !communicates(protocol)) {
+    if (!isGossip(scenario.protocol.id) || !communicates(scenario.protocol)) {
         return error(GOSSIP_TEXT("protocol.id: a study compares gossip with training alone and centrally, so it needs "
                                  "a gossip protocol that exchanges models, such as gosgd-rr."));
     }
     if (!scenario.faults.empty()) {
         return error(GOSSIP_TEXT("faults: a study trains without faults. Remove them, or use a run or a comparison."));
     }
-    if (const StopSpec stop = studyScenario(scenario).stop; stop.epochs <= 0.0 && stop.steps == 0) {
+    const StopSpec stop = studyScenario(scenario).stop;
+    if (stop.epochs <= 0.0 && stop.steps == 0) {
         return error(GOSSIP_TEXT("A study needs a training budget; set stop.steps or stop.epochs."));
     }
     return {};
@@ -66,7 +67,8 @@ Result<Study> newStudy(const StudyOptions& options)
 Result<void> checkSomeSiteIsTested(const Study& study)
 {
     for (std::size_t site = 0; site < study.data.sites.size(); ++site) {
-        if (study.hasHeatMaps() ? study.data.hasThreshold(site) : study.data.isScored(site)) {
+        const bool isTested = study.hasHeatMaps() ? study.data.hasThreshold(site) : study.data.isScored(site);
+        if (isTested) {
             return {};
         }
     }
@@ -76,52 +78,112 @@ Result<void> checkSomeSiteIsTested(const Study& study)
                         "counts as one part. Add other parts or lots. If the lots do not differ, set "
                         "dataset.import.part_column to (none)."));
     }
-    return error(study.hasHeatMaps()
-                     ? GOSSIP_TEXT("A study needs a site that can test at least five good parts. Add images of others.")
-                     : GOSSIP_TEXT("A study needs a site that can test at least five good parts and one defect. Add "
-                                   "samples of other parts. Images need no defect if the pretrained model is used."));
+    if (study.hasHeatMaps()) {
+        return error(GOSSIP_TEXT("A study needs a site that can test at least five good parts. Add images of others."));
+    }
+    return error(GOSSIP_TEXT("A study needs a site that can test at least five good parts and one defect. Add "
+                             "samples of other parts. Images need no defect if the pretrained model is used."));
 }
 
-/// \param save  Is called after each training.
+/// Runs the trainings that a study has not finished, several at once, and records each in the study. After the first
+/// failure, no further one begins.
+class RemainingTrainings {
+public:
+    /// The arguments must outlive the object.
+    /// \param save  Writes \p study to its folder. It is called after each training.
+    RemainingTrainings(Sites& sites, Study& study, const StudyOptions& options,
+                       const std::function<Result<void>()>& save)
+        : m_sites(sites),
+          m_study(study),
+          m_options(options),
+          m_save(save),
+          m_before(study),
+          m_trainings(trainingsOf(study))
+    {}
+
+    /// Blocks, and returns the first failure.
+    Result<void> run()
+    {
+        m_outcome = saveProgress();
+        Executor executor(m_sites.concurrentTrainings());
+        for (std::size_t task = 0; task < m_trainings.size(); ++task) {
+            // Several nodes must train in the same order. The executor keeps none, so each task takes the next index.
+            executor.enqueue([this] { runTraining(m_next++); });
+        }
+        executor.wait();
+        return m_outcome;
+    }
+
+private:
+    void runTraining(std::size_t index)
+    {
+        const bool isFinished = m_before.bytesSent[index].has_value();
+        if (isFinished || hasFailed()) {
+            return;
+        }
+        if (m_options.shouldContinue()) {
+            record(index, m_sites.train(m_before, m_trainings[index]));
+        } else {
+            record(index, stoppedError());
+        }
+    }
+
+    bool hasFailed()
+    {
+        const Lock lock(m_mutex);
+        return !m_outcome;
+    }
+
+    void record(std::size_t index, const Result<double>& bytesSent)
+    {
+        const Lock lock(m_mutex);
+        if (!m_outcome) {
+            return;
+        }
+        if (!bytesSent) {
+            m_outcome = bytesSent.error();
+            return;
+        }
+        m_study.bytesSent[index] = *bytesSent;
+        m_outcome = saveProgress();
+    }
+
+    Result<void> saveProgress()
+    {
+        GOSSIP_TRY(m_save());
+        const auto unfinished = std::ranges::count(m_study.bytesSent, std::optional<double>());
+        m_options.onProgress(1.0 - double(unfinished) / double(m_trainings.size()));
+        return {};
+    }
+
+    Sites& m_sites;
+    Study& m_study;
+    const StudyOptions& m_options;
+    const std::function<Result<void>()>& m_save;
+    const Study m_before;  ///< A copy that the trainings can read without the lock.
+    const std::vector<Training> m_trainings;
+    std::atomic<std::size_t> m_next = 0;
+    Mutex m_mutex;  ///< Guards m_study and m_outcome while the trainings run.
+    Result<void> m_outcome;
+};
+
 Result<void> trainRemaining(Sites& sites, Study& study, const StudyOptions& options,
                             const std::function<Result<void>()>& save)
 {
-    const std::vector<Training> trainings = trainingsOf(study);
-    study.bytesSent.resize(trainings.size());
+    study.bytesSent.resize(trainingsOf(study).size());
     GOSSIP_TRY(save());
     GOSSIP_TRY(sites.prepare(study));
-    const Study before = study;
-    const auto record = [&]() -> Result<void> {
-        GOSSIP_TRY(save());
-        options.onProgress(1.0 - double(std::ranges::count(study.bytesSent, std::optional<double>())) /
-                                     double(trainings.size()));
-        return {};
-    };
-    Mutex mutex;
-    Result<void> outcome = record();
-    Executor executor(sites.concurrentTrainings());
-    std::atomic<std::size_t> next = 0;  // Several PCs must train in the same order, which the executor does not keep.
-    for (std::size_t task = 0; task < trainings.size(); ++task) {
-        executor.enqueue([&] {
-            const std::size_t i = next++;
-            if (const Lock lock(mutex); !outcome || before.bytesSent[i]) {
-                return;
-            }
-            const Result<double> bytes = options.shouldContinue() ? sites.train(before, trainings[i]) : stoppedError();
-            const Lock lock(mutex);
-            study.bytesSent[i] = bytes ? std::optional(*bytes) : std::nullopt;
-            outcome = !outcome ? outcome : bytes ? record() : bytes.error();
-        });
-    }
-    executor.wait();
-    return outcome;
+    return RemainingTrainings(sites, study, options, save).run();
 }
 
-/// With their Gaussians, the models that are never exported would take most of the folder.
+/// Removes the models that are never exported. With their Gaussians, they would take most of the folder.
 void removeTestedModels(const Study& study, const std::string& folder)
 {
     for (const Training training : trainingsOf(study)) {
-        for (std::size_t site = 0; training.fold != study.exportedFold() && site < study.data.sites.size(); ++site) {
+        if (training.fold == study.exportedFold()) {
+            continue;
+        }
+        for (std::size_t site = 0; site < study.data.sites.size(); ++site) {
             std::error_code ignored;
             std::filesystem::remove(modelPath(folder, training, site), ignored);
         }
@@ -137,7 +199,9 @@ try {
         return study;
     }
     GOSSIP_TRY_ASSIGN(const auto lock, platform::FolderLock::acquire(options.folder));
-    const auto save = [&, earlierS = study->seconds, began = std::chrono::steady_clock::now()] {
+    const double earlierS = study->seconds;
+    const auto began = std::chrono::steady_clock::now();
+    const auto save = [&] {
         study->seconds = earlierS + std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
         return writeStudy(*study, options.folder);
     };
@@ -150,8 +214,8 @@ try {
     }
     GOSSIP_TRY(checkSomeSiteIsTested(*study));
     GOSSIP_TRY(trainRemaining(sites, *study, options, save));
-    GOSSIP_TRY_ASSIGN(const std::vector<SiteTally> tallies, sites.test(*study));
-    if (!conclude(*study, tallies)) {
+    GOSSIP_TRY_ASSIGN(const std::vector<SiteStatistics> statistics, sites.test(*study));
+    if (!conclude(*study, statistics)) {
         return changedDataError();
     }
     GOSSIP_TRY(sites.keepForReview(*study));
@@ -177,7 +241,9 @@ namespace gossip {
 
 Result<Study> runStudy(const StudyOptions& options)
 {
-    GOSSIP_TRY(options.scenario ? study::checkIsFitForStudy(*options.scenario) : Result<void>());
+    if (options.scenario) {
+        GOSSIP_TRY(study::checkIsFitForStudy(*options.scenario));
+    }
     study::Sites sites(options);
     return drive(sites, options);
 }

@@ -9,6 +9,7 @@
 
 namespace gossip {
 
+/// Says which study runStudy() starts or resumes, and how it reaches the caller.
 struct StudyOptions {
     std::string folder;
     /// If set, the folder must be new or empty. Otherwise its study resumes, and the next two are not used.

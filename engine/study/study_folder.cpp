@@ -15,6 +15,7 @@ namespace gossip {
 
 namespace {
 
+/// Returns an empty text if the file is missing or too large.
 std::string readStudyFile(const std::string& path)
 {
     constexpr std::size_t kMaxBytes = 64'000'000;
@@ -36,13 +37,11 @@ Result<Study> readStudy(const std::string& folder)
     }
     Result<Study> study = parseStudyJson(readStudyFile(folder + "/study.json"));
     GOSSIP_TRY(study);
-    GOSSIP_TRY_ASSIGN(const Scenario scenario, readFolderScenario(folder));
-    const std::string text = readStudyFile(folder + "/prices.json");
-    const Result<ProductionAssumptions> prices = parsePrices(text.empty() ? "{}" : text, folder + "/prices.json");
-    GOSSIP_TRY(prices);
-    GOSSIP_TRY(checkStudyPrices(*prices));
-    study->scenario = scenario;
-    study->prices = *prices;
+    GOSSIP_TRY_ASSIGN(study->scenario, readFolderScenario(folder));
+    const std::string pricesPath = folder + "/prices.json";
+    const std::string pricesText = readStudyFile(pricesPath);
+    GOSSIP_TRY_ASSIGN(study->prices, parsePrices(pricesText.empty() ? "{}" : pricesText, pricesPath));
+    GOSSIP_TRY(checkStudyPrices(study->prices));
     study->seconds = parseCsvNumber(readStudyFile(folder + "/seconds.txt")).value_or(0.0);
     return study;
 }
@@ -84,9 +83,16 @@ Result<void> study::writeStudy(const Study& study, const std::string& folder)
 
 std::string study::modelPath(const std::string& folder, Training training, std::size_t site)
 {
-    return folder + "/models/" + nameOf(training.arm) +
-           (training.arm == StudyArm::local ? std::to_string(site + 1) : "") +
-           (training.fold == kAllData ? "-all" : "-fold" + std::to_string(training.fold + 1)) + ".onnx";
+    std::string name = nameOf(training.arm);
+    if (training.arm == StudyArm::local) {
+        name += std::to_string(site + 1);
+    }
+    if (training.fold == kAllData) {
+        name += "-all";
+    } else {
+        name += "-fold" + std::to_string(training.fold + 1);
+    }
+    return folder + "/models/" + name + ".onnx";
 }
 
 Result<void> study::writeFoldModel(TrainedModel model, const Scenario& scenario, const std::string& path)
@@ -95,7 +101,8 @@ Result<void> study::writeFoldModel(TrainedModel model, const Scenario& scenario,
     const Result<std::string> bytes = toOnnx(model);
     std::error_code ignored;  // Writing the file reports a better error.
     std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
-    return bytes ? platform::writeFileAtomically(path, *bytes) : bytes.error();
+    GOSSIP_TRY(bytes);
+    return platform::writeFileAtomically(path, *bytes);
 }
 
 }  // namespace gossip

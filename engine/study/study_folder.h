@@ -34,7 +34,7 @@ struct StudyImage {
 };
 using StudyImages = std::vector<StudyImage>;  ///< In the order of their outcomes.
 
-/// There are none for a table, and if the file is damaged.
+/// Returns the example images of the page. There are none for a table, or if the file is damaged.
 StudyImages readStudyImages(const std::string& folder);
 
 namespace study {
@@ -44,12 +44,13 @@ inline constexpr const char* kScoresFile = "/scores.csv";
 
 Result<void> writeStudy(const Study& study, const std::string& folder);
 
-/// One run of each site alone, or one run of all sites.
+/// One arm on one fold. That is a run for each site with StudyArm::local, and otherwise one run of all sites.
 struct Training {
     StudyArm arm = StudyArm::gossip;
     int fold = 0;
 };
 
+/// Returns the path of a model, such as "models/local2-fold3.onnx" within \p folder.
 /// \param site  Matters only for StudyArm::local.
 std::string modelPath(const std::string& folder, Training training, std::size_t site);
 /// Writes a model atomically, without the backbone that \p scenario names.

@@ -5,7 +5,7 @@
 #include "engine/scenario/parser.h"
 #include "engine/study/prices.h"
 #include "engine/study/study_folder.h"
-#include "engine/study/study_page.h"
+#include "engine/study/study_headline.h"
 
 #include <array>
 
@@ -19,7 +19,7 @@ struct EnumNames<StudyVerdict> {
          {StudyVerdict::notUsable, "not-usable"},
          {StudyVerdict::together, "together"},
          {StudyVerdict::togetherForUnseenKinds, "together-for-unseen-kinds"},
-         {StudyVerdict::alone, "alone"},
+         {StudyVerdict::local, "alone"},
          {StudyVerdict::open, "open"},
          {StudyVerdict::singleSite, "single-site"}}};
 };
@@ -27,6 +27,8 @@ struct EnumNames<StudyVerdict> {
 namespace {
 
 constexpr int kStudySchema = 4;
+
+// Each of the following functions both reads and writes its fields, depending on the JsonArchive.
 
 void argumentFields(JsonArchive& json, TextArgument& argument)
 {
@@ -46,7 +48,7 @@ void studyDataFields(JsonArchive& json, StudyData& data)
 {
     json.field("is_table", data.isTable);
     json.field("own_site", data.ownSite);
-    json.field("shares_lone_models", data.sharesLoneModels);
+    json.field("shares_lone_models", data.sharesLocalModels);
     json.field("folds", data.folds);
     json.field("classes", data.classes);
     json.field("good_class", data.goodClass);
@@ -59,15 +61,15 @@ void studyDataFields(JsonArchive& json, StudyData& data)
         entry.field("views", site.views);
     });
     json.field("source_bytes", data.sourceBytes);
-    json.field("to_fix", data.doubts.toFix, localizedTextFields);
-    json.field("warnings", data.doubts.warnings, localizedTextFields);
-    json.field("assumptions", data.doubts.assumptions, localizedTextFields);
-    json.field("shortcut", data.doubts.shortcut, localizedTextFields);
-    json.field("shrinking", data.doubts.shrinking, localizedTextFields);
-    json.field("is_synthetic", data.doubts.isSynthetic);
-    json.field("labels_changed", data.doubts.corrections.changed);
-    json.field("samples_left_out", data.doubts.corrections.leftOut);
-    json.field("images_added", data.doubts.corrections.added);
+    json.field("to_fix", data.warnings.toFix, localizedTextFields);
+    json.field("warnings", data.warnings.general, localizedTextFields);
+    json.field("assumptions", data.warnings.assumptions, localizedTextFields);
+    json.field("shortcut", data.warnings.shortcut, localizedTextFields);
+    json.field("shrinking", data.warnings.shrinking, localizedTextFields);
+    json.field("is_synthetic", data.warnings.isSynthetic);
+    json.field("labels_changed", data.warnings.corrections.changed);
+    json.field("samples_left_out", data.warnings.corrections.leftOut);
+    json.field("images_added", data.warnings.corrections.added);
 }
 
 void estimateFields(JsonArchive& json, Estimate& estimate)
@@ -76,6 +78,28 @@ void estimateFields(JsonArchive& json, Estimate& estimate)
     json.field("mean", estimate.mean);
     json.field("low", estimate.interval->low);
     json.field("high", estimate.interval->high);
+}
+
+/// \param errorKey  See studyArmFields().
+void siteCurveFields(JsonArchive& json, SiteCurve& site, const char* errorKey)
+{
+    json.field("curve", site.curve, [errorKey](JsonArchive& entry, OperatingPoint& point) {
+        entry.field("false_alarms", point.falseAlarms);
+        if (errorKey != nullptr) {
+            entry.field(errorKey, point.error);
+        }
+        entry.field("threshold", point.threshold);
+    });
+    json.field("mistakes", site.mistakes);
+    json.field("threshold_samples", site.thresholdSamples);
+    json.optionalField("mean", site.scaling.mean);
+    json.optionalField("deviation", site.scaling.deviation);
+    json.field("heat_gain", site.heatScale.gain);
+    json.field("heat_offset", site.heatScale.offset);
+    json.optionalField("products", site.scaling.byProduct, [](JsonArchive& product, auto& scaling) {
+        product.field("mean", scaling.mean);
+        product.field("deviation", scaling.deviation);
+    });
 }
 
 /// \param errorKey  Null if the errors are unknown. They are then left out, so that no script reads them as 0.
@@ -88,25 +112,8 @@ void studyArmFields(JsonArchive& json, StudyArmResult& arm, const char* errorKey
         json.field("own", arm.own, testFields);
         json.field("unseen", arm.unseen, testFields);
     }
-    json.field("by_site", arm.bySite, [errorKey](JsonArchive& entry, SiteCurve& site) {
-        entry.field("curve", site.curve, [errorKey](JsonArchive& stop, OperatingPoint& point) {
-            stop.field("false_alarms", point.falseAlarms);
-            if (errorKey != nullptr) {
-                stop.field(errorKey, point.error);
-            }
-            stop.field("threshold", point.threshold);
-        });
-        entry.field("mistakes", site.mistakes);
-        entry.field("threshold_samples", site.thresholdSamples);
-        entry.optionalField("mean", site.scaling.mean);
-        entry.optionalField("deviation", site.scaling.deviation);
-        entry.field("heat_gain", site.heatScale.gain);
-        entry.field("heat_offset", site.heatScale.offset);
-        entry.optionalField("products", site.scaling.byProduct, [](JsonArchive& product, auto& scaling) {
-            product.field("mean", scaling.mean);
-            product.field("deviation", scaling.deviation);
-        });
-    });
+    json.field("by_site", arm.bySite,
+               [errorKey](JsonArchive& entry, SiteCurve& site) { siteCurveFields(entry, site, errorKey); });
 }
 
 void repeatFields(JsonArchive& json, RepeatComparison& repeat)
@@ -127,16 +134,20 @@ void studyFields(JsonArchive& json, Study& study)
     json.field("false_alarm_rate", study.falseAlarmRate);
     json.field("data", study.data, studyDataFields);
     const bool hasDefects = study.data.isConsistent() && study.data.scoredDefects() > 0.0;
-    const char* errorKey = !hasDefects ? nullptr : study.data.goodClass ? "missed" : "balanced_error";
+    const char* errorKey = nullptr;
+    if (hasDefects) {
+        errorKey = study.data.goodClass ? "missed" : "balanced_error";
+    }
     if (study.hasSites() && hasDefects) {
         json.field("own_gain", study.ownGain, estimateFields);
         json.field("unseen_gain", study.unseenGain, estimateFields);
     }
     json.field("arms", study, [errorKey](JsonArchive& arms, Study& whole) {
-        for (std::size_t i = 0; i < whole.arms.size(); ++i) {
-            arms.optionalField(
-                nameOf(StudyArm(i)).c_str(), whole.arms[i],
-                [errorKey](JsonArchive& entry, StudyArmResult& arm) { studyArmFields(entry, arm, errorKey); });
+        const auto armFields = [errorKey](JsonArchive& entry, StudyArmResult& arm) {
+            studyArmFields(entry, arm, errorKey);
+        };
+        for (const StudyArm arm : kStudyArms) {
+            arms.optionalField(nameOf(arm).c_str(), whole.arms[std::size_t(arm)], armFields);
         }
     });
     json.optionalField("repeat", study.repeat, repeatFields);
@@ -149,10 +160,10 @@ std::string studyJson(Study study)
 {
     JsonArchive json;
     json.derived("schema_version", kStudySchema);
-    json.derived("headline", studyPage(study).headline.str());
+    json.derived("headline", studyHeadline(study).str());
     json.derived("is_complete", study.isComplete());
     studyFields(json, study);
-    json.derived("stops", study.stops());
+    json.derived("stops", study.falseAlarmRates());
     json.derived("prices", JsonArchive::Output::parse(pricesJson(study.prices)));
     json.derived("scenario", JsonArchive::Output::parse(toJson(withoutFolders(study.scenario))));
     // Names come from file names, so invalid UTF-8 is replaced instead of rejected.
@@ -161,11 +172,12 @@ std::string studyJson(Study study)
 
 Result<Study> parseStudyJson(const std::string& text)
 {
-    const auto isShallow = [](int depth, auto, auto&) { return depth < 32; };  // Nested texts are read recursively.
+    constexpr int kMaxDepth = 32;  // Nested texts are read recursively, so a hostile file could overflow the stack.
+    const auto isShallow = [](int depth, auto, auto&) { return depth < kMaxDepth; };
     const JsonArchive::Input input = JsonArchive::Input::parse(text, isShallow, false);
     JsonArchive json(input);
-    if (const JsonArchive::Input& version = json.input("schema_version");
-        version.is_number() && version != kStudySchema) {
+    const JsonArchive::Input& version = json.input("schema_version");
+    if (version.is_number() && version != kStudySchema) {
         return error(GOSSIP_TEXT("This study is from another version of Gossip Lab. Open it there, or run it again."));
     }
     Study study;

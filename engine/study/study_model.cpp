@@ -12,39 +12,61 @@
 
 namespace gossip {
 
+namespace {
+
+const SiteCurve& curveOfModel(const Study& study, const StudyModel& model)
+{
+    return study.arm(model.arm)->bySite[model.site];
+}
+
+/// Returns true if the model has a threshold on this node, and its file exists.
+bool isModelAvailable(const Study& study, const std::string& folder, const StudyModel& model)
+{
+    const StudyData& data = study.data;
+    if (!study.arm(model.arm) || !data.isOnThisNode(model.site) || !data.hasThreshold(model.site)) {
+        return false;
+    }
+    if (data.goodClass && curveOfModel(study, model).thresholdSamples == 0) {
+        return false;
+    }
+    const std::string path = study::modelPath(folder, {model.arm, study.exportedFold()}, model.site);
+    std::error_code unreadable;
+    return std::filesystem::exists(path, unreadable);
+}
+
+}  // namespace
+
 std::vector<StudyModel> studyModels(const Study& study, const std::string& folder)
 {
     std::vector<StudyModel> models;
     for (const StudyArm arm : kStudyArms) {
-        for (std::size_t site = 0; study.arm(arm) && site < study.data.sites.size(); ++site) {
-            const bool isSet = study.data.isOnThisPc(site) && study.data.hasThreshold(site) &&
-                               (!study.data.goodClass || study.arm(arm)->bySite[site].thresholdSamples > 0);
-            if (std::error_code unreadable;
-                isSet &&
-                std::filesystem::exists(study::modelPath(folder, {arm, study.exportedFold()}, site), unreadable)) {
-                models.push_back({arm, site, study.ownStop()});
+        for (std::size_t site = 0; site < study.data.sites.size(); ++site) {
+            const StudyModel model{.arm = arm, .site = site, .point = study.defaultPoint()};
+            if (isModelAvailable(study, folder, model)) {
+                models.push_back(model);
             }
         }
     }
-    std::ranges::stable_sort(models, {}, [&study](const StudyModel& model) { return model.arm != study.mainArm(); });
+    std::stable_partition(models.begin(), models.end(),
+                          [&study](const StudyModel& model) { return model.arm == study.mainArm(); });
     return models;
 }
 
 double thresholdOf(const Study& study, const StudyModel& model)
 {
     constexpr double kAboveTies = 1e-4;  // Many good rows of a table can have exactly the score of the threshold.
-    return study.arm(model.arm)->bySite[model.site].curve[model.stop].threshold + kAboveTies;
+    return curveOfModel(study, model).curve[model.point].threshold + kAboveTies;
 }
 
 double falseAlarmRateOf(const Study& study, const StudyModel& model)
 {
-    return study::actualFalseAlarmRate(study.stops()[model.stop],
-                                       study.arm(model.arm)->bySite[model.site].thresholdSamples);
+    return study::actualFalseAlarmRate(study.falseAlarmRates()[model.point],
+                                       curveOfModel(study, model).thresholdSamples);
 }
 
 ConfidenceInterval expectedFalseAlarms(const Study& study, const StudyModel& model)
 {
-    const std::uint64_t samples = study.arm(model.arm)->bySite[model.site].thresholdSamples;
+    const std::uint64_t samples = curveOfModel(study, model).thresholdSamples;
     const double rate = falseAlarmRateOf(study, model);
     // The images of one part tend to pass or fail together.
     const double parts = study.data.sites[model.site].testParts[std::size_t(*study.data.goodClass)];
@@ -58,15 +80,17 @@ Result<TrainedModel> loadStudyModel(const Study& study, const std::string& folde
     GOSSIP_TRY(trained);
     GOSSIP_TRY(embedBackbone(*trained, study::modelPath(folder, training, model.site)));
     const StudyData& data = study.data;
-    trained->inspection = {data.goodClass ? data.classes[std::size_t(*data.goodClass)] : kNone, 0.0,
-                           model.stop != study.ownStop()};
+    const std::string goodClass = data.goodClass ? data.classes[std::size_t(*data.goodClass)] : kNone;
+    const bool isThresholdChanged = model.point != study.defaultPoint();
+    trained->inspection = {goodClass, 0.0, isThresholdChanged};  // selectSite() sets the threshold.
     trained->views.count = int(std::min(std::uint32_t(trained->views.count), data.sites[model.site].views));
     trained->sites.clear();
     for (const StudyModel& each : studyModels(study, folder)) {
-        if (each.arm == model.arm && (each.arm != StudyArm::local || each.site == model.site)) {
-            trained->sites.push_back({data.sites[each.site].name, thresholdOf(study, {each.arm, each.site, model.stop}),
-                                      study.arm(each.arm)->bySite[each.site].scaling,
-                                      study.arm(each.arm)->bySite[each.site].heatScale});
+        const bool isSameModel = each.arm == model.arm && (each.arm != StudyArm::local || each.site == model.site);
+        if (isSameModel) {
+            const SiteCurve& result = curveOfModel(study, each);
+            const double threshold = thresholdOf(study, {each.arm, each.site, model.point});
+            trained->sites.push_back({data.sites[each.site].name, threshold, result.scaling, result.heatScale});
         }
     }
     GOSSIP_TRY(selectSite(*trained, data.sites[model.site].name));

@@ -10,18 +10,18 @@ namespace gossip {
 struct StudyModel {
     StudyArm arm = StudyArm::gossip;
     std::size_t site = 0;
-    std::size_t stop = 0;  ///< An index into Study::stops().
+    std::size_t point = 0;  ///< An index into Study::falseAlarmRates().
 };
 
 /// Returns the models that a study's folder has, for every site with a threshold, at the study's rate. Those of
 /// Study::mainArm() come first.
 std::vector<StudyModel> studyModels(const Study& study, const std::string& folder);
 
-// The rest take one of studyModels(), at any stop.
+// The rest take one of studyModels(), at any operating point.
 
 /// Returns the defectScore() from which the model rejects.
 double thresholdOf(const Study& study, const StudyModel& model);
-/// Returns the false-alarm rate to which the model is set. It is above that of its stop if too few good samples have
+/// Returns the false-alarm rate to which the model is set. It is above that of its point if too few good samples have
 /// set the threshold.
 double falseAlarmRateOf(const Study& study, const StudyModel& model);
 /// Returns the false-alarm rate that the site must expect on new parts, given how few have set the threshold.

@@ -21,7 +21,8 @@ void mergeWorkersOfEachSite(Scenario& scenario)
 {
     const std::vector<int> siteOfWorker = scenario.groupOfWorker();
     WorkersSpec& workers = scenario.workers;
-    if (workers.groups.size() < 2 || std::ranges::count(siteOfWorker, -1) > 0) {
+    const bool hasWorkerWithoutSite = std::ranges::find(siteOfWorker, -1) != siteOfWorker.end();
+    if (workers.groups.size() < 2 || hasWorkerWithoutSite) {
         return;
     }
     if (int(workers.groups.size()) < workers.count) {
@@ -41,6 +42,40 @@ void mergeWorkersOfEachSite(Scenario& scenario)
     }
 }
 
+/// Returns one limit for the length of a training: the first that is set among steps, epochs and seconds.
+StopSpec trainingBudgetOf(const Scenario& scenario)
+{
+    const StopSpec& stop = scenario.stop;
+    if (stop.steps > 0) {
+        return {.steps = stop.steps};
+    }
+    if (stop.epochs > 0.0) {
+        return {.epochs = stop.epochs};
+    }
+    const double stepsInTime = std::ceil(stop.seconds * 1000.0 / scenario.workers.stepMs) * scenario.workers.count;
+    return {.steps = std::uint64_t(stepsInTime)};
+}
+
+/// Returns a scenario in which one worker trains the model of \p scenario, with one worker's share of the steps.
+Scenario withSingleWorker(const Scenario& scenario)
+{
+    Scenario single;
+    single.name = scenario.name;
+    single.seed = scenario.seed;
+    single.dataset = scenario.dataset;
+    single.dataset.labelNoiseByWorker.clear();
+    single.model = scenario.model;
+    single.training = scenario.training;
+    single.evaluation = scenario.evaluation;
+    single.clock = Clock::simulated;
+    single.protocol.id = "isolated";
+    single.workers.count = 1;
+    single.workers.stepMs = 1.0;
+    single.stop = {.epochs = scenario.stop.epochs,
+                   .steps = scenario.stop.steps / std::uint64_t(scenario.workers.count)};
+    return single;
+}
+
 /// Appends the sections or keys \p paths, whatever their values are.
 void appendUnused(std::vector<UnusedSetting>& unused, const char* reason, const std::vector<std::string>& paths)
 {
@@ -49,6 +84,7 @@ void appendUnused(std::vector<UnusedSetting>& unused, const char* reason, const 
     }
 }
 
+/// Appends the settings that studyScenario() and the folds replace.
 void appendArrangedByStudy(std::vector<UnusedSetting>& unused, const Scenario& scenario)
 {
     std::vector<std::string> paths{"dataset.split.validation_share",
@@ -125,11 +161,7 @@ Scenario studyScenario(Scenario scenario)
         scenario.workers.stepMs = kStepMs;
         scenario.workers.measureStep = false;
     }
-    const StopSpec stop = scenario.stop;
-    const double stepsInTime = std::ceil(stop.seconds * 1000.0 / scenario.workers.stepMs) * scenario.workers.count;
-    scenario.stop = stop.steps > 0      ? StopSpec{.steps = stop.steps}
-                    : stop.epochs > 0.0 ? StopSpec{.epochs = stop.epochs}
-                                        : StopSpec{.steps = std::uint64_t(stepsInTime)};
+    scenario.stop = trainingBudgetOf(scenario);
     mergeWorkersOfEachSite(scenario);
     for (int site = int(scenario.workers.names.size()); site < scenario.workers.count; ++site) {
         scenario.workers.names.push_back(std::to_string(site + 1));
@@ -163,7 +195,8 @@ namespace study {
 std::vector<Training> trainingsOf(const Study& study)
 {
     std::vector<Training> all;
-    for (int fold = 0; fold < study.data.folds || fold == study.exportedFold(); ++fold) {
+    const int lastFold = std::max(study.data.folds - 1, study.exportedFold());
+    for (int fold = 0; fold <= lastFold; ++fold) {
         for (const StudyArm arm : {StudyArm::gossip, StudyArm::local, StudyArm::centralized}) {
             if (study.hasArm(arm)) {
                 all.push_back({arm, fold});
@@ -199,16 +232,7 @@ Scenario armScenario(Scenario scenario, StudyArm arm, bool hasSites)
         scenario.dataset.partition.kind = PartitionKind::sites;
         return scenario;
     }
-    Scenario single;
-    std::tie(single.name, single.seed, single.dataset, single.model, single.training, single.evaluation) = std::tie(
-        scenario.name, scenario.seed, scenario.dataset, scenario.model, scenario.training, scenario.evaluation);
-    single.dataset.labelNoiseByWorker.clear();
-    single.clock = Clock::simulated;
-    single.protocol.id = "isolated";
-    single.workers.count = 1;
-    single.workers.stepMs = 1.0;
-    single.stop = {.epochs = scenario.stop.epochs,
-                   .steps = scenario.stop.steps / std::uint64_t(scenario.workers.count)};
+    Scenario single = withSingleWorker(scenario);
     if (arm == StudyArm::centralized) {
         // A single site gets the budget of all workers, with their batches in one.
         constexpr int kMaxBatch = 512;
@@ -221,15 +245,21 @@ Scenario armScenario(Scenario scenario, StudyArm arm, bool hasSites)
 
 bool hasSomethingToLearn(const Study& study, StudyArm arm, std::size_t site)
 {
-    const StudyData& data = study.data;
-    std::uint64_t defects = 0;
-    for (std::size_t each = 0; each < data.sites.size(); ++each) {
-        for (std::size_t label = 0; label < data.classes.size(); ++label) {
-            const bool counts = int(label) != data.goodClass && (arm != StudyArm::local || each == site);
-            defects += counts ? data.sites[each].trainingParts[label] : 0;
-        }
+    if (!study.hasHeatMaps()) {
+        return true;
     }
-    return defects > 0 || !study.hasHeatMaps();
+    const auto trainsOnDefects = [&study](const SiteCounts& counts) {
+        for (std::size_t label = 0; label < study.data.classes.size(); ++label) {
+            if (int(label) != study.data.goodClass && counts.trainingParts[label] > 0) {
+                return true;
+            }
+        }
+        return false;
+    };
+    if (arm == StudyArm::local) {
+        return trainsOnDefects(study.data.sites[site]);
+    }
+    return std::ranges::any_of(study.data.sites, trainsOnDefects);
 }
 
 Result<TrainedModel> readFoldModel(const Study& study, const std::string& folder, Training training, std::size_t site)
@@ -243,7 +273,10 @@ Result<TrainedModel> readFoldModel(const Study& study, const std::string& folder
 
 double poolingBytes(std::size_t bytesOfSum, std::size_t sites)
 {
-    return sites > 1 ? 2.0 * double(sites * bytesOfSum) : 0.0;
+    if (sites <= 1) {
+        return 0.0;
+    }
+    return 2.0 * double(sites * bytesOfSum);
 }
 
 Result<TrainedArm> train(const Scenario& scenario, const DatasetPtr& data, int threads,
@@ -258,7 +291,10 @@ Result<TrainedArm> train(const Scenario& scenario, const DatasetPtr& data, int t
     }
     const Summary& summary = run->wait();
     if (summary.outcome != RunState::finished) {
-        return summary.stoppedBy == "divergence" ? divergedError() : Error{summary.reason};
+        if (summary.stoppedBy == StoppedBy::divergence) {
+            return divergedError();
+        }
+        return Error{summary.reason};
     }
     GOSSIP_TRY_ASSIGN(TrainedModel model, run->trainedModel({}));
     return TrainedArm{std::move(model), double(summary.totalBytes())};

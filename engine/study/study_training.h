@@ -7,6 +7,7 @@
 
 #include <functional>
 
+/// Derives the training runs of a study from the user's scenario, and runs one of them.
 namespace gossip {
 
 /// Returns \p scenario as a study trains it: on the simulated clock, with one worker per site, without validation, and
@@ -32,8 +33,8 @@ double bytesSentBy(const Study& study, StudyArm arm);
 /// \param scenario  The study's scenario.
 Scenario armScenario(Scenario scenario, StudyArm arm, bool hasSites = true);
 
-/// Returns false for a head that corrects a Gaussian, if no site of its training has a defect. It then counts as zero,
-/// and the model is a plain anomaly detector.
+/// Returns false for a model with heat maps if no site of its training has a defect. The head that corrects its
+/// Gaussian is then set to zero, which leaves a plain anomaly detector.
 /// \param site  Matters only for StudyArm::local.
 bool hasSomethingToLearn(const Study& study, StudyArm arm, std::size_t site);
 /// Reads a model from the study's \p folder, without its backbone.
@@ -47,7 +48,8 @@ struct TrainedArm {
     double bytesSent = 0.0;  ///< Including the final averaging.
 };
 
-/// Blocks. Fails if the training diverges or \p shouldContinue returns false.
+/// Runs \p scenario to its end, and blocks meanwhile. Fails if the training diverges or \p shouldContinue returns
+/// false.
 Result<TrainedArm> train(const Scenario& scenario, const DatasetPtr& data, int threads,
                          const std::function<bool()>& shouldContinue);
 

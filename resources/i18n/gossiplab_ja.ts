@@ -874,20 +874,12 @@
         <translation>良品クラス</translation>
     </message>
     <message>
-        <source>%1 holds a run of another experiment; choose another folder</source>
-        <translation>%1には別の比較の結果が保存されています。別のフォルダーを選択してください</translation>
-    </message>
-    <message>
         <source>The data have changed since the runs in %1 were made; restore them or choose another folder</source>
         <translation>%1の実行後にデータが変更されています。データを元に戻すか、別のフォルダーを選択してください</translation>
     </message>
     <message>
         <source>%1 decides how results are measured, so it must be the same for all runs; set it in the scenario</source>
         <translation>%1は評価方法を決める設定のため、実行ごとには変更できません。シナリオで設定してください</translation>
-    </message>
-    <message>
-        <source>%1 holds an experiment with other settings; choose another folder</source>
-        <translation>%1には設定の異なる結果が保存されています。別のフォルダーを選択してください</translation>
     </message>
     <message>
         <source>Page %1 of %2</source>
@@ -5226,10 +5218,6 @@
         <translation>%1には、同じ比較がほかのシードで保存されています。--resumeでシードを追加するか、別のフォルダーを選んでください</translation>
     </message>
     <message>
-        <source>Share waited</source>
-        <translation>待ち時間の割合</translation>
-    </message>
-    <message>
         <source>Every variant had %2 s. %1</source>
         <translation>どの条件も制限時間は%2秒です。%1</translation>
     </message>
@@ -5324,10 +5312,6 @@
     <message>
         <source>%1: a site’s own kinds</source>
         <translation>%1：自拠点にある種類</translation>
-    </message>
-    <message>
-        <source>%1: other sites’ kinds, on their parts</source>
-        <translation>%1：他拠点だけの種類（他拠点の部品）</translation>
     </message>
     <message>
         <source>Missed</source>
@@ -6666,20 +6650,8 @@
         <translation>リーダーのGossip Labはバージョンが異なります。すべてのPCに同じバージョンをインストールしてください。</translation>
     </message>
     <message>
-        <source>The code has ended because a PC was removed.</source>
-        <translation>PCを削除したため、コードは無効になりました。</translation>
-    </message>
-    <message>
         <source>A code has 16 letters and digits, such as K7QM-3XWP-9TDA-42HF. Compare it with the leader’s screen.</source>
         <translation>コードは K7QM-3XWP-9TDA-42HF のような16文字の英数字です。リーダーの画面と見比べてください。</translation>
-    </message>
-    <message>
-        <source>The code has ended after 15 minutes.</source>
-        <translation>15分が過ぎたため、コードは無効になりました。</translation>
-    </message>
-    <message>
-        <source>The code has ended because it was entered wrongly 20 times.</source>
-        <translation>誤った入力が20回あったため、コードは無効になりました。</translation>
     </message>
     <message>
         <source>%1 has removed this PC. To join again, ask there for a new code.</source>
@@ -6688,10 +6660,6 @@
     <message>
         <source>The last four characters of the code are wrong. Compare them with the leader’s screen.</source>
         <translation>コードの最後の4文字が違います。リーダーの画面と見比べてください。</translation>
-    </message>
-    <message>
-        <source>This code has ended. Ask for a new one at the leader.</source>
-        <translation>このコードは無効になっています。リーダーに新しいコードを表示してもらってください。</translation>
     </message>
     <message>
         <source>A wrong code was entered here five times. Ask for a new one at the leader.</source>
@@ -6792,10 +6760,6 @@
     <message>
         <source>Another PC is connected as %1, probably one that was copied from this one. Join with a code and another name.</source>
         <translation>別のPCが%1として接続しています。このPCの複製と思われます。別の名前とコードで参加してください。</translation>
-    </message>
-    <message>
-        <source>The code has ended because a study has begun.</source>
-        <translation>導入評価が始まったため、コードは無効になりました。</translation>
     </message>
     <message>
         <source>%1 has another version of Gossip Lab. Install the same version on all PCs.</source>
@@ -7491,11 +7455,47 @@
     </message>
     <message>
         <source>dataset.partition.kind: a study divides the data only by their sites, and they name no site “%1”. Choose &quot;iid&quot; for one model, or compare protocols instead.</source>
-        <translation>dataset.partition.kind: 導入評価ではデータを拠点だけで分けますが、データに拠点「%1」はありません。モデルを1つだけ学習するには "iid" を選ぶか、代わりにプロトコルを比較してください。</translation>
+        <translation>dataset.partition.kind: 導入評価ではデータを拠点だけで分けますが、データに拠点「%1」はありません。モデルを1つだけ学習するには &quot;iid&quot; を選ぶか、代わりにプロトコルを比較してください。</translation>
     </message>
     <message>
         <source>A study uses only the protocol of protocol.id.</source>
         <translation>導入評価では、protocol.id のプロトコルだけを使います。</translation>
+    </message>
+    <message>
+        <source>%1 holds a comparison with other settings; choose another folder</source>
+        <translation>%1には設定の異なる結果が保存されています。別のフォルダーを選択してください</translation>
+    </message>
+    <message>
+        <source>%1 holds a run of another comparison; choose another folder</source>
+        <translation>%1には別の比較の結果が保存されています。別のフォルダーを選択してください</translation>
+    </message>
+    <message>
+        <source>The code has expired because a study has begun.</source>
+        <translation>導入評価が始まったため、コードは無効になりました。</translation>
+    </message>
+    <message>
+        <source>The code has expired because a PC was removed.</source>
+        <translation>PCを削除したため、コードは無効になりました。</translation>
+    </message>
+    <message>
+        <source>The code has expired after 15 minutes.</source>
+        <translation>15分が過ぎたため、コードは無効になりました。</translation>
+    </message>
+    <message>
+        <source>The code has expired because it was entered wrongly 20 times.</source>
+        <translation>誤った入力が20回あったため、コードは無効になりました。</translation>
+    </message>
+    <message>
+        <source>This code has expired. Ask for a new one at the leader.</source>
+        <translation>このコードは無効になっています。リーダーに新しいコードを表示してもらってください。</translation>
+    </message>
+    <message>
+        <source>Idle time</source>
+        <translation>待ち時間の割合</translation>
+    </message>
+    <message>
+        <source>%1: defect types that the site has never seen</source>
+        <translation>%1：その拠点で未経験の不良の種類</translation>
     </message>
 </context>
 <context>
@@ -9478,6 +9478,25 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
 </context>
 <context>
+    <name>gossip::ui::NodeList</name>
+    <message>
+        <source>Remove</source>
+        <translation>削除</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1を削除</translation>
+    </message>
+    <message>
+        <source>%1 (this PC)</source>
+        <translation>%1（このPC）</translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation>・</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::PathOpener</name>
     <message>
         <source>%1 cannot be opened. Drop a scenario file, a results folder, or your data as a folder, archive or table.</source>
@@ -9533,25 +9552,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>%1 does not answer, so the view stands still. This PC goes on training.</source>
         <translation>%1が応答しないため、表示は止まっています。このPCは学習を続けます。</translation>
-    </message>
-</context>
-<context>
-    <name>gossip::ui::PcList</name>
-    <message>
-        <source>Remove</source>
-        <translation>削除</translation>
-    </message>
-    <message>
-        <source>Remove %1</source>
-        <translation>%1を削除</translation>
-    </message>
-    <message>
-        <source>%1 (this PC)</source>
-        <translation>%1（このPC）</translation>
-    </message>
-    <message>
-        <source> · </source>
-        <translation>・</translation>
     </message>
 </context>
 <context>
@@ -10499,12 +10499,12 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>%1到達の通信量</translation>
     </message>
     <message>
-        <source>Waiting</source>
-        <translation>待ち時間</translation>
-    </message>
-    <message>
         <source>Distance from the true mean</source>
         <translation>真の平均からのずれ</translation>
+    </message>
+    <message>
+        <source>Idle time</source>
+        <translation>待ち時間の割合</translation>
     </message>
 </context>
 <context>
@@ -10544,10 +10544,6 @@ They are preprocessed like the training data and stay on this PC.</source>
         <translation>モデル：%1</translation>
     </message>
     <message>
-        <source>score %1, rejects from %2</source>
-        <translation>スコア%1、%2以上でNG</translation>
-    </message>
-    <message>
         <source>Other kind…</source>
         <translation>ほかの種類…</translation>
     </message>
@@ -10562,6 +10558,10 @@ They are preprocessed like the training data and stay on this PC.</source>
     <message>
         <source>Choose a kind, or name a new one:</source>
         <translation>種類を選ぶか、新しい名前を入力してください。</translation>
+    </message>
+    <message>
+        <source>score %1, threshold %2</source>
+        <translation>スコア%1、判定しきい値%2</translation>
     </message>
 </context>
 <context>

@@ -9,4 +9,5 @@ foreach(name without_qt without_excel)
         COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DSCRATCH=${CMAKE_CURRENT_BINARY_DIR}/${name}
             -P ${CMAKE_CURRENT_SOURCE_DIR}/${name}.cmake)
 endforeach()
-set_tests_properties(test_architecture test_without_qt test_without_excel PROPERTIES LABELS arch)
+set_tests_properties(test_architecture PROPERTIES LABELS "arch;quick")
+set_tests_properties(test_without_qt test_without_excel PROPERTIES LABELS arch)

@@ -136,7 +136,7 @@ std::vector<QPixmap> recordAnimation(MainWindow& window)
 
     LabSession& lab = window.lab();
     lab.load(*bundledScenario("playground"));
-    lab.setRivalProtocol({});
+    lab.settings().setRivalProtocol({});
     user::choose(window, QStringLiteral("Protocol"), QStringLiteral("Your rule"));
     const auto recordRun = [&] {
         user::click(window, RunBar::tr("Start"));

@@ -64,7 +64,7 @@ void measureLoading()
 double firstPointMs(MainWindow& window)
 {
     LabSession& lab = window.lab();
-    lab.load(gossip::ScenarioDocument(lab.experiment()));  // Removes the curves of the previous run.
+    lab.load(gossip::ScenarioDocument(lab.settings().experiment()));  // Removes the curves of the previous run.
     const QList<TimeChart*> charts = window.findChildren<TimeChart*>();
     QElapsedTimer clock;
     clock.start();

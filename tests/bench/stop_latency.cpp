@@ -42,7 +42,7 @@ LabRunPtr startRun(LabSession& lab)
         const LabRunPtr run = lab.runInProgress();
         return run && run->latest().status.steps >= std::uint64_t(kStepsPerWorker * run->scenario.workers.count);
     });
-    return lab.selected();
+    return lab.history().selected();
 }
 
 }  // namespace
@@ -60,12 +60,12 @@ int main(int argc, char** argv)
         for (const char* rival : {"", "allreduce"}) {
             std::printf("%-16s %-14s", example.scenario().name.c_str(), rival);
             lab.load(example);
-            lab.setRivalProtocol(rival);
+            lab.settings().setRivalProtocol(rival);
             startRun(lab);
             measure(window, {RunBar::tr("Stop")}, [&] { return !lab.control().isActive(); });
             const LabRunPtr stopped = startRun(lab);
             measure(window, {RunBar::tr("Stop"), RunBar::tr("Start")},
-                    [&] { return lab.selected() != stopped && lab.selected()->hasStarted(); });
+                    [&] { return lab.history().selected() != stopped && lab.history().selected()->hasStarted(); });
             lab.control().stop();
             waitUntil([&] { return !lab.control().isActive() && !BackgroundJob::hasPendingWork(); });
             std::printf("\n");

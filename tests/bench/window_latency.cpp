@@ -154,7 +154,7 @@ void measure(MainWindow& window, Observer& observer, QAbstractButton* button, co
     Evaluations evaluations;
     const auto watching = QObject::connect(&run, &RunSession::updated, &window,
                                            [&](const gossip::RunUpdate& update) { evaluations.addUpdate(update); });
-    const gossip::RunStatus& status = window.lab().selected()->latest().status;
+    const gossip::RunStatus& status = window.lab().history().selected()->latest().status;
     const std::uint64_t steps = status.steps;
     const double beginS = status.timeS;
     {
@@ -175,7 +175,7 @@ void measure(MainWindow& window, Observer& observer, QAbstractButton* button, co
                 firstPaintMs.value_or(NAN), double(observer.frames.size()) / seconds, quantile(gaps, 0.95),
                 quantile(gaps, 1.0), quantile(observer.clickLatenciesMs, 0.95),
                 quantile(observer.clickLatenciesMs, 1.0),
-                double(status.steps - steps) * run.scenario().training.batch / (status.timeS - beginS),
+                double(status.steps - steps) * run.mainRun().scenario.training.batch / (status.timeS - beginS),
                 evaluations.count, evaluations.oldestS);
     std::fflush(stdout);
 }
@@ -191,7 +191,7 @@ QString loadScenario(LabSession& lab, const QString& name, int workers)
         return error;
     }
     lab.load(*scenario->with({"clock=live", R"(stop={"seconds": 3600})"}));
-    return lab.setField("workers.count", std::to_string(workers));
+    return lab.settings().setField("workers.count", std::to_string(workers));
 }
 
 }  // namespace
@@ -207,7 +207,7 @@ int main(int argc, char** argv)
         std::fprintf(stderr, "%s\n", qPrintable(error));
         return 2;
     }
-    window.lab().setRivalProtocol(QApplication::arguments().value(4).toStdString());
+    window.lab().settings().setRivalProtocol(QApplication::arguments().value(4).toStdString());
     window.resize(1280, 776);
     window.showNormal();
     auto* map = window.findChild<WorkerMap*>();
@@ -228,7 +228,7 @@ int main(int argc, char** argv)
     window.resize(1280, 776);
     const double clickedMs = observer.nowMs();
     button->click();
-    waitUntil([&] { return window.lab().runInProgress() && window.lab().selected()->latest().scored; });
+    waitUntil([&] { return window.lab().runInProgress() && window.lab().history().selected()->latest().scored; });
     std::printf("from Start to the first evaluated models: %.0f ms\n", observer.nowMs() - clickedMs);
     wait(std::chrono::seconds(3));  // Skips the first evaluation and the cache warm-up.
     std::printf(

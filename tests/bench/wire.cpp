@@ -34,7 +34,7 @@ void middleware(benchmark::State& state)
 {
     const auto model = std::make_shared<const std::string>(std::size_t(state.range(0)), 'x');
     const auto frameBytes = std::size_t(state.range(2));
-    const PcMembership keys = PcMembership::create();
+    const NodeMembership keys = NodeMembership::create();
     zmq::context_t ofReceiver = makeZmqContext();
     zmq::context_t ofSender = makeZmqContext();
     Socket to(ofReceiver, zmq::socket_type::dealer);
@@ -91,7 +91,7 @@ struct Pc {
         Outbox none;
         const remote::ReliableChannel::CallContext now{serial.group(), codec, 0.0, none};
         if (const auto contacts = mesh->connectedPeers(); !contacts.empty() && !std::exchange(isUp, true)) {
-            reliableChannel.onHostUp(other, contacts.begin()->first, now);
+            reliableChannel.onNodeUp(other, contacts.begin()->first, now);
         }
         for (const auto& [from, message] : arrivals) {
             reliableChannel.handleMessage(
@@ -116,7 +116,7 @@ std::array<MeshOptions, 2> twoPcs()
 {
     std::array<MeshOptions, 2> pcs;
     for (MeshOptions& pc : pcs) {
-        pc = {std::filesystem::temp_directory_path() / std::to_string(randomId()), PcMembership::create(), {}, {}, 0};
+        pc = {std::filesystem::temp_directory_path() / std::to_string(randomId()), NodeMembership::create(), {}, {}, 0};
         pcs[0].membership.add("PC", pc.membership.ownKey());
     }
     pcs[1].membership.members = pcs[0].membership.members;

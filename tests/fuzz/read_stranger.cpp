@@ -11,7 +11,7 @@
 using namespace gossip;
 using namespace gossip::transport;
 
-static PcMembership leader()
+static NodeMembership leader()
 {
     return {std::string(kKeyBytes, 's'), {{"A", std::string(kKeyBytes, 'a')}, {"PC", std::string(kKeyBytes, 'b')}}};
 }
@@ -44,7 +44,7 @@ static void knock(const std::string& frame)
 {
     static const Invitation fresh(leader().members[0].key, 0.0);
     Invitation invitation = fresh;
-    PcMembership membership = leader();
+    NodeMembership membership = leader();
     const std::optional<ControlFrame> decoded = decodeFrame(frame);
     KeepAlive greeting =
         decoded && std::holds_alternative<KeepAlive>(*decoded) ? std::get<KeepAlive>(*decoded) : KeepAlive();

@@ -7,7 +7,8 @@
 
 namespace gossip::test {
 
-/// Returns the Python interpreter of the virtual environment into which tests/run.sh installs the runtimes and Pillow.
+/// Returns the Python interpreter of the virtual environment into which tests/run.sh --all installs the runtimes and
+/// Pillow.
 inline QString pythonWithOnnxRuntime()
 {
     return QStringLiteral(GOSSIP_SOURCE_DIR "/build/venv/bin/python");
@@ -19,7 +20,8 @@ inline void requireOnnxRuntime()
     if (QProcess::execute(pythonWithOnnxRuntime(),
                           {QStringLiteral("-c"), QStringLiteral("import cv2, onnxruntime, PIL")}) != 0) {
         QVERIFY2(qEnvironmentVariableIsEmpty("CI"), "onnxruntime, OpenCV and Pillow are required in CI");
-        QSKIP("onnxruntime, OpenCV or Pillow is not installed (tests/run.sh installs them): nothing was compared");
+        QSKIP(
+            "onnxruntime, OpenCV or Pillow is not installed (tests/run.sh --all installs them): nothing was compared");
     }
 }
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "engine/core/platform/files.h"
+#include "engine/remote/node/multiplexer.h"
 #include "engine/remote/node/node.h"
-#include "engine/remote/node/switchboard.h"
 #include "engine/remote/session/wire_messages.h"
 
 #include <QTemporaryDir>
@@ -35,7 +35,7 @@ struct Insider {
 
     void poll()
     {
-        for (const remote::Switchboard::Arrival& arrival : board.receive(0.002)) {
+        for (const remote::Multiplexer::Arrival& arrival : board.receive(0.002)) {
             receivedBytes += arrival.message.header + (arrival.message.body ? *arrival.message.body : "");
             const remote::Envelope envelope = *remote::decodeEnvelope(arrival.message.header);
             newest[envelope.payload.index()] = {envelope, arrival.message.body};
@@ -63,7 +63,7 @@ struct Insider {
     }
     [[nodiscard]] std::size_t connected() const { return board.mesh().connectedPeers().size(); }
 
-    remote::Switchboard board;
+    remote::Multiplexer board;
     std::uint64_t run = 0;
     std::string receivedBytes;
     std::map<std::size_t, std::pair<remote::Envelope, remote::MessageBody>> newest;
@@ -86,7 +86,7 @@ struct PcRig {
     }
     Insider& leadAsInsider(const std::string& name)
     {
-        transport::PcMembership membership = transport::PcMembership::create();
+        transport::NodeMembership membership = transport::NodeMembership::create();
         membership.add(name, membership.ownKey());
         Insider& leader = insiders.emplace_back(
             transport::MeshOptions{.folder = insiderFolder(), .membership = membership, .port = 0});
@@ -102,18 +102,18 @@ struct PcRig {
         Node& node = *(nodes[name] = std::move(*Node::join(optionsOf(name), typed.value_or(code), address)));
         until([&node] {
             const NodeStatus status = node.status();
-            return status.needsCode || (status.isConnected && !status.pcs.empty());
+            return status.needsCode || (status.isConnected && !status.nodes.empty());
         });
         return node;
     }
     Insider& joinAsInsider(const std::string& name)
     {
-        Insider& insider =
-            insiders.emplace_back(transport::MeshOptions{insiderFolder(),
-                                                         {transport::PcMembership::create().secret, {}, address, true},
-                                                         *transport::JoinCode::parse(code),
-                                                         name,
-                                                         0});
+        Insider& insider = insiders.emplace_back(
+            transport::MeshOptions{insiderFolder(),
+                                   {transport::NodeMembership::create().secret, {}, address, true},
+                                   *transport::JoinCode::parse(code),
+                                   name,
+                                   0});
         until([&insider] { return insider.connected() > 0; });
         return insider;
     }

@@ -8,8 +8,8 @@
 
 namespace gossip::test {
 
-/// Returns the path of the real DINOv2-small weights, which tests/run.sh downloads, or an empty string if they are
-/// missing. The test should then call QSKIP. In CI, missing weights end the test as a failure.
+/// Returns the path of the real DINOv2-small weights, which tests/run.sh --all downloads, or an empty string if they
+/// are missing. The test should then call QSKIP. In CI, missing weights end the test as a failure.
 inline std::string pretrainedWeights()
 {
     const char* file = GOSSIP_SOURCE_DIR "/build/pretrained/gossiplab/models/dinov2-small.safetensors";

@@ -12,12 +12,12 @@ namespace gossip::test {
 /// Invented answers for a study. The rates are shares of missed defects; all others are found at any threshold.
 struct SampleStudyKind {
     StudyVerdict expected = StudyVerdict::together;
-    double alone = 0.4;
+    double local = 0.4;
     double together = 0.1;
     double unseen = 0.1;          ///< Of a lone model on the kind that it lacks.
     std::uint32_t defects = 100;  ///< Per site, and as many good parts.
     std::size_t sites = 2;
-    bool sharesLoneModels = true;
+    bool sharesLocalModels = true;
     std::optional<int> ownSite = {};
 };
 
@@ -25,8 +25,8 @@ inline constexpr std::array kSampleStudyKinds{SampleStudyKind{},
                                               SampleStudyKind{StudyVerdict::checkData},
                                               SampleStudyKind{StudyVerdict::notUsable, 0.9, 0.5},
                                               SampleStudyKind{StudyVerdict::togetherForUnseenKinds, 0.1, 0.1, 0.7},
-                                              SampleStudyKind{StudyVerdict::alone, 0.1, 0.1},
-                                              SampleStudyKind{StudyVerdict::alone, 0.1, 0.4, 0.9},
+                                              SampleStudyKind{StudyVerdict::local, 0.1, 0.1},
+                                              SampleStudyKind{StudyVerdict::local, 0.1, 0.4, 0.9},
                                               SampleStudyKind{StudyVerdict::open, 0.1, 0.1, 0.1, 10},
                                               SampleStudyKind{StudyVerdict::open, 0.1, 0.1, 0.7, 100, 2, false},
                                               SampleStudyKind{.expected = StudyVerdict::singleSite, .sites = 1}};
@@ -39,15 +39,15 @@ inline ProductionAssumptions samplePrices()
 
 /// \param tamper  May change the tallies before they are summed. The study has no results if they are refused.
 inline Study sampleStudy(
-    const SampleStudyKind& kind = {}, const std::function<void(study::SiteTally&)>& tamper = [](auto&) {})
+    const SampleStudyKind& kind = {}, const std::function<void(study::SiteStatistics&)>& tamper = [](auto&) {})
 {
     Study study;
     study.prices = samplePrices();
     study.data.classes = {"good", "dent", "crack"};
     study.data.goodClass = 0;
-    study.data.sharesLoneModels = kind.sharesLoneModels;
+    study.data.sharesLocalModels = kind.sharesLocalModels;
     study.data.ownSite = kind.ownSite;
-    study.data.doubts.toFix.assign(kind.expected == StudyVerdict::checkData ? 1 : 0, {"Are these images masks?", {}});
+    study.data.warnings.toFix.assign(kind.expected == StudyVerdict::checkData ? 1 : 0, {"Are these images masks?", {}});
     for (std::size_t site = 0; site < kind.sites; ++site) {
         std::vector<std::uint32_t> counts(3, kind.defects);
         counts[2 - site % 2] = 0;
@@ -60,7 +60,7 @@ inline Study sampleStudy(
         }
         return outputs;
     };
-    std::vector<study::SiteTally> tallies;
+    std::vector<study::SiteStatistics> statistics;
     for (std::size_t site = 0; site < kind.sites; ++site) {
         study::SiteOutputs outputs{{},
                                    {},
@@ -68,14 +68,14 @@ inline Study sampleStudy(
                                    {kind.sites, outputsAt(kind.unseen)},
                                    outputsAt(kind.together),
                                    outputsAt(kind.together)};
-        outputs.alone[site] = outputsAt(kind.alone);
+        outputs.local[site] = outputsAt(kind.local);
         for (std::uint32_t i = 0; i < 2 * kind.defects; ++i) {
             outputs.labels.push_back(std::uint16_t(i < kind.defects ? 0 : 1 + site % 2));
             outputs.parts.push_back(i);
         }
-        tamper(tallies.emplace_back(tallySite(study, site, outputs, site)));
+        tamper(statistics.emplace_back(computeSiteStatistics(study, site, outputs, site)));
     }
-    return conclude(study, tallies) ? study : Study();
+    return conclude(study, statistics) ? study : Study();
 }
 
 inline StudyImages sampleStudyImages()

@@ -12,12 +12,12 @@ namespace gossip::test {
 /// Returns the contents of one member of a zip archive, such as an .xlsx file, or an empty string if it is unreadable.
 inline std::string zipMember(const std::string& path, std::string_view name)
 {
-    const auto archive = ZipArchive::open(path, 1000);
+    const auto archive = datasets::ZipArchive::open(path, 1000);
     if (!archive) {
         return {};
     }
-    const std::vector<ZipEntry>& entries = (*archive)->entries();
-    const auto member = std::ranges::find(entries, name, &ZipEntry::name);
+    const std::vector<datasets::ZipEntry>& entries = (*archive)->entries();
+    const auto member = std::ranges::find(entries, name, &datasets::ZipEntry::name);
     if (member == entries.end()) {
         return {};
     }

@@ -16,8 +16,8 @@
 namespace gossip::ui {
 namespace {
 
-/// The event queue is its only owner, so the captures are destroyed on the GUI thread. With invokeMethod(), that
-/// happens on whichever thread is done last.
+/// Carries a callback to the GUI thread. The event queue is its only owner, so the captures are destroyed on the GUI
+/// thread. With invokeMethod(), that happens on whichever thread is done last.
 struct CallbackEvent : QEvent {
     using Callback = OrderedTask<std::function<void()>>;
 
@@ -26,21 +26,39 @@ struct CallbackEvent : QEvent {
     Callback callback;
 };
 
-std::atomic<int> pendingTasks{0};           // Those of start() that have not returned.
-std::vector<std::jthread> orphanedThreads;  // Those of destroyed jobs. Only the GUI thread uses the list.
+/// The number of tasks of start() that have not returned, over all jobs.
+std::atomic<int> pendingTasks{0};
+/// The threads of destroyed jobs. Only the GUI thread uses the list. Removing a thread from it joins that thread.
+std::vector<std::jthread> orphanedThreads;
+
+/// Keeps the thread of a destroyed job, so that its tasks go on and the application can wait for them when it ends.
+void keepOrphanedThread(std::jthread thread)
+{
+    if (orphanedThreads.empty()) {
+        // The tasks may draw with Qt, so they must end before it does.
+        qAddPostRoutine(BackgroundJob::waitForPendingWork);
+    }
+    if (!BackgroundJob::hasPendingWork()) {
+        orphanedThreads.clear();
+    }
+    orphanedThreads.push_back(std::move(thread));
+}
 
 }  // namespace
 
-/// The way from a task to its job, which may be gone.
+/// Passes callbacks from a task to its job. The task shares the mailbox, so it stays valid after the job is destroyed,
+/// and then drops the callbacks.
 struct BackgroundJob::Mailbox {
     void deliver(std::function<void()> callback, bool isCompletion)
     {
-        if (const Lock lock(mutex); job != nullptr) {
-            std::function<void()> receive = [receiver = job, own = std::move(callback), isCompletion] {
-                receiver->receive(own, isCompletion);
-            };
-            QCoreApplication::postEvent(job, new CallbackEvent(OrderedTask(std::move(receive))));
+        const Lock lock(mutex);
+        if (job == nullptr) {
+            return;
         }
+        std::function<void()> receive = [receiver = job, own = std::move(callback), isCompletion] {
+            receiver->receive(own, isCompletion);
+        };
+        QCoreApplication::postEvent(job, new CallbackEvent(OrderedTask(std::move(receive))));
     }
 
     Mutex mutex;
@@ -55,17 +73,12 @@ BackgroundJob::BackgroundJob(QObject* parent) : QObject(parent), m_mailbox(std::
 
 BackgroundJob::~BackgroundJob()
 {
-    if (m_stop.stop_possible()) {
+    const bool hasHadCancelableTask = m_stop.stop_possible();
+    if (hasHadCancelableTask) {
         requestStop();
-        m_thread = {};
+        m_thread = {};  // This joins the thread.
     } else if (m_thread.joinable()) {
-        if (orphanedThreads.empty()) {
-            qAddPostRoutine(waitForPendingWork);  // The tasks may draw with Qt, so they must end before it does.
-        }
-        if (!hasPendingWork()) {
-            orphanedThreads.clear();
-        }
-        orphanedThreads.push_back(std::move(m_thread));
+        keepOrphanedThread(std::move(m_thread));
     }
     const Lock lock(m_mailbox->mutex);
     m_mailbox->job = nullptr;
@@ -74,6 +87,7 @@ BackgroundJob::~BackgroundJob()
 void BackgroundJob::start(const Work& work)
 {
     std::function<void()> task = [mailbox = m_mailbox, own = work]() mutable {
+        // Taking the work out releases its captures before the completion is delivered.
         Completion completion = std::exchange(own, {})();
         mailbox->deliver(std::move(completion), true);
         --pendingTasks;
@@ -82,9 +96,7 @@ void BackgroundJob::start(const Work& work)
     if (!launch(task)) {
         task();  // This blocks the GUI, which is better than losing a file.
     }
-    if (++m_unfinished == 1) {
-        Q_EMIT busyChanged(true);
-    }
+    countStartedTask();
 }
 
 QString BackgroundJob::startCancelable(const CancelableWork& work)
@@ -92,28 +104,38 @@ QString BackgroundJob::startCancelable(const CancelableWork& work)
     requestStop();
     m_stop = {};
     m_replaced = m_unfinished;
-    if (!launch([mailbox = m_mailbox, own = work, stop = m_stop.get_token()]() mutable {
-            Completion completion = std::exchange(own, {})(stop);
-            mailbox->deliver(std::move(completion), true);
-        })) {
+    const bool isLaunched = launch([mailbox = m_mailbox, own = work, stop = m_stop.get_token()]() mutable {
+        Completion completion = std::exchange(own, {})(stop);
+        mailbox->deliver(std::move(completion), true);
+    });
+    if (!isLaunched) {
         return engineText(gossip::threadLimitError());
     }
-    if (++m_unfinished == 1) {
-        Q_EMIT busyChanged(true);
-    }
+    countStartedTask();
     return {};
 }
 
-/// Returns false, after the earlier tasks have ended, if no thread can be created.
+void BackgroundJob::countStartedTask()
+{
+    ++m_unfinished;
+    if (m_unfinished == 1) {
+        Q_EMIT busyChanged(true);
+    }
+}
+
+/// Runs \p task on a new thread, once the earlier tasks have ended. If no thread can be created, it waits for the
+/// earlier tasks and returns false.
 bool BackgroundJob::launch(const std::function<void()>& task)
-try {
-    m_thread = std::jthread([task, earlier = std::move(m_thread)]() mutable {
-        earlier = {};
-        task();
-    });
-    return true;
-} catch (const std::system_error&) {
-    return false;
+{
+    try {
+        m_thread = std::jthread([task, earlier = std::move(m_thread)]() mutable {
+            earlier = {};  // This joins the thread of the task before.
+            task();
+        });
+        return true;
+    } catch (const std::system_error&) {
+        return false;
+    }
 }
 
 void BackgroundJob::post(std::function<void()> callback) const
@@ -145,8 +167,11 @@ void BackgroundJob::receive(const std::function<void()>& callback, bool isComple
 {
     const bool isWanted = m_replaced == 0;
     if (isCompletion) {
-        m_replaced -= isWanted ? 0 : 1;
-        if (--m_unfinished == 0) {
+        if (!isWanted) {
+            --m_replaced;
+        }
+        --m_unfinished;
+        if (m_unfinished == 0) {
             m_thread = {};  // The task has returned and released its captures, so this does not block.
             Q_EMIT busyChanged(false);
         }

@@ -63,6 +63,7 @@ private:
     struct Mailbox;
     void customEvent(QEvent* event) override;
     void receive(const std::function<void()>& callback, bool isCompletion);
+    void countStartedTask();
     bool launch(const std::function<void()>& task);
 
     std::shared_ptr<Mailbox> m_mailbox;

@@ -15,7 +15,6 @@
 #include <QTextDocument>
 
 #include <algorithm>
-#include <map>
 #include <memory>
 #include <utility>
 
@@ -26,6 +25,31 @@ namespace {
 constexpr Px kBlockRowHeight(21);
 constexpr int kMaxRowsOnPage = 9;  // A comparison of three by three values fits without scrolling.
 constexpr int kMaxLinesOnPage = 4;
+
+/// Returns the role by which the style sheet selects a paragraph.
+const char* paragraphRole(report::Paragraph::Kind kind)
+{
+    using Kind = report::Paragraph::Kind;
+    if (kind == Kind::heading || kind == Kind::headline) {
+        return "title";
+    }
+    if (kind == Kind::warning) {
+        return "warning";
+    }
+    if (kind == Kind::alert) {
+        return "alert";
+    }
+    return "muted";
+}
+
+QTableWidgetItem* makeResultCell(const LocalizedText& text, bool isNumber)
+{
+    auto* item = new QTableWidgetItem(engineText(text));
+    item->setToolTip(Qt::convertFromPlainText(item->text()));
+    const Qt::Alignment side = isNumber ? Qt::AlignRight : Qt::AlignLeft;
+    item->setTextAlignment(Qt::AlignVCenter | side);
+    return item;
+}
 
 void fillResultTable(QTableWidget& view, const report::Table& table)
 {
@@ -42,16 +66,10 @@ void fillResultTable(QTableWidget& view, const report::Table& table)
     view.setRowCount(int(table.rows.size()));
     view.setColumnCount(int(table.columns.size()));
     for (std::size_t column = 0; column < table.columns.size(); ++column) {
-        const auto makeItem = [&](const LocalizedText& text) {
-            auto* item = new QTableWidgetItem(engineText(text));
-            item->setToolTip(Qt::convertFromPlainText(item->text()));
-            item->setTextAlignment(Qt::AlignVCenter |
-                                   (table.columns[column].isNumber ? Qt::AlignRight : Qt::AlignLeft));
-            return item;
-        };
-        view.setHorizontalHeaderItem(int(column), makeItem(table.columns[column].title));
+        const bool isNumber = table.columns[column].isNumber;
+        view.setHorizontalHeaderItem(int(column), makeResultCell(table.columns[column].title, isNumber));
         for (std::size_t row = 0; row < table.rows.size(); ++row) {
-            view.setItem(int(row), int(column), makeItem(table.rows[row].cells[column]));
+            view.setItem(int(row), int(column), makeResultCell(table.rows[row].cells[column], isNumber));
         }
     }
     view.horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
@@ -61,8 +79,12 @@ void fillResultTable(QTableWidget& view, const report::Table& table)
 
 BlockView::BlockView(Style style, report::Blocks blocks) : m_style(style), m_column(new QVBoxLayout(this))
 {
-    setRole(this, style == Style::panel ? "panel" : "");
-    m_column->setContentsMargins(style == Style::panel ? QMargins(12, 8, 12, 8) : QMargins());
+    if (style == Style::panel) {
+        setRole(this, "panel");
+        m_column->setContentsMargins(12, 8, 12, 8);
+    } else {
+        m_column->setContentsMargins({});
+    }
     m_column->setSpacing(style == Style::plain ? 10 : 4);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &BlockView::refresh);
     setBlocks(std::move(blocks));
@@ -90,7 +112,10 @@ template <class Widget>
 Widget* BlockView::nextWidget()
 {
     const QLayoutItem* item = m_column->itemAt(m_filled);
-    Widget* widget = item != nullptr ? qobject_cast<Widget*>(item->widget()) : nullptr;
+    Widget* widget = nullptr;
+    if (item != nullptr) {
+        widget = qobject_cast<Widget*>(item->widget());
+    }
     if (widget == nullptr) {
         widget = new Widget(this);
         m_column->insertWidget(m_filled, widget);
@@ -100,30 +125,29 @@ Widget* BlockView::nextWidget()
     return widget;
 }
 
+QLabel* BlockView::nextScrollingLabel()
+{
+    auto* area = nextWidget<QScrollArea>();
+    if (area->widget() == nullptr) {
+        area->setWidget(new QLabel);
+    }
+    area->setWidgetResizable(true);
+    area->setFixedHeight(kMaxLinesOnPage * kBlockRowHeight.rounded());
+    auto* label = static_cast<QLabel*>(area->widget());
+    label->setAutoFillBackground(false);
+    return label;
+}
+
 void BlockView::add(const report::Paragraph& paragraph)
 {
-    using Kind = report::Paragraph::Kind;
-    static const std::map<Kind, const char*> roles{
-        {Kind::heading, "title"}, {Kind::headline, "title"}, {Kind::warning, "warning"}, {Kind::alert, "alert"}};
     QStringList lines;
     for (const LocalizedText& sentence : paragraph.sentences) {
         lines << engineText(sentence);
     }
-    QLabel* label = nullptr;
-    if (m_style == Style::page && lines.size() > kMaxLinesOnPage) {
-        auto* area = nextWidget<QScrollArea>();
-        if (area->widget() == nullptr) {
-            area->setWidget(new QLabel);
-        }
-        area->setWidgetResizable(true);
-        area->setFixedHeight(kMaxLinesOnPage * kBlockRowHeight.rounded());
-        label = static_cast<QLabel*>(area->widget());
-        label->setAutoFillBackground(false);
-    } else {
-        label = nextWidget<QLabel>();
-    }
-    setRole(label, roles.contains(paragraph.kind) ? roles.at(paragraph.kind) : "muted");
-    label->setFont(paragraph.kind == Kind::headline ? uiFont(16, true) : uiFont());
+    const bool scrolls = m_style == Style::page && lines.size() > kMaxLinesOnPage;
+    QLabel* label = scrolls ? nextScrollingLabel() : nextWidget<QLabel>();
+    setRole(label, paragraphRole(paragraph.kind));
+    label->setFont(paragraph.kind == report::Paragraph::Kind::headline ? uiFont(16, true) : uiFont());
     label->setWordWrap(true);
     label->setTextFormat(Qt::PlainText);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -147,9 +171,11 @@ void BlockView::add(const report::MetricGroup& group)
         grid->addWidget(makePlainLabel(engineText(metric.name), "muted"), 0, column);
         grid->addWidget(value, 1, column);
         grid->addWidget(makePlainLabel(engineText(metric.note), "muted"), 2, column);
-        grid->setColumnStretch(column++, 1);
+        grid->setColumnStretch(column, 1);
+        ++column;
     }
-    m_column->insertWidget(m_filled++, cards);
+    m_column->insertWidget(m_filled, cards);
+    ++m_filled;
 }
 
 void BlockView::add(const report::Table& table)

@@ -5,6 +5,7 @@
 
 #include <QFrame>
 
+class QLabel;
 class QVBoxLayout;
 
 namespace gossip::ui {
@@ -30,11 +31,13 @@ private:
     void add(const report::MetricGroup& group);
     void add(const report::Table& table);
     void add(const report::FigureRow& row);
+    /// The other kinds of blocks appear only in printed reports.
     template <class PrintedOnly>
     void add(const PrintedOnly&)
     {}
     template <class Widget>
     Widget* nextWidget();
+    QLabel* nextScrollingLabel();
 
     Style m_style;
     report::Blocks m_blocks;

@@ -66,7 +66,10 @@ QString numberText(std::optional<double> value, int digits)
     }
     // Numbers such as 1000 keep all their digits, which read better than an exponent.
     const double size = std::round(std::abs(*value));
-    const int wholeDigits = size >= 1.0 && size < 1e6 ? int(std::log10(size)) + 1 : 0;
+    int wholeDigits = 0;
+    if (size >= 1.0 && size < 1e6) {
+        wholeDigits = int(std::log10(size)) + 1;
+    }
     return withLocale(formatSignificant(*value, std::max(digits, wholeDigits)));
 }
 
@@ -144,32 +147,41 @@ QString protocolText(const std::string& id)
 QString choiceText(std::string_view path, const std::string& value)
 {
     if (path == "dataset.id") {
-        gossip::DatasetSpec set;
-        set.id = value;
-        return engineText(gossip::datasets::labelOf(set));
+        gossip::DatasetSpec dataset;
+        dataset.id = value;
+        return engineText(gossip::datasets::labelOf(dataset));
     }
     return engineText(gossip::choiceLabel(path, value));
 }
 
 QString classText(const std::string& name, const std::vector<std::string>& classNames)
 {
-    return gossip::datasets::areBuiltInClasses(classNames) ? engineText(name) : QString::fromStdString(name);
+    if (gossip::datasets::areBuiltInClasses(classNames)) {
+        return engineText(name);
+    }
+    return QString::fromStdString(name);
 }
 
 QString scenarioTitle(const gossip::Scenario& scenario)
 {
     const QString title = textInCurrentLanguage(scenario.title);
-    if (title.isEmpty() && scenario.name == gossip::Scenario().name) {
+    if (!title.isEmpty()) {
+        return title;
+    }
+    if (scenario.name == gossip::Scenario().name) {
         return FormatTr::tr("Untitled");
     }
-    return title.isEmpty() ? QString::fromStdString(scenario.name) : title;
+    return QString::fromStdString(scenario.name);
 }
 
 QString titleWithDataNote(const gossip::Scenario& scenario)
 {
     const bool synthetic =
         scenario.workload == gossip::Workload::training && gossip::datasets::isSynthetic(scenario.dataset);
-    return synthetic ? FormatTr::tr("%1 (synthetic data)").arg(scenarioTitle(scenario)) : scenarioTitle(scenario);
+    if (synthetic) {
+        return FormatTr::tr("%1 (synthetic data)").arg(scenarioTitle(scenario));
+    }
+    return scenarioTitle(scenario);
 }
 
 QStringList conditionsOf(const gossip::Scenario& scenario)
@@ -201,9 +213,9 @@ QString workerListText(const gossip::Scenario& scenario, const std::vector<int>&
     return names.join(FormatTr::tr(", "));
 }
 
-QString siteText(const std::string& group)
+QString siteText(const std::string& site)
 {
-    const QString name = QString::fromStdString(group);
+    const QString name = QString::fromStdString(site);
     return name.size() == 1 ? FormatTr::tr("Site %1").arg(name) : name;
 }
 

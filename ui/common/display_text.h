@@ -76,7 +76,7 @@ QStringList conditionsOf(const gossip::Scenario& scenario);
 
 /// Returns the display name of a site. A single-letter name gets a translated prefix; longer names are returned
 /// unchanged.
-QString siteText(const std::string& group);
+QString siteText(const std::string& site);
 
 /// Returns the worker's name, or "the server" for kServerReplica.
 QString workerText(const gossip::Scenario& scenario, int worker);

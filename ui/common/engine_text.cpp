@@ -10,7 +10,10 @@ namespace gossip::ui {
 
 QString engineText(const std::string& text)
 {
-    return text.empty() ? QString() : QCoreApplication::translate("engine", text.c_str());
+    if (text.empty()) {
+        return {};
+    }
+    return QCoreApplication::translate("engine", text.c_str());
 }
 
 QString engineText(const gossip::LocalizedText& message)
@@ -26,7 +29,10 @@ QString engineText(const gossip::Error& error)
 
 LocalizedText literalText(const QString& text)
 {
-    return text.isEmpty() ? LocalizedText() : LocalizedText{"%1", {text.toStdString()}};
+    if (text.isEmpty()) {
+        return {};
+    }
+    return LocalizedText{"%1", {text.toStdString()}};
 }
 
 QString withLocalPercentSigns(const QString& text)

@@ -12,6 +12,7 @@ namespace gossip::ui {
 
 namespace {
 
+/// Translates \p text, and fills its placeholders with \p arguments, which are already translated.
 QString filledFaultText(const char* text, const QStringList& arguments)
 {
     gossip::LocalizedText translated{engineText(text).toStdString(), {}};
@@ -34,9 +35,12 @@ QString faultText(const gossip::Fault& fault, const gossip::Scenario& scenario)
         return filledFaultText(text, {workerText(scenario, fault.from), workerText(scenario, fault.to)});
     }
     const QString names = workerListText(scenario, fault.workers);
+    // A bare number, as in "3 down", would be taken for a count of workers.
     const bool readsAsCount = fault.workers.size() == 1 && names.front().isDigit();
-    return filledFaultText(
-        text, {readsAsCount ? QCoreApplication::translate("gossip::ui::FaultText", "Worker %1").arg(names) : names});
+    if (readsAsCount) {
+        return filledFaultText(text, {QCoreApplication::translate("gossip::ui::FaultText", "Worker %1").arg(names)});
+    }
+    return filledFaultText(text, {names});
 }
 
 }  // namespace gossip::ui

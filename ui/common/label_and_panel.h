@@ -9,12 +9,13 @@
 /// Factories for the basic widgets of a page. Roles are defined by the style sheet, window.css.
 namespace gossip::ui {
 
+/// Creates an empty label that wraps its text.
 inline QLabel* makeRoleLabel(const QString& role, QWidget* parent)
 {
-    auto* made = new QLabel(parent);
-    made->setProperty("role", role);
-    made->setWordWrap(true);
-    return made;
+    auto* label = new QLabel(parent);
+    label->setProperty("role", role);
+    label->setWordWrap(true);
+    return label;
 }
 
 /// Wraps a page in a scroll area, for windows that are too small for it.

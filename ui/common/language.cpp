@@ -39,12 +39,14 @@ void Language::apply()
 {
     const bool japanese = m_choice == QLatin1String("ja") ||
                           (m_choice != QLatin1String("en") && QLocale::system().language() == QLocale::Japanese);
-    QLocale::setDefault(japanese ? QLocale(QLocale::Japanese, QLocale::Japan)
-                                 : QLocale(QLocale::English, QLocale::UnitedStates));
+    if (japanese) {
+        QLocale::setDefault(QLocale(QLocale::Japanese, QLocale::Japan));
+    } else {
+        QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
+    }
     QCoreApplication::removeTranslator(&m_appTranslator);
     QCoreApplication::removeTranslator(&m_qtTranslator);
-    if (m_appTranslator.load(japanese ? QStringLiteral(":/i18n/gossiplab_ja.qm")
-                                      : QStringLiteral(":/i18n/gossiplab_en.qm"))) {
+    if (m_appTranslator.load(QStringLiteral(":/i18n/gossiplab_%1.qm").arg(current()))) {
         QCoreApplication::installTranslator(&m_appTranslator);
     }
     if (japanese &&

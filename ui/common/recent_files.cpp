@@ -15,10 +15,17 @@ constexpr int kMaxRecentFiles = 8;
 
 QString recentFilesSettingsKey(RecentKind kind)
 {
-    return kind == RecentKind::scenarios ? QStringLiteral("recent files")
-           : kind == RecentKind::data    ? QStringLiteral("recent data")
-           : kind == RecentKind::runs    ? QStringLiteral("recent runs")
-                                         : QStringLiteral("recent experiments");
+    switch (kind) {
+    case RecentKind::scenarios:
+        return QStringLiteral("recent files");
+    case RecentKind::data:
+        return QStringLiteral("recent data");
+    case RecentKind::runs:
+        return QStringLiteral("recent runs");
+    case RecentKind::experiments:
+        return QStringLiteral("recent experiments");
+    }
+    return {};
 }
 
 }  // namespace
@@ -43,9 +50,11 @@ QString recentFileLabel(const QString& path)
     if (!name.began.isValid()) {
         return name.subject;
     }
-    return (name.isStudy ? QCoreApplication::translate("gossip::ui::RecentFiles", "Study of %1 (%2)")
-                         : QCoreApplication::translate("gossip::ui::RecentFiles", "%1 (%2)"))
-        .arg(name.subject, name.began.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss")));
+    const QString time = name.began.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
+    if (name.isStudy) {
+        return QCoreApplication::translate("gossip::ui::RecentFiles", "Study of %1 (%2)").arg(name.subject, time);
+    }
+    return QCoreApplication::translate("gossip::ui::RecentFiles", "%1 (%2)").arg(name.subject, time);
 }
 
 }  // namespace gossip::ui

@@ -4,6 +4,7 @@
 #include "engine/core/text/string_utils.h"
 #include "engine/report/export/run_export.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/language.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/role.h"
@@ -19,7 +20,6 @@
 #include <QFormLayout>
 #include <QLabel>
 #include <QLineEdit>
-#include <QLocale>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QSettings>
@@ -74,7 +74,7 @@ ReportDialog::ReportDialog(std::string folder, bool hasImages, QWidget* parent)
     setWindowTitle(tr("Report"));
     m_language->addItem(QStringLiteral("日本語"), QStringLiteral("ja"));
     m_language->addItem(QStringLiteral("English"), QStringLiteral("en"));
-    m_language->setCurrentIndex(QLocale().language() == QLocale::Japanese ? 0 : 1);
+    m_language->setCurrentIndex(m_language->findData(Language::current()));
     m_format->setObjectName(QStringLiteral("reportKind"));
     m_format->addItem(tr("PDF, for printing and sharing"), QStringLiteral("pdf"));
     m_format->addItem(tr("Excel workbook, for further analysis"), QStringLiteral("xlsx"));
@@ -152,7 +152,10 @@ void ReportDialog::layOut()
 gossip::report::StudyReportOptions ReportDialog::studyOptions() const
 {
     const auto textOf = [](const QLineEdit* field) { return field->text().trimmed().toStdString(); };
-    return {textOf(m_title), textOf(m_author), textOf(m_company), m_includeImages->isChecked()};
+    return {.title = textOf(m_title),
+            .author = textOf(m_author),
+            .company = textOf(m_company),
+            .hasImages = m_includeImages->isChecked()};
 }
 
 /// Returns a path among the user's documents at which no file exists yet.
@@ -162,7 +165,8 @@ QString ReportDialog::proposedPath() const
     // This file goes to people who have no use for the prefix and time stamp of the folder.
     const QString subject = parseRunFolderName(QString::fromStdString(m_folder)).subject;
     const QString name = tr("Study-report_%1_%2").arg(subject, QDate::currentDate().toString(Qt::ISODate));
-    const QString stem = (documents.exists() ? documents : QDir::home()).filePath(name);
+    const QDir folder = documents.exists() ? documents : QDir::home();
+    const QString stem = folder.filePath(name);
     const QString ending = QLatin1Char('.') + m_format->currentData().toString();
     QString path = stem + ending;
     for (int copy = 2; QFileInfo::exists(path); ++copy) {
@@ -173,7 +177,8 @@ QString ReportDialog::proposedPath() const
 
 void ReportDialog::refresh()
 {
-    const bool isWorkbook = m_format->currentData().toString() == QLatin1String("xlsx");
+    const QString extension = m_format->currentData().toString();
+    const bool isWorkbook = extension == QLatin1String("xlsx");
     const bool offersImages = m_hasImages && !isWorkbook;
     m_form->setRowVisible(m_includeImages, offersImages);
     m_form->setRowVisible(m_privacyNote, offersImages && m_includeImages->isChecked());
@@ -182,8 +187,8 @@ void ReportDialog::refresh()
     }
     m_destination->setText(QDir::toNativeSeparators(proposedPath()));
     // Once the file is saved, the status names it, and the name of a further copy would only confuse.
-    m_form->setRowVisible(m_destination, lowercaseExtension(m_writtenPath.toStdString()) !=
-                                             m_format->currentData().toString().toStdString());
+    const bool isSaved = lowercaseExtension(m_writtenPath.toStdString()) == extension.toStdString();
+    m_form->setRowVisible(m_destination, !isSaved);
     m_saveButton->setEnabled(!m_job.isBusy());
     m_generateButton->setEnabled(!m_job.isBusy());
     m_openButton->setVisible(!m_writtenPath.isEmpty() && !m_job.isBusy());
@@ -191,10 +196,10 @@ void ReportDialog::refresh()
     m_status->setVisible(!m_status->text().isEmpty());
 }
 
-void ReportDialog::showStatus(const QString& text, bool succeeded)
+void ReportDialog::showStatus(const QString& text, const char* role)
 {
     m_status->setText(text);
-    setRole(m_status, succeeded ? QStringLiteral("muted") : QStringLiteral("error"));
+    setRole(m_status, role);
     refresh();
 }
 
@@ -216,18 +221,31 @@ void ReportDialog::generate(const QString& path)
     m_progressDelay.start();
     m_job.start([this, folder = m_folder, options = studyOptions(), path, language]() -> BackgroundJob::Completion {
         const gossip::Result<void> written = writeStudyFile(folder, options, path, language);
-        return [this, written, path] {
-            m_writtenPath = written ? path : QString();
-            showStatus(written ? tr("Saved the report to %1.").arg(QDir::toNativeSeparators(path))
-                               : engineText(written.error()),
-                       bool(written));
-            if (isHidden()) {
-                written ? deleteLater() : open();
-            } else if (written) {
-                m_openButton->setFocus();
-            }
-        };
+        if (!written) {
+            return [this, failure = written.error()] { showFailure(failure); };
+        }
+        return [this, path] { showSaved(path); };
     });
+}
+
+void ReportDialog::showSaved(const QString& path)
+{
+    m_writtenPath = path;
+    showStatus(tr("Saved the report to %1.").arg(QDir::toNativeSeparators(path)), "muted");
+    if (isHidden()) {
+        deleteLater();
+    } else {
+        m_openButton->setFocus();
+    }
+}
+
+void ReportDialog::showFailure(const Error& failure)
+{
+    m_writtenPath.clear();
+    showStatus(engineText(failure), "error");
+    if (isHidden()) {
+        open();
+    }
 }
 
 }  // namespace gossip::ui

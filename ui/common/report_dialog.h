@@ -38,8 +38,10 @@ private:
     [[nodiscard]] QString proposedPath() const;
     void askForPathAndGenerate();
     void generate(const QString& path);
+    void showSaved(const QString& path);
+    void showFailure(const Error& failure);
     void refresh();
-    void showStatus(const QString& text, bool succeeded);
+    void showStatus(const QString& text, const char* role);
 
     std::string m_folder;
     bool m_hasImages;

@@ -39,12 +39,27 @@ void editUnsavedRuns(const std::function<void(QVariantMap&)>& edit)
     settings.sync();
 }
 
+/// Returns the folders of the runs that have ended, except for the latest kMaxUnsavedRuns, keyed by their end.
+std::multimap<QDateTime, QString> surplusRunsOf(const QVariantMap& runs)
+{
+    std::multimap<QDateTime, QString> byEnd;
+    for (auto run = runs.cbegin(); run != runs.cend(); ++run) {
+        const QDateTime ended = run->toDateTime();
+        if (ended.isValid()) {
+            byEnd.emplace(ended, run.key());
+        }
+    }
+    const int keptCount = std::min(int(byEnd.size()), kMaxUnsavedRuns);
+    byEnd.erase(std::prev(byEnd.end(), keptCount), byEnd.end());
+    return byEnd;
+}
+
 bool hasChangedSince(const QString& folder, const QDateTime& ended)
 {
     constexpr int kSlackS = 2;  // The log is closed just after the summary is written.
-    for (QDirIterator entries(folder, QDir::Files | QDir::Dirs | QDir::Hidden | QDir::NoDotAndDotDot,
-                              QDirIterator::Subdirectories);
-         entries.hasNext();) {
+    QDirIterator entries(folder, QDir::Files | QDir::Dirs | QDir::Hidden | QDir::NoDotAndDotDot,
+                         QDirIterator::Subdirectories);
+    while (entries.hasNext()) {
         const QFileInfo entry = entries.nextFileInfo();
         if (std::max(entry.lastModified(), entry.metadataChangeTime()) > ended.addSecs(kSlackS)) {
             return true;
@@ -84,16 +99,12 @@ void releaseUnsavedRun(const QString& folder)
 {
     std::multimap<QDateTime, QString> surplus;
     editUnsavedRuns([&](QVariantMap& runs) {
-        if (const auto own = runs.find(QFileInfo(folder).canonicalFilePath()); own != runs.end()) {
-            *own = QFileInfo(folder + QLatin1String("/summary.json")).lastModified();
+        const auto released = runs.find(QFileInfo(folder).canonicalFilePath());
+        if (released != runs.end()) {
+            *released = QFileInfo(folder + QLatin1String("/summary.json")).lastModified();
         }
         runs.removeIf([](QVariantMap::iterator run) { return !QFileInfo::exists(run.key()); });
-        for (auto run = runs.cbegin(); run != runs.cend(); ++run) {
-            if (run->toDateTime().isValid()) {
-                surplus.emplace(run->toDateTime(), run.key());
-            }
-        }
-        surplus.erase(std::prev(surplus.end(), std::min(int(surplus.size()), kMaxUnsavedRuns)), surplus.end());
+        surplus = surplusRunsOf(runs);
         for (const auto& [ended, path] : surplus) {
             runs.remove(path);
         }
@@ -112,12 +123,16 @@ void keepRunFolder(const QString& folder)
 
 RunFolderName parseRunFolderName(const QString& path)
 {
-    static const QRegularExpression generated(QStringLiteral(R"(^(study-)?(.+?)(-study)?-(\d{8})T(\d{6})Z(-\d+)?$)"));
+    static const QRegularExpression generated(QStringLiteral(
+        R"(^(?<prefix>study-)?(?<subject>.+?)(?<suffix>-study)?-(?<date>\d{8})T(?<time>\d{6})Z(-\d+)?$)"));
     const QString name = QDir(path).dirName();
     const QRegularExpressionMatch parts = generated.match(name);
-    const QDateTime began(QDate::fromString(parts.captured(4), QStringLiteral("yyyyMMdd")),
-                          QTime::fromString(parts.captured(5), QStringLiteral("HHmmss")), QTimeZone::utc());
-    return {began.isValid() ? parts.captured(2) : name, began, parts.hasCaptured(1) || parts.hasCaptured(3)};
+    const QDate date = QDate::fromString(parts.captured(u"date"), QStringLiteral("yyyyMMdd"));
+    const QTime time = QTime::fromString(parts.captured(u"time"), QStringLiteral("HHmmss"));
+    const QDateTime began(date, time, QTimeZone::utc());
+    return {.subject = began.isValid() ? parts.captured(u"subject") : name,
+            .began = began,
+            .isStudy = parts.hasCaptured(u"prefix") || parts.hasCaptured(u"suffix")};
 }
 
 }  // namespace gossip::ui

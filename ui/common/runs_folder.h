@@ -20,9 +20,9 @@ void setRunsFolder(const QString& folder);
 QString reserveRunFolder(gossip::FolderReservation& reservation, gossip::Scenario scenario,
                          const std::string& prefix = {}, const QString& parent = runsFolder());
 
-/// The Lab's runs count as unsaved until the user exports, opens, moves or changes them, and only the latest few keep
-/// their folders. The program's settings list them, so no other folder is ever deleted. These functions are
-/// thread-safe.
+/// The Lab's runs count as unsaved until the user exports, opens, moves or changes them, and only this many keep their
+/// folders. The program's settings list them, so no other folder is ever deleted. The three functions below, which
+/// change that list, are thread-safe.
 inline constexpr int kMaxUnsavedRuns = 6;
 /// Lists the folder of a new run. It is not deleted while it is in use, nor if the program is killed meanwhile.
 void addUnsavedRun(const QString& folder);

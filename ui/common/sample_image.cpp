@@ -7,6 +7,9 @@ namespace gossip::ui {
 
 namespace {
 
+constexpr double kEnlargedShareOfWindow = 0.85;
+
+/// A button that shows the image, so that a click can close it. Any key closes it too.
 class EnlargedImage : public QPushButton {
 public:
     using QPushButton::QPushButton;
@@ -23,15 +26,16 @@ QImage sampleImage(const gossip::LabeledSamples& split, const gossip::ImageShape
         return {};
     }
     const std::size_t area = std::size_t(shape.height) * std::size_t(shape.width);
-    const std::uint8_t* pixels = split.pixels.data() + number * shape.size();
+    // The channels lie one after the other. A grayscale image uses its only channel for all three colors.
+    const std::size_t channelStride = shape.channels < 3 ? 0 : area;
+    const std::uint8_t* red = split.pixels.data() + number * shape.size();
+    const std::uint8_t* green = red + channelStride;
+    const std::uint8_t* blue = green + channelStride;
     QImage image(shape.width, shape.height, QImage::Format_RGB32);
     for (int y = 0; y < shape.height; ++y) {
         for (int x = 0; x < shape.width; ++x) {
             const std::size_t at = std::size_t(y) * std::size_t(shape.width) + std::size_t(x);
-            const auto channel = [&](int c) {
-                return int(pixels[std::size_t(shape.channels < 3 ? 0 : c) * area + at]);
-            };
-            image.setPixel(x, y, qRgb(channel(0), channel(1), channel(2)));
+            image.setPixel(x, y, qRgb(red[at], green[at], blue[at]));
         }
     }
     return image;
@@ -40,7 +44,8 @@ QImage sampleImage(const gossip::LabeledSamples& split, const gossip::ImageShape
 void showEnlarged(const QImage& image, QWidget* parent)
 {
     const QWidget* window = parent->window();
-    const QImage large = image.scaled(0.85 * window->size(), Qt::KeepAspectRatio, Qt::SmoothTransformation);
+    const QImage large =
+        image.scaled(kEnlargedShareOfWindow * window->size(), Qt::KeepAspectRatio, Qt::SmoothTransformation);
     auto* popup = new EnlargedImage(QPixmap::fromImage(large), {}, parent);
     popup->setWindowFlags(Qt::Popup);
     popup->setAttribute(Qt::WA_DeleteOnClose);

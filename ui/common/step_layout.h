@@ -14,6 +14,7 @@ struct StepLayout {
     QHBoxLayout* footer;
 };
 
+/// Fills the empty widget \p screen with both parts, and returns their layouts.
 inline StepLayout layOutStep(QWidget* screen)
 {
     auto* sheet = new QFrame;

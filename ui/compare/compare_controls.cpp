@@ -66,43 +66,58 @@ CompareControls::CompareControls(CompareForm& form, QWidget* origin, QWidget* pa
     column->setSpacing(14);
     column->addWidget(origin);
 
+    column->addWidget(makeFormField(tr("What to vary"), makeVaryChoice(), QBoxLayout::TopToBottom));
+
+    m_protocols = makeProtocols();
+    m_traffic = makeTraffic();
+    m_settings = {makeSetting(form.settings[0], tr("Setting"), tr("Values")),
+                  makeSetting(form.settings[1], tr("Second setting"), tr("Values of the second setting"))};
+    m_tuning = makeTuning();
+    for (QWidget* group : {m_protocols, m_traffic, m_settings[0], m_settings[1], m_tuning}) {
+        column->addWidget(group);
+    }
+
+    column->addWidget(makeFormField(tr("Number of seeds"), makeSeedCount(), QBoxLayout::LeftToRight));
+    column->addStretch();
+    refresh();
+}
+
+QWidget* CompareControls::makeVaryChoice()
+{
     auto* vary = new QComboBox;
     vary->addItem(tr("Protocol"), int(CompareForm::Vary::protocol));
     vary->addItem(tr("One setting"), int(CompareForm::Vary::oneSetting));
     vary->addItem(tr("Two settings"), int(CompareForm::Vary::twoSettings));
     vary->addItem(tr("Protocol and latency"), int(CompareForm::Vary::protocolAndLatency));
     vary->addItem(tr("Protocol and message loss"), int(CompareForm::Vary::protocolAndLoss));
-    vary->setCurrentIndex(vary->findData(int(form.vary)));
+    vary->setCurrentIndex(vary->findData(int(m_form.vary)));
     connect(vary, &QComboBox::activated, this, [this, vary](int index) {
         m_form.vary = CompareForm::Vary(vary->itemData(index).toInt());
         refresh();
     });
-    column->addWidget(makeFormField(tr("What to vary"), vary, QBoxLayout::TopToBottom));
+    return vary;
+}
 
-    m_protocols = makeProtocols();
-    m_traffic = makeTraffic();
-    m_settings = {makeSetting(form.settings[0], tr("Setting"), tr("Values")),
-                  makeSetting(form.settings[1], tr("Second setting"), tr("Values of the second setting"))};
+QWidget* CompareControls::makeTuning()
+{
     auto* tuning = new QCheckBox(tr("Tune each variant first"));
-    tuning->setChecked(form.tunes);
+    tuning->setChecked(m_form.tunes);
     tuning->setToolTip(
         tr("Searches for each variant's best learning rate and exchange rate with the first seed. This takes longer."));
     connect(tuning, &QCheckBox::toggled, this, [this](bool isChecked) { m_form.tunes = isChecked; });
     connect(tuning, &QCheckBox::toggled, this, &CompareControls::edited);
-    m_tuning = tuning;
-    for (QWidget* group : {m_protocols, m_traffic, m_settings[0], m_settings[1], m_tuning}) {
-        column->addWidget(group);
-    }
+    return tuning;
+}
 
+QWidget* CompareControls::makeSeedCount()
+{
     auto* seeds = new QSpinBox;
     seeds->setRange(1, int(kMaxSeeds));
-    seeds->setValue(form.seeds);
+    seeds->setValue(m_form.seeds);
     seeds->setToolTip(tr("Each variant runs once per seed. A winner needs at least three seeds."));
     connect(seeds, &QSpinBox::valueChanged, this, [this](int count) { m_form.seeds = count; });
     connect(seeds, &QSpinBox::valueChanged, this, &CompareControls::edited);
-    column->addWidget(makeFormField(tr("Number of seeds"), seeds, QBoxLayout::LeftToRight));
-    column->addStretch();
-    refresh();
+    return seeds;
 }
 
 QWidget* CompareControls::makeProtocols()
@@ -134,7 +149,8 @@ QWidget* CompareControls::makeProtocols()
     m_rules->setToolTip(
         tr("Adds earlier versions of your rule, or rules from files. Of a scenario file, only the rule is taken."));
     connect(m_rules->menu(), &QMenu::aboutToShow, this, &CompareControls::fillRules);
-    return makeFormGroup(QBoxLayout::TopToBottom, parts << m_rules << m_more);
+    parts << m_rules << m_more;
+    return makeFormGroup(QBoxLayout::TopToBottom, parts);
 }
 
 void CompareControls::fillRules()
@@ -155,7 +171,11 @@ void CompareControls::addRuleFiles()
 {
     for (const QString& path : QFileDialog::getOpenFileNames(this, tr("Add rules"), {}, tr("Rules (*.lua *.json)"))) {
         const Result<RuleVersion> rule = RuleSession::read(path);
-        rule ? selectRule(*rule, true) : Q_EMIT failed(engineText(rule.error()));
+        if (rule) {
+            selectRule(*rule, true);
+        } else {
+            Q_EMIT failed(engineText(rule.error()));
+        }
     }
 }
 
@@ -232,7 +252,9 @@ void CompareControls::disableUnusedSettings(const Scenario& scenario)
 
 void CompareControls::followLab(const std::vector<std::string>& protocols)
 {
-    if (std::ranges::is_permutation(std::exchange(m_form.labProtocols, protocols), m_form.protocols)) {
+    const bool isSelectionUntouched = std::ranges::is_permutation(m_form.labProtocols, m_form.protocols);
+    m_form.labProtocols = protocols;
+    if (isSelectionUntouched) {
         m_form.protocols = protocols;
     }
     refresh();
@@ -249,10 +271,12 @@ void CompareControls::selectProtocol(const std::string& id, bool isSelected)
 
 void CompareControls::refresh()
 {
+    // The check box or menu item of a protocol has that protocol's id as its object name.
     for (QObject* choice : m_protocols->findChildren<QObject*>()) {
-        if (const std::string id = choice->objectName().toStdString(); findProtocol(id) != nullptr) {
+        const std::string id = choice->objectName().toStdString();
+        if (findProtocol(id) != nullptr) {
             const QSignalBlocker blocker(choice);
-            choice->setProperty("checked", std::ranges::count(m_form.protocols, id) > 0);
+            choice->setProperty("checked", m_form.isSelected(id));
         }
     }
     m_protocols->setVisible(m_form.settingCount() == 0);

@@ -28,6 +28,9 @@ Q_SIGNALS:
     void failed(const QString& message);
 
 private:
+    QWidget* makeVaryChoice();
+    QWidget* makeTuning();
+    QWidget* makeSeedCount();
     QWidget* makeProtocols();
     void fillRules();
     void addRuleFiles();

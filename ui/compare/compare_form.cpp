@@ -60,7 +60,9 @@ Result<void> addVariedProtocols(const CompareForm& form, ComparisonRequest& requ
     }
     request.protocols = form.protocols;
     std::vector<RuleVersion> rules = form.rules;
-    if (std::erase(request.protocols, kRuleId) > 0 && std::ranges::count(rules, form.labRule) == 0) {
+    std::erase(request.protocols, kRuleId);  // The Lab's rule is compared like any other, under its name.
+    const bool isLabRuleListed = std::ranges::find(rules, form.labRule) != rules.end();
+    if (form.isSelected(kRuleId) && !isLabRuleListed) {
         rules.insert(rules.begin(), form.labRule);
     }
     for (const RuleVersion& rule : rules) {
@@ -108,6 +110,32 @@ const std::vector<VariedSetting>& variableSettings()
     return settings;
 }
 
+bool CompareForm::repeatsRace() const
+{
+    const bool hasLabProtocols = std::ranges::is_permutation(protocols, labProtocols) && rules.empty();
+    return vary == Vary::protocol && hasLabProtocols && !hasEqualTraffic && !tunes && seeds > 1;
+}
+
+bool CompareForm::isSelected(const std::string& protocolId) const
+{
+    return std::ranges::find(protocols, protocolId) != protocols.end();
+}
+
+std::size_t CompareForm::settingCount() const
+{
+    switch (vary) {
+    case Vary::oneSetting:
+        return 1;
+    case Vary::twoSettings:
+        return 2;
+    case Vary::protocol:
+    case Vary::protocolAndLatency:
+    case Vary::protocolAndLoss:
+        break;
+    }
+    return 0;
+}
+
 Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const ScenarioDocument& scenario)
 {
     const Scenario& lab = scenario.scenario();
@@ -116,13 +144,17 @@ Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const Scena
     for (int i = 0; i < form.seeds; ++i) {
         request.seeds.push_back(lab.seed + std::uint64_t(i));
     }
-    GOSSIP_TRY(form.settingCount() == 0 ? addVariedProtocols(form, request) : addVariedSettings(form, request));
+    if (form.settingCount() == 0) {
+        GOSSIP_TRY(addVariedProtocols(form, request));
+    } else {
+        GOSSIP_TRY(addVariedSettings(form, request));
+    }
     Settings settings = {"clock=simulated"};
-    if (isTraining && lab.stop.targetAccuracy == 0.0 && request.trafficBudgets.empty() && lab.faults.empty()) {
+    const bool canEndAtTarget = isTraining && request.trafficBudgets.empty() && lab.faults.empty();
+    if (canEndAtTarget && lab.stop.targetAccuracy == 0.0) {
         settings.push_back("stop.target_accuracy=" + fieldValue(lab, "evaluation.goal"));
     }
-    GOSSIP_TRY_ASSIGN(const ScenarioDocument simulated, scenario.with(settings));
-    request.scenario = simulated;
+    GOSSIP_TRY_ASSIGN(request.scenario, scenario.with(settings));
     return request;
 }
 

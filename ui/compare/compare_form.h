@@ -39,15 +39,12 @@ struct CompareForm {
     int seeds = 10;
 
     /// Returns true if the form describes the Lab's race, with several seeds and nothing else.
-    [[nodiscard]] bool repeatsRace() const
-    {
-        return vary == Vary::protocol && std::ranges::is_permutation(protocols, labProtocols) && rules.empty() &&
-               !hasEqualTraffic && !tunes && seeds > 1;
-    }
+    [[nodiscard]] bool repeatsRace() const;
+    [[nodiscard]] bool isSelected(const std::string& protocolId) const;
     /// Returns true if a rule is among the protocols. Its traffic cannot be predicted, and so cannot be matched.
-    [[nodiscard]] bool hasRule() const { return !rules.empty() || std::ranges::count(protocols, kRuleId) > 0; }
+    [[nodiscard]] bool hasRule() const { return !rules.empty() || isSelected(kRuleId); }
     /// Returns how many of `settings` are varied.
-    [[nodiscard]] std::size_t settingCount() const { return vary <= Vary::twoSettings ? std::size_t(vary) : 0; }
+    [[nodiscard]] std::size_t settingCount() const;
 };
 
 /// Returns the comparison that \p form describes, of \p scenario on the simulated clock. Its runs end at the

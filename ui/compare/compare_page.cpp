@@ -32,6 +32,12 @@ constexpr Px kCompareSidebarWidth(250);
 constexpr Px kCompareProgressWidth(180);
 constexpr int kCompareProgressSteps = 1000;
 
+/// A synchronous protocol is compared with gossip, and any other with all-reduce.
+std::string defaultRivalOf(const std::string& protocolId)
+{
+    return findProtocol(protocolId)->barrier ? "gosgd" : "allreduce";
+}
+
 }  // namespace
 
 ComparePage::ComparePage(CompareSession& session, const LabSession& lab, QWidget* parent)
@@ -105,12 +111,14 @@ void ComparePage::start()
         Q_EMIT m_session.failed(engineText(document.error()));
         return;
     }
-    if (CompareForm& form = m_session.form(); std::ranges::count(form.protocols, kRuleId) > 0) {
+    CompareForm& form = m_session.form();
+    if (form.isSelected(kRuleId)) {
         // The Lab writes the rule into its document only while it uses it.
         const bool isInDocument = document->scenario().protocol.id == kRuleId || setup.rival == kRuleId;
-        form.labRule = m_lab.rules().versionOf(isInDocument ? ruleOf(*document) : m_lab.rules().text());
+        const std::string text = isInDocument ? ruleOf(*document) : m_lab.rules().text();
+        form.labRule = m_lab.rules().versionOf(text);
     }
-    m_session.start(*document, m_lab.experiment());
+    m_session.start(*document, m_lab.settings().experiment());
 }
 
 void ComparePage::exportResult()
@@ -130,8 +138,8 @@ void ComparePage::exportResult()
 
 QString ComparePage::activityText() const
 {
-    const ComparisonProgress& progress = m_session.experiment().progress();
-    switch (m_session.experiment().phase()) {
+    const ComparisonProgress& progress = m_session.comparison().progress();
+    switch (m_session.comparison().phase()) {
     case ComparisonController::Phase::idle:
         return m_session.isExporting() ? tr("Saving…") : QString();
     case ComparisonController::Phase::preparing:
@@ -141,27 +149,30 @@ QString ComparePage::activityText() const
     case ComparisonController::Phase::running:
         break;
     }
+    if (!progress.secondsLeft) {
+        return {};
+    }
     // Whole minutes keep the text from fluctuating with the estimate.
-    return !progress.secondsLeft          ? QString()
-           : *progress.secondsLeft < 60.0 ? tr("Less than a minute left")
-                                          : tr("About %1 min left").arg(std::lround(*progress.secondsLeft / 60.0));
+    if (*progress.secondsLeft < 60.0) {
+        return tr("Less than a minute left");
+    }
+    return tr("About %1 min left").arg(std::lround(*progress.secondsLeft / 60.0));
 }
 
 void ComparePage::showEvent(QShowEvent*)
 {
-    showOrigin();  // The run in progress may have got further faults.
+    showOrigin();  // The run in progress may have received further faults.
 }
 
 void ComparePage::showOrigin()
 {
     const LabSession::Setup setup = m_lab.shownSetup();
-    const Scenario& settings = setup.document ? setup.document->scenario() : m_lab.settings();
+    const Scenario& settings = setup.document ? setup.document->scenario() : m_lab.settings().scenario();
     const QString origin = setup.run ? RunTexts::name(*setup.run) : protocolText(settings.protocol.id);
     m_origin->setText(tr("From the Lab: %1, %2").arg(scenarioTitle(settings), origin));
     m_controls->disableUnusedSettings(settings);
-    // Without a rival, a protocol that waits meets gossip, and any other meets the standard method.
-    const std::string standard = findProtocol(settings.protocol.id)->barrier ? "gosgd" : "allreduce";
-    m_controls->followLab({settings.protocol.id, setup.rival.empty() ? standard : setup.rival});
+    const std::string rival = setup.rival.empty() ? defaultRivalOf(settings.protocol.id) : setup.rival;
+    m_controls->followLab({settings.protocol.id, rival});
     m_origin->setToolTip(tr("Comparisons repeat the Lab's selected run with its faults and slider changes, or use the "
                             "settings that you have changed since. They run in simulated time."));
 }
@@ -170,12 +181,13 @@ void ComparePage::showOrigin()
 void ComparePage::showResult(const ComparisonResult& result)
 {
     const Scenario& scenario = result.plan.firstScenario;
-    const Scenario& experiment = m_lab.experiment().scenario();
+    const Scenario& experiment = m_lab.settings().experiment().scenario();
     QStringList conditions = {titleWithDataNote(scenario)};
     if (result.plan.protocols.size() == 1) {
         conditions << protocolText(scenario.protocol.id);
     }
-    if (const Scenario& common = result.plan.scenario.scenario(); common.name == experiment.name) {
+    const Scenario& common = result.plan.scenario.scenario();
+    if (common.name == experiment.name) {
         std::vector<std::string> namedElsewhere = result.plan.keys;
         namedElsewhere.insert(namedElsewhere.end(),
                               {"clock", "stop.seconds", "stop.steps", "stop.epochs", "stop.target_accuracy"});
@@ -194,20 +206,25 @@ void ComparePage::showResult(const ComparisonResult& result)
 
 void ComparePage::refresh()
 {
-    const ComparisonController& experiment = m_session.experiment();
+    const ComparisonController& comparison = m_session.comparison();
     const bool isActive = m_session.isActive();
-    const bool isRunning = experiment.phase() == ComparisonController::Phase::running;
+    const bool isRunning = comparison.phase() == ComparisonController::Phase::running;
     m_sidebar->setFixedWidth(kCompareSidebarWidth.rounded());
     const CompareForm& form = m_session.form();
     m_start->setText(form.repeatsRace() ? tr("Repeat this race with %1 seeds").arg(form.seeds) : tr("Start"));
     m_start->setEnabled(!isActive);
-    m_stop->setEnabled(isActive && experiment.phase() != ComparisonController::Phase::stopping);
+    m_stop->setEnabled(isActive && comparison.phase() != ComparisonController::Phase::stopping);
     m_export->setEnabled(m_session.canExport());
     m_activity->setText(activityText());
     m_progress->setFixedWidth(kCompareProgressWidth.rounded());
     m_progress->setVisible(isActive || m_session.isExporting());
-    m_progress->setMaximum(isRunning ? kCompareProgressSteps : 0);  // Without a maximum, the bar shows only activity.
-    m_progress->setValue(isRunning ? int(experiment.progress().fraction * kCompareProgressSteps) : 0);
+    if (isRunning) {
+        m_progress->setMaximum(kCompareProgressSteps);
+        m_progress->setValue(int(comparison.progress().fraction * kCompareProgressSteps));
+    } else {
+        m_progress->setMaximum(0);  // Without a maximum, the bar shows only activity.
+        m_progress->setValue(0);
+    }
 
     if (m_session.result() && m_session.result() != m_shown) {
         showResult(*m_session.result());

@@ -49,13 +49,15 @@ Result<void> writeComparisonFile(const ComparisonResult& result, const std::stri
 CompareSession::CompareSession(DatasetLoader& loader, QObject* parent)
     : QObject(parent),
       m_loader(loader),
-      m_experiment(loader)
+      m_comparison(loader)
 {
-    connect(&m_experiment, &ComparisonController::phaseChanged, this, &CompareSession::onPhaseChanged);
-    connect(&m_experiment, &ComparisonController::failed, this, &CompareSession::failed);
-    connect(&m_experiment, &ComparisonController::updated, this, [this] {
-        const std::size_t ended = m_experiment.rows().size();
-        if (std::exchange(m_endedRuns, ended) != ended && !m_runningFolder.isEmpty()) {
+    connect(&m_comparison, &ComparisonController::phaseChanged, this, &CompareSession::onPhaseChanged);
+    connect(&m_comparison, &ComparisonController::failed, this, &CompareSession::failed);
+    connect(&m_comparison, &ComparisonController::updated, this, [this] {
+        const std::size_t ended = m_comparison.rows().size();
+        const bool hasNewResults = ended != m_endedRuns;
+        m_endedRuns = ended;
+        if (hasNewResults && !m_runningFolder.isEmpty()) {
             read(m_runningFolder);
         }
         Q_EMIT changed();
@@ -71,10 +73,12 @@ void CompareSession::start(const ScenarioDocument& scenario, const ScenarioDocum
         return;
     }
     request->original = original;
-    m_experiment.planAndStart([wanted = *request, &loader = m_loader](const std::function<bool(double)>& progress) {
-        return planComparison(wanted, [&](const Scenario& variant) {
-            return variant.workload == Workload::training ? loader.load(variant, progress)
-                                                          : Result<DatasetPtr>(nullptr);
+    m_comparison.planAndStart([wanted = *request, &loader = m_loader](const std::function<bool(double)>& progress) {
+        return planComparison(wanted, [&](const Scenario& variant) -> Result<DatasetPtr> {
+            if (variant.workload != Workload::training) {
+                return DatasetPtr();
+            }
+            return loader.load(variant, progress);
         });
     });
 }
@@ -91,8 +95,8 @@ void CompareSession::open(const QString& folder)
 void CompareSession::onPhaseChanged()
 {
     // The earlier result stays until the runs begin, so that a mistake in the form does not remove it.
-    if (m_experiment.phase() == ComparisonController::Phase::running) {
-        m_runningFolder = m_experiment.folder();
+    if (m_comparison.phase() == ComparisonController::Phase::running) {
+        m_runningFolder = m_comparison.folder();
         m_result.reset();
         read(m_runningFolder);
     } else if (!isActive() && !m_runningFolder.isEmpty()) {
@@ -101,7 +105,7 @@ void CompareSession::onPhaseChanged()
     Q_EMIT changed();
 }
 
-/// Reads run one at a time, and only the latest of the requests that arrive meanwhile is answered.
+/// Only one folder is read at a time. Of the requests that arrive meanwhile, only the latest is answered.
 void CompareSession::read(const QString& folder)
 {
     if (m_reading.isBusy()) {

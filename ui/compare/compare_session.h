@@ -29,9 +29,9 @@ public:
     void start(const ScenarioDocument& scenario, const ScenarioDocument& original);
     /// Shows the comparison in \p folder. Fails while another one runs.
     void open(const QString& folder);
-    void stop() { m_experiment.stop(); }  ///< The runs that have ended are kept and shown.
-    [[nodiscard]] bool isActive() const { return m_experiment.isActive(); }
-    [[nodiscard]] const ComparisonController& experiment() const { return m_experiment; }
+    void stop() { m_comparison.stop(); }  ///< The runs that have ended are kept and shown.
+    [[nodiscard]] bool isActive() const { return m_comparison.isActive(); }
+    [[nodiscard]] const ComparisonController& comparison() const { return m_comparison; }
 
     /// Returns the comparison as far as it has run, or null if there is none.
     [[nodiscard]] const std::shared_ptr<const ComparisonResult>& result() const { return m_result; }
@@ -55,7 +55,7 @@ private:
 
     DatasetLoader& m_loader;
     CompareForm m_form;
-    ComparisonController m_experiment;
+    ComparisonController m_comparison;
     std::shared_ptr<const ComparisonResult> m_result;
     QString m_resultFolder;
     QString m_runningFolder;  ///< Empty unless runs are being executed.

@@ -2,9 +2,12 @@
 #pragma once
 
 #include "engine/compare/comparison.h"
+#include "engine/run/folder/summary_writer.h"
+#include "ui/common/background_job.h"
 
 #include <QObject>
 #include <QString>
+#include <QTimer>
 
 #include <functional>
 #include <memory>
@@ -14,46 +17,59 @@ namespace gossip::ui {
 
 class DatasetLoader;
 
-/// Starts, polls and stops an experiment for the GUI, or loads one from a folder. Each page has its own.
+/// Plans, starts, polls and stops a comparison for the GUI.
 ///
 /// Threading: lives on the GUI thread. Planning and loading run on a background thread.
-/// Ownership: the destructor stops the experiment, which can be continued later, and joins all threads.
+/// Ownership: the destructor stops the comparison, which can be continued later, and joins all threads.
 class ComparisonController : public QObject {
     Q_OBJECT
 public:
     enum class Phase { idle, preparing, running, stopping };
     Q_ENUM(Phase)
 
-    /// \param data  Must outlive this object.
-    explicit ComparisonController(DatasetLoader& data, QObject* parent = nullptr);
+    /// \param loader  Must outlive this object.
+    explicit ComparisonController(DatasetLoader& loader, QObject* parent = nullptr);
     ~ComparisonController() override;
 
-    [[nodiscard]] Phase phase() const;
+    [[nodiscard]] Phase phase() const { return m_phase; }
     [[nodiscard]] bool isActive() const { return phase() != Phase::idle; }
-    /// Returns the plan of the current or last experiment, or null before the first.
-    [[nodiscard]] const std::shared_ptr<const gossip::ComparisonPlan>& plan() const;
-    [[nodiscard]] const std::vector<gossip::TrialResult>& rows() const;  ///< The results of the runs that have ended.
-    [[nodiscard]] const gossip::ComparisonProgress& progress() const;
-    [[nodiscard]] const QString& folder() const;
+    /// Returns the results of the runs that have ended.
+    [[nodiscard]] const std::vector<TrialResult>& rows() const { return m_rows; }
+    [[nodiscard]] const ComparisonProgress& progress() const { return m_progress; }
+    [[nodiscard]] const QString& folder() const { return m_folder; }
 
     /// Makes a plan on a background thread. It reports the fraction done, and gives up when that call returns false.
-    using Planner = std::function<gossip::Result<gossip::ComparisonPlan>(const std::function<bool(double)>& progress)>;
+    using Planner = std::function<Result<ComparisonPlan>(const std::function<bool(double)>& progress)>;
     /// Makes a plan and starts it in a new folder under runsFolder(). Does nothing while isActive().
     void planAndStart(const Planner& planner);
 
 public Q_SLOTS:
-    void open(const QString& folder);  ///< Loads and displays the experiment in a folder.
     void stop();
 
 Q_SIGNALS:
     void phaseChanged(gossip::ui::ComparisonController::Phase phase);
-    /// Emitted several times a second while the experiment runs, at its end, and when a folder has been opened.
+    /// Emitted several times a second while the comparison runs, and at its end.
     void updated();
     void failed(const QString& message);
 
 private:
-    struct Impl;
-    std::unique_ptr<Impl> m_impl;
+    void prepare(const BackgroundJob::CancelableWork& work);
+    void onPlanned(const Result<ComparisonPlan>& plan);
+    void onStarted(Result<std::unique_ptr<Comparison>> started);
+    void failPreparation(const Error& problem);
+    void poll();
+    void finish();
+    void setPhase(Phase next);
+
+    DatasetLoader& m_loader;
+    Phase m_phase = Phase::idle;
+    std::vector<TrialResult> m_rows;
+    ComparisonProgress m_progress;
+    QString m_folder;
+    FolderReservation m_reservation;
+    QTimer m_pollTimer;
+    std::unique_ptr<Comparison> m_comparison;  ///< Null unless its runs are being executed.
+    BackgroundJob m_preparation;  // Declared last, so that its task ends before the other members are destroyed.
 };
 
 }  // namespace gossip::ui

@@ -28,6 +28,49 @@ namespace {
 
 constexpr Px kMaxSourceNameWidth(320);
 
+/// Returns the number of sites, if there are several, and the number of samples.
+/// \param samplesText  A translated text such as "%1 images".
+QStringList sourceCountTexts(std::size_t sites, qulonglong samples, const QString& samplesText)
+{
+    QStringList texts;
+    if (sites > 1) {
+        texts << DataPage::tr("%1 sites").arg(sites);
+    }
+    texts << samplesText.arg(QLocale().toString(samples));
+    return texts;
+}
+
+QStringList importCountTexts(const datasets::ImportReport& report)
+{
+    qulonglong samples = 0;
+    for (const datasets::ClassReport& each : report.classes) {
+        samples += each.total();
+    }
+    const bool isTable = report.layout.kind == datasets::SourceKind::table;
+    const QString samplesText = isTable ? DataPage::tr("%1 rows") : DataPage::tr("%1 images");
+    return sourceCountTexts(report.sites.size(), samples, samplesText);
+}
+
+QString studySamplesText(const Study& study)
+{
+    if (study.data.isTable) {
+        return DataPage::tr("%1 rows");
+    }
+    if (study.data.sites.front().views > 1) {
+        return DataPage::tr("%1 parts");
+    }
+    return DataPage::tr("%1 images");
+}
+
+QStringList studyCountTexts(const Study& study)
+{
+    qulonglong samples = 0;
+    for (const SiteCounts& site : study.data.sites) {
+        samples = std::accumulate(site.testSamples.begin(), site.testSamples.end(), samples);
+    }
+    return sourceCountTexts(study.data.sites.size(), samples, studySamplesText(study));
+}
+
 }  // namespace
 
 DataPage::DataPage(DataSession& session, QWidget* parent)
@@ -43,6 +86,7 @@ DataPage::DataPage(DataSession& session, QWidget* parent)
       m_model(new ModelScreen(session.study(), session.modelChoice(), m_screens))
 {
     setRole(this, "sheet");
+    // The screens and their buttons are in the order of DataSession::Step.
     m_screens->addWidget(m_check);
     m_screens->addWidget(m_study);
     m_screens->addWidget(m_review);
@@ -56,8 +100,7 @@ DataPage::DataPage(DataSession& session, QWidget* parent)
     refresh();
 
     connect(m_check, &ImportPage::failed, this, &DataPage::failed);
-    connect(&m_check->footer(), &ImportFooter::studyRequested, this,
-            [this] { m_session.isAsked() ? m_session.setStep(DataSession::Step::consent) : m_session.startStudy(); });
+    connect(&m_check->footer(), &ImportFooter::studyRequested, this, &DataPage::startStudyOrAskConsent);
     connect(m_study, &StudyScreen::trainingRequested, this,
             [this] { Q_EMIT trainingRequested(m_session.study().study()->scenario); });
     connect(m_review, &ReviewScreen::exported, this, &DataPage::exported);
@@ -107,21 +150,36 @@ QList<QPushButton*> DataPage::exportButtons() const
     return {m_study->reportButton(), m_model->exportButton()};
 }
 
+void DataPage::startStudyOrAskConsent()
+{
+    if (m_session.isAsked()) {
+        m_session.setStep(DataSession::Step::consent);
+    } else {
+        m_session.startStudy();
+    }
+}
+
+void DataPage::refreshStepButtons()
+{
+    m_steps->button(int(m_session.step()))->setChecked(true);
+    for (QAbstractButton* button : m_steps->buttons()) {
+        const auto step = DataSession::Step(m_steps->id(button));
+        const bool lacksData = step < m_session.firstStep();
+        const bool isReached = step <= m_session.lastStep() || step == DataSession::Step::consent;
+        button->setEnabled(!lacksData && isReached);
+        button->setToolTip(lacksData ? tr("A study is reopened without its data. Open them with “Other data…”.")
+                                     : QString());
+        button->setFont(uiFont(13, button->isChecked()));
+    }
+    QAbstractButton* consent = m_steps->button(int(DataSession::Step::consent));
+    consent->setVisible(m_session.isAsked() || consent->isChecked());
+}
+
 void DataPage::refresh()
 {
     const bool isStudying = m_session.study().isActive();
     const bool hasSource = !sourcePath().isEmpty();
-    m_steps->button(int(m_session.step()))->setChecked(true);
-    for (QAbstractButton* step : m_steps->buttons()) {
-        const auto named = DataSession::Step(m_steps->id(step));
-        const bool lacksData = named < m_session.firstStep();
-        step->setEnabled(!lacksData && (named <= m_session.lastStep() || named == DataSession::Step::consent));
-        step->setToolTip(lacksData ? tr("A study is reopened without its data. Open them with “Other data…”.")
-                                   : QString());
-        step->setFont(uiFont(13, step->isChecked()));
-    }
-    QAbstractButton* consent = m_steps->button(int(DataSession::Step::consent));
-    consent->setVisible(m_session.isAsked() || consent->isChecked());
+    refreshStepButtons();
     m_check->footer().setLeadsToConsent(m_session.isAsked());
     m_screens->setCurrentIndex(int(m_session.step()));
     m_check->setEnabled(!isStudying);
@@ -132,7 +190,7 @@ void DataPage::refresh()
     m_source->setToolTip(QDir::toNativeSeparators(sourcePath()).toHtmlEscaped());
 }
 
-/// A study that was opened from its folder names its data itself.
+/// Returns the path of the data being checked. A reopened study has none, so the path is taken from its scenario.
 QString DataPage::sourcePath() const
 {
     const std::optional<Study>& study = m_session.study().study();
@@ -143,38 +201,22 @@ QString DataPage::sourcePath() const
     return QString::fromStdString(dataset.path.empty() ? dataset.id : dataset.path);
 }
 
+/// Returns the name of the data with their numbers of sites and samples.
 QString DataPage::sourceText() const
 {
     const ImportSession& import = m_session.importSession();
     const std::optional<Study>& study = m_session.study().study();
     // The result of a study on several PCs, or with corrections, is about other samples than step 1.
     const bool showsStudy = study && m_session.showsStudy();
-    const bool isOfPcs = showsStudy && study->data.isOnSeveralPcs();
-    const bool isCorrected = showsStudy && study->data.doubts.corrections != CorrectionCounts();
+    const bool isOnSeveralPcs = showsStudy && study->data.isOnSeveralNodes();
+    const bool isCorrected = showsStudy && study->data.warnings.corrections != CorrectionCounts();
     const QString name = QFileInfo(QDir::cleanPath(sourcePath())).fileName();
     QStringList parts(fontMetrics().elidedText(name, Qt::ElideMiddle, kMaxSourceNameWidth.rounded()));
-    const auto addCounts = [&parts](std::size_t sites, qulonglong samples, const QString& unit) {
-        if (sites > 1) {
-            parts << tr("%1 sites").arg(sites);
-        }
-        parts << unit.arg(QLocale().toString(samples));
-    };
-    qulonglong used = 0;
-    if (!isOfPcs && !isCorrected && import.found() && import.failure().isEmpty()) {
-        const datasets::ImportReport& report = import.found()->report;
-        for (const datasets::ClassReport& each : report.classes) {
-            used += each.total();
-        }
-        addCounts(report.sites.size(), used,
-                  report.layout.kind == datasets::SourceKind::table ? tr("%1 rows") : tr("%1 images"));
+    const bool hasImport = import.found() && import.failure().isEmpty();
+    if (hasImport && !isOnSeveralPcs && !isCorrected) {
+        parts << importCountTexts(import.found()->report);
     } else if (study) {
-        for (const SiteCounts& site : study->data.sites) {
-            used = std::accumulate(site.testSamples.begin(), site.testSamples.end(), used);
-        }
-        addCounts(study->data.sites.size(), used,
-                  study->data.isTable                   ? tr("%1 rows")
-                  : study->data.sites.front().views > 1 ? tr("%1 parts")
-                                                        : tr("%1 images"));
+        parts << studyCountTexts(*study);
     }
     return parts.join(tr(" · "));
 }

@@ -38,6 +38,8 @@ Q_SIGNALS:
 
 private:
     QLayout* makeStepRow();
+    void startStudyOrAskConsent();
+    void refreshStepButtons();
     void refresh();
     [[nodiscard]] QString sourcePath() const;
     [[nodiscard]] QString sourceText() const;

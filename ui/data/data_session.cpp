@@ -11,40 +11,45 @@
 #include <QFileInfo>
 
 #include <algorithm>
-#include <utility>
 
 namespace gossip::ui {
 
-DataSession::DataSession(DatasetLoader& loader, PcSession& pcs)
+DataSession::DataSession(DatasetLoader& loader, NodeSession& pcs)
     : m_pcs(pcs),
       m_import(kDefaultBackbone),
       m_study(loader, pcs)
 {
     connect(&m_import, &ImportSession::edited, &m_study, &StudySession::close);
     connect(&m_import, &ImportSession::changed, this, &DataSession::fitOfferAndData);
-    connect(&pcs, &PcSession::changed, this, &DataSession::followPcs);
-    connect(&pcs, &PcSession::nodeChanged, this, [this] {
-        m_confirmedPcs.clear();
-        m_offer = Error();
-        m_step = m_step == Step::consent ? Step::check : m_step;
-        Q_EMIT stepChanged();
-    });
+    connect(&pcs, &NodeSession::changed, this, &DataSession::followPcs);
+    connect(&pcs, &NodeSession::nodeChanged, this, &DataSession::forgetOffer);
 }
 
 DataSession::Step DataSession::step() const
 {
-    // The consent outlasts a withdrawn request. Otherwise a click meant for it would start a study on this PC alone.
-    return m_step == Step::consent ? m_step : std::clamp(m_step, firstStep(), lastStep());
+    // The consent screen stays when the leader withdraws its request. Otherwise a click that was meant for that
+    // screen would start a study on this PC alone.
+    if (m_step == Step::consent) {
+        return m_step;
+    }
+    return std::clamp(m_step, firstStep(), lastStep());
 }
 
 DataSession::Step DataSession::firstStep() const
 {
-    return m_study.study() && m_import.isEmpty() ? Step::result : Step::check;
+    const bool isReopened = m_study.study() && m_import.isEmpty();
+    return isReopened ? Step::result : Step::check;
 }
 
 DataSession::Step DataSession::lastStep() const
 {
-    return m_study.isEmpty() ? Step::check : m_study.models().empty() ? Step::result : Step::exporting;
+    if (m_study.isEmpty()) {
+        return Step::check;
+    }
+    if (m_study.models().empty()) {
+        return Step::result;
+    }
+    return Step::exporting;
 }
 
 void DataSession::setStep(Step next)
@@ -72,10 +77,10 @@ bool DataSession::openData(const QString& path, const QStringList& folders)
 bool DataSession::openStudy(const QString& folder)
 {
     const bool isShown = !m_study.folder().isEmpty() && QFileInfo(folder) == QFileInfo(m_study.folder());
-    if (!isShown && m_study.isActive()) {
-        return false;
-    }
     if (!isShown) {
+        if (m_study.isActive()) {
+            return false;
+        }
         m_import.close();
         m_study.open(folder);
     }
@@ -101,49 +106,109 @@ void DataSession::repeatInMoreDetail()
     m_study.repeat(*inMoreDetail(*m_study.study()));
 }
 
+void DataSession::forgetOffer()
+{
+    m_confirmedPcs.clear();
+    m_offer = Error();
+    if (m_step == Step::consent) {
+        m_step = Step::check;
+    }
+    Q_EMIT stepChanged();
+}
+
 void DataSession::followPcs()
 {
-    const NodeStatus& status = m_pcs.status();
-    if (status.isLeader) {
-        // A leader that was closed during a study shows it again, since the other PCs wait for it.
-        if (std::exchange(m_seenApproval, status.approvedFolder) != status.approvedFolder && m_study.isEmpty() &&
-            m_import.isEmpty() && isStudyFolder(status.approvedFolder)) {
-            openStudy(QString::fromStdString(status.approvedFolder));
-            Q_EMIT calledByOtherPcs();
-        }
+    if (m_pcs.status().isLeader) {
+        reopenApprovedStudy();
         return;
     }
-    const bool isOpen = status.offer && status.approvedFolder.empty() && !m_study.isActiveOnPcs();
-    if (isOpen ? !m_offer || *m_offer != *status.offer : bool(m_offer)) {
-        m_offer = isOpen ? Result<StudyOffer>(*status.offer) : Error();
-        Q_EMIT stepChanged();
-    }
-    if (isOpen && std::exchange(m_shownOffer, m_offer->id) != m_offer->id) {
-        setStep(Step::consent);
-        Q_EMIT calledByOtherPcs();
-    }
-    if ((!m_study.isActive() || m_study.isActiveOnPcs()) &&
-        std::exchange(m_seenApproval, status.approvedFolder) != status.approvedFolder) {
+    followOfferOfLeader();
+    const bool runsLocalStudy = m_study.isActive() && !m_study.isActiveOnPcs();
+    if (!runsLocalStudy && noteApproval()) {
         resumeOnPcs();
     }
 }
 
-/// The leader's offer follows its data, and a member's data follow the offer.
+/// Remembers the folder of the approved study, and returns true if it has changed.
+bool DataSession::noteApproval()
+{
+    const std::string& folder = m_pcs.status().approvedFolder;
+    const bool hasChanged = folder != m_seenApproval;
+    m_seenApproval = folder;
+    return hasChanged;
+}
+
+/// A leader that was closed during a study shows it again, since the other PCs wait for it.
+void DataSession::reopenApprovedStudy()
+{
+    if (!noteApproval()) {
+        return;
+    }
+    const std::string& folder = m_pcs.status().approvedFolder;
+    if (m_study.isEmpty() && m_import.isEmpty() && isStudyFolder(folder)) {
+        openStudy(QString::fromStdString(folder));
+        Q_EMIT calledByOtherPcs();
+    }
+}
+
+/// On a member, keeps the offer that awaits an answer, and shows the consent screen when a new one arrives.
+void DataSession::followOfferOfLeader()
+{
+    const NodeStatus& status = m_pcs.status();
+    const bool awaitsAnswer = status.offer && status.approvedFolder.empty() && !m_study.isActiveOnPcs();
+    if (!awaitsAnswer) {
+        if (m_offer) {
+            m_offer = Error();
+            Q_EMIT stepChanged();
+        }
+        return;
+    }
+    if (!m_offer || *m_offer != *status.offer) {
+        m_offer = *status.offer;
+        Q_EMIT stepChanged();
+    }
+    if (m_offer->id != m_shownOffer) {
+        m_shownOffer = m_offer->id;
+        setStep(Step::consent);
+        Q_EMIT calledByOtherPcs();
+    }
+}
+
+/// Keeps the offer and the checked data consistent. The leader makes its offer from its data, and a member switches to
+/// the backbone that the offer needs.
 void DataSession::fitOfferAndData()
 {
     if (!m_confirmedPcs.empty()) {
-        const Result<StudyRecipe> recipe = m_import.isReady() ? recipeOf(m_import.scenario()) : Error();
-        m_offer = recipe ? m_pcs.node()->makeOffer(m_confirmedPcs, *recipe, m_import.falseAlarmRate()) : recipe.error();
-    } else if (step() == Step::consent && m_offer && m_offer->needsBackbone() && m_import.isReady() &&
-               !m_study.isActive() && m_import.requested().model.backbone.empty() &&
-               !datasets::decideModel(m_import.found()->report, kDefaultBackbone).backbone.empty()) {
+        m_offer = makeOffer();
+    } else if (shouldSwitchToBackbone()) {
         m_import.setBackbone(kDefaultBackbone);
     }
 }
 
+/// The error is empty while the data are not ready.
+Result<StudyOffer> DataSession::makeOffer()
+{
+    if (!m_import.isReady()) {
+        return Error();
+    }
+    GOSSIP_TRY_ASSIGN(const StudyRecipe recipe, recipeOf(m_import.scenario()));
+    return m_pcs.node()->makeOffer(m_confirmedPcs, recipe, m_import.falseAlarmRate());
+}
+
+/// Returns true if the offer that is shown needs a backbone, which the checked data can use but do not use yet.
+bool DataSession::shouldSwitchToBackbone() const
+{
+    const bool isBackboneAskedFor = step() == Step::consent && m_offer && m_offer->needsBackbone();
+    const bool canChangeData = m_import.isReady() && !m_study.isActive();
+    if (!isBackboneAskedFor || !canChangeData || !m_import.requested().model.backbone.empty()) {
+        return false;
+    }
+    return !decideModel(m_import.found()->report, kDefaultBackbone).backbone.empty();
+}
+
 bool DataSession::lacksBackbone() const
 {
-    return m_offer && m_offer->needsBackbone() && !datasets::isBackboneInstalled(kDefaultBackbone);
+    return m_offer && m_offer->needsBackbone() && !isBackboneInstalled(kDefaultBackbone);
 }
 
 void DataSession::askOtherPcs()
@@ -153,9 +218,10 @@ void DataSession::askOtherPcs()
     Q_EMIT calledByOtherPcs();
 }
 
-void DataSession::takePart(bool sharesLoneModel)
+void DataSession::takePart(bool sharesLocalModel)
 {
-    const Consent consent{*std::exchange(m_offer, Error()), sharesLoneModel};
+    const Consent consent{*m_offer, sharesLocalModel};
+    m_offer = Error();
     m_confirmedPcs.clear();
     addRecentFile(RecentKind::data, m_import.path());
     m_study.start(m_import.scenario(), consent.offer.falseAlarmRate, consent);
@@ -164,7 +230,9 @@ void DataSession::takePart(bool sharesLoneModel)
 
 void DataSession::decline()
 {
-    if (std::exchange(m_confirmedPcs, {}).empty() && m_offer) {
+    const bool isOwnOffer = !m_confirmedPcs.empty();
+    m_confirmedPcs.clear();
+    if (m_offer && !isOwnOffer) {
         m_pcs.node()->decline();
     }
     m_offer = Error();
@@ -186,8 +254,11 @@ void DataSession::resumeOnPcs()
 
 bool DataSession::canRepeatWithNetwork() const
 {
-    return m_study.hasResults() && !m_study.isActive() && !m_study.study()->data.isOnSeveralPcs() &&
-           m_study.study()->data.isTable && m_study.study()->isLinear();
+    if (!m_study.hasResults() || m_study.isActive()) {
+        return false;
+    }
+    const Study& finished = *m_study.study();
+    return !finished.data.isOnSeveralNodes() && finished.data.isTable && finished.isLinear();
 }
 
 void DataSession::repeatWithNetwork()

@@ -20,9 +20,9 @@ public:
     enum class Step { check, result, review, exporting, consent };  ///< The last is reached only if isAsked().
 
     /// Both arguments must outlive the session.
-    DataSession(DatasetLoader& loader, PcSession& pcs);
+    DataSession(DatasetLoader& loader, NodeSession& pcs);
 
-    [[nodiscard]] PcSession& pcs() { return m_pcs; }
+    [[nodiscard]] NodeSession& pcs() { return m_pcs; }
     [[nodiscard]] ImportSession& importSession() { return m_import; }
     [[nodiscard]] StudySession& study() { return m_study; }
     [[nodiscard]] const StudySession& study() const { return m_study; }
@@ -41,7 +41,7 @@ public:
     void startStudy();  ///< The checked data must be ready, and no study may be active.
     /// Returns true if the study of a table has used the proposed linear model.
     [[nodiscard]] bool canRepeatWithNetwork() const;
-    void repeatWithNetwork();
+    void repeatWithNetwork();      ///< Repeats that study with a multilayer perceptron.
     void repeatInMoreDetail();     ///< inMoreDetail() must offer it.
     void repeatWithCorrections();  ///< The study's review must have some. It works without the checked data.
 
@@ -51,27 +51,33 @@ public:
     [[nodiscard]] const Result<StudyOffer>& offer() const { return m_offer; }
     [[nodiscard]] bool lacksBackbone() const;  ///< True if the offer needs a pretrained model that is not installed.
     void askOtherPcs();                        ///< Confirms the connected PCs, and asks for the leader's own consent.
-    void takePart(bool sharesLoneModel);       ///< There must be an offer, and the conditions of startStudy() apply.
-    void decline();
-    void resumeOnPcs();  ///< Resumes NodeStatus::approvedFolder, unless a study is active.
+    void takePart(bool sharesLocalModel);      ///< There must be an offer, and the conditions of startStudy() apply.
+    void decline();                            ///< A member refuses the offer; the leader gives up its own.
+    void resumeOnPcs();                        ///< Resumes NodeStatus::approvedFolder, unless a study is active.
 
 Q_SIGNALS:
     void stepChanged();       ///< Is also emitted when isAsked() or offer() change.
     void calledByOtherPcs();  ///< The page now shows a consent or a resumed study, which the user should see.
 
 private:
+    void forgetOffer();
     void followPcs();
+    bool noteApproval();
+    void reopenApprovedStudy();
+    void followOfferOfLeader();
     void fitOfferAndData();
+    Result<StudyOffer> makeOffer();
+    [[nodiscard]] bool shouldSwitchToBackbone() const;
 
-    PcSession& m_pcs;
+    NodeSession& m_pcs;
     ImportSession m_import;
     StudySession m_study;
     ModelChoice m_model{m_study};
     Step m_step = Step::check;
     Result<StudyOffer> m_offer = Error();
-    std::vector<std::string> m_confirmedPcs;  ///< On the leader, until it has consented.
-    std::uint64_t m_shownOffer = 0;           ///< A member's user is called only once for each offer.
-    std::string m_seenApproval;               ///< A study that fails is not resumed again and again.
+    std::vector<std::string> m_confirmedPcs;  ///< The PCs that the leader will ask, until its own user has consented.
+    std::uint64_t m_shownOffer = 0;           ///< The ID of the latest offer shown, so that each is shown only once.
+    std::string m_seenApproval;  ///< The latest approved folder, so that a failed study is not resumed forever.
 };
 
 }  // namespace gossip::ui

@@ -3,7 +3,7 @@
 
 #include "datasets/import/corrections.h"
 #include "engine/run/folder/run_files.h"
-#include "engine/study/judged_samples.h"
+#include "engine/study/predicted_samples.h"
 #include "engine/study/study_folder.h"
 #include "ui/common/recent_files.h"
 #include "ui/common/runs_folder.h"
@@ -18,7 +18,8 @@ namespace gossip::ui {
 
 namespace {
 
-/// Returns the folders that have \p file by the time at which it was written, with the latest first.
+/// Returns the study folders that contain \p file, keyed by the time at which it was written, with the latest first.
+/// \param file  The name of the file, after a slash.
 std::multimap<QDateTime, QString, std::greater<>> studyFoldersWith(const char* file)
 {
     QStringList folders = recentFiles(RecentKind::experiments);
@@ -43,7 +44,10 @@ std::optional<Study> completeStudyOf(const QString& path, const QString& folder)
         return std::nullopt;
     }
     const Result<Study> study = readStudy(folder.toStdString());
-    return study && study->isComplete() ? std::optional(*study) : std::nullopt;
+    if (!study || !study->isComplete()) {
+        return std::nullopt;
+    }
+    return *study;
 }
 
 }  // namespace

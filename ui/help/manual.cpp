@@ -44,13 +44,13 @@ QString chapterTitle(const char* chapter)
     return heading.match(chapterSource(chapter)).captured(1);
 }
 
+/// Replaces each placeholder of the form <!--kind argument--> by its table.
 QString withGeneratedTables(const QString& source)
 {
     static const QRegularExpression placeholder(QStringLiteral("<!--(\\w+) ([^>]*)-->"));
     QString html;
     qsizetype end = 0;
-    for (auto found = placeholder.globalMatch(source); found.hasNext();) {
-        const QRegularExpressionMatch table = found.next();
+    for (const QRegularExpressionMatch& table : placeholder.globalMatch(source)) {
         html += source.mid(end, table.capturedStart() - end) + manualTable(table.captured(1), table.captured(2));
         end = table.capturedEnd();
     }
@@ -102,7 +102,10 @@ bool writeManual(Language& language, const QString& folder)
     bool isWritten = true;
     for (const QString& code : {QStringLiteral("en"), QStringLiteral("ja")}) {
         language.setChoice(code);
-        isWritten = isWritten && writeChapters(QDir(QDir(folder).filePath(code)));
+        if (!writeChapters(QDir(QDir(folder).filePath(code)))) {
+            isWritten = false;
+            break;
+        }
     }
     language.setChoice(before);
     return isWritten;

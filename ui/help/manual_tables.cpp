@@ -18,6 +18,7 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <vector>
 
 namespace gossip::ui {
 
@@ -25,10 +26,13 @@ namespace {
 
 using Type = gossip::FieldInfo::Type;
 
+constexpr auto kEmptyScenarioJson = "{\"schema_version\": 1}";
+
 struct ManualTablesTr {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::ManualTablesTr)
 };
 
+/// Returns the translated help of the entry \p id of a catalog, or an empty string if there is no such entry.
 template <class Infos>
 QString helpIn(const Infos& infos, const std::string& id)
 {
@@ -39,31 +43,49 @@ QString helpIn(const Infos& infos, const std::string& id)
 /// Returns the help text of a topology, model or dataset choice, or an empty string for other keys.
 QString choiceHelpText(const std::string& path, const std::string& choice)
 {
-    return path == "topology.id"  ? helpIn(gossip::topologies(), choice)
-           : path == "model.id"   ? helpIn(gossip::models(), choice)
-           : path == "dataset.id" ? helpIn(gossip::datasets::catalog(), choice)
-                                  : QString();
+    if (path == "topology.id") {
+        return helpIn(gossip::topologies(), choice);
+    }
+    if (path == "model.id") {
+        return helpIn(gossip::models(), choice);
+    }
+    if (path == "dataset.id") {
+        return helpIn(gossip::datasets::catalog(), choice);
+    }
+    return {};
+}
+
+/// Returns a list item with the value as it is written in a file, its name in the window if that differs, and its help.
+QString choiceHtml(const std::string& path, const std::string& choice)
+{
+    const QString value = QString::fromStdString(choice.empty() ? "\"\"" : choice).toHtmlEscaped();
+    QString html = QStringLiteral("<code>%1</code>").arg(value);
+    const QString name = choiceText(path, choice).toHtmlEscaped();
+    if (!name.isEmpty() && name != value) {
+        html += QStringLiteral(" – ");
+        if (path == "protocol.id") {
+            html += QStringLiteral("<a href=\"protocols.html#%1\">%2</a>").arg(value, name);
+        } else {
+            html += name;
+        }
+    }
+    const QString help = choiceHelpText(path, choice).toHtmlEscaped();
+    if (!help.isEmpty()) {
+        html += QStringLiteral("<br>") + help;
+    }
+    return QStringLiteral("<li>%1</li>").arg(html);
 }
 
 QString choicesHtml(const gossip::FieldInfo& info)
 {
-    QString html;
-    for (const std::string& choice : info.choices) {
-        const QString word = QString::fromStdString(choice.empty() ? "\"\"" : choice).toHtmlEscaped();
-        QString name = choiceText(info.path, choice).toHtmlEscaped();
-        if (name == word) {
-            name.clear();
-        }
-        if (!name.isEmpty()) {
-            name = QStringLiteral(" – ") + (info.path == "protocol.id"
-                                                ? QStringLiteral("<a href=\"protocols.html#%1\">%2</a>").arg(word, name)
-                                                : name);
-        }
-        const QString help = choiceHelpText(info.path, choice).toHtmlEscaped();
-        html += QStringLiteral("<li><code>%1</code>%2%3</li>")
-                    .arg(word, name, help.isEmpty() ? QString() : QStringLiteral("<br>") + help);
+    if (info.choices.empty()) {
+        return {};
     }
-    return html.isEmpty() ? html : QStringLiteral("<ul>%1</ul>").arg(html);
+    QString items;
+    for (const std::string& choice : info.choices) {
+        items += choiceHtml(info.path, choice);
+    }
+    return QStringLiteral("<ul>%1</ul>").arg(items);
 }
 
 /// Returns the field's key in the scenario file, its allowed range and its default value.
@@ -73,14 +95,16 @@ QString detailsHtml(const FieldInfo& info, const gossip::Scenario& scenario)
     if (!info.isList() && (info.type == Type::number || info.type == Type::integer)) {
         details << FieldEditor::rangeText(info).toHtmlEscaped();
     }
-    if (const std::string value = fieldValue(scenario, info.path); !info.isList() && value != "\"\"") {
-        details
-            << ManualTablesTr::tr("default: %1").arg(engineText(gossip::valueLabel(info.path, value)).toHtmlEscaped());
+    const std::string value = fieldValue(scenario, info.path);
+    if (!info.isList() && value != "\"\"") {
+        const QString label = engineText(gossip::valueLabel(info.path, value)).toHtmlEscaped();
+        details << ManualTablesTr::tr("default: %1").arg(label);
     }
     return details.join(QStringLiteral(" · "));
 }
 
-/// \param heading The heading's tag name, such as "h3".
+/// Returns the description of one setting, under a heading with the anchor \p id.
+/// \param heading  The heading's tag name, such as "h3".
 QString entryHtml(const FieldInfo& field, const gossip::Scenario& scenario, const QString& heading, const QString& id)
 {
     return QStringLiteral("<%1 id=\"%2\">%3</%1>\n<p>%4</p>\n%5<p class=\"details\">%6</p>\n")
@@ -88,28 +112,38 @@ QString entryHtml(const FieldInfo& field, const gossip::Scenario& scenario, cons
              choicesHtml(field), detailsHtml(field, scenario));
 }
 
+/// Returns true if \p path is one of the keys in \p prefixes, or lies below one.
+bool isKeyUnder(const QString& path, const QStringList& prefixes)
+{
+    return std::ranges::any_of(prefixes, [&path](const QString& prefix) {
+        return path == prefix || path.startsWith(prefix + QLatin1Char('.'));
+    });
+}
+
+/// Returns the default scenario, followed by one for each topology, because each topology has keys of its own.
+std::vector<Scenario> scenariosOfAllTopologies()
+{
+    const Scenario defaults = *gossip::parseScenario(kEmptyScenarioJson);
+    std::vector<Scenario> scenarios{defaults};
+    for (const TopologyInfo& topology : topologies()) {
+        scenarios.push_back(defaults);
+        scenarios.back().topology.id = topology.id;
+    }
+    return scenarios;
+}
+
 QString settingsHtml(const QStringList& prefixes)
 {
-    const gossip::Scenario defaults = *gossip::parseScenario("{\"schema_version\": 1}");
     QString html;
     QStringList described;
-    const auto describeFieldsOf = [&](const Scenario& scenario) {
+    for (const Scenario& scenario : scenariosOfAllTopologies()) {
         for (const FieldInfo& field : formFields(scenario)) {
             const QString path = QString::fromStdString(field.path);
-            const auto covers = [&path](const QString& prefix) {
-                return path == prefix || path.startsWith(prefix + QLatin1Char('.'));
-            };
-            if (std::ranges::any_of(prefixes, covers) && !described.contains(path)) {
+            if (isKeyUnder(path, prefixes) && !described.contains(path)) {
                 described << path;
                 html += entryHtml(field, scenario, QStringLiteral("h3"), path);
             }
         }
-    };
-    describeFieldsOf(defaults);
-    for (const TopologyInfo& topology : topologies()) {
-        Scenario other = defaults;
-        other.topology.id = topology.id;
-        describeFieldsOf(other);
     }
     return html;
 }
@@ -123,9 +157,12 @@ QString protocolHtml(const QString& id)
     }
     QString source = QString::fromStdString(info->source).toHtmlEscaped();
     source.replace(paper, QStringLiteral("<a href=\"https://arxiv.org/abs/\\1\">arXiv \\1</a>"));
+    QString sourceNote;
+    if (!source.isEmpty()) {
+        sourceNote = QStringLiteral(" · ") + ManualTablesTr::tr("Source: %1").arg(source);
+    }
     return QStringLiteral("<h3 id=\"%1\">%2</h3>\n<p>%3</p>\n<p class=\"details\"><code>%1</code>%4</p>\n")
-        .arg(id, engineText(info->label).toHtmlEscaped(), engineText(info->help).toHtmlEscaped(),
-             source.isEmpty() ? source : QStringLiteral(" · ") + ManualTablesTr::tr("Source: %1").arg(source));
+        .arg(id, engineText(info->label).toHtmlEscaped(), engineText(info->help).toHtmlEscaped(), sourceNote);
 }
 
 /// Returns the ID of the first protocol that has \p parameter with the same meaning.
@@ -145,13 +182,11 @@ QString firstProtocolWith(const ParameterInfo& parameter)
 /// A parameter that several protocols share is explained only once, and the other protocols link to it.
 QString parametersHtml(const QString& id)
 {
-    const auto scenario = gossip::parseScenario("{\"schema_version\": 1}", {"protocol.id=" + id.toStdString()});
+    const auto scenario = gossip::parseScenario(kEmptyScenarioJson, {"protocol.id=" + id.toStdString()});
     const auto fields = formFields(*scenario);
     QString html;
     for (const gossip::ParameterInfo& parameter : gossip::findProtocol(scenario->protocol.id)->parameters) {
-        const auto field = std::find_if(fields.begin(), fields.end(), [&parameter](const FieldInfo& each) {
-            return each.path == "protocol." + parameter.key;
-        });
+        const auto field = std::ranges::find(fields, "protocol." + parameter.key, &FieldInfo::path);
         const QString suffix = QString::fromStdString("." + parameter.key);
         const QString first = firstProtocolWith(parameter);
         if (first == id) {
@@ -186,11 +221,19 @@ QString ruleHtml(const QString& id)
 
 QString manualTable(const QString& kind, const QString& argument)
 {
-    return kind == QLatin1String("settings")     ? settingsHtml(argument.split(QLatin1Char(' ')))
-           : kind == QLatin1String("protocol")   ? protocolHtml(argument)
-           : kind == QLatin1String("parameters") ? parametersHtml(argument)
-           : kind == QLatin1String("rule")       ? ruleHtml(argument)
-                                                 : QString();
+    if (kind == QLatin1String("settings")) {
+        return settingsHtml(argument.split(QLatin1Char(' ')));
+    }
+    if (kind == QLatin1String("protocol")) {
+        return protocolHtml(argument);
+    }
+    if (kind == QLatin1String("parameters")) {
+        return parametersHtml(argument);
+    }
+    if (kind == QLatin1String("rule")) {
+        return ruleHtml(argument);
+    }
+    return {};
 }
 
 }  // namespace gossip::ui

@@ -5,7 +5,7 @@
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
-#include "ui/common/cluster/pc_session.h"
+#include "ui/common/cluster/node_session.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/theme/role.h"
@@ -31,17 +31,31 @@ namespace {
 
 constexpr int kMaxLabWorkers = 1000;
 
+// The scenario keys that have a slider.
+constexpr auto kTauSliderKey = "protocol.tau";
+constexpr auto kProbabilitySliderKey = "protocol.probability";
+constexpr auto kLossSliderKey = "network.loss";
+constexpr auto kLatencySliderKey = "network.latency_ms";
+constexpr auto kBandwidthSliderKey = "network.bandwidth_mbps";
+
 std::string jsonString(const QString& text)
 {
     return '"' + text.toStdString() + '"';
 }
 
-QFrame* makeRule()
+QFrame* makeSeparatorLine()
 {
-    auto* rule = new QFrame;
-    setRole(rule, "rule");
-    rule->setFixedHeight(1);
-    return rule;
+    auto* line = new QFrame;
+    setRole(line, "rule");
+    line->setFixedHeight(1);
+    return line;
+}
+
+/// Returns true if \p run changes the values of the sliders by itself, as a replay or a schedule of faults does.
+bool changesItsOwnSettings(const LabRun& run)
+{
+    const auto setsAllWorkers = [](const Fault& fault) { return isSetting(fault) && fault.workers.empty(); };
+    return run.isReplay || std::ranges::any_of(run.scenario.faults, setsAllWorkers);
 }
 
 }  // namespace
@@ -101,25 +115,11 @@ void LabControls::addChoices()
         m_example->addItem(scenarioTitle(example.scenario()), QString::fromStdString(example.scenario().name));
         m_example->setItemData(m_example->count() - 1, scenarioDescription(example.scenario()), Qt::ToolTipRole);
     }
-    connect(m_example, &QComboBox::activated, this, [this](int index) {
-        const ScenarioDocument& example = m_examples[std::size_t(index)];
-        // Choosing the current example again restores its settings, and keeps the runs.
-        example.json() == m_lab.experiment().json()
-            ? m_lab.restore({example, example, m_lab.snapshot().runs, exampleRival(example)})
-            : m_lab.load(example);
-    });
+    connect(m_example, &QComboBox::activated, this, &LabControls::chooseExample);
     addRow(LabControl::example, tr("Example"), m_example, Qt::Vertical);
 
     fillProtocols(m_protocol);
-    connect(m_protocol, &QComboBox::activated, this, [this] {
-        const std::string earlier = m_lab.settings().protocol.id;
-        const bool isRace = !m_lab.rivalProtocol().empty();
-        set("protocol.id", jsonString(m_protocol->currentData().toString()));
-        if (isRace && earlier != kRuleId && m_lab.settings().protocol.id == kRuleId) {
-            m_lab.setRivalProtocol(
-                earlier);  // A new rule has to show what it gains over the protocol that it replaces.
-        }
-    });
+    connect(m_protocol, &QComboBox::activated, this, &LabControls::chooseProtocol);
     addRow(LabControl::protocol, tr("Protocol"), m_protocol, Qt::Vertical);
 
     m_rival->addItem(tr("None"), QString());
@@ -127,7 +127,7 @@ void LabControls::addChoices()
     m_rival->setToolTip(tr("Runs a second protocol with the same data, sliders and faults. A race uses the simulated "
                            "clock, so that neither can take the processor from the other."));
     connect(m_rival, &QComboBox::activated, this,
-            [this] { m_lab.setRivalProtocol(m_rival->currentData().toString().toStdString()); });
+            [this] { m_lab.settings().setRivalProtocol(m_rival->currentData().toString().toStdString()); });
     addRow(LabControl::rival, tr("Race against"), m_rival, Qt::Vertical);
 
     m_workers->setKeyboardTracking(false);
@@ -144,6 +144,31 @@ void LabControls::addChoices()
     connect(m_clock, &QComboBox::activated, this,
             [this] { set("clock", jsonString(m_clock->currentData().toString())); });
     addRow(LabControl::clock, tr("Clock"), m_clock, Qt::Vertical);
+}
+
+void LabControls::chooseExample(int index)
+{
+    const ScenarioDocument& example = m_examples[std::size_t(index)];
+    if (example.json() != m_lab.settings().experiment().json()) {
+        m_lab.load(example);
+        return;
+    }
+    // Choosing the current example again restores its settings, and keeps the runs.
+    m_lab.restore({.settings = {.experiment = example, .document = example, .rival = exampleRival(example)},
+                   .runs = m_lab.history().endedRuns()});
+}
+
+void LabControls::chooseProtocol()
+{
+    LabSettings& settings = m_lab.settings();
+    const std::string earlier = settings.scenario().protocol.id;
+    const bool wasRace = isRace();
+    set("protocol.id", jsonString(m_protocol->currentData().toString()));
+    const bool hasSwitchedToRule = earlier != kRuleId && settings.scenario().protocol.id == kRuleId;
+    if (wasRace && hasSwitchedToRule) {
+        // A new rule has to show what it gains over the protocol that it replaces.
+        settings.setRivalProtocol(earlier);
+    }
 }
 
 void LabControls::fillProtocols(QComboBox* box)
@@ -173,7 +198,7 @@ QWidget* LabControls::addHeading(const QString& text)
     auto* box = new QVBoxLayout(heading);
     box->setContentsMargins(0, 5, 0, 0);
     box->setSpacing(9);
-    box->addWidget(makeRule());
+    box->addWidget(makeSeparatorLine());
     box->addWidget(title);
     m_column->addWidget(heading);
     return heading;
@@ -192,22 +217,22 @@ ValueSlider* LabControls::addSlider(const QString& name, const std::string& key,
 
 void LabControls::addSliders()
 {
-    // Workers that count rounds together cannot agree on another length of a round while they run.
-    addSlider(tr("Steps between rounds"), "protocol.tau", {1, 2, 3, 5, 10, 20, 50, 100, 200, 500},
+    // This slider stands above the heading, because workers that count rounds together cannot agree on another length
+    // of a round while they run.
+    addSlider(tr("Steps between rounds"), kTauSliderKey, {1, 2, 3, 5, 10, 20, 50, 100, 200, 500},
               [](double steps) { return fixedText(steps, 0); });
     m_sliderHeading = addHeading(tr("Change while it runs"));
     std::vector<double> probabilities = {0.0, 0.005};
     for (int percent = 1; percent <= 100; ++percent) {
         probabilities.push_back(percent / 100.0);
     }
-    addSlider(tr("Gossip probability"), "protocol.probability", probabilities, compactPercentText);
+    addSlider(tr("Gossip probability"), kProbabilitySliderKey, probabilities, compactPercentText);
     m_rows[LabControl::loss] =
-        addSlider(tr("Message loss"), "network.loss",
+        addSlider(tr("Message loss"), kLossSliderKey,
                   {0.0, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 1.0}, compactPercentText);
-    m_rows[LabControl::latency] =
-        addSlider(tr("Latency"), "network.latency_ms", {0, 1, 5, 10, 15, 20, 30, 50, 100, 200, 500, 1000, 2000},
-                  RunTexts::latency);
-    m_rows[LabControl::bandwidth] = addSlider(tr("Bandwidth"), "network.bandwidth_mbps",
+    m_rows[LabControl::latency] = addSlider(
+        tr("Latency"), kLatencySliderKey, {0, 1, 5, 10, 15, 20, 30, 50, 100, 200, 500, 1000, 2000}, RunTexts::latency);
+    m_rows[LabControl::bandwidth] = addSlider(tr("Bandwidth"), kBandwidthSliderKey,
                                               {0.1, 0.3, 1, 3, 10, 30, 100, 300, 1000, 0}, RunTexts::bandwidth);
 }
 
@@ -218,15 +243,9 @@ void LabControls::addFaultButtons()
     buttons->setToolTip(tr("These buttons act on a run in progress. To choose the worker, click it on the map."));
     auto* grid = new QGridLayout(buttons);
     grid->setContentsMargins({});
-    for (const auto& [kind, text] :
-         {std::pair(LabFault::crash, tr("Crash")), std::pair(LabFault::slowDown, tr("Slow down")),
-          std::pair(LabFault::disconnect, tr("Disconnect"))}) {
-        auto* button = new QPushButton(text);
-        connect(button, &QPushButton::clicked, this,
-                [this, fault = kind] { injectFault(m_lab.control(), fault, targetsOf(fault)); });
-        grid->addWidget(button, int(kind) / 2, int(kind) % 2);
-        m_faultButtons[kind] = button;
-    }
+    grid->addWidget(makeFaultButton(LabFault::crash, tr("Crash")), 0, 0);
+    grid->addWidget(makeFaultButton(LabFault::slowDown, tr("Slow down")), 0, 1);
+    grid->addWidget(makeFaultButton(LabFault::disconnect, tr("Disconnect")), 1, 0);
     m_restore = new QPushButton(tr("Restore all"));
     connect(m_restore, &QPushButton::clicked, this, [this] { restoreAll(m_lab.control()); });
     grid->addWidget(m_restore, 1, 1);
@@ -234,18 +253,34 @@ void LabControls::addFaultButtons()
     m_rows[LabControl::faults] = buttons;
 }
 
+QPushButton* LabControls::makeFaultButton(LabFault fault, const QString& text)
+{
+    auto* button = new QPushButton(text);
+    connect(button, &QPushButton::clicked, this,
+            [this, fault] { injectFault(m_lab.control(), fault, targetsOf(fault)); });
+    m_faultButtons[fault] = button;
+    return button;
+}
+
 std::vector<int> LabControls::targetsOf(LabFault fault) const
 {
     const LabRunPtr run = m_lab.runInProgress();
-    if (!run || (m_faultTarget && isAffected(run->latest().status, fault, *m_faultTarget))) {
+    if (!run) {
         return {};
     }
-    return m_faultTarget ? std::vector{*m_faultTarget} : defaultTargets(run->scenario, run->latest().status, fault);
+    const RunStatus& status = run->latest().status;
+    if (!m_faultTarget) {
+        return defaultTargets(run->scenario, status, fault);
+    }
+    if (isAffected(status, fault, *m_faultTarget)) {
+        return {};
+    }
+    return {*m_faultTarget};
 }
 
 void LabControls::set(const std::string& key, const std::string& json)
 {
-    if (const QString error = m_lab.setField(key, json); !error.isEmpty()) {
+    if (const QString error = m_lab.settings().setField(key, json); !error.isEmpty()) {
         refresh();
         Q_EMIT failed(error);
     }
@@ -253,95 +288,146 @@ void LabControls::set(const std::string& key, const std::string& json)
 
 void LabControls::showOnly(std::optional<std::set<LabControl>> controls)
 {
-    m_only = std::move(controls);
+    m_shownControls = std::move(controls);
     refresh();
 }
 
 bool LabControls::isShown(LabControl control) const
 {
+    if (m_shownControls) {
+        return m_shownControls->contains(control);
+    }
     using enum LabControl;
-    const bool isSimulated = std::set{rival, clock, loss, latency, bandwidth}.contains(control);
-    return m_only ? m_only->contains(control) : !isSimulated || m_lab.place() != LabPlace::leading;
+    const bool needsSimulatedNetwork = std::set{rival, clock, loss, latency, bandwidth}.contains(control);
+    return !needsSimulatedNetwork || m_lab.pcs().place() != LabPlace::leading;
+}
+
+bool LabControls::isRace() const
+{
+    return !m_lab.settings().rivalProtocol().empty();
 }
 
 QString LabControls::advice() const
 {
-    const int index = m_only ? -1 : m_example->currentIndex();
-    return index >= 0 ? scenarioDescription(m_examples[std::size_t(index)].scenario()) : QString();
+    const int index = m_example->currentIndex();
+    if (m_shownControls || index < 0) {
+        return {};
+    }
+    return scenarioDescription(m_examples[std::size_t(index)].scenario());
 }
 
 void LabControls::refresh()
 {
-    const Scenario& next = m_lab.settings();
-    m_example->setPlaceholderText(scenarioTitle(next));
-    m_example->setCurrentIndex(m_example->findData(QString::fromStdString(next.name)));
-    m_protocol->setCurrentIndex(m_protocol->findData(QString::fromStdString(next.protocol.id)));
-    const bool isRace = !m_lab.rivalProtocol().empty();
-    m_rival->setCurrentIndex(isRace ? m_rival->findData(QString::fromStdString(m_lab.rivalProtocol())) : 0);
-    m_clock->setCurrentIndex(
-        m_clock->findData(QString::fromStdString(clockName(isRace ? Clock::simulated : next.clock))));
-
+    refreshChoices();
     for (const auto& [control, row] : m_rows) {
         row->setVisible(isShown(control));
     }
-    for (const std::string parameter : {"probability", "tau"}) {
-        m_sliders.at("protocol." + parameter)
-            ->setVisible(isShown(LabControl::exchangeRate) && next.protocol.parameters.contains(parameter));
+    refreshSliders();
+    m_faultHeading->setVisible(isShown(LabControl::faults));
+    disableFixedSettings();
+    refreshFromRun();
+}
+
+void LabControls::refreshChoices()
+{
+    const auto select = [](QComboBox* box, const std::string& id) {
+        box->setCurrentIndex(box->findData(QString::fromStdString(id)));
+    };
+    const Scenario& next = m_lab.settings().scenario();
+    m_example->setPlaceholderText(scenarioTitle(next));
+    select(m_example, next.name);
+    select(m_protocol, next.protocol.id);
+    if (isRace()) {
+        select(m_rival, m_lab.settings().rivalProtocol());
+        select(m_clock, clockName(Clock::simulated));
+    } else {
+        m_rival->setCurrentIndex(0);
+        select(m_clock, clockName(next.clock));
     }
+}
+
+void LabControls::refreshSliders()
+{
+    const Scenario& next = m_lab.settings().scenario();
+    const bool showsExchangeRate = isShown(LabControl::exchangeRate);
+    m_sliders.at(kProbabilitySliderKey)
+        ->setVisible(showsExchangeRate && next.protocol.parameters.contains("probability"));
+    m_sliders.at(kTauSliderKey)->setVisible(showsExchangeRate && next.protocol.parameters.contains("tau"));
     bool hasLiveSlider = false;
     for (const auto& [key, slider] : m_sliders) {
-        if (!slider->isHidden()) {
-            const QString reason = m_lab.whyNoEffect(key);
-            slider->showValue(QString::fromStdString(fieldValue(next, key)).toDouble());
-            slider->setEnabled(reason.isEmpty());
-            slider->setToolTip(
-                QStringLiteral("<p>%1</p>").arg(reason.isEmpty() ? engineText(describeKey(key).help) : reason));
-            hasLiveSlider |= key != "protocol.tau";
+        if (slider->isHidden()) {
+            continue;
+        }
+        const QString whyNoEffect = m_lab.settings().whyNoEffect(key);
+        const QString help = whyNoEffect.isEmpty() ? engineText(describeKey(key).help) : whyNoEffect;
+        slider->showValue(QString::fromStdString(fieldValue(next, key)).toDouble());
+        slider->setEnabled(whyNoEffect.isEmpty());
+        slider->setToolTip(QStringLiteral("<p>%1</p>").arg(help));
+        if (key != kTauSliderKey) {
+            hasLiveSlider = true;
         }
     }
     m_sliderHeading->setVisible(hasLiveSlider);
-    m_faultHeading->setVisible(isShown(LabControl::faults));
+}
 
-    const bool isFixed = m_lab.control().isInProgress() || m_lab.control().phase() == RunSession::Phase::loading;
-    for (QWidget* fixed : std::initializer_list<QWidget*>{m_example, m_protocol, m_rival, m_workers, m_clock,
-                                                          m_sliders.at("protocol.tau")}) {
-        fixed->setEnabled(!isFixed && !(isRace && fixed == m_clock));
+/// Disables the settings that cannot change during a run, or that something else determines.
+void LabControls::disableFixedSettings()
+{
+    const bool isRunning = m_lab.control().isInProgress() || m_lab.control().phase() == RunSession::Phase::loading;
+    for (QComboBox* box : {m_example, m_protocol, m_rival}) {
+        box->setEnabled(!isRunning);
+    }
+    m_workers->setEnabled(!isRunning);
+    m_clock->setEnabled(!isRunning && !isRace());
+    if (isRunning) {
+        m_sliders.at(kTauSliderKey)->setEnabled(false);
     }
     for (const LabControl control :
          {LabControl::example, LabControl::protocol, LabControl::rival, LabControl::workers, LabControl::clock}) {
-        m_rows.at(control)->setToolTip(isFixed ? tr("Stop the run to change this.") : QString());
+        m_rows.at(control)->setToolTip(isRunning ? tr("Stop the run to change this.") : QString());
     }
-    if (const QString reason = m_lab.whyNoEffect("workers.count"); !reason.isEmpty()) {
+    if (const QString reason = m_lab.settings().whyNoEffect("workers.count"); !reason.isEmpty()) {
         m_workers->setEnabled(false);
         m_rows.at(LabControl::workers)->setToolTip(reason);
     }
-    refreshFromRun();
 }
 
 void LabControls::refreshFromRun()
 {
-    const int workers = m_lab.settings().workers.count;
-    const int fewest = m_lab.place() == LabPlace::leading ? int(m_lab.pcs().connectedNames().size()) : 1;
-    if (const QSignalBlocker blocker(m_workers);
-        m_workers->minimum() != fewest || m_workers->value() != std::max(fewest, workers)) {
-        m_workers->setRange(fewest, std::max(kMaxLabWorkers, workers));
-        m_workers->setValue(workers);
-    }
+    refreshWorkerCount();
     const LabRunPtr run = m_lab.runInProgress();
     for (const auto& [fault, button] : m_faultButtons) {
         button->setEnabled(!targetsOf(fault).empty());
     }
     m_restore->setEnabled(run && hasFaults(run->latest().status));
-    // A replay or a schedule changes the settings by itself. The sliders follow it, and return when the run ends.
-    const LabRunPtr own = run ? m_lab.shownRuns().front() : nullptr;
-    const auto setsAllWorkers = [](const Fault& fault) { return isSetting(fault) && fault.workers.empty(); };
-    if (own && own->hasStarted() && (own->isReplay || std::ranges::any_of(own->scenario.faults, setsAllWorkers))) {
-        const RunStatus& status = own->latest().status;
-        m_sliders.at("protocol.probability")->showValue(status.probability);
-        m_sliders.at("network.loss")->showValue(status.network.loss);
-        m_sliders.at("network.latency_ms")->showValue(status.network.latencyMs);
-        m_sliders.at("network.bandwidth_mbps")->showValue(status.network.bandwidthMbps);
+    if (!run) {
+        return;
     }
+    // The sliders follow a run that changes its own settings. They return to the user's values when it ends.
+    const LabRunPtr mainRun = m_lab.history().shownRuns().front();
+    if (mainRun && mainRun->hasStarted() && changesItsOwnSettings(*mainRun)) {
+        const RunStatus& status = mainRun->latest().status;
+        m_sliders.at(kProbabilitySliderKey)->showValue(status.probability);
+        m_sliders.at(kLossSliderKey)->showValue(status.network.loss);
+        m_sliders.at(kLatencySliderKey)->showValue(status.network.latencyMs);
+        m_sliders.at(kBandwidthSliderKey)->showValue(status.network.bandwidthMbps);
+    }
+}
+
+void LabControls::refreshWorkerCount()
+{
+    const int workers = m_lab.settings().scenario().workers.count;
+    int minimum = 1;
+    if (m_lab.pcs().place() == LabPlace::leading) {
+        minimum = int(m_lab.pcs().status().connectedNames().size());  // Each PC needs a worker.
+    }
+    // Setting the same values again would discard a number that is being typed.
+    if (m_workers->minimum() == minimum && m_workers->value() == std::max(minimum, workers)) {
+        return;
+    }
+    const QSignalBlocker blocker(m_workers);
+    m_workers->setRange(minimum, std::max(kMaxLabWorkers, workers));
+    m_workers->setValue(workers);
 }
 
 }  // namespace gossip::ui

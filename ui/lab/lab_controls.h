@@ -42,12 +42,12 @@ class LabControls : public QFrame {
 public:
     explicit LabControls(LabSession& lab, QWidget* parent = nullptr);
 
-    /// Hides all controls but \p controls, or shows all again.
+    /// Hides all controls but \p controls. With nullopt, it shows all again.
     void showOnly(std::optional<std::set<LabControl>> controls);
     /// Returns the question that the current example asks, or an empty string.
     [[nodiscard]] QString advice() const;
     void refreshFromRun();  ///< Updates the controls that follow the run in progress.
-    /// Makes the fault buttons act on \p worker, or lets them choose.
+    /// Makes the fault buttons act on \p worker. With nullopt, they act on defaultTargets().
     void setFaultTarget(std::optional<int> worker) { m_faultTarget = worker; }
 
 Q_SIGNALS:
@@ -62,15 +62,25 @@ private:
     ValueSlider* addSlider(const QString& name, const std::string& key, std::vector<double> values,
                            std::function<QString(double)> format);
     QWidget* addHeading(const QString& text);
+    QPushButton* makeFaultButton(LabFault fault, const QString& text);
     static void fillProtocols(QComboBox* box);
+
+    void chooseExample(int index);
+    void chooseProtocol();
     void set(const std::string& key, const std::string& json);
+
     void refresh();
+    void refreshChoices();
+    void refreshSliders();
+    void refreshWorkerCount();
+    void disableFixedSettings();
+    [[nodiscard]] bool isRace() const;
     [[nodiscard]] std::vector<int> targetsOf(LabFault fault) const;  ///< Empty if the fault cannot be injected now.
     [[nodiscard]] bool isShown(LabControl control) const;
 
     LabSession& m_lab;
     std::vector<ScenarioDocument> m_examples;
-    std::optional<std::set<LabControl>> m_only;
+    std::optional<std::set<LabControl>> m_shownControls;  ///< Set while a lesson hides all others.
     std::optional<int> m_faultTarget;
     QVBoxLayout* m_column;
     std::map<LabControl, QWidget*> m_rows;

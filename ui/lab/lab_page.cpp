@@ -29,7 +29,7 @@ namespace {
 constexpr int kLabRefreshMs = 100;
 constexpr Px kSidebarWidth(270);
 
-void openAndForget(QDialog* dialog)
+void openAndDeleteOnClose(QDialog* dialog)
 {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->open();
@@ -69,24 +69,25 @@ LabPage::LabPage(LabSession& lab, QWidget* parent)
     m_column->addWidget(m_runBar);
     m_column->addLayout(m_middle, 1);
     m_column->addWidget(makeRunRow());
+    connectSignals(tabs);
+    refresh();
+}
 
+void LabPage::connectSignals(RuleTabs* tabs)
+{
     m_refreshTimer.setSingleShot(true);
     m_refreshTimer.setInterval(kLabRefreshMs);
     connect(&m_refreshTimer, &QTimer::timeout, this, &LabPage::refresh);
-    connect(&lab, &LabSession::updated, this, &LabPage::scheduleRefresh);
-    connect(&lab, &LabSession::pcsChanged, this, &LabPage::scheduleRefresh);
-    connect(&lab, &LabSession::runsChanged, this, &LabPage::refresh);
-    connect(&lab.control(), &RunSession::phaseChanged, this, &LabPage::refresh);
+    connect(&m_lab, &LabSession::updated, this, &LabPage::scheduleRefresh);
+    connect(&m_lab.pcs(), &LabPcs::statusChanged, this, &LabPage::scheduleRefresh);
+    connect(&m_lab, &LabSession::runsChanged, this, &LabPage::refresh);
+    connect(&m_lab.control(), &RunSession::phaseChanged, this, &LabPage::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &LabPage::refresh);
-    connect(m_charts, &LabCharts::timePicked, this, [this](std::optional<double> timeS) {
-        const LabRunPtr& run = m_lab.selected();
-        m_momentS = timeS && run ? std::optional(std::min(*timeS, run->latest().status.timeS)) : std::nullopt;
-        refresh();
-    });
+    connect(m_charts, &LabCharts::timePicked, this, &LabPage::showMoment);
     connect(m_controls, &LabControls::allSettingsRequested, this,
-            [this] { openAndForget(new SettingsSheet(m_lab, this)); });
+            [this] { openAndDeleteOnClose(new SettingsSheet(m_lab, this)); });
     connect(m_controls, &LabControls::failed, this, &LabPage::failed);
-    connect(&lab, &LabSession::settingsChanged, this, &LabPage::scheduleRefresh);
+    connect(&m_lab, &LabSession::settingsChanged, this, &LabPage::scheduleRefresh);
     connect(tabs, &RuleTabs::restartRequested, this, [this] {
         if (!m_runBar->isStartBlocked()) {
             m_lab.restart();
@@ -97,7 +98,6 @@ LabPage::LabPage(LabSession& lab, QWidget* parent)
     connect(m_map, &MapPanel::failed, this, &LabPage::failed);
     connect(m_exporter, &RunExporter::failed, this, &LabPage::failed);
     connect(m_exporter, &RunExporter::exported, this, &LabPage::exported);
-    refresh();
 }
 
 QWidget* LabPage::makeRunRow()
@@ -106,7 +106,7 @@ QWidget* LabPage::makeRunRow()
     m_exportModel = new QPushButton(tr("Export model"));
     m_exportCsv = new QPushButton(tr("Export CSV"));
     connect(m_inspect, &QPushButton::clicked, this,
-            [this] { openAndForget(new InspectDialog(m_lab.selected(), this)); });
+            [this] { openAndDeleteOnClose(new InspectDialog(m_lab.history().selected(), this)); });
     connect(m_exportModel, &QPushButton::clicked, this, [this] { exportRun(RunExporter::Kind::model); });
     connect(m_exportCsv, &QPushButton::clicked, this, [this] { exportRun(RunExporter::Kind::csv); });
     m_runRow = new QWidget;
@@ -123,8 +123,8 @@ QWidget* LabPage::makeRunRow()
 
 void LabPage::exportRun(RunExporter::Kind kind)
 {
-    if (m_lab.selected()) {
-        m_exporter->exportAs(kind, m_lab.selected());
+    if (m_lab.history().selected()) {
+        m_exporter->exportAs(kind, m_lab.history().selected());
     } else {
         Q_EMIT failed(tr("There is nothing to export yet. Start a run, or select one in the list."));
     }
@@ -132,13 +132,16 @@ void LabPage::exportRun(RunExporter::Kind kind)
 
 void LabPage::setLessonView(const std::optional<LessonView>& view)
 {
-    m_controls->showOnly(view ? std::optional(view->controls) : std::nullopt);
-    m_hasSidebar = !view || !view->controls.empty();
-    m_runRow->setVisible(!view);
-    m_map->setLinksEditable(view && view->areLinksEditable);
-    m_map->allowTimeline(!view || view->observed == lessons::kStepsDone);  // Only such a step is about waiting.
-    m_charts->setObservedMetric(view ? view->observed : std::string());
-    m_runBar->setStartBlocker(view ? view->startBlocker : QString());
+    const bool isLesson = view.has_value();
+    const LessonView lesson = view.value_or(LessonView());
+    m_controls->showOnly(isLesson ? std::optional(lesson.controls) : std::nullopt);
+    m_hasSidebar = !isLesson || !lesson.controls.empty();
+    m_runRow->setVisible(!isLesson);
+    m_map->setLinksEditable(lesson.areLinksEditable);
+    const bool isAboutWaiting = lesson.observed == lessons::kStepsDone;
+    m_map->allowTimeline(!isLesson || isAboutWaiting);
+    m_charts->setObservedMetric(lesson.observed);
+    m_runBar->setStartBlocker(lesson.startBlocker);
     refresh();
 }
 
@@ -157,6 +160,29 @@ void LabPage::showEvent(QShowEvent*)
     refresh();
 }
 
+/// Shows the selected run as it was at \p timeS, or as it is now.
+void LabPage::showMoment(std::optional<double> timeS)
+{
+    const LabRunPtr& run = m_lab.history().selected();
+    if (timeS && run) {
+        m_momentS = std::min(*timeS, run->latest().status.timeS);
+    } else {
+        m_momentS.reset();
+    }
+    refresh();
+}
+
+QString LabPage::advice() const
+{
+    if (m_lab.pcs().place() == LabPlace::following) {
+        return scenarioDescription(m_lab.shownScenario());
+    }
+    if (m_lab.rules().isUsed() && !m_lab.control().isActive()) {
+        return tr("Change the rule, such as p to p / 4, and start. Ctrl+Enter does the same.");
+    }
+    return m_controls->advice();
+}
+
 void LabPage::scheduleRefresh()
 {
     if (isVisible() && !m_refreshTimer.isActive()) {
@@ -166,23 +192,20 @@ void LabPage::scheduleRefresh()
 
 void LabPage::refresh()
 {
-    const LabRunPtr& run = m_lab.selected();
+    const LabRunPtr& run = m_lab.history().selected();
     const bool isTraining = m_lab.shownScenario().workload == Workload::training;
-    const bool isFollowing = m_lab.place() == LabPlace::following;
+    const bool isFollowing = m_lab.pcs().place() == LabPlace::following;
     m_sidebar->setVisible(m_hasSidebar && !isFollowing);
     m_sidebar->setFixedWidth(kSidebarWidth.rounded());
     m_pcBar->refresh();
     m_controls->setFaultTarget(m_map->enlargedWorker());
     m_controls->refreshFromRun();
-    const bool hasRule = m_lab.rules().isUsed();
-    // The editor needs room for 80 characters, and the playground's cards for their pictures.
-    const int mapPercent = hasRule || hasDecisionMaps(m_lab.shownScenario()) ? 58 : 42;
+    // The editor needs room for 80 characters, and the playground's cards for their decision maps.
+    const bool needsWideMap = m_lab.rules().isUsed() || hasDecisionMaps(m_lab.shownScenario());
+    const int mapPercent = needsWideMap ? 58 : 42;
     m_middle->setStretch(0, mapPercent);
     m_middle->setStretch(1, 100 - mapPercent);
-    m_runBar->refresh(isFollowing ? scenarioDescription(m_lab.shownScenario())
-                      : hasRule && !m_lab.control().isActive()
-                          ? tr("Change the rule, such as p to p / 4, and start. Ctrl+Enter does the same.")
-                          : m_controls->advice());
+    m_runBar->refresh(advice());
     m_map->refresh(m_momentS);
     m_charts->refresh(m_momentS);
     m_runs->refresh();

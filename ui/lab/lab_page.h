@@ -22,6 +22,7 @@ class LabCharts;
 class LabSession;
 class MapPanel;
 class PcBar;
+class RuleTabs;
 class RunBar;
 class RunList;
 
@@ -58,6 +59,9 @@ protected:
 
 private:
     QWidget* makeRunRow();
+    void connectSignals(RuleTabs* tabs);
+    void showMoment(std::optional<double> timeS);
+    [[nodiscard]] QString advice() const;
     void scheduleRefresh();
     void refresh();
 

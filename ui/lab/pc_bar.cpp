@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/lab/pc_bar.h"
 
-#include "ui/common/cluster/pc_session.h"
+#include "ui/common/cluster/node_session.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/theme/role.h"
 #include "ui/lab/session/lab_session.h"
@@ -9,7 +9,30 @@
 #include <QHBoxLayout>
 #include <QPushButton>
 
+#include <algorithm>
+#include <optional>
+
 namespace gossip::ui {
+
+namespace {
+
+/// Returns a sentence about the PCs that cannot reach each other directly, or nullopt if all can.
+std::optional<QString> missingLinksSentence(const NodeStatus& status)
+{
+    const auto lacksLink = [](const ClusterNodeStatus& node) { return !node.unreachable.empty(); };
+    const auto count = std::ranges::count_if(status.nodes, lacksLink);
+    if (count == 0) {
+        return std::nullopt;
+    }
+    if (count > 2) {
+        return PcBar::tr("%1 PCs lack a direct link to some others.").arg(count);
+    }
+    const ClusterNodeStatus& first = *std::ranges::find_if(status.nodes, lacksLink);
+    return PcBar::tr("%1 and %2 have no direct link.")
+        .arg(QString::fromStdString(first.name), QString::fromStdString(first.unreachable.front()));
+}
+
+}  // namespace
 
 PcBar::PcBar(LabSession& lab, QWidget* parent)
     : QFrame(parent),
@@ -20,37 +43,46 @@ PcBar::PcBar(LabSession& lab, QWidget* parent)
     m_title->setWordWrap(false);
     m_title->setTextFormat(Qt::PlainText);
     m_remark->setTextFormat(Qt::PlainText);
-    auto* alone = new QPushButton(tr("Use this PC alone"));
-    setRole(alone, "link");
-    connect(alone, &QPushButton::clicked, &lab, &LabSession::returnToThisPc);
+    auto* leave = new QPushButton(tr("Use this PC alone"));
+    setRole(leave, "link");
+    connect(leave, &QPushButton::clicked, &lab.pcs(), &LabPcs::returnToThisPc);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins({});
     row->setSpacing(12);
     row->addWidget(m_title);
     row->addWidget(m_remark, 1);
-    row->addWidget(alone);
+    row->addWidget(leave);
 }
 
 void PcBar::refresh()
 {
-    setVisible(m_lab.place() != LabPlace::thisPc);
-    if (!isHidden()) {
-        const std::size_t count = m_lab.place() == LabPlace::following || m_lab.control().isInProgress()
-                                      ? m_lab.control().scenario().nodes.hosts.size()
-                                      : m_lab.pcs().connectedNames().size();
-        m_title->setText(count > 1 ? tr("On %1 real PCs").arg(count) : tr("No other PC is connected"));
-        m_remark->setText(remark());
+    setVisible(m_lab.pcs().place() != LabPlace::thisPc);
+    if (isHidden()) {
+        return;
     }
+    const std::size_t count = nodeCount();
+    m_title->setText(count > 1 ? tr("On %1 real PCs").arg(count) : tr("No other PC is connected"));
+    m_remark->setText(remark());
+}
+
+/// Returns the number of PCs in the run or, for a leader between runs, of those that are connected.
+std::size_t PcBar::nodeCount() const
+{
+    if (m_lab.pcs().place() == LabPlace::following || m_lab.control().isInProgress()) {
+        return m_lab.control().mainRun().scenario.nodes.hosts.size();
+    }
+    return m_lab.pcs().status().connectedNames().size();
 }
 
 QString PcBar::remark() const
 {
-    const NodeStatus& status = m_lab.pcs();
-    const QString leader = status.pcs.empty() ? QString() : QString::fromStdString(status.pcs.front().name);
+    const NodeStatus& status = m_lab.pcs().status();
+    const QString leader = status.nodes.empty() ? QString() : QString::fromStdString(status.nodes.front().name);
     if (!status.isConnected) {
-        return m_lab.control().isActive()
-                   ? tr("%1 does not answer, so the view stands still. This PC goes on training.").arg(leader)
-                   : tr("%1 does not answer. This PC has kept its result.").arg(leader);
+        if (m_lab.control().isActive()) {
+            return tr("%1 does not answer, so the view stands still. This PC goes on training.").arg(leader);
+        }
+        return tr("%1 does not answer. This PC has kept its result.").arg(leader);
     }
     QStringList sentences;
     if (!m_lab.shownScenario().nodes.hosts.empty()) {
@@ -58,16 +90,11 @@ QString PcBar::remark() const
     }
     if (!status.isLeader) {
         sentences << tr("%1 controls the run.").arg(leader);
-    } else if (!distributionNotes(m_lab.settings(), 1).empty()) {
+    } else if (!distributionNotes(m_lab.settings().scenario(), 1).empty()) {
         sentences << tr("The real network replaces the simulated one.");
     }
-    const auto lacksLink = [](const PcStatus& pc) { return !pc.unreachable.empty(); };
-    const auto count = std::ranges::count_if(status.pcs, lacksLink);
-    if (const auto first = std::ranges::find_if(status.pcs, lacksLink); count > 0) {
-        sentences << (count > 2 ? tr("%1 PCs lack a direct link to some others.").arg(count)
-                                : tr("%1 and %2 have no direct link.")
-                                      .arg(QString::fromStdString(first->name),
-                                           QString::fromStdString(first->unreachable.front())));
+    if (const std::optional<QString> missingLinks = missingLinksSentence(status)) {
+        sentences << *missingLinks;
     }
     return sentences.join(u' ');
 }

@@ -9,7 +9,8 @@ namespace gossip::ui {
 
 class LabSession;
 
-/// Says that the Lab runs on real PCs, and leads back to this PC alone. It is hidden otherwise.
+/// A bar that is shown while the Lab runs on several real PCs. It describes their state, and has a link that returns to
+/// this PC alone.
 class PcBar : public QFrame {
     Q_OBJECT
 public:
@@ -18,6 +19,7 @@ public:
     void refresh();
 
 private:
+    [[nodiscard]] std::size_t nodeCount() const;
     [[nodiscard]] QString remark() const;
 
     LabSession& m_lab;

@@ -22,6 +22,38 @@ namespace gossip::ui {
 
 using RunPhase = RunSession::Phase;
 
+namespace {
+
+QString startButtonText(RunPhase phase)
+{
+    switch (phase) {
+    case RunPhase::running:
+        return RunBar::tr("Pause");
+    case RunPhase::paused:
+        return RunBar::tr("Resume");
+    default:
+        return RunBar::tr("Start");
+    }
+}
+
+/// \param remark  Is used while neither run has anything to report.
+QString raceBarSentence(const LabRun& first, const LabRun& second, const QString& remark)
+{
+    QString text = (RunTexts::standing(first) + u' ' + RunTexts::standing(second)).trimmed();
+    if (text.isEmpty()) {
+        text = remark;
+    }
+    if (text.isEmpty()) {
+        text = RunBar::tr("Both protocols run in simulated time, with the same data and faults.");
+    }
+    for (const LocalizedText& note : first.raceNotes) {
+        text += u' ' + engineText(note);
+    }
+    return text;
+}
+
+}  // namespace
+
 RunBar::RunBar(LabSession& lab, QWidget* parent)
     : QWidget(parent),
       m_lab(lab),
@@ -53,13 +85,7 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
     row->addWidget(m_sentence, 1);
     row->addWidget(m_synthetic, 0, Qt::AlignVCenter);
     row->addWidget(m_time);
-    connect(m_start, &QPushButton::clicked, this, [this] {
-        // F5 leaves the focus where it is, so a number that is being typed has not been submitted yet.
-        if (auto* typing = qobject_cast<QAbstractSpinBox*>(window()->focusWidget())) {
-            typing->interpretText();
-        }
-        m_lab.startOrPause();
-    });
+    connect(m_start, &QPushButton::clicked, this, &RunBar::startOrPause);
     connect(m_exchange, &QPushButton::clicked, &lab, &LabSession::nextExchange);
     connect(&lab.control(), &RunSession::phaseChanged, this, [this] { m_loadedShare = 0.0; });
     connect(m_stop, &QPushButton::clicked, &lab.control(), &RunSession::stop);
@@ -72,63 +98,77 @@ RunBar::RunBar(LabSession& lab, QWidget* parent)
     });
 }
 
+void RunBar::startOrPause()
+{
+    // F5 leaves the focus where it is, so a number that is being typed has not been submitted yet.
+    if (auto* typing = qobject_cast<QAbstractSpinBox*>(window()->focusWidget())) {
+        typing->interpretText();
+    }
+    m_lab.startOrPause();
+}
+
 void RunBar::refresh(const QString& advice)
+{
+    setFixedHeight(Px(40).rounded());  // The sentence may take two lines.
+    refreshButtons();
+    m_sentence->setText(sentence(advice));
+    const Scenario& scenario = m_lab.shownScenario();
+    const bool hasSyntheticImages = datasets::isSynthetic(scenario.dataset) && !scenario.dataset.isPoints();
+    m_synthetic->setVisible(scenario.workload == Workload::training && hasSyntheticImages);
+    m_time->setText(timeHtml());
+}
+
+void RunBar::refreshButtons()
 {
     const RunPhase phase = m_lab.control().phase();
     const bool isRunning = phase == RunPhase::running;
-    const QString action = isRunning ? tr("Pause") : phase == RunPhase::paused ? tr("Resume") : tr("Start");
+    const QString action = startButtonText(phase);
     if (action != m_start->text()) {
         m_start->setText(action);
         m_start->setIcon(themedIcon(isRunning ? IconShape::pause : IconShape::play, true));
     }
-    setFixedHeight(Px(40).rounded());  // The sentence may take two lines.
     m_start->setMinimumWidth(Px(124).rounded());
     m_stop->setFixedHeight(m_start->sizeHint().height());
-    const bool canControl = m_lab.place() != LabPlace::following;
+    const bool canControl = m_lab.pcs().place() != LabPlace::following;
     m_start->setEnabled(canControl && (m_lab.control().isInProgress() || m_startBlocker.isEmpty()));
     m_stop->setEnabled(canControl && (m_lab.control().isInProgress() || phase == RunPhase::loading));
     m_start->setVisible(canControl);
     m_stop->setVisible(canControl);
     m_exchange->setFixedHeight(m_stop->height());
     m_exchange->setEnabled(m_start->isEnabled());
-    m_exchange->setVisible(m_lab.isInLesson() &&
-                           findProtocol(m_lab.settings().protocol.id)->family == ProtocolFamily::gossip);
+    m_exchange->setVisible(m_lab.lesson().isActive() &&
+                           findProtocol(m_lab.settings().scenario().protocol.id)->family == ProtocolFamily::gossip);
     m_replay->setFixedHeight(m_stop->height());
-    m_replay->setVisible(m_lab.canReplay() && !m_lab.isInLesson());
-    m_sentence->setText(sentence(advice));
-    const Scenario& scenario = m_lab.shownScenario();
-    m_synthetic->setVisible(scenario.workload == Workload::training && datasets::isSynthetic(scenario.dataset) &&
-                            !scenario.dataset.isPoints());
-    m_time->setText(timeHtml());
+    m_replay->setVisible(m_lab.canReplay() && !m_lab.lesson().isActive());
 }
 
 QString RunBar::sentence(const QString& advice) const
 {
     switch (m_lab.control().phase()) {
     case RunPhase::loading:
-        return m_loadedShare > 0.0 ? tr("Loading the data… %1").arg(percentText(m_loadedShare, 0)) : tr("Starting…");
+        if (m_loadedShare > 0.0) {
+            return tr("Loading the data… %1").arg(percentText(m_loadedShare, 0));
+        }
+        return tr("Starting…");
     case RunPhase::stopping:
         return tr("Training has stopped. Testing and saving the models…");
     case RunPhase::paused:
-        return m_lab.shownMix() != nullptr ? RunTexts::arithmetic(*m_lab.shownMix(), m_lab.shownScenario())
-                                           : tr("Paused.");
+        if (const Mix* mix = m_lab.shownMix()) {
+            return RunTexts::arithmetic(*mix, m_lab.shownScenario());
+        }
+        return tr("Paused.");
     default:
         break;
     }
     if (!m_startBlocker.isEmpty() && !m_lab.control().isActive()) {
         return m_startBlocker;
     }
-    const QString state = m_lab.selected() ? RunTexts::state(*m_lab.selected()) : QString();
+    const LabRunPtr& selected = m_lab.history().selected();
+    const QString state = selected ? RunTexts::state(*selected) : QString();
     const QString remark = state.isEmpty() ? advice : state;
-    if (const std::vector<LabRunPtr> race = m_lab.shownRuns(); race.size() > 1) {
-        const QString both = (RunTexts::standing(*race[0]) + u' ' + RunTexts::standing(*race[1])).trimmed();
-        QString text = !both.isEmpty()     ? both
-                       : !remark.isEmpty() ? remark
-                                           : tr("Both protocols run in simulated time, with the same data and faults.");
-        for (const LocalizedText& note : race[0]->raceNotes) {
-            text += u' ' + engineText(note);
-        }
-        return text;
+    const std::vector<LabRunPtr> shown = m_lab.history().shownRuns();
+    if (shown.size() > 1) {
+        return raceBarSentence(*shown[0], *shown[1], remark);
     }
     return remark;
 }
@@ -136,10 +176,11 @@ QString RunBar::sentence(const QString& advice) const
 QString RunBar::timeHtml() const
 {
     const StopSpec& stop = m_lab.shownScenario().stop;
-    const LabRunPtr& run = m_lab.selected();
+    const LabRunPtr& run = m_lab.history().selected();
     const double timeS = run ? run->latest().status.timeS : 0.0;
     QString progress;
-    if (stop.seconds > 0.0 && stop.epochs == 0.0 && stop.steps == 0) {
+    const bool isLimitedOnlyByTime = stop.seconds > 0.0 && stop.epochs == 0.0 && stop.steps == 0;
+    if (isLimitedOnlyByTime) {
         progress = tr("of %1").arg(clockText(stop.seconds));
     } else if (run && !run->summary) {
         progress = tr("%1 done").arg(percentText(shareDone(stop, run->latest().status), 0));

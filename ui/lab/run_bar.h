@@ -23,6 +23,8 @@ public:
     [[nodiscard]] bool isStartBlocked() const { return !m_startBlocker.isEmpty(); }
 
 private:
+    void startOrPause();
+    void refreshButtons();
     [[nodiscard]] QString sentence(const QString& advice) const;
     [[nodiscard]] QString timeHtml() const;
 

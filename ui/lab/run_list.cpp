@@ -10,6 +10,8 @@
 
 #include <QHeaderView>
 
+#include <algorithm>
+
 namespace gossip::ui {
 
 namespace {
@@ -27,6 +29,16 @@ QString qualityTitle(const Scenario& scenario)
         break;
     }
     return RunList::tr("Divergence");
+}
+
+/// Returns the titles of the columns that costCells() fills.
+QStringList costTitles(const Scenario& scenario, bool hasTarget)
+{
+    if (!hasTarget) {
+        return {RunList::tr("Time"), RunList::tr("Data sent")};
+    }
+    const QString target = compactPercentText(scenario.effectiveTargetAccuracy());
+    return {RunList::tr("Time to %1").arg(target), RunList::tr("Traffic to %1").arg(target)};
 }
 
 /// Returns the time and the traffic that \p run needed for the target or, if there is none, that it has used so far.
@@ -66,9 +78,15 @@ RunList::RunList(LabSession& lab, QWidget* parent) : QTableWidget(0, 5, parent),
     horizontalHeader()->setSectionResizeMode(0, QHeaderView::Stretch);
     connect(this, &QTableWidget::itemSelectionChanged, this, [this] {
         if (const QModelIndexList rows = selectionModel()->selectedRows(); !rows.isEmpty()) {
-            m_lab.select(m_lab.runs().rbegin()[rows.front().row()]);
+            m_lab.history().select(runInRow(rows.front().row()));
         }
     });
+}
+
+LabRunPtr RunList::runInRow(int row) const
+{
+    const std::vector<LabRunPtr>& runs = m_lab.history().runs();
+    return runs[runs.size() - 1 - std::size_t(row)];
 }
 
 void RunList::refresh()
@@ -77,33 +95,40 @@ void RunList::refresh()
     const Scenario& shown = m_lab.shownScenario();
     const bool isTraining = shown.workload == Workload::training;
     const bool hasTarget = isTraining && shown.effectiveTargetAccuracy() > 0.0;
-    const QString target = compactPercentText(shown.effectiveTargetAccuracy());
-    setHorizontalHeaderLabels({tr("Run"), qualityTitle(shown), hasTarget ? tr("Time to %1").arg(target) : tr("Time"),
-                               hasTarget ? tr("Traffic to %1").arg(target) : tr("Data sent"), tr("Waiting")});
+    QStringList titles = {tr("Run"), qualityTitle(shown)};
+    titles << costTitles(shown, hasTarget) << tr("Idle time");
+    setHorizontalHeaderLabels(titles);
     verticalHeader()->setDefaultSectionSize(kRunRowHeight.rounded());
-    setRowCount(int(m_lab.runs().size()));
-    const int rows = std::clamp(rowCount(), 2, int(LabSession::kMaxRuns));  // Starting a race moves nothing.
+    setRowCount(int(m_lab.history().runs().size()));
+    // There is always room for two rows, so that the layout does not move when the first race starts.
+    const int rows = std::clamp(rowCount(), 2, int(RunHistory::kMaxRuns));
     setFixedHeight(horizontalHeader()->sizeHint().height() + rows * kRunRowHeight.rounded());
-    if (!m_lab.selected()) {
+    if (!m_lab.history().selected()) {
         clearSelection();
     }
     for (int row = 0; row < rowCount(); ++row) {
-        const LabRunPtr run = m_lab.runs().rbegin()[row];
-        QStringList cells = {RunTexts::name(*run),
-                             isTraining ? percentText(run->quality()) : numberText(run->quality())};
+        const LabRunPtr run = runInRow(row);
+        const QString quality = isTraining ? percentText(run->quality()) : numberText(run->quality());
+        QStringList cells = {RunTexts::name(*run), quality};
         cells << costCells(*run, hasTarget) << percentText(run->shareWaited(), 0);
-        for (int column = 0; column < cells.size(); ++column) {
-            if (item(row, column) == nullptr) {
-                setItem(row, column, new QTableWidgetItem);
-            }
-            item(row, column)->setText(cells[column]);
+        showRow(row, run, cells);
+    }
+}
+
+void RunList::showRow(int row, const LabRunPtr& run, const QStringList& cells)
+{
+    for (int column = 0; column < cells.size(); ++column) {
+        if (item(row, column) == nullptr) {
+            setItem(row, column, new QTableWidgetItem);
         }
-        item(row, 0)->setToolTip(QStringLiteral("<p>%1</p>").arg(cells[0].toHtmlEscaped()));
-        const bool isShown = std::ranges::count(m_lab.shownRuns(), run) > 0;
-        item(row, 0)->setForeground(isShown ? curveColor(run->color) : theme().muted);
-        if (run == m_lab.selected() && !item(row, 0)->isSelected()) {
-            selectRow(row);
-        }
+        item(row, column)->setText(cells[column]);
+    }
+    QTableWidgetItem* name = item(row, 0);
+    name->setToolTip(QStringLiteral("<p>%1</p>").arg(cells[0].toHtmlEscaped()));
+    const bool isShown = std::ranges::count(m_lab.history().shownRuns(), run) > 0;
+    name->setForeground(isShown ? curveColor(run->color) : theme().muted);
+    if (run == m_lab.history().selected() && !name->isSelected()) {
+        selectRow(row);
     }
 }
 

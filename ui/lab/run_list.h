@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/lab/session/lab_run.h"
+
 #include <QTableWidget>
 
 namespace gossip::ui {
@@ -16,6 +18,9 @@ public:
     void refresh();
 
 private:
+    [[nodiscard]] LabRunPtr runInRow(int row) const;
+    void showRow(int row, const LabRunPtr& run, const QStringList& cells);
+
     LabSession& m_lab;
 };
 

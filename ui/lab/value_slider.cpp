@@ -56,7 +56,8 @@ ValueSlider::ValueSlider(const QString& name, std::vector<double> values, std::f
 void ValueSlider::report()
 {
     m_delay.stop();
-    if (std::exchange(m_lastReported, m_value) != m_value) {  // The slider may have returned to its previous value.
+    if (m_value != m_lastReported) {  // The slider may have returned to its previous value.
+        m_lastReported = m_value;
         Q_EMIT valuePicked(m_value);
     }
 }
@@ -71,7 +72,8 @@ void ValueSlider::showValue(double value)
     });
     const QSignalBlocker blocker(m_slider);
     m_slider->setValue(int(nearest - m_values.begin()));
-    m_value = m_lastReported = value;
+    m_value = value;
+    m_lastReported = value;
     refresh();
 }
 

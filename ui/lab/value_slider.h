@@ -38,7 +38,7 @@ private:
     double m_lastReported = 0.0;  ///< The last value that was emitted or set with showValue().
     QLabel* m_label;
     QSlider* m_slider;
-    QTimer m_delay;
+    QTimer m_delay;  ///< Limits the rate of the signals during a drag.
 };
 
 }  // namespace gossip::ui

@@ -15,7 +15,9 @@ namespace gossip::ui {
 
 namespace {
 
-/// The work on a step is a whole document, so it belongs to that step's settings. The texts may change, though.
+/// Returns the key under which the application settings hold the student's work on \p step. The work is a whole
+/// document, which is outdated if the author changes the step's settings, so the key depends on those. It does not
+/// depend on the title and the description.
 QString workKey(const Lesson& lesson, const LessonStep& step)
 {
     QJsonObject settings = QJsonDocument::fromJson(QByteArray::fromStdString(step.document.json())).object();
@@ -37,7 +39,7 @@ LessonSession::LessonSession(LabSession& lab, QObject* parent) : QObject(parent)
         }
     });
     connect(&lab, &LabSession::settingsChanged, this, [this] {
-        if (isActive() && m_lab.experiment().scenario().name != step().scenario().name) {
+        if (isActive() && m_lab.settings().experiment().scenario().name != step().scenario().name) {
             forgetLesson();
         }
         if (isActive() && !m_isLoadingStep) {
@@ -85,7 +87,7 @@ void LessonSession::goToStep(std::size_t index)
     m_lab.loadLessonStep(int(index) + 1, lesson().steps);
     const QString work = QSettings().value(workKey(lesson(), step())).toString();
     if (const Result<ScenarioDocument> document = ScenarioDocument::parse(work.toStdString())) {
-        m_lab.setDocument(*document);
+        m_lab.settings().setDocument(*document);
     }
     Q_EMIT changed();
 }
@@ -93,7 +95,7 @@ void LessonSession::goToStep(std::size_t index)
 void LessonSession::storeWork() const
 {
     if (!step().hasAnswer()) {
-        QSettings().setValue(workKey(lesson(), step()), QString::fromStdString(m_lab.document().json()));
+        QSettings().setValue(workKey(lesson(), step()), QString::fromStdString(m_lab.settings().document().json()));
     }
 }
 
@@ -104,7 +106,8 @@ bool LessonSession::isRunning() const
 
 bool LessonSession::canGuess() const
 {
-    return !isRunning() && !(step().hasAnswer() && progress().metrics);
+    const bool isAnswerKnown = step().hasAnswer() && progress().metrics;
+    return !isRunning() && !isAnswerKnown;
 }
 
 void LessonSession::setGuess(int guess)
@@ -125,21 +128,30 @@ void LessonSession::recordResult(const LabRunPtr& run)
         current.exchanges = run->summary->exchanges;
         current.hasAddedFaults = run->wasChangedByHand();
         current.hasEditedRule = run->scenario.protocol.script != step().scenario().protocol.script;
-        // The explanation must quote the rival that the student has just seen, even if its step was skipped.
-        const LabRunPtr rival = run->opponent.lock();
-        if (rival && rival->firstMetrics() && !m_progress[std::size_t(rival->number - 1)].metrics) {
-            m_progress[std::size_t(rival->number - 1)].metrics =
-                lessonMetrics(rival->scenario, *rival->firstMetrics(), *rival->summary);
+        if (const LabRunPtr rival = run->opponent.lock()) {
+            recordRival(*rival);
         }
     }
     Q_EMIT changed();
+}
+
+/// The explanation must quote the rival that the student has just seen, even if the rival's own step was skipped.
+void LessonSession::recordRival(const LabRun& rival)
+{
+    StepProgress& rivalProgress = m_progress[std::size_t(rival.number - 1)];
+    if (rival.firstMetrics() && !rivalProgress.metrics) {
+        rivalProgress.metrics = lessonMetrics(rival.scenario, *rival.firstMetrics(), *rival.summary);
+    }
 }
 
 std::optional<double> LessonSession::measuredIn(std::size_t index) const
 {
     const std::optional<LessonMetrics>& metrics = m_progress[index].metrics;
     const std::string& name = lesson().steps[index].observed;
-    return metrics && metrics->contains(name) ? std::optional(metrics->at(name)) : std::nullopt;
+    if (!metrics || !metrics->contains(name)) {
+        return std::nullopt;
+    }
+    return metrics->at(name);
 }
 
 QString LessonSession::explanation() const

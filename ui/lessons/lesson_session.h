@@ -16,7 +16,7 @@ namespace gossip::ui {
 struct StepProgress {
     std::optional<int> guess;              ///< The index of an answer or, if the step has no answers, a percentage.
     std::optional<LessonMetrics> metrics;  ///< Of the last run that reached its end.
-    std::vector<ExchangeRow> exchanges;    ///< Who sent how much to whom in that run.
+    std::vector<ExchangeRow> exchanges;    ///< The messages between each pair of workers in that run.
     bool hasAddedFaults = false;           ///< True if the student injected faults into that run.
     bool hasEditedRule = false;            ///< True if that run had another rule than the step.
     bool wasStopped = false;               ///< True if the last run ended early, and so gave no metrics.
@@ -63,6 +63,7 @@ Q_SIGNALS:
 private:
     [[nodiscard]] std::optional<double> measuredIn(std::size_t index) const;
     void recordResult(const LabRunPtr& run);
+    void recordRival(const LabRun& rival);
     void forgetLesson();
     void storeWork() const;
 

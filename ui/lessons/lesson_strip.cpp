@@ -182,7 +182,7 @@ void LessonStrip::refresh()
     refreshFormula();
     refreshAnswers();
     refreshButtons();
-    narrowLab();
+    restrictLabToStep();
 }
 
 void LessonStrip::refreshTexts()
@@ -196,8 +196,8 @@ void LessonStrip::refreshTexts()
     m_description->setText(scenarioDescription(m_session.step().scenario()));
     m_text->setFont(uiFont(14));
     m_text->setMinimumHeight(2 * m_text->fontMetrics().lineSpacing());  // The charts keep their size between steps.
-    m_text->setText(
-        withLocalUnits(explanation.isEmpty() ? textInCurrentLanguage(m_session.step().question) : explanation));
+    const QString question = textInCurrentLanguage(m_session.step().question);
+    m_text->setText(withLocalUnits(explanation.isEmpty() ? question : explanation));
     m_verdict->setText(m_session.isRunning() ? QString() : withLocalUnits(verdict()));
 }
 
@@ -231,7 +231,8 @@ void LessonStrip::refreshAnswers()
     m_percent->setFixedWidth(kGuessSliderWidth.rounded());
     m_percent->setEnabled(m_session.canGuess());
     m_percent->setVisible(asksPercentage);
-    m_percentText->setText(tr("Your prediction: %1").arg(guess ? percentText(*guess / 100.0, 0) : QStringLiteral("?")));
+    const QString guessText = guess ? percentText(*guess / 100.0, 0) : QStringLiteral("?");
+    m_percentText->setText(tr("Your prediction: %1").arg(guessText));
     m_percentText->setVisible(asksPercentage);
 }
 
@@ -250,26 +251,30 @@ void LessonStrip::refreshButtons()
     }
     m_steps->button(int(m_session.stepIndex()))->setChecked(true);
     // An exercise may be homework, so only the answer key has its answer.
-    m_modelAnswer->setVisible(hasResult && step.solution.empty() && !textInCurrentLanguage(step.modelAnswer).isEmpty());
+    const bool isExercise = !step.solution.empty();
+    const bool hasModelAnswer = !textInCurrentLanguage(step.modelAnswer).isEmpty();
+    m_modelAnswer->setVisible(hasResult && hasModelAnswer && !isExercise);
     m_setup->setVisible(!setupParagraphs(m_session.lesson()).isEmpty());
     m_back->setEnabled(m_session.stepIndex() > 0);
     m_next->setEnabled(m_session.stepIndex() + 1 < steps.size());
 }
 
-void LessonStrip::narrowLab()
+void LessonStrip::restrictLabToStep()
 {
     static const std::map<std::string, LabControl> controlsByName = {
         {"exchange_rate", LabControl::exchangeRate}, {"loss", LabControl::loss}, {"faults", LabControl::faults}};
+    const LessonStep& step = m_session.step();
+    const StepProgress& progress = m_session.progress();
     LabPage::LessonView view;
-    view.observed = m_session.step().charted.empty() ? m_session.step().observed : m_session.step().charted;
-    for (const std::string& name : m_session.step().controls) {
+    view.observed = step.charted.empty() ? step.observed : step.charted;
+    for (const std::string& name : step.controls) {
         if (name == "links") {
             view.areLinksEditable = true;
         } else {
             view.controls.insert(controlsByName.at(name));
         }
     }
-    if (m_session.step().hasAnswer() && !m_session.progress().guess && !m_session.progress().metrics) {
+    if (step.hasAnswer() && !progress.guess && !progress.metrics) {
         view.startBlocker = tr("Make your prediction below, then start the run.");
     }
     m_lab.setLessonView(view);
@@ -286,9 +291,11 @@ QString LessonStrip::verdict() const
         return {};
     }
     const std::optional<double> measured = m_session.measured();
+    if (!measured && step.observed == "time_to_target") {
+        return tr("The workers did not reach the target accuracy.");
+    }
     if (!measured) {
-        return step.observed == "time_to_target" ? tr("The workers did not reach the target accuracy.")
-                                                 : tr("No result: the run ended before this could be measured.");
+        return tr("No result: the run ended before this could be measured.");
     }
     if (step.hasAnswer() && progress.hasAddedFaults) {
         return tr("You added faults, so the explanation may not apply. Start the run again.");
@@ -298,30 +305,47 @@ QString LessonStrip::verdict() const
     }
     const QString value = withLocalPercentSigns(QString::fromStdString(formatLessonValue(step.observed, *measured)));
     if (!step.solution.empty() && !progress.exchanges.empty()) {
-        const auto [fewest, most] = std::ranges::minmax(progress.exchanges, {}, &ExchangeRow::sent);
-        std::uint64_t messages = 0;
-        for (const ExchangeRow& pair : progress.exchanges) {
-            messages += pair.sent;
-        }
-        return tr("Last run: %1 (target: %2). Messages: %3. Pairs of sender and receiver: %4 (fewest messages: %5, "
-                  "most: %6).")
-            .arg(value, percentText(step.scenario().effectiveTargetAccuracy(), 0), QString::number(messages),
-                 QString::number(progress.exchanges.size()), QString::number(fewest.sent), QString::number(most.sent));
+        return exerciseVerdict(value);
     }
     if (!step.hasAnswer()) {
         return tr("Measured in the last run: %1").arg(value);
     }
-    QString text = tr("Measured: %1.").arg(value);
-    if (!step.answers.empty()) {
-        const std::size_t correct = correctAnswerIndex(step, *measured);
-        text = progress.guess == int(correct) ? tr("Measured: %1. Your prediction was correct.").arg(value)
-                                              : tr("Measured: %1. The correct answer is \"%2\".")
-                                                    .arg(value, textInCurrentLanguage(step.answers[correct]));
-    }
+    QString text = predictionVerdict(*measured, value);
     if (const std::optional<LocalizedText> typical = describeTypicalResult(step)) {
         text += u' ' + engineText(*typical);
     }
     return text;
+}
+
+/// Reports how the student's rule has done, and how evenly it has spread its messages.
+QString LessonStrip::exerciseVerdict(const QString& measuredText) const
+{
+    const std::vector<ExchangeRow>& pairs = m_session.progress().exchanges;
+    const auto [fewest, most] = std::ranges::minmax(pairs, {}, &ExchangeRow::sent);
+    std::uint64_t messages = 0;
+    for (const ExchangeRow& pair : pairs) {
+        messages += pair.sent;
+    }
+    const QString target = percentText(m_session.step().scenario().effectiveTargetAccuracy(), 0);
+    return tr("Last run: %1 (target: %2). Messages: %3. Pairs of sender and receiver: %4 (fewest messages: %5, "
+              "most: %6).")
+        .arg(measuredText, target, QString::number(messages), QString::number(pairs.size()),
+             QString::number(fewest.sent), QString::number(most.sent));
+}
+
+/// Reports the measurement and, if the step has answers to choose from, whether the student has chosen the right one.
+QString LessonStrip::predictionVerdict(double measured, const QString& measuredText) const
+{
+    const LessonStep& step = m_session.step();
+    if (step.answers.empty()) {
+        return tr("Measured: %1.").arg(measuredText);
+    }
+    const std::size_t correct = correctAnswerIndex(step, measured);
+    if (m_session.progress().guess == int(correct)) {
+        return tr("Measured: %1. Your prediction was correct.").arg(measuredText);
+    }
+    return tr("Measured: %1. The correct answer is \"%2\".")
+        .arg(measuredText, textInCurrentLanguage(step.answers[correct]));
 }
 
 }  // namespace gossip::ui

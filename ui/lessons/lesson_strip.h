@@ -35,8 +35,10 @@ private:
     void refreshFormula();
     void refreshAnswers();
     void refreshButtons();
-    void narrowLab();
+    void restrictLabToStep();
     [[nodiscard]] QString verdict() const;
+    [[nodiscard]] QString exerciseVerdict(const QString& measuredText) const;
+    [[nodiscard]] QString predictionVerdict(double measured, const QString& measuredText) const;
 
     LessonSession& m_session;
     LabPage& m_lab;

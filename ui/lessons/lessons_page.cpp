@@ -38,12 +38,12 @@ QLabel* makeLessonLabel(const QString& text, const char* role, int pixelSize, bo
     return label;
 }
 
-QFrame* makeLessonRule()
+QFrame* makeLessonSeparator()
 {
-    auto* rule = new QFrame;
-    setRole(rule, "rule");
-    rule->setFixedHeight(1);
-    return rule;
+    auto* line = new QFrame;
+    setRole(line, "rule");
+    line->setFixedHeight(1);
+    return line;
 }
 
 /// Runs the experiments of \p lesson and writes their results as a PDF file. Blocks for up to a minute.
@@ -54,11 +54,8 @@ Result<void> writeAnswerKey(const Lesson& lesson, const std::string& path, const
     options.load = [&loader, stop = options.stop](const Scenario& scenario) {
         return loader.load(scenario, [&stop](double) { return !stop.stop_requested(); });
     };
-    const Result<LessonAnswers> answers = computeLessonAnswers(lesson, options);
-    if (!answers) {
-        return answers.error();
-    }
-    return writeReport(report::answerSheetOf(lesson, *answers, language), path, language);
+    GOSSIP_TRY_ASSIGN(const LessonAnswers answers, computeLessonAnswers(lesson, options));
+    return writeReport(report::answerSheetOf(lesson, answers, language), path, language);
 }
 
 }  // namespace
@@ -78,7 +75,7 @@ LessonsPage::LessonsPage(LessonSession& session, QWidget* parent)
     column->setContentsMargins({});
     column->setSpacing(0);
     column->addWidget(scrollable(sheet), 1);
-    column->addWidget(makeLessonRule());
+    column->addWidget(makeLessonSeparator());
     column->addLayout(makeStatusRow());  // It stays in view however long the list is.
 }
 
@@ -95,7 +92,7 @@ QWidget* LessonsPage::makeContent()
                                       "muted", 14));
     int number = 0;
     for (const std::filesystem::path& folder : lessonFolders()) {
-        column->addWidget(makeLessonRule());
+        column->addWidget(makeLessonSeparator());
         if (const Result<Lesson> lesson = readLesson(folder.string())) {
             column->addLayout(makeLessonRow(++number, *lesson));
         } else {
@@ -127,10 +124,8 @@ QLayout* LessonsPage::makeLessonRow(int number, const Lesson& lesson)
         connect(button, &QPushButton::clicked, this, std::move(action));
         row->addWidget(button);
     };
-    for (const Sheet sheet : {Sheet::worksheet, Sheet::answerKey}) {
-        addButton(sheet == Sheet::worksheet ? tr("Worksheet") : tr("Answer key"), "link",
-                  [this, lesson, sheet] { saveSheet(lesson, sheet); });
-    }
+    addButton(tr("Worksheet"), "link", [this, lesson] { saveSheet(lesson, Sheet::worksheet); });
+    addButton(tr("Answer key"), "link", [this, lesson] { saveSheet(lesson, Sheet::answerKey); });
     addButton(tr("Start lesson"), "", [this, lesson] { m_session.begin(lesson); });
     return row;
 }
@@ -144,7 +139,10 @@ QLayout* LessonsPage::makeStatusRow()
     auto* cancel = new QPushButton(tr("Cancel"));
     cancel->hide();
     connect(openButton, &QPushButton::clicked, this, &LessonsPage::openFolder);
-    connect(cancel, &QPushButton::clicked, this, [this] { std::exchange(m_cancel, {}).request_stop(); });
+    connect(cancel, &QPushButton::clicked, this, [this] {
+        m_cancel.request_stop();
+        m_cancel = std::stop_source();  // Sheets that are requested later are not canceled.
+    });
     connect(&m_job, &BackgroundJob::busyChanged, cancel, &QWidget::setVisible);
     auto* row = new QHBoxLayout;
     row->setContentsMargins(12, 6, 12, 6);
@@ -176,9 +174,13 @@ void LessonsPage::saveSheet(const Lesson& lesson, Sheet sheet)
     const QString name = QString::fromStdString(lesson.id + (isKey ? "-answers-" : "-worksheet-") + language + ".pdf");
     const QString path = askWhereToSave(this, isKey ? tr("Answer key") : tr("Worksheet"), QDir::home().filePath(name),
                                         QStringLiteral("PDF (*.pdf)"));
-    if (path.isEmpty()) {
-        return;
+    if (!path.isEmpty()) {
+        queueSheet(lesson, sheet, path, language);
     }
+}
+
+void LessonsPage::queueSheet(const Lesson& lesson, Sheet sheet, const QString& path, const std::string& language)
+{
     if (!m_job.isBusy()) {
         m_sheetLines.clear();
         m_hasSheetFailed = false;
@@ -191,20 +193,32 @@ void LessonsPage::saveSheet(const Lesson& lesson, Sheet sheet)
     options.progress = [this, line, post = m_job.poster()](double share) {
         post([this, line, share] { showSheetStatus(line, tr("Preparing the PDF… %1").arg(percentText(share, 0))); });
     };
-    m_job.start([this, lesson, isKey, language, path, line, options] {
+    m_job.start([this, lesson, sheet, language, path, line, options] {
         options.progress(0.0);
-        const Result<void> written =
-            options.stop.stop_requested() ? Error()
-            : isKey                       ? writeAnswerKey(lesson, path.toStdString(), language, options)
-                    : writeReport(report::worksheetOf(lesson, language), path.toStdString(), language);
+        const Result<void> written = writeSheet(lesson, sheet, path.toStdString(), language, options);
         return [this, path, line, written, isCanceled = options.stop.stop_requested()] {
             if (written) {
                 showSheetStatus(line, tr("Saved to %1").arg(path));
+            } else if (isCanceled) {
+                showSheetStatus(line, {});
             } else {
-                showSheetStatus(line, isCanceled ? QString() : engineText(written.error()), !isCanceled);
+                showSheetStatus(line, engineText(written.error()), true);
             }
         };
     });
+}
+
+/// Runs on a background thread. A sheet that was canceled while it waited fails without a message.
+Result<void> LessonsPage::writeSheet(const Lesson& lesson, Sheet sheet, const std::string& path,
+                                     const std::string& language, const AnswerOptions& options)
+{
+    if (options.stop.stop_requested()) {
+        return Error();
+    }
+    if (sheet == Sheet::answerKey) {
+        return writeAnswerKey(lesson, path, language, options);
+    }
+    return writeReport(report::worksheetOf(lesson, language), path, language);
 }
 
 /// Each sheet has its own line, so that the next one does not hide how it has ended.

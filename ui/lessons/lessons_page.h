@@ -31,6 +31,9 @@ private:
     QLayout* makeStatusRow();
     void openFolder();
     void saveSheet(const Lesson& lesson, Sheet sheet);
+    void queueSheet(const Lesson& lesson, Sheet sheet, const QString& path, const std::string& language);
+    static Result<void> writeSheet(const Lesson& lesson, Sheet sheet, const std::string& path,
+                                   const std::string& language, const AnswerOptions& options);
     void showSheetStatus(qsizetype sheet, const QString& text, bool isError = false);
     void showStatus(const QString& text, bool isError = false);
 

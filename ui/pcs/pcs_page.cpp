@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pcs/pcs_page.h"
 
-#include "ui/common/cluster/pc_list.h"
-#include "ui/common/cluster/pc_session.h"
+#include "ui/common/cluster/node_list.h"
+#include "ui/common/cluster/node_session.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/step_layout.h"
@@ -41,9 +41,25 @@ QString addressText(const std::vector<std::string>& addresses)
     return PcsPage::tr("Address of this PC: %1").arg(shown.join(QStringLiteral("  ·  ")));
 }
 
+/// Adds a panel with a title and a text to the second row of \p grid, and returns its layout for the controls.
+QVBoxLayout* addChoicePanel(QGridLayout& grid, int column, const QString& title, const QString& text)
+{
+    auto* panel = new QFrame;
+    setRole(panel, "panel");
+    panel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    auto* lines = new QVBoxLayout(panel);
+    lines->setContentsMargins(20, 16, 20, 18);
+    lines->setSpacing(10);
+    lines->addWidget(makePlainLabel(title, "title"));
+    lines->addWidget(makePlainLabel(text, "muted"));
+    lines->addStretch();
+    grid.addWidget(panel, 1, column);
+    return lines;
+}
+
 }  // namespace
 
-PcsPage::PcsPage(PcSession& session, QWidget* parent)
+PcsPage::PcsPage(NodeSession& session, QWidget* parent)
     : QFrame(parent),
       m_session(session),
       m_headline(makePlainLabel({})),
@@ -76,7 +92,7 @@ PcsPage::PcsPage(PcSession& session, QWidget* parent)
     }
     parts.body->addWidget(m_newCode, 0, Qt::AlignLeft);
     parts.body->addWidget(m_failure);
-    parts.body->addWidget(new PcList(session, true));
+    parts.body->addWidget(new NodeList(session, /*offersRemoval=*/true));
     parts.body->addStretch(1);
     parts.footer->addWidget(m_leave);
     parts.footer->addStretch();
@@ -84,12 +100,12 @@ PcsPage::PcsPage(PcSession& session, QWidget* parent)
     parts.footer->addWidget(m_lab);
     parts.footer->addWidget(m_study);
 
-    connect(m_newCode, &QPushButton::clicked, &session, &PcSession::invite);
-    connect(m_leave, &QPushButton::clicked, &session, &PcSession::leave);
+    connect(m_newCode, &QPushButton::clicked, &session, &NodeSession::invite);
+    connect(m_leave, &QPushButton::clicked, &session, &NodeSession::leave);
     connect(m_resume, &QPushButton::clicked, this, &PcsPage::resumeRequested);
     connect(m_lab, &QPushButton::clicked, this, &PcsPage::labRequested);
     connect(m_study, &QPushButton::clicked, this, &PcsPage::studyRequested);
-    connect(&session, &PcSession::changed, this, &PcsPage::refresh);
+    connect(&session, &NodeSession::changed, this, &PcsPage::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &PcsPage::refresh);
     refresh();
 }
@@ -100,36 +116,42 @@ QWidget* PcsPage::makeChoice()
     auto* grid = new QGridLayout(choice);
     grid->setContentsMargins(0, 10, 0, 6);
     grid->setSpacing(16);
-    const auto addPanel = [grid](int column, const QString& title, const QString& text) {
-        auto* panel = new QFrame;
-        setRole(panel, "panel");
-        panel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-        auto* lines = new QVBoxLayout(panel);
-        lines->setContentsMargins(20, 16, 20, 18);
-        lines->setSpacing(10);
-        lines->addWidget(makePlainLabel(title, "title"));
-        lines->addWidget(makePlainLabel(text, "muted"));
-        lines->addStretch();
-        grid->addWidget(panel, 1, column);
-        return lines;
-    };
-    const std::optional<RememberedPcs> known = rememberedPcs(m_session.options().folder);
+    grid->addLayout(makeNameForm(), 0, 0);
+
+    auto* invite = new QPushButton(tr("Invite"));
+    setRole(invite, "primary");
+    connect(invite, &QPushButton::clicked, &m_session, &NodeSession::invite);
+    QVBoxLayout* leading = addChoicePanel(*grid, 0, tr("On the first PC"),
+                                          tr("It shows a code, starts the runs and studies, and trains too."));
+    leading->addWidget(invite, 0, Qt::AlignLeft);
+
+    QVBoxLayout* joining =
+        addChoicePanel(*grid, 1, tr("On every other PC"), tr("Type the code that the first PC shows."));
+    joining->addLayout(makeJoinRow());
+    return choice;
+}
+
+QLayout* PcsPage::makeNameForm()
+{
+    const std::optional<RememberedNodes> known = rememberedNodes(m_session.options().folder);
     auto* name = new QLineEdit(QString::fromStdString(m_session.options().name));
     name->setPlaceholderText(known ? QString::fromStdString(known->self) : QSysInfo::machineHostName());
     name->setAccessibleName(tr("Name of this PC"));
     name->setMaximumWidth(kPcFieldWidth.rounded());
     auto* naming = new QFormLayout;
     naming->addRow(name->accessibleName(), name);
-    grid->addLayout(naming, 0, 0);
+    connect(name, &QLineEdit::textChanged, this,
+            [this](const QString& text) { m_session.options().name = text.trimmed().toStdString(); });
+    return naming;
+}
 
-    auto* invite = new QPushButton(tr("Invite"));
-    setRole(invite, "primary");
-    addPanel(0, tr("On the first PC"), tr("It shows a code, starts the runs and studies, and trains too."))
-        ->addWidget(invite, 0, Qt::AlignLeft);
+QLayout* PcsPage::makeJoinRow()
+{
     auto* join = new QPushButton(tr("Join"));
     m_typedCode->setAccessibleName(tr("Code"));
     m_typedCode->setPlaceholderText(QStringLiteral("XXXX-XXXX-XXXX-XXXX"));
-    m_typedCode->setAttribute(Qt::WA_InputMethodEnabled, false);  // A Japanese one would turn the code into kana.
+    // A Japanese input method would turn the code into kana.
+    m_typedCode->setAttribute(Qt::WA_InputMethodEnabled, false);
     m_address->setObjectName(QStringLiteral("leaderAddress"));
     m_address->setAccessibleName(tr("Address shown below the code"));
     m_address->setPlaceholderText(m_address->accessibleName());
@@ -137,15 +159,10 @@ QWidget* PcsPage::makeChoice()
     row->addWidget(m_typedCode);
     row->addWidget(m_address);
     row->addWidget(join);
-    addPanel(1, tr("On every other PC"), tr("Type the code that the first PC shows."))->addLayout(row);
-
-    connect(name, &QLineEdit::textChanged, this,
-            [this](const QString& text) { m_session.options().name = text.trimmed().toStdString(); });
-    connect(invite, &QPushButton::clicked, &m_session, &PcSession::invite);
     connect(join, &QPushButton::clicked, this, [this] { m_session.join(m_typedCode->text(), m_address->text()); });
     connect(m_typedCode, &QLineEdit::returnPressed, join, &QPushButton::click);
     connect(m_address, &QLineEdit::returnPressed, join, &QPushButton::click);
-    return choice;
+    return row;
 }
 
 void PcsPage::setStudying(bool isStudying)
@@ -195,11 +212,11 @@ void PcsPage::refreshTexts()
             tr("There, click Other PCs, type the code, and click Join. It is valid for another %1 min.")
                 .arg(std::ceil(status.codeLeftS / 60.0)));
     } else if (status.isLeader) {
-        say(tr("This PC leads"), (engineText(status.whyCodeEnded) + u' ' +
-                                  tr("The PCs below return by themselves. Another PC needs a new code."))
-                                     .trimmed());
-    } else if (status.isConnected && !status.pcs.empty()) {
-        const QString leader = QString::fromStdString(status.pcs.front().name);
+        const QString explanation = engineText(status.whyCodeExpired) + u' ' +
+                                    tr("The PCs below return by themselves. Another PC needs a new code.");
+        say(tr("This PC leads"), explanation.trimmed());
+    } else if (status.isConnected && !status.nodes.empty()) {
+        const QString leader = QString::fromStdString(status.nodes.front().name);
         say(tr("This PC has joined %1").arg(leader),
             tr("Keep this window open. %1 starts the runs, and you are asked before your data are used.").arg(leader));
     } else {

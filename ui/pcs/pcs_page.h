@@ -9,14 +9,14 @@ class QPushButton;
 
 namespace gossip::ui {
 
-class PcSession;
+class NodeSession;
 
 /// The page "Other PCs". One PC invites and shows a code, the others join with it, and all see who is there.
 class PcsPage : public QFrame {
     Q_OBJECT
 public:
     /// \param session  Must outlive the page.
-    PcsPage(PcSession& session, QWidget* parent);
+    PcsPage(NodeSession& session, QWidget* parent);
 
     void setStudying(bool isStudying);  ///< While a study on the PCs is running, nothing else may use them.
 
@@ -26,11 +26,14 @@ Q_SIGNALS:
     void resumeRequested();
 
 private:
+    /// Creates the part in which the user names this PC, and chooses between inviting and joining.
     QWidget* makeChoice();
+    QLayout* makeNameForm();
+    QLayout* makeJoinRow();
     void refresh();
     void refreshTexts();
 
-    PcSession& m_session;
+    NodeSession& m_session;
     bool m_isStudying = false;
     QLabel* m_headline;
     QLabel* m_explanation;

@@ -12,13 +12,45 @@ constexpr std::array kMantissas{1.0, 2.0, 5.0, 10.0};
 constexpr double kTickTolerance = 1e-9;  // Relative tolerance, so that 0.3 / 0.1 does not count as more than 3.
 constexpr int kAxisIntervals = 4;        // Five grid lines, including both ends.
 
+/// Returns the value that follows \p step in the series 1, 2, 5, 10, ….
+double nextNiceStep(double step)
+{
+    return niceStep(step * 1.5);
+}
+
 std::vector<double> oneTwoFiveTicks(double low, double high)
 {
     std::vector<double> values;
-    for (double value = niceStep(low); value <= high * (1.0 + kTickTolerance); value = niceStep(value * 1.5)) {
+    for (double value = niceStep(low); value <= high * (1.0 + kTickTolerance); value = nextNiceStep(value)) {
         values.push_back(value);
     }
     return values;
+}
+
+std::vector<double> oneThreeTicks(double low, double high)
+{
+    std::vector<double> ticks;
+    for (double power = std::floor(std::log10(low)); power <= std::log10(high) + kTickTolerance; power += 1.0) {
+        for (const double value : {std::pow(10.0, power), 3.0 * std::pow(10.0, power)}) {
+            if (value >= low * (1.0 - kTickTolerance) && value <= high * (1.0 + kTickTolerance)) {
+                ticks.push_back(value);
+            }
+        }
+    }
+    return ticks;
+}
+
+/// Returns the powers of ten, or every n-th of them if there are more than \p maxLines.
+std::vector<double> decadeTicks(double low, double high, int maxLines)
+{
+    const double first = std::ceil(std::log10(low) - kTickTolerance);
+    const double last = std::floor(std::log10(high) + kTickTolerance);
+    const double stride = std::max(1.0, std::ceil((last - first + 1.0) / maxLines));
+    std::vector<double> ticks;
+    for (double power = first; power <= last; power += stride) {
+        ticks.push_back(std::pow(10.0, power));
+    }
+    return ticks;
 }
 
 }  // namespace
@@ -41,8 +73,9 @@ std::vector<double> linearTicks(double low, double high, int maxLines)
         return ticks;
     }
     double step = niceStep((high - low) / maxLines);
-    if (std::floor(high / step + kTickTolerance) - std::ceil(low / step - kTickTolerance) + 1 > maxLines) {
-        step = niceStep(step * 1.5);
+    const double tickCount = std::floor(high / step + kTickTolerance) - std::ceil(low / step - kTickTolerance) + 1;
+    if (tickCount > maxLines) {
+        step = nextNiceStep(step);
     }
     for (double i = std::ceil(low / step - kTickTolerance); i * step <= high + step * kTickTolerance; i += 1.0) {
         ticks.push_back(i * step);
@@ -53,26 +86,11 @@ std::vector<double> linearTicks(double low, double high, int maxLines)
 std::vector<double> logTicks(double low, double high, int maxLines)
 {
     std::vector<double> ticks = oneTwoFiveTicks(low, high);
-    if (int(ticks.size()) <= maxLines) {
-        return ticks;
+    if (int(ticks.size()) > maxLines) {
+        ticks = oneThreeTicks(low, high);
     }
-    ticks.clear();
-    for (double power = std::floor(std::log10(low)); power <= std::log10(high) + kTickTolerance; power += 1.0) {
-        for (const double value : {std::pow(10.0, power), 3.0 * std::pow(10.0, power)}) {
-            if (value >= low * (1.0 - kTickTolerance) && value <= high * (1.0 + kTickTolerance)) {
-                ticks.push_back(value);
-            }
-        }
-    }
-    if (int(ticks.size()) <= maxLines) {
-        return ticks;
-    }
-    const double first = std::ceil(std::log10(low) - kTickTolerance);
-    const double last = std::floor(std::log10(high) + kTickTolerance);
-    const double stride = std::max(1.0, std::ceil((last - first + 1.0) / maxLines));
-    ticks.clear();
-    for (double power = first; power <= last; power += stride) {
-        ticks.push_back(std::pow(10.0, power));
+    if (int(ticks.size()) > maxLines) {
+        ticks = decadeTicks(low, high, maxLines);
     }
     return ticks;
 }

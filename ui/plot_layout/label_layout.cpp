@@ -11,11 +11,11 @@ namespace {
 /// A group of adjacent labels that touch and move together.
 struct LabelCluster {
     double sum = 0.0;  // Sum over the members of the position that each would prefer for the first label.
-    double count = 0.0;
+    std::size_t count = 0;
     double low = 0.0;  // Bounds for the position of the first label.
     double high = 0.0;
 
-    [[nodiscard]] double place() const { return std::clamp(sum / count, low, high); }
+    [[nodiscard]] double place() const { return std::clamp(sum / double(count), low, high); }
 };
 
 }  // namespace
@@ -32,8 +32,9 @@ std::vector<double> placeLabels(const std::vector<double>& wanted, double gap, d
     std::vector<LabelCluster> clusters;
     for (std::size_t i = 0; i < count; ++i) {
         const double shift = double(i) * gap;
-        const double slack = double(count - 1) * gap;
-        clusters.push_back({wanted[order[i]] - shift, 1.0, low, std::max(low, high - slack)});
+        const double stackHeight = double(count - 1) * gap;
+        clusters.push_back(
+            {.sum = wanted[order[i]] - shift, .count = 1, .low = low, .high = std::max(low, high - stackHeight)});
         while (clusters.size() > 1 && clusters[clusters.size() - 2].place() >= clusters.back().place()) {
             const LabelCluster last = clusters.back();
             clusters.pop_back();
@@ -44,8 +45,9 @@ std::vector<double> placeLabels(const std::vector<double>& wanted, double gap, d
     std::vector<double> places(count);
     std::size_t i = 0;
     for (const LabelCluster& cluster : clusters) {
-        for (double n = 0.0; n < cluster.count; n += 1.0, ++i) {
+        for (std::size_t member = 0; member < cluster.count; ++member) {
             places[order[i]] = cluster.place() + double(i) * gap;
+            ++i;
         }
     }
     return places;

@@ -18,6 +18,7 @@ using AxisScale = report::Axis::Scale;
 
 constexpr double kMaxDecades = 8.0;
 constexpr int kMaxLinearTicks = 6;
+constexpr double kMinTickSpacing = 14.0;
 
 struct TickLabel {
     double value = 0.0;
@@ -29,46 +30,105 @@ double onScale(AxisScale scale, double value)
     return scale == AxisScale::logarithmic ? std::log(value) : value;
 }
 
-/// Returns the range of an axis that has to show \p values.
-AxisMap rangeOf(const report::Axis& axis, const std::vector<double>& values, bool hasRoundEnds)
+/// Returns the range from zero to all finite \p values.
+AxisMap linearRangeOf(const report::Axis& axis, const std::vector<double>& values, bool hasRoundEnds)
 {
-    const bool isLogarithmic = axis.scale == report::Axis::Scale::logarithmic;
-    AxisMap map{axis.scale, isLogarithmic ? std::numeric_limits<double>::max() : 0.0, axis.isPercent ? 1.0 : 0.0};
+    if (axis.isPercent) {
+        return {.low = 0.0, .high = 1.0};
+    }
+    double low = 0.0;
+    double high = 0.0;
     for (const double value : values) {
-        if (std::isfinite(value) && !axis.isPercent && (!isLogarithmic || value > 0.0)) {
-            map.low = std::min(map.low, value);
-            map.high = std::max(map.high, value);
+        if (std::isfinite(value)) {
+            low = std::min(low, value);
+            high = std::max(high, value);
         }
     }
-    if (isLogarithmic && hasRoundEnds) {
-        // The limits keep both ends finite and positive, whatever a damaged file holds.
-        const double top = map.high > 0.0 ? std::clamp(std::ceil(std::log10(map.high)), -290.0, 290.0) : 1.0;
-        const double bottom = map.high > 0.0 ? std::floor(std::log10(map.low)) : -1.0;
-        map = {axis.scale, std::pow(10.0, std::clamp(bottom, top - kMaxDecades, top - 1.0)), std::pow(10.0, top)};
-    } else if (isLogarithmic && map.low >= map.high) {
-        map = {.high = map.high};
+    if (hasRoundEnds && high > low) {
+        const auto [roundLow, roundHigh] = roundedRange(low, high);
+        return {.low = roundLow, .high = roundHigh};
     }
-    if (hasRoundEnds && !isLogarithmic && !axis.isPercent && map.high > map.low) {
-        const auto [low, high] = roundedRange(map.low, map.high);
-        map = {axis.scale, low, high};
+    return {.low = low, .high = high};
+}
+
+/// Returns the powers of ten around \p low and \p high. If \p high is 0, there are no values to show.
+AxisMap wholeDecadesAround(double low, double high)
+{
+    double top = 1.0;  // This and `bottom` are exponents.
+    double bottom = -1.0;
+    if (high > 0.0) {
+        // The limits keep both ends finite and positive, whatever a damaged file holds.
+        top = std::clamp(std::ceil(std::log10(high)), -290.0, 290.0);
+        bottom = std::floor(std::log10(low));
+    }
+    bottom = std::clamp(bottom, top - kMaxDecades, top - 1.0);
+    return {.scale = AxisScale::logarithmic, .low = std::pow(10.0, bottom), .high = std::pow(10.0, top)};
+}
+
+/// Returns the range of the positive \p values. If that is empty and not to be rounded, the axis becomes linear.
+AxisMap logarithmicRangeOf(const report::Axis& axis, const std::vector<double>& values, bool hasRoundEnds)
+{
+    double low = std::numeric_limits<double>::max();
+    double high = axis.isPercent ? 1.0 : 0.0;
+    for (const double value : values) {
+        if (!axis.isPercent && std::isfinite(value) && value > 0.0) {
+            low = std::min(low, value);
+            high = std::max(high, value);
+        }
+    }
+    if (hasRoundEnds) {
+        return wholeDecadesAround(low, high);
+    }
+    if (low >= high) {
+        return {.scale = AxisScale::linear, .low = 0.0, .high = high};
+    }
+    return {.scale = AxisScale::logarithmic, .low = low, .high = high};
+}
+
+/// Returns the range of an axis that has to show \p values. The limits of \p axis take precedence.
+AxisMap rangeOf(const report::Axis& axis, const std::vector<double>& values, bool hasRoundEnds)
+{
+    AxisMap map;
+    if (axis.scale == AxisScale::logarithmic) {
+        map = logarithmicRangeOf(axis, values, hasRoundEnds);
+    } else {
+        map = linearRangeOf(axis, values, hasRoundEnds);
     }
     map.low = axis.minimum.value_or(map.low);
     map.high = axis.maximum.value_or(map.high);
-    map.high = map.high > map.low ? map.high : map.low + 1.0;
+    const bool hasLength = map.high > map.low;
+    if (!hasLength) {
+        map.high = map.low + 1.0;
+    }
     return map;
+}
+
+/// Returns the y value up to which \p point needs room. A very wide interval is cut off, so that it does not flatten
+/// the lines.
+double topToShow(const report::Point& point)
+{
+    if (!point.interval) {
+        return point.y;
+    }
+    return std::min(point.interval->high, 2.0 * point.y);
 }
 
 std::vector<TickLabel> ticksOf(const report::Axis& axis, const AxisMap& map, const TextOf& text)
 {
-    std::vector<double> values =
-        map.scale == AxisScale::logarithmic ? logTicks(map.low, map.high, map.maxTicks) : std::vector<double>();
-    if (values.size() < 2) {
+    std::vector<double> values;
+    if (map.scale == AxisScale::logarithmic) {
+        values = logTicks(map.low, map.high, map.maxTicks);
+    }
+    if (values.size() < 2) {  // A very short logarithmic axis also gets linear ticks.
         values = linearTicks(map.low, map.high, std::min(map.maxTicks, kMaxLinearTicks));
     }
     std::vector<TickLabel> ticks;
     for (const double value : values) {
-        const QString label = axisValueText(axis, value, 6, text);
-        ticks.push_back({value, value == values.back() ? text({axis.lastTick, {label.toStdString()}}) : label});
+        QString label = axisValueText(axis, value, 6, text);
+        if (value == values.back()) {
+            label = text({axis.lastTick, {label.toStdString()}});
+        }
+        ticks.push_back({value, label});
     }
     return ticks;
 }
@@ -99,7 +159,8 @@ void drawFaultSpans(const std::vector<report::FaultSpan>& spans, const Axes& axe
         if (box.width() > kMomentWidth) {
             periods[span.colorRole].push_back(box);
         } else if (span.to >= axes.x.low && span.from <= axes.x.high) {
-            canvas.drawPolyline({box.topLeft(), box.bottomLeft()}, {colorName(span.colorRole), kMomentWidth, {}, 0.55});
+            canvas.drawPolyline({box.topLeft(), box.bottomLeft()},
+                                {.color = colorName(span.colorRole), .width = kMomentWidth, .opacity = 0.55});
         }
     }
     for (const auto& [color, boxes] : periods) {
@@ -128,13 +189,15 @@ void Axes::fit(const report::LineFigure& figure)
     for (const report::Line& line : figure.lines) {
         for (const report::Point& point : line.points) {
             xs.push_back(point.x);
-            // A very wide interval is cut off, so that it does not flatten the lines.
-            ys.push_back(point.interval ? std::min(point.interval->high, 2.0 * point.y) : point.y);
-            highestInFront = line.isBackground ? highestInFront : std::max(highestInFront, ys.back());
+            ys.push_back(topToShow(point));
+            if (!line.isBackground) {
+                highestInFront = std::max(highestInFront, ys.back());
+            }
         }
     }
-    if (highestInFront > 0.0) {
-        const double limit = highestInFront * (figure.y.scale == AxisScale::logarithmic ? 100.0 : 3.0);
+    if (highestInFront > 0.0) {  // Lines in the background may extend the y axis only by a limited factor.
+        const double factor = figure.y.scale == AxisScale::logarithmic ? 100.0 : 3.0;
+        const double limit = highestInFront * factor;
         std::ranges::replace_if(
             ys, [limit](double value) { return value > limit; }, limit);
     }
@@ -147,8 +210,10 @@ void Axes::place(const QRectF& area)
     const auto stretch = [](AxisMap& map, double from, double to) {
         map.from = from;
         map.to = to;
-        map.maxTicks = std::clamp(int(std::abs(to - from) / 14.0), 3, kMaxLinearTicks);
-        map.maxTicks += map.scale == AxisScale::logarithmic ? 3 : 0;  // Such a scale is harder to read between ticks.
+        map.maxTicks = std::clamp(int(std::abs(to - from) / kMinTickSpacing), 3, kMaxLinearTicks);
+        if (map.scale == AxisScale::logarithmic) {  // Such a scale is harder to read between ticks.
+            map.maxTicks += 3;
+        }
     };
     plot = {area.topLeft(), area.size().expandedTo({1.0, 1.0})};
     stretch(x, plot.left(), plot.right());
@@ -207,7 +272,10 @@ FaultLabels::FaultLabels(const report::LineFigure& figure, double width, const T
 
 double FaultLabels::height() const
 {
-    return m_key.isEmpty() ? 0.0 : kFigureTextRow * double(m_key.size() + 1);
+    if (m_key.isEmpty()) {
+        return 0.0;
+    }
+    return kFigureTextRow * double(m_key.size() + 1);
 }
 
 std::vector<FaultLabels::Number> FaultLabels::numbers(const AxisMap& x) const

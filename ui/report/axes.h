@@ -67,7 +67,7 @@ public:
 private:
     std::vector<report::FaultSpan> m_spans;
     double m_width;
-    QStringList m_key;
+    QStringList m_key;  ///< The rows of the key.
 };
 
 /// Shades the intervals of the points of \p line.

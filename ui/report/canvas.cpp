@@ -44,6 +44,18 @@ QPolygonF toPainterUnits(const std::vector<QPointF>& points)
     return polygon;
 }
 
+/// Returns where a text of the given \p width begins, relative to its anchor point.
+double leftEdgeFromAnchor(double width, Qt::AlignmentFlag alignment)
+{
+    if (alignment == Qt::AlignRight) {
+        return -width;
+    }
+    if (alignment == Qt::AlignHCenter) {
+        return -width / 2.0;
+    }
+    return 0.0;
+}
+
 }  // namespace
 
 QColor Canvas::colorOf(const QString& name, double opacity)
@@ -65,7 +77,10 @@ void Canvas::setSharp(bool isSharp)
 
 void Canvas::drawPolyline(const std::vector<QPointF>& points, const Stroke& stroke)
 {
-    const double scale = m_isSharp ? 1.0 / (m_painter.transform().m11() * stroke.width) : kUnitsPerPoint;
+    double scale = kUnitsPerPoint;
+    if (m_isSharp) {  // This scale makes the pen exactly one pixel wide.
+        scale = 1.0 / (m_painter.transform().m11() * stroke.width);
+    }
     m_painter.setPen(penOf(stroke, scale, m_isDark));
     m_painter.setBrush(Qt::NoBrush);
     m_painter.drawPolyline(toPainterUnits(points));
@@ -96,6 +111,7 @@ void Canvas::fillUnion(const std::vector<QRectF>& boxes, const QString& color, d
 void Canvas::drawText(const QPointF& at, const QString& text, const TextStyle& style)
 {
     m_painter.save();
+    // Hinting works only on unscaled text, so a sharp canvas scales the font instead of the painter.
     const double zoom = m_isSharp ? m_painter.transform().m11() : 1.0;
     QFont font = reportFont(style.size * kUnitsPerPoint * zoom, style.isBold);
     if (m_isSharp) {
@@ -109,9 +125,7 @@ void Canvas::drawText(const QPointF& at, const QString& text, const TextStyle& s
         m_painter.rotate(-90.0);
     }
     const double width = reportTextWidth(text, style.size, style.isBold) * kUnitsPerPoint * zoom;
-    const double left = style.alignment == Qt::AlignRight     ? -width
-                        : style.alignment == Qt::AlignHCenter ? -width / 2.0
-                                                              : 0.0;
+    const double left = leftEdgeFromAnchor(width, style.alignment);
     const auto xOf = [&](int character) {
         return left + reportTextWidth(text.left(character), style.size, style.isBold) * kUnitsPerPoint;
     };
@@ -145,9 +159,9 @@ QColor reportColor(const QString& name, bool isDark)
     return QColor(theme.value(name).toString());
 }
 
-QString colorName(ColorRole tone)
+QString colorName(ColorRole role)
 {
-    switch (tone) {
+    switch (role) {
     case ColorRole::ink:
         return QStringLiteral("ink");
     case ColorRole::muted:
@@ -164,9 +178,9 @@ QString colorName(ColorRole tone)
         return QStringLiteral("localSgd");
     case ColorRole::server:
         return QStringLiteral("server");
-    case ColorRole::isolated:
+    case ColorRole::localOnly:
         return QStringLiteral("isolated");
-    case ColorRole::pooled:
+    case ColorRole::centralized:
         return QStringLiteral("pooled");
     case ColorRole::running:
         return QStringLiteral("running");
@@ -183,7 +197,7 @@ QString colorName(ColorRole tone)
 Stroke strokeOf(const report::Line& line)
 {
     constexpr double kDashUnit = 1.25;  // Points.
-    const bool isThin = line.colorRole == ColorRole::pooled || line.colorRole == ColorRole::muted;
+    const bool isThin = line.colorRole == ColorRole::centralized || line.colorRole == ColorRole::muted;
     Stroke stroke{colorName(line.colorRole), line.width.value_or(isThin ? 0.9 : 1.6), line.dashes};
     for (double& length : stroke.dashes) {
         length *= kDashUnit;

@@ -41,6 +41,9 @@ struct TextStyle {
 /// QPainter units per point; fine enough that rounding is invisible.
 inline constexpr int kUnitsPerPoint = 20;
 
+/// How far the baseline lies below the middle of a line of text, as a fraction of the font size.
+inline constexpr double kBaselineBelowMiddle = 0.36;
+
 /// Draws lines, areas and text with a QPainter. Text remains searchable text in the PDF.
 class Canvas {
 public:
@@ -75,7 +78,8 @@ void drawWithSeparateDigits(QPainter& painter, const QString& text, int begin, i
 /// Returns the theme color with the given name, including the heat map colors "heat0" to "heat5".
 QColor reportColor(const QString& name, bool isDark = false);
 
-QString colorName(gossip::report::ColorRole tone);
+/// Returns the name of the color for \p role in theme.json.
+QString colorName(report::ColorRole role);
 /// Returns the stroke of a chart line.
 Stroke strokeOf(const report::Line& line);
 /// Returns the pen that draws a stroke with \p scale painter units per point.

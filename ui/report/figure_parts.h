@@ -23,7 +23,7 @@ double labelWidth(const QString& text);
 double centerWithin(double wanted, double length, double low, double high);
 
 /// Returns the room for an axis title or a legend, which is 0 if \p text is empty.
-double rowFor(const LocalizedText& text);
+double textRowHeight(const LocalizedText& text);
 /// These draw an axis title along the bottom or the left edge of \p rect, centered on \p plot as far as possible.
 void drawTitleBelow(const QString& title, const QRectF& rect, const QRectF& plot, Canvas& canvas);
 void drawTitleLeft(const QString& title, const QRectF& rect, const QRectF& plot, Canvas& canvas);
@@ -31,6 +31,7 @@ void drawTitleLeft(const QString& title, const QRectF& rect, const QRectF& plot,
 void drawOutline(const QRectF& box, const Stroke& stroke, Canvas& canvas);
 /// Fills a polygon with the color at \p share of the heat scale.
 void fillWithHeat(const std::vector<QPointF>& polygon, double share, Canvas& canvas);
+/// Returns the corners as a closed path, which ends with its first point.
 std::vector<QPointF> cornersOf(const QRectF& box);
 /// Draws the legend of the heat scale in the last row of \p rect.
 void drawHeatLegend(const report::HeatLegend& legend, const QRectF& rect, const FigureContext& context);

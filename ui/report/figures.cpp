@@ -20,6 +20,20 @@ double titleHeightOf(const LocalizedText& title)
     return title.text.empty() ? 0.0 : 15.0;
 }
 
+/// Keeps \p count UTF-16 units from both ends of \p text, and puts "…" between them. It never splits a surrogate pair.
+QString elideMiddle(const QString& text, qsizetype count)
+{
+    QString start = text.left(count - count / 2);
+    if (!start.isEmpty() && start.back().isHighSurrogate()) {
+        start.chop(1);
+    }
+    QString end = text.right(count / 2);
+    if (!end.isEmpty() && end.front().isLowSurrogate()) {
+        end.remove(0, 1);
+    }
+    return start + QChar(0x2026) + end;
+}
+
 }  // namespace
 
 double centerWithin(double wanted, double length, double low, double high)
@@ -32,19 +46,12 @@ QString elideToWidth(const QString& text, double size, double width)
     if (reportTextWidth(text, size) <= width) {
         return text;
     }
-    // The middle goes, because long names often differ only at the end.
-    const auto keeping = [&text](qsizetype count) {
-        QString start = text.left(count - count / 2);
-        QString end = text.right(count / 2);
-        start.chop(!start.isEmpty() && start.back().isHighSurrogate() ? 1 : 0);
-        end.remove(0, !end.isEmpty() && end.front().isLowSurrogate() ? 1 : 0);
-        return QString(start + QChar(0x2026) + end);
-    };
+    // The middle is removed, because long names often differ only at the end.
     qsizetype count = 0;
-    while (count < text.size() && reportTextWidth(keeping(count + 1), size) <= width) {
+    while (count < text.size() && reportTextWidth(elideMiddle(text, count + 1), size) <= width) {
         ++count;
     }
-    return keeping(count);
+    return elideMiddle(text, count);
 }
 
 FigureHeight figureHeight(const report::Figure& figure, double width, const TextOf& text)
@@ -64,7 +71,7 @@ FigureLayout drawFigure(const report::Figure& figure, const QRectF& rect, const 
             if (!each.title.text.empty()) {
                 context.canvas.drawText({rect.left(), rect.top() + 9.0},
                                         elideToWidth(context.text(each.title), kFigureTitleSize, rect.width()),
-                                        {kFigureTitleSize, QStringLiteral("ink"), true});
+                                        {.size = kFigureTitleSize, .isBold = true});
             }
             return drawBody(each, rect.adjusted(0.0, titleHeightOf(each.title), 0.0, 0.0), context);
         },
@@ -88,12 +95,13 @@ void drawLabel(const QPointF& at, const QString& text, double width, Qt::Alignme
                const char* color, bool isBold)
 {
     if (!text.isEmpty()) {
-        canvas.drawText(at + QPointF(0.0, 0.36 * kFigureFontSize), elideToWidth(text, kFigureFontSize, width + 0.1),
-                        {kFigureFontSize, QLatin1String(color), isBold, alignment});
+        canvas.drawText(
+            at + QPointF(0.0, kBaselineBelowMiddle * kFigureFontSize), elideToWidth(text, kFigureFontSize, width + 0.1),
+            {.size = kFigureFontSize, .color = QLatin1String(color), .isBold = isBold, .alignment = alignment});
     }
 }
 
-double rowFor(const LocalizedText& text)
+double textRowHeight(const LocalizedText& text)
 {
     return text.text.empty() ? 0.0 : kFigureTextRow;
 }
@@ -109,9 +117,12 @@ void drawTitleLeft(const QString& title, const QRectF& rect, const QRectF& plot,
 {
     if (!title.isEmpty()) {
         const QString shown = elideToWidth(title, kFigureFontSize, rect.height());
-        canvas.drawText({rect.left() + kFigureFontSize,
-                         centerWithin(plot.center().y(), labelWidth(shown), rect.top(), rect.bottom())},
-                        shown, {kFigureFontSize, QStringLiteral("muted"), false, Qt::AlignHCenter, true});
+        const double y = centerWithin(plot.center().y(), labelWidth(shown), rect.top(), rect.bottom());
+        canvas.drawText({rect.left() + kFigureFontSize, y}, shown,
+                        {.size = kFigureFontSize,
+                         .color = QStringLiteral("muted"),
+                         .alignment = Qt::AlignHCenter,
+                         .isVertical = true});
     }
 }
 
@@ -128,7 +139,8 @@ void drawOutline(const QRectF& box, const Stroke& stroke, Canvas& canvas)
 void fillWithHeat(const std::vector<QPointF>& polygon, double share, Canvas& canvas)
 {
     // A canvas knows only named colors, so two neighboring ones are blended.
-    const double place = (share > 0.0 ? std::min(share, 1.0) : 0.0) * (kHeatLevels - 1);
+    const double clamped = share > 0.0 ? std::min(share, 1.0) : 0.0;  // Unlike std::clamp(), this turns NaN into 0.
+    const double place = clamped * (kHeatLevels - 1);
     const int level = int(place);
     canvas.fillPolygon(polygon, QStringLiteral("heat%1").arg(level));
     if (place - level > 0.02) {
@@ -147,8 +159,9 @@ void drawHeatLegend(const report::HeatLegend& legend, const QRectF& rect, const 
     const double swatch = std::clamp((rect.width() - labelWidth(low + high) - 8.0) / kHeatLevels, 2.0, 10.0);
     drawLabel({rect.left(), y}, low, rect.width(), Qt::AlignLeft, context.canvas, "muted");
     double x = rect.left() + labelWidth(low) + 3.0;
-    for (int level = 0; level < kHeatLevels; ++level, x += swatch) {
+    for (int level = 0; level < kHeatLevels; ++level) {
         context.canvas.fillRect({x, y - 3.0, swatch, 6.0}, QStringLiteral("heat%1").arg(level));
+        x += swatch;
     }
     drawLabel({x + 3.0, y}, high, rect.right() - x - 3.0, Qt::AlignLeft, context.canvas, "muted");
 }

@@ -15,8 +15,8 @@ namespace gossip::ui {
 struct FigureContext {
     Canvas& canvas;
     TextOf text;
-    int highlightedItem = -1;
-    int highlightedLine = -1;  ///< The other lines are faded.
+    int highlightedItem = -1;  ///< The `item` of the cell to outline, or -1.
+    int highlightedLine = -1;  ///< The index of a line, or -1. The other lines are faded.
 };
 
 /// Where the parts of a figure were drawn.
@@ -30,7 +30,7 @@ struct FigureLayout : Axes {
         std::size_t line = 0;
         std::size_t point = 0;
     };
-    std::vector<Area> items;
+    std::vector<Area> items;      ///< The cells that the user can point at, by their `item`.
     std::vector<Area> labels;     ///< The labels of the lines, by the index of the line.
     std::vector<Sample> samples;  ///< The points of the labeled lines.
 };
@@ -42,6 +42,7 @@ struct FigureHeight {
 };
 FigureHeight figureHeight(const report::Figure& figure, double width, const TextOf& text);
 
+/// Draws \p figure with its title into \p rect.
 FigureLayout drawFigure(const report::Figure& figure, const QRectF& rect, const FigureContext& context);
 /// Returns what drawFigure() would, without drawing.
 FigureLayout layoutFigure(const report::Figure& figure, const QSizeF& size, const TextOf& text);

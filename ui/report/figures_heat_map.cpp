@@ -22,47 +22,70 @@ double widestOf(const std::vector<LocalizedText>& names, const TextOf& text)
     return widest;
 }
 
-/// The room that the parts around the cells need.
+/// The room that the parts around the cells need, and the width that remains for each cell.
 struct HeatMargins {
-    HeatMargins(const report::HeatMap& figure, double width, const TextOf& text)
-        : rowNames(std::min(widestOf(figure.rowNames, text), 0.3 * width)),
-          columnNames(widestOf(figure.columnNames, text)),
-          left(rowFor(figure.rowTitle) + rowNames + 4.0),
-          cellWidth(std::clamp((width - left - 1.0) / double(std::max<std::size_t>(1, figure.columnNames.size())), 0.01,
-                               figure.hasSquareCells ? kMaxSquareCell : kMaxHeatCell.width())),
-          areNamesUpright(cellWidth < 45.0 && columnNames > std::max(cellWidth - 2.0, 20.0)),
-          top(rowFor(figure.columnTitle) +
-              (areNamesUpright ? std::min(columnNames, kMaxUprightName) + 4.0 : kFigureTextRow)),
-          bottom(rowFor(figure.legend.high) + 3.0)
-    {}
-    double rowNames;
-    double columnNames;
-    double left;
-    double cellWidth;
-    bool areNamesUpright;
-    double top;
-    double bottom;
+    double rowNames = 0.0;     ///< The width that a row's name may take.
+    double columnNames = 0.0;  ///< The length of the longest name of a column.
+    double left = 0.0;
+    double cellWidth = 0.0;
+    bool areNamesUpright = false;  ///< True if the names of the columns are rotated.
+    double top = 0.0;
+    double bottom = 0.0;
 };
+
+HeatMargins heatMarginsOf(const report::HeatMap& figure, double width, const TextOf& text)
+{
+    HeatMargins margins;
+    margins.rowNames = std::min(widestOf(figure.rowNames, text), 0.3 * width);
+    margins.columnNames = widestOf(figure.columnNames, text);
+    margins.left = textRowHeight(figure.rowTitle) + margins.rowNames + 4.0;
+
+    const auto columns = double(std::max<std::size_t>(1, figure.columnNames.size()));
+    const double maxCellWidth = figure.hasSquareCells ? kMaxSquareCell : kMaxHeatCell.width();
+    margins.cellWidth = std::clamp((width - margins.left - 1.0) / columns, 0.01, maxCellWidth);
+
+    const bool areCellsNarrow = margins.cellWidth < 45.0;
+    const bool areNamesTooLong = margins.columnNames > std::max(margins.cellWidth - 2.0, 20.0);
+    margins.areNamesUpright = areCellsNarrow && areNamesTooLong;
+    double namesHeight = kFigureTextRow;
+    if (margins.areNamesUpright) {
+        namesHeight = std::min(margins.columnNames, kMaxUprightName) + 4.0;
+    }
+    margins.top = textRowHeight(figure.columnTitle) + namesHeight;
+    margins.bottom = textRowHeight(figure.legend.high) + 3.0;
+    return margins;
+}
+
+/// Fills a cell that has a score. Returns true if the color is so strong that the text on it must be inverted.
+bool fillHeatCell(const report::HeatMap::Cell& cell, const QRectF& rect, Canvas& canvas)
+{
+    if (!cell.score) {
+        return false;
+    }
+    if (cell.isMistake) {
+        const double opacity = 0.12 + 0.88 * std::min(1.0, 1.6 * *cell.score);
+        canvas.fillRect(rect, QStringLiteral("failed"), opacity);
+        return *cell.score > 0.3;
+    }
+    fillWithHeat(cornersOf(rect), *cell.score, canvas);
+    return *cell.score > 0.55;
+}
 
 void drawHeatCell(const report::HeatMap::Cell& cell, const QRectF& rect, const FigureContext& context)
 {
-    bool isStrong = false;
-    if (cell.score && cell.isMistake) {
-        context.canvas.fillRect(rect, QStringLiteral("failed"), 0.12 + 0.88 * std::min(1.0, 1.6 * *cell.score));
-        isStrong = *cell.score > 0.3;
-    } else if (cell.score) {
-        fillWithHeat(cornersOf(rect), *cell.score, context.canvas);
-        isStrong = *cell.score > 0.55;
-    }
+    const bool isStrong = fillHeatCell(cell, rect, context.canvas);
     const double size = std::min({kFigureFontSize + 1.5, 0.42 * rect.width(), 0.6 * rect.height()});
     if (cell.text.text.empty() || size < kMinHeatFontSize) {
         return;
     }
     const QString text = context.text(cell.text);
-    const double fitting = std::min(size, size * (rect.width() - 2.0) / reportTextWidth(text, size, cell.isBest));
-    if (fitting >= kMinHeatFontSize) {
-        context.canvas.drawText(rect.center() + QPointF(0.0, 0.36 * fitting), text,
-                                {fitting, QLatin1String(isStrong ? "panel" : "ink"), cell.isBest, Qt::AlignHCenter});
+    const double fittingSize = std::min(size, size * (rect.width() - 2.0) / reportTextWidth(text, size, cell.isBest));
+    if (fittingSize >= kMinHeatFontSize) {
+        const TextStyle style{.size = fittingSize,
+                              .color = QLatin1String(isStrong ? "panel" : "ink"),
+                              .isBold = cell.isBest,
+                              .alignment = Qt::AlignHCenter};
+        context.canvas.drawText(rect.center() + QPointF(0.0, kBaselineBelowMiddle * fittingSize), text, style);
     }
 }
 
@@ -75,15 +98,16 @@ void drawHeatNames(const report::HeatMap& figure, const HeatMargins& margins, co
         drawLabel({plot.left() - 4.0, plot.top() + (double(i) + 0.5) * cell.height()}, context.text(figure.rowNames[i]),
                   margins.rowNames, Qt::AlignRight, context.canvas);
     }
-    const double room = margins.areNamesUpright ? kFigureFontSize : std::min(margins.columnNames, 20.0) + 2.0;
+    const double horizontalNameWidth = std::min(margins.columnNames, 20.0) + 2.0;
+    const double room = margins.areNamesUpright ? kFigureFontSize : horizontalNameWidth;
     const std::size_t step = stride(room, cell.width());
     for (std::size_t i = 0; i < figure.columnNames.size(); i += step) {
         const QString name = context.text(figure.columnNames[i]);
         const double x = plot.left() + (double(i) + 0.5) * cell.width();
         if (margins.areNamesUpright) {
-            context.canvas.drawText({x + 0.36 * kFigureFontSize, plot.top() - 3.0},
+            context.canvas.drawText({x + kBaselineBelowMiddle * kFigureFontSize, plot.top() - 3.0},
                                     elideToWidth(name, kFigureFontSize, kMaxUprightName),
-                                    {kFigureFontSize, QStringLiteral("ink"), false, Qt::AlignLeft, true});
+                                    {.size = kFigureFontSize, .isVertical = true});
         } else {
             drawLabel({x, plot.top() - kFigureTextRow / 2.0}, name, double(step) * cell.width() - 2.0, Qt::AlignHCenter,
                       context.canvas);
@@ -95,17 +119,22 @@ void drawHeatNames(const report::HeatMap& figure, const HeatMargins& margins, co
 
 FigureHeight bodyHeight(const report::HeatMap& figure, double width, const TextOf& text)
 {
-    const HeatMargins margins(figure, width, text);
+    const HeatMargins margins = heatMarginsOf(figure, width, text);
     const auto rows = double(figure.cells.size());
     const double rest = margins.top + margins.bottom;
     if (figure.hasSquareCells) {
-        return {rest + rows * margins.cellWidth, rest + rows * std::min(margins.cellWidth, 14.0)};
+        return {.preferred = rest + rows * margins.cellWidth,
+                .minimum = rest + rows * std::min(margins.cellWidth, 14.0)};
     }
     const bool hasTexts = std::ranges::any_of(figure.cells, [](const auto& row) {
         return std::ranges::any_of(row, [](const report::HeatMap::Cell& cell) { return !cell.text.text.empty(); });
     });
-    const double compact = hasTexts ? 13.0 * rows : std::min(13.0 * rows, 200.0);
-    return {rest + (hasTexts ? 2.0 * compact : compact), rest + compact};
+    const double compact = 13.0 * rows;
+    if (hasTexts) {
+        return {.preferred = rest + 2.0 * compact, .minimum = rest + compact};
+    }
+    const double height = rest + std::min(compact, 200.0);
+    return {.preferred = height, .minimum = height};
 }
 
 FigureLayout drawBody(const report::HeatMap& figure, const QRectF& rect, const FigureContext& context)
@@ -115,7 +144,7 @@ FigureLayout drawBody(const report::HeatMap& figure, const QRectF& rect, const F
         return layout;
     }
     Canvas& canvas = context.canvas;
-    const HeatMargins margins(figure, rect.width(), context.text);
+    const HeatMargins margins = heatMarginsOf(figure, rect.width(), context.text);
     const auto rows = double(figure.cells.size());
     QSizeF cell(margins.cellWidth,
                 std::clamp((rect.height() - margins.top - margins.bottom) / rows, 0.01, kMaxHeatCell.height()));
@@ -143,8 +172,8 @@ FigureLayout drawBody(const report::HeatMap& figure, const QRectF& rect, const F
             if (each.item >= 0) {
                 layout.items.push_back({at, each.item});
             }
-            if (const bool isHighlighted = each.item >= 0 && each.item == context.highlightedItem;
-                isHighlighted || each.isBest) {
+            const bool isHighlighted = each.item >= 0 && each.item == context.highlightedItem;
+            if (isHighlighted || each.isBest) {
                 outlined.emplace_back(at, isHighlighted);
             }
         }

@@ -12,11 +12,14 @@ namespace gossip::ui {
 namespace {
 
 constexpr std::size_t kMaxLinesPerPanel = 8;  // More cannot be told apart, so each gets its own panel.
-constexpr std::size_t kMaxDottedPoints = 8;   // So few get dots, or the straight pieces would pass for measurements.
-constexpr double kLineSample = 16.0;          // Length of the line sample in front of a label.
+/// Lines with so few points get dots, because their straight pieces could be taken for measurements.
+constexpr std::size_t kMaxDottedPoints = 8;
+constexpr double kLineDotRadius = 1.9;
+constexpr double kLineSample = 16.0;  // Length of the line sample in front of a label.
 constexpr double kLabelGap = 10.0;
 constexpr double kMaxLabelShare = 0.34;  // Of the figure's width.
 
+/// Returns the indices of the lines that have both a name and points.
 std::vector<std::size_t> labeledLines(const report::LineFigure& figure)
 {
     std::vector<std::size_t> labeled;
@@ -54,20 +57,31 @@ public:
 
     FigureLayout draw()
     {
-        QRectF area =
-            m_rect.adjusted(rowFor(m_figure.y.title), 4.0, -4.0, -rowFor(m_figure.x.title) - kFigureTextRow - 1.0);
+        QRectF area = m_rect.adjusted(textRowHeight(m_figure.y.title), 4.0, -4.0,
+                                      -textRowHeight(m_figure.x.title) - kFigureTextRow - 1.0);
         m_layout.place(area);
         // Titled axes leave room for "100 %", so that charts below one another start at the same place.
-        const double ticks =
-            std::max(m_figure.y.title.text.empty() ? 12.0 : 22.0, widestTick(m_figure.y, m_layout.y, m_context.text));
-        area.setLeft(area.left() + ticks + 5.0);
-        m_labeled.size() > kMaxLinesPerPanel ? drawPanels(area) : drawSinglePanel(area);
+        const double minTickWidth = m_figure.y.title.text.empty() ? 12.0 : 22.0;
+        const double tickWidth = std::max(minTickWidth, widestTick(m_figure.y, m_layout.y, m_context.text));
+        area.setLeft(area.left() + tickWidth + 5.0);
+        if (hasPanelPerLine()) {
+            drawPanels(area);
+        } else {
+            drawSinglePanel(area);
+        }
         drawTitleLeft(m_context.text(m_figure.y.title), m_rect, m_layout.plot, m_canvas);
         drawTitleBelow(m_context.text(m_figure.x.title), m_rect, m_layout.plot, m_canvas);
         return std::move(m_layout);
     }
 
 private:
+    [[nodiscard]] bool hasPanelPerLine() const { return m_labeled.size() > kMaxLinesPerPanel; }
+
+    [[nodiscard]] bool isOtherLineHighlighted(std::size_t line) const
+    {
+        return m_context.highlightedLine >= 0 && int(line) != m_context.highlightedLine;
+    }
+
     void drawSinglePanel(const QRectF& area)
     {
         double labels = 0.0;
@@ -79,26 +93,34 @@ private:
         faults.draw(m_layout, m_canvas);
         drawAxes(m_figure, m_layout, {}, m_context.text, m_canvas);
         for (std::size_t line = 0; line < m_figure.lines.size(); ++line) {
-            drawLine(line, m_context.highlightedLine >= 0 && int(line) != m_context.highlightedLine);
+            drawLine(line, isOtherLineHighlighted(line));
         }
         drawEndLabels();
-        if (m_figure.targetLine) {  // Its name goes to the side on which the curves do not end.
-            const double target = m_figure.targetLine->at;
-            const bool isPassed = std::ranges::any_of(m_figure.lines, [target](const report::Line& line) {
-                return !line.points.empty() && line.points.back().y > target;
-            });
-            const QPointF end(m_layout.plot.right() - 3.0, m_layout.y.position(target) + (isPassed ? 5.5 : -5.5));
-            drawLabel(end, m_context.text(m_figure.targetLine->name), m_layout.plot.width(), Qt::AlignRight, m_canvas);
+        if (m_figure.targetLine) {
+            drawTargetName(*m_figure.targetLine);
         }
+    }
+
+    /// Writes the name below the target line if a curve ends above it, and otherwise above it.
+    void drawTargetName(const report::TargetLine& target)
+    {
+        const bool isPassed = std::ranges::any_of(m_figure.lines, [&target](const report::Line& line) {
+            return !line.points.empty() && line.points.back().y > target.at;
+        });
+        const double offset = isPassed ? 5.5 : -5.5;
+        const QPointF end(m_layout.plot.right() - 3.0, m_layout.y.position(target.at) + offset);
+        drawLabel(end, m_context.text(target.name), m_layout.plot.width(), Qt::AlignRight, m_canvas);
     }
 
     /// Draws small multiples: each line in its own panel, in front of the others in gray.
     void drawPanels(const QRectF& area)
     {
         const std::size_t count = m_labeled.size();
-        const double fitting = std::sqrt(double(count) * area.width() / std::max(1.0, area.height()) / 1.8);
-        const auto wanted = std::size_t(std::clamp(std::round(fitting), 1.0, double(count)));
-        const std::size_t rows = (count + wanted - 1) / wanted;
+        constexpr double kPanelAspectRatio = 1.8;
+        const double idealColumns =
+            std::sqrt(double(count) * area.width() / std::max(1.0, area.height()) / kPanelAspectRatio);
+        const auto maxColumns = std::size_t(std::clamp(std::round(idealColumns), 1.0, double(count)));
+        const std::size_t rows = (count + maxColumns - 1) / maxColumns;
         const std::size_t columns = (count + rows - 1) / rows;
         const QSizeF size((area.width() + 8.0) / double(columns), area.height() / double(rows));
         for (std::size_t i = 0; i < count; ++i) {
@@ -111,7 +133,7 @@ private:
             m_layout.labels.push_back({name, int(m_labeled[i])});
             drawAxes(m_figure, m_layout, {.hasX = row + 1 == rows, .hasY = i % columns == 0}, m_context.text, m_canvas);
             for (const report::Line& other : m_figure.lines) {
-                drawPath(other, {QStringLiteral("border"), 0.5, {}, 0.45}, 3.0);
+                drawPath(other, {.color = QStringLiteral("border"), .width = 0.5, .opacity = 0.45}, 3.0);
             }
             drawLine(m_labeled[i], false);
         }
@@ -143,7 +165,7 @@ private:
         const report::Line& line = m_figure.lines[index];
         Stroke stroke = strokeOf(line);
         // In a panel of its own a line needs no dashes, which would hide it among the gray ones.
-        if (m_labeled.size() > kMaxLinesPerPanel) {
+        if (hasPanelPerLine()) {
             stroke.dashes.clear();
         }
         stroke.opacity = isFaded ? 0.2 : 1.0;
@@ -160,7 +182,7 @@ private:
         if (line.points.size() <= kMaxDottedPoints && !isFaded) {
             for (const report::Point& point : line.points) {
                 if (m_layout.canShow(point) && point.y <= m_layout.y.high) {
-                    m_canvas.fillPolygon(circleAround(m_layout.at(point.x, point.y), 1.9), stroke.color);
+                    m_canvas.fillPolygon(circleAround(m_layout.at(point.x, point.y), kLineDotRadius), stroke.color);
                 }
             }
         }
@@ -182,14 +204,14 @@ private:
             const Stroke stroke = strokeOf(line);
             // A line that ends early gets a dot, because a leader across other lines would confuse.
             if (m_layout.plot.right() - ends[i].x() > 2.0 || line.points.size() == 1) {
-                m_canvas.fillPolygon(circleAround(ends[i], 1.9), stroke.color);
+                m_canvas.fillPolygon(circleAround(ends[i], kLineDotRadius), stroke.color);
             } else {
                 m_canvas.drawPolyline({ends[i] + QPointF(1.5, 0.0), {left - 1.0, places[i]}},
                                       {QStringLiteral("border"), 0.4});
             }
             m_canvas.drawPolyline({{left, places[i]}, {left + kLineSample, places[i]}}, stroke);
             const double textLeft = left + kLineSample + 3.0;
-            const bool isFaded = m_context.highlightedLine >= 0 && int(m_labeled[i]) != m_context.highlightedLine;
+            const bool isFaded = isOtherLineHighlighted(m_labeled[i]);
             drawLabel({textLeft, places[i]}, m_context.text(line.name), m_rect.right() - textLeft, Qt::AlignLeft,
                       m_canvas, isFaded ? "border" : "ink");
             m_layout.labels.push_back(
@@ -212,10 +234,13 @@ FigureHeight bodyHeight(const report::LineFigure& figure, double width, const Te
     const std::size_t lines = labeledLines(figure).size();
     if (lines > kMaxLinesPerPanel) {
         const double rows = std::ceil(double(lines) / std::max(2.0, std::floor(width / 115.0)));
-        return {28.0 + 64.0 * rows, 28.0 + 52.0 * rows};
+        return {.preferred = 28.0 + 64.0 * rows, .minimum = 28.0 + 52.0 * rows};
     }
-    const double minimum = lines == 0 ? 110.0 : figure.faultSpans.empty() ? 130.0 : 150.0;
-    return {std::clamp(0.42 * width, minimum, 210.0), minimum};
+    double minimum = 110.0;
+    if (lines > 0) {
+        minimum = figure.faultSpans.empty() ? 130.0 : 150.0;
+    }
+    return {.preferred = std::clamp(0.42 * width, minimum, 210.0), .minimum = minimum};
 }
 
 FigureLayout drawBody(const report::LineFigure& figure, const QRectF& rect, const FigureContext& context)

@@ -30,6 +30,7 @@ struct FormulaBox {
     double top = 0.0;
     double bottom = 0.0;
 
+    /// Adds \p part with its origin at \p at, and grows to enclose it.
     void place(const FormulaBox& part, const QPointF& at)
     {
         for (const Word& word : part.words) {
@@ -44,12 +45,26 @@ struct FormulaBox {
     }
 };
 
+/// Returns true for a single lowercase letter or Latin capital. As in TeX, Greek capitals stay upright.
+bool isFormulaVariable(const QString& text)
+{
+    if (text.size() != 1) {
+        return false;
+    }
+    const QChar letter = text[0];
+    return letter.isLower() || (letter >= u'A' && letter <= u'Z');
+}
+
 FormulaBox wordBox(const QString& text, double size)
 {
     QFont font = reportFont(std::max(size, 1.0));
     font.setFamilies({QStringLiteral("Cambria"), QStringLiteral("DejaVu Serif"), font.family()});
-    font.setItalic(text.size() == 1 && (text[0].isLower() || (text[0] >= u'A' && text[0] <= u'Z')));
-    return {{{{}, text, font}}, {}, QFontMetricsF(font).horizontalAdvance(text), -0.8 * size, 0.25 * size};
+    font.setItalic(isFormulaVariable(text));
+    const FormulaBox::Word word{.at = {}, .text = text, .font = font};
+    return {.words = {word},
+            .width = QFontMetricsF(font).horizontalAdvance(text),
+            .top = -0.8 * size,
+            .bottom = 0.25 * size};
 }
 
 /// Typesets the next word, character, group in braces or command with its arguments, and removes it from \p rest.
@@ -65,7 +80,8 @@ FormulaBox takeFormulaPart(QString& rest, double size)
         }
         rest.remove(0, 1);
     } else if (token == u"_" || token == u"^") {
-        box.place(takeFormulaPart(rest, kScriptScale * size), {0.0, (token == u"_" ? 0.22 : -0.42) * size});
+        const double baselineShift = token == u"_" ? 0.22 : -0.42;
+        box.place(takeFormulaPart(rest, kScriptScale * size), {0.0, baselineShift * size});
     } else if (token == u"\\bar") {
         box = takeFormulaPart(rest, size);
         box.bars.emplace_back(0.1 * size, -0.7 * size, box.width - 0.1 * size, 0.05 * size);

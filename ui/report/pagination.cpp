@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <span>
 #include <utility>
 
 namespace gossip::ui {
@@ -11,7 +12,10 @@ namespace {
 
 double minHeightOf(const LayoutItem& item)
 {
-    return item.minHeight > 0.0 ? std::min(item.minHeight, item.height) : item.height;
+    if (item.minHeight > 0.0) {
+        return std::min(item.minHeight, item.height);
+    }
+    return item.height;
 }
 
 constexpr double kToleratedEmptyFraction = 0.1;
@@ -25,10 +29,15 @@ constexpr double kShortLastPageCost = 0.5;
 double paginationCost(const std::vector<std::vector<PlacedItem>>& pages, double pageHeight)
 {
     const auto usedOf = [pageHeight](const std::vector<PlacedItem>& page) {
-        return page.empty() ? 0.0 : (page.back().top + page.back().height) / pageHeight;
+        if (page.empty()) {
+            return 0.0;
+        }
+        return (page.back().top + page.back().height) / pageHeight;
     };
-    double sum = kCostPerPage * double(pages.size()) +
-                 (pages.size() > 1 && usedOf(pages.back()) < kMinLastPageFill ? kShortLastPageCost : 0.0);
+    double sum = kCostPerPage * double(pages.size());
+    if (pages.size() > 1 && usedOf(pages.back()) < kMinLastPageFill) {
+        sum += kShortLastPageCost;
+    }
     for (std::size_t i = 0; i + 1 < pages.size(); ++i) {
         sum += std::max(0.0, 1.0 - usedOf(pages[i]) - kToleratedEmptyFraction);
     }
@@ -45,6 +54,24 @@ std::size_t endOfGroup(const std::vector<LayoutItem>& items, std::size_t begin)
     return end + 1;
 }
 
+/// The height of items that stay together, including the gaps above them.
+struct GroupHeight {
+    double preferred = 0.0;
+    double minimum = 0.0;
+};
+
+GroupHeight heightOfGroup(std::span<const LayoutItem> group, bool isAtTop, double gapScale)
+{
+    GroupHeight height;
+    for (std::size_t i = 0; i < group.size(); ++i) {
+        const bool beginsPage = isAtTop && i == 0;
+        const double gap = beginsPage ? 0.0 : gapScale * group[i].gap;
+        height.preferred += gap + group[i].height;
+        height.minimum += gap + minHeightOf(group[i]);
+    }
+    return height;
+}
+
 }  // namespace
 
 std::vector<std::vector<PlacedItem>> paginate(const std::vector<LayoutItem>& items, double pageHeight, double gapScale)
@@ -53,29 +80,28 @@ std::vector<std::vector<PlacedItem>> paginate(const std::vector<LayoutItem>& ite
     double used = 0.0;
     for (std::size_t begin = 0; begin < items.size();) {
         const std::size_t end = endOfGroup(items, begin);
-        double wanted = 0.0;
-        double least = 0.0;
-        for (std::size_t i = begin; i < end; ++i) {
-            const double gap = i == begin && used == 0.0 ? 0.0 : gapScale * items[i].gap;
-            wanted += gap + items[i].height;
-            least += gap + minHeightOf(items[i]);
-        }
-        if (used > 0.0 && used + least > pageHeight) {
+        const std::span<const LayoutItem> group(&items[begin], end - begin);
+        const GroupHeight height = heightOfGroup(group, used == 0.0, gapScale);
+        if (used > 0.0 && used + height.minimum > pageHeight) {
             pages.emplace_back();
             used = 0.0;
             continue;  // Retry this group on a new page.
         }
         // Make up for the missing space by shrinking the items that allow it.
-        double missing = std::max(0.0, used + wanted - pageHeight);
-        for (std::size_t i = begin; i < end; ++i) {
-            const LayoutItem& item = items[i];
-            const bool isFirst = used == 0.0;
-            const bool hasHead = isFirst && item.drawHeader && pages.size() > 1;
-            used += isFirst ? (hasHead ? item.headerHeight : 0.0) : gapScale * item.gap;
-            const double given = std::min(missing, item.height - minHeightOf(item));
-            missing -= given;
-            pages.back().push_back({&item, used, item.height - given, hasHead});
-            used += item.height - given;
+        double missing = std::max(0.0, used + height.preferred - pageHeight);
+        for (const LayoutItem& item : group) {
+            const bool isAtTop = used == 0.0;
+            const bool repeatsHeader = isAtTop && item.drawHeader && pages.size() > 1;
+            if (repeatsHeader) {
+                used += item.headerHeight;
+            } else if (!isAtTop) {
+                used += gapScale * item.gap;
+            }
+            const double shrinkage = std::min(missing, item.height - minHeightOf(item));
+            missing -= shrinkage;
+            pages.back().push_back(
+                {.item = &item, .top = used, .height = item.height - shrinkage, .hasHeader = repeatsHeader});
+            used += item.height - shrinkage;
         }
         begin = end;
     }
@@ -85,12 +111,12 @@ std::vector<std::vector<PlacedItem>> paginate(const std::vector<LayoutItem>& ite
 std::vector<std::vector<PlacedItem>> paginateCompactly(const std::vector<LayoutItem>& items, double pageHeight)
 {
     std::vector<std::vector<PlacedItem>> best;
-    double least = std::numeric_limits<double>::infinity();
+    double lowestCost = std::numeric_limits<double>::infinity();
     for (const double gapScale : {1.0, 0.9, 0.8, 0.7, 0.6}) {
         std::vector<std::vector<PlacedItem>> pages = paginate(items, pageHeight, gapScale);
         const double cost = paginationCost(pages, pageHeight) + kGapRemovalCost * (1.0 - gapScale);
-        if (cost < least) {
-            least = cost;
+        if (cost < lowestCost) {
+            lowestCost = cost;
             best = std::move(pages);
         }
     }

@@ -8,6 +8,7 @@
 #include <functional>
 #include <vector>
 
+/// Breaks the elements of a report into pages.
 namespace gossip::ui {
 
 /// An element of a page that is never split across pages. Lengths are in points.

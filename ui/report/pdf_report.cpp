@@ -17,7 +17,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <optional>
 #include <utility>
 
 namespace gossip::ui {
@@ -35,19 +34,43 @@ constexpr double kPageContentHeight = kPageSize.height() - kPageTopMargin - kPag
 constexpr double kBetweenFigures = 22.0;
 constexpr double kBulletIndent = 11.0;
 
+bool isParagraphOfKind(const rep::Block& block, rep::Paragraph::Kind kind)
+{
+    const auto* paragraph = std::get_if<rep::Paragraph>(&block);
+    return paragraph != nullptr && paragraph->kind == kind;
+}
+
 /// Returns true if two blocks must stay on one page: a paragraph introduces the block after it, and a note explains the
 /// table or figure before it.
 bool belongTogether(const rep::Block& block, const rep::Block& next)
 {
-    const auto kindOf = [](const rep::Block& each) {
-        const auto* text = std::get_if<rep::Paragraph>(&each);
-        return text != nullptr ? std::optional(text->kind) : std::nullopt;
-    };
     using Kind = rep::Paragraph::Kind;
-    if (!kindOf(block)) {
-        return kindOf(next) == Kind::note;
+    if (!std::holds_alternative<rep::Paragraph>(block)) {
+        return isParagraphOfKind(next, Kind::note);
     }
-    return kindOf(block) != Kind::listItem && kindOf(block) != Kind::warning && kindOf(next) != Kind::heading;
+    const bool standsAlone = isParagraphOfKind(block, Kind::listItem) || isParagraphOfKind(block, Kind::warning);
+    return !standsAlone && !isParagraphOfKind(next, Kind::heading);
+}
+
+/// The texts of one item of a MetricGroup, from top to bottom.
+struct MetricColumnLayout {
+    TextLayout name;
+    TextLayout value;
+    TextLayout note;
+};
+
+/// Draws the columns side by side between two rules.
+void drawMetricColumns(const std::vector<MetricColumnLayout>& columns, double columnWidth, const QRectF& rect,
+                       Canvas& canvas)
+{
+    canvas.drawPolyline({rect.topLeft(), rect.topRight()}, {QStringLiteral("ink"), 0.7});
+    canvas.drawPolyline({rect.bottomLeft(), rect.bottomRight()}, {QStringLiteral("grid"), 0.7});
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+        const double left = rect.left() + columnWidth * double(i);
+        columns[i].name.draw({left, rect.top() + 9.0}, canvas);
+        columns[i].value.draw({left, rect.top() + 23.0}, canvas);
+        columns[i].note.draw({left, rect.top() + 54.0}, canvas);
+    }
 }
 
 /// Converts a document into layout items.
@@ -123,46 +146,37 @@ private:
         }
     }
 
+    /// \param gap  The space above the text.
     void addText(const QString& text, const TextLayout::Style& style, double gap, bool keepWithNext = false,
                  double indent = 0.0)
     {
         const TextLayout layout(text, kPageContentWidth - indent, style);
-        m_items.push_back({.height = layout.height(),
-                           .gap = gap,
-                           .keepWithNext = keepWithNext,
-                           .draw = [layout, indent](const QRectF& rect, Canvas& canvas) {
-                               layout.draw(rect.topLeft() + QPointF(indent, 0.0), canvas);
-                           }});
+        const auto draw = [layout, indent](const QRectF& rect, Canvas& canvas) {
+            layout.draw(rect.topLeft() + QPointF(indent, 0.0), canvas);
+        };
+        m_items.push_back({.height = layout.height(), .gap = gap, .keepWithNext = keepWithNext, .draw = draw});
     }
 
     void add(const rep::MetricGroup& group)
     {
-        const std::size_t count = group.items.size();
-        if (count == 0) {
+        if (group.items.empty()) {
             return;
         }
-        const double width = kPageContentWidth / double(count);
-        std::vector<TextLayout> texts;
+        const double width = kPageContentWidth / double(group.items.size());
+        const double textWidth = width - 14.0;
+        std::vector<MetricColumnLayout> columns;
         double noteHeight = 0.0;
         for (const rep::MetricGroup::Item& metric : group.items) {
-            texts.emplace_back(m_language.text(metric.name), width - 14.0,
-                               TextLayout::Style{.size = 8.5, .color = QStringLiteral("muted")});
-            texts.emplace_back(m_language.text(metric.value), width - 14.0,
-                               TextLayout::Style{.size = 23.0, .isBold = true});
-            texts.emplace_back(m_language.text(metric.note), width - 14.0,
-                               TextLayout::Style{.size = 8.0, .color = QStringLiteral("muted"), .leading = 1.35});
-            noteHeight = std::max(noteHeight, texts.back().height());
+            const TextLayout name(m_language.text(metric.name), textWidth,
+                                  {.size = 8.5, .color = QStringLiteral("muted")});
+            const TextLayout value(m_language.text(metric.value), textWidth, {.size = 23.0, .isBold = true});
+            const TextLayout note(m_language.text(metric.note), textWidth,
+                                  {.size = 8.0, .color = QStringLiteral("muted"), .leading = 1.35});
+            columns.push_back({name, value, note});
+            noteHeight = std::max(noteHeight, note.height());
         }
-        const auto draw = [texts, width](const QRectF& rect, Canvas& canvas) {
-            canvas.drawPolyline({rect.topLeft(), rect.topRight()}, {QStringLiteral("ink"), 0.7});
-            canvas.drawPolyline({rect.bottomLeft(), rect.bottomRight()}, {QStringLiteral("grid"), 0.7});
-            for (std::size_t i = 0; i < texts.size(); i += 3) {
-                const std::size_t column = i / 3;
-                const double left = rect.left() + width * double(column);
-                texts[i].draw({left, rect.top() + 9.0}, canvas);
-                texts[i + 1].draw({left, rect.top() + 23.0}, canvas);
-                texts[i + 2].draw({left, rect.top() + 54.0}, canvas);
-            }
+        const auto draw = [columns, width](const QRectF& rect, Canvas& canvas) {
+            drawMetricColumns(columns, width, rect, canvas);
         };
         m_items.push_back({.height = 62.0 + noteHeight, .gap = 18.0, .draw = draw});
     }
@@ -200,45 +214,47 @@ private:
 
     void addListItem(const rep::Paragraph& paragraph, const QString& text)
     {
-        const bool hasHeading = paragraph.sentences.size() > 1;
-        addText(text, {.boldPrefixLength = hasHeading ? int(m_language.text(paragraph.sentences.front()).size()) : 0},
-                6.0, false, kBulletIndent);
-        const auto inner = m_items.back().draw;
-        m_items.back().draw = [inner](const QRectF& rect, Canvas& canvas) {
+        int headingLength = 0;
+        if (paragraph.sentences.size() > 1) {
+            headingLength = int(m_language.text(paragraph.sentences.front()).size());
+        }
+        addText(text, {.boldPrefixLength = headingLength}, 6.0, false, kBulletIndent);
+        const auto drawItemText = m_items.back().draw;
+        m_items.back().draw = [drawItemText](const QRectF& rect, Canvas& canvas) {
             canvas.fillRect(QRectF(rect.left() + 1.0, rect.top() + 4.2, 3.2, 3.2), QStringLiteral("primary"));
-            inner(rect, canvas);
+            drawItemText(rect, canvas);
         };
     }
 
     void addRuled(const QString& text)
     {
-        m_items.push_back(
-            {.height = 24.0, .gap = 0.0, .draw = [text](const QRectF& rect, Canvas& canvas) {
-                 canvas.drawText(rect.bottomLeft() - QPointF(0.0, 4.0), text, {8.0, QStringLiteral("muted")});
-                 canvas.drawPolyline({rect.bottomLeft(), rect.bottomRight()}, {QStringLiteral("border"), 0.5});
-             }});
+        const auto draw = [text](const QRectF& rect, Canvas& canvas) {
+            canvas.drawText(rect.bottomLeft() - QPointF(0.0, 4.0), text, {8.0, QStringLiteral("muted")});
+            canvas.drawPolyline({rect.bottomLeft(), rect.bottomRight()}, {QStringLiteral("border"), 0.5});
+        };
+        m_items.push_back({.height = 24.0, .gap = 0.0, .draw = draw});
     }
 
     void addFormula(const QString& text)
     {
-        m_items.push_back({.height = 32.0, .gap = 6.0, .draw = [text](const QRectF& rect, Canvas& canvas) {
-                               const QRectF place(kUnitsPerPoint * rect.topLeft(), kUnitsPerPoint * rect.size());
-                               canvas.painter().setPen(reportColor(QStringLiteral("ink")));
-                               drawFormula(canvas.painter(), place, text, 10.0 * kUnitsPerPoint);
-                           }});
+        const auto draw = [text](const QRectF& rect, Canvas& canvas) {
+            const QRectF place(kUnitsPerPoint * rect.topLeft(), kUnitsPerPoint * rect.size());
+            canvas.painter().setPen(reportColor(QStringLiteral("ink")));
+            drawFormula(canvas.painter(), place, text, 10.0 * kUnitsPerPoint);
+        };
+        m_items.push_back({.height = 32.0, .gap = 6.0, .draw = draw});
     }
 
     /// Adds text on a shaded background with a colored bar on its left.
     void addFramed(const QString& text, const TextLayout::Style& style, const QString& color)
     {
         const TextLayout layout(text, kPageContentWidth - 24.0, style);
-        m_items.push_back({.height = layout.height() + 15.0,
-                           .gap = 10.0,
-                           .draw = [layout, color](const QRectF& rect, Canvas& canvas) {
-                               canvas.fillRect(rect, QStringLiteral("background"));
-                               canvas.fillRect(QRectF(rect.left(), rect.top(), 2.5, rect.height()), color);
-                               layout.draw(rect.topLeft() + QPointF(13.0, 7.5), canvas);
-                           }});
+        const auto draw = [layout, color](const QRectF& rect, Canvas& canvas) {
+            canvas.fillRect(rect, QStringLiteral("background"));
+            canvas.fillRect(QRectF(rect.left(), rect.top(), 2.5, rect.height()), color);
+            layout.draw(rect.topLeft() + QPointF(13.0, 7.5), canvas);
+        };
+        m_items.push_back({.height = layout.height() + 15.0, .gap = 10.0, .draw = draw});
     }
 
     void add(const rep::Table& table)
@@ -300,6 +316,32 @@ void drawHeaderAndFooter(const rep::Document& document, const ReportLanguage& la
     canvas.drawText({end, foot}, language.text(number), right);
 }
 
+void drawPlacedItem(const PlacedItem& placed, Canvas& canvas)
+{
+    const LayoutItem& item = *placed.item;
+    const double top = kPageTopMargin + placed.top;
+    if (placed.hasHeader) {
+        item.drawHeader(QRectF(kPageSideMargin, top - item.headerHeight, kPageContentWidth, item.headerHeight), canvas);
+    }
+    item.draw(QRectF(kPageSideMargin, top, kPageContentWidth, placed.height), canvas);
+}
+
+/// Returns a bookmark slightly above each item that begins a section.
+std::vector<Bookmark> bookmarksOf(const std::vector<std::vector<PlacedItem>>& pages)
+{
+    std::vector<Bookmark> bookmarks;
+    for (std::size_t page = 0; page < pages.size(); ++page) {
+        for (const PlacedItem& placed : pages[page]) {
+            if (!placed.item->bookmark.isEmpty()) {
+                const double top = kPageTopMargin + placed.top;
+                bookmarks.push_back(
+                    {.title = placed.item->bookmark, .page = int(page), .top = kPageSize.height() - top + 8.0});
+            }
+        }
+    }
+    return bookmarks;
+}
+
 }  // namespace
 
 QByteArray renderPdf(const rep::Document& document, const ReportLanguage& language, const std::string& provenance)
@@ -320,26 +362,19 @@ QByteArray renderPdf(const rep::Document& document, const ReportLanguage& langua
         return {};
     }
     Canvas canvas(painter);
-    std::vector<Bookmark> bookmarks;
     for (std::size_t page = 0; page < pages.size(); ++page) {
         if (page > 0 && !writer.newPage()) {
             return {};
         }
         drawHeaderAndFooter(document, language, int(page) + 1, int(pages.size()), canvas);
         for (const PlacedItem& placed : pages[page]) {
-            const double top = kPageTopMargin + placed.top;
-            if (!placed.item->bookmark.isEmpty()) {
-                bookmarks.push_back({placed.item->bookmark, int(page), kPageSize.height() - top + 8.0});
-            }
-            if (placed.hasHeader) {
-                placed.item->drawHeader(QRectF(kPageSideMargin, top - placed.item->headerHeight, kPageContentWidth,
-                                               placed.item->headerHeight),
-                                        canvas);
-            }
-            placed.item->draw(QRectF(kPageSideMargin, top, kPageContentWidth, placed.height), canvas);
+            drawPlacedItem(placed, canvas);
         }
     }
-    return painter.end() ? addPdfOutline(makePdfSearchable(pdf), bookmarks, language.code()) : QByteArray();
+    if (!painter.end()) {
+        return {};
+    }
+    return addPdfOutline(makePdfSearchable(pdf), bookmarksOf(pages), language.code());
 }
 
 }  // namespace gossip::ui

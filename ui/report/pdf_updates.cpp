@@ -28,7 +28,10 @@ QByteArray pdfObjectBody(const QByteArray& pdf, int number)
     const QByteArray head = '\n' + QByteArray::number(number) + " 0 obj\n";
     const qsizetype begin = pdf.indexOf(head);
     const qsizetype end = pdf.indexOf("endobj", begin);
-    return begin < 0 || end < 0 ? QByteArray() : pdf.mid(begin + head.size(), end - begin - head.size());
+    if (begin < 0 || end < 0) {
+        return {};
+    }
+    return pdf.mid(begin + head.size(), end - begin - head.size());
 }
 
 QByteArray utf16Hex(const QString& text)
@@ -63,6 +66,7 @@ public:
         m_offsets.push_back({number, m_pdf.size()});
         m_pdf += QByteArray::number(number) + " 0 obj\n" + content + "\nendobj\n";
     }
+    /// Appends the cross-reference table and the trailer, and returns the whole PDF. Call it only once.
     QByteArray finish()
     {
         if (m_offsets.empty()) {
@@ -86,7 +90,7 @@ private:
 
     QByteArray m_pdf;
     QByteArray m_trailer;
-    std::vector<std::pair<int, qsizetype>> m_offsets;
+    std::vector<std::pair<int, qsizetype>> m_offsets;  ///< The number and the byte offset of each added object.
 };
 
 /// Returns the usual text for each character that Qt names in its place.
@@ -113,7 +117,9 @@ std::map<char16_t, QString> findUsualTexts()
     const QList<quint32> kanjiGlyphs = font.glyphIndexesForString(kanji);
     const QList<quint32> radicalGlyphs = font.glyphIndexesForString(radicals);
     for (qsizetype i = 0; i < radicalGlyphs.size(); ++i) {
-        if (const qsizetype same = kanjiGlyphs.indexOf(radicalGlyphs[i]); same >= 0 && radicalGlyphs[i] != 0) {
+        const bool isInFont = radicalGlyphs[i] != 0;
+        const qsizetype same = kanjiGlyphs.indexOf(radicalGlyphs[i]);
+        if (isInFont && same >= 0) {
             usual[radicals[i].unicode()] = kanji[same];
         }
     }
@@ -139,42 +145,55 @@ QString withUsualTexts(const QString& line)
     return glyphs.captured() + targets.join(QLatin1Char('<'));
 }
 
+/// Returns the object numbers of the pages, which the page tree lists in square brackets.
+std::vector<int> pageObjectNumbers(const QByteArray& pdf, const QByteArray& catalog)
+{
+    const QByteArray tree = pdfObjectBody(pdf, numberAfter(catalog, "/Pages"));
+    const QString kids = QString::fromLatin1(tree.mid(tree.indexOf('['), tree.indexOf(']') - tree.indexOf('[')));
+    const QRegularExpression reference(QStringLiteral("(\\d+) 0 R"));
+    std::vector<int> pages;
+    for (auto found = reference.globalMatch(kids); found.hasNext();) {
+        pages.push_back(found.next().captured(1).toInt());
+    }
+    return pages;
+}
+
 }  // namespace
 
 QByteArray addPdfOutline(const QByteArray& pdf, const std::vector<Bookmark>& bookmarks, const QString& language)
 {
     PdfIncrementalUpdate update(pdf);
-    const int size = update.size();
-    const int root = update.root();
-    QByteArray catalogue = pdfObjectBody(pdf, root);
-    const QByteArray tree = pdfObjectBody(pdf, numberAfter(catalogue, "/Pages"));
-    std::vector<int> pages;
-    const QRegularExpression child(QStringLiteral("(\\d+) 0 R"));
-    const QString kids = QString::fromLatin1(tree.mid(tree.indexOf('['), tree.indexOf(']') - tree.indexOf('[')));
-    for (auto found = child.globalMatch(kids); found.hasNext();) {
-        pages.push_back(found.next().captured(1).toInt());
-    }
-    const qsizetype close = catalogue.lastIndexOf(">>");
-    const bool fits = std::all_of(bookmarks.begin(), bookmarks.end(),
-                                  [&](const Bookmark& each) { return each.page < int(pages.size()); });
-    if (!update.isPossible() || close < 0 || bookmarks.empty() || !fits) {
+    QByteArray catalog = pdfObjectBody(pdf, update.root());
+    const std::vector<int> pages = pageObjectNumbers(pdf, catalog);
+    const qsizetype catalogEnd = catalog.lastIndexOf(">>");
+    const bool hasAllPages =
+        std::ranges::all_of(bookmarks, [&](const Bookmark& each) { return each.page < int(pages.size()); });
+    if (!update.isPossible() || catalogEnd < 0 || bookmarks.empty() || !hasAllPages) {
         return pdf;
     }
 
+    // The outline gets the first unused object number, and its entries get the following ones.
     const int count = int(bookmarks.size());
-    catalogue.insert(close, "/Outlines " + pdfReference(size) + "\n/PageMode /UseOutlines\n/Lang (" +
-                                language.toLatin1() + ")\n/ViewerPreferences << /DisplayDocTitle true >>\n");
-    update.add(root, catalogue.trimmed());
-    update.add(size, "<< /Type /Outlines /First " + pdfReference(size + 1) + " /Last " + pdfReference(size + count) +
-                         " /Count " + QByteArray::number(count) + " >>");
-    for (int i = 0; i < count; ++i) {
-        const Bookmark& bookmark = bookmarks[std::size_t(i)];
-        QByteArray item = "<< /Title <FEFF" + utf16Hex(bookmark.title) + "> /Parent " + pdfReference(size);
-        item += i > 0 ? " /Prev " + pdfReference(size + i) : QByteArray();
-        item += i + 1 < count ? " /Next " + pdfReference(size + i + 2) : QByteArray();
-        item += " /Dest [" + pdfReference(pages[std::size_t(bookmark.page)]) + " /XYZ 0 " +
-                QByteArray::number(bookmark.top, 'f', 1) + " 0] >>";
-        update.add(size + 1 + i, item);
+    const int outline = update.size();
+    const int first = outline + 1;
+    const int last = outline + count;
+    catalog.insert(catalogEnd, "/Outlines " + pdfReference(outline) + "\n/PageMode /UseOutlines\n/Lang (" +
+                                   language.toLatin1() + ")\n/ViewerPreferences << /DisplayDocTitle true >>\n");
+    update.add(update.root(), catalog.trimmed());
+    update.add(outline, "<< /Type /Outlines /First " + pdfReference(first) + " /Last " + pdfReference(last) +
+                            " /Count " + QByteArray::number(count) + " >>");
+    for (int number = first; number <= last; ++number) {
+        const Bookmark& bookmark = bookmarks[std::size_t(number - first)];
+        QByteArray entry = "<< /Title <FEFF" + utf16Hex(bookmark.title) + "> /Parent " + pdfReference(outline);
+        if (number > first) {
+            entry += " /Prev " + pdfReference(number - 1);
+        }
+        if (number < last) {
+            entry += " /Next " + pdfReference(number + 1);
+        }
+        entry += " /Dest [" + pdfReference(pages[std::size_t(bookmark.page)]) + " /XYZ 0 " +
+                 QByteArray::number(bookmark.top, 'f', 1) + " 0] >>";
+        update.add(number, entry);
     }
     return update.finish();
 }

@@ -51,6 +51,7 @@ Result<void> checkFontFor(const std::string& path, bool hasJapanese)
 
 using RenderFile = std::function<QByteArray(const ReportLanguage& texts, const std::string& provenance)>;
 
+/// Atomically writes the bytes that \p render returns. An empty array means that rendering failed.
 Result<void> writeRendered(const report::Document& document, const std::string& path, const std::string& language,
                            const RenderFile& render)
 {
@@ -101,7 +102,10 @@ Result<void> writeReport(const report::Document& document, const std::string& pa
         for (const LocalizedText& part : document.chartContext) {
             slide.conditions += QStringLiteral(" · ") + texts.text(part);
         }
-        return extension == "svg" ? renderSvg(slide, provenance) : renderPng(slide, provenance);
+        if (extension == "svg") {
+            return renderSvg(slide, provenance);
+        }
+        return renderPng(slide, provenance);
     });
 }
 

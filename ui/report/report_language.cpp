@@ -30,14 +30,17 @@ QString withJapanesePercentSigns(QString text)
 ReportLanguage::ReportLanguage(const std::string& code)
     : m_code(code == "ja" ? QStringLiteral("ja") : QStringLiteral("en"))
 {
-    if (m_code == QLatin1String("ja") && !m_translator.load(QStringLiteral(":/i18n/gossiplab_ja.qm"))) {
+    if (isJapanese() && !m_translator.load(QStringLiteral(":/i18n/gossiplab_ja.qm"))) {
         qFatal("The Japanese texts are missing from the program's resources.");
     }
 }
 
 QString ReportLanguage::translated(const std::string& text) const
 {
-    const QString found = text.empty() ? QString() : m_translator.translate("engine", text.c_str());
+    if (text.empty()) {
+        return {};
+    }
+    const QString found = m_translator.translate("engine", text.c_str());
     return found.isEmpty() ? QString::fromStdString(text) : found;
 }
 
@@ -46,7 +49,8 @@ QString ReportLanguage::text(const gossip::LocalizedText& message) const
     static const QRegularExpression unit(
         QStringLiteral("(?<=[0-9]) (?=(%|ms|s|min|h|B|kB|MB|GB|TB|Mbit/s)(?![A-Za-z0-9]))"));
     QString result = formatLocalizedText(message, [this](const std::string& text) { return translated(text); });
-    if (m_code == QLatin1String("ja")) {
+    if (isJapanese()) {
+        // Seconds that were formatted as part of an argument get the Japanese unit too.
         static const QRegularExpression seconds(QStringLiteral("([0-9]\\.[0-9]) s\\b"));
         result = withJapanesePercentSigns(result).replace(seconds, translated("%1 s").arg(QStringLiteral("\\1")));
     }
@@ -81,17 +85,23 @@ QString ReportLanguage::text(const gossip::report::TextByLanguage& texts) const
             return noteScript(QString::fromStdString(found->second));
         }
     }
-    return texts.empty() ? QString() : noteScript(QString::fromStdString(texts.begin()->second));
+    if (texts.empty()) {
+        return {};
+    }
+    return noteScript(QString::fromStdString(texts.begin()->second));
 }
 
 QString ReportLanguage::titleOf(const gossip::report::Document& document) const
 {
-    return document.title.empty() ? text(report::studyQuestion()) : text(document.title);
+    if (document.title.empty()) {
+        return text(report::studyQuestion());
+    }
+    return text(document.title);
 }
 
 QString ReportLanguage::sentenceSeparator() const
 {
-    return m_code == QLatin1String("ja") ? QString() : QStringLiteral(" ");
+    return isJapanese() ? QString() : QStringLiteral(" ");
 }
 
 }  // namespace gossip::ui

@@ -27,6 +27,7 @@ QString withJapanesePercentSigns(QString text);
 /// Threading: an instance must be used by one thread only.
 class ReportLanguage {
 public:
+    /// \param code  "ja" for Japanese. Any other code selects English.
     explicit ReportLanguage(const std::string& code);
 
     [[nodiscard]] QString code() const { return m_code; }
@@ -34,6 +35,7 @@ public:
     [[nodiscard]] QString text(const gossip::LocalizedText& message) const;
     /// Translates the sentences and joins them with sentenceSeparator().
     [[nodiscard]] QString text(const std::vector<gossip::LocalizedText>& sentences) const;
+    /// Returns the text in this language, or else in English, or else in any language.
     [[nodiscard]] QString text(const gossip::report::TextByLanguage& texts) const;
     /// Returns text() as a function, which must not outlive this object.
     [[nodiscard]] TextOf textFunction() const
@@ -45,6 +47,8 @@ public:
     [[nodiscard]] bool hasReturnedJapanese() const { return m_hasReturnedJapanese; }
 
 private:
+    [[nodiscard]] bool isJapanese() const { return m_code == QLatin1String("ja"); }
+    /// Returns \p text unchanged, and remembers for hasReturnedJapanese() whether it has Japanese characters.
     [[nodiscard]] QString noteScript(QString text) const;
     [[nodiscard]] QString sentenceSeparator() const;
     [[nodiscard]] QString translated(const std::string& text) const;

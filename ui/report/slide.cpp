@@ -21,7 +21,7 @@ constexpr QSize kSlideSize(1280, 720);
 constexpr double kSlidePixelsPerPoint = 2.3;
 constexpr double kSlideFigureGap = 10.0;  // In points.
 constexpr int kPngScale = 2;
-constexpr double kSlideMargin = 32.0;  // px
+constexpr double kSlideMargin = 32.0;  // In pixels.
 constexpr int kSlideConditionsFontPx = 16;
 constexpr double kSlideTextGap = 10.0;
 
@@ -81,8 +81,8 @@ void paintSlide(const Slide& slide, QPaintDevice& device)
     area.adjust(kSlideMargin, kSlideMargin / 2.0, -kSlideMargin, -kSlideMargin / 2.0);
     painter.setPen(reportColor(QStringLiteral("ink")));
     painter.setFont(reportFont(kSlideConditionsFontPx));
-    area.setBottom(area.bottom() -
-                   drawSlideText(painter, area, int(Qt::AlignLeft | Qt::AlignBottom), slide.conditions));
+    const double captionHeight = drawSlideText(painter, area, int(Qt::AlignLeft | Qt::AlignBottom), slide.conditions);
+    area.setBottom(area.bottom() - captionHeight);
 
     painter.translate(area.topLeft());
     painter.scale(kSlidePixelsPerPoint / kUnitsPerPoint, kSlidePixelsPerPoint / kUnitsPerPoint);
@@ -108,7 +108,10 @@ QByteArray renderPng(const Slide& slide, const std::string& provenance)
     paintSlide(slide, image);
     image.setText(QLatin1String(kProvenanceName), QString::fromStdString(provenance));
     QBuffer buffer;
-    return image.save(&buffer, "PNG") ? buffer.data() : QByteArray();
+    if (!image.save(&buffer, "PNG")) {
+        return QByteArray();
+    }
+    return buffer.data();
 }
 
 QByteArray renderSvg(const Slide& slide, const std::string& provenance)
@@ -121,8 +124,8 @@ QByteArray renderSvg(const Slide& slide, const std::string& provenance)
     generator.setViewBox(QRect(QPoint(), generator.size()));
     generator.setTitle(slide.conditions);
     paintSlide(slide, generator);
-    return bytes.replace(bytes.indexOf("<defs>"), 0,
-                         "<metadata id=\"gossiplab\">" + QByteArray::fromStdString(provenance) + "</metadata>\n");
+    const QByteArray metadata = "<metadata id=\"gossiplab\">" + QByteArray::fromStdString(provenance) + "</metadata>\n";
+    return bytes.insert(bytes.indexOf("<defs>"), metadata);
 }
 
 }  // namespace gossip::ui

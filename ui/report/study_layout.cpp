@@ -16,6 +16,8 @@ namespace {
 constexpr double kPanelTextSize = 9.0;
 constexpr double kPanelHeight = 104.0;
 constexpr double kBetweenPanels = 22.0;
+constexpr std::size_t kExamplesPerRow = 3;
+constexpr double kExampleGap = 10.0;
 
 /// A titled part of the page. Its content is painted in points, in the rectangle below the title.
 struct StudyPanel {
@@ -30,7 +32,8 @@ void paintStudyFacts(QPainter& painter, const QRectF& rect, const StudyPage& pag
     Canvas canvas(painter);
     QPointF at = rect.topLeft() + QPointF(0.0, 18.0);
     for (const StudyPage::Fact& fact : page.facts) {
-        canvas.drawText(at, language.text(fact.value), {13.0, QStringLiteral("primary"), true});
+        canvas.drawText(at, language.text(fact.value),
+                        {.size = 13.0, .color = QStringLiteral("primary"), .isBold = true});
         canvas.drawText(at + QPointF(86.0, 0.0), language.text(fact.meaning), {.color = QStringLiteral("muted")});
         at.ry() += 24.0;
     }
@@ -40,9 +43,10 @@ void drawStudyPanel(const StudyPanel& panel, const QRectF& rect, Canvas& canvas)
 {
     canvas.drawText(rect.topLeft() + QPointF(0.0, 10.0), panel.title, {.size = 10.5, .isBold = true});
     canvas.drawText(rect.topLeft() + QPointF(0.0, 24.0), panel.caption, {.color = QStringLiteral("muted")});
+    const double headingHeight = panel.caption.isEmpty() ? 18.0 : 30.0;
     canvas.painter().save();
     canvas.painter().scale(kUnitsPerPoint, kUnitsPerPoint);
-    panel.paint(canvas.painter(), rect.adjusted(0.0, panel.caption.isEmpty() ? 18.0 : 30.0, 0.0, 0.0));
+    panel.paint(canvas.painter(), rect.adjusted(0.0, headingHeight, 0.0, 0.0));
     canvas.painter().restore();
 }
 
@@ -57,6 +61,90 @@ void drawModelArrow(const QLineF& line, Canvas& canvas)
     canvas.fillPolygon({tip, neck + across, neck - across}, QStringLiteral("primary"));
 }
 
+/// Writes one centered line of the drawing of the sites.
+void drawSiteLabel(const QPointF& at, const QString& text, const char* color, bool isBold, Canvas& canvas)
+{
+    const TextStyle style{.size = 10.0, .color = QLatin1String(color), .isBold = isBold, .alignment = Qt::AlignHCenter};
+    canvas.drawText(at, elideToWidth(text, style.size, 110.0), style);
+}
+
+/// Draws a screen on a stand.
+void drawSiteMonitor(const QPointF& center, Canvas& canvas)
+{
+    const QRectF screen(center - QPointF(60.0, 26.0), QSizeF(120.0, 52.0));
+    canvas.fillRect(screen, QStringLiteral("muted"));
+    canvas.fillRect(screen.adjusted(2.0, 2.0, -2.0, -2.0), QStringLiteral("background"));
+    canvas.fillRect({center + QPointF(-5.0, 25.0), QSizeF(10.0, 8.0)}, QStringLiteral("muted"));
+    canvas.fillRect({center + QPointF(-20.0, 32.0), QSizeF(40.0, 3.0)}, QStringLiteral("muted"));
+}
+
+/// Draws the three sites as a triangle, with arrows in both directions along its sides.
+void drawGossipingSites(const report::GossipDrawing& drawing, const ReportLanguage& language, const QPointF& center,
+                        Canvas& canvas)
+{
+    const std::array sites{center + QPointF(0.0, -70.0), center + QPointF(-112.0, 60.0), center + QPointF(112.0, 60.0)};
+    for (std::size_t i = 0; i < sites.size(); ++i) {
+        const QPointF& site = sites[i];
+        const QPointF& next = sites[(i + 1) % sites.size()];
+        drawSiteMonitor(site, canvas);
+        drawSiteLabel(site - QPointF(0.0, 4.0), language.text(drawing.sites[i]), "ink", true, canvas);
+        drawSiteLabel(site + QPointF(0.0, 13.0), language.text(drawing.siteCaption), "muted", false, canvas);
+        drawModelArrow({site, next}, canvas);
+        drawModelArrow({next, site}, canvas);
+    }
+    drawSiteLabel(center + QPointF(0.0, 24.0), language.text(drawing.linkCaption), "primary", true, canvas);
+}
+
+/// An example image as it appears in the report.
+struct PrintedExample {
+    QImage image;
+    bool isStrip = false;  ///< True if the image is so long that it takes the whole width.
+    double columnWidth = 0.0;
+    QSizeF size;
+    QString caption;
+    QString fileName;
+};
+
+/// Scales \p example for a page of the given \p width. An upright strip is laid on its side.
+PrintedExample printedExampleOf(const StudyImage& example, double width)
+{
+    constexpr int kStripAspectRatio = 3;
+    constexpr double kStripHeight = 70.0;
+    QImage image = planarImage(example.pixels, example.shape);
+    if (image.height() > kStripAspectRatio * image.width()) {
+        image = image.transformed(QTransform().rotate(-90.0));
+    }
+    const bool isStrip = image.width() > kStripAspectRatio * image.height();
+    const double side = (width - double(kExamplesPerRow - 1) * kExampleGap) / double(kExamplesPerRow);
+    const QSizeF room = isStrip ? QSizeF(width, kStripHeight) : QSizeF(side, side);
+    return {.image = image,
+            .isStrip = isStrip,
+            .columnWidth = room.width(),
+            .size = QSizeF(image.size()).scaled(room, Qt::KeepAspectRatio),
+            .caption = QString::fromStdString(example.caption),
+            .fileName = QString::fromStdString(example.fileName)};
+}
+
+/// Draws \p example and its two lines of text into a column of the row \p rect.
+void drawPrintedExample(const PrintedExample& example, std::size_t column, const QRectF& rect, Canvas& canvas)
+{
+    const QRectF place(rect.topLeft() + QPointF(double(column) * (example.columnWidth + kExampleGap), 0.0),
+                       example.size);
+    canvas.painter().drawImage(QRectF(kUnitsPerPoint * place.topLeft(), kUnitsPerPoint * example.size), example.image);
+    canvas.drawText(place.bottomLeft() + QPointF(0.0, 11.0), elideToWidth(example.caption, 8.5, example.columnWidth),
+                    {.size = 8.5});
+    canvas.drawText(place.bottomLeft() + QPointF(0.0, 21.0), elideToWidth(example.fileName, 7.5, example.columnWidth),
+                    {.size = 7.5, .color = QStringLiteral("muted")});
+}
+
+LayoutItem layoutExampleTitle(const QString& title)
+{
+    const auto draw = [title](const QRectF& rect, Canvas& canvas) {
+        canvas.drawText(rect.bottomLeft(), title, {.size = 10.5, .isBold = true});
+    };
+    return {.height = 18.0, .gap = kExampleGap, .keepWithNext = true, .draw = draw};
+}
+
 }  // namespace
 
 std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, double width, const ReportLanguage& language)
@@ -68,9 +156,10 @@ std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, double width, c
         };
         panels.push_back({language.text(chart.title), language.text(chart.caption), paint});
     }
-    panels.push_back({language.text(page.factsTitle), {}, [&](QPainter& painter, const QRectF& rect) {
-                          paintStudyFacts(painter, rect, page, language);
-                      }});
+    const auto paintFacts = [&page, &language](QPainter& painter, const QRectF& rect) {
+        paintStudyFacts(painter, rect, page, language);
+    };
+    panels.push_back({.title = language.text(page.factsTitle), .caption = {}, .paint = paintFacts});
     const QSizeF size((width - kBetweenPanels) / 2.0, kPanelHeight);
     std::vector<LayoutItem> items;
     for (std::size_t first = 0; first < panels.size(); first += 2) {
@@ -88,39 +177,27 @@ std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, double width, c
 std::vector<LayoutItem> layoutStudyImages(const StudyPage& page, const StudyImages& images, double width,
                                           const ReportLanguage& language)
 {
-    constexpr double kGap = 10.0;
-    constexpr double kTitleHeight = 18.0;
-    constexpr double kStripHeight = 70.0;
     std::vector<LayoutItem> items;
-    for (std::size_t i = 0, column = 0; i < images.size(); ++i, ++column) {
-        const StudyImage& example = images[i];
-        QImage image = planarImage(example.pixels, example.shape);
-        image = image.height() > 3 * image.width() ? image.transformed(QTransform().rotate(-90.0)) : image;
-        const bool isStrip = image.width() > 3 * image.height();
-        const double room = isStrip ? width : (width - 2.0 * kGap) / 3.0;
-        const QSizeF size = QSizeF(image.size()).scaled(room, isStrip ? kStripHeight : room, Qt::KeepAspectRatio);
-        if (i == 0 || example.outcome != images[i - 1].outcome) {
-            const auto drawTitle = [title = language.text(page.imageTitles[std::size_t(example.outcome)])](
-                                       const QRectF& rect, Canvas& canvas) {
-                canvas.drawText(rect.bottomLeft(), title, {.size = 10.5, .isBold = true});
-            };
-            items.push_back({.height = kTitleHeight, .gap = kGap, .keepWithNext = true, .draw = drawTitle});
+    std::size_t column = 0;
+    for (std::size_t i = 0; i < images.size(); ++i) {
+        const bool beginsGroup = i == 0 || images[i].outcome != images[i - 1].outcome;
+        if (beginsGroup) {
+            items.push_back(layoutExampleTitle(language.text(page.imageTitles[std::size_t(images[i].outcome)])));
+        }
+        const PrintedExample example = printedExampleOf(images[i], width);
+        const bool beginsRow = beginsGroup || example.isStrip || column == kExamplesPerRow;
+        if (beginsRow) {
+            items.push_back(
+                {.height = example.size.height() + 24.0, .gap = 7.0, .draw = [](const QRectF&, Canvas&) {}});
             column = 0;
         }
-        column = isStrip ? 0 : column % 3;
-        if (column == 0) {
-            items.push_back({.height = size.height() + 24.0, .gap = 7.0, .draw = [](const QRectF&, Canvas&) {}});
-        }
-        items.back().draw = [=, &example, drawOthers = items.back().draw](const QRectF& rect, Canvas& canvas) {
-            drawOthers(rect, canvas);
-            const QRectF place(rect.topLeft() + QPointF(double(column) * (room + kGap), 0.0), size);
-            canvas.painter().drawImage(QRectF(kUnitsPerPoint * place.topLeft(), kUnitsPerPoint * size), image);
-            canvas.drawText(place.bottomLeft() + QPointF(0.0, 11.0),
-                            elideToWidth(QString::fromStdString(example.caption), 8.5, room), {8.5});
-            canvas.drawText(place.bottomLeft() + QPointF(0.0, 21.0),
-                            elideToWidth(QString::fromStdString(example.fileName), 7.5, room),
-                            {7.5, QStringLiteral("muted")});
+        // A row is one item, so each image extends the function that draws the images to its left.
+        LayoutItem& row = items.back();
+        row.draw = [example, column, drawEarlier = row.draw](const QRectF& rect, Canvas& canvas) {
+            drawEarlier(rect, canvas);
+            drawPrintedExample(example, column, rect, canvas);
         };
+        ++column;
     }
     return items;
 }
@@ -128,26 +205,7 @@ std::vector<LayoutItem> layoutStudyImages(const StudyPage& page, const StudyImag
 LayoutItem layoutGossipDrawing(const report::GossipDrawing& drawing, const ReportLanguage& language)
 {
     const auto draw = [&drawing, &language](const QRectF& rect, Canvas& canvas) {
-        const auto write = [&](const QPointF& at, const LocalizedText& text, const char* color, bool isBold) {
-            canvas.drawText(at, elideToWidth(language.text(text), 10.0, 110.0),
-                            {10.0, QLatin1String(color), isBold, Qt::AlignHCenter});
-        };
-        const QPointF center = rect.center();
-        const std::array sites{center + QPointF(0.0, -70.0), center + QPointF(-112.0, 60.0),
-                               center + QPointF(112.0, 60.0)};
-        for (std::size_t i = 0; i < sites.size(); ++i) {
-            // Each site is a screen on a stand.
-            const QRectF screen(sites[i] - QPointF(60.0, 26.0), QSizeF(120.0, 52.0));
-            canvas.fillRect(screen, QStringLiteral("muted"));
-            canvas.fillRect(screen.adjusted(2.0, 2.0, -2.0, -2.0), QStringLiteral("background"));
-            canvas.fillRect({sites[i] + QPointF(-5.0, 25.0), QSizeF(10.0, 8.0)}, QStringLiteral("muted"));
-            canvas.fillRect({sites[i] + QPointF(-20.0, 32.0), QSizeF(40.0, 3.0)}, QStringLiteral("muted"));
-            write(sites[i] - QPointF(0.0, 4.0), drawing.sites[i], "ink", true);
-            write(sites[i] + QPointF(0.0, 13.0), drawing.siteCaption, "muted", false);
-            drawModelArrow({sites[i], sites[(i + 1) % sites.size()]}, canvas);
-            drawModelArrow({sites[(i + 1) % sites.size()], sites[i]}, canvas);
-        }
-        write(center + QPointF(0.0, 24.0), drawing.linkCaption, "primary", true);
+        drawGossipingSites(drawing, language, rect.center(), canvas);
     };
     return {.height = 194.0, .gap = 14.0, .draw = draw};
 }

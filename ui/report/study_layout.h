@@ -16,6 +16,7 @@ std::vector<LayoutItem> layoutStudyPanels(const StudyPage& page, double width, c
 std::vector<LayoutItem> layoutStudyImages(const StudyPage& page, const StudyImages& images, double width,
                                           const ReportLanguage& language);
 
+/// Lays out the drawing of three sites that exchange models.
 LayoutItem layoutGossipDrawing(const report::GossipDrawing& drawing, const ReportLanguage& language);
 
 }  // namespace gossip::ui

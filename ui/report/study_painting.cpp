@@ -6,6 +6,7 @@
 #include <QPainter>
 
 #include <algorithm>
+#include <array>
 
 namespace gossip::ui {
 
@@ -25,20 +26,22 @@ void paintStudyChart(QPainter& painter, const QRectF& rect, const StudyPage::Cha
     painter.scale(1.0 / kUnitsPerPoint, 1.0 / kUnitsPerPoint);
     Canvas canvas(painter, style.isDark);
     const double rowHeight = rect.height() / double(kStudyArms.size());
-    for (const StudyPage::Bar& bar : chart.bars) {
+    for (std::size_t row = 0; row < chart.bars.size(); ++row) {
+        const StudyPage::Bar& bar = chart.bars[row];
         const bool isMain = bar.arm == mainArm;
         const QString ink = QStringLiteral("ink");
         const QString primary = QStringLiteral("primary");
-        const double y = rect.top() + (double(&bar - chart.bars.data()) + 0.5) * rowHeight;
-        const double baseline = y + 0.36 * size;
-        canvas.drawText({rect.left(), baseline}, style.text(bar.label), {size, ink, isMain});
-        canvas.fillRect({left, y - 0.3 * rowHeight, xOf(bar.value.mean) - left, 0.6 * rowHeight},
-                        isMain ? primary : QStringLiteral("isolated"),
-                        bar.arm == StudyArm::centralized && !isMain ? 0.5 : 1.0);
+        const double y = rect.top() + (double(row) + 0.5) * rowHeight;
+        const double baseline = y + kBaselineBelowMiddle * size;
+        canvas.drawText({rect.left(), baseline}, style.text(bar.label), {.size = size, .color = ink, .isBold = isMain});
+        const QString barColor = isMain ? primary : QStringLiteral("isolated");
+        const bool isPale = bar.arm == StudyArm::centralized && !isMain;
+        canvas.fillRect({left, y - 0.3 * rowHeight, xOf(bar.value.mean) - left, 0.6 * rowHeight}, barColor,
+                        isPale ? 0.5 : 1.0);
         const auto [low, high] = bar.value.interval.value_or(ConfidenceInterval{bar.value.mean, bar.value.mean});
-        canvas.drawPolyline({{xOf(low), y}, {xOf(high), y}}, {ink, 0.1 * size, {}, 0.7});
+        canvas.drawPolyline({{xOf(low), y}, {xOf(high), y}}, {.color = ink, .width = 0.1 * size, .opacity = 0.7});
         canvas.drawText({xOf(std::max(high, bar.value.mean)) + 0.6 * size, baseline}, style.text(bar.text),
-                        {size, isMain ? primary : ink, true});
+                        {.size = size, .color = isMain ? primary : ink, .isBold = true});
     }
     painter.restore();
 }
@@ -51,9 +54,11 @@ QImage planarImage(const std::vector<std::uint8_t>& pixels, const ImageShape& sh
         for (int column = 0; column < shape.width; ++column) {
             const std::size_t at = std::size_t(row) * std::size_t(shape.width) + std::size_t(column);
             const auto value = [&](int channel) { return int(pixels[plane * std::size_t(channel) + at]); };
-            image.setPixel(column, row,
-                           shape.channels >= 3 ? qRgb(value(0), value(1), value(2))
-                                               : qRgb(value(0), value(0), value(0)));
+            if (shape.channels >= 3) {
+                image.setPixel(column, row, qRgb(value(0), value(1), value(2)));
+            } else {
+                image.setPixel(column, row, qRgb(value(0), value(0), value(0)));
+            }
         }
     }
     return image;
@@ -62,14 +67,15 @@ QImage planarImage(const std::vector<std::uint8_t>& pixels, const ImageShape& sh
 std::vector<QRectF> studyImagePlaces(const StudyImages& images, double width, double textSize)
 {
     const double pitch = width / 9.3;  // There are at most nine images, and two gaps between their groups.
+    // Each outcome's group starts at a fixed multiple of the pitch, so that its title has room even above few images.
+    constexpr std::array kGroupStarts{0.0, 3.15, 6.3};
     std::vector<QRectF> places;
     double left = 0.0;
     for (const StudyImage& image : images) {
-        // Each group has room for its title, however few images it has.
-        left = std::max(left, pitch * std::array{0.0, 3.15, 6.3}[std::size_t(image.outcome)]);
-        places.emplace_back(
-            QPointF(left, 1.9 * textSize),
-            QSizeF(image.shape.width, image.shape.height).scaled(0.96 * pitch, 1.2 * pitch, Qt::KeepAspectRatio));
+        left = std::max(left, pitch * kGroupStarts[std::size_t(image.outcome)]);
+        const QSizeF size =
+            QSizeF(image.shape.width, image.shape.height).scaled(0.96 * pitch, 1.2 * pitch, Qt::KeepAspectRatio);
+        places.emplace_back(QPointF(left, 1.9 * textSize), size);
         left += pitch;
     }
     return places;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/report/study/study_page.h"
 #include "engine/study/study_folder.h"
-#include "engine/study/study_page.h"
 #include "ui/report/report_language.h"
 
 #include <QImage>

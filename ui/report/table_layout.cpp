@@ -17,6 +17,7 @@ constexpr double kTableHeaderFontSize = 7.5;
 constexpr double kNarrowColumnGap = 8.0;
 constexpr std::size_t kWideTableColumns = 6;
 constexpr std::size_t kShortTableRows = 10;
+constexpr std::size_t kRowsKeptTogether = 3;
 constexpr double kColumnGap = 12.0;
 constexpr double kPadding = 3.6;                 // Above and below a row's text.
 constexpr double kMinJapaneseColumnChars = 5.0;  // Narrower columns of Japanese text look ragged.
@@ -26,9 +27,12 @@ double minUnbrokenWidth(const QString& text, double size)
 {
     double least = 0.0;
     for (const QString& word : text.split(QLatin1Char(' '))) {
-        const bool canBreak = std::any_of(word.begin(), word.end(), [](QChar c) { return c.unicode() >= 0x3000; });
-        const double width = reportTextWidth(word, size);
-        least = std::max(least, canBreak ? std::min(width, kMinJapaneseColumnChars * size) : width);
+        const bool isJapanese = std::any_of(word.begin(), word.end(), [](QChar c) { return c.unicode() >= 0x3000; });
+        double width = reportTextWidth(word, size);
+        if (isJapanese) {  // Japanese has no spaces, and can be broken almost anywhere.
+            width = std::min(width, kMinJapaneseColumnChars * size);
+        }
+        least = std::max(least, width);
     }
     return least;
 }
@@ -39,16 +43,20 @@ struct TableColumnLayout {
     std::vector<double> widths;
 };
 
-TableColumnLayout layoutTableColumns(const rep::Table& table, double width, const ReportLanguage& language)
+/// The widths that each column needs.
+struct ColumnWidthNeeds {
+    std::vector<double> least;    ///< With this width, no word is broken.
+    std::vector<double> natural;  ///< With this width, no line is broken.
+};
+
+ColumnWidthNeeds measureTableColumns(const rep::Table& table, const ReportLanguage& language)
 {
-    TableColumnLayout layout;
     const std::size_t columns = table.columns.size();
-    std::vector<double> least(columns);
-    std::vector<double> natural(columns);
-    const auto measure = [&](std::size_t column, const QString& text, double size) {
+    ColumnWidthNeeds needs{std::vector<double>(columns), std::vector<double>(columns)};
+    const auto measure = [&needs](std::size_t column, const QString& text, double size) {
         for (const QString& line : text.split(QLatin1Char('\n'))) {
-            least[column] = std::max(least[column], minUnbrokenWidth(line, size));
-            natural[column] = std::max(natural[column], reportTextWidth(line, size) + 0.5);
+            needs.least[column] = std::max(needs.least[column], minUnbrokenWidth(line, size));
+            needs.natural[column] = std::max(needs.natural[column], reportTextWidth(line, size) + 0.5);
         }
     };
     for (std::size_t column = 0; column < columns; ++column) {
@@ -57,8 +65,16 @@ TableColumnLayout layoutTableColumns(const rep::Table& table, double width, cons
             measure(column, language.text(row.cells[column]), kTableFontSize);
         }
     }
-    const double between = columns > kWideTableColumns ? kNarrowColumnGap : kColumnGap;
-    const double room = width - between * double(columns - 1);
+    return needs;
+}
+
+/// Divides \p room among the columns. If all fit at their natural width, they share the remaining space equally.
+/// Otherwise each gets its least width plus a proportional part of the space that is left.
+std::vector<double> distributeColumnWidths(const ColumnWidthNeeds& needs, double room)
+{
+    const std::vector<double>& natural = needs.natural;
+    std::vector<double> least = needs.least;
+    const std::size_t columns = least.size();
     if (std::accumulate(least.begin(), least.end(), 0.0) > room) {  // Break long words rather than leave the page.
         for (double& each : least) {
             each = std::min(each, room / double(columns));
@@ -66,18 +82,31 @@ TableColumnLayout layoutTableColumns(const rep::Table& table, double width, cons
     }
     const double sumLeast = std::accumulate(least.begin(), least.end(), 0.0);
     const double sumNatural = std::accumulate(natural.begin(), natural.end(), 0.0);
-    double left = 0.0;
+    const double spare = std::max(0.0, room - sumLeast);
+    std::vector<double> widths(columns);
     for (std::size_t column = 0; column < columns; ++column) {
-        // If all columns fit at their natural width, they share the remaining space equally. Otherwise each gets its
-        // minimum width plus a proportional part of the space that is left.
-        const double own = sumNatural <= room ? natural[column] + (room - sumNatural) / double(columns)
-                           : sumNatural > sumLeast
-                               ? least[column] + std::max(0.0, room - sumLeast) * (natural[column] - least[column]) /
-                                                     (sumNatural - sumLeast)
-                               : least[column] * room / sumLeast;
+        if (sumNatural <= room) {
+            widths[column] = natural[column] + (room - sumNatural) / double(columns);
+        } else if (sumNatural > sumLeast) {
+            widths[column] = least[column] + spare * (natural[column] - least[column]) / (sumNatural - sumLeast);
+        } else {
+            widths[column] = least[column] * room / sumLeast;
+        }
+    }
+    return widths;
+}
+
+TableColumnLayout layoutTableColumns(const rep::Table& table, double width, const ReportLanguage& language)
+{
+    const std::size_t columns = table.columns.size();
+    const double gap = columns > kWideTableColumns ? kNarrowColumnGap : kColumnGap;
+    const double room = width - gap * double(columns - 1);
+    TableColumnLayout layout;
+    layout.widths = distributeColumnWidths(measureTableColumns(table, language), room);
+    double left = 0.0;
+    for (const double columnWidth : layout.widths) {
         layout.lefts.push_back(left);
-        layout.widths.push_back(own);
-        left += own + between;
+        left += columnWidth + gap;
     }
     return layout;
 }
@@ -106,7 +135,10 @@ void drawRow(const TableRowLayout& row, const TableColumnLayout& layout, const Q
              Canvas& canvas)
 {
     for (std::size_t column = 0; column < row.cells.size(); ++column) {
-        const double top = alignBottom ? rect.bottom() - kPadding - row.cells[column].height() : rect.top() + kPadding;
+        double top = rect.top() + kPadding;
+        if (alignBottom) {
+            top = rect.bottom() - kPadding - row.cells[column].height();
+        }
         row.cells[column].draw({rect.left() + layout.lefts[column], top}, canvas);
     }
 }
@@ -134,8 +166,10 @@ std::vector<LayoutItem> layoutTable(const rep::Table& table, double width, const
                                 {QStringLiteral("grid"), 0.5});
         };
         // Keep short tables on one page. In longer ones, never leave the first or last few rows alone on a page.
-        const bool isTied = table.rows.size() <= kShortTableRows || i < 3 || i + 3 >= table.rows.size();
-        const bool keepWithNext = isTied && i + 1 < table.rows.size();
+        const bool isShortTable = table.rows.size() <= kShortTableRows;
+        const bool isNearAnEnd = i < kRowsKeptTogether || i + kRowsKeptTogether >= table.rows.size();
+        const bool isLast = i + 1 == table.rows.size();
+        const bool keepWithNext = (isShortTable || isNearAnEnd) && !isLast;
         items.push_back({.height = row.height,
                          .keepWithNext = keepWithNext,
                          .draw = draw,

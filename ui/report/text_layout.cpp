@@ -14,6 +14,25 @@ namespace {
 constexpr double kBaseLine = 0.88;  // Baseline below the top of a line without leading, as a fraction of the font size.
 constexpr double kSecondaryTextScale = 0.85;  // For the text after a line feed in a table cell.
 
+/// Returns the formats of the bold prefix and of the small print after the first line feed, in this order.
+QList<QTextLayout::FormatRange> formatRangesOf(const QString& text, const TextLayout::Style& style)
+{
+    QList<QTextLayout::FormatRange> formats;
+    if (style.boldPrefixLength > 0) {
+        QTextLayout::FormatRange bold{0, style.boldPrefixLength, {}};
+        bold.format.setFont(reportFont(style.size * kUnitsPerPoint, true));
+        formats << bold;
+    }
+    const int lineFeed = int(text.indexOf(QLatin1Char('\n')));
+    if (lineFeed >= 0 && !style.isMonospace) {
+        QTextLayout::FormatRange rest{lineFeed, int(text.size()) - lineFeed, {}};
+        rest.format.setFont(reportFont(kSecondaryTextScale * style.size * kUnitsPerPoint));
+        rest.format.setForeground(reportColor(QStringLiteral("muted")));
+        formats << rest;
+    }
+    return formats;
+}
+
 }  // namespace
 
 TextLayout::TextLayout(const QString& text, double width, const Style& style)
@@ -30,19 +49,7 @@ TextLayout::TextLayout(const QString& text, double width, const Style& style)
     option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     option.setUseDesignMetrics(true);
     m_layout->setTextOption(option);
-    QList<QTextLayout::FormatRange> formats;
-    if (style.boldPrefixLength > 0) {
-        QTextLayout::FormatRange bold{0, style.boldPrefixLength, {}};
-        bold.format.setFont(reportFont(style.size * kUnitsPerPoint, true));
-        formats << bold;
-    }
-    if (const int small = int(text.indexOf(QLatin1Char('\n'))); small >= 0 && !style.isMonospace) {
-        QTextLayout::FormatRange rest{small, int(text.size()) - small, {}};
-        rest.format.setFont(reportFont(kSecondaryTextScale * style.size * kUnitsPerPoint));
-        rest.format.setForeground(reportColor(QStringLiteral("muted")));
-        formats << rest;
-    }
-    m_layout->setFormats(formats);
+    m_layout->setFormats(formatRangesOf(text, style));
     breakLines(width);
     avoidWidow(width);
 }
@@ -88,21 +95,40 @@ void TextLayout::avoidWidow(double width)
 void TextLayout::balance(double width)
 {
     const int lines = m_layout->lineCount();
-    double found = 1.0;
-    BreakQuality ends = BreakQuality::insideWord;
+    double bestShare = 1.0;
+    BreakQuality bestQuality = BreakQuality::insideWord;
     for (double share = 1.0; share > 0.5; share -= 0.02) {
         breakLines(share * width);
-        const double last = m_layout->lineAt(m_layout->lineCount() - 1).naturalTextWidth() / (width * kUnitsPerPoint);
         if (m_layout->lineCount() > lines) {
             break;
         }
-        const BreakQuality own = worstBreak();
-        if (last >= (own == BreakQuality::afterPunctuation ? 0.25 : 0.4) && (own > ends || found == 1.0)) {
-            found = share;
-            ends = own;
+        const double lastLineShare =
+            m_layout->lineAt(m_layout->lineCount() - 1).naturalTextWidth() / (width * kUnitsPerPoint);
+        const BreakQuality quality = worstBreak();
+        const double minLastLineShare = quality == BreakQuality::afterPunctuation ? 0.25 : 0.4;
+        // Any acceptable narrowing is better than the full width.
+        const bool isBetter = quality > bestQuality || bestShare == 1.0;
+        if (lastLineShare >= minLastLineShare && isBetter) {
+            bestShare = share;
+            bestQuality = quality;
         }
     }
-    breakLines(found * width);
+    breakLines(bestShare * width);
+}
+
+TextLayout::BreakQuality TextLayout::qualityOfBreak(const QString& text, int lineStart)
+{
+    const QChar before = text.left(lineStart).trimmed().back();
+    if (QStringLiteral("、。：;:,.?").contains(before)) {
+        return BreakQuality::afterPunctuation;
+    }
+    // In Japanese, a new word usually begins where another script follows hiragana.
+    const bool endsHiragana =
+        before.script() == QChar::Script_Hiragana && text[lineStart].script() != QChar::Script_Hiragana;
+    if (text[lineStart - 1].isSpace() || endsHiragana) {
+        return BreakQuality::betweenWords;
+    }
+    return BreakQuality::insideWord;
 }
 
 TextLayout::BreakQuality TextLayout::worstBreak() const
@@ -110,15 +136,7 @@ TextLayout::BreakQuality TextLayout::worstBreak() const
     const QString text = m_layout->text();
     BreakQuality worst = BreakQuality::afterPunctuation;
     for (int i = 1; i < m_layout->lineCount(); ++i) {
-        const int begin = m_layout->lineAt(i).textStart();
-        const QChar before = text.left(begin).trimmed().back();
-        const bool isPause = QStringLiteral("、。：;:,.?").contains(before);
-        // In Japanese, a new word usually begins where another script follows hiragana.
-        const bool isWord = text[begin - 1].isSpace() || (before.script() == QChar::Script_Hiragana &&
-                                                          text[begin].script() != QChar::Script_Hiragana);
-        worst = std::min(worst, isPause  ? BreakQuality::afterPunctuation
-                                : isWord ? BreakQuality::betweenWords
-                                         : BreakQuality::insideWord);
+        worst = std::min(worst, qualityOfBreak(text, m_layout->lineAt(i).textStart()));
     }
     return worst;
 }

@@ -34,6 +34,7 @@ private:
     void balance(double width);
     /// The quality of a line break, from worst to best.
     enum class BreakQuality { insideWord, betweenWords, afterPunctuation };
+    [[nodiscard]] static BreakQuality qualityOfBreak(const QString& text, int lineStart);
     [[nodiscard]] BreakQuality worstBreak() const;
 
     std::shared_ptr<QTextLayout> m_layout;

@@ -77,7 +77,7 @@ void FileMenu::fillRecent(QMenu* menu)
 
 void FileMenu::saveSettings()
 {
-    const ScenarioDocument document = m_lab.document();
+    const ScenarioDocument document = m_lab.settings().document();
     const QString suggestion =
         QDir(lastScenarioFolder()).filePath(QString::fromStdString(document.scenario().name + ".json"));
     const QString path = askWhereToSave(parentWidget(), tr("Save scenario"), suggestion, tr("Scenarios (*.json)"));
@@ -85,7 +85,8 @@ void FileMenu::saveSettings()
         return;
     }
     if (QString problem; !writeScenario(document, path, &problem)) {
-        return Q_EMIT failed(problem);
+        Q_EMIT failed(problem);
+        return;
     }
     addRecentFile(RecentKind::scenarios, path);
     Q_EMIT saved(path);

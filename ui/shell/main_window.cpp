@@ -43,6 +43,23 @@ constexpr std::array kTextSizeSteps = {TextSizeStep{{3200, 1700}, 20, 26}, TextS
                                        TextSizeStep{{1680, 940}, 15, 16},  TextSizeStep{{1366, 768}, 13, 14},
                                        TextSizeStep{{1080, 560}, 13, 13},  TextSizeStep{{0, 0}, 11, 11}};
 
+int pageTextPx(QSize window, bool isFullScreen)
+{
+    const auto fits = [window](const TextSizeStep& step) {
+        return step.from.width() <= window.width() && step.from.height() <= window.height();
+    };
+    const TextSizeStep& largest = *std::ranges::find_if(kTextSizeSteps, fits);
+    return isFullScreen ? largest.fullScreenPx : largest.px;
+}
+
+/// The demo is laid out like a slide, so its text grows in proportion to the window.
+int demoTextPx(QSize window)
+{
+    constexpr int kPxAtInitialSize = 13;
+    return std::min(kPxAtInitialSize * window.width() / kInitialWindowSize.width(),
+                    kPxAtInitialSize * window.height() / kInitialWindowSize.height());
+}
+
 }  // namespace
 
 MainWindow::MainWindow(Language& language)
@@ -57,7 +74,7 @@ MainWindow::MainWindow(Language& language)
     buildContent();
     m_closeTimer.setInterval(kClosePollMs);
     connect(&m_closeTimer, &QTimer::timeout, this, &MainWindow::closeWhenIdle);
-    connect(&lab(), &LabSession::leaderRunBegan, this, [this] {
+    connect(&lab().pcs(), &LabPcs::leaderRunBegan, this, [this] {
         leaveDemo();
         setPage(Page::lab);
     });
@@ -68,7 +85,7 @@ MainWindow::MainWindow(Language& language)
     });
 }
 
-/// The widgets refer to the sessions, which the base class would outlive.
+/// The widgets refer to the sessions, so they are deleted first. The base class would delete them too late.
 MainWindow::~MainWindow()
 {
     m_root->hide();  // Otherwise deleting each page would show the next one.
@@ -81,11 +98,13 @@ MainWindow::~MainWindow()
 /// Pages set their texts once, so another language needs new pages.
 void MainWindow::buildContent()
 {
-    if (std::exchange(m_contentLanguage, Language::current()) == Language::current()) {
+    if (m_contentLanguage == Language::current()) {
         return;
     }
-    const Page shown = m_content != nullptr ? page() : Page::lab;
+    m_contentLanguage = Language::current();
+    Page shown = Page::lab;
     if (m_content != nullptr) {
+        shown = page();
         m_content->hide();
         delete m_content;
     }
@@ -195,11 +214,7 @@ void MainWindow::restoreSize()
 
 void MainWindow::chooseTextSize()
 {
-    const TextSizeStep& step = *std::ranges::find_if(
-        kTextSizeSteps, [this](const TextSizeStep& one) { return one.from.boundedTo(size()) == one.from; });
-    // The demo is laid out like a slide, so its type grows in proportion to the screen.
-    const int demoPx = std::min(13 * width() / kInitialWindowSize.width(), 13 * height() / kInitialWindowSize.height());
-    ThemeStore::instance().setTextSize(m_demo != nullptr ? demoPx : isFullScreen() ? step.fullScreenPx : step.px);
+    ThemeStore::instance().setTextSize(m_demo != nullptr ? demoTextPx(size()) : pageTextPx(size(), isFullScreen()));
 }
 
 void MainWindow::changeEvent(QEvent* event)
@@ -255,8 +270,8 @@ bool MainWindow::confirmQuit()
     return box.clickedButton() == quit;
 }
 
-/// After the first request, the window stays until the runs and files are saved. After a second one, only the process
-/// does.
+/// After the first request to close, the window stays until the runs and files are saved. A second request closes it at
+/// once, and the process finishes saving without it.
 void MainWindow::closeEvent(QCloseEvent* event)
 {
     QSettings().setValue(QLatin1String(kGeometryKey), saveGeometry());

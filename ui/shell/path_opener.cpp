@@ -3,6 +3,7 @@
 
 #include "engine/compare/comparison.h"
 #include "engine/core/text/string_utils.h"
+#include "engine/run/folder/run_files.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/recent_files.h"
@@ -17,11 +18,13 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr auto kExperimentFiles = "experiment.json prices.json study.json scores.csv comparison.csv runs.csv";
+/// Each of these files stands for the folder that holds it.
+constexpr auto kComparisonAndStudyFiles = "experiment.json prices.json study.json scores.csv comparison.csv runs.csv";
 /// Formats that are not read are included, because the import page says what to do with them.
 constexpr auto kDataSuffixes = "zip tar gz tgz csv tsv tab txt dat log xlsx xlsm xls xlsb ods 7z rar xz bz2 zst lzh "
                                "parquet npy npz h5 hdf5 sqlite lnk";
 
+/// \param words  Separated by spaces.
 bool isOneOf(const QString& word, const char* words)
 {
     return QString::fromLatin1(words).split(u' ').contains(word, Qt::CaseInsensitive);
@@ -32,10 +35,13 @@ bool isRunFolder(const QString& folder)
     return QFileInfo::exists(folder + QLatin1String("/scenario.json"));
 }
 
+/// \param isOpen  Whether the data page has accepted the path, which it refuses only during a study.
 PathOpener::Outcome dataOutcome(bool isOpen)
 {
-    return {MainWindow::Page::data,
-            isOpen ? QString() : PathOpener::tr("A study is running. Wait for it to finish, or cancel it.")};
+    if (!isOpen) {
+        return {MainWindow::Page::data, PathOpener::tr("A study is running. Wait for it to finish, or cancel it.")};
+    }
+    return {MainWindow::Page::data};
 }
 
 }  // namespace
@@ -55,19 +61,21 @@ PathOpener::Outcome PathOpener::open(const QStringList& paths)
 PathOpener::Outcome PathOpener::openPath(const QString& path)
 {
     const QFileInfo info(path);
-    if (const std::optional<Outcome> opened = openExperiment(path)) {
+    if (const std::optional<Outcome> opened = openComparisonOrStudy(path)) {
         return *opened;
     }
     if (isRunFolder(path)) {
         return openRunFolder(path);
     }
     const QString parent = info.absolutePath();
+    const std::string extension = lowercaseExtension(path.toStdString());
+    // A run writes these JSON files too: summary.json, and model.onnx.json beside its model.
     const bool isResultJson =
         info.fileName() == u"summary.json" || lowercaseExtension(info.completeBaseName().toStdString()) == "onnx";
-    if (lowercaseExtension(path.toStdString()) == "json" && !isResultJson) {
+    if (extension == "json" && !isResultJson) {
         return openScenario(path);
     }
-    if (lowercaseExtension(path.toStdString()) == "lua") {
+    if (extension == "lua") {
         return openRule(path);
     }
     // Any file that a run has written (metrics.csv, model.onnx, checkpoint/state) stands for its folder.
@@ -100,10 +108,10 @@ PathOpener::Outcome PathOpener::openClassFolders(const QStringList& paths)
     return dataOutcome(m_sessions.yourData.openData(parent, names));
 }
 
-std::optional<PathOpener::Outcome> PathOpener::openExperiment(const QString& path)
+std::optional<PathOpener::Outcome> PathOpener::openComparisonOrStudy(const QString& path)
 {
     const QFileInfo info(path);
-    const QString folder = isOneOf(info.fileName(), kExperimentFiles) ? info.absolutePath() : path;
+    const QString folder = isOneOf(info.fileName(), kComparisonAndStudyFiles) ? info.absolutePath() : path;
     const bool isComparison = isComparisonFolder(folder.toStdString());
     if (!isComparison && !isStudyFolder(folder.toStdString())) {
         return std::nullopt;
@@ -130,13 +138,19 @@ PathOpener::Outcome PathOpener::openRule(const QString& path)
 {
     LabSession& lab = m_sessions.lab;
     const Result<RuleVersion> rule = RuleSession::read(path);
-    if (rule && !lab.rules().isUsed()) {
+    if (!rule) {
+        return {std::nullopt, engineText(rule.error())};
+    }
+    if (!lab.rules().isUsed()) {
         m_sessions.lessons.end();
     }
-    if (const Result<void> shown = rule ? lab.rules().replace(*rule) : rule.error(); !shown) {
-        return {std::nullopt, engineText(shown.error())};
+    if (const Result<void> replaced = lab.rules().replace(*rule); !replaced) {
+        return {std::nullopt, engineText(replaced.error())};
     }
-    return {MainWindow::Page::lab, lab.rules().isUsed() ? QString() : lab.setField("protocol.id", R"("rule")")};
+    if (lab.rules().isUsed()) {
+        return {MainWindow::Page::lab};
+    }
+    return {MainWindow::Page::lab, lab.settings().setField("protocol.id", R"("rule")")};
 }
 
 PathOpener::Outcome PathOpener::openScenario(const QString& path)
@@ -148,16 +162,21 @@ PathOpener::Outcome PathOpener::openScenario(const QString& path)
     }
     LabSession& lab = m_sessions.lab;
     const bool hasRule = scenario->scenario().protocol.id == kRuleId;
-    if (hasRule && !lab.isInLesson() && differingKeys(scenario->scenario(), lab.settings()).empty()) {
+    if (hasRule && !lab.lesson().isActive() && differingKeys(scenario->scenario(), lab.settings().scenario()).empty()) {
         // Only the rule differs, as between the files that students hand in, so the runs can still be compared.
-        lab.restore({*scenario, *scenario, lab.snapshot().runs, lab.rivalProtocol()});
+        const LabSettings::State state{
+            .experiment = *scenario, .document = *scenario, .rival = lab.settings().rivalProtocol()};
+        lab.restore({.settings = state, .runs = lab.history().endedRuns()});
     } else {
         m_sessions.loadIntoLab(*scenario);
     }
     if (!isBundled(path)) {
         addRecentFile(RecentKind::scenarios, path);
     }
-    return hasRule && QFileInfo(path).isFile() ? openRule(path) : Outcome{MainWindow::Page::lab};
+    if (hasRule && QFileInfo(path).isFile()) {
+        return openRule(path);
+    }
+    return {MainWindow::Page::lab};
 }
 
 }  // namespace gossip::ui

@@ -27,7 +27,7 @@ public:
 private:
     Outcome openPath(const QString& path);
     Outcome openClassFolders(const QStringList& paths);
-    std::optional<Outcome> openExperiment(const QString& path);
+    std::optional<Outcome> openComparisonOrStudy(const QString& path);
     Outcome openRunFolder(const QString& folder);
     Outcome openRule(const QString& path);
     Outcome openScenario(const QString& path);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/run_messages.h"
 
+#include "engine/run/folder/run_files.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
 #include "ui/shell/window_sessions.h"
@@ -43,8 +44,13 @@ void RunMessages::showWarning()
     const RunSession& control = m_sessions.lab.control();
     if (!control.failure()) {
         m_bar.hide();  // The remedies belong to a run that is no longer shown.
-    } else if (control.failure()->isWarning() && control.summary()->outcome != RunState::stopped &&
-               !m_sessions.lessons.isActive()) {
+        return;
+    }
+    if (!control.failure()->isWarning()) {
+        return;
+    }
+    const bool wasStopped = control.mainRun().summary->outcome == RunState::stopped;
+    if (!wasStopped && !m_sessions.lessons.isActive()) {
         m_bar.showNotice(engineText(control.failure()->what));
         addRemedies();
     }
@@ -56,7 +62,8 @@ void RunMessages::addRemedies()
     int count = 0;
     for (const Remedy& remedy : m_sessions.lab.control().failure()->remedies) {
         const bool isOffered = remedy.action == Remedy::Action::change || remedy.action == Remedy::Action::chooseFolder;
-        if (isOffered && count++ < kMaxButtons) {
+        if (isOffered && count < kMaxButtons) {
+            ++count;
             QPushButton* button = m_bar.addButton(engineText(remedy.title), [this, remedy] { tryRemedy(remedy); });
             button->setToolTip(engineText(remedy.reason));
         }
@@ -73,25 +80,29 @@ void RunMessages::tryRemedy(const Remedy& remedy)
         }
         setRunsFolder(folder);
     }
-    const Result<ScenarioDocument> changed = lab.document().with(remedy.settings);
+    const Result<ScenarioDocument> changed = lab.settings().document().with(remedy.settings);
     if (!changed) {  // The settings were edited after the failure.
         return m_bar.showError(engineText(changed.error()));
     }
-    lab.setDocument(*changed);
+    lab.settings().setDocument(*changed);
     lab.start();
 }
 
 void RunMessages::offerToResume()
 {
     const RunSession& control = m_sessions.lab.control();
-    const QString folder = control.folder();
-    if (control.isActive() || control.engineRun() || control.scenario().clock == Clock::distributed ||
-        runFolderState(folder.toStdString()) != RunFolderState::interrupted) {
+    const SourceRun& run = control.mainRun();
+    const bool isFromFolder = run.engine == nullptr;
+    if (control.isActive() || !isFromFolder || run.scenario.clock == Clock::distributed) {
+        return;
+    }
+    const QString folder = run.folder;
+    if (runFolderState(folder.toStdString()) != RunFolderState::interrupted) {
         return;
     }
     m_bar.showNotice(tr("The run in %1 was interrupted. It can resume from its last checkpoint.")
                          .arg(QDir::toNativeSeparators(folder)));
-    m_bar.addButton(tr("Resume the run"), [this, folder, document = control.document()] {
+    m_bar.addButton(tr("Resume the run"), [this, folder, document = control.source().document()] {
         m_sessions.loadIntoLab(document);
         m_sessions.lab.control().resumeFromCheckpoint(folder, document);
     });

@@ -18,7 +18,7 @@ public:
     [[nodiscard]] QMenuBar& menuBar() { return *m_menuBar; }
     void setCurrentTab(int index);
     void setNotice(const QString& text);  ///< Shows a short confirmation where it moves and covers nothing.
-    /// A PC returns to its leader by itself, so every page says when it sends queries.
+    /// A PC looks for its former leader by itself. It sends queries over the network meanwhile, so every page says so.
     void setLookingForLeader(bool isLooking);
 
 Q_SIGNALS:

@@ -51,7 +51,7 @@ WindowContent::WindowContent(MainWindow& mainWindow, WindowSessions& sessions, L
     connect(&sessions.lab.control(), &RunSession::started, this, &WindowContent::clearMessages);
     connect(&sessions.compare, &CompareSession::exported, this, &WindowContent::clearMessages);
     connect(&sessions.compare, &CompareSession::changed, this, [this] {
-        if (m_sessions.compare.experiment().phase() == ComparisonController::Phase::preparing) {
+        if (m_sessions.compare.comparison().phase() == ComparisonController::Phase::preparing) {
             clearMessages();
         }
     });
@@ -78,7 +78,7 @@ void WindowContent::makePages()
     });
     connect(&m_sessions.yourData.study(), &StudySession::replaced, this, [this] { m_topRow->setNotice({}); });
     connect(m_dataPage, &DataPage::exported, this, [this](const QString& path) { confirmSaved(path); });
-    connect(&m_sessions.pcs, &PcSession::changed, this,
+    connect(&m_sessions.pcs, &NodeSession::changed, this,
             [this] { m_topRow->setLookingForLeader(m_sessions.pcs.isLookingForLeader()); });
     connect(&m_sessions.compare, &CompareSession::failed, m_messageBar, &MessageBar::showError);
     connect(&m_sessions.lessons, &LessonSession::begun, this, [this] {
@@ -191,8 +191,9 @@ void WindowContent::clearMessages()
 /// Qt passes the focus on when a control is disabled or hidden. It could land on a tab, which would look selected.
 bool WindowContent::focusNextPrevChild(bool isNext)
 {
-    if (const QWidget* from = focusWidget();
-        isVisible() && from != nullptr && !(from->isEnabled() && from->isVisible())) {
+    const QWidget* from = focusWidget();
+    const bool hasBecomeUnusable = from != nullptr && !(from->isEnabled() && from->isVisible());
+    if (isVisible() && hasBecomeUnusable) {
         setFocus();
         return true;
     }

@@ -8,16 +8,16 @@ namespace gossip::ui {
 WindowSessions::WindowSessions()
 {
     lab.restoreSettings();
-    lab.setPcs(pcs);
-    QObject::connect(&lab, &LabSession::leaderRunBegan, &lessons, &LessonSession::end);
+    lab.pcs().attach(pcs);
+    QObject::connect(&lab.pcs(), &LabPcs::leaderRunBegan, &lessons, &LessonSession::end);
     QObject::connect(&lab, &LabSession::settingsChanged, &lessons, [this] {
         if (!lessons.isActive()) {
-            lab.saveSettings();
+            lab.settings().save();
         }
     });
     QObject::connect(&lab.control(), &RunSession::started, &lab, [this] {
-        if (!lab.isInLesson()) {
-            addRecentFile(RecentKind::runs, lab.control().folder());
+        if (!lab.lesson().isActive()) {
+            addRecentFile(RecentKind::runs, lab.control().mainRun().folder);
         }
     });
 }

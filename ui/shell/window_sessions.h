@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/common/cluster/pc_session.h"
+#include "ui/common/cluster/node_session.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/compare/compare_session.h"
 #include "ui/data/data_session.h"
@@ -22,7 +22,7 @@ struct WindowSessions {
     void stopAll();                       ///< Does not wait. The other PCs of a distributed run continue.
 
     DatasetLoader loader;
-    PcSession pcs;
+    NodeSession pcs;
     LabSession lab{loader};
     DataSession yourData{loader, pcs};
     CompareSession compare{loader};

@@ -48,6 +48,13 @@ struct CompareArguments {
     {
         return !protocols.empty() || !ruleFiles.empty() || !vary.empty() || !trafficBudgets.empty();
     }
+
+    /// Returns true if the options describe a new comparison. More seeds for a resumed one do not.
+    [[nodiscard]] bool changesPlan() const
+    {
+        const bool replacesSeeds = !seeds.empty() && !common.options.resume;
+        return variesSomething() || !settings.empty() || !equal.empty() || tunes || replacesSeeds;
+    }
 };
 
 /// Parses values that are separated by commas. A value that is not JSON is a text.
@@ -60,7 +67,11 @@ Json variedValuesJson(const std::string& list)
     values = Json::array();
     std::istringstream parts(list);
     for (std::string part; std::getline(parts, part, ',');) {
-        values.push_back(Json::accept(part) ? Json::parse(part) : Json(part));
+        if (Json::accept(part)) {
+            values.push_back(Json::parse(part));
+        } else {
+            values.push_back(part);
+        }
     }
     return values;
 }
@@ -71,34 +82,81 @@ struct RuleFiles {
     std::vector<std::string> unusable;  ///< The files that hold no rule.
 };
 
-/// Fails only if none of the files holds a rule, so that one wrong file does not keep a class from being marked.
+/// Fails only if none of the files holds a rule, so that one wrong file does not keep a teacher from grading the rest.
 Result<RuleFiles> readRuleFiles(const std::vector<std::string>& paths)
 {
     constexpr std::size_t kMaxNameLength = 99;
     RuleFiles files;
-    std::vector<std::pair<std::string, std::string>> scripts;  // With their paths.
+    std::vector<NamedRule> namedByPath;
     std::vector<Error> errors;
     for (const std::string& path : paths) {
         if (const Result<std::string> script = readRuleFile(path)) {
-            scripts.emplace_back(path, *script);
+            namedByPath.push_back({path, *script});
         } else {
             errors.push_back(script.error());
             files.unusable.push_back(truncateForDisplay(path, kMaxNameLength));
         }
     }
-    if (scripts.empty() && !errors.empty()) {
+    if (namedByPath.empty() && !errors.empty()) {
         return errors.front();
     }
     for (const Error& reason : errors) {
-        printDiagnostic(reason.str(), 0);
+        printDiagnostic(reason.str(), kExitDone);
     }
-    const auto stemOf = [](const auto& script) { return std::filesystem::path(script.first).stem().string(); };
-    for (const auto& script : scripts) {
-        const bool isUnique = std::ranges::count(scripts, stemOf(script), stemOf) == 1;
-        files.rules.push_back(
-            {truncateForDisplay(isUnique ? stemOf(script) : script.first, kMaxNameLength), script.second});
+    const auto stemOf = [](const NamedRule& rule) { return std::filesystem::path(rule.name).stem().string(); };
+    for (const NamedRule& rule : namedByPath) {
+        const bool hasUniqueStem = std::ranges::count(namedByPath, stemOf(rule), stemOf) == 1;
+        const std::string name = hasUniqueStem ? stemOf(rule) : rule.name;
+        files.rules.push_back({truncateForDisplay(name, kMaxNameLength), rule.script});
     }
     return files;
+}
+
+/// Adds each "KEY=a,b,c" of --vary to a comparison file.
+Result<void> addVariedValuesToFile(const std::vector<std::string>& vary, Json& file)
+{
+    std::set<std::string> variedKeys;
+    for (const std::string& varied : vary) {
+        const std::size_t equals = varied.find('=');
+        if (equals == std::string::npos) {
+            return error("--vary: %1 is not allowed; expected KEY=a,b,c", {varied});
+        }
+        const std::string key = varied.substr(0, equals);
+        if (!variedKeys.insert(key).second) {
+            return error("--vary: %1 is given twice; list all its values once", {key});
+        }
+        if (file["vary"].is_null() || file["vary"].is_object()) {
+            file["vary"][key] = variedValuesJson(varied.substr(equals + 1));
+        }
+    }
+    return {};
+}
+
+/// Replaces the protocols of a comparison file by those of --protocols, if that was given.
+void setProtocolsInFile(const std::vector<std::string>& ids, Json& file)
+{
+    if (ids == std::vector<std::string>{"all"}) {
+        file["protocols"] = Json::array();
+        for (const ProtocolInfo& protocol : protocols()) {
+            file["protocols"].push_back(protocol.id);
+        }
+    } else if (!ids.empty()) {
+        file["protocols"] = ids;
+    }
+}
+
+/// Adds the rules of --rule to a comparison file, with a note on the files that hold none.
+Result<void> addRulesToFile(const std::vector<std::string>& paths, Json& file)
+{
+    GOSSIP_TRY_ASSIGN(const RuleFiles given, readRuleFiles(paths));
+    if (!given.rules.empty() && file.contains("variants")) {
+        return error("--rule cannot be added to a comparison that lists its variants; add the rule to that list");
+    }
+    compare::addRules(file, given.rules);
+    if (!given.unusable.empty()) {
+        file["notes"] = {{compare::kUnusableFiles, {{kRuleId, given.unusable}}}};
+    }
+    return {};
 }
 
 /// Puts the options into a comparison file. They replace its values, except that --set and --vary add to them.
@@ -109,35 +167,9 @@ Result<void> addOptionsToFile(const CompareArguments& arguments, Json& file)
             file["set"].push_back(setting);
         }
     }
-    std::set<std::string> variedKeys;
-    for (const std::string& varied : arguments.vary) {
-        const std::size_t equals = varied.find('=');
-        if (equals == std::string::npos) {
-            return error("--vary: %1 is not allowed; expected KEY=a,b,c", {varied});
-        }
-        if (!variedKeys.insert(varied.substr(0, equals)).second) {
-            return error("--vary: %1 is given twice; list all its values once", {varied.substr(0, equals)});
-        }
-        if (file["vary"].is_null() || file["vary"].is_object()) {
-            file["vary"][varied.substr(0, equals)] = variedValuesJson(varied.substr(equals + 1));
-        }
-    }
-    if (arguments.protocols == std::vector<std::string>{"all"}) {
-        file["protocols"] = Json::array();
-        for (const ProtocolInfo& protocol : protocols()) {
-            file["protocols"].push_back(protocol.id);
-        }
-    } else if (!arguments.protocols.empty()) {
-        file["protocols"] = arguments.protocols;
-    }
-    GOSSIP_TRY_ASSIGN(const RuleFiles given, readRuleFiles(arguments.ruleFiles));
-    if (!given.rules.empty() && file.contains("variants")) {
-        return error("--rule cannot be added to a comparison that lists its variants; add the rule to that list");
-    }
-    compare::addRules(file, given.rules);
-    if (!given.unusable.empty()) {
-        file["notes"] = {{compare::kUnusableFiles, {{kRuleId, given.unusable}}}};
-    }
+    GOSSIP_TRY(addVariedValuesToFile(arguments.vary, file));
+    setProtocolsInFile(arguments.protocols, file);
+    GOSSIP_TRY(addRulesToFile(arguments.ruleFiles, file));
     if (!arguments.trafficBudgets.empty()) {
         file["match_traffic"] = arguments.trafficBudgets;
     }
@@ -153,31 +185,47 @@ Result<void> addOptionsToFile(const CompareArguments& arguments, Json& file)
     return {};
 }
 
-Result<ComparisonPlan> planFromArguments(const CompareArguments& arguments, const DataLoader& load)
+/// Returns the file of the bundled comparison \p source. A file of that name, or any other source, is returned as it
+/// is.
+std::string resolveBundledComparison(const std::string& source)
 {
     std::error_code unreadable;
-    const auto ready = readyComparisonFiles();
-    const bool isReady =
-        ready.contains(arguments.source) && !std::filesystem::is_regular_file(arguments.source, unreadable);
-    const std::string source = isReady ? ready.at(arguments.source) : arguments.source;
+    const auto bundled = readyComparisonFiles();
+    if (bundled.contains(source) && !std::filesystem::is_regular_file(source, unreadable)) {
+        return bundled.at(source);
+    }
+    return source;
+}
+
+/// Reads the scenario that a comparison file in \p folder names. A file in that folder takes precedence.
+Result<ScenarioText> readScenarioOfComparison(const std::string& name, const std::string& folder)
+{
+    std::error_code unreadable;
+    const std::string inFolder = (std::filesystem::path(folder) / name).string();
+    const std::string& source = std::filesystem::is_regular_file(inFolder, unreadable) ? inFolder : name;
+    GOSSIP_TRY_ASSIGN(const std::string text, readScenarioText(source));
+    return ScenarioText{text, scenarioFolder(source)};
+}
+
+/// Plans a new comparison. A plain scenario is treated as a comparison file that only names that scenario.
+Result<ComparisonPlan> planFromArguments(const CompareArguments& arguments, const DataLoader& load)
+{
+    const std::string source = resolveBundledComparison(arguments.source);
     GOSSIP_TRY_ASSIGN(const std::string text, readScenarioText(source));
     const std::string folder = scenarioFolder(source);
 
-    const bool isFile = isComparisonFile(text);
-    auto file = isFile ? Json::parse(text) : Json{{"scenario", source}};
+    const bool isPlainScenario = !isComparisonFile(text);
+    auto file = isPlainScenario ? Json{{"scenario", source}} : Json::parse(text);
     GOSSIP_TRY(addOptionsToFile(arguments, file));
     const auto resolve = [&](const std::string& name) -> Result<ScenarioText> {
-        if (!isFile) {
+        if (isPlainScenario) {
             return ScenarioText{text, folder};
         }
-        const std::string beside = (std::filesystem::path(folder) / name).string();
-        const std::string& where = std::filesystem::is_regular_file(beside, unreadable) ? beside : name;
-        const Result<std::string> found = readScenarioText(where);
-        return found ? Result<ScenarioText>(ScenarioText{*found, scenarioFolder(where)}) : found.error();
+        return readScenarioOfComparison(name, folder);
     };
     const std::string json = file.dump(-1, ' ', false, Json::error_handler_t::replace);
-    Result<ComparisonPlan> plan = readComparison(json, isFile ? folder : ".", resolve, load);
-    if (plan && !isFile && !arguments.variesSomething()) {
+    Result<ComparisonPlan> plan = readComparison(json, isPlainScenario ? "." : folder, resolve, load);
+    if (plan && isPlainScenario && !arguments.variesSomething()) {
         return error("Say what to compare with --protocols, --rule, --vary or --match-traffic");
     }
     return plan;
@@ -186,9 +234,8 @@ Result<ComparisonPlan> planFromArguments(const CompareArguments& arguments, cons
 std::string comparisonText(const ComparisonResult& result, const std::string& folder)
 {
     const Scenario& first = result.plan.firstScenario;
-    std::string text =
-        paragraphText(titleText(first) + (first.clock == Clock::simulated ? ", simulated time" : ", live clock") +
-                      ", seeds: " + std::to_string(result.plan.seeds.size()));
+    const char* const clock = first.clock == Clock::simulated ? ", simulated time" : ", live clock";
+    std::string text = paragraphText(titleText(first) + clock + ", seeds: " + std::to_string(result.plan.seeds.size()));
     // The verdict follows the table, which could otherwise push it off the screen.
     report::Blocks blocks{report::variantTable(result)};
     report::addParagraph(blocks, report::Paragraph::Kind::headline, {result.verdict});
@@ -205,24 +252,21 @@ std::string comparisonText(const ComparisonResult& result, const std::string& fo
 /// Runs a comparison, or prints or continues the one in a folder. Returns the exit code.
 Result<int> compareCommand(const CLI::App& command, CompareArguments arguments)
 {
-    const DataLoader load = comparisonLoader(arguments.common.quiet, DataWarnings::print);
+    const DataLoader load = comparisonLoader(arguments.common.quiet, WarningOutput::print);
     const auto print = [&arguments](const ComparisonOutcome& outcome, const std::string& folder) {
         const ComparisonResult result = comparisonResult(outcome, folder);
         return printOutput(arguments.common.json ? comparisonJson(result) : comparisonText(result, folder));
     };
-    const bool changesPlan = arguments.variesSomething() || !arguments.settings.empty() || !arguments.equal.empty() ||
-                             arguments.tunes || (!arguments.seeds.empty() && !arguments.common.options.resume);
-    if (!changesPlan && isComparisonFolder(arguments.source)) {
+    if (!arguments.changesPlan() && isComparisonFolder(arguments.source)) {
         if (!arguments.common.options.resume) {
             GOSSIP_TRY(refuseOptions(command, {"--jobs", "--threads"},
                                      "applies to an existing comparison only with --resume"));
         }
-        GOSSIP_TRY_ASSIGN(ComparisonOutcome there, openExperiment(arguments.source, arguments.common));
+        GOSSIP_TRY_ASSIGN(ComparisonOutcome stored, openComparisonFolder(arguments.source, arguments.common));
         if (!arguments.seeds.empty()) {
-            GOSSIP_TRY_ASSIGN(ComparisonPlan extended, withMoreSeeds(there.plan, arguments.seeds));
-            there.plan = std::move(extended);
+            GOSSIP_TRY_ASSIGN(stored.plan, withMoreSeeds(stored.plan, arguments.seeds));
         }
-        return revisitComparison(std::move(there), arguments.common, load, print);
+        return revisitComparison(std::move(stored), arguments.common, load, print);
     }
     GOSSIP_TRY_ASSIGN(ComparisonPlan plan, planFromArguments(arguments, comparisonLoader(arguments.common.quiet)));
     return runComparison(std::move(plan), arguments.common, load, print);

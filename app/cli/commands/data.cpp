@@ -32,6 +32,8 @@ using datasets::ClassReport;
 using datasets::ImportReport;
 using datasets::SourceKind;
 
+constexpr int kReportLabelWidth = 10;
+
 /// Arguments of the `data` command.
 struct DataArguments {
     std::string path;  ///< Path of the user dataset.
@@ -42,67 +44,88 @@ struct DataArguments {
     bool quiet = false;
 };
 
-std::string withCommas(const std::vector<std::string>& names)
-{
-    std::string text;
-    for (const std::string& name : names) {
-        text += (text.empty() ? "" : ", ") + name;
-    }
-    return text;
-}
-
 std::string notesText(const ImportReport& report)
 {
     std::string text;
-    for (const DataNote& note : dataNotes(report, false)) {
+    for (const DataNote& note : dataNotes(report, /*seriousOnly=*/false)) {
         text += wrapWithPrefix(note.isSerious ? "  ! " : "  - ", note.text);
         for (const std::string& answer : note.answers) {
             text += "      " + answer + "\n";
         }
     }
-    return text.empty() ? "" : text + "\n";
+    if (!text.empty()) {
+        text += "\n";
+    }
+    return text;
 }
 
 std::string classesText(const ImportReport& report)
 {
     std::vector<TableRow> rows{{"Class", "training", "validation", "test"}};
     for (const ClassReport& each : report.classes) {
-        rows.push_back({elided(each.name) + (each.name == report.goodClass ? " (good)" : ""),
-                        formatCount(each.training), formatCount(each.validation), formatCount(each.test)});
+        std::string name = elided(each.name);
+        if (each.name == report.goodClass) {
+            name += " (good)";
+        }
+        rows.push_back({name, formatCount(each.training), formatCount(each.validation), formatCount(each.test)});
     }
     return tableText(rows) + "\n";
 }
 
+/// Lists the role of each level of folders, with examples of its names.
 std::string levelsText(const datasets::Layout& layout)
 {
+    constexpr int kRoleWidth = 8;
     std::string text;
     for (std::size_t i = 0; i < layout.levels.size(); ++i) {
         const auto& [role, distinct, examples] = layout.levels[i];
-        text += wrapWithPrefix(padded("Level " + std::to_string(i + 1), 10) + padded(nameOf(role), 8),
-                               withCommas(examples) +
-                                   (distinct > examples.size() ? ", … (" + formatCount(distinct) + ")" : ""));
+        const std::string label = padded("Level " + std::to_string(i + 1), kReportLabelWidth);
+        std::string names = commaSeparated(examples);
+        if (distinct > examples.size()) {
+            names += ", … (" + formatCount(distinct) + ")";
+        }
+        text += wrapWithPrefix(label + padded(nameOf(role), kRoleWidth), names);
     }
-    return layout.classPattern.empty()
-               ? text
-               : text + wrapWithPrefix("Classes   ", "from the file names, by " + layout.classPattern);
+    if (!layout.classPattern.empty()) {
+        text += wrapWithPrefix("Classes   ", "from the file names, by " + layout.classPattern);
+    }
+    return text;
+}
+
+/// Says in which format a table was read.
+std::string tableFormatText(const datasets::Layout& layout)
+{
+    const auto& [encoding, separator, decimal, headerRow, sheet] = layout.text;
+    std::string text = "Format    ";
+    if (layout.sheets.empty()) {
+        text += encoding + ", delimiter \"" + separator + "\", decimal sign \"" + decimal + "\"";
+    } else {
+        text += "sheet " + elided(sheet);
+    }
+    return text + ", header in row " + std::to_string(headerRow) + "\n";
 }
 
 /// Lists all columns by their roles, and the format in which the file was read.
 std::string columnsText(const datasets::Layout& layout)
 {
+    constexpr int kRoleWidth = 10;
+    if (layout.columns.empty()) {
+        return {};
+    }
     std::map<datasets::Column::Role, std::vector<std::string>> namesByRole;
     for (const auto& [name, role, reason] : layout.columns) {
-        namesByRole[role].push_back(elided(name) + (reason.text.empty() ? "" : " (" + reason.str() + ")"));
+        std::string shown = elided(name);
+        if (!reason.text.empty()) {
+            shown += " (" + reason.str() + ")";
+        }
+        namesByRole[role].push_back(shown);
     }
     std::string text;
     for (const auto& [role, names] : namesByRole) {
-        text += wrapWithPrefix(padded(text.empty() ? "Columns" : "", 10) + padded(nameOf(role), 10), withCommas(names));
+        const std::string label = padded(text.empty() ? "Columns" : "", kReportLabelWidth);
+        text += wrapWithPrefix(label + padded(nameOf(role), kRoleWidth), commaSeparated(names));
     }
-    const auto& [encoding, separator, decimal, headerRow, sheet] = layout.text;
-    const std::string format = layout.sheets.empty()
-                                   ? encoding + ", delimiter \"" + separator + "\", decimal sign \"" + decimal + "\""
-                                   : "sheet " + elided(sheet);
-    return text.empty() ? "" : text + "Format    " + format + ", header in row " + std::to_string(headerRow) + "\n";
+    return text + tableFormatText(layout);
 }
 
 std::string sitesText(const ImportReport& report)
@@ -115,39 +138,56 @@ std::string sitesText(const ImportReport& report)
         }
         sites.push_back(elided(report.sites[site]) + " " + formatCount(count));
     }
-    return wrapWithPrefix("Sites     ", sites.empty() ? "none in the data" : withCommas(sites));
+    if (sites.empty()) {
+        return wrapWithPrefix("Sites     ", "none in the data");
+    }
+    return wrapWithPrefix("Sites     ", commaSeparated(sites));
 }
 
 bool hasOnlyGoodSamples(const ImportReport& report)
 {
-    return std::ranges::all_of(report.classes, [&report](const datasets::ClassReport& each) {
-        return each.name == report.goodClass || each.total() == 0;
-    });
+    return report.defectCount() == 0;
+}
+
+std::string sampleShapeText(SourceKind kind, const ImageShape& shape)
+{
+    if (kind == SourceKind::table) {
+        return std::to_string(shape.channels) + " features per row";
+    }
+    const char* const colors = shape.channels == 1 ? "grayscale" : "color";
+    return std::to_string(shape.width) + " × " + std::to_string(shape.height) + " pixels in " + colors;
+}
+
+/// Names the model, the workers, the protocol and the length of the proposed training.
+std::string proposedTrainingText(const Scenario& proposal)
+{
+    const bool isCatalogModel = proposal.model.backbone.empty() && proposal.model.layers.empty();
+    const std::string model = isCatalogModel ? proposal.model.id : modelLabel(proposal.model).str();
+    std::string text = "model " + model + " on " + std::to_string(proposal.workers.count) + " workers";
+    if (proposal.dataset.partition.kind == PartitionKind::sites) {
+        text += ", each with its own site's data";
+    }
+    text += ", protocol " + proposal.protocol.id;
+    if (proposal.stop.steps > 0) {
+        text += ", for " + formatCount(proposal.stop.steps) + " steps in total";
+    }
+    return text;
 }
 
 std::string proposalText(const UserData& user, const DataArguments& arguments)
 {
     const ImportReport& report = user.import.report;
     const Dataset& data = *user.import.data;
-    const Scenario& proposal = report.proposal;
-    const std::string shape = report.layout.kind == SourceKind::table
-                                  ? std::to_string(data.shape.channels) + " features per row"
-                                  : std::to_string(data.shape.width) + " × " + std::to_string(data.shape.height) +
-                                        " pixels in " + (data.shape.channels == 1 ? "grayscale" : "color");
-    const std::string model = proposal.model.backbone.empty() && proposal.model.layers.empty()
-                                  ? proposal.model.id
-                                  : modelLabel(proposal.model).str();
-    const bool hasSites = proposal.dataset.partition.kind == PartitionKind::sites;
-    std::string text = wrapWithPrefix(
-        "Proposal  ",
-        shape + ", model " + model + " on " + std::to_string(proposal.workers.count) + " workers" +
-            (hasSites ? ", each with its own site's data" : "") + ", protocol " + proposal.protocol.id +
-            (proposal.stop.steps > 0 ? ", for " + formatCount(proposal.stop.steps) + " steps in total" : ""));
+    const std::string shape = sampleShapeText(report.layout.kind, data.shape);
+    std::string text = wrapWithPrefix("Proposal  ", shape + ", " + proposedTrainingText(report.proposal));
     if (const std::string reason = decisionText(user.decision); !reason.empty()) {
         text += wrapWithPrefix("Model     ", reason);
     }
-    text += "Study     " + datasets::studyDurationText(proposal, data).str() +
-            (data.hasGivenTest ? "\n" : ", and tests every sample in five folds\n");
+    text += "Study     " + datasets::studyDurationText(report.proposal, data).str();
+    if (!data.hasGivenTest) {
+        text += ", and tests every sample in five folds";
+    }
+    text += "\n";
     if (hasOnlyGoodSamples(report)) {
         text += "\nTo train: gossiplab-cli study, with the same data and settings, and the pretrained model\n";
     } else if (arguments.scenario.empty()) {
@@ -158,23 +198,26 @@ std::string proposalText(const UserData& user, const DataArguments& arguments)
     return text;
 }
 
-std::string importReportText(const UserData& user, const DataArguments& arguments)
+std::string userDataText(const UserData& user, const DataArguments& arguments)
 {
     const ImportReport& report = user.import.report;
     const auto used = std::size_t(std::ranges::count_if(report.samples, &datasets::Sample::isUsable));
-    return user.import.data->id + ": " + formatCount(used) +
-           (report.layout.kind == SourceKind::table ? " rows" : " images") +
-           (hasOnlyGoodSamples(report) ? ", all taken as good parts"
-                                       : " in " + formatCount(report.classes.size()) + " classes") +
-           "\n\n" + notesText(report) + classesText(report) + levelsText(report.layout) + columnsText(report.layout) +
-           sitesText(report) + proposalText(user, arguments);
+    const char* const unit = report.layout.kind == SourceKind::table ? " rows" : " images";
+    std::string heading = user.import.data->id + ": " + formatCount(used) + unit;
+    if (hasOnlyGoodSamples(report)) {
+        heading += ", all taken as good parts";
+    } else {
+        heading += " in " + formatCount(report.classes.size()) + " classes";
+    }
+    return heading + "\n\n" + notesText(report) + classesText(report) + levelsText(report.layout) +
+           columnsText(report.layout) + sitesText(report) + proposalText(user, arguments);
 }
 
-std::string importReportJson(const UserData& user)
+std::string userDataJson(const UserData& user)
 {
     using ReportJson = nlohmann::ordered_json;
-    const datasets::ModelDecision& decision = user.decision;
-    ReportJson json = ReportJson::parse(toJson(user.import.report));
+    const ModelDecision& decision = user.decision;
+    ReportJson json = ReportJson::parse(importReportJson(user.import.report));
     json["model"] = {{"name", modelLabel(user.import.report.proposal.model).str()},
                      {"reason", decision.reason.str()},
                      {"offers_backbone", decision.offersBackbone}};
@@ -197,8 +240,8 @@ Result<void> writeImportFiles(const UserData& user, const DataArguments& argumen
 int dataCommand(const DataArguments& arguments)
 {
     for (const std::string& output : {arguments.csv, arguments.scenario}) {
-        if (const Result<void> kept = platform::checkKeepsInput(output, arguments.path);
-            !kept && lowercaseExtension(output) != "json") {
+        const Result<void> kept = platform::checkKeepsInput(output, arguments.path);
+        if (!kept && lowercaseExtension(output) != "json") {
             return printDiagnostic(kept.error().str(), kExitBadInput);
         }
     }
@@ -210,7 +253,7 @@ int dataCommand(const DataArguments& arguments)
     if (const Result<void> written = writeImportFiles(*user, arguments); !written) {
         return printDiagnostic(written.error().str(), kExitFailed);
     }
-    return printOutput(arguments.json ? importReportJson(*user) : importReportText(*user, arguments));
+    return printOutput(arguments.json ? userDataJson(*user) : userDataText(*user, arguments));
 }
 
 }  // namespace

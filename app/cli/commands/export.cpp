@@ -52,12 +52,25 @@ Result<ModelChoice> readModelChoice(const std::string& text)
         return ModelChoice{ModelChoice::kBest};
     }
     const Result<double> worker = readNumber(text, kWorkerIndexRange);
-    return worker ? Result<ModelChoice>(ModelChoice{int(*worker)})
-                  : error("--model: \"%1\" is not a model; expected mean, best or a worker index", {text});
+    if (!worker) {
+        return error("--model: \"%1\" is not a model; expected mean, best or a worker index", {text});
+    }
+    return ModelChoice{int(*worker)};
 }
 
-/// Returns the model that the options choose. If they name no site, the user is asked for it.
-Result<StudyModel> chooseStudyModel(const Study& study, const ExportArguments& arguments)
+Error missingStudyModelError(const Study& study)
+{
+    if (!study.isComplete()) {
+        return error("The study is unfinished");
+    }
+    if (study.data.isOnSeveralNodes()) {
+        return error("A study on several PCs has only this site's models, alone and together");
+    }
+    return error("The study does not have this model");
+}
+
+/// Returns the models of the arm that --model names, one per site, or only that of --site. Fails if there is none.
+Result<std::vector<StudyModel>> matchingStudyModels(const Study& study, const ExportArguments& arguments)
 {
     const std::map<std::string, StudyArm> arms{{"", study.mainArm()},
                                                {"alone", StudyArm::local},
@@ -68,46 +81,62 @@ Result<StudyModel> chooseStudyModel(const Study& study, const ExportArguments& a
     }
     std::vector<std::string> sites(study.data.sites.size());
     std::ranges::transform(study.data.sites, sites.begin(), &SiteCounts::name);
-    const std::optional<std::size_t> named = findClassName(sites, arguments.site);
+    const std::optional<std::size_t> namedSite = findClassName(sites, arguments.site);
     std::vector<StudyModel> models = studyModels(study, arguments.folder);
     std::erase_if(models, [&](const StudyModel& each) {
-        return each.arm != arms.at(arguments.model) || (named && each.site != *named);
+        return each.arm != arms.at(arguments.model) || (namedSite && each.site != *namedSite);
     });
     if (models.empty()) {
-        return error(!study.isComplete() ? "The study is unfinished"
-                     : study.data.isOnSeveralPcs()
-                         ? "A study on several PCs has only this site's models, alone and together"
-                         : "The study does not have this model");
+        return missingStudyModelError(study);
     }
-    sites.clear();
+    return models;
+}
+
+/// Returns the index of the model for \p siteName. If that is empty and the models differ, the user is asked.
+Result<std::size_t> chooseModelBySite(const Study& study, const std::vector<StudyModel>& models,
+                                      const std::string& siteName)
+{
+    std::vector<std::string> sites;
     for (const StudyModel& each : models) {
         sites.push_back(study.data.sites[each.site].name);
     }
-    const bool areAlike =
-        models.size() == 1 || (!study.data.goodClass && !study.data.isTable && models.front().arm != StudyArm::local);
-    const std::optional<std::size_t> site = !arguments.site.empty() ? findClassName(sites, arguments.site)
-                                            : areAlike              ? 0
-                                                       : askOnTerminal("At which site will the model be used?", sites);
-    if (!site) {
-        return error(study.hasSites() ? "Each site has its own settings for this model. Choose one of %1 with --site."
-                                      : "The study has no sites; leave out --site",
-                     {formatNameList(sites)});
+    const bool differBySite = study.data.goodClass || study.data.isTable || models.front().arm == StudyArm::local;
+    std::optional<std::size_t> index = 0;
+    if (!siteName.empty()) {
+        index = findClassName(sites, siteName);
+    } else if (models.size() > 1 && differBySite) {
+        index = askOnTerminal("At which site will the model be used?", sites);
     }
-    StudyModel model = models[*site];
-    const std::vector<double> stops = study.stops();
-    model.stop =
-        std::size_t(std::ranges::find(stops, arguments.falseAlarmRate.value_or(study.falseAlarmRate)) - stops.begin());
-    if (model.stop == stops.size()) {
+    if (index) {
+        return *index;
+    }
+    if (!study.hasSites()) {
+        return error("The study has no sites; leave out --site");
+    }
+    return error("Each site has its own settings for this model. Choose one of %1 with --site.",
+                 {formatNameList(sites)});
+}
+
+/// Returns the model and the operating point that the options choose.
+Result<StudyModel> chooseStudyModel(const Study& study, const ExportArguments& arguments)
+{
+    GOSSIP_TRY_ASSIGN(const std::vector<StudyModel> models, matchingStudyModels(study, arguments));
+    GOSSIP_TRY_ASSIGN(const std::size_t index, chooseModelBySite(study, models, arguments.site));
+    StudyModel model = models[index];
+    const std::vector<double> rates = study.falseAlarmRates();
+    const double wantedRate = arguments.falseAlarmRate.value_or(study.falseAlarmRate);
+    model.point = std::size_t(std::ranges::find(rates, wantedRate) - rates.begin());
+    if (model.point == rates.size()) {
         return error(
             "--false-alarms must be the study's rate, or one of 0.1%, 0.2%, 0.5%, 1%, 2%, 5%, 10%, 20%, 30% and 50%");
     }
     return model;
 }
 
-/// Says so if \p model rejects more good parts than was asked for.
+/// Prints a note if \p model rejects more good parts than was asked for.
 void printRaisedFalseAlarmRate(const Study& study, const StudyModel& model)
 {
-    const double asked = study.stops()[model.stop];
+    const double asked = study.falseAlarmRates()[model.point];
     const double inUse = falseAlarmRateOf(study, model);
     if (!study.data.goodClass || inUse <= asked) {
         return;
@@ -126,14 +155,14 @@ Result<int> exportFromStudy(const Study& study, const ExportArguments& arguments
     if (arguments.heatMap && !study.hasHeatMaps()) {
         return error("--heat-map needs the pretrained model and a good class");
     }
-    const Result<StudyModel> chosen = chooseStudyModel(study, arguments);
-    GOSSIP_TRY_ASSIGN(TrainedModel model, chosen ? loadStudyModel(study, arguments.folder, *chosen) : chosen.error());
+    GOSSIP_TRY_ASSIGN(const StudyModel chosen, chooseStudyModel(study, arguments));
+    GOSSIP_TRY_ASSIGN(TrainedModel model, loadStudyModel(study, arguments.folder, chosen));
     model.outputsHeatMap = arguments.heatMap;
     GOSSIP_TRY(writeModel(model, arguments.file));
-    printRaisedFalseAlarmRate(study, *chosen);
+    printRaisedFalseAlarmRate(study, chosen);
     if (study.verdict == StudyVerdict::checkData || study.verdict == StudyVerdict::notUsable) {
-        printDiagnostic("Warning: " + studyPage(study).headline.str() + " " + studyPage(study).explanation.str(),
-                        kExitDone);
+        const StudyPage page = studyPage(study);
+        printDiagnostic("Warning: " + page.headline.str() + " " + page.explanation.str(), kExitDone);
     }
     return printOutput(arguments.file + "\n");
 }
@@ -152,7 +181,9 @@ Result<void> checkFormatAndOptions(const CLI::App& command, const ExportArgument
     bool isKnown = isDocumentFormat(extension);
     for (const ExportFormat& format : exportFormats()) {
         extensions += format.extension + ", ";
-        isKnown = isKnown || format.extension == "." + extension;
+        if (format.extension == "." + extension) {
+            isKnown = true;
+        }
     }
     if (!isKnown) {
         return error("\"%1\" must end in %2.pdf, .svg or .png", {arguments.file, extensions});
@@ -174,7 +205,8 @@ Result<void> checkFormatAndOptions(const CLI::App& command, const ExportArgument
         GOSSIP_TRY(refuseOptions(command, {"--images", "--title", "--author", "--company", "--prices"},
                                  "applies only to the PDF of a study"));
     }
-    if (!isDocumentFormat(extension) && !(isStudy && extension == "xlsx")) {
+    const bool isStudyWorkbook = isStudy && extension == "xlsx";
+    if (!isDocumentFormat(extension) && !isStudyWorkbook) {
         GOSSIP_TRY(
             refuseOptions(command, {"--language"}, "applies only to a PDF, to charts and to the workbook of a study"));
     }
@@ -188,8 +220,11 @@ Result<int> exportDocument(const ExportArguments& arguments)
         return error("--images has no effect, because the folder of this study has no images");
     }
     const Result<void> written = writeDocument(document, arguments.file, arguments.language);
+    if (written) {
+        return kExitDone;
+    }
     const bool isPdf = lowercaseExtension(arguments.file) == "pdf";
-    return written ? kExitDone : printDiagnostic(written.error().str(), isPdf ? kExitFailed : kExitBadInput);
+    return printDiagnostic(written.error().str(), isPdf ? kExitFailed : kExitBadInput);
 }
 
 /// Exports a folder to a file for another program. Returns the exit code.
@@ -199,7 +234,9 @@ Result<int> exportCommand(const CLI::App& command, const ExportArguments& argume
     GOSSIP_TRY(checkFormatAndOptions(command, arguments));
     if (isStudyFolder(arguments.folder)) {
         GOSSIP_TRY_ASSIGN(const Study study, readStudy(arguments.folder));
-        GOSSIP_TRY(study.data.goodClass ? Result<void>() : refuseInspectionOptions(command));
+        if (!study.data.goodClass) {
+            GOSSIP_TRY(refuseInspectionOptions(command));
+        }
         if (isModelFormat(arguments.file)) {
             return exportFromStudy(study, arguments);
         }
@@ -212,12 +249,24 @@ Result<int> exportCommand(const CLI::App& command, const ExportArguments& argume
     if (!translate) {
         return printDiagnostic(translate.error().str(), kExitFailed);
     }
-    GOSSIP_TRY_ASSIGN(const std::vector<LocalizedText> written,
+    GOSSIP_TRY_ASSIGN(const std::vector<LocalizedText> notes,
                       exportFolder(arguments.folder, arguments.file, model, {.translate = *translate}));
-    for (const LocalizedText& note : written) {
+    for (const LocalizedText& note : notes) {
         printDiagnostic(note.str(), kExitDone);
     }
     return kExitDone;
+}
+
+std::string exportFormatsHelp()
+{
+    constexpr int kIndent = 16;
+    constexpr int kWidth = 80;
+    std::string text = "Formats:\n";
+    text += labeledText("  .pdf", "A report of a run, comparison or study", kIndent, kWidth);
+    for (const ExportFormat& format : exportFormats()) {
+        text += labeledText(std::string("  ") + format.extension, format.description, kIndent, kWidth);
+    }
+    return text + labeledText("  .svg, .png", "The charts of a run or comparison as one image", kIndent, kWidth);
 }
 
 }  // namespace
@@ -249,20 +298,14 @@ void addExportCommand(CLI::App& app, int& exitCode)
     command->add_option("--author", study.author, "For a study's PDF: the author");
     command->add_option("--company", study.company, "For a study's PDF: the company or department");
     addPricesOption(*command, study.prices);
-    std::string formats = "Formats:\n";
-    formats += labeledText("  .pdf", "A report of a run, comparison or study", 16, 80);
-    for (const ExportFormat& format : exportFormats()) {
-        formats += labeledText(std::string("  ") + format.extension, format.description, 16, 80);
-    }
-    formats += labeledText("  .svg, .png", "The charts of a run or comparison as one image", 16, 80);
-    command->footer(formats + "All but text files embed their scenario.\n\n"
-                              "Examples:\n"
-                              "  gossiplab-cli export results/study report.pdf --author \"A. Sato\"\n"
-                              "  gossiplab-cli export results/study model.onnx --site Osaka\n"
-                              "  gossiplab-cli export results/p002 p002.xlsx\n"
-                              "  gossiplab-cli export results/loss curves.svg\n"
-                              "  gossiplab-cli export results/study study.xlsx --language ja\n"
-                              "  gossiplab-cli export results/p002 worker3.onnx --model 3");
+    command->footer(exportFormatsHelp() + "All but text files embed their scenario.\n\n"
+                                          "Examples:\n"
+                                          "  gossiplab-cli export results/study report.pdf --author \"A. Sato\"\n"
+                                          "  gossiplab-cli export results/study model.onnx --site Osaka\n"
+                                          "  gossiplab-cli export results/p002 p002.xlsx\n"
+                                          "  gossiplab-cli export results/loss curves.svg\n"
+                                          "  gossiplab-cli export results/study study.xlsx --language ja\n"
+                                          "  gossiplab-cli export results/p002 worker3.onnx --model 3");
     command->callback([command, arguments, &exitCode] { exitCode = exitCodeOf(exportCommand(*command, *arguments)); });
 }
 

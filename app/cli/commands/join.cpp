@@ -3,7 +3,8 @@
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
-#include "cli/several_pcs.h"
+#include "cli/common/terminal_format.h"
+#include "cli/several_nodes.h"
 #include "cli/shared_options.h"
 #include "cli/study_progress.h"
 #include "cli/study_text.h"
@@ -29,9 +30,14 @@ struct JoinArguments {
     bool quiet = false;
 };
 
-/// Reads this PC's data, and returns their scenario with the consent to \p offer. An error says why there is none.
-Result<std::pair<Scenario, Consent>> answerOffer(WatchedNode& node, const StudyOffer& offer,
-                                                 const JoinArguments& arguments)
+/// This PC's side of a study to which the user has consented.
+struct AcceptedOffer {
+    Scenario scenario;  ///< Describes this PC's data.
+    Consent consent;
+};
+
+/// Reads this PC's data and asks for the consent to \p offer. An error says why the offer is not accepted.
+Result<AcceptedOffer> answerOffer(WatchedNode& node, const StudyOffer& offer, const JoinArguments& arguments)
 {
     if (arguments.data.empty()) {
         return error("This PC has no data; join with --data PATH");
@@ -47,16 +53,16 @@ Result<std::pair<Scenario, Consent>> answerOffer(WatchedNode& node, const StudyO
         inspectSiteData(arguments.data, settings, arguments.quiet, [&node](double share) { node->setProgress(share); });
     node->setProgress(std::nullopt);
     GOSSIP_TRY(data);
-    std::string counts;
+    std::vector<std::string> counts;
     for (const datasets::ClassReport& each : data->import.report.classes) {
-        counts += (counts.empty() ? "" : ", ") + each.name + " " + formatCount(each.total());
+        counts.push_back(each.name + " " + formatCount(each.total()));
     }
-    printNews("The data in " + arguments.data + ": " + counts);
+    printNews("The data in " + arguments.data + ": " + commaSeparated(counts));
     const std::optional<Consent> consent = obtainConsent(offer, node->status().self, !arguments.yes);
     if (!consent) {
         return error("The answer was no");
     }
-    return std::pair(data->document.scenario(), *consent);
+    return AcceptedOffer{data->document.scenario(), *consent};
 }
 
 /// Takes part in the study that \p status offers, and prints the result.
@@ -66,14 +72,18 @@ Result<void> serveStudy(WatchedNode& node, const NodeStatus& status, const JoinA
     std::optional<Consent> consent;
     FolderReservation reservation;
     if (options.folder.empty()) {
-        GOSSIP_TRY_ASSIGN(const auto answer, answerOffer(node, *status.offer, arguments));
-        std::tie(options.scenario, consent) = answer;
+        GOSSIP_TRY_ASSIGN(const AcceptedOffer accepted, answerOffer(node, *status.offer, arguments));
+        options.scenario = accepted.scenario;
+        consent = accepted.consent;
         const std::filesystem::path name = std::filesystem::path(defaultStudyFolder(*options.scenario)).filename();
         options.folder = reservation.reserve((arguments.folder / name).string());
     }
     printNews("Study began: " + options.folder);
     const Result<Study> study = withStudyProgress(options, arguments.quiet, [&](const StudyOptions& complete) {
-        return consent ? node->takePart(*consent, complete) : node->resumeStudy(complete);
+        if (consent) {
+            return node->takePart(*consent, complete);
+        }
+        return node->resumeStudy(complete);
     });
     GOSSIP_TRY(study);
     printOutput(studyText(*study, options.folder));
@@ -81,37 +91,65 @@ Result<void> serveStudy(WatchedNode& node, const NodeStatus& status, const JoinA
     return {};
 }
 
+/// Serves the study that \p status offers. If that fails before this PC has consented, it declines, so that the other
+/// sites do not wait for it.
+void serveOrDeclineStudy(WatchedNode& node, const NodeStatus& status, const JoinArguments& arguments)
+{
+    const Result<void> served = serveStudy(node, status, arguments);
+    if (served) {
+        return;
+    }
+    const NodeStatus now = node->status();
+    const bool isUnanswered = now.offer == status.offer && now.approvedFolder.empty();
+    if (isUnanswered && !stopRequested()) {
+        node->decline();
+        printDiagnostic("Declined the study. " + served.error().str(), kExitFailed);
+    } else {
+        printDiagnostic(served.error().str(), kExitFailed);
+    }
+}
+
+/// Prints one line when a run that this PC has joined begins, and one when it ends.
+class JoinedRunPrinter {
+public:
+    void update(const JoinedRun& joined)
+    {
+        if (joined.folder != m_begunFolder) {
+            m_begunFolder = joined.folder;
+            printNews("Run began: " + joined.folder);
+        }
+        if (joined.run->hasEnded() && joined.folder != m_endedFolder) {
+            m_endedFolder = joined.folder;
+            printNews("Run ended: " + joined.folder);
+        }
+    }
+
+private:
+    std::string m_begunFolder;
+    std::string m_endedFolder;
+};
+
+/// Takes part in the leader's runs and studies until the user presses Ctrl-C. Returns the exit code.
 Result<int> joinCommand(const JoinArguments& arguments)
 {
-    GOSSIP_TRY(checkSiteSettings(arguments.settings, false));
+    GOSSIP_TRY(checkSiteSettings(arguments.settings, /*isLeader=*/false));
     installSignalHandlers();
     GOSSIP_TRY_ASSIGN(std::unique_ptr<Node> joined,
                       Node::join(arguments.node, arguments.code, arguments.leaderAddress));
     WatchedNode node(std::move(joined));
-    std::string begunRun;
-    std::string endedRun;
-    for (; !stopRequested(); std::this_thread::sleep_for(kNodePollInterval)) {
+    JoinedRunPrinter runPrinter;
+    while (!stopRequested()) {
         const NodeStatus status = node.report();
         if (status.needsCode) {
             return printDiagnostic(status.problem.str(), kExitFailed);
         }
-        if (const Result<void> served = status.offer ? serveStudy(node, status, arguments) : Result<void>(); !served) {
-            // The other sites must not wait for a PC that has not consented.
-            const NodeStatus now = node->status();
-            const bool declines = !stopRequested() && now.offer == status.offer && now.approvedFolder.empty();
-            if (declines) {
-                node->decline();
-            }
-            printDiagnostic((declines ? "Declined the study. " : "") + served.error().str(), kExitFailed);
+        if (status.offer) {
+            serveOrDeclineStudy(node, status, arguments);
         }
         if (const std::optional<JoinedRun> run = node->joinedRun()) {
-            if (std::exchange(begunRun, run->folder) != run->folder) {
-                printNews("Run began: " + run->folder);
-            }
-            if (run->run->hasEnded() && std::exchange(endedRun, run->folder) != run->folder) {
-                printNews("Run ended: " + run->folder);
-            }
+            runPrinter.update(*run);
         }
+        std::this_thread::sleep_for(kNodePollInterval);
     }
     return kExitDone;
 }

@@ -29,6 +29,8 @@
 namespace gossip::cli {
 namespace {
 
+constexpr int kListIndent = 24;
+
 /// Arguments of the `list` command.
 struct ListArguments {
     std::string kind;            ///< For example "protocols".
@@ -158,7 +160,8 @@ Json comparisonsJson()
 {
     Json list = Json::array();
     for (const auto& [name, file] : readyComparisonFiles()) {
-        if (const Result<std::string> text = readScenarioText(file); text && Json::accept(*text)) {
+        const Result<std::string> text = readScenarioText(file);
+        if (text && Json::accept(*text)) {
             list.push_back(
                 {{"id", name}, {"help", Json::parse(*text).value(Json::json_pointer("/description/en"), "")}});
         }
@@ -228,34 +231,66 @@ Json catalogJson(const std::string& kind, std::optional<int> workers)
     if (kind == "lessons") {
         return lessonsJson();
     }
-    return kind == "topologies" ? topologiesJson(workers) : datasetsJson();
+    if (kind == "topologies") {
+        return topologiesJson(workers);
+    }
+    return datasetsJson();
+}
+
+/// Formats a number, without decimals if it is whole.
+std::string listedNumberText(const Json& number)
+{
+    const double value = number.get<double>();
+    if (value == std::floor(value)) {
+        return formatFixed(value, 0);
+    }
+    return number.dump();
+}
+
+/// Formats a choice. A single punctuation mark is quoted, so that it does not look like part of the list.
+std::string listedChoiceText(const Json& choice)
+{
+    auto text = choice.get<std::string>();
+    const bool isPunctuation = text.size() == 1 && std::ispunct(static_cast<unsigned char>(text.front())) != 0;
+    if (isPunctuation) {
+        return choice.dump();
+    }
+    return text;
 }
 
 /// Formats the allowed values and the default of a key or parameter.
 std::string allowedValuesText(const Json& key)
 {
-    const auto number = [](const Json& value) {
-        const double exact = value.get<double>();
-        return exact == std::floor(exact) ? formatFixed(exact, 0) : value.dump();
-    };
-    std::string allowed = key.contains("minimum") && !key.contains("choices")
-                              ? number(key["minimum"]) + " to " + number(key["maximum"])
-                              : "";
-    for (const Json& word : key.value("choices", Json::array())) {
-        const auto choice = word.get<std::string>();
-        const bool isPunctuation = choice.size() == 1 && std::ispunct(static_cast<unsigned char>(choice.front())) != 0;
-        allowed += (allowed.empty() ? "" : ", ") + (isPunctuation ? word.dump() : choice);
+    std::string text;
+    if (key.contains("choices")) {
+        std::vector<std::string> choices;
+        for (const Json& choice : key["choices"]) {
+            choices.push_back(listedChoiceText(choice));
+        }
+        text = commaSeparated(choices);
+    } else if (key.contains("minimum")) {
+        text = listedNumberText(key["minimum"]) + " to " + listedNumberText(key["maximum"]);
+    }
+    if (!text.empty()) {
+        text += "; ";
     }
     const Json& value = key["default"];
-    return allowed + (allowed.empty() ? "" : "; ") + "default: " + (value.is_number() ? number(value) : value.dump());
+    return text + "default: " + (value.is_number() ? listedNumberText(value) : value.dump());
 }
 
+/// Formats the result of topologyPropertiesJson().
 std::string spectralGapsText(const Json& topology)
 {
+    if (topology.contains("reason")) {
+        return topology["reason"].get<std::string>();
+    }
+    std::string text = "Spectral gap with " + topology["workers"].dump() + " workers and " + topology["links"].dump() +
+                       " links: " + formatFixed(topology["spectral_gap"].get<double>(), 4) + " (D-PSGD)";
     const Json& pushGap = topology["push_spectral_gap"];
-    return "Spectral gap with " + topology["workers"].dump() + " workers and " + topology["links"].dump() +
-           " links: " + formatFixed(topology["spectral_gap"].get<double>(), 4) + " (D-PSGD)" +
-           (pushGap.is_null() ? "" : ", " + formatFixed(pushGap.get<double>(), 4) + " (GoSGD)");
+    if (!pushGap.is_null()) {
+        text += ", " + formatFixed(pushGap.get<double>(), 4) + " (GoSGD)";
+    }
+    return text;
 }
 
 /// Formats a catalog for the terminal: each entry's id, its help text and the details specific to its kind.
@@ -263,7 +298,7 @@ std::string listText(const Json& list)
 {
     std::string text;
     const auto addLine = [&text](const std::string& label, const std::string& line) {
-        text += labeledText(label, line, 24);
+        text += labeledText(label, line, kListIndent);
     };
     for (const Json& entry : list) {
         addLine(entry["id"].get<std::string>(), entry["help"].get<std::string>());
@@ -278,7 +313,7 @@ std::string listText(const Json& list)
                     parameter["help"].get<std::string>() + " (" + allowedValuesText(parameter) + ")");
         }
         if (entry.contains("spectral_gap")) {
-            addLine("", entry.contains("reason") ? entry["reason"].get<std::string>() : spectralGapsText(entry));
+            addLine("", spectralGapsText(entry));
         }
         if (!entry.value("available", true)) {
             addLine("", "Not installed. " + entry["where_to_get"].get<std::string>());
@@ -292,7 +327,7 @@ std::string protocolNamesText(const Json& list)
 {
     std::string text;
     for (const Json& protocol : list) {
-        text += labeledText(protocol["id"].get<std::string>(), protocol["label"].get<std::string>(), 24);
+        text += labeledText(protocol["id"].get<std::string>(), protocol["label"].get<std::string>(), kListIndent);
     }
     return text;
 }
@@ -316,7 +351,10 @@ Result<int> printLesson(const ListArguments& arguments)
                     formatFixed(result.median, 4) + ", " + formatFixed(result.maximum, 4) + "]\n";
         }
     }
-    return printOutput(arguments.json ? Json::array({entry}).dump(2) + "\n" : text);
+    if (arguments.json) {
+        return printOutput(Json::array({entry}).dump(2) + "\n");
+    }
+    return printOutput(text);
 }
 
 /// Prints one of the catalogs. Returns the exit code.
@@ -345,8 +383,10 @@ Result<int> listCommand(const ListArguments& arguments)
     if (arguments.json) {
         return printOutput(list.dump(2) + "\n");
     }
-    return printOutput(arguments.kind == "protocols" && arguments.id.empty() ? protocolNamesText(list)
-                                                                             : listText(list));
+    if (arguments.kind == "protocols" && arguments.id.empty()) {
+        return printOutput(protocolNamesText(list));
+    }
+    return printOutput(listText(list));
 }
 
 constexpr OptionRange kListWorkersRange{1, 1000};  // Larger counts take minutes.

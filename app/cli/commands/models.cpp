@@ -4,6 +4,7 @@
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/common/terminal_format.h"
+#include "cli/json.h"
 #include "cli/shared_options.h"
 #include "cli/status_line.h"
 #include "engine/core/text/format.h"
@@ -11,7 +12,6 @@
 #include "engine/learning/backbone/pretrained.h"
 
 #include <CLI/CLI.hpp>
-#include <nlohmann/json.hpp>
 
 #include <iostream>
 #include <memory>
@@ -30,10 +30,12 @@ struct ModelsArguments {
     bool json = false;
 };
 
+constexpr int kBackboneDetailIndent = 12;
+
 /// Formats a detail that is not wrapped, so that it can be copied.
 std::string backboneDetailLine(const std::string& label, const std::string& text)
 {
-    return padded("  " + label, 12) + text + "\n";
+    return padded("  " + label, kBackboneDetailIndent) + text + "\n";
 }
 
 /// Formats what the user must see before downloading.
@@ -41,31 +43,49 @@ std::string backboneText(const PretrainedBackbone& backbone)
 {
     return backbone.id + " (" + backbone.label + ")\n" +
            backboneDetailLine("Size", formatBytes(double(backbone.bytes))) +
-           backboneDetailLine("Source", downloadUrl(backbone)) + labeledText("  License", backbone.licenseNote, 12);
+           backboneDetailLine("Source", downloadUrl(backbone)) +
+           labeledText("  License", backbone.licenseNote, kBackboneDetailIndent);
 }
 
-int listBackbones(bool asJson)
+std::string installationStatus(const PretrainedBackbone& backbone)
 {
-    auto list = nlohmann::ordered_json::array();
-    std::string text;
+    if (installedPath(backbone).empty()) {
+        return "not installed";
+    }
+    return isInstalledIntact(backbone) ? "installed" : "damaged";
+}
+
+std::string backboneListJson()
+{
+    Json list = Json::array();
     for (const PretrainedBackbone& backbone : pretrainedBackbones()) {
         const std::string path = installedPath(backbone);
-        const std::string status = path.empty()                  ? "not installed"
-                                   : isInstalledIntact(backbone) ? "installed"
-                                                                 : "damaged";
         list.push_back({{"id", backbone.id},
                         {"label", backbone.label},
                         {"bytes", backbone.bytes},
                         {"source", downloadUrl(backbone)},
                         {"sha256", backbone.checksum},
                         {"license", backbone.licenseNote},
-                        {"status", status},
-                        {"path", path.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(path)}});
-        const std::string remedy = status == "installed" ? "" : "; run gossiplab-cli models download " + backbone.id;
-        text += backboneText(backbone) + backboneDetailLine("Status", status + remedy) +
-                (path.empty() ? "" : backboneDetailLine("File", path));
+                        {"status", installationStatus(backbone)},
+                        {"path", path.empty() ? Json() : Json(path)}});
     }
-    return printOutput(asJson ? list.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n" : text);
+    return list.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+std::string backboneListText()
+{
+    std::string text;
+    for (const PretrainedBackbone& backbone : pretrainedBackbones()) {
+        std::string status = installationStatus(backbone);
+        if (status != "installed") {
+            status += "; run gossiplab-cli models download " + backbone.id;
+        }
+        text += backboneText(backbone) + backboneDetailLine("Status", status);
+        if (const std::string path = installedPath(backbone); !path.empty()) {
+            text += backboneDetailLine("File", path);
+        }
+    }
+    return text;
 }
 
 bool userConfirmsDownload()
@@ -120,7 +140,10 @@ int installModel(const PretrainedBackbone& backbone, const std::string& file)
 {
     std::cerr << backboneText(backbone);
     const Result<void> installed = installBackbone(backbone, file);
-    return installed ? printInstalled(backbone) : printDiagnostic(installed.error().str(), kExitFailed);
+    if (!installed) {
+        return printDiagnostic(installed.error().str(), kExitFailed);
+    }
+    return printInstalled(backbone);
 }
 
 /// Lists, downloads or installs pretrained backbones. Returns the exit code.
@@ -131,7 +154,7 @@ Result<int> modelsCommand(const CLI::App& command, const ModelsArguments& argume
     }
     if (arguments.action == "list") {
         GOSSIP_TRY(refuseOptions(command, {"BACKBONE"}, "applies only to models download and models install"));
-        return listBackbones(arguments.json);
+        return printOutput(arguments.json ? backboneListJson() : backboneListText());
     }
     GOSSIP_TRY(refuseOptions(command, {"--json"}, "applies only to the list of backbones"));
     const PretrainedBackbone* backbone = findPretrainedBackbone(arguments.backbone);
@@ -142,13 +165,16 @@ Result<int> modelsCommand(const CLI::App& command, const ModelsArguments& argume
             kExitBadInput);
     }
     if (arguments.action == "download") {
-        return arguments.file.empty() ? downloadModel(*backbone, arguments)
-                                      : printDiagnostic("download takes no file; use models install", kExitBadInput);
+        if (!arguments.file.empty()) {
+            return printDiagnostic("download takes no file; use models install", kExitBadInput);
+        }
+        return downloadModel(*backbone, arguments);
     }
-    return arguments.file.empty()
-               ? printDiagnostic("Give the downloaded file: gossiplab-cli models install " + backbone->id + " FILE",
-                                 kExitBadInput)
-               : installModel(*backbone, arguments.file);
+    if (arguments.file.empty()) {
+        return printDiagnostic("Give the downloaded file: gossiplab-cli models install " + backbone->id + " FILE",
+                               kExitBadInput);
+    }
+    return installModel(*backbone, arguments.file);
 }
 
 }  // namespace

@@ -10,18 +10,26 @@
 namespace gossip::cli {
 namespace {
 
+/// Removes the PC \p removed, if one is given, and lists the PCs that this one remembers. Returns the exit code.
 Result<int> pcsCommand(const std::optional<std::string>& removed)
 {
     if (removed) {
-        GOSSIP_TRY(removePc(*removed));
+        GOSSIP_TRY(removeNode(*removed));
     }
-    const std::optional<RememberedPcs> pcs = rememberedPcs();
+    const std::optional<RememberedNodes> pcs = rememberedNodes();
     if (!pcs) {
         return printDiagnostic("This PC has not worked with other PCs yet; see gossiplab-cli help join", kExitDone);
     }
     std::string text;
     for (const std::string& name : pcs->names) {
-        text += name + (name == pcs->names.front() ? " (leader)" : "") + (name == pcs->self ? " (this PC)" : "") + "\n";
+        text += name;
+        if (name == pcs->names.front()) {
+            text += " (leader)";
+        }
+        if (name == pcs->self) {
+            text += " (this PC)";
+        }
+        text += "\n";
     }
     return printOutput(text);
 }

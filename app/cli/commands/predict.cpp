@@ -45,7 +45,7 @@ struct PredictArguments {
 /// Throws CLI::ValidationError for anything but a number.
 double parseThresholdOption(const std::string& text)
 {
-    const Result<double> number = readNumber(text, {-1000.0, 1000.0, false});
+    const Result<double> number = readNumber(text, {.minimum = -1000.0, .maximum = 1000.0, .isInteger = false});
     if (!number) {
         throw CLI::ValidationError("--threshold", text + " is not allowed; expected a score, such as 1.5 or -2");
     }
@@ -55,7 +55,7 @@ double parseThresholdOption(const std::string& text)
 /// Formats predictions in one output format as they arrive.
 class PredictionFormatter {
 public:
-    explicit PredictionFormatter(const Predictor& sharedPredictor) : m_predictor(sharedPredictor) {}
+    explicit PredictionFormatter(const Predictor& source) : m_predictor(source) {}
     virtual ~PredictionFormatter() = default;
     [[nodiscard]] virtual std::string header() const { return {}; }
     [[nodiscard]] virtual std::string formatRows(const std::vector<SamplePrediction>& answers) = 0;
@@ -72,13 +72,17 @@ private:
     const Predictor& m_predictor;
 };
 
+/// Names the file of a sample and, for a table, its row.
 std::string sampleLocation(const Predictor& predictor, const SamplePrediction& sample)
 {
     const std::string& file = predictor.fileName(sample.file);
-    return sample.row == 0 ? file : file + ", row " + std::to_string(sample.row);
+    if (sample.row == 0) {
+        return file;
+    }
+    return file + ", row " + std::to_string(sample.row);
 }
 
-/// Formats lines such as "NG  scratch  score 3.6  parts/0012.png". A doubtful verdict gets a question mark and its
+/// Formats lines such as "NG  scratch  score 3.6  parts/0012.png". An unreliable verdict gets a question mark and its
 /// reason. Unreadable files and rows are reported on stderr only.
 class TextPredictionFormatter : public PredictionFormatter {
 public:
@@ -95,22 +99,44 @@ public:
     }
 
 private:
+    [[nodiscard]] int classColumnWidth() const
+    {
+        constexpr int kMinWidth = 16;
+        int width = kMinWidth;
+        for (const std::string& name : predictor().model().classNames()) {
+            width = std::max(width, std::min(displayWidth(name), kMaxNameWidth));
+        }
+        return width;
+    }
+
+    /// As in the window, a verdict comes with the defect score, and a class alone with its probability.
+    static std::string scoreText(const SamplePrediction& sample)
+    {
+        constexpr int kProbabilityWidth = 7;
+        constexpr int kScoreWidth = 5;
+        if (sample.verdict == Verdict::none) {
+            const float probability = sample.answer.probabilities[std::size_t(sample.answer.label)];
+            return padded(formatPercent(double(probability)), kProbabilityWidth, /*alignRight=*/true);
+        }
+        return "score " + padded(formatScore(sample.defectScore), kScoreWidth, /*alignRight=*/true);
+    }
+
     [[nodiscard]] std::string line(const SamplePrediction& sample) const
     {
-        int nameWidth = 16;
-        for (const std::string& name : predictor().model().classNames()) {
-            nameWidth = std::max(nameWidth, std::min(displayWidth(name), kMaxNameWidth));
+        constexpr int kVerdictWidth = 4;
+        std::string text;
+        if (sample.verdict != Verdict::none) {
+            text = padded(verdictText(sample), kVerdictWidth);
         }
-        const bool isDoubtful = !sample.warning.text.empty();
-        const std::string verdict = sample.verdict == Verdict::none ? "" : padded(verdictText(sample), 4);
-        const float probability = sample.answer.probabilities[std::size_t(sample.answer.label)];
-        // As in the window, a verdict comes with the defect score.
-        std::string number = verdict.empty() ? padded(formatPercent(double(probability)), 7, true)
-                                             : "score " + padded(formatScore(sample.defectScore), 5, true);
-        number += sample.threshold ? ", rejects from " + formatScore(*sample.threshold) : "";
-        const std::string text = verdict + padded(elided(classNameOf(sample.answer)), nameWidth) + "  " + number +
-                                 "  " + sampleLocation(predictor(), sample);
-        return text + (isDoubtful ? "  warning: " + sample.warning.str() : "") + "\n";
+        text += padded(elided(classNameOf(sample.answer)), classColumnWidth()) + "  " + scoreText(sample);
+        if (sample.threshold) {
+            text += ", threshold " + formatScore(*sample.threshold);
+        }
+        text += "  " + sampleLocation(predictor(), sample);
+        if (!sample.warning.text.empty()) {
+            text += "  warning: " + sample.warning.str();
+        }
+        return text + "\n";
     }
 };
 
@@ -139,14 +165,15 @@ public:
             head["missing_sites"] = predictor().model().missingSites();
         }
         std::string text = textOf(head);
-        text.pop_back();
+        text.pop_back();  // Removing the closing brace leaves the object open for the answers.
         return text + ", \"answers\": [";
     }
     [[nodiscard]] std::string formatRows(const std::vector<SamplePrediction>& answers) override
     {
         std::string text;
         for (const SamplePrediction& sample : answers) {
-            text += std::exchange(m_separator, ",\n") + textOf(objectOf(sample));
+            text += m_separator + textOf(objectOf(sample));
+            m_separator = ",\n";
         }
         return text;
     }
@@ -192,9 +219,9 @@ private:
     const char* m_separator = "\n";
 };
 
-std::unique_ptr<PredictionFormatter> makePredictionFormatter(PredictionFormat form, const Predictor& predictor)
+std::unique_ptr<PredictionFormatter> makePredictionFormatter(PredictionFormat format, const Predictor& predictor)
 {
-    switch (form) {
+    switch (format) {
     case PredictionFormat::csv:
         return std::make_unique<CsvPredictionFormatter>(predictor);
     case PredictionFormat::json:
@@ -217,10 +244,8 @@ public:
                 m_status.clear();
                 printDiagnostic(m_predictor.fileName(sample.file) + ": " + note.str(), kExitDone);
             }
-            m_rowCount += sample.row == 0 ? 0 : 1;
-            m_warningCount += sample.warning.text.empty() ? 0 : 1;
+            count(sample);
             if (!sample.rejection.text.empty()) {
-                ++(sample.row == 0 ? m_failedFiles : m_failedRows);
                 m_status.clear();
                 printDiagnostic(sampleLocation(m_predictor, sample) + ": " + sample.rejection.str(), kExitFailed);
             }
@@ -233,7 +258,7 @@ public:
     }
     void clear() { m_status.clear(); }
 
-    /// Prints how many answers are doubtful or missing. Returns true if none is missing.
+    /// Prints how many predictions are unreliable or missing. Returns true if none is missing.
     [[nodiscard]] bool printTotals() const
     {
         if (m_warningCount > 0) {
@@ -254,6 +279,23 @@ public:
     }
 
 private:
+    void count(const SamplePrediction& sample)
+    {
+        const bool isTableRow = sample.row != 0;
+        const bool hasFailed = !sample.rejection.text.empty();
+        if (isTableRow) {
+            ++m_rowCount;
+        }
+        if (!sample.warning.text.empty()) {
+            ++m_warningCount;
+        }
+        if (hasFailed && isTableRow) {
+            ++m_failedRows;
+        } else if (hasFailed) {
+            ++m_failedFiles;
+        }
+    }
+
     const Predictor& m_predictor;
     StatusLine m_status;
     std::size_t m_rowCount = 0;
@@ -270,26 +312,67 @@ Result<void> prepareHeatMapFolder(const std::string& folder, const ModelFile& mo
     }
     std::error_code failure;
     std::filesystem::create_directories(folder, failure);
-    return !failure && std::filesystem::is_empty(folder, failure)
-               ? Result<void>()
-               : error("--heat-maps needs a new or empty folder that can be written");
+    if (failure || !std::filesystem::is_empty(folder, failure)) {
+        return error("--heat-maps needs a new or empty folder that can be written");
+    }
+    return {};
 }
 
-/// The files are numbered, because images from different folders may have the same name. Returns the exit code.
+/// Writes the heat map of each defect into \p folder, unless that is empty. The files are numbered, because images from
+/// different folders may have the same name. Returns the exit code.
 int writeHeatMaps(const Predictor& predictor, const std::vector<SamplePrediction>& answers, const std::string& folder)
 {
+    if (folder.empty()) {
+        return kExitDone;
+    }
     for (const SamplePrediction& sample : answers) {
-        if (sample.verdict == Verdict::defect && !folder.empty()) {
-            const std::string name = std::to_string(sample.file + 1) + "-" +
-                                     std::filesystem::path(predictor.fileName(sample.file)).stem().string();
-            if (const Result<void> written =
-                    writeHeatMap(sample, predictor.model().shape(), folder + "/" + name + ".png");
-                !written) {
-                return printDiagnostic(written.error().str(), kExitFailed);
-            }
+        if (sample.verdict != Verdict::defect) {
+            continue;
+        }
+        const std::string stem = std::filesystem::path(predictor.fileName(sample.file)).stem().string();
+        const std::string file = folder + "/" + std::to_string(sample.file + 1) + "-" + stem + ".png";
+        const Result<void> written = writeHeatMap(sample, predictor.model().shape(), file);
+        if (!written) {
+            return printDiagnostic(written.error().str(), kExitFailed);
         }
     }
     return kExitDone;
+}
+
+/// Says which site the model is set for, if the user has not chosen one, and warns if sites are missing from it.
+void printModelNotes(const ModelFile& model, const PredictArguments& arguments)
+{
+    const TrainedModel& description = model.description();
+    if (description.sites.size() > 1 && arguments.site.empty() && !arguments.quiet) {
+        const char* const exception = description.isTable ? ", unless a row names its own" : "";
+        printDiagnostic("The model is set for the site " + description.site + exception + ". For another, add --site.",
+                        kExitDone);
+    }
+    if (const std::optional<LocalizedText> warning = partialModelWarning(model.missingSites())) {
+        printDiagnostic(warning->str(), kExitDone);
+    }
+}
+
+/// Runs \p predictor on its files and prints the predictions as they arrive. Returns the exit code.
+int printPredictions(Predictor& predictor, const PredictArguments& arguments)
+{
+    const std::unique_ptr<PredictionFormatter> formatter = makePredictionFormatter(arguments.format, predictor);
+    PredictionProgressPrinter progress(predictor, arguments.quiet);
+    int exitCode = printOutput(formatter->header());
+    predictor.run([&](const std::vector<SamplePrediction>& newest, std::size_t done) {
+        progress.clear();
+        exitCode = std::max(exitCode, printOutput(formatter->formatRows(newest)));
+        exitCode = std::max(exitCode, writeHeatMaps(predictor, newest, arguments.heatMaps));
+        progress.update(newest, done);
+        return exitCode == kExitDone && !stopRequested();
+    });
+    progress.clear();
+    exitCode = std::max(exitCode, printOutput(formatter->footer()));
+    const bool isComplete = progress.printTotals();
+    if (!isComplete || stopRequested()) {
+        return kExitFailed;
+    }
+    return exitCode;
 }
 
 /// Prints a trained model's prediction for every file, one line each.
@@ -297,18 +380,14 @@ int writeHeatMaps(const Predictor& predictor, const std::vector<SamplePrediction
 Result<int> predictCommand(const PredictArguments& arguments)
 {
     GOSSIP_TRY_ASSIGN(const ModelFilePtr model, ModelFile::read(arguments.model, arguments.site));
-    GOSSIP_TRY(arguments.heatMaps.empty() ? Result<void>() : prepareHeatMapFolder(arguments.heatMaps, *model));
-    if (const TrainedModel& about = model->description();
-        about.sites.size() > 1 && arguments.site.empty() && !arguments.quiet) {
-        printDiagnostic("The model is set for the site " + about.site +
-                            (about.isTable ? ", unless a row names its own" : "") + ". For another, add --site.",
-                        kExitDone);
+    if (!arguments.heatMaps.empty()) {
+        GOSSIP_TRY(prepareHeatMapFolder(arguments.heatMaps, *model));
     }
-    if (const std::optional<LocalizedText> warning = partialModelWarning(model->missingSites())) {
-        printDiagnostic(warning->str(), kExitDone);
-    }
+    printModelNotes(*model, arguments);
     InspectionRule rule = model->inspection();
-    rule.threshold = arguments.threshold ? arguments.threshold : rule.threshold;
+    if (arguments.threshold) {
+        rule.threshold = arguments.threshold;
+    }
     Predictor predictor(model, rule);
     if (arguments.threshold && predictor.rule().goodClass.empty()) {
         return printDiagnostic("--threshold needs a model with a good class, and this model has none", kExitBadInput);
@@ -320,19 +399,7 @@ Result<int> predictCommand(const PredictArguments& arguments)
     if (predictor.fileCount() == 0) {
         return printDiagnostic(arguments.files.front() + " contains no files that this model can read", kExitBadInput);
     }
-    const std::unique_ptr<PredictionFormatter> formatter = makePredictionFormatter(arguments.format, predictor);
-    PredictionProgressPrinter progress(predictor, arguments.quiet);
-    int printed = printOutput(formatter->header());
-    predictor.run([&](const std::vector<SamplePrediction>& newest, std::size_t done) {
-        progress.clear();
-        printed = std::max({printed, printOutput(formatter->formatRows(newest)),
-                            writeHeatMaps(predictor, newest, arguments.heatMaps)});
-        progress.update(newest, done);
-        return printed == kExitDone && !stopRequested();
-    });
-    progress.clear();
-    printed = std::max(printed, printOutput(formatter->footer()));
-    return !progress.printTotals() || stopRequested() ? kExitFailed : printed;
+    return printPredictions(predictor, arguments);
 }
 
 }  // namespace
@@ -347,8 +414,7 @@ void addPredictCommand(CLI::App& app, int& exitCode)
         ->add_option_function<std::string>(
             "--threshold", [arguments](const std::string& text) { arguments->threshold = parseThresholdOption(text); },
             "The score (log-odds of a defect) from which a part is NG, e.g. 1.5 (default: that of a study's model; a "
-            "run's model "
-            "answers with the most probable class)")
+            "run's model answers with the most probable class)")
         ->type_name("T");
     predict->add_option("--site", arguments->site, "The site that the files come from (default: as exported)")
         ->type_name("NAME");

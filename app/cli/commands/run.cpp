@@ -10,7 +10,7 @@
 #include "cli/result_text.h"
 #include "cli/run_progress_printer.h"
 #include "cli/scenario_file.h"
-#include "cli/several_pcs.h"
+#include "cli/several_nodes.h"
 #include "cli/shared_options.h"
 #include "engine/core/spec/enum_names.h"
 #include "engine/core/spec/scenario.h"
@@ -21,6 +21,7 @@
 #include "engine/remote/session/run_view.h"
 #include "engine/run/failure.h"
 #include "engine/run/folder/run_files.h"
+#include "engine/run/folder/summary_json.h"
 #include "engine/run/folder/summary_writer.h"
 #include "engine/run/metrics/records.h"
 #include "engine/scenario/rule_file.h"
@@ -90,19 +91,23 @@ struct RunArguments {
 /// With --resume, a run folder may be given in place of the scenario. Otherwise --out names the run to resume.
 Result<RunArguments> resolveResumeArguments(RunArguments arguments)
 {
-    std::error_code unreadable;  // Reading the file reports a more useful error.
-    const bool isFolder = std::filesystem::is_directory(arguments.scenario, unreadable);
-    if (!arguments.resume || (!isFolder && !arguments.folder.empty())) {
+    if (!arguments.resume) {
         return arguments;
     }
-    if (!isFolder || !arguments.folder.empty()) {
+    std::error_code unreadable;  // Reading the file reports a more useful error.
+    const bool isFolder = std::filesystem::is_directory(arguments.scenario, unreadable);
+    const bool hasOutOption = !arguments.folder.empty();
+    if (isFolder == hasOutOption) {
         return error("--resume needs the run folder exactly once: either in place of the scenario or with --out");
     }
-    arguments.folder =
-        std::exchange(arguments.scenario, (std::filesystem::path(arguments.scenario) / "scenario.json").string());
+    if (isFolder) {
+        arguments.folder = arguments.scenario;
+        arguments.scenario = (std::filesystem::path(arguments.folder) / "scenario.json").string();
+    }
     return arguments;
 }
 
+/// Returns the settings of --set together with those of the options that are short for it.
 Result<Settings> allSettings(const RunArguments& arguments)
 {
     Settings settings = arguments.settings;
@@ -139,12 +144,14 @@ void printPartitionWarnings(const Scenario& scenario, const Dataset& data)
     if (!counts) {
         return;
     }
-    for (const auto& warning :
-         {unusedClassesWarning(*counts, data.train.labels, data.classNames),
-          findProtocol(scenario.protocol.id)->exchanges ? tinyWorkersWarning(*counts) : std::nullopt}) {
-        if (warning) {
-            printDiagnostic("Warning: " + warning->str(), kExitDone);
-        }
+    if (const auto warning = unusedClassesWarning(*counts, data.train.labels, data.classNames)) {
+        printDiagnostic("Warning: " + warning->str(), kExitDone);
+    }
+    if (!findProtocol(scenario.protocol.id)->exchanges) {
+        return;
+    }
+    if (const auto warning = tinyWorkersWarning(*counts)) {
+        printDiagnostic("Warning: " + warning->str(), kExitDone);
     }
 }
 
@@ -153,8 +160,13 @@ int printRunResult(const RunArguments& arguments, const Scenario& resolved, cons
                    const DatasetPtr& data, const std::string& folder)
 {
     const auto classNames = data ? data->classNames : std::vector<std::string>{};
-    const int printed = printOutput(arguments.json ? summaryJson(resolved, summary, classNames) + "\n"
-                                                   : summaryText(resolved, summary, data, folder));
+    std::string text;
+    if (arguments.json) {
+        text = summaryJson(resolved, summary, classNames) + "\n";
+    } else {
+        text = summaryText(resolved, summary, data, folder);
+    }
+    const int printed = printOutput(text);
     if (summary.outcome != RunState::failed) {
         return signalExitCodeOr(printed);
     }
@@ -169,8 +181,10 @@ int printFinishedRun(const RunArguments& arguments, const Error& refusal, const 
 {
     printDiagnostic(refusal.str(), kExitDone);
     const Result<RunFiles> files = readRunFolder(folder);
-    return files && files->summary ? printRunResult(arguments, files->scenario, *files->summary, data, folder)
-                                   : kExitBadInput;
+    if (!files || !files->summary) {
+        return kExitBadInput;
+    }
+    return printRunResult(arguments, files->scenario, *files->summary, data, folder);
 }
 
 /// Takes part in a run as one rank of an MPI job. Rank 0 prints for all, and its exit code is that of the job.
@@ -181,10 +195,12 @@ Result<int> runAsRank(const RunArguments& arguments, const ScenarioDocument& doc
     installSignalHandlers();
     const bool isFirst = link->rank() == 0;
     const bool isQuiet = arguments.quiet || !isFirst;
-    const Result<DatasetPtr> data = loadData(scenario, isQuiet, isFirst ? DataWarnings::print : DataWarnings::omit);
+    const Result<DatasetPtr> data = loadData(scenario, isQuiet, isFirst ? WarningOutput::print : WarningOutput::omit);
     FolderReservation reservation;
-    const std::string folder =
-        isFirst && arguments.folder.empty() ? reservation.reserve(defaultRunFolder(scenario)) : arguments.folder;
+    std::string folder = arguments.folder;
+    if (isFirst && folder.empty()) {
+        folder = reservation.reserve(defaultRunFolder(scenario));
+    }
     RunProgressPrinter progress(scenario, isQuiet);
     const auto notify = [&progress](const LocalizedText& note) {
         progress.finish();
@@ -203,10 +219,11 @@ Result<int> runAsRank(const RunArguments& arguments, const ScenarioDocument& doc
     if (!isFirst) {
         return kExitDone;
     }
+    if (!run && run.error().kind == FailureKind::alreadyFinished) {
+        return printFinishedRun(arguments, run.error(), *data, folder);
+    }
     if (!run) {
-        return run.error().kind == FailureKind::alreadyFinished
-                   ? printFinishedRun(arguments, run.error(), *data, folder)
-                   : printDiagnostic(run.error().str(), signalExitCodeOr(kExitBadInput));
+        return printDiagnostic(run.error().str(), signalExitCodeOr(kExitBadInput));
     }
     progress.finish();
     return printRunResult(arguments, (*run)->scenario(), (*run)->wait(), *data, folder);
@@ -247,9 +264,11 @@ Result<int> leadRun(const RunArguments& arguments, const Scenario& scenario, con
     nodeOptions.threads = arguments.threads;
     GOSSIP_TRY_ASSIGN(std::unique_ptr<Node> leader, Node::lead(nodeOptions));
     WatchedNode node(std::move(leader));
-    const Result<std::vector<std::string>> names = node.waitForPcs(std::size_t(arguments.pcs));
-    const Result<std::unique_ptr<Run>> run =
-        names ? node->startRun(scenario, data, options, [] { return !stopRequested(); }) : names.error();
+    const Result<std::vector<std::string>> names = node.waitForNodes(std::size_t(arguments.pcs));
+    if (!names) {
+        return printDiagnostic(names.error().str(), signalExitCodeOr(kExitFailed));
+    }
+    const Result<std::unique_ptr<Run>> run = node->startRun(scenario, data, options, [] { return !stopRequested(); });
     if (!run) {
         return printDiagnostic(run.error().str(), signalExitCodeOr(kExitFailed));
     }
@@ -268,15 +287,36 @@ Result<int> leadRun(const RunArguments& arguments, const Scenario& scenario, con
     return exitCode;
 }
 
+/// Runs \p scenario in this process alone. Returns the exit code.
+int runOnThisNode(const RunArguments& arguments, const Scenario& scenario, const DatasetPtr& data,
+                  const RunOptions& options)
+{
+    const Result<std::unique_ptr<Run>> run = Run::start(scenario, data, options);
+    if (run) {
+        return followRun(**run, arguments, data, options);
+    }
+    if (run.error().kind == FailureKind::alreadyFinished) {
+        return printFinishedRun(arguments, run.error(), data, options.folder);
+    }
+    printDiagnostic(run.error().str(), kExitBadInput);
+    if (run.error().kind == FailureKind::memory) {  // For other failures the error message is sufficient.
+        printRemedies(FailureKind::memory, scenario, options.folder);
+    }
+    return kExitBadInput;
+}
+
 /// Runs a scenario until it ends or the user presses Ctrl-C. Returns the exit code.
 Result<int> runCommand(const CLI::App& command, const RunArguments& given)
 {
-    GOSSIP_TRY(given.pcs > 0 ? refuseOptions(command, {"--resume"}, "does not go with --pcs")
-                             : refuseOptions(command, {"--name", "--port"}, "applies only with --pcs"));
-    GOSSIP_TRY_ASSIGN(const RunArguments complete, resolveResumeArguments(given));
-    const RunArguments& arguments = complete;
-    const bool isRank = arguments.pcs == 0 && !arguments.ignoresLauncher && launchedRanks() > 0;
-    const UnusedFinder findUnused = isRank || arguments.pcs > 0 ? UnusedFinder(unusedOnSeveralPcs) : unusedSettings;
+    const bool isLeader = given.pcs > 0;
+    if (isLeader) {
+        GOSSIP_TRY(refuseOptions(command, {"--resume"}, "does not go with --pcs"));
+    } else {
+        GOSSIP_TRY(refuseOptions(command, {"--name", "--port"}, "applies only with --pcs"));
+    }
+    GOSSIP_TRY_ASSIGN(const RunArguments arguments, resolveResumeArguments(given));
+    const bool isRank = !isLeader && !arguments.ignoresLauncher && launchedRanks() > 0;
+    const UnusedFinder findUnused = isRank || isLeader ? UnusedFinder(unusedOnSeveralNodes) : unusedSettings;
     GOSSIP_TRY_ASSIGN(const Settings settings, allSettings(arguments));
     GOSSIP_TRY_ASSIGN(const ScenarioDocument document, readScenario(arguments.scenario, settings, findUnused));
     const Scenario& scenario = document.scenario();
@@ -289,34 +329,26 @@ Result<int> runCommand(const CLI::App& command, const RunArguments& given)
     if (isRank) {
         return runAsRank(arguments, document);
     }
-    // Not earlier: while the scenario is being read from a pipe, Ctrl-C should end the process at once.
+    // This comes only now, so that Ctrl-C ends the process at once while the scenario is being read from a pipe.
     installSignalHandlers();
-    GOSSIP_TRY_ASSIGN(const DatasetPtr data, loadData(scenario, arguments.quiet, DataWarnings::print));
+    GOSSIP_TRY_ASSIGN(const DatasetPtr data, loadData(scenario, arguments.quiet, WarningOutput::print));
     FolderReservation reservation;
-    const std::string folder =
-        arguments.folder.empty() ? reservation.reserve(defaultRunFolder(scenario)) : arguments.folder;
-    // A batch job that is queued again repeats its command, whether or not it got as far as a checkpoint.
+    std::string folder = arguments.folder;
+    if (folder.empty()) {
+        folder = reservation.reserve(defaultRunFolder(scenario));
+    }
+    // With --out, --resume starts a new run if there is nothing to resume. A batch job that is queued again can then
+    // repeat its command, whether or not it got as far as a checkpoint.
     const bool resumes = arguments.resume && (given.folder.empty() || !clearForNewRun(folder));
     const RunOptions options{.folder = folder,
                              .threads = arguments.threads,
                              .resume = resumes,
                              .logLevel = arguments.logLevel,
                              .document = document};
-    if (arguments.pcs > 0) {
+    if (isLeader) {
         return leadRun(arguments, scenario, data, options);
     }
-    const Result<std::unique_ptr<Run>> run = Run::start(scenario, data, options);
-    if (!run && run.error().kind == FailureKind::alreadyFinished) {
-        return printFinishedRun(arguments, run.error(), data, folder);
-    }
-    if (!run) {
-        printDiagnostic(run.error().str(), kExitBadInput);
-        if (run.error().kind == FailureKind::memory) {  // For other failures the error message is sufficient.
-            printRemedies(FailureKind::memory, scenario, folder);
-        }
-        return kExitBadInput;
-    }
-    return followRun(**run, arguments, data, options);
+    return runOnThisNode(arguments, scenario, data, options);
 }
 
 LogLevel parseLogLevel(const std::string& name)

@@ -5,7 +5,7 @@
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
 #include "cli/scenario_file.h"
-#include "cli/several_pcs.h"
+#include "cli/several_nodes.h"
 #include "cli/shared_options.h"
 #include "cli/study_progress.h"
 #include "cli/study_text.h"
@@ -14,7 +14,7 @@
 #include "engine/core/text/string_utils.h"
 #include "engine/run/folder/summary_writer.h"
 #include "engine/scenario/command_line.h"
-#include "engine/study/judged_samples.h"
+#include "engine/study/predicted_samples.h"
 #include "engine/study/study_driver.h"
 #include "engine/study/study_training.h"
 
@@ -58,8 +58,8 @@ bool namesUserData(const std::string& path)
 int printStudy(const Study& study, const std::string& folder, const StudyArguments& arguments)
 {
     const int printed = printOutput(arguments.json ? studyJson(study) : studyText(study, folder));
-    if (study.data.isTable && study.isLinear() && namesUserData(arguments.path) && !arguments.quiet &&
-        !study.data.isOnSeveralPcs()) {
+    const bool couldTryNetwork = study.data.isTable && study.isLinear() && !study.data.isOnSeveralNodes();
+    if (couldTryNetwork && namesUserData(arguments.path) && !arguments.quiet) {
         std::vector<std::string> settings = arguments.settings;
         std::erase_if(settings, isModelSetting);
         settings.emplace_back("model.id=mlp");
@@ -70,7 +70,7 @@ int printStudy(const Study& study, const std::string& folder, const StudyArgumen
     return printed;
 }
 
-/// A scenario may keep values for its other uses, so they are named and not refused.
+/// Names the values that a study ignores. They are not refused, because a scenario may keep them for its other uses.
 void printUnusedValues(const Scenario& scenario)
 {
     std::vector<std::string> paths;
@@ -80,7 +80,8 @@ void printUnusedValues(const Scenario& scenario)
     }
 }
 
-/// Without sites, one model does the work of all workers, so it does not train with the numbers that were set.
+/// Prints a note if the batch size and the steps differ from those that the user has set. That happens without sites,
+/// where one model does the work of all workers.
 void printBudgetOfSingleModel(const Scenario& scenario, const Settings& settings)
 {
     const auto concernsBudget = [](const std::string& setting) {
@@ -103,31 +104,36 @@ void printBudgetOfSingleModel(const Scenario& scenario, const Settings& settings
                     kExitDone);
 }
 
-/// Returns the scenario of a new study.
+/// Returns the scenario of a new study. The answers to questions about the data are added to the settings.
 Result<ScenarioDocument> scenarioOfNewStudy(const CLI::App& command, StudyArguments& arguments)
 {
     const bool isUserData = namesUserData(arguments.path);
-    if (std::ranges::count(arguments.settings, "seed", keyOfSetting) > 0) {
+    const bool setsSeed = std::ranges::count(arguments.settings, "seed", keyOfSetting) > 0;
+    if (setsSeed) {
         GOSSIP_TRY(refuseOptions(command, {"--seed"}, "does not go with --set seed"));
     }
     if (arguments.pcs > 0) {
         GOSSIP_TRY(refuseOptions(command, {"--seed"}, "does not go with --pcs"));
-        GOSSIP_TRY(isUserData ? Result<void>() : refuseOptions(command, {"--pcs"}, "needs this PC's data as PATH"));
-        GOSSIP_TRY(checkSiteSettings(arguments.settings, true));
-    } else if (!isUserData) {
-        Result<ScenarioDocument> document = readScenario(arguments.path, arguments.settings, unusedInStudy);
-        if (document && !arguments.quiet) {
-            printUnusedValues(document->scenario());
+        if (!isUserData) {
+            GOSSIP_TRY(refuseOptions(command, {"--pcs"}, "needs this PC's data as PATH"));
         }
-        return document;
+        GOSSIP_TRY(checkSiteSettings(arguments.settings, /*isLeader=*/true));
+        GOSSIP_TRY_ASSIGN(const UserData data, inspectSiteData(arguments.path, arguments.settings, arguments.quiet));
+        return data.document;
     }
-    GOSSIP_TRY_ASSIGN(const UserData data,
-                      arguments.pcs > 0
-                          ? inspectSiteData(arguments.path, arguments.settings, arguments.quiet)
-                          : inspectAfterQuestions(arguments.path, arguments.settings, arguments.quiet, unusedInStudy));
-    return data.document;
+    if (isUserData) {
+        GOSSIP_TRY_ASSIGN(const UserData data,
+                          inspectAfterQuestions(arguments.path, arguments.settings, arguments.quiet, unusedInStudy));
+        return data.document;
+    }
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument document, readScenario(arguments.path, arguments.settings, unusedInStudy));
+    if (!arguments.quiet) {
+        printUnusedValues(document.scenario());
+    }
+    return document;
 }
 
+/// Runs a study on this PC alone. The options that need a good class are refused once the data show that there is none.
 Result<Study> runStudyHere(const CLI::App& command, StudyOptions options)
 {
     options.load = [&command, load = options.load](const Scenario& scenario) -> Result<DatasetPtr> {
@@ -144,95 +150,160 @@ Result<Study> runStudyHere(const CLI::App& command, StudyOptions options)
 Result<Study> leadNewStudy(WatchedNode& node, const StudyOptions& options, const StudyArguments& arguments)
 {
     GOSSIP_TRY_ASSIGN(const StudyRecipe recipe, recipeOf(*options.scenario));
-    GOSSIP_TRY_ASSIGN(const std::vector<std::string> names, node.waitForPcs(std::size_t(arguments.pcs)));
+    GOSSIP_TRY_ASSIGN(const std::vector<std::string> names, node.waitForNodes(std::size_t(arguments.pcs)));
     GOSSIP_TRY_ASSIGN(const StudyOffer offer, node->makeOffer(names, recipe, options.falseAlarmRate));
     const std::optional<Consent> consent = obtainConsent(offer, names.front(), canAskUser());
-    return consent ? node->takePart(*consent, options)
-                   : error("The study was not started. To remove a PC: gossiplab-cli pcs --remove NAME");
+    if (!consent) {
+        return error("The study was not started. To remove a PC: gossiplab-cli pcs --remove NAME");
+    }
+    return node->takePart(*consent, options);
 }
 
-Result<int> studyCommand(const CLI::App& command, StudyArguments arguments)
+/// Prints why a study has stopped and, if it can be continued, how. Returns the exit code.
+/// \param node  The leader's node, or null for a study on this PC alone.
+int printStudyFailure(const Error& failure, const std::string& folder, const WatchedNode* node)
 {
-    bool isOnSeveralPcs = arguments.pcs > 0;
-    StudyOptions options{.folder = arguments.folder,
-                         .falseAlarmRate = arguments.falseAlarmRate.value_or(kDefaultFalseAlarmRate),
-                         .prices = arguments.prices};
-    FolderReservation reservation;
-    if (arguments.repeat) {
-        GOSSIP_TRY(refuseOptions(command, {"--set", "--seed", "--resume"}, "does not go with --repeat"));
-        GOSSIP_TRY_ASSIGN(const Study earlier, readStudy(arguments.path));
-        if (earlier.data.isOnSeveralPcs() != isOnSeveralPcs) {
-            return error(isOnSeveralPcs ? "This study ran on one PC; leave out --pcs"
-                                        : "This study ran on several PCs; add --pcs N");
-        }
-        options.scenario = withCorrectionsOf(earlier.scenario, earlier, arguments.path);
-        if (std::error_code unreadable;
-            !std::filesystem::exists(options.scenario->dataset.import.corrections, unreadable)) {
-            return error(
-                "%1 has no corrections.csv. Correct labels in the window's Review, or write that list with the "
-                "columns sample and class",
-                {arguments.path});
-        }
-        options.falseAlarmRate = arguments.falseAlarmRate.value_or(earlier.falseAlarmRate);
-        options.prices = arguments.prices.isBlank() ? earlier.prices : arguments.prices;
-    } else if (isStudyFolder(arguments.path)) {
-        GOSSIP_TRY(refuseOptions(command, {"--set", "--seed", "--false-alarms", "--out", "--pcs", "--name"},
-                                 "cannot change an existing study; start a new one from the data"));
-        if (!arguments.resume) {
-            GOSSIP_TRY(
-                refuseOptions(command, {"--threads", "--port"}, "applies to an existing study only with --resume"));
-        }
-        options.folder = arguments.path;
-        if (const Result<Study> before = readStudy(options.folder); before && !before->data.goodClass) {
-            GOSSIP_TRY(refuseInspectionOptions(command));
-        }
-        GOSSIP_TRY_ASSIGN(const Study stored, arguments.prices.isBlank()
-                                                  ? readStudy(options.folder)
-                                                  : setStudyPrices(options.folder, arguments.prices));
-        if (!arguments.resume || stored.isComplete()) {
-            return printStudy(stored, options.folder, arguments);
-        }
-        isOnSeveralPcs = stored.data.isOnSeveralPcs();
-        if (stored.data.ownSite.value_or(0) != 0) {
-            return error("Another PC leads this study. Continue it there, and here run: gossiplab-cli join");
-        }
-    } else if (isStudyFolder(options.folder)) {
-        return error(
-            "%1 already holds a study. Choose another folder, or continue with: gossiplab-cli study %1 --resume",
-            {shellQuoted(options.folder)});
-    } else {
-        GOSSIP_TRY(refuseOptions(command, {"--resume"}, "needs the folder of a study as PATH"));
-        GOSSIP_TRY_ASSIGN(const ScenarioDocument document, scenarioOfNewStudy(command, arguments));
-        options.scenario = document.scenario();
-        options.scenario->seed = arguments.seed.value_or(options.scenario->seed);
-        if (!arguments.quiet) {
-            printBudgetOfSingleModel(*options.scenario, arguments.settings);
-        }
+    const bool isOnSeveralNodes = node != nullptr;
+    const bool canContinue = isStudyFolder(folder) && (!isOnSeveralNodes || !(*node)->status().approvedFolder.empty());
+    std::string text = failure.str();
+    if (canContinue) {
+        text += " To continue: gossiplab-cli study " + shellQuoted(folder) + " --resume";
     }
-    if (!isOnSeveralPcs) {
+    const int exitCode = canContinue || isOnSeveralNodes ? kExitFailed : kExitBadInput;
+    return printDiagnostic(text, signalExitCodeOr(exitCode));
+}
+
+/// Runs the study that \p options describe, or resumes it if they have no scenario. Prints the result and returns the
+/// exit code.
+Result<int> runAndPrintStudy(const CLI::App& command, const StudyArguments& arguments, StudyOptions options,
+                             bool isOnSeveralNodes)
+{
+    if (!isOnSeveralNodes) {
         GOSSIP_TRY(refuseOptions(command, {"--name", "--port"}, "applies only with --pcs"));
     }
+    FolderReservation reservation;
     if (options.folder.empty()) {
         options.folder = reservation.reserve(defaultStudyFolder(*options.scenario));
     }
-    std::optional<WatchedNode> node;
-    if (isOnSeveralPcs) {
+    std::unique_ptr<WatchedNode> node;
+    if (isOnSeveralNodes) {
         GOSSIP_TRY_ASSIGN(std::unique_ptr<Node> leader, Node::lead(arguments.node));
-        node.emplace(std::move(leader));
+        node = std::make_unique<WatchedNode>(std::move(leader));
     }
     const Result<Study> study = withStudyProgress(options, arguments.quiet, [&](const StudyOptions& complete) {
-        return !node               ? runStudyHere(command, complete)
-               : complete.scenario ? leadNewStudy(*node, complete, arguments)
-                                   : (*node)->resumeStudy(complete);
+        if (!node) {
+            return runStudyHere(command, complete);
+        }
+        if (complete.scenario) {
+            return leadNewStudy(*node, complete, arguments);
+        }
+        return (*node)->resumeStudy(complete);
     });
-    if (study) {
-        return printStudy(*study, options.folder, arguments);
+    if (!study) {
+        return printStudyFailure(study.error(), options.folder, node.get());
     }
-    const bool canContinue = isStudyFolder(options.folder) && (!node || !(*node)->status().approvedFolder.empty());
-    return printDiagnostic(
-        study.error().str() +
-            (canContinue ? " To continue: gossiplab-cli study " + shellQuoted(options.folder) + " --resume" : ""),
-        signalExitCodeOr(canContinue || isOnSeveralPcs ? kExitFailed : kExitBadInput));
+    return printStudy(*study, options.folder, arguments);
+}
+
+StudyOptions studyOptionsOf(const StudyArguments& arguments)
+{
+    return {.folder = arguments.folder,
+            .falseAlarmRate = arguments.falseAlarmRate.value_or(kDefaultFalseAlarmRate),
+            .prices = arguments.prices};
+}
+
+/// Starts a new study with the settings and the corrected labels of the one in PATH. Returns the exit code.
+Result<int> repeatEarlierStudy(const CLI::App& command, const StudyArguments& arguments)
+{
+    GOSSIP_TRY(refuseOptions(command, {"--set", "--seed", "--resume"}, "does not go with --repeat"));
+    GOSSIP_TRY_ASSIGN(const Study earlier, readStudy(arguments.path));
+    const bool isOnSeveralNodes = arguments.pcs > 0;
+    if (isOnSeveralNodes && !earlier.data.isOnSeveralNodes()) {
+        return error("This study ran on one PC; leave out --pcs");
+    }
+    if (!isOnSeveralNodes && earlier.data.isOnSeveralNodes()) {
+        return error("This study ran on several PCs; add --pcs N");
+    }
+    StudyOptions options = studyOptionsOf(arguments);
+    options.scenario = withCorrectionsOf(earlier.scenario, earlier, arguments.path);
+    std::error_code unreadable;
+    if (!std::filesystem::exists(options.scenario->dataset.import.corrections, unreadable)) {
+        return error("%1 has no corrections.csv. Correct labels in the window's Review, or write that list with the "
+                     "columns sample and class",
+                     {arguments.path});
+    }
+    options.falseAlarmRate = arguments.falseAlarmRate.value_or(earlier.falseAlarmRate);
+    if (arguments.prices.isBlank()) {
+        options.prices = earlier.prices;
+    }
+    return runAndPrintStudy(command, arguments, options, isOnSeveralNodes);
+}
+
+/// Reads the study in PATH, after storing the prices of --prices in it if they were given.
+Result<Study> readStudyWithPrices(const CLI::App& command, const StudyArguments& arguments)
+{
+    Result<Study> stored = readStudy(arguments.path);
+    if (stored && !stored->data.goodClass) {
+        GOSSIP_TRY(refuseInspectionOptions(command));
+    }
+    if (arguments.prices.isBlank()) {
+        return stored;
+    }
+    return setStudyPrices(arguments.path, arguments.prices);
+}
+
+/// Prints or resumes the study in PATH. Returns the exit code.
+Result<int> revisitStudy(const CLI::App& command, const StudyArguments& arguments)
+{
+    GOSSIP_TRY(refuseOptions(command, {"--set", "--seed", "--false-alarms", "--out", "--pcs", "--name"},
+                             "cannot change an existing study; start a new one from the data"));
+    if (!arguments.resume) {
+        GOSSIP_TRY(refuseOptions(command, {"--threads", "--port"}, "applies to an existing study only with --resume"));
+    }
+    GOSSIP_TRY_ASSIGN(const Study stored, readStudyWithPrices(command, arguments));
+    if (!arguments.resume || stored.isComplete()) {
+        return printStudy(stored, arguments.path, arguments);
+    }
+    const bool isLeader = stored.data.ownSite.value_or(0) == 0;
+    if (!isLeader) {
+        return error("Another PC leads this study. Continue it there, and here run: gossiplab-cli join");
+    }
+    StudyOptions options = studyOptionsOf(arguments);
+    options.folder = arguments.path;
+    return runAndPrintStudy(command, arguments, options, stored.data.isOnSeveralNodes());
+}
+
+/// Starts a study of the data or the scenario in PATH. Returns the exit code.
+Result<int> startNewStudy(const CLI::App& command, StudyArguments arguments)
+{
+    if (isStudyFolder(arguments.folder)) {
+        return error(
+            "%1 already holds a study. Choose another folder, or continue with: gossiplab-cli study %1 --resume",
+            {shellQuoted(arguments.folder)});
+    }
+    GOSSIP_TRY(refuseOptions(command, {"--resume"}, "needs the folder of a study as PATH"));
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument document, scenarioOfNewStudy(command, arguments));
+    StudyOptions options = studyOptionsOf(arguments);
+    options.scenario = document.scenario();
+    if (arguments.seed) {
+        options.scenario->seed = *arguments.seed;
+    }
+    if (!arguments.quiet) {
+        printBudgetOfSingleModel(*options.scenario, arguments.settings);
+    }
+    const bool isOnSeveralNodes = arguments.pcs > 0;
+    return runAndPrintStudy(command, arguments, options, isOnSeveralNodes);
+}
+
+Result<int> studyCommand(const CLI::App& command, const StudyArguments& arguments)
+{
+    if (arguments.repeat) {
+        return repeatEarlierStudy(command, arguments);
+    }
+    if (isStudyFolder(arguments.path)) {
+        return revisitStudy(command, arguments);
+    }
+    return startNewStudy(command, arguments);
 }
 
 constexpr const char* kStudyHelp =

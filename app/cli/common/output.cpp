@@ -27,15 +27,19 @@ int printDiagnostic(const std::string& sentence, int exitCode)
 
 void printNews(std::string line)
 {
-    // It may quote an argument or another PC, which must not be able to send control codes to the terminal.
+    // The line may quote an argument or another PC, which must not be able to send control codes to the terminal.
     std::replace_if(
         line.begin(), line.end(), [](unsigned char c) { return c < 0x20 || c == 0x7F; }, '?');
-    std::fprintf(stderr, "%s%s\n", isStderrTerminal() ? "\r\x1b[K" : "", line.c_str());
+    const char* const eraseProgress = isStderrTerminal() ? "\r\x1b[K" : "";
+    std::fprintf(stderr, "%s%s\n", eraseProgress, line.c_str());
 }
 
 int exitCodeOf(const Result<int>& outcome)
 {
-    return outcome ? *outcome : printDiagnostic(outcome.error().str(), signalExitCodeOr(kExitBadInput));
+    if (!outcome) {
+        return printDiagnostic(outcome.error().str(), signalExitCodeOr(kExitBadInput));
+    }
+    return *outcome;
 }
 
 }  // namespace gossip::cli

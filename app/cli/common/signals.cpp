@@ -13,10 +13,13 @@ namespace {
 
 /// Atomic because the system may run the handler on any thread, as it does after SIGCONT.
 std::atomic<int> g_stopSignal = 0;
-static_assert(std::atomic<int>::is_always_lock_free, "all else is forbidden to a signal handler");
+static_assert(std::atomic<int>::is_always_lock_free, "a signal handler may use only lock-free atomics");
+/// The number of calls of readAnswer() that are waiting for input.
 std::atomic<int> g_openQuestions = 0;
 
-constexpr int kSignalExitBase = 128;
+constexpr int kSignalExitBase = 128;  // Shells report a process that signal N has ended as 128 + N.
+constexpr int kStdinDescriptor = 0;
+constexpr int kStderrDescriptor = 2;
 
 extern "C" void onSignal(int number)
 {
@@ -45,7 +48,10 @@ std::optional<std::string> readAnswer()
     }
     std::getline(std::cin, answer);
     --g_openQuestions;
-    return std::cin ? std::optional(answer) : std::nullopt;
+    if (!std::cin) {
+        return std::nullopt;
+    }
+    return answer;
 }
 
 bool stopRequested()
@@ -60,12 +66,12 @@ int signalExitCodeOr(int otherwise)
 
 bool isStderrTerminal()
 {
-    return platform::isTerminal(2);
+    return platform::isTerminal(kStderrDescriptor);
 }
 
 bool canAskUser()
 {
-    return platform::isTerminal(0) && isStderrTerminal();
+    return platform::isTerminal(kStdinDescriptor) && isStderrTerminal();
 }
 
 }  // namespace gossip::cli

@@ -4,14 +4,15 @@
 #include <optional>
 #include <string>
 
+/// Ctrl-C and termination requests, and the state of the terminal.
 namespace gossip::cli {
 
 /// Installs signal handlers. The first Ctrl-C or termination request only sets the flag for stopRequested(); a further
 /// Ctrl-C ends the process immediately with exit code 130.
 void installSignalHandlers();
 
-/// Reads a line from stdin, or returns nullopt at its end. No signal interrupts that, so one that has come before or
-/// comes meanwhile ends the process.
+/// Reads a line from stdin, or returns nullopt at its end. A signal cannot interrupt the reading, so a stop signal
+/// that arrives before or during the call ends the process.
 std::optional<std::string> readAnswer();
 
 /// Returns true if the user or the system has asked the process to stop.

@@ -17,13 +17,20 @@ namespace gossip::cli {
 
 namespace {
 
+constexpr int kColumnGap = 2;
+
+bool isUtf8Continuation(char byte)
+{
+    return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U;
+}
+
 /// Returns as many whole characters from the start or the end of \p text as fit into \p width columns.
 std::string fittingPart(const std::string& text, int width, bool fromEnd)
 {
     std::string part;
     for (std::size_t size = 1; size <= text.size(); ++size) {
         const std::size_t cut = fromEnd ? text.size() - size : size;
-        if (cut < text.size() && (static_cast<unsigned char>(text[cut]) & 0xC0U) == 0x80U) {
+        if (cut < text.size() && isUtf8Continuation(text[cut])) {
             continue;
         }
         std::string longer = fromEnd ? text.substr(cut) : text.substr(0, cut);
@@ -43,8 +50,11 @@ std::size_t unbreakableEnd(std::string_view text, std::size_t begin)
     while (end > begin && end < text.size()) {
         const std::string_view next = text.substr(end + 1, text.find_first_of(" ,.;:)", end + 1) - end - 1);
         const char last = text[end - 1];
-        const bool isUnit = last >= '0' && last <= '9' && std::ranges::count(kUnits, next) > 0;
-        if (!isUnit && next != "=" && last != '=') {
+        const bool endsWithDigit = last >= '0' && last <= '9';
+        const bool unitFollows = std::ranges::find(kUnits, next) != kUnits.end();
+        const bool isBesideEqualsSign = next == "=" || last == '=';
+        const bool staysTogether = (endsWithDigit && unitFollows) || isBesideEqualsSign;
+        if (!staysTogether) {
             break;
         }
         end = std::min(text.find(' ', end + 1), text.size());
@@ -52,7 +62,58 @@ std::size_t unbreakableEnd(std::string_view text, std::size_t begin)
     return end;
 }
 
+/// Returns the width of each column of a table. That of a value column includes the gap before it. Names that are
+/// wider than \p maxNameWidth do not count, because they get a line of their own.
+std::vector<int> tableColumnWidths(const std::vector<TableRow>& rows, int maxNameWidth)
+{
+    std::vector<int> widths(rows.front().size(), 0);
+    for (const TableRow& row : rows) {
+        for (std::size_t column = 0; column < widths.size(); ++column) {
+            const int width = displayWidth(row[column]);
+            if (column > 0) {
+                widths[column] = std::max(widths[column], width + kColumnGap);
+            } else if (width <= maxNameWidth) {
+                widths[column] = std::max(widths[column], width);
+            }
+        }
+    }
+    return widths;
+}
+
+/// Returns the end of the value columns from \p first on that fit beside the names. It always takes at least one.
+std::size_t endOfFittingColumns(const std::vector<int>& widths, std::size_t first, int tableWidth)
+{
+    int used = widths[0] + widths[first];
+    std::size_t end = first + 1;
+    while (end < widths.size() && used + widths[end] <= tableWidth) {
+        used += widths[end];
+        ++end;
+    }
+    return end;
+}
+
+/// Formats the name at the start of a row. A name that is too wide for its column stands above its values.
+std::string rowNameText(const std::string& name, int columnWidth, int tableWidth)
+{
+    if (displayWidth(name) > columnWidth) {
+        return wrapWithPrefix("", name, tableWidth) + padded("", columnWidth);
+    }
+    return padded(name, columnWidth);
+}
+
 }  // namespace
+
+std::string commaSeparated(const std::vector<std::string>& parts)
+{
+    std::string text;
+    for (const std::string& part : parts) {
+        if (!text.empty()) {
+            text += ", ";
+        }
+        text += part;
+    }
+    return text;
+}
 
 int outputWidth(int otherwise)
 {
@@ -106,7 +167,10 @@ std::string wrapWithPrefix(const std::string& prefix, const std::string& sentenc
             text += line + "\n";
             line = std::string(prefix.size(), ' ');
         }
-        line += (line.size() > prefix.size() ? " " : "") + word;
+        if (line.size() > prefix.size()) {
+            line += " ";
+        }
+        line += word;
         begin = end + 1;
     }
     return text + line + "\n";
@@ -114,36 +178,35 @@ std::string wrapWithPrefix(const std::string& prefix, const std::string& sentenc
 
 std::string labeledText(const std::string& label, const std::string& text, int indent, int width)
 {
-    return displayWidth(label) < indent ? wrapWithPrefix(padded(label, indent), text, width)
-                                        : label + "\n" + wrapWithPrefix(padded("", indent), text, width);
+    if (displayWidth(label) < indent) {
+        return wrapWithPrefix(padded(label, indent), text, width);
+    }
+    return label + "\n" + wrapWithPrefix(padded("", indent), text, width);
 }
 
 std::string tableText(const std::vector<TableRow>& rows, std::size_t textColumns)
 {
-    constexpr int kGap = 2;
-    const int tableWidth = outputWidth();
-    const int maxNameColumn = tableWidth / 2;  // A longer name stands above its values.
-    std::vector<int> widths(rows.empty() ? 0 : rows.front().size(), 0);
-    for (const TableRow& row : rows) {
-        for (std::size_t column = 0; column < widths.size(); ++column) {
-            const int width = displayWidth(row[column]);
-            widths[column] = std::max(widths[column], column > 0 ? width + kGap : width > maxNameColumn ? 0 : width);
-        }
+    if (rows.empty()) {
+        return {};
     }
+    const int tableWidth = outputWidth();
+    const std::vector<int> widths = tableColumnWidths(rows, tableWidth / 2);
     std::string text;
-    for (std::size_t first = 1, end = 1; first < widths.size(); first = end) {
-        for (int used = widths[0]; end < widths.size() && (end == first || used + widths[end] <= tableWidth);) {
-            used += widths[end++];
+    std::size_t first = 1;
+    while (first < widths.size()) {
+        const std::size_t end = endOfFittingColumns(widths, first, tableWidth);
+        if (first > 1) {
+            text += "\n";
         }
-        text += first > 1 ? "\n" : "";
         for (const TableRow& row : rows) {
-            text += displayWidth(row[0]) > widths[0] ? wrapWithPrefix("", row[0], tableWidth) + padded("", widths[0])
-                                                     : padded(row[0], widths[0]);
+            text += rowNameText(row[0], widths[0], tableWidth);
             for (std::size_t column = first; column < end; ++column) {
-                text += padded("", kGap) + padded(row[column], widths[column] - kGap, column >= textColumns);
+                const bool alignRight = column >= textColumns;
+                text += padded("", kColumnGap) + padded(row[column], widths[column] - kColumnGap, alignRight);
             }
             text += "\n";
         }
+        first = end;
     }
     return text;
 }

@@ -5,7 +5,11 @@
 #include <string>
 #include <vector>
 
+/// Layout of plain text for a terminal: padding, wrapping and tables.
 namespace gossip::cli {
+
+/// Joins \p parts with ", ".
+std::string commaSeparated(const std::vector<std::string>& parts);
 
 /// Returns the number of terminal columns that UTF-8 text takes. Japanese characters take two.
 int displayWidth(const std::string& text);
@@ -13,7 +17,7 @@ int displayWidth(const std::string& text);
 /// Pads \p text with spaces to \p width columns. The text is left-aligned unless \p alignRight is set.
 std::string padded(const std::string& text, int width, bool alignRight = false);
 
-/// The widest that a user's name for a class or site is shown in a table.
+/// The maximum width of the name of a class or site in a table, in columns.
 inline constexpr int kMaxNameWidth = 44;
 
 /// Shortens a name to \p width columns by replacing its middle with "…", since long names often differ only at the end.

@@ -24,6 +24,9 @@ public:
     [[nodiscard]] std::optional<std::size_t> find(std::string_view cell, std::string_view list) const;
 
 private:
+    void addEndingsOf(const std::string& path, std::size_t file);
+    void addEnding(const std::string& ending, std::size_t file);
+
     /// Maps each ending of each path to its file, or to nullopt if several files share it. Whole paths begin with a
     /// slash.
     std::unordered_map<std::string, std::optional<std::size_t>> m_endings;

@@ -58,7 +58,8 @@ std::optional<std::size_t> findFileColumn(const ImageList& list)
             }
         }
         const std::pair rank(hasExtension, files.size());
-        if (10 * step * files.size() >= rows && rank > bestRank) {
+        const bool coversATenth = 10 * step * files.size() >= rows;
+        if (coversATenth && rank > bestRank) {
             best = column;
             bestRank = rank;
         }
@@ -71,21 +72,11 @@ ListColumns::ListColumns(const ImageList& list, const ImportSpec& options) : m_l
     for (const std::string& name : list.table.columns) {
         m_columns.push_back({name, Role::unused});
     }
-    for (const auto& [role, name] : {std::pair(Role::file, options.fileColumn),
-                                     {Role::label, options.labelColumn},
-                                     {Role::site, options.siteColumn},
-                                     {Role::part, options.partColumn},
-                                     {Role::split, options.splitColumn}}) {
-        if (name.empty() || name == kNone) {
-            continue;
-        }
-        if (const auto column = list.table.columnNamed(name); column && m_columns[*column].role == Role::unused) {
-            m_columns[*column].role = role;
-        } else {
-            m_status = error(GOSSIP_TEXT("%1 has no column \"%2\", or it has two roles; choose among %3"),
-                             {list.name, name, formatNameList(list.table.columns)});
-        }
-    }
+    assignGivenRole(Role::file, options.fileColumn);
+    assignGivenRole(Role::label, options.labelColumn);
+    assignGivenRole(Role::site, options.siteColumn);
+    assignGivenRole(Role::part, options.partColumn);
+    assignGivenRole(Role::split, options.splitColumn);
     proposeByNameAndCells();
     if (options.viewPattern != kNone) {
         proposeViews();
@@ -103,10 +94,28 @@ ListColumns::ListColumns(const ImageList& list, const ImportSpec& options) : m_l
     }
 }
 
+/// Gives \p role to the column that a setting names, if it names one.
+void ListColumns::assignGivenRole(Role role, const std::string& columnName)
+{
+    if (columnName.empty() || columnName == kNone) {
+        return;
+    }
+    const std::optional<std::size_t> column = m_list.table.columnNamed(columnName);
+    if (column && m_columns[*column].role == Role::unused) {
+        m_columns[*column].role = role;
+    } else {
+        m_status = error(GOSSIP_TEXT("%1 has no column \"%2\", or it has two roles; choose among %3"),
+                         {m_list.name, columnName, formatNameList(m_list.table.columns)});
+    }
+}
+
 std::optional<std::size_t> ListColumns::columnOf(Role role) const
 {
     const auto found = std::ranges::find(m_columns, role, &Column::role);
-    return found == m_columns.end() ? std::nullopt : std::optional(std::size_t(found - m_columns.begin()));
+    if (found == m_columns.end()) {
+        return std::nullopt;
+    }
+    return std::size_t(found - m_columns.begin());
 }
 
 /// Returns the columns without a role that have this many distinct values, and fewer than there are rows.
@@ -114,8 +123,10 @@ std::vector<std::size_t> ListColumns::repeatingColumns(std::size_t minValues, st
 {
     std::vector<std::size_t> found;
     for (std::size_t i = 0; i < m_columns.size(); ++i) {
-        if (m_columns[i].role == Role::unused && m_distinct[i] >= minValues && m_distinct[i] <= maxValues &&
-            m_distinct[i] < m_list.table.rowCount() && m_columns[i].reason.text.empty()) {
+        const bool isAvailable = m_columns[i].role == Role::unused && m_columns[i].reason.text.empty();
+        const bool isInRange = m_distinct[i] >= minValues && m_distinct[i] <= maxValues;
+        const bool repeats = m_distinct[i] < m_list.table.rowCount();
+        if (isAvailable && isInRange && repeats) {
             found.push_back(i);
         }
     }
@@ -144,45 +155,74 @@ void ListColumns::proposeByNameAndCells()
     }
 }
 
+/// Returns the first column that can name the parts whose views are in the column \p view. Its values must repeat, but
+/// no part may have a view twice.
+std::optional<std::size_t> ListColumns::findPartColumnFor(std::size_t view) const
+{
+    const CsvTable& table = m_list.table;
+    const std::optional<std::size_t> siteColumn = columnOf(Role::site);
+    for (std::size_t part = 0; part < m_columns.size(); ++part) {
+        const bool repeatsOften = 3 * m_distinct[part] <= 2 * table.rowCount();
+        if (!repeatsOften) {
+            continue;
+        }
+        std::set<std::array<std::string_view, 3>> distinct;
+        for (std::size_t row = 0; row < table.rowCount(); ++row) {
+            const std::string_view site = siteColumn ? table.cell(row, *siteColumn) : "";
+            distinct.insert({site, table.cell(row, part), table.cell(row, view)});
+        }
+        if (distinct.size() == table.rowCount()) {
+            return part;
+        }
+    }
+    return std::nullopt;
+}
+
 void ListColumns::proposeViews()
 {
     constexpr std::size_t kMaxViews = 16;
-    const CsvTable& table = m_list.table;
-    const std::optional<std::size_t> site = columnOf(Role::site);
     for (const std::size_t view : repeatingColumns(2, kMaxViews)) {
-        const bool isNamed = hasWordAmong(m_columns[view].name, "camera/cam/view/side/face/angle/カメラ/面/視点");
-        for (std::size_t part = 0; part < m_columns.size() && isNamed && !m_views; ++part) {
-            std::set<std::array<std::string_view, 3>> distinct;
-            for (std::size_t row = 0; row < table.rowCount(); ++row) {
-                distinct.insert({site ? table.cell(row, *site) : "", table.cell(row, part), table.cell(row, view)});
-            }
-            if (distinct.size() == table.rowCount() && 3 * m_distinct[part] <= 2 * table.rowCount()) {
-                m_views = {view, part};
-                m_columns[view].reason = {GOSSIP_TEXT("it only tells which images are views of one part"), {}};
-                m_columns[part].role = columnOf(Role::part) ? m_columns[part].role : Role::part;
-                m_columns[part].reason =
-                    m_columns[part].role == Role::unused ? m_columns[view].reason : LocalizedText();
-            }
+        if (!hasWordAmong(m_columns[view].name, "camera/cam/view/side/face/angle/カメラ/面/視点")) {
+            continue;
+        }
+        if (const std::optional<std::size_t> part = findPartColumnFor(view)) {
+            useViewColumns({view, *part});
+            return;
         }
     }
+}
+
+void ListColumns::useViewColumns(ViewColumns views)
+{
+    const LocalizedText reason{GOSSIP_TEXT("it only tells which images are views of one part"), {}};
+    m_views = views;
+    m_columns[views.view].reason = reason;
+    Column& part = m_columns[views.part];
+    if (!columnOf(Role::part)) {
+        part.role = Role::part;
+    }
+    part.reason = part.role == Role::unused ? reason : LocalizedText();
 }
 
 void ListColumns::proposeClass()
 {
     std::vector<std::size_t> candidates = repeatingColumns(1, kMaxListedClasses);
     const auto isNamed = [this](std::size_t i) { return hasClassWord(m_columns[i].name); };
+    // Columns that are named like a class come first, and then those with more than one value.
     std::ranges::stable_sort(candidates, {}, [&](std::size_t i) { return std::pair(!isNamed(i), m_distinct[i] < 2); });
     if (candidates.empty()) {
         return;
     }
     m_columns[candidates.front()].role = Role::label;
     if (candidates.size() > 1 && std::ranges::count_if(candidates, isNamed) != 1) {
-        ask({Question::Kind::classes,
-             {GOSSIP_TEXT("Which column of the list is the class?"), {}},
-             {GOSSIP_TEXT("One column must hold the name of the class. If each class has a column of its own, add such "
-                          "a column to %1."),
-              {m_list.name}},
-             {}},
+        ask({.kind = Question::Kind::classes,
+             .text = {GOSSIP_TEXT("Which column of the list is the class?"), {}},
+             .detail =
+                 {GOSSIP_TEXT(
+                      "One column must hold the name of the class. If each class has a column of its own, add such "
+                      "a column to %1."),
+                  {m_list.name}},
+             .choices = {}},
             "label_column", candidates);
     }
 }
@@ -211,13 +251,17 @@ Sample ListColumns::readRow(std::size_t row) const
         const std::optional<std::size_t> column = columnOf(role);
         return column ? m_list.table.cell(row, *column) : std::string_view();
     };
-    Sample sample{std::string(cellOf(Role::file)), cleanName(normalizeNfc(cellOf(Role::label))),
-                  cleanName(cellOf(Role::site)), cleanName(cellOf(Role::part)), splitFromName(cellOf(Role::split))};
+    Sample sample{.name = std::string(cellOf(Role::file)),
+                  .foundClass = cleanName(normalizeNfc(cellOf(Role::label))),
+                  .site = cleanName(cellOf(Role::site)),
+                  .part = cleanName(cellOf(Role::part)),
+                  .givenSplit = splitFromName(cellOf(Role::split))};
     if (m_views) {
-        sample.view = m_list.table.cell(row, m_views->first);
-        sample.viewOf = m_list.table.cell(row, m_views->second);
+        sample.view = m_list.table.cell(row, m_views->view);
+        sample.viewOf = m_list.table.cell(row, m_views->part);
     }
-    if (LocalizedText problem = m_list.table.problemOf(row); !problem.text.empty()) {
+    LocalizedText problem = m_list.table.problemOf(row);
+    if (!problem.text.empty()) {
         sample.reason = std::move(problem);
     } else if (sample.foundClass.empty()) {
         sample.reason.text = kNoClassReason;
@@ -229,7 +273,16 @@ Sample ListColumns::readRow(std::size_t row) const
     return sample;
 }
 
-Result<void> ListColumns::applyTo(std::vector<Sample>& samples) const
+/// Returns the Sample::reason of an image that has no row.
+const char* ListColumns::reasonForUnlisted(const Sample& sample) const
+{
+    if (!columnOf(Role::split) && splitOfFolder(folderPartOf(sample.name)) == Split::test) {
+        return kUnlabeledTestReason;
+    }
+    return GOSSIP_TEXT("it is not in the list; add a row for it");
+}
+
+Result<void> ListColumns::checkRoles() const
 {
     GOSSIP_TRY(m_status);
     if (!columnOf(Role::file)) {
@@ -242,6 +295,12 @@ Result<void> ListColumns::applyTo(std::vector<Sample>& samples) const
                                  "(dataset.import.label_column)"),
                      {m_list.name, formatNameList(m_list.table.columns)});
     }
+    return {};
+}
+
+Result<void> ListColumns::applyTo(std::vector<Sample>& samples) const
+{
+    GOSSIP_TRY(checkRoles());
     const auto labelsOf = [](const Sample& each) {
         return std::tuple(classKey(each.foundClass), each.site, each.givenSplit);
     };
@@ -265,10 +324,7 @@ Result<void> ListColumns::applyTo(std::vector<Sample>& samples) const
     }
     for (std::size_t i = 0; i < isListed.size(); ++i) {
         if (!isListed[i] && samples[i].isUsable()) {
-            samples[i].reason.text =
-                !columnOf(Role::split) && splitOfFolder(folderPartOf(samples[i].name)) == Split::test
-                    ? kUnlabeledTestReason
-                    : GOSSIP_TEXT("it is not in the list; add a row for it");
+            samples[i].reason.text = reasonForUnlisted(samples[i]);
         }
     }
     return {};

@@ -43,19 +43,29 @@ public:
 
 private:
     using Role = Column::Role;
+    struct ViewColumns {
+        std::size_t view = 0;  ///< The column of Sample::view.
+        std::size_t part = 0;  ///< The column of Sample::viewOf.
+    };
+
+    void assignGivenRole(Role role, const std::string& columnName);
     [[nodiscard]] std::optional<std::size_t> columnOf(Role role) const;
     [[nodiscard]] std::vector<std::size_t> repeatingColumns(std::size_t minValues, std::size_t maxValues) const;
     void proposeByNameAndCells();
+    [[nodiscard]] std::optional<std::size_t> findPartColumnFor(std::size_t view) const;
     void proposeViews();
+    void useViewColumns(ViewColumns views);
     void proposeClass();
     void ask(Question question, const char* key, const std::vector<std::size_t>& candidates);
     [[nodiscard]] Sample readRow(std::size_t row) const;
+    [[nodiscard]] const char* reasonForUnlisted(const Sample& sample) const;
+    Result<void> checkRoles() const;
 
     const ImageList& m_list;
     const ImportSpec& m_options;
     std::vector<Column> m_columns;
-    std::vector<std::size_t> m_distinct;                         ///< The number of distinct values in each column.
-    std::optional<std::pair<std::size_t, std::size_t>> m_views;  ///< The columns of Sample::view and Sample::viewOf.
+    std::vector<std::size_t> m_distinct;  ///< The number of distinct values in each column.
+    std::optional<ViewColumns> m_views;
     std::vector<Question> m_questions;
     Result<void> m_status;  ///< Why the roles cannot be applied, if they cannot.
 };

@@ -14,11 +14,12 @@ namespace {
 std::string cellAsOneLine(std::string_view cell)
 {
     std::string line(cell);
-    if (std::ranges::all_of(line, [](unsigned char c) { return c >= ' ' && c < 0x7F; })) {
+    const auto isPrintableAscii = [](unsigned char c) { return c >= ' ' && c < 0x7F; };
+    if (std::ranges::all_of(line, isPrintableAscii)) {
         return line;
     }
     if (line.find('\n') != std::string::npos) {
-        std::erase(line, '\r');
+        std::erase(line, '\r');  // A Windows line end becomes a single space.
     }
     std::ranges::replace_if(
         line, [](char c) { return c == '\r' || c == '\n' || c == '\t'; }, ' ');
@@ -39,8 +40,10 @@ bool CellGrid::add(std::span<const std::string> cells, std::size_t number)
     if (cells.size() > kMaxCsvColumns || m_rows.size() == kMaxCsvRows || m_ends.size() + filled > kMaxCsvCells) {
         return false;
     }
-    m_rows.push_back(
-        {std::uint32_t(m_ends.size() - 1), std::uint32_t(number), std::uint16_t(filled), std::uint16_t(cells.size())});
+    m_rows.push_back({.firstCell = std::uint32_t(m_ends.size() - 1),
+                      .number = std::uint32_t(number),
+                      .filled = std::uint16_t(filled),
+                      .written = std::uint16_t(cells.size())});
     for (const std::string& text : cells.first(filled)) {
         if (text.size() > kMaxCsvCellBytes || m_text.size() > kMaxCsvBytes) {
             return false;

@@ -29,6 +29,7 @@ public:
     [[nodiscard]] std::size_t rowCount() const { return m_rows.size(); }
     /// Cells past the end of a row are empty.
     [[nodiscard]] std::string_view cell(std::size_t row, std::size_t column) const;
+    /// Returns the one-based row number that a spreadsheet shows.
     [[nodiscard]] std::size_t number(std::size_t row) const { return m_rows[row].number; }
     /// Returns the number of cells up to the last non-empty one.
     [[nodiscard]] std::size_t filledCount(std::size_t row) const { return m_rows[row].filled; }

@@ -13,57 +13,99 @@ namespace {
 /// Removes the first character of \p text, or both characters of a Windows line end.
 void skipDelimiter(std::string_view& text)
 {
-    text.remove_prefix(text.starts_with("\r\n") ? 2 : std::min<std::size_t>(1, text.size()));
+    if (text.starts_with("\r\n")) {
+        text.remove_prefix(2);
+    } else if (!text.empty()) {
+        text.remove_prefix(1);
+    }
 }
 
 /// Returns true if a quote is not closed, or if it encloses a line break and the separators of a whole row. The latter
 /// happens when two stray quotes, such as inch signs, swallow the rows between them.
 bool hasStrayQuote(const CsvCell& cell, char separator, std::size_t columns)
 {
+    if (cell.quotes == CsvCell::Quotes::unclosed) {
+        return true;
+    }
     const bool hasLineBreak = cell.text.find_first_of("\r\n") != std::string_view::npos;
-    return cell.quotes == CsvCell::Quotes::unclosed ||
-           (hasLineBreak && columns > 1 && std::size_t(std::ranges::count(cell.text, separator)) + 1 >= columns);
+    if (!hasLineBreak || columns <= 1) {
+        return false;
+    }
+    const auto separators = std::size_t(std::ranges::count(cell.text, separator));
+    return separators + 1 >= columns;
+}
+
+/// Returns the text from the first non-empty line at or after \p headerRow on.
+std::string_view skipToHeaderLine(std::string_view text, int headerRow)
+{
+    for (int row = 1; !text.empty(); ++row) {
+        const bool isEmptyLine = text.front() == '\r' || text.front() == '\n';
+        if (row >= headerRow && !isEmptyLine) {
+            break;
+        }
+        text.remove_prefix(std::min(text.find_first_of("\r\n"), text.size()));
+        skipDelimiter(text);
+    }
+    return text;
+}
+
+/// Returns the characters of the first row that are not between quotes.
+std::string unquotedPartOfFirstRow(std::string_view text)
+{
+    std::string unquoted;
+    bool isQuoted = false;
+    for (const char c : text) {
+        if (c == '"') {
+            isQuoted = !isQuoted;
+        } else if (!isQuoted) {
+            if (c == '\r' || c == '\n') {
+                break;
+            }
+            unquoted += c;
+        }
+    }
+    return unquoted;
+}
+
+char separatorCharacter(const std::string& separator)
+{
+    if (separator == "tab") {
+        return '\t';
+    }
+    return separator == ";" ? ';' : ',';
 }
 
 }  // namespace
 
 std::string proposeSeparator(std::string_view text, int headerRow)
 {
-    for (int row = 1; !text.empty() && (row < headerRow || text.front() == '\r' || text.front() == '\n'); ++row) {
-        text.remove_prefix(std::min(text.find_first_of("\r\n"), text.size()));
-        skipDelimiter(text);
-    }
-    std::string header;
-    bool isQuoted = false;
-    for (const char c : text) {
-        isQuoted = isQuoted != (c == '"');
-        if (!isQuoted && (c == '\r' || c == '\n')) {
-            break;
-        }
-        header += isQuoted ? ' ' : c;
-    }
+    const std::string header = unquotedPartOfFirstRow(skipToHeaderLine(text, headerRow));
     const auto commas = std::ranges::count(header, ',');
     const auto semicolons = std::ranges::count(header, ';');
     const auto tabs = std::ranges::count(header, '\t');
     if (tabs > 0 && tabs >= std::max(commas, semicolons)) {
         return "tab";
     }
-    return semicolons > 0 && semicolons >= commas ? ";" : ",";
+    if (semicolons > 0 && semicolons >= commas) {
+        return ";";
+    }
+    return ",";
 }
 
 Result<CellGrid> splitIntoCells(std::string_view text, const std::string& separator, const std::string& source)
 {
-    const char sign = separator == "tab" ? '\t' : separator == ";" ? ';' : ',';
+    const char sign = separatorCharacter(separator);
     CellGrid grid;
     std::string buffer;
     std::vector<std::string> cells;
     for (std::size_t row = 1; !text.empty(); ++row) {
-        const std::size_t columns = grid.rowCount() > 0 ? grid.writtenCount(grid.rowCount() - 1) : 0;
+        const std::size_t previousColumns = grid.rowCount() > 0 ? grid.writtenCount(grid.rowCount() - 1) : 0;
         cells.clear();
-        for (bool hasMore = true; hasMore && cells.size() <= kMaxCsvColumns;) {
+        bool hasMore = true;
+        while (hasMore && cells.size() <= kMaxCsvColumns) {
             text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
             const CsvCell cell = readCsvCell(text, 0, sign, buffer, kMaxCsvCellBytes);
-            if (hasStrayQuote(cell, sign, columns)) {
+            if (hasStrayQuote(cell, sign, previousColumns)) {
                 return error(GOSSIP_TEXT("%1, row %2: a quote is not closed in its row. Remove the quote"),
                              {source, std::to_string(row)});
             }

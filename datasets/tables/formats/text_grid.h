@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+/// Splits the text of a CSV or TSV file into cells.
 namespace gossip::datasets {
 
 /// Returns whichever of ",", ";" and "tab" the header has most often outside quotes.

@@ -2,6 +2,7 @@
 #include "datasets/tables/formats/workbook.h"
 
 #include "datasets/common/label_names.h"
+#include "datasets/io/ascii.h"
 #include "datasets/io/file_kind.h"
 #include "datasets/io/xml_reader.h"
 #include "datasets/io/zip_archive.h"
@@ -25,7 +26,8 @@ namespace {
 constexpr std::size_t kMaxWorkbookParts = 10000;
 constexpr std::size_t kMaxIndexPartBytes = std::size_t{1} << 26U;  ///< For the list of sheets, and the styles.
 constexpr std::size_t kMaxSheetNameCharacters = 100;
-/// Shared strings and far-off columns let a few bytes of XML stand for many of a table.
+/// With shared strings and far-off columns, a few bytes of XML can expand to a huge table. So the cells have a budget:
+/// kFreeCellBytes, and this much more for each byte of XML that is read.
 constexpr std::size_t kCellBytesPerXmlByte = 16;
 constexpr std::size_t kFreeCellBytes = std::size_t{1} << 24U;
 
@@ -33,7 +35,10 @@ std::optional<std::uint32_t> parseXmlIndex(std::string_view text, int base = 10)
 {
     std::uint32_t value = 0;
     const auto [end, status] = std::from_chars(text.data(), text.data() + text.size(), value, base);
-    return status == std::errc() && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
+    if (status != std::errc() || end != text.data() + text.size()) {
+        return std::nullopt;
+    }
+    return value;
 }
 
 bool isXmlTrue(std::string_view text)
@@ -46,33 +51,69 @@ std::optional<std::size_t> columnOfReference(std::string_view text)
 {
     constexpr std::size_t kMaxLetters = 3;
     std::size_t column = 0;
-    for (std::size_t i = 0; i < std::min(text.size(), kMaxLetters) && text[i] >= 'A' && text[i] <= 'Z'; ++i) {
-        column = 26 * column + std::size_t(text[i] - 'A') + 1;
+    for (const char letter : text.substr(0, kMaxLetters)) {
+        if (!isAsciiUpper(letter)) {
+            break;
+        }
+        column = 26 * column + std::size_t(letter - 'A') + 1;
     }
-    return column > 0 ? std::optional(column - 1) : std::nullopt;
+    if (column == 0) {
+        return std::nullopt;
+    }
+    return column - 1;
 }
 
-/// Collects the text of a shared or inline string from its runs, without the readings (furigana) of Japanese text.
+constexpr std::size_t kWorkbookEscapeBytes = 7;  ///< The length of an escape such as _x000D_.
+
+/// Returns the character if \p text begins with the escape of an ASCII character other than NUL.
+std::optional<char> escapedAsciiAtStart(std::string_view text)
+{
+    if (text.size() < kWorkbookEscapeBytes || !text.starts_with("_x00") || text[kWorkbookEscapeBytes - 1] != '_') {
+        return std::nullopt;
+    }
+    const std::optional<std::uint32_t> code = parseXmlIndex(text.substr(4, 2), 16);
+    if (!code || *code == 0 || *code >= 0x80) {
+        return std::nullopt;
+    }
+    return char(*code);
+}
+
+/// Collects the text of a shared or inline string from its runs (`t`), without the readings (furigana, `rPh`) of
+/// Japanese text.
 class RichText {
 public:
-    void open(std::string_view element) { m_isInReading = m_isInReading || element == "rPh"; }
+    void open(std::string_view element)
+    {
+        if (element == "rPh") {
+            m_isInReading = true;
+        }
+    }
 
     void close(std::string_view element, std::string_view text)
     {
-        constexpr std::size_t kEscapeBytes = 7;  // As in _x000D_.
-        m_isInReading = m_isInReading && element != "rPh";
-        while (element == "t" && !m_isInReading && !text.empty()) {
-            const bool isEscape = text.size() >= kEscapeBytes && text.starts_with("_x00") && text[6] == '_';
-            const std::uint32_t code = isEscape ? parseXmlIndex(text.substr(4, 2), 16).value_or(0) : 0;
-            const bool isAscii = code > 0 && code < 0x80;
-            m_text += isAscii ? char(code) : text.front();
-            text.remove_prefix(isAscii ? kEscapeBytes : 1);
+        if (element == "rPh") {
+            m_isInReading = false;
+        } else if (element == "t" && !m_isInReading) {
+            appendUnescaped(text);
         }
     }
 
     std::string take() { return std::exchange(m_text, {}); }
 
 private:
+    void appendUnescaped(std::string_view text)
+    {
+        while (!text.empty()) {
+            if (const std::optional<char> escaped = escapedAsciiAtStart(text)) {
+                m_text += *escaped;
+                text.remove_prefix(kWorkbookEscapeBytes);
+            } else {
+                m_text += text.front();
+                text.remove_prefix(1);
+            }
+        }
+    }
+
     std::string m_text;
     bool m_isInReading = false;
 };
@@ -84,10 +125,11 @@ struct WorkbookContext {
     std::vector<NumberStyle> styles;
     bool countsFrom1904 = false;
     bool awaitsCalculation = false;  ///< True if the program that wrote the file left the formulas to Excel.
-    std::size_t cellBytesLeft = kFreeCellBytes;
+    std::size_t cellBytesLeft = kFreeCellBytes;  ///< What remains of the budget; see kCellBytesPerXmlByte.
 };
 
-/// Reads the XML of one sheet. Each object can be used once.
+/// Reads the XML of one sheet, in which each `row` has cells `c`, and a cell has a value `v` and may have a formula
+/// `f`. The attributes are the reference `r`, the type `t` and the style `s`. Each object can be used once.
 class SheetReader {
 public:
     SheetReader(WorkbookContext& context, CellGrid& grid) : m_context(context), m_grid(grid) {}
@@ -95,8 +137,9 @@ public:
     /// Returns false if the sheet is malformed or too large.
     bool read(std::span<const std::uint8_t> xml)
     {
-        return readXml(xml, {[this](std::string_view name, const XmlAttributes& attributes) { open(name, attributes); },
-                             [this](std::string_view name, std::string_view text) { return close(name, text); }});
+        const auto onOpen = [this](std::string_view name, const XmlAttributes& attributes) { open(name, attributes); };
+        const auto onClose = [this](std::string_view name, std::string_view text) { return close(name, text); };
+        return readXml(xml, {.open = onOpen, .close = onClose});
     }
 
     [[nodiscard]] bool isTooLarge() const { return m_isTooLarge; }
@@ -112,7 +155,9 @@ private:
         m_inline.open(name);
         if (name == "row") {
             const std::size_t number = parseXmlIndex(attributes["r"]).value_or(std::uint32_t(m_row + 1));
-            m_isMalformed = m_isMalformed || number <= m_row || number > kMaxCsvRows;
+            if (number <= m_row || number > kMaxCsvRows) {
+                m_isMalformed = true;
+            }
             m_row = number;
             m_column = 0;
         } else if (name == "c") {
@@ -135,36 +180,62 @@ private:
         } else if (name == "c") {
             addCell(cellText());
         } else if (name == "row") {
-            m_isTooLarge = m_isTooLarge || !m_grid.add(m_cells, m_row);
+            if (!m_grid.add(m_cells, m_row)) {
+                m_isTooLarge = true;
+            }
             m_cells.clear();
         }
         return !m_isMalformed && !m_isTooLarge;
     }
 
+    /// Returns the text of the cell that has just ended, and notes what kind of result a formula has.
     std::string cellText()
     {
-        std::string inlined = m_inline.take();
-        if (m_value.empty()) {
-            m_hasEmptyResults = m_hasEmptyResults || (m_isFormula && m_type != "str" && inlined.empty());
-            return inlined;
-        }
+        std::string inlineText = m_inline.take();
         if (m_isFormula) {
-            (m_value == "0" ? m_hasZeroResults : m_hasOtherResults) = true;
+            noteFormulaResult(inlineText);
+        }
+        if (m_value.empty()) {
+            return inlineText;
         }
         if (m_type == "s") {
-            const std::size_t index = parseXmlIndex(m_value).value_or(UINT32_MAX);
-            const std::vector<std::uint32_t>& ends = m_context.stringEnds;
-            m_isMalformed = m_isMalformed || index >= ends.size() - 1;
-            return m_isMalformed ? "" : m_context.strings.substr(ends[index], ends[index + 1] - ends[index]);
+            return sharedString(m_value);
         }
         if (m_type == "b") {
             return isXmlTrue(m_value) ? "TRUE" : "FALSE";
         }
-        const std::optional<double> number = m_type.empty() || m_type == "n" ? parseCsvNumber(m_value) : std::nullopt;
-        if (!number || !std::isfinite(*number)) {
-            return m_value;  // The text of a formula, an error such as #DIV/0!, or a date that is text already.
+        if (m_type.empty() || m_type == "n") {
+            const std::optional<double> number = parseCsvNumber(m_value);
+            if (number && std::isfinite(*number)) {
+                return formatWorkbookNumber(*number, m_style, m_context.countsFrom1904);
+            }
         }
-        return formatWorkbookNumber(*number, m_style, m_context.countsFrom1904);
+        return m_value;  // The text of a formula, an error such as #DIV/0!, or a date that is text already.
+    }
+
+    void noteFormulaResult(const std::string& inlineText)
+    {
+        if (m_value == "0") {
+            m_hasZeroResults = true;
+        } else if (!m_value.empty()) {
+            m_hasOtherResults = true;
+        } else if (m_type != "str" && inlineText.empty()) {  // A formula of the type "str" may rightly give "".
+            m_hasEmptyResults = true;
+        }
+    }
+
+    /// Marks the sheet as malformed if there is no shared string with this index.
+    std::string sharedString(std::string_view indexText)
+    {
+        const std::optional<std::uint32_t> index = parseXmlIndex(indexText);
+        const std::vector<std::uint32_t>& ends = m_context.stringEnds;
+        if (!index || *index >= ends.size() - 1) {
+            m_isMalformed = true;
+        }
+        if (m_isMalformed) {
+            return {};
+        }
+        return m_context.strings.substr(ends[*index], ends[*index + 1] - ends[*index]);
     }
 
     void addCell(std::string text)
@@ -175,12 +246,13 @@ private:
         }
         const std::size_t width = std::max(m_cells.size(), column + 1);
         const std::size_t bytes = text.size() + sizeof(std::uint32_t) * (width - m_cells.size());
-        m_isTooLarge = m_isTooLarge || bytes > m_context.cellBytesLeft || width > kMaxCsvColumns;
-        if (!m_isTooLarge) {
-            m_context.cellBytesLeft -= bytes;
-            m_cells.resize(width);
-            m_cells[column] = std::move(text);
+        if (bytes > m_context.cellBytesLeft || width > kMaxCsvColumns) {
+            m_isTooLarge = true;
+            return;
         }
+        m_context.cellBytesLeft -= bytes;
+        m_cells.resize(width);
+        m_cells[column] = std::move(text);
     }
 
     WorkbookContext& m_context;
@@ -231,7 +303,9 @@ private:
     }
     Result<std::vector<std::uint8_t>> takePart(const std::string& name, std::size_t maxBytes);
     Result<void> parsePart(const std::string& name, std::size_t maxBytes, const XmlHandlers& handlers);
-    Result<void> readIndex();
+    Result<void> readSheetList();
+    Result<void> readRelations();
+    Result<void> readSharedParts();
     Result<void> readStrings(const std::string& part);
     Result<void> readStyles(const std::string& part);
 
@@ -239,7 +313,7 @@ private:
     const std::string& m_source;
     std::map<std::string, std::size_t> m_unread;  ///< A part is read only once, however often it is referred to.
     std::size_t m_xmlBytesLeft = kMaxCsvBytes;
-    std::size_t m_ungrantedCellBytes = kMaxCsvBytes;
+    std::size_t m_ungrantedCellBytes = kMaxCsvBytes;  ///< How much the budget of the cells may still grow.
     std::map<std::string, Relation> m_relations;
     std::vector<ListedSheet> m_sheets;
     WorkbookContext m_context;
@@ -260,53 +334,87 @@ Result<std::vector<std::uint8_t>> WorkbookReader::takePart(const std::string& na
     m_ungrantedCellBytes -= granted;
     m_context.cellBytesLeft += granted;
     Result<std::vector<std::uint8_t>> content = m_archive.read(entry.mapped());
-    return content ? std::move(content) : error(GOSSIP_TEXT("%1: %2"), {m_source, content.error().message});
+    if (!content) {
+        return error(GOSSIP_TEXT("%1: %2"), {m_source, content.error().message});
+    }
+    return content;
 }
 
 Result<void> WorkbookReader::parsePart(const std::string& name, std::size_t maxBytes, const XmlHandlers& handlers)
 {
     GOSSIP_TRY_ASSIGN(const std::vector<std::uint8_t> xml, takePart(name, maxBytes));
-    return readXml(xml, handlers) ? Result<void>() : malformed();
+    if (!readXml(xml, handlers)) {
+        return malformed();
+    }
+    return {};
 }
 
-Result<void> WorkbookReader::readIndex()
+/// Reads the names of the sheets, and the settings of the whole workbook.
+Result<void> WorkbookReader::readSheetList()
 {
-    const auto addSheet = [this](std::string_view name, const XmlAttributes& attributes) {
+    const auto open = [this](std::string_view name, const XmlAttributes& attributes) {
         if (name == "sheet" && m_sheets.size() < kMaxWorkbookParts) {
-            m_sheets.push_back({truncateForDisplay(attributes["name"], kMaxSheetNameCharacters),
-                                std::string(attributes["id"]),
-                                !attributes["state"].empty() && attributes["state"] != "visible"});
-        }
-        m_context.countsFrom1904 |= name == "workbookPr" && isXmlTrue(attributes["date1904"]);
-        m_context.awaitsCalculation |= name == "calcPr" && isXmlTrue(attributes["fullCalcOnLoad"]);
-    };
-    GOSSIP_TRY(parsePart("xl/workbook.xml", kMaxIndexPartBytes, {addSheet}));
-    const auto addRelation = [this](std::string_view name, const XmlAttributes& attributes) {
-        if (name == "Relationship") {
-            const std::string_view type = attributes["Type"];
-            const std::string target(attributes["Target"]);
-            m_relations[std::string(attributes["Id"])] = {std::string(type.substr(type.rfind('/') + 1)),
-                                                          target.starts_with('/') ? target.substr(1) : "xl/" + target};
+            const std::string_view state = attributes["state"];
+            m_sheets.push_back({.name = truncateForDisplay(attributes["name"], kMaxSheetNameCharacters),
+                                .relation = std::string(attributes["id"]),
+                                .isHidden = !state.empty() && state != "visible"});
+        } else if (name == "workbookPr" && isXmlTrue(attributes["date1904"])) {
+            m_context.countsFrom1904 = true;
+        } else if (name == "calcPr" && isXmlTrue(attributes["fullCalcOnLoad"])) {
+            m_context.awaitsCalculation = true;
         }
     };
-    return parsePart("xl/_rels/workbook.xml.rels", kMaxIndexPartBytes, {addRelation});
+    return parsePart("xl/workbook.xml", kMaxIndexPartBytes, {open});
+}
+
+/// Reads which parts of the archive hold the sheets, the shared strings and the styles.
+Result<void> WorkbookReader::readRelations()
+{
+    const auto open = [this](std::string_view name, const XmlAttributes& attributes) {
+        if (name != "Relationship") {
+            return;
+        }
+        const std::string_view type = attributes["Type"];
+        const std::string target(attributes["Target"]);
+        Relation& relation = m_relations[std::string(attributes["Id"])];
+        relation.type = type.substr(type.rfind('/') + 1);
+        relation.part = target.starts_with('/') ? target.substr(1) : "xl/" + target;
+    };
+    return parsePart("xl/_rels/workbook.xml.rels", kMaxIndexPartBytes, {open});
+}
+
+Result<void> WorkbookReader::readSharedParts()
+{
+    for (const auto& [id, relation] : m_relations) {
+        // Some programs refer to a part that they had no reason to write.
+        if (!m_unread.contains(toLowerAscii(relation.part))) {
+            continue;
+        }
+        if (relation.type == "sharedStrings") {
+            GOSSIP_TRY(readStrings(relation.part));
+        } else if (relation.type == "styles") {
+            GOSSIP_TRY(readStyles(relation.part));
+        }
+    }
+    return {};
 }
 
 Result<void> WorkbookReader::readStrings(const std::string& part)
 {
     RichText string;
-    return parsePart(part, kMaxCsvBytes,
-                     {[&](std::string_view name, const XmlAttributes&) { string.open(name); },
-                      [&](std::string_view name, std::string_view text) {
-                          string.close(name, text);
-                          if (name == "si") {
-                              m_context.strings += string.take();
-                              m_context.stringEnds.push_back(std::uint32_t(m_context.strings.size()));
-                          }
-                          return true;
-                      }});
+    const auto open = [&](std::string_view name, const XmlAttributes&) { string.open(name); };
+    const auto close = [&](std::string_view name, std::string_view text) {
+        string.close(name, text);
+        if (name == "si") {  // One string item has ended.
+            m_context.strings += string.take();
+            m_context.stringEnds.push_back(std::uint32_t(m_context.strings.size()));
+        }
+        return true;
+    };
+    return parsePart(part, kMaxCsvBytes, {open, close});
 }
 
+/// Finds the NumberStyle of each cell format (`xf`), whose number format is either built in or custom (`numFmt`).
 Result<void> WorkbookReader::readStyles(const std::string& part)
 {
     std::map<std::uint32_t, NumberStyle> custom;
@@ -317,11 +425,14 @@ Result<void> WorkbookReader::readStyles(const std::string& part)
             custom.emplace(id, numberStyleOf(attributes["formatCode"]));
         } else if (name == "xf" && isInCellFormats) {
             m_context.styles.push_back(custom.contains(id) ? custom[id] : numberStyleOf(id));
+        } else if (name == "cellXfs") {
+            isInCellFormats = true;
         }
-        isInCellFormats = isInCellFormats || name == "cellXfs";
     };
     const auto close = [&](std::string_view name, std::string_view) {
-        isInCellFormats = isInCellFormats && name != "cellXfs";
+        if (name == "cellXfs") {
+            isInCellFormats = false;
+        }
         return true;
     };
     return parsePart(part, kMaxIndexPartBytes, {open, close});
@@ -329,15 +440,9 @@ Result<void> WorkbookReader::readStyles(const std::string& part)
 
 Result<Worksheet> WorkbookReader::read(const std::string& wanted)
 {
-    GOSSIP_TRY(readIndex());
-    for (const auto& [id, relation] : m_relations) {
-        // Some programs refer to a part that they had no reason to write.
-        if (m_unread.contains(toLowerAscii(relation.part))) {
-            GOSSIP_TRY(relation.type == "sharedStrings" ? readStrings(relation.part)
-                       : relation.type == "styles"      ? readStyles(relation.part)
-                                                        : Result<void>());
-        }
-    }
+    GOSSIP_TRY(readSheetList());
+    GOSSIP_TRY(readRelations());
+    GOSSIP_TRY(readSharedParts());
     Worksheet sheet;
     std::string part;
     for (const ListedSheet& listed : m_sheets) {

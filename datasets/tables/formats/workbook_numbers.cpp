@@ -23,20 +23,71 @@ std::string zeroPadded(std::int64_t number, std::size_t digits)
     return std::string(digits - std::min(digits, text.size()), '0') + text;
 }
 
-std::string formatSerialDate(std::int64_t day, bool countsFrom1904)
+/// Returns the date that the serial number \p day counts from.
+std::chrono::sys_days serialDateEpoch(std::int64_t day, bool countsFrom1904)
 {
     using namespace std::chrono;
-    // Excel counts a 29 February 1900 that did not exist.
-    const sys_days start = countsFrom1904 ? sys_days(1904y / 1 / 1) : sys_days(1899y / 12 / (day < 61 ? 31 : 30));
-    const year_month_day date(start + days(day));
+    if (countsFrom1904) {
+        return sys_days(1904y / January / 1);
+    }
+    // Excel counts a 29 February 1900 that did not exist, so all later days are off by one.
+    constexpr std::int64_t kFirstOfMarch1900 = 61;
+    if (day < kFirstOfMarch1900) {
+        return sys_days(1899y / December / 31);
+    }
+    return sys_days(1899y / December / 30);
+}
+
+std::string formatSerialDate(std::int64_t day, bool countsFrom1904)
+{
+    const std::chrono::year_month_day date(serialDateEpoch(day, countsFrom1904) + std::chrono::days(day));
     return zeroPadded(int(date.year()), 4) + '-' + zeroPadded(unsigned(date.month()), 2) + '-' +
            zeroPadded(unsigned(date.day()), 2);
 }
 
 std::string formatTimeOfDay(std::int64_t ms)
 {
-    return zeroPadded(ms / 3'600'000, 2) + ':' + zeroPadded(ms / 60'000 % 60, 2) + ':' + zeroPadded(ms / 1000 % 60, 2) +
-           (ms % 1000 == 0 ? "" : '.' + zeroPadded(ms % 1000, 3));
+    const std::int64_t hours = ms / 3'600'000;
+    const std::int64_t minutes = ms / 60'000 % 60;
+    const std::int64_t seconds = ms / 1000 % 60;
+    std::string text = zeroPadded(hours, 2) + ':' + zeroPadded(minutes, 2) + ':' + zeroPadded(seconds, 2);
+    if (ms % 1000 != 0) {
+        text += '.' + zeroPadded(ms % 1000, 3);
+    }
+    return text;
+}
+
+/// \param days  The serial number, whose fraction is the time of day.
+std::string formatSerialDateOrTime(double days, NumberStyle style, bool countsFrom1904)
+{
+    const std::int64_t ms = std::llround(days * double(kMillisecondsPerDay));
+    // Below a year, a time is a time of day or a duration. Above, it is a date of which only the time is shown.
+    if (style == NumberStyle::time && days < 366.0) {
+        return formatTimeOfDay(ms);
+    }
+    const std::int64_t msOfDay = ms % kMillisecondsPerDay;
+    std::string text = formatSerialDate(ms / kMillisecondsPerDay, countsFrom1904);
+    if (style != NumberStyle::date || msOfDay != 0) {
+        text += ' ' + formatTimeOfDay(msOfDay);
+    }
+    return text;
+}
+
+/// Returns the first section of a format code in lower case, without literal text, colors and conditions.
+std::string placeholdersOfFormatCode(std::string_view code)
+{
+    std::string placeholders;
+    for (std::size_t i = 0; i < code.size() && code[i] != ';'; ++i) {
+        if (code[i] == '"' || code[i] == '[') {
+            const char closing = code[i] == '"' ? '"' : ']';
+            i = std::min(code.find(closing, i + 1), code.size());
+        } else if (code[i] == '\\' || code[i] == '_' || code[i] == '*') {
+            ++i;  // The next character is a literal, or is used for padding.
+        } else {
+            placeholders += code[i];
+        }
+    }
+    return toLowerAscii(placeholders);
 }
 
 }  // namespace
@@ -46,54 +97,50 @@ NumberStyle numberStyleOf(std::uint32_t builtInId)
     const auto isIn = [builtInId](std::uint32_t first, std::uint32_t last) {
         return builtInId >= first && builtInId <= last;
     };
-    return isIn(18, 21) || isIn(32, 33) || isIn(45, 47)   ? NumberStyle::time
-           : builtInId == 22                              ? NumberStyle::dateAndTime
-           : isIn(14, 17) || isIn(27, 36) || isIn(50, 58) ? NumberStyle::date
-                                                          : NumberStyle::plain;
+    if (isIn(18, 21) || isIn(32, 33) || isIn(45, 47)) {
+        return NumberStyle::time;
+    }
+    if (builtInId == 22) {
+        return NumberStyle::dateAndTime;
+    }
+    if (isIn(14, 17) || isIn(27, 36) || isIn(50, 58)) {
+        return NumberStyle::date;
+    }
+    return NumberStyle::plain;
 }
 
 NumberStyle numberStyleOf(std::string_view code)
 {
-    std::string signs;  // Without literal text, colors and conditions.
-    for (std::size_t i = 0; i < code.size() && code[i] != ';'; ++i) {
-        if (code[i] == '"' || code[i] == '[') {
-            i = std::min(code.find(code[i] == '"' ? '"' : ']', i + 1), code.size());
-        } else if (code[i] == '\\' || code[i] == '_' || code[i] == '*') {
-            ++i;
-        } else {
-            signs += code[i];
-        }
-    }
-    signs = toLowerAscii(signs);
-    const auto has = [&signs](const char* any) { return signs.find_first_of(any) != std::string::npos; };
-    if (has("0#?") && !has(":")) {  // Some programs do not quote a unit, as in 0.00 mm.
+    const std::string placeholders = placeholdersOfFormatCode(code);
+    const auto hasAnyOf = [&placeholders](const char* characters) {
+        return placeholders.find_first_of(characters) != std::string::npos;
+    };
+    if (hasAnyOf("0#?") && !hasAnyOf(":")) {  // Some programs do not quote a unit, as in 0.00 mm.
         return NumberStyle::plain;
     }
-    if (has("hs:")) {
-        return has("yd") ? NumberStyle::dateAndTime : NumberStyle::time;
+    if (hasAnyOf("hs:")) {
+        return hasAnyOf("yd") ? NumberStyle::dateAndTime : NumberStyle::time;
     }
-    return has("ymd") && signs != "standard" ? NumberStyle::date : NumberStyle::plain;
+    if (hasAnyOf("ymd") && placeholders != "standard") {
+        return NumberStyle::date;
+    }
+    return NumberStyle::plain;
 }
 
 std::string formatWorkbookNumber(double value, NumberStyle style, bool countsFrom1904)
 {
-    if (style >= NumberStyle::date && value >= 0.0 && value <= kLastSerialDay) {
-        const std::int64_t ms = std::llround(value * double(kMillisecondsPerDay));
-        // Below a year, a time is a time of day or a duration. Above, it is a date of which only the time is shown.
-        if (style == NumberStyle::time && value < 366.0) {
-            return formatTimeOfDay(ms);
-        }
-        const bool hasTime = style != NumberStyle::date || ms % kMillisecondsPerDay != 0;
-        return formatSerialDate(ms / kMillisecondsPerDay, countsFrom1904) +
-               (hasTime ? ' ' + formatTimeOfDay(ms % kMillisecondsPerDay) : "");
+    if (style != NumberStyle::plain && value >= 0.0 && value <= kLastSerialDay) {
+        return formatSerialDateOrTime(value, style, countsFrom1904);
     }
     std::array<char, 64> digits{};
     char* const first = digits.data();
     char* const last = first + digits.size();
     // A serial number or a class such as 100000 must not become 1e+05.
     const bool isModerate = std::abs(value) >= 1e-6 && std::abs(value) < 1e21;
-    return {first, isModerate ? std::to_chars(first, last, value, std::chars_format::fixed).ptr
-                              : std::to_chars(first, last, value).ptr};
+    if (isModerate) {
+        return {first, std::to_chars(first, last, value, std::chars_format::fixed).ptr};
+    }
+    return {first, std::to_chars(first, last, value).ptr};
 }
 
 }  // namespace gossip::datasets

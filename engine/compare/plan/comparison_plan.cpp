@@ -52,7 +52,8 @@ Result<Scenario> trialScenario(const ComparisonPlan& plan, const Trial& run)
 {
     Json settings{{"protocol.id", run.protocol}, {"seed", run.seed}};
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
-        if (const std::string& value = plan.variants[run.variant].values[i]; !value.empty()) {
+        const std::string& value = plan.variants[run.variant].values[i];
+        if (!value.empty()) {
             settings[plan.keys[i]] = Json::parse(value);
         }
     }
@@ -80,14 +81,15 @@ std::string compare::valueText(const std::string& key, const std::string& json)
 
 std::string variantSettingsText(const ComparisonPlan& plan, const Variant& variant)
 {
-    std::string text;
+    constexpr std::size_t kMaxValueLength = 40;
+    std::vector<std::string> parts;
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
         if (!variant.values[i].empty()) {
-            text += (text.empty() ? "" : ", ") + plan.keys[i] + " " +
-                    truncateForDisplay(compare::valueText(plan.keys[i], variant.values[i]), 40);
+            const std::string value = compare::valueText(plan.keys[i], variant.values[i]);
+            parts.push_back(plan.keys[i] + " " + truncateForDisplay(value, kMaxValueLength));
         }
     }
-    return text;
+    return join(parts);
 }
 
 double compare::roundedToDigits(double value, int digits)

@@ -5,6 +5,7 @@
 #include "engine/learning/data/dataset.h"
 #include "engine/scenario/scenario_document.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -15,8 +16,8 @@
 #include <string_view>
 #include <vector>
 
-/// The plan of an experiment: variants, which are variants of one scenario, times seeds. Nothing is run or written
-/// here.
+/// The plan of a comparison, which runs several variants of one scenario with several seeds each. Nothing is run or
+/// written here.
 namespace gossip {
 
 inline constexpr std::size_t kMaxVariants = 1000;
@@ -38,20 +39,20 @@ struct Variant {
     double trafficBudget = 0.0;  ///< The bytes per run for which its exchange rate was set, or 0 if it was not.
 };
 
-/// Identifies one run of an experiment. trialScenario() returns its full scenario.
+/// Identifies one run of a comparison. trialScenario() returns its full scenario.
 struct Trial {
     /// The name of its folder under runs/, such as "gosgd-2" for seed 2. The number of the variant comes first if
     /// variants share a protocol ("07-gosgd-2"), and tuned values come last ("gosgd-2-lr0.03-x0.1").
-    std::string name;
+    std::string name = {};
     std::string protocol;
     std::uint64_t seed = 0;
-    std::size_t variant = 0;             ///< Index into ComparisonPlan::variants.
-    std::optional<double> learningRate;  ///< Set if the plan tunes it.
+    std::size_t variant = 0;                  ///< Index into ComparisonPlan::variants.
+    std::optional<double> learningRate = {};  ///< Set if the plan tunes it.
     int round = 0;  ///< Counted from 0. With tuning, each round depends on the results of the earlier ones.
     std::optional<double> exchangeRate = {};  ///< The value of exchangeRateKey(), if the plan tunes it.
 };
 
-/// All runs of an experiment and what they have in common.
+/// All runs of a comparison and what they have in common.
 struct ComparisonPlan {
     /// If not empty, every variant tries these learning rates with the first seed, in this order. Its other seeds then
     /// use the best one; see chosenTrials().
@@ -71,7 +72,9 @@ struct ComparisonPlan {
     /// on the differences between the variants that their names do not show.
     std::vector<LocalizedText> notes;
 
+    /// Returns true if the first seed chooses the settings of the others, from a list or by a search.
     [[nodiscard]] bool tunes() const { return searches || !learningRates.empty(); }
+    [[nodiscard]] bool hasProtocol(const std::string& id) const { return std::ranges::count(protocols, id) > 0; }
 };
 
 /// A scenario key and the values to try.
@@ -132,7 +135,7 @@ bool isComparisonFile(std::string_view json);
 Result<ComparisonPlan> withMoreSeeds(const ComparisonPlan& plan, const std::vector<std::uint64_t>& seeds);
 
 /// Returns the contents of experiment.json for \p folder. The plan can be reconstructed from it without any other file.
-std::string experimentJson(const ComparisonPlan& plan, const std::string& folder);
+std::string storedPlanJson(const ComparisonPlan& plan, const std::string& folder);
 
 /// Returns the full scenario of one run: the plan's document with the variant's protocol and values, and the seed.
 Result<Scenario> trialScenario(const ComparisonPlan& plan, const Trial& run);

@@ -6,6 +6,7 @@
 
 #include <vector>
 
+/// Enters the user's rules into a comparison file.
 namespace gossip::compare {
 
 /// Adds \p rules to a comparison \p file that lists no variants, as rivals of its `protocols`. Only listed variants

@@ -12,6 +12,7 @@
 /// The steps of planning that several files share.
 namespace gossip::compare {
 
+/// The validation set that a tuned comparison gets if its scenario has none, as a fraction of the training data.
 inline constexpr double kDefaultValidationShare = 0.1;
 inline constexpr const char* kLearningRateKey = "training.learning_rate";
 
@@ -27,8 +28,7 @@ Result<void> addFirstRound(ComparisonPlan& plan);
 
 /// Once all tuning runs so far have ended, appends the next ones or, if there are none, the other seeds at the chosen
 /// rates. Returns false if it appends nothing.
-/// Fails if the runs of a study cannot be read from its \p folder.
-Result<bool> addTunedRound(ComparisonPlan& plan, const std::vector<TrialResult>& rows);
+bool addTunedRound(ComparisonPlan& plan, const std::vector<TrialResult>& rows);
 
 /// Returns \p plan with the step time of \p measured in place of "measure", so that all its runs use the same one.
 Result<ComparisonPlan> withMeasuredSettings(const ComparisonPlan& plan, const Scenario& measured);

@@ -52,6 +52,20 @@ bool setsKey(const Fault& fault, const std::string& key)
     return isSet.contains(key) && isSet.at(key);
 }
 
+/// Returns the protocols of those \p variants on which the setting \p path has an effect.
+/// \param unusedPaths  For each variant, the settings that it has but cannot use.
+std::set<std::string> protocolsUsing(const std::string& path, const std::vector<Scenario>& variants,
+                                     const std::vector<std::set<std::string>>& unusedPaths)
+{
+    std::set<std::string> users;
+    for (std::size_t i = 0; i < variants.size(); ++i) {
+        if (!unusedPaths[i].contains(path) && hasEffect(variants[i], path)) {
+            users.insert(variants[i].protocol.id);
+        }
+    }
+    return users;
+}
+
 }  // namespace
 
 std::vector<LocalizedText> differenceNotes(const std::vector<NamedScenario>& variants,
@@ -90,8 +104,8 @@ std::vector<LocalizedText> protocolDifferenceNotes(const std::vector<Scenario>& 
         named.push_back({{findProtocol(variant.protocol.id)->label, {}}, variant});
         for (const scenario::Key* key : scenario::overridableKeys(variant.protocol.id)) {
             const std::string& path = key->info.path;
-            const bool isListed = std::ranges::count(keys, path) + std::ranges::count(shownElsewhere, path) > 0;
-            // A rule has a name of its own, and a default timeout is a part of its protocol and no choice.
+            const bool isListed = std::ranges::count(keys, path) > 0 || std::ranges::count(shownElsewhere, path) > 0;
+            // A rule is told apart by its name, and a default timeout follows from the protocol, so neither is listed.
             const bool isChoice = key->info.type != FieldInfo::Type::text && !scenario::isLeftToProtocol(*key, variant);
             if (!isListed && isChoice) {
                 keys.push_back(path);
@@ -127,10 +141,10 @@ void SettingNotes::addUnused(const std::string& protocol, const std::string& key
 std::vector<UnusedSetting> SettingNotes::findUnused(const std::vector<Scenario>& variants)
 {
     std::vector<UnusedSetting> found;
-    std::vector<std::set<std::string>> paths(variants.size());
+    std::vector<std::set<std::string>> unusedPaths(variants.size());
     for (std::size_t i = 0; i < variants.size(); ++i) {
         for (const UnusedSetting& unused : unusedSettings(variants[i])) {
-            paths[i].insert(unused.path);
+            unusedPaths[i].insert(unused.path);
             if (std::ranges::count(found, unused.path, &UnusedSetting::path) == 0) {
                 found.push_back(unused);
             }
@@ -138,20 +152,18 @@ std::vector<UnusedSetting> SettingNotes::findUnused(const std::vector<Scenario>&
     }
     std::vector<UnusedSetting> unusedByAll;
     for (const UnusedSetting& unused : found) {
-        std::set<std::string> users;
-        for (std::size_t i = 0; i < variants.size(); ++i) {
-            if (!paths[i].contains(unused.path) && hasEffect(variants[i], unused.path)) {
-                users.insert(variants[i].protocol.id);
-            }
-        }
+        const std::set<std::string> users = protocolsUsing(unused.path, variants, unusedPaths);
         if (users.empty()) {  // It sets no variant apart, and is refused if the user gave it for this comparison.
             unusedByAll.push_back(unused);
             continue;
         }
         for (std::size_t i = 0; i < variants.size(); ++i) {
-            if (const std::string& id = variants[i].protocol.id; paths[i].contains(unused.path)) {
-                m_keys[users.contains(id) ? kUnusedByVariant : kUnusedByProtocol][id].insert(unused.path);
+            if (!unusedPaths[i].contains(unused.path)) {
+                continue;
             }
+            const std::string& id = variants[i].protocol.id;
+            const char* kind = users.contains(id) ? kUnusedByVariant : kUnusedByProtocol;
+            m_keys[kind][id].insert(unused.path);
         }
     }
     return unusedByAll;
@@ -161,7 +173,10 @@ void SettingNotes::findReplacedTuning(const ScenarioDocument& original, const st
 {
     for (const Scenario& variant : variants) {
         const Result<ScenarioDocument> tuned = original.with({"protocol.id=" + variant.protocol.id});
-        for (const std::string& key : tuned ? tuned->tunedKeys() : std::vector<std::string>()) {
+        if (!tuned) {
+            continue;
+        }
+        for (const std::string& key : tuned->tunedKeys()) {
             if (fieldValue(variant, key) != fieldValue(tuned->scenario(), key)) {
                 m_keys[kReplacedTuning][variant.protocol.id].insert(key);
             }
@@ -185,6 +200,15 @@ Result<void> SettingNotes::read(const Json& json, const std::string& path)
     return {};
 }
 
+std::vector<std::string> SettingNotes::keysOf(const std::string& kind, const std::string& protocol) const
+{
+    if (!m_keys.contains(kind) || !m_keys.at(kind).contains(protocol)) {
+        return {};
+    }
+    const std::set<std::string>& keys = m_keys.at(kind).at(protocol);
+    return {keys.begin(), keys.end()};
+}
+
 std::vector<LocalizedText> SettingNotes::sentences(const std::vector<std::string>& protocols) const
 {
     std::vector<LocalizedText> all;
@@ -193,10 +217,9 @@ std::vector<LocalizedText> SettingNotes::sentences(const std::vector<std::string
           std::pair(kUnusedByProtocol, kUnusedSettingsNote),
           std::pair(kUnusedByVariant, GOSSIP_TEXT("Some variants of %1 do not use: %2."))}) {
         for (const std::string& id : protocols) {
-            if (m_keys.contains(kind) && m_keys.at(kind).contains(id) && !m_keys.at(kind).at(id).empty()) {
-                const std::set<std::string>& keys = m_keys.at(kind).at(id);
-                all.push_back(
-                    {text, {translatable(findProtocol(id)->label), settingLabels(id, {keys.begin(), keys.end()})}});
+            const std::vector<std::string> keys = keysOf(kind, id);
+            if (!keys.empty()) {
+                all.push_back({text, {translatable(findProtocol(id)->label), settingLabels(id, keys)}});
             }
         }
     }

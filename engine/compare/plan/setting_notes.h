@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+/// The notes that tell the reader of a comparison in which settings its variants differ, and which they cannot use.
 namespace gossip::compare {
 
 /// Wherever this protocol is compared, the note keeps its result from being credited to gossip between pairs.
@@ -40,20 +41,24 @@ inline constexpr const char* kUnusableFiles = "unusable_files";
 /// plan stores them, because its scenario and variants no longer show all of them.
 class SettingNotes {
 public:
+    /// Notes that \p protocol has no use for \p key.
     void addUnused(const std::string& protocol, const std::string& key);
     /// Adds the values that some of \p variants cannot use, and returns those that none can.
     std::vector<UnusedSetting> findUnused(const std::vector<Scenario>& variants);
     /// Adds the values in which \p variants differ from their `protocol_overrides` in \p original.
     void findReplacedTuning(const ScenarioDocument& original, const std::vector<Scenario>& variants);
 
-    /// Adds the notes of json(), which need not be trusted.
+    /// Adds the notes in \p json, which has the form of json() but need not be trusted.
     Result<void> read(const Json& json, const std::string& path);
     [[nodiscard]] Json json() const { return m_keys; }
     /// Returns one sentence for each kind of note on each of \p protocols.
     [[nodiscard]] std::vector<LocalizedText> sentences(const std::vector<std::string>& protocols) const;
 
 private:
-    /// By the kind of note, and then by protocol.
+    /// Returns the keys in the note of one \p kind on \p protocol, which may be none.
+    [[nodiscard]] std::vector<std::string> keysOf(const std::string& kind, const std::string& protocol) const;
+
+    /// The noted keys, by the kind of note and then by protocol.
     std::map<std::string, std::map<std::string, std::set<std::string>>> m_keys;
 };
 

@@ -15,20 +15,23 @@ namespace gossip {
 
 namespace {
 
-/// Returns the steps that all workers take within the time limit. The waiting depends on protocol, network, stragglers
-/// and faults together, so this simulates the run, without data and with a tiny model on links that are as much slower.
-double stepsInTime(Scenario pilot, std::size_t parameters)
+/// Ignores what happens in a pilot run.
+struct SilentListener : GroupListener {
+    void onEvent(const Event&) override {}
+    void onMessage(const MessageTrace&) override {}
+};
+
+/// Returns a cheap stand-in for \p pilot, whose model has \p parameters values. It has no data and a tiny model, and
+/// its links are slowed down until a message takes as long as before. A long run is cut short.
+Scenario pilotScenario(Scenario pilot, std::size_t parameters)
 {
-    constexpr double kMaxStepsPerWorker = 2000.0;  // Longer runs are extrapolated.
-    struct : GroupListener {
-        void onEvent(const Event&) override {}
-        void onMessage(const MessageTrace&) override {}
-    } listener;
+    constexpr double kMaxStepsPerWorker = 2000.0;
+    constexpr int kPilotDimension = 16;
     const double limitS = pilot.stop.seconds;
     adaptToProtocol(pilot);
     const double bytes = expectedTraffic(pilot, parameters).bytes;
     pilot.workload = Workload::randomWalk;
-    pilot.dimension = 16;
+    pilot.dimension = kPilotDimension;
     pilot.clock = Clock::simulated;
     pilot.stop = {.seconds = std::min(limitS, kMaxStepsPerWorker * 1e-3 * pilot.workers.stepMs)};
     const double scale = bytes > 0.0 ? expectedTraffic(pilot, std::size_t(pilot.dimension)).bytes / bytes : 1.0;
@@ -42,25 +45,130 @@ double stepsInTime(Scenario pilot, std::size_t parameters)
             pilot.faults.push_back(*kept);
         }
     }
+    return pilot;
+}
+
+/// Returns the steps that all workers take within the time limit. The waiting depends on protocol, network, stragglers
+/// and faults together, so this simulates a pilot run and extrapolates from it.
+double stepsInTime(const Scenario& scenario, std::size_t parameters)
+{
+    const Scenario pilot = pilotScenario(scenario, parameters);
+    SilentListener listener;
     LostWeightLedger ledger;
     SimulatedScheduler scheduler({pilot, makeWorkFactory(pilot, nullptr, nullptr), listener, ledger}, nullptr,
                                  {.threads = 1});
-    for (scheduler.start(); !scheduler.ended();) {
+    scheduler.start();
+    while (!scheduler.ended()) {
         scheduler.advance(2.0 * pilot.stop.seconds);
     }
-    return double(scheduler.group().stepsDone()) * limitS / pilot.stop.seconds;
+    return double(scheduler.group().stepsDone()) * scenario.stop.seconds / pilot.stop.seconds;
 }
+
+/// Returns true if the run has a time limit, and the time of a step is known.
+bool hasTimedSteps(const Scenario& scenario)
+{
+    return scenario.stop.seconds > 0.0 && scenario.workers.stepMs > 0.0;
+}
+
+/// Searches by geometric bisection for the exchange rate whose expected traffic meets a budget. The rate is either a
+/// fraction, with which the traffic rises, or a period in steps, with which it falls.
+struct RateSearch {
+    Scenario scenario;
+    const ParameterInfo& rate;
+    std::size_t parameters = 0;   ///< The size of the model.
+    double stepLimit = 0.0;       ///< See compare::stepLimit().
+    double stepsPerWorker = 0.0;  ///< If no worker waits. Every worker must get to exchange at least once in them.
+    double budget = 0.0;          ///< In bytes per run.
+
+    [[nodiscard]] double findFraction() const
+    {
+        constexpr double kMaxDensity = 0.3;  // The size of denser updates cannot be predicted.
+        constexpr double kPrecision = 1.0005;
+        const double lowest = rate.key == "probability" ? 1.0 / stepsPerWorker : 0.0;
+        double rare = std::clamp(lowest, rate.minimum, rate.maximum);
+        double frequent = rate.key == "density" ? kMaxDensity : rate.maximum;
+        while (frequent > kPrecision * rare) {
+            const double middle = std::sqrt(rare * frequent);
+            if (excessBytesAt(middle) > 0.0) {
+                frequent = middle;
+            } else {
+                rare = middle;
+            }
+        }
+        return compare::roundedToDigits(rare, 3);
+    }
+
+    [[nodiscard]] double findPeriod() const
+    {
+        double rare = std::clamp(stepsPerWorker, rate.minimum, rate.maximum);
+        double frequent = rate.minimum;
+        while (rare - frequent > 0.5) {
+            const double middle = std::sqrt(rare * frequent);
+            if (excessBytesAt(std::round(middle)) > 0.0) {
+                frequent = middle;
+            } else {
+                rare = middle;
+            }
+        }
+        rare = std::round(rare);
+        frequent = std::round(frequent);
+        const bool isRareCloser = std::abs(excessBytesAt(rare)) < std::abs(excessBytesAt(frequent));
+        return fittedToRun(isRareCloser ? rare : frequent);
+    }
+
+    /// Steps after the last completed round are wasted. If there are only a few rounds, this adjusts \p period so that
+    /// they end shortly before the run does.
+    [[nodiscard]] double fittedToRun(double period) const
+    {
+        constexpr double kFewRounds = 10.0;
+        constexpr double kUsedShare = 0.96;
+        const double stepsEach = stepsTaken(scenarioAt(period)) / scenario.workers.count;
+        const double rounds = std::max(1.0, std::round(stepsEach / period));
+        if (rounds > kFewRounds) {
+            return period;
+        }
+        return std::clamp(std::floor(kUsedShare * stepsEach / rounds), rate.minimum, rate.maximum);
+    }
+
+    /// Returns by how much the traffic at the rate \p value exceeds what retransmissions leave of the budget.
+    [[nodiscard]] double excessBytesAt(double value) const
+    {
+        const bool retransmits = isReliable(scenario.network.delivery, scenario.protocol);
+        const double firstAttemptShare = retransmits ? 1.0 - scenario.network.loss : 1.0;
+        const Scenario candidate = scenarioAt(value);
+        const double steps = stepsTaken(candidate);
+        return steps * expectedTraffic(candidate, parameters).bytes - firstAttemptShare * budget;
+    }
+
+    [[nodiscard]] Scenario scenarioAt(double value) const
+    {
+        Scenario candidate = scenario;
+        candidate.protocol.parameters[rate.key] = value;
+        return candidate;
+    }
+
+    /// Returns the steps of all workers in a run of \p candidate.
+    [[nodiscard]] double stepsTaken(const Scenario& candidate) const
+    {
+        if (!hasTimedSteps(candidate)) {
+            return stepLimit;
+        }
+        return std::min(stepLimit, stepsInTime(candidate, parameters));
+    }
+};
 
 }  // namespace
 
 const ParameterInfo* compare::exchangeRateParameter(const std::string& protocol)
 {
-    if (const ProtocolInfo* info = findProtocol(protocol); info != nullptr && info->exchanges) {
-        for (const char* key : {"probability", "tau", "period", "density"}) {
-            const auto found = std::ranges::find(info->parameters, key, &ParameterInfo::key);
-            if (found != info->parameters.end()) {
-                return &*found;
-            }
+    const ProtocolInfo* info = findProtocol(protocol);
+    if (info == nullptr || !info->exchanges) {
+        return nullptr;
+    }
+    for (const char* key : {"probability", "tau", "period", "density"}) {
+        const auto found = std::ranges::find(info->parameters, key, &ParameterInfo::key);
+        if (found != info->parameters.end()) {
+            return &*found;
         }
     }
     return nullptr;
@@ -69,18 +177,26 @@ const ParameterInfo* compare::exchangeRateParameter(const std::string& protocol)
 double compare::stepLimit(const Scenario& scenario, const DatasetPtr& data)
 {
     const StopSpec& stop = scenario.stop;
-    return std::min(stop.steps > 0 ? double(stop.steps) : HUGE_VAL,
-                    stop.epochs > 0.0 && data ? stop.epochs * double(data->train.count()) / scenario.training.batch
-                                              : HUGE_VAL);
+    double limit = HUGE_VAL;
+    if (stop.steps > 0) {
+        limit = double(stop.steps);
+    }
+    if (stop.epochs > 0.0 && data) {
+        limit = std::min(limit, stop.epochs * double(data->train.count()) / scenario.training.batch);
+    }
+    return limit;
 }
 
 void compare::preferLeastTraffic(Scenario& scenario)
 {
     const auto found = scenario.protocol.parameters.find(collectiveKey().key);
+    const bool isAutomatic =
+        found != scenario.protocol.parameters.end() && Collective(found->second) == Collective::fastest;
     // Between two workers, a direct exchange sends no more than the others.
-    if (found != scenario.protocol.parameters.end() && Collective(found->second) == Collective::fastest &&
-        scenario.workers.count > 2 &&
-        chosenCollective(Collective::fastest, runConstantsOf(scenario, 0)) == Collective::direct) {
+    if (!isAutomatic || scenario.workers.count <= 2) {
+        return;
+    }
+    if (chosenCollective(Collective::fastest, runConstantsOf(scenario, 0)) == Collective::direct) {
         found->second = double(Collective::sharded);
     }
 }
@@ -95,52 +211,23 @@ Result<double> compare::rateForTraffic(Scenario scenario, const DatasetPtr& data
 {
     preferLeastTraffic(scenario);
     const double limit = stepLimit(scenario, data);
-    const bool isTimed = scenario.stop.seconds > 0.0 && scenario.workers.stepMs > 0.0;
-    const double steps = std::min(
-        limit, isTimed ? 1e3 * scenario.stop.seconds / scenario.workers.stepMs * scenario.workers.count : limit);
+    double steps = limit;
+    if (hasTimedSteps(scenario)) {
+        steps = std::min(limit, 1e3 * scenario.stop.seconds / scenario.workers.stepMs * scenario.workers.count);
+    }
     const std::optional<double> model = modelBytes(scenario, data, 0, 0);
     if (!std::isfinite(steps) || !model) {
         return error(GOSSIP_TEXT("To match the traffic, the model must fit the data and the number of steps must be "
                                  "known; set stop.steps or stop.epochs"));
     }
-    const ParameterInfo& rate = *exchangeRateParameter(scenario.protocol.id);
-    const std::size_t parameters = std::size_t(*model) / sizeof(float);
-    const double firstAttempts =
-        isReliable(scenario.network.delivery, scenario.protocol) ? 1.0 - scenario.network.loss : 1.0;
-    const auto stepsAt = [&](double value) {
-        scenario.protocol.parameters[rate.key] = value;
-        return isTimed ? std::min(limit, stepsInTime(scenario, parameters)) : limit;
-    };
-    const auto excessAt = [&](double value) {
-        const double taken = stepsAt(value);
-        return taken * expectedTraffic(scenario, parameters).bytes - firstAttempts * budget;
-    };
-
-    // The traffic rises with a fraction and falls with a period. Every worker must get to exchange at least once.
-    const bool isPeriod = rate.maximum > 1.0;
-    const double stepsPerWorker = std::max(1.0, std::floor(steps / scenario.workers.count));
-    const double lowestFraction = rate.key == "probability" ? 1.0 / stepsPerWorker : 0.0;
-    double rare = std::clamp(isPeriod ? stepsPerWorker : lowestFraction, rate.minimum, rate.maximum);
-    constexpr double kMaxDensity = 0.3;  // The size of denser updates cannot be predicted.
-    double frequent = isPeriod ? rate.minimum : rate.key == "density" ? kMaxDensity : rate.maximum;
-    while (isPeriod ? rare - frequent > 0.5 : frequent > 1.0005 * rare) {
-        const double middle = std::sqrt(rare * frequent);
-        (excessAt(isPeriod ? std::round(middle) : middle) > 0.0 ? frequent : rare) = middle;
-    }
-    if (!isPeriod) {
-        return roundedToDigits(rare, 3);
-    }
-    rare = std::round(rare);
-    frequent = std::round(frequent);
-    const double period = std::abs(excessAt(rare)) < std::abs(excessAt(frequent)) ? rare : frequent;
-
-    // Steps after the last completed round are wasted, so a few rounds are made to end shortly before the run does.
-    constexpr double kFewRounds = 10.0;
-    constexpr double kUsedShare = 0.96;
-    const double stepsEach = stepsAt(period) / scenario.workers.count;
-    const double rounds = std::max(1.0, std::round(stepsEach / period));
-    return rounds > kFewRounds ? period
-                               : std::clamp(std::floor(kUsedShare * stepsEach / rounds), rate.minimum, rate.maximum);
+    const RateSearch search{.scenario = scenario,
+                            .rate = *exchangeRateParameter(scenario.protocol.id),
+                            .parameters = std::size_t(*model) / sizeof(float),
+                            .stepLimit = limit,
+                            .stepsPerWorker = std::max(1.0, std::floor(steps / scenario.workers.count)),
+                            .budget = budget};
+    const bool isPeriod = search.rate.maximum > 1.0;
+    return isPeriod ? search.findPeriod() : search.findFraction();
 }
 
 }  // namespace gossip

@@ -41,7 +41,10 @@ Result<Axis> readRange(const Json& json, const std::string& path, const std::str
                       readNumber(json.value("from", Json()), pathTo(path, "from"), least, kMaxAxisMagnitude));
     GOSSIP_TRY_ASSIGN(const double to,
                       readNumber(json.value("to", Json()), pathTo(path, "to"), from, kMaxAxisMagnitude));
-    const ValueRange range{from, to, isLogarithmic, describeKey(key).type == FieldInfo::Type::integer};
+    const ValueRange range{.from = from,
+                           .to = to,
+                           .isLogarithmic = isLogarithmic,
+                           .isInteger = describeKey(key).type == FieldInfo::Type::integer};
     Axis axis{key, {}, range};
     if (!json.contains("count")) {
         return axis;
@@ -88,11 +91,16 @@ std::string canonicalJson(const Json& value)
 double ValueRange::at(double fraction) const
 {
     const double exact = isLogarithmic ? from * std::pow(to / from, fraction) : from + fraction * (to - from);
-    const double value = isInteger         ? std::nearbyint(exact)
-                         : fraction <= 0.0 ? from
-                         : fraction >= 1.0 ? to
-                                           : roundToFourDigits(exact);
-    return std::clamp(value, from, to);
+    if (isInteger) {
+        return std::clamp(std::nearbyint(exact), from, to);
+    }
+    if (fraction <= 0.0) {
+        return from;
+    }
+    if (fraction >= 1.0) {
+        return to;
+    }
+    return std::clamp(roundToFourDigits(exact), from, to);
 }
 
 std::string Axis::at(double fraction) const
@@ -130,42 +138,43 @@ std::optional<double> gridSize(const std::vector<Axis>& axes)
     return size;
 }
 
-std::vector<Setting> gridSettings(const std::vector<Axis>& axes)
+std::vector<Combination> gridCombinations(const std::vector<Axis>& axes)
 {
-    std::vector<Setting> settings{{}};
+    std::vector<Combination> combinations{{}};
     for (const Axis& axis : axes) {
-        std::vector<Setting> longer;
-        for (const Setting& setting : settings) {
+        std::vector<Combination> longer;
+        for (const Combination& combination : combinations) {
             for (const std::string& value : axis.values) {
-                longer.push_back(setting);
+                longer.push_back(combination);
                 longer.back().push_back(value);
             }
         }
-        settings = std::move(longer);
+        combinations = std::move(longer);
     }
-    return settings;
+    return combinations;
 }
 
-std::vector<Setting> sampleSettings(const std::vector<Axis>& axes, std::size_t count)
+std::vector<Combination> sampleCombinations(const std::vector<Axis>& axes, std::size_t count)
 {
-    if (const std::optional<double> all = gridSize(axes); all && *all <= double(count)) {
-        return gridSettings(axes);
+    const std::optional<double> size = gridSize(axes);
+    if (size && *size <= double(count)) {
+        return gridCombinations(axes);
     }
-    constexpr std::size_t kTries = 20;  // Attempts per setting; narrow integer ranges yield duplicates.
+    constexpr std::size_t kTries = 20;  // Attempts per combination; narrow integer ranges yield duplicates.
     // The seed is fixed, so that a file always gives the same variants.
     RandomStream random(0, RandomPurpose::search, 0);
-    std::set<Setting> seen;
-    std::vector<Setting> settings;
-    for (std::size_t i = 0; i < kTries * count && settings.size() < count; ++i) {
-        Setting setting;
+    std::set<Combination> seen;
+    std::vector<Combination> combinations;
+    for (std::size_t i = 0; i < kTries * count && combinations.size() < count; ++i) {
+        Combination combination;
         for (const Axis& axis : axes) {
-            setting.push_back(axis.at(random.uniform()));
+            combination.push_back(axis.at(random.uniform()));
         }
-        if (seen.insert(setting).second) {
-            settings.push_back(std::move(setting));
+        if (seen.insert(combination).second) {
+            combinations.push_back(std::move(combination));
         }
     }
-    return settings;
+    return combinations;
 }
 
 }  // namespace gossip::compare

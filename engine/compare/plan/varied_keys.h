@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-/// The values that each varied key takes, and the settings formed by combining several keys.
+/// The values that each varied key takes, and the combinations of the values of several keys.
 namespace gossip::compare {
 
 /// A continuous interval, sampled evenly on a linear or logarithmic scale.
@@ -29,24 +29,25 @@ struct Axis {
     std::vector<std::string> values;  ///< JSON texts. If empty, values are drawn from `range`.
     std::optional<ValueRange> range = {};
 
+    /// Returns the value at position \p fraction (0 to 1) of the list or the range, as JSON text.
     [[nodiscard]] std::string at(double fraction) const;
 };
 
 /// One point of the search space: the value of each axis as JSON text.
-using Setting = std::vector<std::string>;
+using Combination = std::vector<std::string>;
 
-/// Formats a value as it appears in a Setting and in the tables: JSON, with integers written without ".0".
+/// Formats a value as it appears in a Combination and in the tables: JSON, with integers written without ".0".
 std::string canonicalJson(const Json& value);
 
 /// Reads the `vary` object of a comparison file. Each key has a list of values or {"from", "to", "count", "scale"}. A
 /// range without `count` is continuous.
 Result<std::vector<Axis>> readAxes(const Json& json, const std::string& path);
 
-/// Returns the number of settings in the full grid, or nullopt if an axis is continuous.
+/// Returns the number of combinations in the full grid, or nullopt if an axis is continuous.
 std::optional<double> gridSize(const std::vector<Axis>& axes);
-/// Returns all settings of the grid. The last axis varies fastest.
-std::vector<Setting> gridSettings(const std::vector<Axis>& axes);
-/// Returns up to \p count distinct random settings, or the whole grid if it has no more than that.
-std::vector<Setting> sampleSettings(const std::vector<Axis>& axes, std::size_t count);
+/// Returns all combinations of the grid. The last axis varies fastest.
+std::vector<Combination> gridCombinations(const std::vector<Axis>& axes);
+/// Returns up to \p count distinct random combinations, or the whole grid if it has no more than that.
+std::vector<Combination> sampleCombinations(const std::vector<Axis>& axes, std::size_t count);
 
 }  // namespace gossip::compare

@@ -4,11 +4,9 @@
 #include "engine/compare/plan/planning.h"
 #include "engine/compare/result/measurement.h"
 #include "engine/compare/result/verdict.h"
-#include "engine/core/text/csv_header.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/joined_texts.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/run/folder/csv_builder.h"
 #include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
 
@@ -26,10 +24,13 @@ namespace {
 using compare::VariantEvidence;
 using VariantRows = std::vector<const TrialResult*>;
 
+/// Appends \p second to the comma-separated name \p first, which may be empty.
 LocalizedText joinedName(const LocalizedText& first, TextArgument second)
 {
-    return first.text.empty() ? LocalizedText{"%1", {std::move(second)}}
-                              : LocalizedText{GOSSIP_TEXT("%1, %2"), {first, std::move(second)}};
+    if (first.text.empty()) {
+        return {"%1", {std::move(second)}};
+    }
+    return {GOSSIP_TEXT("%1, %2"), {first, std::move(second)}};
 }
 
 /// Returns the network settings of \p variant by the index of their key, as far as they are not the scenario's.
@@ -51,17 +52,50 @@ std::vector<std::size_t> crossedNetworkKeys(const ComparisonPlan& plan)
     for (const Variant& variant : plan.variants) {
         protocolsByNetwork[networkOf(plan, variant)].insert(variant.protocol);
     }
+    if (protocolsByNetwork.size() < 2 || plan.protocols.size() < 2) {
+        return {};
+    }
     std::set<std::size_t> keys;
     for (const auto& [network, protocols] : protocolsByNetwork) {
-        if (protocols.size() < std::max<std::size_t>(2, plan.protocols.size()) || protocolsByNetwork.size() < 2) {
+        if (protocols.size() < plan.protocols.size()) {
             return {};
         }
-        std::ranges::for_each(network, [&keys](const auto& setting) { keys.insert(setting.first); });
+        for (const auto& [key, value] : network) {
+            keys.insert(key);
+        }
     }
     return {keys.begin(), keys.end()};
 }
 
+bool isProtocolOverride(const std::string& key)
+{
+    return key.starts_with("protocol_overrides.");
+}
+
+/// Returns true if the value of \p variant for `plan.keys[key]` tells it from another variant of the same name.
+bool isDistinguishingValue(const ComparisonPlan& plan, const Variant& variant, std::size_t key)
+{
+    if (variant.values[key].empty()) {
+        return false;
+    }
+    // An override belongs to one protocol, and so only tells the variants of that protocol apart.
+    const bool isOverride = isProtocolOverride(plan.keys[key]);
+    return std::ranges::any_of(plan.variants, [&](const Variant& other) {
+        const bool isComparable = other.name == variant.name && (!isOverride || other.protocol == variant.protocol);
+        return isComparable && other.values[key] != variant.values[key];
+    });
+}
+
+/// Returns a key with its value as a part of the name of a variant of \p protocol, such as "Message loss 10 %".
+LocalizedText settingInName(const std::string& protocol, const std::string& key, const std::string& json)
+{
+    const LocalizedText label =
+        isProtocolOverride(key) ? LocalizedText{describeKey(key).label, {}} : settingLabel(protocol, key);
+    return {"%1 %2", {label, valueLabel(key, json)}};
+}
+
 /// Names a variant by what distinguishes it from the others, apart from its traffic budget.
+/// \param namesNetwork  If false, the network's settings are left out too.
 LocalizedText seriesName(const ComparisonPlan& plan, const Variant& variant, bool namesNetwork)
 {
     const TextArgument protocol = translatable(findProtocol(variant.protocol)->label);
@@ -69,30 +103,26 @@ LocalizedText seriesName(const ComparisonPlan& plan, const Variant& variant, boo
     if (!variant.name.empty()) {
         name = joinedName(name, variant.name);
     }
-    if (std::ranges::any_of(plan.variants, [&](const Variant& other) {
-            return (variant.name.empty() || other.name == variant.name) && other.protocol != variant.protocol;
-        })) {
+    const bool needsProtocol = std::ranges::any_of(plan.variants, [&](const Variant& other) {
+        const bool couldBeConfused = variant.name.empty() || other.name == variant.name;
+        return couldBeConfused && other.protocol != variant.protocol;
+    });
+    if (needsProtocol) {
         name = joinedName(name, protocol);
     }
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
         const std::string& key = plan.keys[i];
-        // An override belongs to one protocol, and so only tells the variants of that protocol apart.
-        const bool isOverride = key.starts_with("protocol_overrides.");
-        const bool differs = std::ranges::any_of(plan.variants, [&](const Variant& other) {
-            return other.name == variant.name && other.values[i] != variant.values[i] &&
-                   (!isOverride || other.protocol == variant.protocol);
-        });
-        if (differs && !variant.values[i].empty() && (namesNetwork || !key.starts_with("network.")) &&
-            !(variant.trafficBudget > 0.0 && key == exchangeRateKey(variant.protocol))) {
-            const LocalizedText label =
-                isOverride ? LocalizedText{describeKey(key).label, {}} : settingLabel(variant.protocol, key);
-            name = joinedName(name, LocalizedText{"%1 %2", {label, valueLabel(key, variant.values[i])}});
+        const bool isOmittedNetwork = !namesNetwork && key.starts_with("network.");
+        const bool followsFromBudget = variant.trafficBudget > 0.0 && key == exchangeRateKey(variant.protocol);
+        if (!isOmittedNetwork && !followsFromBudget && isDistinguishingValue(plan, variant, i)) {
+            name = joinedName(name, settingInName(variant.protocol, key, variant.values[i]));
         }
     }
     return name.text.empty() ? joinedName(name, protocol) : name;
 }
 
-/// Returns nothing unless every run has a value, because the mean of the others would be too optimistic.
+/// Returns each run's value by its seed. The result is empty unless every run has a finite value, because the mean of
+/// the others would be too optimistic.
 SeedValues valuesBySeed(const VariantRows& rows,
                         const std::function<std::optional<double>(const TrialResult&)>& valueOf)
 {
@@ -120,6 +150,7 @@ std::optional<Estimate> meanOverSeeds(const SeedValues& values, double maximum =
     return estimate;
 }
 
+/// Returns the mean of \p metric over the second half of a run, or nullopt if it has no values there or has failed.
 std::optional<double> meanOfLastHalf(double CurvePoint::*metric, const TrialResult& row)
 {
     double sum = 0.0;
@@ -130,7 +161,10 @@ std::optional<double> meanOfLastHalf(double CurvePoint::*metric, const TrialResu
             ++count;
         }
     }
-    return count > 0 && row.outcome != RunState::failed ? std::optional(sum / count) : std::nullopt;
+    if (count == 0 || row.outcome == RunState::failed) {
+        return std::nullopt;
+    }
+    return sum / count;
 }
 
 /// Reads how the score of each run depends on the single test samples.
@@ -181,14 +215,14 @@ void addVariantWarnings(const VariantRows& rows, VariantResult& result)
         }
     };
     warnIf(GOSSIP_TEXT("%1 gets no verdict: it diverged in %2 of %3 runs."),
-           [](const TrialResult& row) { return row.outcome == RunState::failed && row.stoppedBy != "rule"; });
-    if (const auto failed = std::ranges::find(rows, "rule", &TrialResult::stoppedBy); failed != rows.end()) {
+           [](const TrialResult& row) { return row.outcome == RunState::failed && row.stoppedBy != StoppedBy::rule; });
+    if (const auto failed = std::ranges::find(rows, StoppedBy::rule, &TrialResult::stoppedBy); failed != rows.end()) {
         result.hasRuleError = true;
         result.warnings.push_back({GOSSIP_TEXT("%1 gets no verdict. %2"), {result.name, (*failed)->reason}});
     }
     warnIf(GOSSIP_TEXT("%1: the exported model failed to learn in %2 of %3 runs."), &TrialResult::hasNotLearned);
     warnIf(GOSSIP_TEXT("%1 stalled in %2 of %3 runs."),
-           [](const TrialResult& row) { return row.stoppedBy == "stall"; });
+           [](const TrialResult& row) { return row.stoppedBy == StoppedBy::stall; });
     warnIf(GOSSIP_TEXT("%1 never communicated in %2 of %3 runs."), [](const TrialResult& row) {
         return row.outcome != RunState::failed && findProtocol(row.protocol)->exchanges && row.messages == 0;
     });
@@ -202,18 +236,30 @@ void addVariantWarnings(const VariantRows& rows, VariantResult& result)
     }
 }
 
-/// See VariantResult::timesToAccuracy. Like the target, an accuracy counts once two evaluations in a row have it.
+/// Returns when two \p evaluations in a row first had \p accuracy, as the target requires, or else the time of the last
+/// one. There must be at least one.
+double timeToAccuracy(const std::vector<CurvePoint>& evaluations, double accuracy)
+{
+    const auto first = std::ranges::adjacent_find(evaluations, [accuracy](const CurvePoint& a, const CurvePoint& b) {
+        return std::min(a.accuracy, b.accuracy) >= accuracy;
+    });
+    return first != evaluations.end() ? first->timeS : evaluations.back().timeS;
+}
+
+/// See VariantResult::timesToAccuracy.
 std::vector<std::array<double, 2>> meanTimesToAccuracy(const VariantResult& variant, double target)
 {
     constexpr int kLevels = 18;
     std::vector<std::array<double, 2>> points(kLevels);
     for (std::vector<CurvePoint> run : variant.curves) {
         std::erase_if(run, [](const CurvePoint& point) { return !std::isfinite(point.accuracy); });
-        for (std::size_t i = 0; i < points.size() && !run.empty(); ++i) {
-            const double level = target * double(i) / kLevels;
-            const auto holds = [level](auto& a, auto& b) { return std::min(a.accuracy, b.accuracy) >= level; };
-            const double timeS = std::min(std::ranges::adjacent_find(run, holds), run.end() - 1)->timeS;
-            points[i] = {points[i].front() + timeS / variant.runs, level};
+        if (run.empty()) {
+            continue;
+        }
+        for (std::size_t i = 0; i < points.size(); ++i) {
+            auto& [meanTimeS, accuracy] = points[i];
+            accuracy = target * double(i) / kLevels;
+            meanTimeS += timeToAccuracy(run, accuracy) / variant.runs;
         }
     }
     std::erase_if(points, [](const auto& point) { return point.front() <= 0.0; });
@@ -232,7 +278,10 @@ std::optional<double> averagedTimeToTarget(const TrialResult& row, double target
     const auto first = std::ranges::adjacent_find(evaluations, [target](const CurvePoint& a, const CurvePoint& b) {
         return a.averagedAccuracy >= target && b.averagedAccuracy >= target;
     });
-    return first == evaluations.end() ? std::nullopt : std::optional(first->timeS);
+    if (first == evaluations.end()) {
+        return std::nullopt;
+    }
+    return first->timeS;
 }
 
 /// See VariantResult::hasLostTarget. The mean decides, so that one unlucky last evaluation does not.
@@ -250,25 +299,56 @@ bool hasLostTarget(const VariantRows& rows, double target)
     return isClearlyBelowTarget(estimateMean(finalScores).mean, target);
 }
 
+/// Returns the time to the target, or a lower bound of it if the run missed the target.
+/// \param limitS  The time limit of the runs, or 0 if they have none.
+double timeToTargetOrEnd(const TrialResult& row, double limitS)
+{
+    if (row.timeToTargetS) {
+        return *row.timeToTargetS;
+    }
+    // Only the total time of centralized training includes the upload of the data.
+    const bool usesTotalTime = row.curve.empty() || row.protocol == kCentralizedId;
+    const double endS = usesTotalTime ? row.timeS : row.curve.back().timeS;
+    // A run that has stalled or diverged would not have reached the target in the rest of its time either.
+    const bool hasGivenUp = row.outcome == RunState::failed || row.stoppedBy == StoppedBy::stall;
+    return hasGivenUp ? std::max(endS, limitS) : endS;
+}
+
+/// Returns the traffic to the target, or a lower bound of it if the run missed the target.
+std::optional<double> bytesToTargetOrEnd(const TrialResult& row)
+{
+    if (row.bytesToTarget || row.curve.empty()) {
+        return row.bytesToTarget;
+    }
+    return double(row.curve.back().bytes);
+}
+
+/// Returns the time between the evaluation that reached the target and the one before it, or 0 if none reached it.
+double evaluationIntervalAtTarget(const TrialResult& row)
+{
+    constexpr double kRoundingS = 1e-6;
+    if (!row.timeToTargetS) {
+        return 0.0;
+    }
+    double previousS = 0.0;
+    double intervalS = 0.0;
+    for (const CurvePoint& point : row.curve) {
+        if (std::isfinite(point.accuracy) && point.timeS - kRoundingS <= *row.timeToTargetS) {
+            intervalS = point.timeS - previousS;
+            previousS = point.timeS;
+        }
+    }
+    return intervalS;
+}
+
+/// Sets the parts of \p result and \p evidence that concern the target accuracy.
 void measureTarget(const ComparisonPlan& plan, const VariantRows& rows, VariantResult& result,
                    VariantEvidence& evidence)
 {
-    evidence.timesS = valuesBySeed(rows, [&](const TrialResult& row) {
-        // A run that has stalled or diverged would not have reached the target in the rest of its time either.
-        const bool hasGivenUp = row.outcome == RunState::failed || row.stoppedBy == "stall";
-        const double endS = row.curve.empty() ? row.timeS : row.curve.back().timeS;
-        return row.timeToTargetS.value_or(
-            std::max(row.protocol == kPooledId ? row.timeS : endS, hasGivenUp ? plan.firstScenario.stop.seconds : 0.0));
-    });
+    const double limitS = plan.firstScenario.stop.seconds;
+    evidence.timesS = valuesBySeed(rows, [limitS](const TrialResult& row) { return timeToTargetOrEnd(row, limitS); });
     for (const TrialResult* row : rows) {
-        double evaluatedS = 0.0;
-        double intervalS = 0.0;
-        for (const CurvePoint& point : row->curve) {
-            if (std::isfinite(point.accuracy) && point.timeS - 1e-6 <= row->timeToTargetS) {
-                intervalS = point.timeS - std::exchange(evaluatedS, point.timeS);
-            }
-        }
-        evidence.resolutionS += intervalS / double(rows.size());
+        evidence.resolutionS += evaluationIntervalAtTarget(*row) / double(rows.size());
     }
     const double target = plan.firstScenario.effectiveTargetAccuracy();
     result.hasLostTarget = hasLostTarget(rows, target);
@@ -280,12 +360,11 @@ void measureTarget(const ComparisonPlan& plan, const VariantRows& rows, VariantR
         result.timeToTargetS = meanOverSeeds(evidence.timesS);
         result.timesToAccuracy = meanTimesToAccuracy(result, target);
         result.resolutionS = evidence.resolutionS / std::sqrt(double(rows.size()));
-        result.bytesToTarget = meanOverSeeds(valuesBySeed(rows, [](const TrialResult& row) {
-            return row.bytesToTarget || row.curve.empty() ? row.bytesToTarget : double(row.curve.back().bytes);
-        }));
+        result.bytesToTarget = meanOverSeeds(valuesBySeed(rows, bytesToTargetOrEnd));
     }
 }
 
+/// Returns the result of the variant whose runs are \p chosen, and fills \p evidence with the values behind it.
 VariantResult measureVariant(const ComparisonOutcome& outcome, const ChosenTrials& chosen, const std::string& folder,
                              bool crossesNetworks, VariantEvidence& evidence)
 {
@@ -300,7 +379,9 @@ VariantResult measureVariant(const ComparisonOutcome& outcome, const ChosenTrial
         if (std::ranges::count(chosen.runs, row.run) > 0) {
             rows.push_back(&row);
             result.curves.push_back(row.curve);
-            result.reached += row.timeToTargetS ? 1 : 0;
+            if (row.timeToTargetS) {
+                ++result.reached;
+            }
         }
     }
     result.runs = int(rows.size());
@@ -319,8 +400,10 @@ VariantResult measureVariant(const ComparisonOutcome& outcome, const ChosenTrial
     result.waitedShare = meanOverSeeds(valuesBySeed(rows, &TrialResult::waitedShare), 1.0);
     measureTarget(plan, rows, result, evidence);
     addVariantWarnings(rows, result);
-    if (!valuesBySeed(rows, &TrialResult::score).empty()) {
-        if (const Result<void> read = readScores(plan, rows, folder, evidence); read) {
+    const bool hasAllScores = !valuesBySeed(rows, &TrialResult::score).empty();
+    if (hasAllScores) {
+        const Result<void> read = readScores(plan, rows, folder, evidence);
+        if (read) {
             result.score = compare::estimateOverSeeds(evidence.scores, evidence.testLabels);
         } else {
             result.warnings.push_back({GOSSIP_TEXT("%1: %2"), {result.name, read.error().message}});
@@ -368,9 +451,11 @@ LocalizedText verdictCondition(const ComparisonResult& result)
             leader.values[i].empty() ? fieldValue(result.plan.scenario.scenario(), key) : leader.values[i];
         condition = joinedName(condition, LocalizedText{"%1 %2", {keyLabel(key), valueLabel(key, json)}});
     }
-    return leader.trafficBudget > 0.0
-               ? joinedName(condition, LocalizedText{GOSSIP_TEXT("%1 of traffic"), {formatBytes(leader.trafficBudget)}})
-               : condition;
+    if (leader.trafficBudget > 0.0) {
+        const LocalizedText traffic{GOSSIP_TEXT("%1 of traffic"), {formatBytes(leader.trafficBudget)}};
+        condition = joinedName(condition, traffic);
+    }
+    return condition;
 }
 
 /// The target is timed on the workers' own models. Those of gossip lag behind their average, which is what gets
@@ -396,50 +481,6 @@ void addAveragedModelNote(ComparisonResult& result, const std::vector<VariantEvi
         result.notes.push_back({GOSSIP_TEXT("The averaged model reaches %1 before the workers’ own models: %2."),
                                 {target, joinedTexts(GOSSIP_TEXT("%1; %2"), times)}});
     }
-}
-
-/// Returns one row of comparison.csv as an object, in which a missing value is null.
-Json variantRowJson(const ComparisonPlan& plan, const VariantResult& result)
-{
-    Json row{{"variant", result.name.str()}, {"protocol", result.variant.protocol}};
-    for (std::size_t i = 0; i < result.variant.values.size(); ++i) {
-        const std::string& json = result.variant.values[i];
-        const Json value = json.empty() ? Json() : Json::parse(json);
-        row[plan.keys[i]] = value.is_string() ? Json(compare::valueText(plan.keys[i], json)) : value;
-    }
-    if (result.firstRun.learningRate) {
-        row[compare::kLearningRateKey] = *result.firstRun.learningRate;
-    }
-    if (plan.searches) {
-        row["exchange_rate"] = result.firstRun.exchangeRate ? Json(*result.firstRun.exchangeRate) : Json();
-    }
-    row["traffic_budget"] =
-        result.variant.trafficBudget > 0.0 ? Json(std::uint64_t(result.variant.trafficBudget)) : Json();
-    row["runs"] = result.runs;
-    row["reached"] = result.reached;
-    row["lost_target"] = int(result.hasLostTarget);
-    for (const auto& [name, metric] : {std::pair("score", &VariantResult::score),
-                                       {"lowest_score", &VariantResult::lowestScore},
-                                       {"averaged_score", &VariantResult::averagedScore},
-                                       {"consensus_distance", &VariantResult::consensusDistance},
-                                       {"averaging_error", &VariantResult::averagingError},
-                                       {"bytes_sent", &VariantResult::bytesSent},
-                                       {"time_s", &VariantResult::timeS},
-                                       {"waited_share", &VariantResult::waitedShare},
-                                       {"bytes_to_target", &VariantResult::bytesToTarget},
-                                       {"time_to_target_s", &VariantResult::timeToTargetS},
-                                       {"averaged_time_to_target_s", &VariantResult::averagedTimeToTargetS}}) {
-        const std::optional<Estimate>& value = result.*metric;
-        row[name] = value ? Json(value->mean) : Json();
-        row[std::string(name) + "_low"] = value && value->interval ? Json(value->interval->low) : Json();
-        row[std::string(name) + "_high"] = value && value->interval ? Json(value->interval->high) : Json();
-    }
-    std::string warnings;
-    for (const LocalizedText& warning : result.remarks()) {
-        warnings += (warnings.empty() ? "" : " ") + warning.str();
-    }
-    row["warnings"] = warnings;
-    return row;
 }
 
 }  // namespace
@@ -498,10 +539,14 @@ ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::s
         return result;
     }
     const compare::Verdict verdict = compare::verdictOf(result, order, evidence);
-    const LocalizedText condition = result.leader ? verdictCondition(result) : LocalizedText();
     result.hasWinner = verdict.hasWinner;
-    result.verdict =
-        condition.text.empty() ? verdict.text : LocalizedText{GOSSIP_TEXT("%1 — %2"), {condition, verdict.text}};
+    result.verdict = verdict.text;
+    if (result.leader) {
+        const LocalizedText condition = verdictCondition(result);
+        if (!condition.text.empty()) {
+            result.verdict = {GOSSIP_TEXT("%1 — %2"), {condition, verdict.text}};
+        }
+    }
     return result;
 }
 
@@ -513,7 +558,10 @@ LocalizedText targetText(const VariantResult& variant, const LocalizedText& amou
     if (variant.hasLostTarget) {
         return targetOutcomeText(TargetOutcome::lost);
     }
-    return variant.reached < variant.runs ? LocalizedText{GOSSIP_TEXT("at least %1"), {amount}} : amount;
+    if (variant.reached < variant.runs) {
+        return {GOSSIP_TEXT("at least %1"), {amount}};
+    }
+    return amount;
 }
 
 std::string formatQuality(double value, Quality quality)
@@ -528,45 +576,11 @@ std::string formatTimeToTarget(const VariantResult& variant)
 
 std::string formatEstimate(const Estimate& estimate, std::string (*format)(double))
 {
-    const std::optional<ConfidenceInterval>& interval = estimate.interval;
-    return format(estimate.mean) + (interval ? " (" + format(interval->low) + "–" + format(interval->high) + ")" : "");
-}
-
-std::string comparisonCsv(const ComparisonResult& result)
-{
-    const Json header =
-        variantRowJson(result.plan, result.variants.empty() ? VariantResult() : result.variants.front());
-    std::vector<std::string> columns;
-    for (const auto& column : header.items()) {
-        columns.push_back(column.key());
+    std::string text = format(estimate.mean);
+    if (estimate.interval) {
+        text += " (" + format(estimate.interval->low) + "–" + format(estimate.interval->high) + ")";
     }
-    CsvBuilder csv;
-    for (const VariantResult& variant : result.variants) {
-        for (const Json& value : variantRowJson(result.plan, variant)) {
-            csv.field(value.is_null() ? std::string() : value.is_string() ? value.get<std::string>() : value.dump());
-        }
-        csv.endLine();
-    }
-    return csvHeader(columns) + csv.text();
-}
-
-std::string comparisonJson(const ComparisonResult& result)
-{
-    Json document{{"schema_version", 1},
-                  {"is_complete", result.isComplete},
-                  {"verdict", result.verdict.str()},
-                  {"best", result.hasWinner ? Json(result.variants[*result.leader].name.str()) : Json()},
-                  {"notes", Json::array()},
-                  {"seeds", result.plan.seeds},
-                  {"variants", Json::array()}};
-    for (const VariantResult& variant : result.variants) {
-        document["variants"].push_back(variantRowJson(result.plan, variant));
-        document["variants"].back()["times_to_accuracy"] = variant.timesToAccuracy;
-    }
-    for (const LocalizedText& note : result.notes) {
-        document["notes"].push_back(note.str());
-    }
-    return document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+    return text;
 }
 
 }  // namespace gossip

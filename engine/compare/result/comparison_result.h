@@ -79,14 +79,16 @@ struct ComparisonResult {
     bool hasWinner = false;  ///< True if the leader has no warning and is significantly better than all its rivals.
     std::vector<LocalizedText> notes;  ///< Those of the plan, and those that follow from the results.
 
+    /// Returns the kind of value that ranks the variants if the time to the target does not.
     [[nodiscard]] Quality quality() const { return gossip::qualityOf(plan.firstScenario.workload); }
     [[nodiscard]] const std::optional<Estimate>& qualityOf(const VariantResult& variant) const;
     /// Returns the time or the quality of \p variant, whichever ranks the variants.
     [[nodiscard]] std::optional<Estimate> rankedValueOf(const VariantResult& variant) const;
+    /// Returns true if any variant has a traffic budget.
     [[nodiscard]] bool matchesTraffic() const;
 };
 
-/// Computes the result of the experiment in \p folder. Blocks while it reads the predictions of the runs. A variant
+/// Computes the result of the comparison in \p folder. Blocks while it reads the predictions of the runs. A variant
 /// whose predictions are unreadable gets a warning and no score.
 ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::string& folder);
 

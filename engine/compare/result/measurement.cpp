@@ -71,9 +71,12 @@ Measurement measureScore(const SplitPredictions& test, Metric metric)
     }
     Measurement sum;
     for (std::size_t i = 0; i < test.labels.size(); ++i) {
-        sum.weights.push_back(
-            1.0 / (metric == Metric::balancedAccuracy ? sizes[test.labels[i]] : double(test.labels.size())));
-        sum.contributions.push_back(test.predicted[i] == test.labels[i] ? sum.weights.back() : 0.0);
+        // Balanced accuracy gives every class the same total weight.
+        const double peers = metric == Metric::balancedAccuracy ? sizes[test.labels[i]] : double(test.labels.size());
+        const double weight = 1.0 / peers;
+        const bool isCorrect = test.predicted[i] == test.labels[i];
+        sum.weights.push_back(weight);
+        sum.contributions.push_back(isCorrect ? weight : 0.0);
     }
     const double total = std::accumulate(sum.weights.begin(), sum.weights.end(), 0.0);
     Measurement score;

@@ -62,17 +62,16 @@ public:
             return {{GOSSIP_TEXT("%1 reaches %2 in %3 and %4 does not, but a winner needs more seeds or longer runs."),
                      {name(m_leader), target(), value(m_leader), name(closest)}}};
         }
-        if (!unbeaten.empty() || value(m_leader).str() == value(closest).str()) {
-            const LocalizedText tie =
-                noWinner({GOSSIP_TEXT("Too close to call in %1 runs"), {std::to_string(seeds)}}, closest);
-            const std::optional<LocalizedText> traffic =
-                trafficDifference(unbeaten.empty() ? std::vector{closest} : unbeaten);
-            return {traffic ? twoSentences(tie, *traffic) : tie};
+        if (!unbeaten.empty()) {
+            return {tieWith(unbeaten)};
+        }
+        if (value(m_leader).str() == value(closest).str()) {  // The table would not show the lead.
+            return {tieWith({closest})};
         }
         if (!variant(m_leader).warnings.empty()) {
             return {noWinner({GOSSIP_TEXT("There is no winner, because %1 has a warning"), {name(m_leader)}}, closest)};
         }
-        return {victoryOver(closest), true};
+        return {.text = victoryOver(closest), .hasWinner = true};
     }
 
 private:
@@ -145,7 +144,9 @@ private:
         for (const std::size_t rival : rivals) {
             leads.push_back(leadOver(rival));
         }
-        applyHolmCorrection(leads, m_order.size() * (m_order.size() - 1) / 2);
+        // The leader was picked after the results were seen, so every pair of variants counts as a test.
+        const std::size_t pairs = m_order.size() * (m_order.size() - 1) / 2;
+        applyHolmCorrection(leads, pairs);
         std::vector<std::size_t> unbeaten;
         for (std::size_t i = 0; i < rivals.size(); ++i) {
             if (!leads[i].isSignificant || leads[i].mean <= 0.0) {
@@ -155,7 +156,8 @@ private:
         return unbeaten;
     }
 
-    /// A lower bound of the leader's time bounds no ratio, and neither does a rival that was stopped earlier.
+    /// Returns true if the times cannot be compared, because the leader missed the target in some runs or the runs of
+    /// \p rival ended before the leader had reached it.
     [[nodiscard]] bool areRunsTooShort(std::size_t rival) const
     {
         if (!m_result.ranksByTime) {
@@ -192,6 +194,17 @@ private:
         }
         return LocalizedText{GOSSIP_TEXT("%1 needs less traffic: %2, against %4 for %3."),
                              {name(lightest), formatBytes(least.mean), name(heaviest), formatBytes(most.mean)}};
+    }
+
+    /// \param tied  The rivals that tie with the leader, the best first.
+    [[nodiscard]] LocalizedText tieWith(const std::vector<std::size_t>& tied) const
+    {
+        const std::string seeds = std::to_string(m_result.plan.seeds.size());
+        const LocalizedText tie = noWinner({GOSSIP_TEXT("Too close to call in %1 runs"), {seeds}}, tied.front());
+        if (const std::optional<LocalizedText> traffic = trafficDifference(tied)) {
+            return twoSentences(tie, *traffic);
+        }
+        return tie;
     }
 
     [[nodiscard]] LocalizedText withoutRival() const
@@ -231,9 +244,9 @@ private:
                      std::to_string(other.runs)}};
         }
         const double factor = meanTimeS(rival) / meanTimeS(m_leader);
+        const int decimals = factor < 1.1 ? 2 : 1;
         return {GOSSIP_TEXT("%1 wins: it reaches %2 in %3, %6 times as fast as %4 (%5)."),
-                {name(m_leader), target(), value(m_leader), name(rival), value(rival),
-                 formatFixed(factor, factor < 1.1 ? 2 : 1)}};
+                {name(m_leader), target(), value(m_leader), name(rival), value(rival), formatFixed(factor, decimals)}};
     }
 
     const ComparisonResult& m_result;

@@ -14,8 +14,8 @@ namespace gossip::compare {
 struct VariantEvidence {
     MeasurementsBySeed scores;
     std::vector<std::uint16_t> testLabels;
-    std::string testSet;  ///< The fingerprint of the test samples.
-    SeedValues distances;
+    std::string testSet;       ///< The fingerprint of the test samples.
+    SeedValues distances;      ///< The averaging error if the workload has one, and otherwise the consensus distance.
     SeedValues timesS;         ///< To the target, or to the end of a run that did not reach it.
     double resolutionS = 0.0;  ///< The mean time between the evaluations at which the target was missed and reached.
 };
@@ -25,6 +25,7 @@ struct Verdict {
     bool hasWinner = false;
 };
 
+/// Returns the sentence that names the winner, or says why there is none.
 /// \param result  Complete apart from its verdict.
 /// \param order  The indices of the variants that compete, the best first.
 /// \param evidence  One entry per variant of \p result.

@@ -8,9 +8,11 @@
 #include <string>
 #include <string_view>
 
-/// Faults as the details of events. This is apart from fault_format.h, so that its users need no JSON library.
+/// The JSON text that describes a fault in an event. It is declared apart from fault_format.h, so that its users need
+/// no JSON library.
 namespace gossip {
 
+/// What the event of a fault records about it.
 struct FaultDetail {
     Fault fault;
     std::uint64_t id = 0;  ///< See Event::id.

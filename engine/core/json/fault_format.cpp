@@ -13,21 +13,27 @@ namespace {
 
 constexpr std::size_t kMaxFaults = 10000;
 constexpr double kMaxDelayMs = 60000;
+constexpr double kMaxSlowdownFactor = 1000;
 constexpr const char* kNoNumbersMessage = GOSSIP_TEXT("%1: the list is empty; it must contain at least one number");
 
 /// The replicas that a fault may name.
 struct FaultScope {
     int lastWorker;
-    ValueFormat<std::vector<std::vector<int>>> sides;
+    ValueFormat<std::vector<std::vector<int>>> sides;  ///< The format of the sides of a network partition.
 };
 
+/// The format of a worker's index from 0 to \p lastWorker, or of "server".
 ValueFormat<int> replicaFormat(int lastWorker)
 {
-    return {[index = numberIn<int>(0, lastWorker)](const Json& json, const std::string& path) {
-                return json == "server" || json == kServerReplica ? Result<int>(kServerReplica)
-                                                                  : index.read(json, path);
-            },
-            [](int replica) { return replica == kServerReplica ? Json("server") : Json(replica); }};
+    const ValueFormat<int> workerIndex = numberIn<int>(0, lastWorker);
+    const auto read = [workerIndex](const Json& json, const std::string& path) -> Result<int> {
+        if (json == "server" || json == kServerReplica) {
+            return kServerReplica;
+        }
+        return workerIndex.read(json, path);
+    };
+    const auto write = [](int replica) { return replica == kServerReplica ? Json("server") : Json(replica); };
+    return {read, write};
 }
 
 /// Reads one side of a partition: a list of workers or the name of a site.
@@ -82,16 +88,18 @@ ObjectFields<Fault> faultKeysOf(FaultField field, const FaultKindInfo& info, con
     const int last = scope.lastWorker;
     switch (field) {
     case FaultField::workers:
-        // A required list is written even if it is empty, so that the reader reports the error.
-        return {{"workers", &Fault::workers,
-                 info.needs(field) ? replicasFormat(last) : replicasFormat(last).omittedIfEmpty()}};
+        if (info.needs(field)) {
+            // A required list is written even if it is empty, so that the reader reports the error.
+            return {{"workers", &Fault::workers, replicasFormat(last)}};
+        }
+        return {{"workers", &Fault::workers, replicasFormat(last).omittedIfEmpty()}};
     case FaultField::direction:
         return {{"from", &Fault::from, replicaFormat(last).omittedAt(kNoReplica)},
                 {"to", &Fault::to, replicaFormat(last).omittedAt(kNoReplica)}};
     case FaultField::groups:
         return {{"groups", &Fault::groups, scope.sides}};
     case FaultField::factor:
-        return {{"factor", &Fault::factor, numberIn<double>(1, 1000)}};
+        return {{"factor", &Fault::factor, numberIn<double>(1, kMaxSlowdownFactor)}};
     case FaultField::linkSettings:
         return {{"latency_ms", &Fault::latencyMs, optionalOf(numberIn<double>(0, kMaxDelayMs))},
                 {"jitter_ms", &Fault::jitterMs, optionalOf(numberIn<double>(0, kMaxDelayMs))},
@@ -107,10 +115,12 @@ ObjectFields<Fault> faultKeysOf(FaultField field, const FaultKindInfo& info, con
     return {};
 }
 
+/// Returns all keys that a fault of the kind \p info can have.
 ObjectFields<Fault> faultFields(const FaultKindInfo& info, const FaultScope& scope)
 {
     ObjectFields<Fault> fields{{"at_s", &Fault::atS, numberIn<double>(0, kMaxSeconds)},
                                {"kind", &Fault::kind, kindFrom(faultKinds())}};
+    // The set puts the keys in the order of FaultField, whether they are required or not.
     std::set<FaultField> taken(info.required.begin(), info.required.end());
     taken.insert(info.optional.begin(), info.optional.end());
     for (const FaultField field : taken) {
@@ -120,13 +130,19 @@ ObjectFields<Fault> faultFields(const FaultKindInfo& info, const FaultScope& sco
     return fields;
 }
 
+/// Checks that a link fault names its links in exactly one way: by both ends, or by a list of workers.
 Result<void> requireFaultyLink(const Fault& fault, const std::string& path)
 {
-    if (fault.from == kNoReplica && fault.to == kNoReplica) {
-        return fault.workers.empty() ? error(GOSSIP_TEXT("%1: a link fault requires from and to, or workers"), {path})
-                                     : Result<void>();
+    const bool hasFrom = fault.from != kNoReplica;
+    const bool hasTo = fault.to != kNoReplica;
+    const bool hasWorkers = !fault.workers.empty();
+    if (!hasFrom && !hasTo) {
+        if (hasWorkers) {
+            return {};
+        }
+        return error(GOSSIP_TEXT("%1: a link fault requires from and to, or workers"), {path});
     }
-    if (fault.from == kNoReplica || fault.to == kNoReplica || !fault.workers.empty()) {
+    if (!hasFrom || !hasTo || hasWorkers) {
         return error(GOSSIP_TEXT("%1: specify a link either with both from and to, or with workers alone"), {path});
     }
     if (fault.from == fault.to) {
@@ -145,24 +161,27 @@ Result<Fault> readFault(const Json& json, const std::string& path, const FaultSc
     Fault fault;
     GOSSIP_TRY(readFields(faultFields(info, scope), json, path, fault));
     for (const FaultField field : info.required) {
-        if (const std::string key = faultKeysOf(field, info, scope).front().key; !json.contains(key)) {
+        const std::string key = faultKeysOf(field, info, scope).front().key;
+        if (!json.contains(key)) {
             return error(GOSSIP_TEXT("%1: this key is required for a %2 fault"), {pathTo(path, key), info.name});
         }
     }
     if (info.takes(FaultField::direction)) {
         GOSSIP_TRY(requireFaultyLink(fault, path));
     }
-    if (info.takes(FaultField::linkSettings) && !fault.latencyMs && !fault.jitterMs && !fault.bandwidthMbps &&
-        !fault.loss) {
+    const bool hasLinkSetting = fault.latencyMs || fault.jitterMs || fault.bandwidthMbps || fault.loss;
+    if (info.takes(FaultField::linkSettings) && !hasLinkSetting) {
         return error(
             GOSSIP_TEXT("%1: a %2 fault requires at least one of latency_ms, jitter_ms, bandwidth_mbps and loss"),
             {path, info.name});
     }
+    // The server is always listed after the workers.
     std::stable_partition(fault.workers.begin(), fault.workers.end(),
                           [](int replica) { return replica != kServerReplica; });
     return fault;
 }
 
+/// Returns the keys of a fault in an event, which has its time and its kind elsewhere.
 ObjectFields<Fault> eventFaultFields(FaultKind kind)
 {
     // Unlike a scheduled fault, a command may put the server on one side of a partition.
@@ -205,10 +224,6 @@ ValueFormat<std::vector<Fault>> faultsFormat(const WorkersSpec& workers)
     };
     return listOf<Fault>({read, write}, kMaxFaults);
 }
-
-}  // namespace gossip
-
-namespace gossip {
 
 std::string formatFaultDetail(const FaultDetail& detail)
 {

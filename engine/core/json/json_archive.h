@@ -60,8 +60,13 @@ public:
     void optionalField(const char* key, T& value, const Fields& fields = {})
     {
         if (isReading()) {
-            require(key, input(key).is_null() || decode(input(key), value, fields));
-        } else if (Output json = encode(value, fields); !json.empty() || std::is_arithmetic_v<T>) {
+            if (!input(key).is_null()) {
+                field(key, value, fields);
+            }
+            return;
+        }
+        Output json = encode(value, fields);
+        if (!json.empty() || std::is_arithmetic_v<T>) {
             m_output[key] = std::move(json);
         }
     }
@@ -143,6 +148,7 @@ private:
         }
     }
 
+    /// The overloads of decode() read \p json into \p value, and return false if any part of it is invalid.
     template <class T, class Fields>
     static bool decode(const Input& json, T& value, const Fields& fields)
     {
@@ -151,24 +157,35 @@ private:
             fields(object, value);
             return json.is_object() && object.m_invalidKey.empty();
         } else if constexpr (std::is_enum_v<T>) {
-            const std::optional<T> named = json.is_string() ? enumFromName<T>(json.get<std::string>()) : std::nullopt;
-            value = named.value_or(value);
+            if (!json.is_string()) {
+                return false;
+            }
+            const std::optional<T> named = enumFromName<T>(json.get<std::string>());
+            if (named) {
+                value = *named;
+            }
             return named.has_value();
         } else {
-            const bool isValid = hasType<T>(json);
-            value = isValid ? json.get<T>() : value;
-            return isValid;
+            if (!hasType<T>(json)) {
+                return false;
+            }
+            value = json.get<T>();
+            return true;
         }
     }
 
     template <class T, class Fields>
     static bool decode(const Input& json, std::optional<T>& value, const Fields& fields)
     {
-        if (T read{}; !json.is_null() && decode(json, read, fields)) {
-            value = std::move(read);
+        if (json.is_null()) {
             return true;
         }
-        return json.is_null();
+        T read{};
+        if (!decode(json, read, fields)) {
+            return false;
+        }
+        value = std::move(read);
+        return true;
     }
 
     template <class T, class Fields>
@@ -179,7 +196,8 @@ private:
         }
         values.clear();
         for (const Input& entry : json) {
-            if (T read{}; decode(entry, read, fields)) {
+            T read{};
+            if (decode(entry, read, fields)) {
                 values.push_back(std::move(read));
             }
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/json/json_document.h"
 
+#include "engine/core/text/csv_header.h"
 #include "engine/core/text/utf8.h"
 
 #include <algorithm>
@@ -11,21 +12,40 @@ namespace gossip {
 
 namespace {
 
-/// Returns the error for \p text, in which the parser stopped at the byte offset \p stoppedAt. Lines and columns are
-/// counted in characters from 1.
+// Error messages show at most this many characters of untrusted text.
+constexpr std::size_t kShownValueLength = 40;
+constexpr std::size_t kShownPathLength = 200;
+
+/// Why a text was not accepted as a JSON document.
+struct JsonRejection {
+    Error error;
+    bool isSyntaxError = false;  ///< True if the text is not JSON at all, and false if it only breaks a limit.
+};
+
+/// Returns the line and the column of the position that follows \p before. Both are counted in characters from 1.
+std::vector<TextArgument> lineAndColumnAfter(std::string_view before)
+{
+    const auto line = 1 + std::ranges::count(before, '\n');
+    std::string_view lastLine = before;
+    if (line > 1) {
+        lastLine.remove_prefix(before.rfind('\n') + 1);
+    }
+    const auto startsCharacter = [](char byte) { return (byte & 0xC0) != 0x80; };  // UTF-8 continues with 10xxxxxx.
+    const auto column = 1 + std::ranges::count_if(lastLine, startsCharacter);
+    return {std::to_string(line), std::to_string(column)};
+}
+
+/// Returns the error for \p text, in which the parser stopped at the byte offset \p stoppedAt.
 Error syntaxError(std::string_view text, std::size_t stoppedAt)
 {
-    const std::size_t valid = validUtf8Length(text);
-    const bool isUtf8 = valid == text.size();
-    const std::string_view before = text.substr(0, isUtf8 ? stoppedAt : valid);
-    const auto line = 1 + std::ranges::count(before, '\n');
-    const std::string_view left = before.substr(before.rfind('\n') + 1);  // npos + 1 is 0
-    const auto column = 1 + std::ranges::count_if(left, [](char c) { return (c & 0xC0) != 0x80; });
-    return error(isUtf8
-                     ? GOSSIP_TEXT("line %1, column %2: invalid JSON; check the commas, quotation marks, brackets and "
-                                   "numbers up to here, remove comments, and use / in paths")
-                     : GOSSIP_TEXT("line %1, column %2: the text is not UTF-8; save the file as UTF-8"),
-                 {std::to_string(line), std::to_string(column)});
+    const std::size_t validLength = validUtf8Length(text);
+    if (validLength < text.size()) {
+        return error(GOSSIP_TEXT("line %1, column %2: the text is not UTF-8; save the file as UTF-8"),
+                     lineAndColumnAfter(text.substr(0, validLength)));
+    }
+    return error(GOSSIP_TEXT("line %1, column %2: invalid JSON; check the commas, quotation marks, brackets and "
+                             "numbers up to here, remove comments, and use / in paths"),
+                 lineAndColumnAfter(text.substr(0, stoppedAt)));
 }
 
 /// SAX handler that rejects what nlohmann's parser would silently accept: duplicate keys, unbounded nesting, and
@@ -34,6 +54,9 @@ class StrictJsonValidator : public nlohmann::json_sax<Json> {
 public:
     explicit StrictJsonValidator(std::string_view text) : m_text(text) {}
 
+    /// Returns why parsing was stopped, or nullopt if the text is acceptable.
+    [[nodiscard]] const std::optional<JsonRejection>& rejection() const { return m_rejection; }
+
     bool null() override { return countValue(); }
     bool boolean(bool) override { return countValue(); }
     bool number_integer(number_integer_t) override { return countValue(); }
@@ -41,10 +64,10 @@ public:
     bool number_float(number_float_t number, const string_t& text) override
     {
         const std::string digits = text.substr(0, text.find_first_of("eE"));
-        if (number == 0.0 && digits.find_first_of("123456789") != std::string::npos) {
-            notJson = true;  // Treated like a syntax error, because no double can represent the number.
-            return reject(gossip::error(GOSSIP_TEXT("%1: %2 is too close to 0 to be represented; use 0 instead"),
-                                        {path(), truncateForDisplay(text, 40)}));
+        const bool hasUnderflowed = number == 0.0 && digits.find_first_of("123456789") != std::string::npos;
+        if (hasUnderflowed) {
+            return rejectSyntax(error(GOSSIP_TEXT("%1: %2 is too close to 0 to be represented; use 0 instead"),
+                                      {path(), truncateForDisplay(text, kShownValueLength)}));
         }
         return countValue();
     }
@@ -60,35 +83,40 @@ public:
         Level& level = m_levels.back();
         level.key = name;
         if (!level.keys.insert(name).second) {
-            return reject(gossip::error(GOSSIP_TEXT("%1: this key appears twice"), {path()}));
+            return reject(error(GOSSIP_TEXT("%1: this key appears twice"), {path()}));
         }
         if (level.keys.size() > kMaxKeys) {
-            return reject(gossip::error(GOSSIP_TEXT("%1: too many keys; an object can have at most %2"),
-                                        {path(), std::to_string(kMaxKeys)}));
+            return reject(error(GOSSIP_TEXT("%1: too many keys; an object can have at most %2"),
+                                {path(), std::to_string(kMaxKeys)}));
         }
         return true;
     }
 
     bool parse_error(std::size_t position, const std::string&, const nlohmann::detail::exception&) override
     {
-        notJson = true;
-        return reject(syntaxError(m_text, std::min(position - std::min<std::size_t>(position, 1), m_text.size())));
+        const std::size_t offset = std::max<std::size_t>(position, 1) - 1;  // The parser counts from 1.
+        return rejectSyntax(syntaxError(m_text, std::min(offset, m_text.size())));
     }
 
-    std::optional<Error> failure;
-    bool notJson = false;
-
 private:
+    /// An object or a list that is open at the parser's position.
     struct Level {
-        bool object = false;
-        std::string key;
-        std::size_t index = 0;
-        std::set<std::string> keys;
+        bool isObject = false;
+        std::string key = {};             ///< In an object: the key of the current value.
+        std::size_t index = 0;            ///< In a list: the index of the current value.
+        std::set<std::string> keys = {};  ///< In an object: all keys so far.
     };
 
-    bool reject(Error error)
+    /// Records the reason and returns false, which stops the parser.
+    bool reject(Error reason)
     {
-        failure = std::move(error);
+        m_rejection = JsonRejection{.error = std::move(reason)};
+        return false;
+    }
+
+    bool rejectSyntax(Error reason)
+    {
+        m_rejection = JsonRejection{.error = std::move(reason), .isSyntaxError = true};
         return false;
     }
 
@@ -100,13 +128,13 @@ private:
         return true;
     }
 
-    bool open(bool object)
+    bool open(bool isObject)
     {
         if (m_levels.size() >= kMaxDepth) {
-            return reject(gossip::error(GOSSIP_TEXT("%1: nested too deeply; the limit is %2 levels"),
-                                        {path(), std::to_string(kMaxDepth)}));
+            return reject(error(GOSSIP_TEXT("%1: nested too deeply; the limit is %2 levels"),
+                                {path(), std::to_string(kMaxDepth)}));
         }
-        m_levels.push_back({object, {}, 0, {}});
+        m_levels.push_back({.isObject = isObject});
         return true;
     }
 
@@ -116,45 +144,64 @@ private:
         return countValue();
     }
 
+    /// Returns the path of the current value, such as "faults[2].kind".
     [[nodiscard]] std::string path() const
     {
         std::string text;
         for (const Level& level : m_levels) {
-            text = level.object ? pathTo(text, truncateForDisplay(level.key, 40)) : pathTo(text, level.index);
+            if (level.isObject) {
+                text = pathTo(text, truncateForDisplay(level.key, kShownValueLength));
+            } else {
+                text = pathTo(text, level.index);
+            }
         }
-        return truncateForDisplay(text, 200);
+        return truncateForDisplay(text, kShownPathLength);
     }
 
     std::string_view m_text;
     std::vector<Level> m_levels;
+    std::optional<JsonRejection> m_rejection;
 };
 
-/// Returns the reason why \p text is rejected, or nullopt if it is valid. Sets \p notJson if the text is not JSON at
-/// all.
-std::optional<Error> validateJsonText(std::string_view text, bool& notJson)
+/// Returns the error for a \p text that has a null byte at \p offset. UTF-16 is the usual cause.
+Error nullByteError(std::string_view text, std::size_t offset)
 {
-    if (text.size() > kMaxDocumentBytes) {
-        return error(GOSSIP_TEXT("The scenario is too large: it has %1 bytes and the limit is %2"),
-                     {std::to_string(text.size()), std::to_string(kMaxDocumentBytes)});
+    const bool hasUtf16Mark = text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF");
+    if (hasUtf16Mark) {
+        return error(GOSSIP_TEXT("The scenario is encoded in UTF-16; save the file as UTF-8"));
     }
-    if (text.starts_with("\xEF\xBB\xBF")) {  // Skip the byte order mark, which editors do not count as a column.
-        text.remove_prefix(3);
-    }
-    StrictJsonValidator validator(text);
-    // nlohmann's parser treats a zero byte as the end of the text.
-    if (const std::size_t zero = text.find('\0'); zero != std::string_view::npos) {
-        notJson = true;
-        if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF")) {
-            return error(GOSSIP_TEXT("The scenario is encoded in UTF-16; save the file as UTF-8"));
-        }
-        return error(GOSSIP_TEXT("byte %1: the file contains a null byte; it must be UTF-8 text"),
-                     {std::to_string(zero + 1)});
-    }
-    Json::sax_parse(text.begin(), text.end(), &validator);
-    notJson = validator.notJson;
-    return validator.failure;
+    return error(GOSSIP_TEXT("byte %1: the file contains a null byte; it must be UTF-8 text"),
+                 {std::to_string(offset + 1)});
 }
 
+/// Returns the reason why \p text is rejected, or nullopt if it is valid.
+std::optional<JsonRejection> validateJsonText(std::string_view text)
+{
+    if (text.size() > kMaxDocumentBytes) {
+        return JsonRejection{.error =
+                                 error(GOSSIP_TEXT("The scenario is too large: it has %1 bytes and the limit is %2"),
+                                       {std::to_string(text.size()), std::to_string(kMaxDocumentBytes)})};
+    }
+    if (text.starts_with(kByteOrderMark)) {
+        text.remove_prefix(kByteOrderMark.size());  // Editors do not count it as a column.
+    }
+    // nlohmann's parser would treat a null byte as the end of the text.
+    const std::size_t nullByte = text.find('\0');
+    if (nullByte != std::string_view::npos) {
+        return JsonRejection{.error = nullByteError(text, nullByte), .isSyntaxError = true};
+    }
+    StrictJsonValidator validator(text);
+    Json::sax_parse(text.begin(), text.end(), &validator);
+    return validator.rejection();
+}
+
+/// Returns true if \p number is whole and within ±kMaxSafeInteger.
+bool isSafeInteger(double number)
+{
+    return number == std::floor(number) && std::abs(number) <= kMaxSafeInteger;
+}
+
+/// Returns the Levenshtein distance, for which one row of the usual table is enough.
 std::size_t editDistance(const std::string& a, const std::string& b)
 {
     std::vector<std::size_t> row(b.size() + 1);
@@ -165,7 +212,8 @@ std::size_t editDistance(const std::string& a, const std::string& b)
         std::size_t diagonal = row[0];
         row[0] = i;
         for (std::size_t j = 1; j <= b.size(); ++j) {
-            const std::size_t replaced = diagonal + (a[i - 1] == b[j - 1] ? 0 : 1);
+            const bool isSame = a[i - 1] == b[j - 1];
+            const std::size_t replaced = isSame ? diagonal : diagonal + 1;
             diagonal = row[j];
             row[j] = std::min({row[j] + 1, row[j - 1] + 1, replaced});
         }
@@ -177,11 +225,13 @@ std::size_t editDistance(const std::string& a, const std::string& b)
 
 std::string closestKey(const std::string& key, const std::vector<std::string>& allowed)
 {
-    std::string best;
-    std::size_t bestDistance = std::max<std::size_t>(2, key.size() / 3) + 1;
-    if (key.size() > 100) {
-        return best;
+    constexpr std::size_t kMaxComparedBytes = 100;
+    if (key.size() > kMaxComparedBytes) {
+        return {};
     }
+    const std::size_t maxEdits = std::max<std::size_t>(2, key.size() / 3);
+    std::string best;
+    std::size_t bestDistance = maxEdits + 1;
     for (const std::string& candidate : allowed) {
         const std::size_t edits = editDistance(key, candidate);
         if (edits < bestDistance) {
@@ -194,30 +244,32 @@ std::string closestKey(const std::string& key, const std::vector<std::string>& a
 
 Result<std::optional<Json>> parseIfJson(std::string_view text)
 {
-    bool notJson = false;
-    if (const std::optional<Error> failure = validateJsonText(text, notJson); notJson) {
-        return std::optional<Json>{};
-    } else if (failure) {
-        return *failure;
+    if (const std::optional<JsonRejection> rejection = validateJsonText(text)) {
+        if (rejection->isSyntaxError) {
+            return std::optional<Json>{};
+        }
+        return rejection->error;
     }
     return std::optional<Json>{Json::parse(text.begin(), text.end(), nullptr, false)};
 }
 
 Result<Json> parseStrictJson(std::string_view text)
 {
-    bool notJson = false;
-    if (const std::optional<Error> failure = validateJsonText(text, notJson)) {
-        return *failure;
+    if (const std::optional<JsonRejection> rejection = validateJsonText(text)) {
+        return rejection->error;
     }
     return Json::parse(text.begin(), text.end(), nullptr, false);
 }
 
 std::string formatForError(double value)
 {
-    if (!std::isfinite(value)) {
-        return std::isnan(value) ? "NaN" : value > 0 ? "Infinity" : "-Infinity";
+    if (std::isnan(value)) {
+        return "NaN";
     }
-    if (value == std::floor(value) && std::abs(value) <= kMaxSafeInteger) {
+    if (std::isinf(value)) {
+        return value > 0 ? "Infinity" : "-Infinity";
+    }
+    if (isSafeInteger(value)) {
         return std::to_string(static_cast<std::int64_t>(value));
     }
     return Json(value).dump();
@@ -228,14 +280,17 @@ std::string formatForError(const Json& value)
     if (value.is_number_float()) {
         return formatForError(value.get<double>());
     }
-    return truncateForDisplay(value.dump(-1, ' ', false, Json::error_handler_t::replace), 40);
+    return truncateForDisplay(value.dump(-1, ' ', false, Json::error_handler_t::replace), kShownValueLength);
 }
 
 std::string join(const std::vector<std::string>& parts)
 {
     std::string text;
     for (const std::string& part : parts) {
-        text.append(text.empty() ? "" : ", ").append(part);
+        if (!text.empty()) {
+            text += ", ";
+        }
+        text += part;
     }
     return text;
 }
@@ -264,8 +319,11 @@ std::vector<std::string> splitPath(std::string_view path)
 
 bool isWithin(std::string_view path, std::string_view section)
 {
-    return path.starts_with(section) &&
-           (path.size() == section.size() || path[section.size()] == '.' || path[section.size()] == '[');
+    if (!path.starts_with(section)) {
+        return false;
+    }
+    const std::string_view rest = path.substr(section.size());
+    return rest.empty() || rest.starts_with('.') || rest.starts_with('[');
 }
 
 const Json* findValue(const Json& document, std::string_view path)
@@ -315,7 +373,7 @@ void normalizeWholeNumbers(Json& json)
         }
     } else if (json.is_number_float()) {
         const double number = json.get<double>();
-        if (number == std::floor(number) && std::abs(number) <= kMaxSafeInteger) {
+        if (isSafeInteger(number)) {
             json = static_cast<std::int64_t>(number);
         }
     }
@@ -323,8 +381,9 @@ void normalizeWholeNumbers(Json& json)
 
 Error unknownKey(const std::string& path, const std::string& key, const std::vector<std::string>& allowed)
 {
-    const std::string shownPath = truncateForDisplay(path, 200);
-    if (const std::string suggestion = closestKey(key, allowed); !suggestion.empty()) {
+    const std::string shownPath = truncateForDisplay(path, kShownPathLength);
+    const std::string suggestion = closestKey(key, allowed);
+    if (!suggestion.empty()) {
         return error(GOSSIP_TEXT("%1: unknown key; did you mean %2? Valid keys are %3"),
                      {shownPath, suggestion, join(allowed)});
     }

@@ -10,14 +10,15 @@
 #include <string_view>
 #include <vector>
 
-/// Strict JSON parsing, access by key path, and the error messages for rejected keys and values.
+/// Strict parsing of JSON documents such as scenarios, access by key path, and the error messages for rejected keys and
+/// values.
 namespace gossip {
 
 /// Preserves the order of keys, so that groups and faults are listed as they were written.
 using Json = nlohmann::ordered_json;
 
 inline constexpr std::size_t kMaxDocumentBytes = 1024 * 1024;
-inline constexpr int kMaxDepth = 16;
+inline constexpr int kMaxDepth = 16;           ///< Levels of nested objects and lists.
 inline constexpr std::size_t kMaxKeys = 1000;  ///< Per JSON object.
 /// 2^53 − 1, the largest integer that every JSON parser reads exactly.
 inline constexpr double kMaxSafeInteger = 9007199254740991.0;
@@ -37,6 +38,7 @@ std::string join(const std::vector<std::string>& parts);  ///< Joins with commas
 std::string pathTo(const std::string& section, const std::string& key);
 std::string pathTo(const std::string& list, std::size_t index);  ///< Returns "list[3]", for example.
 
+/// Splits a dotted path such as "a.b" into its keys. Empty keys are kept, so there is at least one.
 std::vector<std::string> splitPath(std::string_view path);
 /// Returns true if \p path is \p section or lies inside it, as "faults[0]" and "faults.x" lie inside "faults".
 bool isWithin(std::string_view path, std::string_view section);
@@ -55,8 +57,11 @@ void normalizeWholeNumbers(Json& json);
 std::string closestKey(const std::string& key, const std::vector<std::string>& allowed);
 /// Returns the error for an unknown key. It suggests the most similar allowed key, if one is close enough.
 Error unknownKey(const std::string& path, const std::string& key, const std::vector<std::string>& allowed);
+/// Returns the error for a \p value at \p path that is none of \p allowed.
 Error notAllowed(const std::string& path, const Json& value, const std::vector<std::string>& allowed);
+/// Returns the error for a list entry at \p path that repeats an earlier one.
 Error listedTwice(const std::string& path, const Json& value);
+/// Returns the error for a number at \p path that lies outside [minimum, maximum].
 Error outOfRange(const std::string& path, const Json& value, double minimum, double maximum);
 
 }  // namespace gossip

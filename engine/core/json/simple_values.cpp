@@ -8,9 +8,29 @@
 
 namespace gossip {
 
+namespace {
+
+bool isFiniteJsonNumber(const Json& value)
+{
+    return value.is_number() && std::isfinite(value.get<double>());
+}
+
+bool isAllowedCharacter(char32_t character, LineMode lines)
+{
+    if (character == '\n') {
+        return lines != LineMode::singleLine;
+    }
+    if (character == '\t') {
+        return lines == LineMode::code;
+    }
+    return !isControl(character);
+}
+
+}  // namespace
+
 Result<double> readNumber(const Json& value, const std::string& path, double minimum, double maximum)
 {
-    if (!value.is_number() || !std::isfinite(value.get<double>())) {
+    if (!isFiniteJsonNumber(value)) {
         return error(GOSSIP_TEXT("%1: %2 is not a number; it must be between %3 and %4"),
                      {path, formatForError(value), formatForError(minimum), formatForError(maximum)});
     }
@@ -23,8 +43,8 @@ Result<double> readNumber(const Json& value, const std::string& path, double min
 
 Result<std::int64_t> readInteger(const Json& value, const std::string& path, double minimum, double maximum)
 {
-    const bool isNumber = value.is_number() && std::isfinite(value.get<double>());
-    if (!isNumber || value.get<double>() != std::floor(value.get<double>())) {
+    const bool isWhole = isFiniteJsonNumber(value) && value.get<double>() == std::floor(value.get<double>());
+    if (!isWhole) {
         return error(GOSSIP_TEXT("%1: %2 is not a whole number; it must be between %3 and %4"),
                      {path, formatForError(value), formatForError(minimum), formatForError(maximum)});
     }
@@ -45,7 +65,10 @@ Result<bool> readBoolean(const Json& value, const std::string& path)
 
 Result<std::size_t> readChoice(const Json& value, const std::string& path, const std::vector<std::string>& choices)
 {
-    const auto found = value.is_string() ? std::ranges::find(choices, value.get<std::string>()) : choices.end();
+    if (!value.is_string()) {
+        return notAllowed(path, value, choices);
+    }
+    const auto found = std::ranges::find(choices, value.get<std::string>());
     if (found == choices.end()) {
         return notAllowed(path, value, choices);
     }
@@ -69,10 +92,7 @@ Result<std::string> readText(const Json& value, const std::string& path, std::si
         return error(GOSSIP_TEXT("%1: the text has %2 characters; it must have %3"),
                      {path, std::to_string(characters->size()), range});
     }
-    const bool clean = std::none_of(characters->begin(), characters->end(), [lines](char32_t c) {
-        return isControl(c) && !(c == '\n' && lines != LineMode::singleLine) && !(c == '\t' && lines == LineMode::code);
-    });
-    if (!clean) {
+    if (!std::ranges::all_of(*characters, [lines](char32_t each) { return isAllowedCharacter(each, lines); })) {
         return error(GOSSIP_TEXT("%1: %2 contains control characters; use printable characters only"),
                      {path, formatForError(value)});
     }

@@ -25,9 +25,12 @@ enum class LineMode { singleLine, multiLine, code };
 /// line feeds, and LineMode::code also tabs.
 Result<std::string> readText(const Json& value, const std::string& path, std::size_t minimum, std::size_t maximum,
                              LineMode lines = LineMode::singleLine);
+
+/// Requires an object with any keys.
 Result<void> requireObject(const Json& value, const std::string& path);
 /// Requires an object that has no keys other than \p known.
 Result<void> requireObject(const Json& value, const std::string& path, const std::vector<std::string>& known);
+/// Requires a list of at most \p maxSize entries.
 Result<void> requireList(const Json& value, const std::string& path, std::size_t maxSize);
 
 }  // namespace gossip

@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-/// Describes once how a value appears in a scenario document, for both reading and writing. The formats of lists and
+/// Describes once how a value appears in a JSON document, for both reading and writing. The formats of lists and
 /// objects are composed from those of their entries, such as `listOf(numberIn<double>(0, 1), 100)`.
 namespace gossip {
 
@@ -25,12 +25,14 @@ inline Json omitted()
     return Json::binary({});
 }
 
+/// Converts a value as the JSON library does by default.
 template <class T>
 Json plainJson(const T& value)
 {
     return Json(value);
 }
 
+/// The pair of functions that read and write a value of type \p T.
 template <class T>
 struct ValueFormat {
     /// Validates a value. Error messages start with `path`.
@@ -53,8 +55,11 @@ struct ValueFormat {
     /// Refuses an empty value with \p message, in which %1 is the path.
     [[nodiscard]] ValueFormat nonEmpty(const char* message) const
     {
-        return checkedBy([message](const T& value, const std::string& path) {
-            return value.empty() ? error(message, {path}) : Result<void>();
+        return checkedBy([message](const T& value, const std::string& path) -> Result<void> {
+            if (value.empty()) {
+                return error(message, {path});
+            }
+            return {};
         });
     }
 
@@ -104,34 +109,39 @@ ValueFormat<Kind> kindFrom(const std::vector<Row>& rows)
         kinds.push_back(row.kind);
         names.emplace_back(row.name);
     }
-    return {
-        [=](const Json& json, const std::string& path) -> Result<Kind> {
-            GOSSIP_TRY_ASSIGN(const std::size_t index, readChoice(json, path, names));
-            return kinds[index];
-        },
-        [=](const Kind& kind) { return Json(names.at(std::size_t(std::ranges::find(kinds, kind) - kinds.begin()))); }};
+    const auto read = [kinds, names](const Json& json, const std::string& path) -> Result<Kind> {
+        GOSSIP_TRY_ASSIGN(const std::size_t index, readChoice(json, path, names));
+        return kinds[index];
+    };
+    const auto write = [kinds, names](const Kind& kind) {
+        const auto index = std::size_t(std::ranges::find(kinds, kind) - kinds.begin());
+        return Json(names.at(index));
+    };
+    return {read, write};
 }
 
 /// An enumerator that has EnumNames.
 template <class E>
 ValueFormat<E> enumOf()
 {
-    return {[](const Json& json, const std::string& path) -> Result<E> {
-                GOSSIP_TRY_ASSIGN(const std::size_t index, readChoice(json, path, allEnumNames<E>()));
-                return EnumNames<E>::kAll[index].first;
-            },
-            [](const E& value) { return Json(nameOf(value)); }};
+    const auto read = [](const Json& json, const std::string& path) -> Result<E> {
+        GOSSIP_TRY_ASSIGN(const std::size_t index, readChoice(json, path, allEnumNames<E>()));
+        return EnumNames<E>::kAll[index].first;
+    };
+    const auto write = [](const E& value) { return Json(nameOf(value)); };
+    return {read, write};
 }
 
 /// A value whose key is left out if it is unset.
 template <class T>
 ValueFormat<std::optional<T>> optionalOf(const ValueFormat<T>& format)
 {
-    return {[format](const Json& json, const std::string& path) -> Result<std::optional<T>> {
-                GOSSIP_TRY_ASSIGN(const T value, format.read(json, path));
-                return std::optional(value);
-            },
-            [format](const std::optional<T>& value) { return value ? format.write(*value) : omitted(); }};
+    const auto read = [format](const Json& json, const std::string& path) -> Result<std::optional<T>> {
+        GOSSIP_TRY_ASSIGN(const T value, format.read(json, path));
+        return std::optional(value);
+    };
+    const auto write = [format](const std::optional<T>& value) { return value ? format.write(*value) : omitted(); };
+    return {read, write};
 }
 
 /// A list of at most \p maxSize entries.
@@ -161,16 +171,17 @@ ValueFormat<std::vector<T>> listOf(const ValueFormat<T>& entry, std::size_t maxS
 template <class T>
 ValueFormat<std::vector<T>> distinctListOf(const ValueFormat<T>& entry, std::size_t maxSize)
 {
-    return listOf(entry, maxSize)
-        .checkedBy([entry](const std::vector<T>& values, const std::string& path) -> Result<void> {
-            std::set<T> seen;
-            for (const T& value : values) {
-                if (!seen.insert(value).second) {
-                    return listedTwice(pathTo(path, seen.size()), entry.write(value));
-                }
+    const auto requireDistinct = [entry](const std::vector<T>& values, const std::string& path) -> Result<void> {
+        std::set<T> seen;
+        for (std::size_t i = 0; i < values.size(); ++i) {
+            const bool isNew = seen.insert(values[i]).second;
+            if (!isNew) {
+                return listedTwice(pathTo(path, i), entry.write(values[i]));
             }
-            return {};
-        });
+        }
+        return {};
+    };
+    return listOf(entry, maxSize).checkedBy(requireDistinct);
 }
 
 /// An object whose keys are names that the user chooses. \p Map is a std::map or a vector of pairs.
@@ -179,9 +190,10 @@ ValueFormat<Map> mapOf(const ValueFormat<T>& entry, std::size_t maxNameLength)
 {
     const auto read = [entry, maxNameLength](const Json& json, const std::string& path) -> Result<Map> {
         GOSSIP_TRY(requireObject(json, path));
+        constexpr std::size_t kShownNameLength = 100;
         Map values;
         for (const auto& [name, each] : json.items()) {
-            const std::string where = pathTo(path, truncateForDisplay(name, 100));
+            const std::string where = pathTo(path, truncateForDisplay(name, kShownNameLength));
             GOSSIP_TRY(readText(name, where, 1, maxNameLength));
             GOSSIP_TRY_ASSIGN(T value, entry.read(each, where));
             values.insert(values.end(), typename Map::value_type(name, std::move(value)));
@@ -237,12 +249,14 @@ Result<void> readFields(const ObjectFields<Struct>& fields, const Json& json, co
     return {};
 }
 
+/// Returns a JSON object with the \p fields of \p object, except those that are omitted().
 template <class Struct>
 Json writeFields(const ObjectFields<Struct>& fields, const Struct& object)
 {
     Json json = Json::object();
     for (const ObjectField<Struct>& field : fields) {
-        if (Json value = field.write(object); value != omitted()) {
+        Json value = field.write(object);
+        if (value != omitted()) {
             json[field.key] = std::move(value);
         }
     }

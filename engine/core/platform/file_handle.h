@@ -9,7 +9,8 @@
 #include <string_view>
 #include <system_error>
 
-/// Thin wrappers around the file calls of the operating system; see linux.cpp and windows.cpp.
+/// Thin wrappers around the file calls of the operating system; see linux.cpp and windows.cpp. A call that acts on a
+/// file returns false or kNoHandle if it fails, and lastError() then has the reason.
 namespace gossip::platform {
 
 /// An operating system file handle, or kNoHandle if no file is open.
@@ -41,7 +42,9 @@ std::int64_t changeTime(const std::string& path);
 
 /// Creates or opens a file and locks it. Returns kNoHandle on failure, and sets \p isTaken if it is locked already.
 Handle openLocked(const std::string& path, bool& isTaken);
+/// Returns true if any process, including this one, holds the lock of openLocked().
 bool isLocked(const std::string& path);
+/// Closes a \p handle from openLocked() and removes its file.
 void unlockAndRemove(Handle handle, const std::string& path);
 
 }  // namespace gossip::platform

@@ -86,7 +86,8 @@ Result<void> AppendFile::verify(const std::string& path, const FileMark& mark)
     if (!file) {
         return fileError(path, {errno, std::generic_category()});
     }
-    std::string chunk(std::size_t{1} << 20U, '\0');
+    constexpr std::size_t kChunkBytes = std::size_t{1} << 20U;
+    std::string chunk(kChunkBytes, '\0');
     FileMark found;
     while (found.size < mark.size) {
         file.read(chunk.data(), std::streamsize(std::min<std::uint64_t>(chunk.size(), mark.size - found.size)));
@@ -143,11 +144,12 @@ AppendFile::~AppendFile()
     }
 }
 
-/// This is the only protection on file systems without locks.
+/// On a file system without locks, only this check keeps two runs from writing to the same file.
 Result<void> AppendFile::checkSoleWriter() const
 {
     std::error_code missing;
-    if (std::filesystem::file_size(m_path, missing) != m_mark.size && !missing) {
+    const std::uintmax_t actualSize = std::filesystem::file_size(m_path, missing);
+    if (!missing && actualSize != m_mark.size) {
         return error(GOSSIP_TEXT("%1: another program is writing to this file; give each run its own folder"), {m_path},
                      FailureKind::folder);
     }
@@ -162,8 +164,9 @@ Result<void> AppendFile::append(std::string_view bytes)
         truncateTo(m_handle, m_mark.size);
         return fileError(m_path, failure);
     }
-    // The file was deleted, so the data would be lost.
-    if (std::error_code ignored; !std::filesystem::exists(m_path, ignored)) {
+    // Writing to a deleted file succeeds, but the data would be lost.
+    std::error_code ignored;
+    if (!std::filesystem::exists(m_path, ignored)) {
         return fileError(m_path, std::make_error_code(std::errc::no_such_file_or_directory));
     }
     m_mark.size += bytes.size();
@@ -174,11 +177,15 @@ Result<void> AppendFile::append(std::string_view bytes)
 Result<void> AppendFile::sync()
 {
     GOSSIP_TRY(checkSoleWriter());
-    return flush(m_handle) ? Result<void>() : Result<void>(fileError(m_path, lastError()));
+    if (!flush(m_handle)) {
+        return fileError(m_path, lastError());
+    }
+    return {};
 }
 
 Result<void> checkKeepsInput(const std::string& output, const std::string& input)
 {
+    // The output and each folder above it are compared with the input. A missing output gives an empty path.
     std::error_code missing;
     for (auto path = std::filesystem::canonical(output, missing); path.has_relative_path(); path = path.parent_path()) {
         if (std::filesystem::equivalent(path, input, missing)) {

@@ -16,43 +16,64 @@ namespace gossip::platform {
 
 namespace {
 
-constexpr int kLockRetries = 5;  ///< Retries when the lock is held, 10 ms apart.
+constexpr int kLockRetries = 5;
+constexpr std::chrono::milliseconds kLockRetryDelay{10};
+
+std::string lockFilePath(const std::string& folder)
+{
+    return (std::filesystem::path(folder) / FolderLock::kLockFileName).string();
+}
+
+/// Writes the program's name, its process number and the time into the lock file, one per line, for
+/// folderLockedError(). The lock works even if this fails.
+void recordLockOwner(Handle handle)
+{
+    const std::tm now = localTime(std::time(nullptr));
+    std::array<char, 32> since{};
+    std::strftime(since.data(), since.size(), "%Y-%m-%d %H:%M", &now);
+    const std::string program = executablePath().stem().string();
+    truncateTo(handle, 0);
+    writeAll(handle, program + "\n" + std::to_string(processNumber()) + "\n" + since.data() + "\n");
+}
+
+/// Returns the error that names the owner of the lock on \p folder.
+Error folderLockedError(const std::string& folder)
+{
+    std::ifstream file(lockFilePath(folder));
+    const auto nextLine = [&file]() -> std::string {
+        std::string line;
+        if (!std::getline(file, line)) {
+            return "?";
+        }
+        return line;
+    };
+    const std::string program = nextLine();
+    const std::string process = nextLine();
+    const std::string since = nextLine();
+    return error(
+        GOSSIP_TEXT("%1 is being written by %2 (process %3, since %4); wait for it to finish or choose another folder"),
+        {folder, program, process, since});
+}
 
 }  // namespace
 
 Result<FolderLock> FolderLock::acquire(const std::string& folder)
 {
-    const std::string path = (std::filesystem::path(folder) / kLockFileName).string();
+    const std::string path = lockFilePath(folder);
     bool isTaken = false;
     Handle handle = openLocked(path, isTaken);
     // isHeld() takes the lock for a moment, so retry a few times.
     for (int attempt = 0; isTaken && attempt < kLockRetries; ++attempt) {
-        std::this_thread::sleep_for(std::chrono::milliseconds(10));
+        std::this_thread::sleep_for(kLockRetryDelay);
         handle = openLocked(path, isTaken);
     }
     if (isTaken) {
-        std::ifstream file(path);
-        std::array<std::string, 3> owner;
-        for (std::string& line : owner) {
-            if (!std::getline(file, line)) {
-                line = "?";
-            }
-        }
-        return error(
-            GOSSIP_TEXT(
-                "%1 is being written by %2 (process %3, since %4); wait for it to finish or choose another folder"),
-            {folder, owner[0], owner[1], owner[2]});
+        return folderLockedError(folder);
     }
     if (handle == kNoHandle) {
         return fileError(folder, lastError());
     }
-    const std::tm now = localTime(std::time(nullptr));
-    std::array<char, 32> since{};
-    std::strftime(since.data(), since.size(), "%Y-%m-%d %H:%M", &now);
-    // Record the owner for error messages. This is best effort; the lock works without it.
-    truncateTo(handle, 0);
-    writeAll(handle,
-             executablePath().stem().string() + "\n" + std::to_string(processNumber()) + "\n" + since.data() + "\n");
+    recordLockOwner(handle);
     return FolderLock(path, handle);
 }
 
@@ -76,7 +97,7 @@ Result<std::optional<FolderLock>> FolderLock::tryLockFile(const std::string& pat
 
 bool FolderLock::isHeld(const std::string& folder)
 {
-    return isLocked((std::filesystem::path(folder) / kLockFileName).string());
+    return isLocked(lockFilePath(folder));
 }
 
 FolderLock::FolderLock(std::string path, Handle handle) : m_path(std::move(path)), m_handle(handle) {}
@@ -95,9 +116,12 @@ FolderLock& FolderLock::operator=(FolderLock&& other) noexcept
 
 FolderLock::~FolderLock()
 {
-    if (m_handle != kNoHandle && m_path.empty()) {
+    if (m_handle == kNoHandle) {
+        return;
+    }
+    if (m_path.empty()) {
         (void)close(m_handle);
-    } else if (m_handle != kNoHandle) {
+    } else {
         unlockAndRemove(m_handle, m_path);
     }
 }

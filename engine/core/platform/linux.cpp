@@ -70,9 +70,14 @@ std::vector<fs::path> dataFolders()
 fs::path cacheLocation()
 {
     const fs::path own = variableOrDefault("XDG_CACHE_HOME");
+    if (own.is_absolute()) {
+        return own / "gossiplab";
+    }
     const fs::path home = homeFolder();
-    const fs::path folder = own.is_absolute() ? own : home.empty() ? home : home / ".cache";
-    return folder.empty() ? folder : folder / "gossiplab";
+    if (home.empty()) {
+        return {};
+    }
+    return home / ".cache" / "gossiplab";
 }
 
 namespace platform {
@@ -91,11 +96,29 @@ std::string readSystemFileValue(const char* path, std::string_view key, std::str
     return {};
 }
 
+/// Tries to lock \p file in the \p mode LOCK_EX or LOCK_SH, and returns true if another lock prevents it. Any other
+/// error indicates a file system without locks, and is ignored because an unguarded run is better than no run.
+bool isLockRefused(int file, int mode)
+{
+    return ::flock(file, mode | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+}
+
+/// Returns true if \p path no longer leads to the open \p file.
+bool isRemovedOrReplaced(int file, const std::string& path)
+{
+    struct stat opened {};
+    if (::fstat(file, &opened) != 0) {
+        return false;
+    }
+    struct stat named {};
+    return ::stat(path.c_str(), &named) != 0 || named.st_ino != opened.st_ino;
+}
+
 /// Holds a duplicate of a descriptor, so that the socket that is checked is also the one that is used, even if ZeroMQ
 /// closes the original in between.
 class PinnedSocket {
 public:
-    /// A flood of connections can use up all descriptors. The original must do then, or the flood could not be ended.
+    /// If a flood of connections has used up all descriptors, the original is used, so that they can still be ended.
     explicit PinnedSocket(int original)
         : m_duplicate(fcntl(original, F_DUPFD_CLOEXEC, 0)),
           m_descriptor(m_duplicate < 0 && errno == EMFILE ? original : m_duplicate)
@@ -114,7 +137,8 @@ public:
     [[nodiscard]] std::uint64_t inode() const
     {
         struct stat status = {};
-        return fstat(m_descriptor, &status) == 0 && S_ISSOCK(status.st_mode) ? status.st_ino : 0;
+        const bool isSocket = fstat(m_descriptor, &status) == 0 && S_ISSOCK(status.st_mode);
+        return isSocket ? status.st_ino : 0;
     }
     [[nodiscard]] bool hasInode(std::uint64_t expected) const { return expected != 0 && inode() == expected; }
 
@@ -134,9 +158,10 @@ std::error_code lastError()
 
 Handle openNew(const std::string& path, bool mayExist, FileReaders readers)
 {
+    const int ifExisting = mayExist ? O_TRUNC : O_EXCL;
+    const mode_t permissions = readers == FileReaders::owner ? 0600 : 0666;
     // With O_APPEND, the next write starts at the new end of the file after a failed chunk has been truncated.
-    return ::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC | (mayExist ? O_TRUNC : O_EXCL),
-                  readers == FileReaders::owner ? 0600 : 0666);
+    return ::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC | ifExisting, permissions);
 }
 
 Handle openExisting(const std::string& path)
@@ -148,10 +173,11 @@ bool writeAll(Handle handle, std::string_view bytes)
 {
     while (!bytes.empty()) {
         const ssize_t written = ::write(int(handle), bytes.data(), bytes.size());
-        if (written < 0 && errno != EINTR) {
+        if (written >= 0) {
+            bytes.remove_prefix(std::size_t(written));
+        } else if (errno != EINTR) {
             return false;
         }
-        bytes.remove_prefix(std::size_t(std::max<ssize_t>(written, 0)));
     }
     return true;
 }
@@ -178,8 +204,10 @@ std::shared_ptr<const char> mapFile(const std::string& path, std::size_t size)
     if (file < 0) {
         return nullptr;
     }
-    void* bytes =
-        ::lseek(file, 0, SEEK_END) == off_t(size) ? ::mmap(nullptr, size, PROT_READ, MAP_SHARED, file, 0) : MAP_FAILED;
+    void* bytes = MAP_FAILED;
+    if (::lseek(file, 0, SEEK_END) == off_t(size)) {
+        bytes = ::mmap(nullptr, size, PROT_READ, MAP_SHARED, file, 0);
+    }
     ::close(file);
     if (bytes == MAP_FAILED) {
         return nullptr;
@@ -196,7 +224,7 @@ bool replaceFile(const std::string& from, const std::string& to)
     const std::string parent = std::filesystem::path(to).parent_path().string();
     const int folder = ::open(parent.empty() ? "." : parent.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (folder >= 0) {
-        ::fsync(folder);  // best effort: some file systems refuse it for folders
+        ::fsync(folder);  // A failure is ignored, because some file systems refuse this for folders.
         ::close(folder);
     }
     return true;
@@ -205,41 +233,43 @@ bool replaceFile(const std::string& from, const std::string& to)
 std::int64_t changeTime(const std::string& path)
 {
     struct stat status {};
-    return ::stat(path.c_str(), &status) == 0
-               ? std::int64_t(status.st_ctim.tv_sec) * 1'000'000'000 + status.st_ctim.tv_nsec
-               : 0;
+    if (::stat(path.c_str(), &status) != 0) {
+        return 0;
+    }
+    return std::int64_t(status.st_ctim.tv_sec) * 1'000'000'000 + status.st_ctim.tv_nsec;
 }
 
 /// This uses flock because fcntl record locks do not exclude the same process and are
 /// released as soon as it closes any descriptor of the file.
 Handle openLocked(const std::string& path, bool& isTaken)
 {
+    isTaken = false;
     for (;;) {
         const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
-        // Other errors indicate a file system without locks. An unguarded run is better than no run.
-        isTaken = file >= 0 && ::flock(file, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
-        struct stat opened {};
-        struct stat named {};
-        const bool isGone = !isTaken && file >= 0 && ::fstat(file, &opened) == 0 &&
-                            (::stat(path.c_str(), &named) != 0 || named.st_ino != opened.st_ino);
-        if (file < 0 || (!isTaken && !isGone)) {
-            return file;
-        }
-        ::close(file);
-        if (isTaken) {
+        if (file < 0) {
             return kNoHandle;
         }
+        if (isLockRefused(file, LOCK_EX)) {
+            ::close(file);
+            isTaken = true;
+            return kNoHandle;
+        }
+        if (!isRemovedOrReplaced(file, path)) {
+            return file;
+        }
         // The previous owner removed the file after it was opened here. Retry with a new file of the same name.
+        ::close(file);
     }
 }
 
 bool isLocked(const std::string& path)
 {
     const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-    const bool isTaken = file >= 0 && ::flock(file, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
-    if (file >= 0) {
-        ::close(file);
+    if (file < 0) {
+        return false;
     }
+    const bool isTaken = isLockRefused(file, LOCK_SH);
+    ::close(file);
     return isTaken;
 }
 
@@ -302,11 +332,11 @@ ProcessUsage processUsage()
     use.cpuSeconds = double(used.ru_utime.tv_sec + used.ru_stime.tv_sec) +
                      double(used.ru_utime.tv_usec + used.ru_stime.tv_usec) * 1e-6;
     use.involuntarySwitches = std::uint64_t(used.ru_nivcsw);
-    use.peakResidentBytes = std::size_t(used.ru_maxrss) * 1024;  // Linux counts kilobytes
-    std::size_t total = 0;
-    std::size_t resident = 0;
-    if (std::ifstream("/proc/self/statm") >> total >> resident) {
-        use.residentBytes = resident * std::size_t(::sysconf(_SC_PAGESIZE));
+    use.peakResidentBytes = std::size_t(used.ru_maxrss) * 1024;  // Linux counts kilobytes.
+    std::size_t totalPages = 0;
+    std::size_t residentPages = 0;
+    if (std::ifstream("/proc/self/statm") >> totalPages >> residentPages) {
+        use.residentBytes = residentPages * std::size_t(::sysconf(_SC_PAGESIZE));
     }
     return use;
 }
@@ -317,7 +347,7 @@ SystemMemory systemMemory()
         // The file reports kilobytes.
         return 1024.0 * std::strtod(readSystemFileValue("/proc/meminfo", key, ":").c_str(), nullptr);
     };
-    return {bytes("MemTotal"), bytes("MemAvailable") + bytes("SwapFree")};
+    return {.total = bytes("MemTotal"), .available = bytes("MemAvailable") + bytes("SwapFree")};
 }
 
 void releaseFreedMemory()
@@ -328,8 +358,10 @@ void releaseFreedMemory()
 std::optional<std::uint64_t> userThreadLimit()
 {
     rlimit limit{};
-    return ::getrlimit(RLIMIT_NPROC, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY ? std::optional(limit.rlim_cur)
-                                                                                     : std::nullopt;
+    if (::getrlimit(RLIMIT_NPROC, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY) {
+        return std::nullopt;
+    }
+    return limit.rlim_cur;
 }
 
 fs::path executablePath()
@@ -341,7 +373,10 @@ fs::path executablePath()
 void* loadSymbol(const std::string& library, const char* symbol, std::string& reason)
 {
     void* handle = ::dlopen(library.c_str(), RTLD_NOW | RTLD_GLOBAL);  // The plugins of MPI need its symbols.
-    void* address = handle == nullptr ? nullptr : ::dlsym(handle, symbol);
+    void* address = nullptr;
+    if (handle != nullptr) {
+        address = ::dlsym(handle, symbol);
+    }
     const char* cause = ::dlerror();
     reason = cause == nullptr ? "" : cause;
     return address;
@@ -364,7 +399,10 @@ bool isTerminal(int stream)
 int terminalColumns()
 {
     winsize size{};
-    return ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
+    if (::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0) {
+        return 0;
+    }
+    return size.ws_col;
 }
 
 std::string userLocale()
@@ -379,7 +417,7 @@ std::string userLocale()
 
 std::optional<std::string> decodeCodePage(std::string_view text, int codePage)
 {
-    std::string decoded(3 * text.size(), '\0');
+    std::string decoded(3 * text.size(), '\0');  // One byte becomes at most three in UTF-8.
     iconv_t converter = ::iconv_open("UTF-8", ("CP" + std::to_string(codePage)).c_str());
     if (converter == iconv_t(-1)) {
         return std::nullopt;
@@ -390,16 +428,19 @@ std::optional<std::string> decodeCodePage(std::string_view text, int codePage)
     std::size_t room = decoded.size();
     ::iconv(converter, &from, &left, &to, &room);
     ::iconv_close(converter);
+    if (left > 0) {
+        return std::nullopt;
+    }
     decoded.resize(decoded.size() - room);
-    return left == 0 ? std::optional(std::move(decoded)) : std::nullopt;
+    return decoded;
 }
 
 std::string systemProxy()
 {
-    return {};  // Linux desktops put theirs into the environment.
+    return {};  // Linux desktops put their proxy into the environment, where libcurl finds it.
 }
 
-/// The libcurl of the tarball knows only Debian's place. The others are those of Red Hat and SUSE.
+/// The libcurl in the tarball looks only at Debian's path, which comes first. The others are those of Red Hat and SUSE.
 std::string systemCertificates()
 {
     for (const char* file :
@@ -422,8 +463,10 @@ std::vector<InterfaceAddress> interfaceAddresses()
     std::vector<InterfaceAddress> found;
     for (const ifaddrs* each = all; each != nullptr; each = each->ifa_next) {
         if (each->ifa_addr != nullptr && (each->ifa_flags & IFF_UP) != 0) {
-            found.push_back({each->ifa_name, if_nametoindex(each->ifa_name), ipOf(*each->ifa_addr),
-                             (each->ifa_flags & IFF_BROADCAST) != 0});
+            found.push_back({.name = each->ifa_name,
+                             .index = if_nametoindex(each->ifa_name),
+                             .ip = ipOf(*each->ifa_addr),
+                             .canBroadcast = (each->ifa_flags & IFF_BROADCAST) != 0});
         }
     }
     freeifaddrs(all);
@@ -458,7 +501,10 @@ std::string TcpConnection::peerIp() const
     socklen_t size = sizeof storage;
     auto* address = reinterpret_cast<sockaddr*>(&storage);
     const PinnedSocket pinned(m_descriptor);
-    return pinned.hasInode(m_identity) && getpeername(pinned.descriptor(), address, &size) == 0 ? ipOf(*address) : "";
+    if (!pinned.hasInode(m_identity) || getpeername(pinned.descriptor(), address, &size) != 0) {
+        return {};
+    }
+    return ipOf(*address);
 }
 
 std::uint64_t TcpConnection::bytesRead() const
@@ -477,7 +523,8 @@ std::uint64_t TcpConnection::bytesRead() const
 
 void TcpConnection::shutDown() const
 {
-    if (const PinnedSocket pinned(m_descriptor); pinned.hasInode(m_identity)) {
+    const PinnedSocket pinned(m_descriptor);
+    if (pinned.hasInode(m_identity)) {
         shutdown(pinned.descriptor(), SHUT_RDWR);
     }
 }

@@ -27,14 +27,16 @@ void limitThreadBudget(int threads)
 int threadBudget()
 {
     const int limit = g_threadBudgetLimit;
-    return limit > 0 ? std::min(limit, platform::coreCount()) : platform::coreCount();
+    const int cores = platform::coreCount();
+    return limit > 0 ? std::min(limit, cores) : cores;
 }
 
 Result<void> checkThreadsAvailable(int count)
 {
     Mutex gate;
     std::vector<std::jthread> threads;
-    const Lock closed(gate);  // Keeps all threads alive at once; released before they are joined.
+    // The threads wait for this lock, so that they all exist at once. It is released before they are joined.
+    const Lock closed(gate);
     try {
         for (int i = 0; i < count; ++i) {
             threads.emplace_back([&gate] { const Lock pass(gate); });

@@ -17,16 +17,17 @@
 namespace gossip::platform {
 namespace {
 
-/// Returns null if \p ip is no IP address.
+/// Returns the socket address for UDP, or null if \p ip is not an IP address.
 std::shared_ptr<addrinfo> udpAddress(const std::string& ip, int port)
 {
     addrinfo wanted{};
     wanted.ai_flags = AI_NUMERICHOST;
     wanted.ai_socktype = SOCK_DGRAM;
     addrinfo* found = nullptr;
-    return getaddrinfo(ip.c_str(), std::to_string(port).c_str(), &wanted, &found) == 0
-               ? std::shared_ptr<addrinfo>(found, freeaddrinfo)
-               : nullptr;
+    if (getaddrinfo(ip.c_str(), std::to_string(port).c_str(), &wanted, &found) != 0) {
+        return nullptr;
+    }
+    return std::shared_ptr<addrinfo>(found, freeaddrinfo);
 }
 
 }  // namespace
@@ -40,23 +41,32 @@ bool isHostOrInterfaceName(std::string_view text)
 
 std::string canonicalIp(const std::string& host)
 {
-    constexpr std::size_t kMappedPrefixBytes = 12;
-    const std::string zone = host.substr(std::min(host.size(), host.find('%')));
-    std::array<char, INET6_ADDRSTRLEN> text{};
-    in_addr four{};
-    in6_addr six{};
     if (host.find('\0') != std::string::npos) {
         return {};
     }
-    if (inet_pton(AF_INET, host.c_str(), &four) == 1) {
+    in_addr ipv4{};
+    if (inet_pton(AF_INET, host.c_str(), &ipv4) == 1) {
         return host;
     }
-    if (inet_pton(AF_INET6, host.substr(0, host.size() - zone.size()).c_str(), &six) != 1 ||
-        (!zone.empty() && !(IN6_IS_ADDR_LINKLOCAL(&six) && isHostOrInterfaceName(zone.substr(1))))) {
+
+    const std::size_t zoneStart = std::min(host.size(), host.find('%'));
+    in6_addr ipv6{};
+    if (inet_pton(AF_INET6, host.substr(0, zoneStart).c_str(), &ipv6) != 1) {
         return {};
     }
-    const bool isMapped = IN6_IS_ADDR_V4MAPPED(&six);
-    inet_ntop(isMapped ? AF_INET : AF_INET6, &six.s6_addr[isMapped ? kMappedPrefixBytes : 0], text.data(), text.size());
+    const std::string zone = host.substr(zoneStart);  // It includes the percent sign.
+    const bool isZoneValid = zone.empty() || (IN6_IS_ADDR_LINKLOCAL(&ipv6) && isHostOrInterfaceName(zone.substr(1)));
+    if (!isZoneValid) {
+        return {};
+    }
+
+    std::array<char, INET6_ADDRSTRLEN> text{};
+    if (IN6_IS_ADDR_V4MAPPED(&ipv6)) {
+        constexpr std::size_t kMappedPrefixBytes = 12;
+        inet_ntop(AF_INET, &ipv6.s6_addr[kMappedPrefixBytes], text.data(), text.size());
+    } else {
+        inet_ntop(AF_INET6, &ipv6, text.data(), text.size());
+    }
     return text.data() + zone;
 }
 
@@ -95,16 +105,21 @@ std::vector<std::string> resolveHostName(const std::string& host)
 int openUdpSocket(const std::string& ip, int port)
 {
     const std::shared_ptr<addrinfo> address = udpAddress(ip, port);
-    const int descriptor = address ? createUdpSocket(address->ai_family == AF_INET6) : -1;
+    if (!address) {
+        return -1;
+    }
+    const bool isIpv6 = address->ai_family == AF_INET6;
+    const int descriptor = createUdpSocket(isIpv6);
     if (descriptor < 0) {
         return -1;
     }
     const auto set = [descriptor](int level, int option, int value) {
         setsockopt(descriptor, level, option, reinterpret_cast<const char*>(&value), sizeof value);
     };
-    // A datagram to an address that no PC has stays in the buffer for seconds.
-    set(SOL_SOCKET, SO_SNDBUF, 1 << 20);
-    if (address->ai_family == AF_INET6) {
+    // The buffer is large, because a datagram to an unused address stays in it for seconds.
+    constexpr int kSendBufferBytes = 1 << 20;
+    set(SOL_SOCKET, SO_SNDBUF, kSendBufferBytes);
+    if (isIpv6) {
         set(IPPROTO_IPV6, IPV6_V6ONLY, 1);
     } else {
         set(SOL_SOCKET, SO_BROADCAST, 1);

@@ -17,6 +17,7 @@ namespace gossip::platform {
 std::string canonicalIp(const std::string& host);
 /// Returns canonicalIp() of an IPv4 or IPv6 socket address, and an empty string for any other.
 std::string ipOf(const sockaddr& address);
+/// Returns true if \p text has the length and the characters of such a name. Nothing is looked up.
 bool isHostOrInterfaceName(std::string_view text);
 /// Returns the name of this computer, or an empty string.
 std::string hostName();
@@ -39,6 +40,7 @@ int createUdpSocket(bool isIpv6);
 int openUdpSocket(const std::string& ip, int port);
 void closeSocket(int descriptor);
 
+/// A UDP message that was received.
 struct Datagram {
     std::string bytes;
     std::string senderIp;
@@ -46,6 +48,7 @@ struct Datagram {
 };
 /// Returns the next datagram, or nullopt if none waits. One of more than \p maxBytes is cut or dropped.
 std::optional<Datagram> receiveDatagram(int descriptor, std::size_t maxBytes);
+/// Sends without waiting. Failures are ignored, because a datagram can be lost anyway.
 void sendDatagram(int descriptor, std::string_view bytes, const std::string& ip, int port);
 
 /// Returns whether a TCP connection can be told when to give up retransmitting. Under Wine it cannot.

@@ -12,7 +12,8 @@ namespace fs = std::filesystem;
 std::string variableOrDefault(const char* name, const char* whenEmpty)
 {
     const char* value = std::getenv(name);  // Safe, because this program never changes the environment.
-    return value != nullptr && *value != '\0' ? value : whenEmpty;
+    const bool isSet = value != nullptr && *value != '\0';
+    return isSet ? value : whenEmpty;
 }
 
 Result<fs::path> cacheFolder()
@@ -23,7 +24,13 @@ Result<fs::path> cacheFolder()
     if (!failure) {
         fs::permissions(folder, fs::perms::owner_all, failure);
     }
-    return failure ? error(folder.empty() ? "HOME" : failure.message()) : Result<fs::path>(folder);
+    if (!failure) {
+        return folder;
+    }
+    if (folder.empty()) {
+        return error("HOME");  // The reason is that this environment variable is missing.
+    }
+    return error(failure.message());
 }
 
 }  // namespace gossip

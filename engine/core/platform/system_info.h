@@ -40,13 +40,16 @@ SystemMemory systemMemory();
 /// Returns freed memory to the system, so that it no longer counts as resident.
 void releaseFreedMemory();
 
+/// Returns the model name of the processor, or "unknown processor".
 std::string processorName();
 /// The processor's name and the number of cores, e.g. "AMD EPYC, 2 cores".
 std::string cpuDescription();
 
 /// Returns how many processes and threads the user may have, if that is limited.
 std::optional<std::uint64_t> userThreadLimit();
+/// Returns the ID of this process.
 long processNumber();
+/// Returns the path of the running program, or an empty path if it is unknown.
 std::filesystem::path executablePath();
 /// Loads a library for good, and returns the address of a symbol in it. On failure, returns null and sets \p reason.
 void* loadSymbol(const std::string& library, const char* symbol, std::string& reason);

@@ -94,6 +94,7 @@ void* ownerOnlySecurity()
     return security;
 }
 
+/// Returns the processor time of a thread or a process. Windows counts it in units of 100 ns.
 double cpuSeconds(decltype(GetThreadTimes) getTimes, HANDLE of)
 {
     FILETIME unused{};
@@ -129,7 +130,10 @@ std::uint64_t identityOf(int descriptor)
     const auto pinned = pinSocket(descriptor);
     const bool isOpen = pinned && getsockname(descriptor, reinterpret_cast<sockaddr*>(&ends[0]), &size) == 0 &&
                         getpeername(descriptor, reinterpret_cast<sockaddr*>(&ends[1]), &size) == 0;
-    return isOpen ? std::hash<std::string_view>()({reinterpret_cast<const char*>(&ends), sizeof ends}) : 0;
+    if (!isOpen) {
+        return 0;
+    }
+    return std::hash<std::string_view>()({reinterpret_cast<const char*>(&ends), sizeof ends});
 }
 
 /// Returns the answer of a socket to a control code, or zeros.
@@ -146,7 +150,7 @@ Answer askSocket(int descriptor, DWORD code, Question question)
 
 // --- Files ---
 
-/// The portable code has a message in English, like the sentences around it.
+/// The system's code is converted to a portable one, whose message is in English like the sentence that quotes it.
 std::error_code lastError()
 {
     const std::error_condition portable = std::system_category().default_error_condition(int(GetLastError()));
@@ -161,8 +165,9 @@ Handle openNew(const std::string& path, bool mayExist, FileReaders readers)
         SetLastError(ERROR_ACCESS_DENIED);
         return kNoHandle;
     }
-    return openFile(path, GENERIC_WRITE, kShareAll, mayExist ? CREATE_ALWAYS : CREATE_NEW,
-                    isSecret ? ownerOnly : nullptr);
+    const DWORD creation = mayExist ? CREATE_ALWAYS : CREATE_NEW;
+    void* const security = isSecret ? ownerOnly : nullptr;
+    return openFile(path, GENERIC_WRITE, kShareAll, creation, security);
 }
 
 Handle openExisting(const std::string& path)
@@ -220,11 +225,16 @@ std::shared_ptr<const char> mapFile(const std::string& path, std::size_t size)
 /// Windows refuses while either file is open, and readers and virus scanners open files for a moment.
 bool replaceFile(const std::string& from, const std::string& to)
 {
-    for (int attempts = 200; !MoveFileExA(from.c_str(), to.c_str(), MOVEFILE_REPLACE_EXISTING | MOVEFILE_WRITE_THROUGH);
-         Sleep(10)) {
-        if (--attempts == 0 || (GetLastError() != ERROR_ACCESS_DENIED && GetLastError() != ERROR_SHARING_VIOLATION)) {
+    constexpr int kMaxAttempts = 200;
+    constexpr DWORD kRetryDelayMs = 10;
+    int attempts = 0;
+    while (!MoveFileExA(from.c_str(), to.c_str(), MOVEFILE_REPLACE_EXISTING | MOVEFILE_WRITE_THROUGH)) {
+        ++attempts;
+        const bool isInUse = GetLastError() == ERROR_ACCESS_DENIED || GetLastError() == ERROR_SHARING_VIOLATION;
+        if (!isInUse || attempts == kMaxAttempts) {
             return false;
         }
+        Sleep(kRetryDelayMs);
     }
     return true;
 }
@@ -378,7 +388,10 @@ std::optional<std::string> decodeCodePage(std::string_view text, int codePage)
     std::wstring wide(text.size(), L'\0');
     wide.resize(MultiByteToWideChar(codePage, MB_ERR_INVALID_CHARS, text.data(), int(text.size()), wide.data(),
                                     int(wide.size())));
-    return wide.empty() && !text.empty() ? std::nullopt : std::optional(toUtf8(wide));
+    if (wide.empty() && !text.empty()) {
+        return std::nullopt;
+    }
+    return toUtf8(wide);
 }
 
 /// The setting is one HOST:PORT, or a list such as "http=HOST:PORT;https=HOST:PORT".
@@ -391,7 +404,10 @@ std::string systemProxy()
         GlobalFree(text);
     }
     for (std::string entry; std::getline(list, entry, ';');) {
-        if (entry.starts_with("https=") || entry.find('=') == std::string::npos) {
+        if (entry.find('=') == std::string::npos) {
+            return entry;
+        }
+        if (entry.starts_with("https=")) {
             return entry.substr(entry.find('=') + 1);
         }
     }
@@ -415,12 +431,14 @@ std::vector<InterfaceAddress> interfaceAddresses()
     }
     std::vector<InterfaceAddress> found;
     for (const auto* adapter = buffer.data(); adapter != nullptr; adapter = adapter->Next) {
+        if (adapter->OperStatus != IfOperStatusUp) {
+            continue;
+        }
+        const bool canBroadcast = adapter->IfType == IF_TYPE_ETHERNET_CSMACD || adapter->IfType == IF_TYPE_IEEE80211;
         for (const auto* each = adapter->FirstUnicastAddress; each != nullptr; each = each->Next) {
-            if (const sockaddr& address = *each->Address.lpSockaddr; adapter->OperStatus == IfOperStatusUp) {
-                found.push_back({toUtf8(adapter->FriendlyName),
-                                 address.sa_family == AF_INET ? adapter->IfIndex : adapter->Ipv6IfIndex, ipOf(address),
-                                 adapter->IfType == IF_TYPE_ETHERNET_CSMACD || adapter->IfType == IF_TYPE_IEEE80211});
-            }
+            const sockaddr& address = *each->Address.lpSockaddr;
+            const auto index = address.sa_family == AF_INET ? adapter->IfIndex : adapter->Ipv6IfIndex;
+            found.push_back({toUtf8(adapter->FriendlyName), index, ipOf(address), canBroadcast});
         }
     }
     return found;
@@ -463,7 +481,10 @@ std::string TcpConnection::peerIp() const
     int size = sizeof storage;
     auto* address = reinterpret_cast<sockaddr*>(&storage);
     const auto pinned = pinSocket(m_descriptor);
-    return pinned && getpeername(m_descriptor, address, &size) == 0 && exists() ? ipOf(*address) : "";
+    if (!pinned || getpeername(m_descriptor, address, &size) != 0 || !exists()) {
+        return {};
+    }
+    return ipOf(*address);
 }
 
 std::uint64_t TcpConnection::bytesRead() const
@@ -474,15 +495,17 @@ std::uint64_t TcpConnection::bytesRead() const
     }
     const std::uint64_t received = askSocket<TCP_INFO_v0, DWORD>(m_descriptor, SIO_TCP_INFO, 0).BytesIn;
     u_long unread = 0;
-    return ioctlsocket(m_descriptor, FIONREAD, &unread) == 0 && exists()
-               ? received - std::min<std::uint64_t>(received, unread)
-               : 0;
+    if (ioctlsocket(m_descriptor, FIONREAD, &unread) != 0 || !exists()) {
+        return 0;
+    }
+    return received - std::min<std::uint64_t>(received, unread);
 }
 
 /// In the rare case that the descriptor is reused right after the check, that peer has to connect again.
 void TcpConnection::shutDown() const
 {
-    if (const auto pinned = pinSocket(m_descriptor); pinned && exists()) {
+    const auto pinned = pinSocket(m_descriptor);
+    if (pinned && exists()) {
         shutdown(m_descriptor, SD_BOTH);
     }
 }

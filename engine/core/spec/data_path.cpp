@@ -23,18 +23,25 @@ fs::path normalizedAbsolutePath(const fs::path& path)
 fs::path relativePathInside(const fs::path& folder, const fs::path& path)
 {
     const fs::path relative = path.lexically_relative(folder);
-    return relative.empty() || *relative.begin() == ".." ? fs::path() : relative;
+    if (relative.empty() || *relative.begin() == "..") {
+        return {};
+    }
+    return relative;
 }
 
 }  // namespace
 
 bool holdsPath(std::string_view key, const std::string& value)
 {
-    return key == "model.backbone" ? value.find_first_of("./\\") != std::string::npos : !value.empty();
+    if (key == "model.backbone") {
+        return value.find_first_of("./\\") != std::string::npos;  // The id of a backbone has none of these.
+    }
+    return !value.empty();
 }
 
 std::vector<std::pair<std::string, std::string*>> pathsOf(Scenario& scenario)
 {
+    // The members are in the order of kPathKeys.
     const std::array members{&scenario.dataset.path, &scenario.dataset.import.corrections, &scenario.model.init,
                              &scenario.model.backbone};
     std::vector<std::pair<std::string, std::string*>> paths;
@@ -75,11 +82,15 @@ Scenario withoutFolders(Scenario scenario)
 
 std::string portablePath(const std::string& path, const std::string& folder)
 {
-    if (const fs::path inFolder = relativePathInside(normalizedAbsolutePath(folder), path); !inFolder.empty()) {
+    const fs::path inFolder = relativePathInside(normalizedAbsolutePath(folder), path);
+    if (!inFolder.empty()) {
         return inFolder.generic_string();
     }
     const fs::path inHome = relativePathInside(homeFolder(), path);
-    return inHome.empty() ? path : ("~" / inHome).generic_string();
+    if (!inHome.empty()) {
+        return ("~" / inHome).generic_string();
+    }
+    return path;
 }
 
 }  // namespace gossip

@@ -15,6 +15,7 @@ namespace gossip {
 enum class PartitionKind { iid, dirichlet, shards, labels, quantity, groups, sites, regions };
 enum class PointsShape { spiral, rings, clusters, drawn };
 enum class ImportColor { automatic, gray, rgb };
+/// How an image gets the aspect ratio of the samples: by adding a border, by distortion or by cutting off its edges.
 enum class ImportFit { pad, stretch, cut };
 enum class ImportRange { automatic, full };
 enum class MissingValues { fill, drop };
@@ -91,7 +92,7 @@ struct ImportSpec {
     std::string classPattern;
     std::string partPattern;
     /// A regular expression that finds the view in the path of an image. Images whose paths differ only in its last
-    /// match are views of one part. If it is empty, it is proposed. With kNone, every image is judged by itself.
+    /// match are views of one part. If it is empty, it is proposed. With kNone, every image is a part of its own.
     std::string viewPattern;
     Answer skipMasks = Answer::unanswered;      ///< Whether the files that are named like masks are left out.
     Answer filesAreSites = Answer::unanswered;  ///< For several tables: whether each file is one site.

@@ -191,7 +191,7 @@ constexpr bool namesAllEnumerators()
     return EnumNames<E>::kAll.size() == enumeratorCount<E>();
 }
 
-/// Returns the name of an enumerator, or an empty string if \p value is none.
+/// Returns the name of an enumerator, or an empty string if \p value is not an enumerator.
 template <class E>
 std::string nameOf(E value)
 {

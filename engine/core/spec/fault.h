@@ -10,6 +10,7 @@ namespace gossip {
 /// Each kind has a row in the table of fault_kinds.h. Checkpoints and wire messages store the numeric values, so new
 /// kinds go at the end.
 enum class FaultKind { crash, rejoin, slow, partition, heal, link, network, corrupt, probability };
+/// What a Byzantine worker does: it falsifies the values that it sends, or with `labelFlip` trains on wrong labels.
 enum class CorruptMode { nan, noise, signFlip, scale, labelFlip };
 
 /// The replica index that denotes the server of a centralized protocol in a Fault. In message traces, the server's

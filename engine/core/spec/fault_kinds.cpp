@@ -105,7 +105,7 @@ const std::vector<FaultKindInfo>& faultKinds()
 FaultTexts faultTextsOf(const Fault& fault)
 {
     FaultTexts texts = faultKindInfo(fault.kind).texts;
-    const bool isCut = fault.loss >= 1.0;
+    const bool isCut = fault.loss && *fault.loss >= 1.0;
     if (fault.kind == FaultKind::slow && isRecovery(fault)) {
         texts.mark = GOSSIP_TEXT("%1 at normal speed");
         texts.began = GOSSIP_TEXT("Back to normal speed");
@@ -159,7 +159,10 @@ std::optional<FaultKind> findFaultKind(std::string_view name)
 bool isRecovery(const Fault& fault)
 {
     const FaultKindInfo& info = faultKindInfo(fault.kind);
-    return !info.ends.empty() && (!info.takes(FaultField::factor) || fault.factor <= 1.0);
+    if (info.ends.empty()) {
+        return false;
+    }
+    return !info.takes(FaultField::factor) || fault.factor <= 1.0;
 }
 
 }  // namespace gossip

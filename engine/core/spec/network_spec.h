@@ -9,6 +9,7 @@
 /// The `topology` and `network` sections of a scenario.
 namespace gossip {
 
+/// The number format of parameters in transit. With `none`, they are 32-bit floats.
 enum class Compression { none, bf16, int8 };
 enum class Delivery { protocolDefault, bestEffort, reliable };
 

@@ -8,7 +8,7 @@ namespace gossip {
 
 /// Describes one parameter of a protocol or topology.
 struct ParameterInfo {
-    std::string key;  ///< JSON key inside `protocol` or `topology`
+    std::string key;  ///< The JSON key inside `protocol` or `topology`.
     double minimum = 0.0;
     double maximum = 1.0;
     double defaultValue = 0.0;

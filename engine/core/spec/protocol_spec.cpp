@@ -6,12 +6,15 @@ namespace gossip {
 std::optional<double> initialExchangeProbability(const ProtocolSpec& spec)
 {
     const auto found = spec.parameters.find("probability");
-    return found == spec.parameters.end() ? std::nullopt : std::optional(found->second);
+    if (found == spec.parameters.end()) {
+        return std::nullopt;
+    }
+    return found->second;
 }
 
-bool isPooled(const ProtocolSpec& spec)
+bool isCentralized(const ProtocolSpec& spec)
 {
-    return spec.id == kPooledId;
+    return spec.id == kCentralizedId;
 }
 
 }  // namespace gossip

@@ -22,8 +22,8 @@ struct ProtocolSpec {
 std::optional<double> initialExchangeProbability(const ProtocolSpec& spec);
 
 /// The id of centralized training, in which one worker has all the data.
-inline constexpr const char* kPooledId = "pooled";
-bool isPooled(const ProtocolSpec& spec);
+inline constexpr const char* kCentralizedId = "pooled";
+bool isCentralized(const ProtocolSpec& spec);
 
 /// The id of the protocol that the user writes, in ProtocolSpec::script.
 inline constexpr const char* kRuleId = "rule";

@@ -13,10 +13,11 @@ std::vector<int> Scenario::groupOfWorker() const
         return {};
     }
     std::vector<int> groups(std::size_t(std::max(workers.count, 0)), -1);
-    for (std::size_t g = 0; g < workers.groups.size(); ++g) {
-        for (const int worker : workers.groups[g].second) {
+    for (std::size_t group = 0; group < workers.groups.size(); ++group) {
+        const std::vector<int>& members = workers.groups[group].second;
+        for (const int worker : members) {
             if (worker >= 0 && worker < workers.count) {
-                groups[std::size_t(worker)] = int(g);
+                groups[std::size_t(worker)] = int(group);
             }
         }
     }
@@ -35,8 +36,8 @@ std::string Scenario::workerName(int worker) const
     if (worker == kServerReplica) {
         return "server";
     }
-    const bool named = worker >= 0 && std::size_t(worker) < workers.names.size();
-    return named ? workers.names[std::size_t(worker)] : std::to_string(worker);
+    const bool hasName = worker >= 0 && std::size_t(worker) < workers.names.size();
+    return hasName ? workers.names[std::size_t(worker)] : std::to_string(worker);
 }
 
 std::string clockName(Clock clock)
@@ -46,7 +47,7 @@ std::string clockName(Clock clock)
 
 int effectiveWorkerCount(const Scenario& scenario)
 {
-    return isPooled(scenario.protocol) ? 1 : scenario.workers.count;
+    return isCentralized(scenario.protocol) ? 1 : scenario.workers.count;
 }
 
 }  // namespace gossip

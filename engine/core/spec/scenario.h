@@ -20,10 +20,16 @@
 /// the command line.
 namespace gossip {
 
+/// What the workers do in a step. Only `training` needs data; the others work on a plain vector of numbers.
 enum class Workload { training, averaging, randomWalk };
+/// The initial values for averaging: independent normal ones, a high one at the first worker, two opposed halves, or
+/// values that rise evenly from the first worker to the last.
 enum class StartPattern { random, spike, camps, ramp };
+/// Balanced accuracy is the mean of the recalls of the classes.
 enum class Metric { accuracy, balancedAccuracy };
+/// Whether a run takes place in real time on one PC, in simulated time, or in real time on several PCs.
 enum class Clock { live, simulated, distributed };
+/// Where the models of a distributed run are evaluated.
 enum class Evaluator { observer, local };
 
 /// The number, speed, names and grouping of the workers (`workers`).

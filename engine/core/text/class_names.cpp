@@ -9,6 +9,7 @@
 #include <array>
 #include <cstdlib>
 #include <memory>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -22,12 +23,13 @@ constexpr std::string_view kGoodWords =
     "conform conforming flawless gut 良 良品 良好 正常 正常品 合格 合格品 適合 適合品 ";
 /// These mean "good" only as a whole name, unlike in "fine crack".
 constexpr std::string_view kGoodNames = " fine perfect clean 良 合 ok品 ○ io ";
-/// These are what a column of defect types says about a good piece.
+/// A column of defect types has these entries for a good piece.
 constexpr std::string_view kAbsenceNames = " none なし 無し 無 ";
 constexpr std::string_view kRejectWords =
     " ng nok nogo bad def defect defects defective fail failed failure fault faults faulty error reject rejected "
     "anomaly anomalies anomalous abnormal damage damaged 否 × 不良 不良品 異常 欠陥 不具合 ";
-/// Kinds of defects. A data set may consist of these alone, so they matter only when negated or beside a good word.
+/// These are types of defects. A dataset may have no other classes, so they matter only when negated or beside a good
+/// word.
 constexpr std::string_view kFlawWords = " crack cracks cracked scratch scratches dent dents stain flaw flaws broken "
                                         "wear finding 問題 キズ きず 傷 汚れ 割れ 欠け 打痕 ";
 constexpr std::string_view kNegationsBefore = " no not non un nicht without 不 非 無 ";
@@ -41,6 +43,32 @@ bool isInVocabulary(std::string_view vocabulary, std::string_view word)
 bool isAsciiDigit(char c)
 {
     return c >= '0' && c <= '9';
+}
+
+bool isLowerCaseLetter(char c)
+{
+    return c >= 'a' && c <= 'z';
+}
+
+bool isUpperCaseLetter(char c)
+{
+    return c >= 'A' && c <= 'Z';
+}
+
+bool isAsciiByte(char c)
+{
+    return static_cast<unsigned char>(c) < 0x80;
+}
+
+/// A word ends where the script changes. All characters beyond ASCII count as one script.
+enum class Script { none, latin, nonAscii };
+
+Script scriptOfFoldedByte(char c)
+{
+    if (!isAsciiByte(c)) {
+        return Script::nonAscii;
+    }
+    return isLowerCaseLetter(c) ? Script::latin : Script::none;
 }
 
 /// Returns the length of the longest known word with which \p text starts, or 0.
@@ -61,42 +89,55 @@ std::size_t knownWordLength(std::string_view text)
 /// "nondefective" does and "token" does not. Japanese is split at every known word.
 void appendWordsOfRun(std::string_view run, std::vector<std::string>& words)
 {
-    const bool isLatin = static_cast<unsigned char>(run.front()) < 0x80;
+    const bool isLatin = isAsciiByte(run.front());
     std::vector<std::string> parts;
     bool isInUnknownWord = false;
     for (std::string_view rest = run; !rest.empty();) {
         const std::size_t length = knownWordLength(rest);
-        if (length == 0 && isLatin) {
+        if (length > 0) {
+            parts.emplace_back(rest.substr(0, length));
+            rest.remove_prefix(length);
+            isInUnknownWord = false;
+            continue;
+        }
+        if (isLatin) {
             words.emplace_back(run);
             return;
         }
-        if (length > 0 || !isInUnknownWord) {
+        if (!isInUnknownWord) {
             parts.emplace_back();
+            isInUnknownWord = true;
         }
-        isInUnknownWord = length == 0;
-        parts.back() += rest.substr(0, std::max<std::size_t>(length, 1));
-        rest.remove_prefix(std::max<std::size_t>(length, 1));
+        parts.back() += rest.front();
+        rest.remove_prefix(1);
     }
     words.insert(words.end(), parts.begin(), parts.end());
+}
+
+/// Turns "notOk" into "not Ok".
+std::string withCamelCaseSplit(std::string_view name)
+{
+    std::string spaced;
+    for (const char c : name) {
+        if (isUpperCaseLetter(c) && !spaced.empty() && isLowerCaseLetter(spaced.back())) {
+            spaced += ' ';
+        }
+        spaced += c;
+    }
+    return spaced;
 }
 
 /// Returns the folded words of a name, without punctuation. A number becomes an empty word, so that the "No"
 /// in "No1_NG" negates nothing.
 std::vector<std::string> wordsOfClassName(std::string_view name)
 {
-    std::string spaced;
-    for (const char c : name) {
-        const bool startsWord = c >= 'A' && c <= 'Z' && !spaced.empty() && spaced.back() >= 'a' && spaced.back() <= 'z';
-        spaced.append(startsWord ? " " : "").push_back(c);
-    }
-    const std::string folded = foldCaseAndWidth(spaced);
-    const auto scriptOf = [](char c) {
-        return static_cast<unsigned char>(c) >= 0x80 ? 2 : c >= 'a' && c <= 'z' ? 1 : 0;
-    };
+    const std::string folded = foldCaseAndWidth(withCamelCaseSplit(name));
     std::vector<std::string> words;
     for (auto begin = folded.begin(); begin != folded.end();) {
-        const auto end = std::find_if(begin, folded.end(), [&](char c) { return scriptOf(c) != scriptOf(*begin); });
-        if (scriptOf(*begin) != 0) {
+        const Script script = scriptOfFoldedByte(*begin);
+        const auto end =
+            std::find_if(begin, folded.end(), [script](char c) { return scriptOfFoldedByte(c) != script; });
+        if (script != Script::none) {
             appendWordsOfRun(std::string_view(begin, end), words);
         } else if (std::any_of(begin, end, isAsciiDigit)) {
             words.emplace_back();
@@ -115,8 +156,13 @@ std::string withUsualMarks(std::string_view text)
     for (std::string_view rest = text; !rest.empty();) {
         const auto mark =
             std::ranges::find_if(kMarks, [rest](const auto& each) { return rest.starts_with(each.first); });
-        usual += mark == kMarks.end() ? rest.substr(0, 1) : mark->second;
-        rest.remove_prefix(mark == kMarks.end() ? 1 : mark->first.size());
+        if (mark == kMarks.end()) {
+            usual += rest.front();
+            rest.remove_prefix(1);
+        } else {
+            usual += mark->second;
+            rest.remove_prefix(mark->first.size());
+        }
     }
     return usual;
 }
@@ -125,26 +171,78 @@ std::string withUsualMarks(std::string_view text)
 std::string withPlainNumberFormat(const std::string& text)
 {
     std::string_view digits = text;
-    digits.remove_prefix(digits.starts_with('-') || digits.starts_with('+') ? 1 : 0);
+    const bool isNegative = digits.starts_with('-');
+    if (isNegative || digits.starts_with('+')) {
+        digits.remove_prefix(1);
+    }
     const std::size_t point = std::min(digits.find('.'), digits.size());
     std::string_view whole = digits.substr(0, point);
     std::string_view fraction = digits.substr(std::min(point + 1, digits.size()));
-    if (whole.size() + fraction.size() == 0 || !std::ranges::all_of(whole, isAsciiDigit) ||
-        !std::ranges::all_of(fraction, isAsciiDigit)) {
+    const bool hasOnlyDigits = std::ranges::all_of(whole, isAsciiDigit) && std::ranges::all_of(fraction, isAsciiDigit);
+    if (!hasOnlyDigits || (whole.empty() && fraction.empty())) {
         return text;
     }
-    whole.remove_prefix(std::min(whole.find_first_not_of('0'), whole.size()));
-    fraction = fraction.substr(0, fraction.find_last_not_of('0') + 1);
-    const std::string plain =
-        std::string(whole.empty() ? "0" : whole).append(fraction.empty() ? "" : ".").append(fraction);
-    return text.starts_with('-') && plain != "0" ? "-" + plain : plain;
+    while (whole.starts_with('0')) {
+        whole.remove_prefix(1);
+    }
+    while (fraction.ends_with('0')) {
+        fraction.remove_suffix(1);
+    }
+    if (whole.empty() && fraction.empty()) {
+        return "0";
+    }
+    std::string plain;
+    if (isNegative) {
+        plain += '-';
+    }
+    plain += whole.empty() ? "0" : whole;
+    if (!fraction.empty()) {
+        plain += '.';
+        plain += fraction;
+    }
+    return plain;
+}
+
+/// What one word of a class name says, with any negation applied.
+enum class WordMeaning {
+    neutral,  ///< A number, or a negation itself.
+    good,
+    reject,
+    flaw,
+    other
+};
+
+WordMeaning meaningOfWordAt(const std::vector<std::string>& words, std::size_t index)
+{
+    const std::string& word = words[index];
+    const bool followsNegation = index > 0 && isInVocabulary(kNegationsBefore, words[index - 1]);
+    const bool precedesNegation = index + 1 < words.size() && isInVocabulary(kNegationsAfter, words[index + 1]);
+    const bool isNegated = followsNegation != precedesNegation;  // Two negations cancel each other.
+    if (isInVocabulary(kGoodWords, word)) {
+        if (isNegated) {
+            return WordMeaning::reject;
+        }
+        // A single character is part of many other words, such as 改良.
+        const bool isFragment = word == "良" && words.size() > 1;
+        return isFragment ? WordMeaning::other : WordMeaning::good;
+    }
+    if (isInVocabulary(kRejectWords, word)) {
+        return isNegated ? WordMeaning::good : WordMeaning::reject;
+    }
+    if (isInVocabulary(kFlawWords, word)) {
+        return isNegated ? WordMeaning::good : WordMeaning::flaw;
+    }
+    if (word.empty() || isInVocabulary(kNegationsBefore, word) || isInVocabulary(kNegationsAfter, word)) {
+        return WordMeaning::neutral;
+    }
+    return WordMeaning::other;
 }
 
 }  // namespace
 
 std::string foldCaseAndWidth(std::string_view text)
 {
-    if (std::ranges::all_of(text, [](unsigned char c) { return c < 0x80; })) {
+    if (std::ranges::all_of(text, isAsciiByte)) {
         return toLowerAscii(text);
     }
     utf8proc_uint8_t* folded = nullptr;
@@ -152,7 +250,10 @@ std::string foldCaseAndWidth(std::string_view text)
         reinterpret_cast<const utf8proc_uint8_t*>(text.data()), std::ssize(text), &folded,
         utf8proc_option_t(UTF8PROC_STABLE | UTF8PROC_COMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD | UTF8PROC_IGNORE));
     const std::unique_ptr<void, void (*)(void*)> owner(folded, std::free);
-    return bytes < 0 ? toLowerAscii(text) : withUsualMarks({reinterpret_cast<const char*>(folded), std::size_t(bytes)});
+    if (bytes < 0) {
+        return toLowerAscii(text);
+    }
+    return withUsualMarks({reinterpret_cast<const char*>(folded), std::size_t(bytes)});
 }
 
 std::string classKey(std::string_view name)
@@ -164,7 +265,10 @@ std::string classKey(std::string_view name)
         if (!isSpace) {
             // "1 2" is not twelve.
             const bool separatesNumbers = followsSpace && isAsciiDigit(c) && !key.empty() && isAsciiDigit(key.back());
-            key.append(separatesNumbers ? " " : "").push_back(c);
+            if (separatesNumbers) {
+                key += ' ';
+            }
+            key += c;
         }
         followsSpace = isSpace;
     }
@@ -177,46 +281,37 @@ std::optional<std::size_t> findClassName(std::span<const std::string> names, std
     if (found == names.end()) {
         found = std::ranges::find(names, classKey(name), classKey);
     }
-    return found == names.end() ? std::nullopt : std::optional(std::size_t(found - names.begin()));
+    if (found == names.end()) {
+        return std::nullopt;
+    }
+    return std::size_t(found - names.begin());
 }
 
 ClassMeaning meaningOfClassName(std::string_view name)
 {
     const std::vector<std::string> words = wordsOfClassName(name);
-    std::string joined;
-    bool saysGood = false;
-    bool saysReject = false;
-    bool namesFlaw = false;
-    bool hasOtherWords = false;
+    std::string joined;  // Joining the words restores abbreviations that have punctuation, such as "N.G.".
+    std::set<WordMeaning> meanings;
     for (std::size_t i = 0; i < words.size(); ++i) {
-        const std::string& word = words[i];
-        joined += word;
-        const bool isNegated = (i > 0 && isInVocabulary(kNegationsBefore, words[i - 1])) !=
-                               (i + 1 < words.size() && isInVocabulary(kNegationsAfter, words[i + 1]));
-        if (isInVocabulary(kGoodWords, word)) {
-            // A single character is part of many other words, such as 改良.
-            const bool isFragment = word == "良" && words.size() > 1;
-            (isNegated ? saysReject : isFragment ? hasOtherWords : saysGood) = true;
-        } else if (isInVocabulary(kRejectWords, word)) {
-            (isNegated ? saysGood : saysReject) = true;
-        } else if (isInVocabulary(kFlawWords, word)) {
-            (isNegated ? saysGood : namesFlaw) = true;
-        } else if (!word.empty() && !isInVocabulary(kNegationsBefore, word) && !isInVocabulary(kNegationsAfter, word)) {
-            hasOtherWords = true;
-        }
+        joined += words[i];
+        meanings.insert(meaningOfWordAt(words, i));
     }
-    if (saysReject || joined == "ng" || joined == "nok" || joined == "nio") {
+    if (meanings.contains(WordMeaning::reject) || joined == "ng" || joined == "nok" || joined == "nio") {
         return ClassMeaning::defect;
     }
-    if (namesFlaw) {
+    if (meanings.contains(WordMeaning::flaw)) {
         return ClassMeaning::unknown;
     }
-    if ((saysGood && !hasOtherWords) || isInVocabulary(kGoodNames, joined) || joined == "ok") {
+    const bool saysGood = meanings.contains(WordMeaning::good);
+    const bool saysOnlyGood = saysGood && !meanings.contains(WordMeaning::other);
+    if (saysOnlyGood || isInVocabulary(kGoodNames, joined) || joined == "ok") {
         return ClassMeaning::good;
     }
-    const bool isLikely =
-        saysGood || isInVocabulary(kAbsenceNames, joined) || (!words.empty() && words.back() == "free");
-    return isLikely ? ClassMeaning::likelyGood : ClassMeaning::unknown;
+    const bool endsWithFree = !words.empty() && words.back() == "free";
+    if (saysGood || isInVocabulary(kAbsenceNames, joined) || endsWithFree) {
+        return ClassMeaning::likelyGood;
+    }
+    return ClassMeaning::unknown;
 }
 
 }  // namespace gossip

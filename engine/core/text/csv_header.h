@@ -7,7 +7,7 @@
 
 namespace gossip {
 
-/// In UTF-8. Without it, a Japanese Excel reads a CSV file as CP932.
+/// The byte order mark of UTF-8. Without it, a Japanese Excel reads a CSV file as CP932.
 inline constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 
 /// Returns the first line of a CSV file: kByteOrderMark, the names of the \p columns, and the line ending. Every CSV

@@ -34,11 +34,13 @@ CsvCell readCsvCell(std::string_view csv, std::size_t start, char separator, std
         if (position == csv.size() || csv[position] != '"') {
             break;
         }
-        buffer += csv[position++];  // Two quotes stand for one.
+        buffer += '"';  // Two quotes stand for one.
+        ++position;
     }
     const std::size_t end = findCsvCellEnd(csv, position, separator);
     buffer += csv.substr(position, end - position);
-    return {buffer, end, end == position ? CsvCell::Quotes::valid : CsvCell::Quotes::textAfter};
+    const CsvCell::Quotes quotes = end == position ? CsvCell::Quotes::valid : CsvCell::Quotes::textAfter;
+    return {buffer, end, quotes};
 }
 
 CsvLine splitCsvLine(std::string_view line)
@@ -48,12 +50,15 @@ CsvLine splitCsvLine(std::string_view line)
     for (std::size_t start = 0; start <= line.size();) {
         const CsvCell cell = readCsvCell(line, start, ',', buffer);
         std::string& text = result.cells.emplace_back(cell.text);
-        if (cell.end < line.size() && line[cell.end] != ',') {
+        const bool endsAtLineBreak = cell.end < line.size() && line[cell.end] != ',';
+        if (endsAtLineBreak) {
             text += line.substr(cell.end);
             result.wellFormed = false;
             break;
         }
-        result.wellFormed = result.wellFormed && cell.quotes == CsvCell::Quotes::valid;
+        if (cell.quotes != CsvCell::Quotes::valid) {
+            result.wellFormed = false;
+        }
         start = cell.end + 1;
     }
     return result;

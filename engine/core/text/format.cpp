@@ -20,6 +20,15 @@ double boundedSeconds(double seconds)
     return std::min(std::max(0.0, seconds), 1e12);
 }
 
+/// Formats a \p factor of at least 1 with two significant digits, or with all digits before its decimal point.
+std::string formatAtLeastTwoDigits(double factor)
+{
+    if (factor >= 9.95) {
+        return formatFixed(factor, 0);
+    }
+    return formatSignificant(factor, 2);
+}
+
 }  // namespace
 
 std::string formatFixed(double value, int decimals)
@@ -41,7 +50,10 @@ std::string formatShortest(double value)
 
 std::string formatCount(std::uint64_t count)
 {
-    return count < 1000 ? std::to_string(count) : fmt::format("{},{:03}", formatCount(count / 1000), count % 1000);
+    if (count < 1000) {
+        return std::to_string(count);
+    }
+    return fmt::format("{},{:03}", formatCount(count / 1000), count % 1000);
 }
 
 std::string formatEstimate(double value)
@@ -56,23 +68,31 @@ std::string formatDistance(double distance)
 
 std::string formatScore(double logOdds)
 {
-    return formatFixed(std::abs(logOdds) < 0.05 ? 0.0 : logOdds, 1);  // This avoids "-0.0".
+    if (std::abs(logOdds) < 0.05) {
+        return "0.0";  // A small negative score would give "-0.0".
+    }
+    return formatFixed(logOdds, 1);
 }
 
 std::string formatRatio(double ratio)
 {
-    const double factor = ratio < 1.0 ? 1.0 / ratio : ratio;
-    const std::string text = factor >= 9.95 ? formatFixed(factor, 0) : formatSignificant(factor, 2);
-    return ratio < 1.0 && text != "1" ? "1/" + text : text;
+    if (ratio < 1.0) {
+        const std::string denominator = formatAtLeastTwoDigits(1.0 / ratio);
+        return denominator == "1" ? denominator : "1/" + denominator;
+    }
+    return formatAtLeastTwoDigits(ratio);
 }
 
 std::string formatPercent(double share, int decimals)
 {
+    const double percent = 100.0 * share;
+    const std::string rounded = formatFixed(percent, decimals);
     // A model that still makes mistakes must not look perfect.
-    const bool roundsToAll = share < 1.0 - 1e-9 && formatFixed(100.0 * share, decimals).starts_with("100");
-    return (roundsToAll && decimals <= 1 ? formatFixed(std::min(100.0 * share, 99.9), 1)
-                                         : formatFixed(100.0 * share, decimals)) +
-           " %";
+    const bool roundsUpTo100 = share < 1.0 - 1e-9 && rounded.starts_with("100");
+    if (roundsUpTo100 && decimals <= 1) {
+        return formatFixed(std::min(percent, 99.9), 1) + " %";
+    }
+    return rounded + " %";
 }
 
 std::string formatPercentagePoints(double share)
@@ -89,8 +109,14 @@ std::string formatCompactPercent(double share)
 
 std::string formatSeconds(double seconds, double resolutionS)
 {
-    const bool isWhole = seconds >= 99.95 || resolutionS > 0.99;
-    return formatFixed(seconds, isWhole ? 0 : seconds >= 9.995 || resolutionS > 0.099 ? 1 : 2);
+    // The limits lie just below 100 and 10, where rounding would add a fourth digit.
+    if (seconds >= 99.95 || resolutionS > 0.99) {
+        return formatFixed(seconds, 0);
+    }
+    if (seconds >= 9.995 || resolutionS > 0.099) {
+        return formatFixed(seconds, 1);
+    }
+    return formatFixed(seconds, 2);
 }
 
 std::string formatElapsedSeconds(double seconds)
@@ -102,8 +128,10 @@ std::string formatElapsedSeconds(double seconds)
 std::string formatStopwatch(double seconds)
 {
     const auto whole = std::int64_t(boundedSeconds(seconds));
-    return whole < 3600 ? fmt::format("{}:{:02}", whole / 60, whole % 60)
-                        : fmt::format("{}:{:02}:{:02}", whole / 3600, whole / 60 % 60, whole % 60);
+    if (whole < 3600) {
+        return fmt::format("{}:{:02}", whole / 60, whole % 60);
+    }
+    return fmt::format("{}:{:02}:{:02}", whole / 3600, whole / 60 % 60, whole % 60);
 }
 
 std::string formatDuration(double seconds)
@@ -112,8 +140,10 @@ std::string formatDuration(double seconds)
     if (whole < 60) {
         return fmt::format("{} s", whole);
     }
-    return whole < 3600 ? fmt::format("{} min {:02} s", whole / 60, whole % 60)
-                        : fmt::format("{} h {:02} min", whole / 3600, whole / 60 % 60);
+    if (whole < 3600) {
+        return fmt::format("{} min {:02} s", whole / 60, whole % 60);
+    }
+    return fmt::format("{} h {:02} min", whole / 3600, whole / 60 % 60);
 }
 
 ByteUnit byteUnit(double bytes)
@@ -134,7 +164,8 @@ std::string formatBytes(double bytes)
 
 std::string formatBytesIn(double bytes, ByteUnit unit)
 {
-    return formatFixed(bytes / unit.bytes, unit.bytes > 1.0 ? 1 : 0) + " " + unit.name;
+    const int decimals = unit.bytes > 1.0 ? 1 : 0;
+    return formatFixed(bytes / unit.bytes, decimals) + " " + unit.name;
 }
 
 std::string formatUtcNow(const std::string& pattern)

@@ -16,7 +16,10 @@ namespace gossip {
     for (std::size_t i = 1; i < std::min(parts.size(), kMaxParts); ++i) {
         joined = {pattern, {joined, parts[i]}};
     }
-    return parts.size() > kMaxParts ? LocalizedText{pattern, {joined, "…"}} : joined;
+    if (parts.size() > kMaxParts) {
+        return {pattern, {joined, "…"}};
+    }
+    return joined;
 }
 
 }  // namespace gossip

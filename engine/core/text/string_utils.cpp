@@ -6,17 +6,50 @@
 #include <charconv>
 #include <cmath>
 #include <cstddef>
+#include <limits>
 
 namespace gossip {
+
+namespace {
+
+/// Skips the blanks at the start of \p text, which a spreadsheet may trim. Apostrophes are skipped too, so that a text
+/// that already looks guarded gets one more, and the guard can be undone without ambiguity.
+std::string_view skipBlanksAndApostrophes(std::string_view text)
+{
+    static constexpr std::array<std::string_view, 5> kSkipped{"'", " ", "\n", "\u00A0", "\u3000"};
+    for (;;) {
+        const auto next =
+            std::ranges::find_if(kSkipped, [text](std::string_view each) { return text.starts_with(each); });
+        if (next == kSkipped.end()) {
+            return text;
+        }
+        text.remove_prefix(next->size());
+    }
+}
+
+bool startsLikeFormula(std::string_view text)
+{
+    static constexpr std::array<std::string_view, 10> kSigns{"=", "+", "-", "@", "\t", "\r", "＝", "＋", "－", "＠"};
+    const std::string_view rest = skipBlanksAndApostrophes(text);
+    return std::ranges::any_of(kSigns, [rest](std::string_view sign) { return rest.starts_with(sign); });
+}
+
+}  // namespace
 
 std::string formatNameList(std::span<const std::string> names)
 {
     constexpr std::size_t kShown = 20;
     std::string list;
     for (std::size_t i = 0; i < std::min(names.size(), kShown); ++i) {
-        list += (i == 0 ? "\"" : ", \"") + names[i] + "\"";
+        if (i > 0) {
+            list += ", ";
+        }
+        list += '"' + names[i] + '"';
     }
-    return list + (names.size() > kShown ? ", …" : "");
+    if (names.size() > kShown) {
+        list += ", …";
+    }
+    return list;
 }
 
 std::string csvField(std::string_view cell)
@@ -37,34 +70,34 @@ std::string csvField(std::string_view cell)
 
 std::string withoutFormula(const std::string& text)
 {
-    // Spreadsheets may trim blanks first. Leading apostrophes are passed over so that the guard can be undone.
-    static constexpr std::array<std::string_view, 5> kPassedOver{"'", " ", "\n", "\u00A0", "\u3000"};
-    static constexpr std::array<std::string_view, 10> kSigns{"=", "+", "-", "@", "\t", "\r", "＝", "＋", "－", "＠"};
-    std::string_view rest = text;
-    const auto isNext = [&rest](std::string_view sign) { return rest.starts_with(sign); };
-    for (auto next = std::ranges::find_if(kPassedOver, isNext); next != kPassedOver.end();
-         next = std::ranges::find_if(kPassedOver, isNext)) {
-        rest.remove_prefix(next->size());
-    }
-    if (std::ranges::none_of(kSigns, isNext)) {
+    if (!startsLikeFormula(text)) {
         return text;
     }
     const std::optional<double> number = parseCsvNumber(text);
-    return number && std::isfinite(*number) ? text : '\'' + text;
+    if (number && std::isfinite(*number)) {
+        return text;
+    }
+    return '\'' + text;
 }
 
 std::string toLowerAscii(std::string_view text)
 {
-    std::string small(text);
-    std::transform(small.begin(), small.end(), small.begin(),
-                   [](char c) { return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c; });
-    return small;
+    std::string lower(text);
+    for (char& c : lower) {
+        if (c >= 'A' && c <= 'Z') {
+            c = char(c - 'A' + 'a');
+        }
+    }
+    return lower;
 }
 
 std::string lowercaseExtension(std::string_view name)
 {
     const std::size_t dot = name.rfind('.');
-    return dot == std::string_view::npos || dot == 0 ? "" : toLowerAscii(name.substr(dot + 1));
+    if (dot == std::string_view::npos || dot == 0) {
+        return {};
+    }
+    return toLowerAscii(name.substr(dot + 1));
 }
 
 std::optional<double> parseCsvNumber(std::string_view text)
@@ -74,7 +107,10 @@ std::optional<double> parseCsvNumber(std::string_view text)
     }
     double value = 0.0;
     const auto [end, code] = std::from_chars(text.data(), text.data() + text.size(), value);
-    return code == std::errc() && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
+    if (code != std::errc() || end != text.data() + text.size()) {
+        return std::nullopt;
+    }
+    return value;
 }
 
 }  // namespace gossip

@@ -6,13 +6,14 @@
 #include <string>
 #include <string_view>
 
+/// Small helpers for names and for the cells of CSV files.
 namespace gossip {
 
 /// Formats names as a quoted, comma-separated list for messages. Only the first twenty are shown.
 std::string formatNameList(std::span<const std::string> names);
 
-/// Returns \p text as a CSV field, guarded by withoutFormula() and quoted if necessary (RFC 4180).
-std::string csvField(std::string_view text);
+/// Returns \p cell as a CSV field, guarded by withoutFormula() and quoted if necessary (RFC 4180).
+std::string csvField(std::string_view cell);
 
 /// Puts an apostrophe before text that begins with =, +, -, @, a tab or a carriage return, also in full width or after
 /// blanks, so that a spreadsheet does not run untrusted text as a formula. A negative number is left as it is.

@@ -22,7 +22,10 @@ DecodedCharacter decodeFirstCharacter(std::string_view text)
     utf8proc_int32_t character = 0;
     const auto length =
         utf8proc_iterate(reinterpret_cast<const utf8proc_uint8_t*>(text.data()), std::ssize(text), &character);
-    return length > 0 ? DecodedCharacter{char32_t(character), std::size_t(length)} : DecodedCharacter{};
+    if (length <= 0) {
+        return {};
+    }
+    return {char32_t(character), std::size_t(length)};
 }
 
 constexpr char32_t kReplacement = 0xFFFD;
@@ -40,7 +43,10 @@ std::string utf8FromUtf16(std::string_view bytes, bool isBigEndian)
     const auto unitAt = [&](std::size_t index) {
         const auto first = char32_t(static_cast<unsigned char>(bytes[2 * index]));
         const auto second = char32_t(static_cast<unsigned char>(bytes[2 * index + 1]));
-        return char32_t(isBigEndian ? first << 8U | second : second << 8U | first);
+        if (isBigEndian) {
+            return char32_t(first << 8U | second);
+        }
+        return char32_t(second << 8U | first);
     };
     const auto isHighSurrogate = [](char32_t unit) { return unit >= 0xD800 && unit < 0xDC00; };
     const auto isLowSurrogate = [](char32_t unit) { return unit >= 0xDC00 && unit < 0xE000; };
@@ -113,9 +119,13 @@ std::string truncateForDisplay(std::string_view text, std::size_t characters)
     }
     std::string out;
     for (std::size_t i = 0; i < std::min(characters, decoded->size()); ++i) {
-        appendUtf8(out, isControl((*decoded)[i]) ? kReplacement : (*decoded)[i]);
+        const char32_t character = (*decoded)[i];
+        appendUtf8(out, isControl(character) ? kReplacement : character);
     }
-    return decoded->size() > characters ? out + "…" : out;
+    if (decoded->size() > characters) {
+        out += "…";
+    }
+    return out;
 }
 
 }  // namespace gossip

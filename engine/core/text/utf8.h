@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+/// Decodes and validates UTF-8, and makes untrusted text safe to display.
 namespace gossip {
 
 /// Decodes \p text into code points. Returns nullopt if it is not valid UTF-8; overlong forms and surrogates are

@@ -6,24 +6,37 @@
 #include <algorithm>
 #include <array>
 #include <functional>
-#include <span>
 #include <utility>
 
 namespace gossip {
 
 namespace {
 
-using Setting = std::optional<double> Fault::*;
-constexpr std::array<std::pair<Setting, double NetworkSpec::*>, 4> kLinkSettings = {
-    {{&Fault::latencyMs, &NetworkSpec::latencyMs},
-     {&Fault::jitterMs, &NetworkSpec::jitterMs},
-     {&Fault::bandwidthMbps, &NetworkSpec::bandwidthMbps},
-     {&Fault::loss, &NetworkSpec::loss}}};
+/// A link setting as a member of Fault, which may override it, and of NetworkSpec.
+struct LinkField {
+    std::optional<double> Fault::*inFault;
+    double NetworkSpec::*inSpec;
+};
+
+/// The fields in the order of ActiveFaults::LinkSettings.
+constexpr std::array<LinkField, 4> kLinkFields = {{{&Fault::latencyMs, &NetworkSpec::latencyMs},
+                                                   {&Fault::jitterMs, &NetworkSpec::jitterMs},
+                                                   {&Fault::bandwidthMbps, &NetworkSpec::bandwidthMbps},
+                                                   {&Fault::loss, &NetworkSpec::loss}}};
 
 bool changesLinkSettings(const Fault& fault, const NetworkSpec& spec)
 {
-    return std::any_of(kLinkSettings.begin(), kLinkSettings.end(), [&](const auto& setting) {
-        return (fault.*setting.first).value_or(spec.*setting.second) != spec.*setting.second;
+    return std::ranges::any_of(kLinkFields, [&](const LinkField& field) {
+        const std::optional<double>& given = fault.*field.inFault;
+        return given && *given != spec.*field.inSpec;
+    });
+}
+
+/// Returns true if \p later specifies every link setting that \p before does.
+bool coversLinkSettings(const Fault& later, const Fault& before)
+{
+    return std::ranges::all_of(kLinkFields, [&](const LinkField& field) {
+        return (later.*field.inFault).has_value() || !(before.*field.inFault).has_value();
     });
 }
 
@@ -58,22 +71,24 @@ bool fullyOverrides(const Fault& later, const Fault& before)
         return true;
     }
     if (affectsLinks(later.kind)) {
-        const bool same = later.workers == before.workers && later.from == before.from && later.to == before.to;
-        return same && std::all_of(kLinkSettings.begin(), kLinkSettings.end(), [&](const auto& setting) {
-                   return (later.*setting.first).has_value() || !(before.*setting.first).has_value();
-               });
+        const bool hasSameLinks = later.workers == before.workers && later.from == before.from && later.to == before.to;
+        return hasSameLinks && coversLinkSettings(later, before);
     }
-    return affectsAllWorkers(later) ||
-           (!before.workers.empty() && std::all_of(before.workers.begin(), before.workers.end(), [&](int replica) {
-               return containsReplica(later.workers, replica);
-           }));
+    if (affectsAllWorkers(later)) {
+        return true;
+    }
+    const auto isListedLater = [&](int replica) { return containsReplica(later.workers, replica); };
+    return !before.workers.empty() && std::ranges::all_of(before.workers, isListedLater);
 }
 
 }  // namespace
 
 double FaultInstance::untilS() const
 {
-    return isActive() && fault.forS ? fault.atS + *fault.forS : endedS;
+    if (isActive() && fault.forS) {
+        return fault.atS + *fault.forS;
+    }
+    return endedS;
 }
 
 ActiveFaults::ActiveFaults(const Scenario& scenario, bool hasServer)
@@ -112,13 +127,12 @@ ActiveFaults::Change ActiveFaults::apply(const Fault& fault, double nowS)
     return change;
 }
 
-/// Called before a change rather than after it, so that the faults that it reports as ended can still be found.
+/// Forgets the oldest ended faults beyond kMaxEnded. It is called before a change rather than after it, so that the
+/// faults that the change reports as ended can still be found.
 void ActiveFaults::pruneEnded()
 {
     while (m_all.size() > m_activeIndices.size() + kMaxEnded) {
-        m_all.erase(std::min_element(m_all.begin(), m_all.end(), [](const FaultInstance& a, const FaultInstance& b) {
-            return a.endedS < b.endedS;
-        }));
+        m_all.erase(std::ranges::min_element(m_all, std::less<>(), &FaultInstance::endedS));
         refresh();
     }
 }
@@ -132,7 +146,8 @@ void ActiveFaults::begin(const Fault& fault, double nowS, Change& change)
             return;
         }
     }
-    m_all.push_back({++m_lastId, fault});
+    ++m_lastId;
+    m_all.push_back({.id = m_lastId, .fault = fault});
     m_all.back().fault.atS = nowS;
     change.begun.push_back(m_lastId);
 }
@@ -140,47 +155,63 @@ void ActiveFaults::begin(const Fault& fault, double nowS, Change& change)
 /// Returns true if a fault without a duration changes nothing, either now or when an underlying timed fault ends.
 bool ActiveFaults::isRedundant(const Fault& fault) const
 {
-    const bool ofLinks = affectsLinks(fault.kind);
-    const bool willChange = std::any_of(m_activeIndices.begin(), m_activeIndices.end(), [&](std::size_t place) {
-        const Fault& other = m_all[place].fault;
-        return other.forS && (ofLinks ? affectsLinks(other.kind) : other.kind == fault.kind);
-    });
-    if (willChange) {
+    if (overlapsTimedFault(fault)) {
         return false;
     }
-    if (fault.kind == FaultKind::network) {
+    switch (fault.kind) {
+    case FaultKind::network:
         return !hasLinkFaults() && !changesLinkSettings(fault, m_globalSpec);
+    case FaultKind::link:
+        return !changesAnyLink(fault);
+    case FaultKind::probability:
+        return !changesAnyProbability(fault);
+    default:
+        return false;
     }
-    const auto everyReplica = [this](const auto& isSo) {
-        for (int replica = 0; replica < int(m_sides.size()); ++replica) {
-            if (!isSo(replica)) {
-                return false;
+}
+
+/// Returns true if an active fault with a duration concerns the same kind of setting as \p fault.
+bool ActiveFaults::overlapsTimedFault(const Fault& fault) const
+{
+    return std::ranges::any_of(m_activeIndices, [&](std::size_t place) {
+        const Fault& other = m_all[place].fault;
+        const bool isRelated = other.kind == fault.kind || (affectsLinks(other.kind) && affectsLinks(fault.kind));
+        return other.forS && isRelated;
+    });
+}
+
+/// Returns true if a FaultKind::link fault differs from the current settings of any link that it affects.
+bool ActiveFaults::changesAnyLink(const Fault& fault) const
+{
+    if (fault.workers.empty()) {
+        return changesLinkSettings(fault, link(fault.from, fault.to));
+    }
+    for (const int worker : fault.workers) {
+        for (int peer = 0; peer < replicaCount(); ++peer) {
+            if (changesLinkSettings(fault, link(worker, peer)) || changesLinkSettings(fault, link(peer, worker))) {
+                return true;
             }
         }
-        return true;
-    };
-    if (fault.kind == FaultKind::link && fault.workers.empty()) {
-        return !changesLinkSettings(fault, link(fault.from, fault.to));
     }
-    if (fault.kind == FaultKind::link) {
-        return std::all_of(fault.workers.begin(), fault.workers.end(), [&](int worker) {
-            return everyReplica([&](int replica) {
-                return !changesLinkSettings(fault, link(worker, replica)) &&
-                       !changesLinkSettings(fault, link(replica, worker));
-            });
-        });
+    return false;
+}
+
+/// Returns true if a FaultKind::probability fault differs from the probability of any replica that it affects.
+bool ActiveFaults::changesAnyProbability(const Fault& fault) const
+{
+    for (int replica = 0; replica < replicaCount(); ++replica) {
+        if (affectsReplica(fault, scenarioId(replica)) && probability(replica) != fault.probability) {
+            return true;
+        }
     }
-    return fault.kind == FaultKind::probability && everyReplica([&](int replica) {
-               return !affectsReplica(fault, scenarioId(replica)) || probability(replica) == fault.probability;
-           });
+    return false;
 }
 
 ActiveFaults::Change ActiveFaults::end(const std::vector<std::uint64_t>& ids, double nowS)
 {
     Change change;
     for (const std::uint64_t id : ids) {
-        const auto found =
-            std::find_if(m_all.begin(), m_all.end(), [id](const FaultInstance& d) { return d.id == id; });
+        const auto found = std::ranges::find(m_all, id, &FaultInstance::id);
         if (found != m_all.end() && found->isActive()) {
             found->endedS = nowS;
             change.ended.push_back(id);
@@ -199,36 +230,48 @@ ActiveFaults::Change ActiveFaults::replay(const Event& event)
         return end({event.id}, event.timeS);
     }
     const std::optional<Fault> fault = restrictedToExistingReplicas(*event.fault);
-    return fault ? apply(*fault, event.timeS) : Change();
+    if (!fault) {
+        return {};
+    }
+    return apply(*fault, event.timeS);
+}
+
+/// Returns true if \p id, numbered as in Fault, names a worker or the server of this run.
+bool ActiveFaults::exists(int id) const
+{
+    if (id == kServerReplica) {
+        return m_hasServer;
+    }
+    return id >= 0 && id < m_workers;
 }
 
 std::optional<Fault> ActiveFaults::restrictedToExistingReplicas(const Fault& fault) const
 {
-    const auto missing = [this](int replica) {
-        return replica >= m_workers || (replica < 0 && !(m_hasServer && replica == kServerReplica));
-    };
+    const auto isMissing = [this](int replica) { return !exists(replica); };
     Fault fitted = fault;
-    std::erase_if(fitted.workers, missing);
+    std::erase_if(fitted.workers, isMissing);
     for (std::vector<int>& group : fitted.groups) {
-        std::erase_if(group, missing);
+        std::erase_if(group, isMissing);
     }
     std::erase(fitted.groups, std::vector<int>());
     if (!fault.groups.empty() && fitted.groups.empty()) {
         return std::nullopt;
     }
-    const bool named = !fault.workers.empty();
-    const bool oneLink = faultKindInfo(fault.kind).takes(FaultField::direction) && !named;
-    if ((named && fitted.workers.empty()) || (oneLink && (missing(fault.from) || missing(fault.to)))) {
+    if (!fault.workers.empty() && fitted.workers.empty()) {
+        return std::nullopt;
+    }
+    const bool namesOneLink = fault.workers.empty() && faultKindInfo(fault.kind).takes(FaultField::direction);
+    if (namesOneLink && (isMissing(fault.from) || isMissing(fault.to))) {
         return std::nullopt;
     }
     return fitted;
 }
 
-template <class Which>
-void ActiveFaults::endIf(const Which& which, double nowS, Change& change)
+template <class Predicate>
+void ActiveFaults::endIf(const Predicate& shouldEnd, double nowS, Change& change)
 {
     for (const std::size_t place : m_activeIndices) {
-        if (m_all[place].isActive() && which(m_all[place].fault)) {
+        if (m_all[place].isActive() && shouldEnd(m_all[place].fault)) {
             m_all[place].endedS = nowS;
             change.ended.push_back(m_all[place].id);
         }
@@ -239,19 +282,19 @@ void ActiveFaults::endIf(const Which& which, double nowS, Change& change)
 /// gets a new ID.
 void ActiveFaults::endFor(FaultKind kind, const std::vector<int>& workers, double nowS, Change& change)
 {
-    std::vector<std::pair<std::size_t, FaultInstance>> parts;
+    const auto staysAffected = [&](int worker) { return !containsReplica(workers, worker); };
+    std::vector<std::pair<std::size_t, FaultInstance>> endedParts;  // Each has the index at which it is to be inserted.
     for (const std::size_t place : m_activeIndices) {
         FaultInstance& instance = m_all[place];
         if (instance.fault.kind != kind) {
             continue;
         }
-        std::vector<int>& touched = instance.fault.workers;
-        const auto over =
-            std::stable_partition(touched.begin(), touched.end(), [&](int w) { return !containsReplica(workers, w); });
-        if (over == touched.end()) {
+        std::vector<int>& affected = instance.fault.workers;
+        const auto firstRecovered = std::stable_partition(affected.begin(), affected.end(), staysAffected);
+        if (firstRecovered == affected.end()) {
             continue;
         }
-        if (over == touched.begin()) {
+        if (firstRecovered == affected.begin()) {
             instance.endedS = nowS;
             change.ended.push_back(instance.id);
             continue;
@@ -259,12 +302,13 @@ void ActiveFaults::endFor(FaultKind kind, const std::vector<int>& workers, doubl
         FaultInstance part = instance;
         part.id = ++m_lastId;
         part.endedS = nowS;
-        part.fault.workers.assign(over, touched.end());
-        touched.erase(over, touched.end());
+        part.fault.workers.assign(firstRecovered, affected.end());
+        affected.erase(firstRecovered, affected.end());
         change.ended.push_back(part.id);
-        parts.emplace_back(place + 1, std::move(part));
+        endedParts.emplace_back(place + 1, std::move(part));
     }
-    for (auto part = parts.rbegin(); part != parts.rend(); ++part) {
+    // Inserting from the back keeps the remaining indices valid.
+    for (auto part = endedParts.rbegin(); part != endedParts.rend(); ++part) {
         m_all.insert(m_all.begin() + std::ptrdiff_t(part->first), std::move(part->second));
     }
     refresh();
@@ -303,38 +347,61 @@ void ActiveFaults::refresh()
 /// Applies one fault on top of the cached replica and link state.
 void ActiveFaults::overlay(const Fault& fault)
 {
-    const auto each = [&](const auto& change) {
-        for (const int worker : fault.workers) {
-            change(m_replicas[std::size_t(worker == kServerReplica ? m_workers : worker)]);
-        }
-    };
     switch (fault.kind) {
     case FaultKind::crash:
-        return each([](ReplicaFaults& replica) { replica.isDown = true; });
-    case FaultKind::slow:
-        return each([&](ReplicaFaults& replica) { replica.slowFactor = fault.factor; });
-    case FaultKind::corrupt:
-        return each([&](ReplicaFaults& replica) { replica.corruption = fault.mode; });
-    case FaultKind::probability:
-        for (ReplicaFaults& replica : fault.workers.empty() ? std::span(m_replicas) : std::span<ReplicaFaults>()) {
-            replica.probability = fault.probability;
-        }
-        return each([&](ReplicaFaults& replica) { replica.probability = fault.probability; });
-    case FaultKind::partition:
-        return applyPartition(fault);
-    case FaultKind::network:
-        return set(m_globalOverrides, fault);
-    case FaultKind::link:
         for (const int worker : fault.workers) {
-            set(m_links[keyOf(replicaOf(worker), kAnyReplica)], fault);
+            at(worker).isDown = true;
         }
-        if (fault.workers.empty()) {
-            set(m_links[keyOf(replicaOf(fault.from), replicaOf(fault.to))], fault);
+        break;
+    case FaultKind::slow:
+        for (const int worker : fault.workers) {
+            at(worker).slowFactor = fault.factor;
         }
-        return;
+        break;
+    case FaultKind::corrupt:
+        for (const int worker : fault.workers) {
+            at(worker).corruption = fault.mode;
+        }
+        break;
+    case FaultKind::probability:
+        applyProbability(fault);
+        break;
+    case FaultKind::partition:
+        applyPartition(fault);
+        break;
+    case FaultKind::network:
+        overrideSettings(m_globalOverrides, fault);
+        break;
+    case FaultKind::link:
+        applyLinkFault(fault);
+        break;
     case FaultKind::rejoin:
     case FaultKind::heal:
-        return;  // Recoveries are never active.
+        break;  // Recoveries are never active.
+    }
+}
+
+/// Sets the exchange probability of the listed workers or, if none is listed, of all replicas.
+void ActiveFaults::applyProbability(const Fault& fault)
+{
+    if (fault.workers.empty()) {
+        for (ReplicaFaults& replica : m_replicas) {
+            replica.probability = fault.probability;
+        }
+    }
+    for (const int worker : fault.workers) {
+        at(worker).probability = fault.probability;
+    }
+}
+
+/// Overrides all links of the listed workers or, if none is listed, the one link that the fault names.
+void ActiveFaults::applyLinkFault(const Fault& fault)
+{
+    if (fault.workers.empty()) {
+        overrideSettings(m_links[keyOf(replicaOf(fault.from), replicaOf(fault.to))], fault);
+    }
+    for (const int worker : fault.workers) {
+        overrideSettings(m_links[keyOf(replicaOf(worker), kAnyReplica)], fault);
     }
 }
 
@@ -345,8 +412,10 @@ void ActiveFaults::applyPartition(const Fault& partition)
     bool serverListed = false;
     for (std::size_t side = 0; side < partition.groups.size(); ++side) {
         for (const int replica : partition.groups[side]) {
-            serverListed = serverListed || replica == kServerReplica;
-            m_sides[std::size_t(replica == kServerReplica ? m_workers : replica)] = int(side) + 1;
+            if (replica == kServerReplica) {
+                serverListed = true;
+            }
+            m_sides[std::size_t(replicaOf(replica))] = int(side) + 1;
         }
     }
     if (m_hasServer && !serverListed) {
@@ -365,7 +434,7 @@ std::vector<FaultInstance> ActiveFaults::active() const
 
 const FaultInstance* ActiveFaults::find(std::uint64_t id) const
 {
-    const auto found = std::find_if(m_all.begin(), m_all.end(), [id](const FaultInstance& d) { return d.id == id; });
+    const auto found = std::ranges::find(m_all, id, &FaultInstance::id);
     return found == m_all.end() ? nullptr : &*found;
 }
 
@@ -379,11 +448,11 @@ double ActiveFaults::highestProbability() const
 }
 
 /// Overwrites the settings that \p fault specifies. It must be the latest entry in m_activeIndices.
-void ActiveFaults::set(LinkSettings& settings, const Fault& fault) const
+void ActiveFaults::overrideSettings(LinkSettings& settings, const Fault& fault) const
 {
     for (std::size_t i = 0; i < settings.size(); ++i) {
-        if (const std::optional<double>& given = fault.*kLinkSettings[i].first) {
-            settings[i] = {m_activeIndices.size(), *given};
+        if (const std::optional<double>& given = fault.*kLinkFields[i].inFault) {
+            settings[i] = {.precedence = m_activeIndices.size(), .value = *given};
         }
     }
 }
@@ -397,8 +466,14 @@ NetworkSpec ActiveFaults::link(int from, int to) const
     for (const std::uint64_t key : {keyOf(replicaOf(from), replicaOf(to)), keyOf(replicaOf(from), kAnyReplica),
                                     keyOf(replicaOf(to), kAnyReplica)}) {
         const auto found = m_links.find(key);
-        for (std::size_t i = 0; found != m_links.end() && i < latest.size(); ++i) {
-            latest[i] = found->second[i].since > latest[i].since ? found->second[i] : latest[i];
+        if (found == m_links.end()) {
+            continue;
+        }
+        const LinkSettings& overrides = found->second;
+        for (std::size_t i = 0; i < latest.size(); ++i) {
+            if (overrides[i].precedence > latest[i].precedence) {
+                latest[i] = overrides[i];
+            }
         }
     }
     return networkWith(m_network, latest);
@@ -407,8 +482,8 @@ NetworkSpec ActiveFaults::link(int from, int to) const
 NetworkSpec ActiveFaults::networkWith(NetworkSpec spec, const LinkSettings& settings)
 {
     for (std::size_t i = 0; i < settings.size(); ++i) {
-        if (settings[i].since > 0) {
-            spec.*kLinkSettings[i].second = settings[i].value;
+        if (settings[i].precedence > 0) {
+            spec.*kLinkFields[i].inSpec = settings[i].value;
         }
     }
     return spec;

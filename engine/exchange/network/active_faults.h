@@ -75,6 +75,7 @@ public:
     /// Returns all instances in ascending precedence. Of the ended ones, only the most recent kMaxEnded are kept.
     [[nodiscard]] const std::vector<FaultInstance>& all() const { return m_all; }
     [[nodiscard]] std::vector<FaultInstance> active() const;
+    /// Returns the instance with \p id, or null if it is not among all().
     [[nodiscard]] const FaultInstance* find(std::uint64_t id) const;
 
     // --- Combined effect ---
@@ -119,11 +120,12 @@ private:
         bool isDown = false;
     };
     [[nodiscard]] const ReplicaFaults& at(int replica) const { return m_replicas[std::size_t(replicaOf(replica))]; }
+    [[nodiscard]] ReplicaFaults& at(int replica) { return m_replicas[std::size_t(replicaOf(replica))]; }
     [[nodiscard]] int scenarioId(int replica) const { return replica == m_workers ? kServerReplica : replica; }
-    /// One link setting. `since` is the 1-based position of the active fault that set it, or 0 if the scenario's value
-    /// applies.
+    /// One link setting, as a fault overrides it.
     struct LinkSetting {
-        std::size_t since = 0;
+        /// The 1-based position among the active faults of the one that set it, or 0 if the scenario's value applies.
+        std::size_t precedence = 0;
         double value = 0.0;
     };
     using LinkSettings = std::array<LinkSetting, 4>;  ///< Latency, jitter, bandwidth, loss.
@@ -133,21 +135,29 @@ private:
     {
         return std::uint64_t(std::uint32_t(from)) << 32 | std::uint32_t(to);
     }
-    [[nodiscard]] int replicaOf(int name) const { return name == kServerReplica ? m_workers : name; }
-    void set(LinkSettings& settings, const Fault& fault) const;
+    /// The inverse of scenarioId(): maps kServerReplica to the server's replica number.
+    [[nodiscard]] int replicaOf(int id) const { return id == kServerReplica ? m_workers : id; }
+    [[nodiscard]] int replicaCount() const { return int(m_sides.size()); }
+    [[nodiscard]] bool exists(int id) const;
+    void overrideSettings(LinkSettings& settings, const Fault& fault) const;
     [[nodiscard]] static NetworkSpec networkWith(NetworkSpec spec, const LinkSettings& settings);
     [[nodiscard]] bool isRedundant(const Fault& fault) const;
+    [[nodiscard]] bool overlapsTimedFault(const Fault& fault) const;
+    [[nodiscard]] bool changesAnyLink(const Fault& fault) const;
+    [[nodiscard]] bool changesAnyProbability(const Fault& fault) const;
     void begin(const Fault& fault, double nowS, Change& change);
     void endFor(FaultKind kind, const std::vector<int>& workers, double nowS, Change& change);
-    template <class Which>
-    void endIf(const Which& which, double nowS, Change& change);
+    template <class Predicate>
+    void endIf(const Predicate& shouldEnd, double nowS, Change& change);
     void pruneEnded();
     void refresh();
     void overlay(const Fault& fault);
+    void applyProbability(const Fault& fault);
+    void applyLinkFault(const Fault& fault);
     void applyPartition(const Fault& partition);
 
-    NetworkSpec m_network;
-    double m_probability = 0.0;
+    NetworkSpec m_network;       ///< The scenario's settings, without any fault.
+    double m_probability = 0.0;  ///< The scenario's exchange probability.
     int m_workers = 0;
     bool m_hasServer = false;
     std::vector<FaultInstance> m_all;

@@ -21,6 +21,14 @@ constexpr float kInt8Levels = 127.0F;  // Quantization levels on each side of ze
 
 static_assert(std::endian::native == std::endian::little, "values are packed as they lie in memory");
 
+/// Returns the block of \p values that starts at index \p first. The last block may be shorter than the others.
+template <class T>
+std::span<T> quantizationBlockAt(std::span<T> values, std::size_t first)
+{
+    return values.subspan(first, std::min(kQuantizationBlock, values.size() - first));
+}
+
+/// Keeps the upper 16 bits of each float, rounding to the nearest value and ties to even.
 void roundToBf16(std::span<float> values)
 {
     for (float& value : values) {
@@ -61,18 +69,53 @@ char* packInt8(std::span<const float> block, char* to)
     }
     const float step = largest / kInt8Levels;
     std::memcpy(to, &step, sizeof step);
-    return std::transform(block.begin(), block.end(), to + sizeof step,
-                          [step](float value) { return char(std::isnormal(step) ? std::lrint(value / step) : 0); });
+    to += sizeof step;
+    if (!std::isnormal(step)) {  // The block is all but zero, or has a non-finite value.
+        return std::fill_n(to, block.size(), char(0));
+    }
+    return std::transform(block.begin(), block.end(), to,
+                          [step](float value) { return char(std::lrint(value / step)); });
 }
 
+/// Writes the upper two bytes of each rounded value.
 char* packBf16(std::span<const float> block, char* to)
 {
     for (float value : block) {
-        value = std::isnan(value) ? std::numeric_limits<float>::quiet_NaN() : value;
+        if (std::isnan(value)) {  // The upper bytes of some NaNs would read as infinity.
+            value = std::numeric_limits<float>::quiet_NaN();
+        }
         roundToBf16({&value, 1});
         to = std::copy_n(reinterpret_cast<const char*>(&value) + 2, 2, to);
     }
     return to;
+}
+
+/// Reads a value from the front of \p bytes and removes it there.
+template <class T>
+T takePacked(std::string_view& bytes)
+{
+    T value{};
+    std::memcpy(&value, bytes.data(), sizeof value);
+    bytes.remove_prefix(sizeof value);
+    return value;
+}
+
+void unpackBf16(std::string_view bytes, std::span<float> values)
+{
+    for (float& value : values) {
+        const std::uint32_t upperBits = takePacked<std::uint16_t>(bytes);
+        value = std::bit_cast<float>(upperBits << 16U);
+    }
+}
+
+void unpackInt8(std::string_view bytes, std::span<float> values)
+{
+    for (std::size_t first = 0; first < values.size(); first += kQuantizationBlock) {
+        const auto step = takePacked<float>(bytes);
+        for (float& value : quantizationBlockAt(values, first)) {
+            value = step * float(takePacked<std::int8_t>(bytes));
+        }
+    }
 }
 
 }  // namespace
@@ -83,7 +126,7 @@ void quantizeInPlace(std::span<float> values, Compression compression)
         roundToBf16(values);
     } else if (compression == Compression::int8) {
         for (std::size_t first = 0; first < values.size(); first += kQuantizationBlock) {
-            roundToInt8(values.subspan(first, std::min(kQuantizationBlock, values.size() - first)));
+            roundToInt8(quantizationBlockAt(values, first));
         }
     }
 }
@@ -93,8 +136,10 @@ std::size_t wireBytes(std::size_t numbers, Compression compression)
     switch (compression) {
     case Compression::bf16:
         return numbers * sizeof(std::uint16_t);
-    case Compression::int8:
-        return numbers + (numbers + kQuantizationBlock - 1) / kQuantizationBlock * sizeof(float);
+    case Compression::int8: {
+        const std::size_t blocks = (numbers + kQuantizationBlock - 1) / kQuantizationBlock;
+        return numbers + blocks * sizeof(float);
+    }
     case Compression::none:
         break;
     }
@@ -110,30 +155,27 @@ void pack(std::span<const float> values, Compression compression, std::string& b
     bytes.resize(wireBytes(values.size(), compression));
     char* to = bytes.data();
     for (std::size_t first = 0; first < values.size(); first += kQuantizationBlock) {
-        const auto block = values.subspan(first, std::min(kQuantizationBlock, values.size() - first));
-        to = compression == Compression::bf16 ? packBf16(block, to) : packInt8(block, to);
+        const std::span<const float> block = quantizationBlockAt(values, first);
+        if (compression == Compression::bf16) {
+            to = packBf16(block, to);
+        } else {
+            to = packInt8(block, to);
+        }
     }
 }
 
 void unpack(std::string_view bytes, Compression compression, std::span<float> values)
 {
-    if (compression == Compression::none) {
+    switch (compression) {
+    case Compression::none:
         std::copy(bytes.begin(), bytes.end(), reinterpret_cast<char*>(values.data()));
-        return;
-    }
-    const auto next = [&bytes](auto value) {
-        std::memcpy(&value, bytes.data(), sizeof value);
-        bytes.remove_prefix(sizeof value);
-        return value;
-    };
-    float step = 0.0F;
-    for (std::size_t i = 0; i < values.size(); ++i) {
-        if (compression == Compression::bf16) {
-            values[i] = std::bit_cast<float>(std::uint32_t(next(std::uint16_t())) << 16U);
-        } else {
-            step = i % kQuantizationBlock == 0 ? next(step) : step;
-            values[i] = step * float(next(std::int8_t()));
-        }
+        break;
+    case Compression::bf16:
+        unpackBf16(bytes, values);
+        break;
+    case Compression::int8:
+        unpackInt8(bytes, values);
+        break;
     }
 }
 
@@ -149,12 +191,14 @@ void keepTopK(std::span<float> values, std::size_t kept)
     const auto last = magnitudes.begin() + std::ptrdiff_t(kept - 1);
     std::nth_element(magnitudes.begin(), last, magnitudes.end(), std::greater<>());
     const float threshold = *last;
-    auto tiesLeft = kept - std::size_t(std::count_if(magnitudes.begin(), last, [&](float m) { return m > threshold; }));
+    const auto aboveThreshold =
+        std::count_if(magnitudes.begin(), last, [threshold](float magnitude) { return magnitude > threshold; });
+    std::size_t tiesLeft = kept - std::size_t(aboveThreshold);
     for (float& value : values) {
         const float magnitude = magnitudeOf(value);
         if (magnitude == threshold && tiesLeft > 0) {
             --tiesLeft;
-        } else if (!(magnitude > threshold)) {
+        } else if (magnitude <= threshold) {
             value = 0.0F;
         }
     }

@@ -23,13 +23,13 @@ std::size_t wireBytes(std::size_t numbers, Compression compression);
 /// that an int8 block with a non-finite value decodes to non-finite values throughout.
 void pack(std::span<const float> values, Compression compression, std::string& bytes);
 /// Decodes the output of pack().
-/// \param bytes  must have the size that wireBytes() returns for the number of \p values
+/// \param bytes  Must have the size that wireBytes() returns for the number of \p values.
 void unpack(std::string_view bytes, Compression compression, std::span<float> values);
 
 /// Returns how many of \p values entries top-k sparsification keeps for \p fraction: rounded up, and at least one.
 std::size_t topKCount(std::size_t values, double fraction);
 /// Keeps the \p kept values of largest magnitude and sets the rest to zero. Ties go to the lower index.
-/// \param kept  between 1 and the number of values
+/// \param kept  Must be between 1 and the number of values.
 void keepTopK(std::span<float> values, std::size_t kept);
 
 }  // namespace gossip

@@ -34,11 +34,11 @@ constexpr std::array<std::pair<EventKind, std::string_view>, 16> kEventKindNames
      {EventKind::diverged, "diverged"},
      {EventKind::rejected, "rejected"},
      {EventKind::printed, "printed"},
-     {EventKind::pcUp, "pc-up"},
-     {EventKind::pcSilent, "pc-silent"},
-     {EventKind::pcDead, "pc-dead"},
-     {EventKind::pcCut, "pc-cut"},
-     {EventKind::pcHealed, "pc-healed"}}};
+     {EventKind::nodeUp, "pc-up"},
+     {EventKind::nodeSilent, "pc-silent"},
+     {EventKind::nodeDead, "pc-dead"},
+     {EventKind::nodeCut, "pc-cut"},
+     {EventKind::nodeHealed, "pc-healed"}}};
 static_assert(kEventKindNames.size() + 2 == enumeratorCount<EventKind>(),
               "Only `unknown` and `fault` have no name here.");
 
@@ -51,22 +51,35 @@ std::string joinReplicas(const std::vector<int>& replicas)
 {
     std::string text;
     for (const int replica : replicas) {
-        text += (text.empty() ? "" : " ") + replicaText(replica);
+        if (!text.empty()) {
+            text += ' ';
+        }
+        text += replicaText(replica);
     }
     return text;
 }
 
 std::string subjectOf(const Fault& fault)
 {
-    if (fault.from >= kServerReplica) {
+    const bool namesOneLink = fault.from >= kServerReplica;
+    if (namesOneLink) {
         return replicaText(fault.from) + ">" + replicaText(fault.to);
     }
-    return fault.workers.empty() ? std::string(kNetworkSubject) : joinReplicas(fault.workers);
+    if (fault.workers.empty()) {
+        return std::string(kNetworkSubject);
+    }
+    return joinReplicas(fault.workers);
 }
 
 Event makeFaultEvent(const Fault& fault, double timeS, Event::Phase phase, std::uint64_t id)
 {
-    return {timeS, EventKind::fault, subjectOf(fault), formatFaultDetail({fault, id}), fault, phase, id};
+    return {.timeS = timeS,
+            .kind = EventKind::fault,
+            .subject = subjectOf(fault),
+            .detail = formatFaultDetail({fault, id}),
+            .fault = fault,
+            .phase = phase,
+            .id = id};
 }
 
 std::optional<int> parseEventReplica(std::string_view text)
@@ -75,9 +88,26 @@ std::optional<int> parseEventReplica(std::string_view text)
         return kServerReplica;
     }
     int replica = -1;
-    const char* end = std::from_chars(text.data(), text.data() + text.size(), replica).ptr;
-    return end == text.data() + text.size() && replica >= 0 && replica < kReplicaIndexLimit ? std::optional(replica)
-                                                                                            : std::nullopt;
+    const char* end = text.data() + text.size();
+    const bool isNumber = std::from_chars(text.data(), end, replica).ptr == end;
+    if (!isNumber || replica < 0 || replica >= kReplicaIndexLimit) {
+        return std::nullopt;
+    }
+    return replica;
+}
+
+/// Returns the line in the detail of an EventKind::printed event, or an empty string if the detail is malformed.
+std::string parsePrintedText(const std::string& detail)
+{
+    const Result<Json> fields = parseStrictJson(detail);
+    if (!fields) {
+        return {};
+    }
+    const Json* text = findValue(*fields, "text");
+    if (text == nullptr || !text->is_string()) {
+        return {};
+    }
+    return truncateForDisplay(text->get<std::string>(), detail.size());
 }
 
 /// Returns \p event as a fault event, or nullopt if \p name is not that of a fault event or its detail is malformed.
@@ -88,7 +118,10 @@ std::optional<Event> parseFaultEvent(Event event, std::string_view name)
         event.phase = Event::Phase::ends;
     }
     const std::optional<FaultKind> kind = findFaultKind(name);
-    const std::optional<FaultDetail> detail = kind ? parseFaultDetail(*kind, event.detail) : std::nullopt;
+    if (!kind) {
+        return std::nullopt;
+    }
+    const std::optional<FaultDetail> detail = parseFaultDetail(*kind, event.detail);
     if (!detail) {
         return std::nullopt;
     }
@@ -104,7 +137,10 @@ std::optional<Event> parseFaultEvent(Event event, std::string_view name)
 std::string eventKindName(const Event& event)
 {
     if (!event.fault) {
-        return event.kind == EventKind::unknown ? event.unknownKind : eventKindName(event.kind);
+        if (event.kind == EventKind::unknown) {
+            return event.unknownKind;
+        }
+        return eventKindName(event.kind);
     }
     std::string name = faultKindInfo(event.fault->kind).name;
     if (event.phase == Event::Phase::ends) {
@@ -116,7 +152,10 @@ std::string eventKindName(const Event& event)
 std::string eventKindName(EventKind kind)
 {
     const auto found = std::ranges::find(kEventKindNames, kind, [](const auto& entry) { return entry.first; });
-    return std::string(found == kEventKindNames.end() ? "" : found->second);
+    if (found == kEventKindNames.end()) {
+        return {};
+    }
+    return std::string(found->second);
 }
 
 EventKind parseEventKind(std::string_view name)
@@ -125,7 +164,7 @@ EventKind parseEventKind(std::string_view name)
     return found == kEventKindNames.end() ? EventKind::unknown : found->first;
 }
 
-bool isPcEvent(const Event& event)
+bool isNodeEvent(const Event& event)
 {
     return eventKindName(event).starts_with("pc-");
 }
@@ -146,7 +185,8 @@ Event makeWorkerEvent(double nowS, EventKind kind, int worker, std::optional<int
 {
     Event event{nowS, kind, replicaText(worker), {}};
     if (from) {
-        event.detail = R"({"from":)" + (*from == kServerReplica ? R"("server")" : replicaText(*from)) + "}";
+        const std::string fromJson = *from == kServerReplica ? R"("server")" : std::to_string(*from);
+        event.detail = R"({"from":)" + fromJson + "}";
     }
     event.worker = worker;
     event.from = from;
@@ -168,10 +208,7 @@ Event parseEvent(double timeS, const std::string& kind, std::string subject, std
         event.worker = parseEventReplica(event.subject);
     } else if (event.kind == EventKind::printed) {
         event.worker = parseEventReplica(event.subject);
-        const Result<Json> fields = parseStrictJson(event.detail);
-        if (const Json* text = fields ? findValue(*fields, "text") : nullptr; text != nullptr && text->is_string()) {
-            event.text = truncateForDisplay(text->get<std::string>(), event.detail.size());
-        }
+        event.text = parsePrintedText(event.detail);
     } else if (event.kind == EventKind::unknown) {
         if (std::optional<Event> faultEvent = parseFaultEvent(event, kind)) {
             return *std::move(faultEvent);

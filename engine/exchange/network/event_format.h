@@ -18,8 +18,8 @@ std::string eventKindName(const Event& event);
 std::string eventKindName(EventKind kind);
 /// Returns the kind with the fixed name \p name, or `unknown`.
 EventKind parseEventKind(std::string_view name);
-/// Returns true for events about the PCs of a distributed run, including those of unknown kinds.
-bool isPcEvent(const Event& event);
+/// Returns true for events about the nodes of a distributed run, including those of unknown kinds.
+bool isNodeEvent(const Event& event);
 
 /// Creates the event for a fault that takes effect.
 /// \param id  The id of the active fault that it started, or 0 if it started none.

@@ -32,14 +32,14 @@ enum class EventKind {
     rejected,  ///< The detail names the sender as "from". Only the first rejection per sender is reported.
     printed,   ///< The worker's protocol has printed a line, which the detail holds as "text".
 
-    // Events about another PC have its name as their subject.
-    pcUp,
-    pcSilent,
-    pcDead,
+    // Events about another node have its name as their subject.
+    nodeUp,
+    nodeSilent,
+    nodeDead,
 
-    // Events about PCs that an observer can reach, but that cannot all reach each other, have the subject "network".
-    pcCut,
-    pcHealed
+    // Events about nodes that an observer can reach, but that cannot all reach each other, have the subject "network".
+    nodeCut,
+    nodeHealed
 };
 
 /// One row of events.csv, together with its parsed meaning.

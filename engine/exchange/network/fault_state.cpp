@@ -9,20 +9,20 @@ namespace gossip {
 
 void serializeFault(Archive& archive, Fault& fault, int replicas, bool hasServer)
 {
-    const int least = hasServer ? kServerReplica : 0;
+    const int lowestReplica = hasServer ? kServerReplica : 0;
     archive.seconds(fault.atS);
     archive.enumeration(fault.kind, faultKinds().back().kind);
     for (std::optional<double>* setting :
          {&fault.forS, &fault.latencyMs, &fault.jitterMs, &fault.bandwidthMbps, &fault.loss}) {
         archive.paddedOptional(*setting, [&](double& value) { archive.bounded(value, 0.0, kMaxTimeS); });
     }
-    archive.boundedSequence(fault.workers, least, replicas - 1);
-    for (int* end : {&fault.from, &fault.to}) {
-        archive.bounded(*end, kNoReplica, replicas - 1);
-        archive.require(*end != kServerReplica || hasServer);
+    archive.boundedSequence(fault.workers, lowestReplica, replicas - 1);
+    for (int* endpoint : {&fault.from, &fault.to}) {
+        archive.bounded(*endpoint, kNoReplica, replicas - 1);
+        archive.require(*endpoint != kServerReplica || hasServer);
     }
     archive.sequence(fault.groups,
-                     [&](std::vector<int>& group) { archive.boundedSequence(group, least, replicas - 1); });
+                     [&](std::vector<int>& group) { archive.boundedSequence(group, lowestReplica, replicas - 1); });
     archive.bounded(fault.factor, 0.0, kMaxTimeS);
     archive.bounded(fault.probability, 0.0, 1.0);
     archive.enumeration(fault.mode, CorruptMode::labelFlip);
@@ -33,7 +33,7 @@ void serializeFaultInstances(Archive& archive, std::vector<FaultInstance>& insta
     archive.sequence(instances, [&](FaultInstance& each) {
         archive(each.id);
         const bool isActive = archive.flag(each.isActive());
-        double endedS = isActive ? 0.0 : each.endedS;
+        double endedS = isActive ? 0.0 : each.endedS;  // An active fault's end is infinite, which is not a valid time.
         archive.seconds(endedS);
         if (archive.isLoading() && !isActive) {
             each.endedS = endedS;

@@ -13,24 +13,51 @@ namespace {
 constexpr std::size_t kMaxReplicasForPairCounts = 1024;  ///< Above this, a table of all pairs would be too large.
 constexpr double kMinRetryS = 0.01;
 
+// Loss and jitter consume their random numbers for every message, so that one setting never shifts the other's draws.
+
+bool drawLoss(const NetworkSpec& link, RandomStream& random)
+{
+    if (link.loss > 0.0) {
+        return random.uniform() < link.loss;
+    }
+    random.discard(RandomStream::kUniformWords);
+    return false;
+}
+
+double drawJitterS(const NetworkSpec& link, RandomStream& random)
+{
+    if (link.jitterMs > 0.0) {
+        return std::abs(random.normal()) * link.jitterMs * 1e-3;
+    }
+    random.discard(RandomStream::kNormalWords);
+    return 0.0;
+}
+
 }  // namespace
 
 double serializationS(const NetworkSpec& link, std::size_t bytes)
 {
-    return link.bandwidthMbps > 0.0 ? 8.0 * double(bytes) / (link.bandwidthMbps * 1e6) : 0.0;
+    const bool isLimited = link.bandwidthMbps > 0.0;
+    if (!isLimited) {
+        return 0.0;
+    }
+    return 8.0 * double(bytes) / (link.bandwidthMbps * 1e6);
 }
 
 Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer)
     : m_activeFaults(std::make_shared<const ActiveFaults>(base, workers, hasServer)),
-      m_serverS(base.serverMs * 1e-3),
-      m_server(hasServer ? workers : -1),
-      m_countsPairs(std::size_t(workers) + (hasServer ? 1 : 0) <= kMaxReplicasForPairCounts)
+      m_serverS(base.serverMs * 1e-3)
 {
-    const int replicas = workers + (hasServer ? 1 : 0);
+    int replicas = workers;
+    if (hasServer) {
+        m_server = workers;
+        ++replicas;
+    }
+    m_countsPairs = std::size_t(replicas) <= kMaxReplicasForPairCounts;
     m_replicas.reserve(std::size_t(replicas));
     for (int replica = 0; replica < replicas; ++replica) {
-        m_replicas.push_back(
-            {{seed, RandomPurpose::link, std::uint32_t(replica)}, {}, {}, 0, {}, {.from = replica, .to = kAllPeers}});
+        m_replicas.push_back({.random = {seed, RandomPurpose::link, std::uint32_t(replica)},
+                              .sent = {.from = replica, .to = kAllPeers}});
     }
 }
 
@@ -38,43 +65,32 @@ Network::Departure Network::depart(int from, int to, std::size_t bytes, double n
 {
     const Lock lock(m_mutex);
     const NetworkSpec link = m_activeFaults->link(from, to);
-    // Loss and jitter consume their random numbers for every message, so that one setting never shifts the other's
-    // draws.
     ReplicaLinks& sender = m_replicas[std::size_t(from)];
-    RandomStream& random = sender.random;
-    bool isDropped = false;
-    if (link.loss > 0.0) {
-        isDropped = random.uniform() < link.loss;
-    } else {
-        random.discard(RandomStream::kUniformWords);
-    }
-    double jitterS = 0.0;
-    if (link.jitterMs > 0.0) {
-        jitterS = std::abs(random.normal()) * link.jitterMs * 1e-3;
-    } else {
-        random.discard(RandomStream::kNormalWords);
-    }
+    const bool isDropped = drawLoss(link, sender.random);
+    const double jitterS = drawJitterS(link, sender.random);
 
     Departure departure;
     departure.durationS = serializationS(link, bytes);
-    const double txS = sender.uplink.serve(nowS, departure.durationS);
-    departure.leftS = txS + departure.durationS;
+    const double startS = sender.uplink.serve(nowS, departure.durationS);
+    departure.leftS = startS + departure.durationS;
     std::vector<double>& occupied = sender.occupiedUntilS;
     std::erase_if(occupied, [nowS](double endS) { return endS <= nowS; });
     if (departure.leftS > nowS) {
         occupied.push_back(departure.leftS);
     }
-    departure.firstBitS = txS + link.latencyMs * 1e-3 + jitterS;
+    departure.firstBitS = startS + link.latencyMs * 1e-3 + jitterS;
     departure.retryS = std::max(kMinRetryS, 2.0 * (link.latencyMs * 1e-3 + departure.durationS));
     departure.lost = isDropped || m_activeFaults->isPartitionedBetween(from, to);
 
-    bytes = isRemote && !departure.lost ? 0 : bytes;
-    ++m_totals.sent;
-    m_totals.bytes += bytes;
     ExchangeRow& pair = row(from, to);
+    ++m_totals.sent;
     ++pair.sent;
-    pair.bytes += bytes;
-    sender.bytes += bytes;
+    const bool transportCountsBytes = isRemote && !departure.lost;
+    if (!transportCountsBytes) {
+        m_totals.bytes += bytes;
+        pair.bytes += bytes;
+        sender.bytes += bytes;
+    }
     return departure;
 }
 
@@ -85,17 +101,11 @@ double Network::arrive(int from, int to, const Departure& departure)
     downlink.serve(departure.firstBitS, departure.durationS);
     double deliveredS = downlink.freeS;
     if (to == m_server) {
-        if (m_serverS > 0.0) {
-            m_handling.serve(downlink.freeS, m_serverS);
-            deliveredS = m_handling.freeS;
-        }
-        while (!m_serverDueS.empty() && m_serverDueS.front() <= departure.firstBitS) {
-            m_serverDueS.pop_front();
-        }
-        m_serverDueS.push_back(deliveredS);
+        deliveredS = handleAtServer(departure.firstBitS, downlink.freeS);
     }
     if (deliveredS > departure.firstBitS) {
         std::vector<double>& occupied = m_replicas[std::size_t(from)].occupiedUntilS;
+        // The message now counts as in flight until it is delivered, rather than until it has left the uplink.
         // Erase only one entry: synchronous workers may have several messages that leave at the same instant.
         const auto uplink = std::find(occupied.begin(), occupied.end(), departure.leftS);
         if (uplink != occupied.end()) {
@@ -104,6 +114,21 @@ double Network::arrive(int from, int to, const Departure& departure)
         occupied.push_back(deliveredS);
     }
     return deliveredS;
+}
+
+/// Queues a message that the server has completely received at \p receivedS, and returns when it will be handled.
+double Network::handleAtServer(double firstBitS, double receivedS)
+{
+    double handledS = receivedS;
+    if (m_serverS > 0.0) {
+        m_handling.serve(receivedS, m_serverS);
+        handledS = m_handling.freeS;
+    }
+    while (!m_serverDueS.empty() && m_serverDueS.front() <= firstBitS) {
+        m_serverDueS.pop_front();
+    }
+    m_serverDueS.push_back(handledS);
+    return handledS;
 }
 
 int Network::messagesInFlight(int replica, double nowS) const
@@ -179,7 +204,8 @@ ExchangeRow& Network::row(int from, int to)
     if (!m_countsPairs) {
         return m_replicas[std::size_t(from)].sent;
     }
-    ExchangeRow& found = m_byPair[(std::uint64_t(std::uint32_t(from)) << 32) | std::uint32_t(to)];
+    const std::uint64_t key = (std::uint64_t(std::uint32_t(from)) << 32) | std::uint32_t(to);
+    ExchangeRow& found = m_byPair[key];
     found.from = from;
     found.to = to;
     return found;
@@ -196,8 +222,11 @@ std::vector<ExchangeRow> Network::exchanges() const
     const Lock lock(m_mutex);
     std::vector<ExchangeRow> rows = countedRows();
     for (ExchangeRow& row : rows) {
-        for (int* replica : {&row.from, &row.to}) {
-            *replica = m_server >= 0 && *replica == m_server ? kServerReplica : *replica;
+        if (row.from == m_server) {
+            row.from = kServerReplica;
+        }
+        if (row.to == m_server) {
+            row.to = kServerReplica;
         }
     }
     return rows;
@@ -237,7 +266,7 @@ std::vector<double> Network::busyByReplica(double nowS) const
     std::transform(m_replicas.begin(), m_replicas.end(), busy.begin(), [nowS](const ReplicaLinks& replica) {
         return std::max(replica.uplink.busyUntil(nowS), replica.downlink.busyUntil(nowS));
     });
-    if (m_server >= 0) {
+    if (m_server) {
         busy.back() = std::max(busy.back(), m_handling.busyUntil(nowS));
     }
     return busy;

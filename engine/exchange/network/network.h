@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <deque>
 #include <memory>
+#include <optional>
 #include <unordered_map>
 #include <vector>
 
@@ -72,14 +73,18 @@ public:
     void setActiveFaults(std::shared_ptr<const ActiveFaults> active);
     [[nodiscard]] bool connected(int a, int b) const;  ///< True unless a partition separates the replicas.
 
+    /// The numbers of messages, and the bytes sent, over all links.
     struct Totals {
-        std::uint64_t sent = 0, delivered = 0, lost = 0, bytes = 0;
+        std::uint64_t sent = 0;
+        std::uint64_t delivered = 0;
+        std::uint64_t lost = 0;
+        std::uint64_t bytes = 0;
     };
     [[nodiscard]] Totals totals() const;
     [[nodiscard]] std::vector<ExchangeRow> exchanges() const;         ///< Ordered by (from, to), with the server last.
     [[nodiscard]] std::vector<std::uint64_t> bytesByReplica() const;  ///< Bytes sent plus bytes received, per replica.
-    /// Returns, per replica, how long its busiest resource (uplink, downlink or server handling) was in use up to \p
-    /// nowS [s].
+    /// Returns, per replica, how long its busiest resource (uplink, downlink or server handling) was in use up to
+    /// \p nowS [s].
     [[nodiscard]] std::vector<double> busyByReplica(double nowS) const;
 
     /// Saves the state, or loads that of a network with the same worker count and seed. Faults are restored separately
@@ -87,6 +92,8 @@ public:
     void serialize(Archive& archive);
 
 private:
+    double handleAtServer(double firstBitS, double receivedS) GOSSIP_REQUIRES(m_mutex);
+    /// Returns the counters for the messages from \p from to \p to.
     ExchangeRow& row(int from, int to) GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] std::vector<ExchangeRow> countedRows() const GOSSIP_REQUIRES(m_mutex);
 
@@ -96,6 +103,7 @@ private:
         double busyS = 0.0;  ///< Total duration of all accepted work.
         /// Reserves the resource from \p fromS or as soon as it is free, and returns the start time.
         double serve(double fromS, double durationS);
+        /// Returns how long the resource has been in use up to \p nowS [s].
         [[nodiscard]] double busyUntil(double nowS) const;
         void serialize(Archive& archive);
     };
@@ -103,22 +111,22 @@ private:
     mutable Mutex m_mutex;
     std::shared_ptr<const ActiveFaults> m_activeFaults GOSSIP_GUARDED_BY(m_mutex);
     double m_serverS;                                      ///< The server's handling time per message.
-    int m_server;                                          ///< The server's replica number, or −1.
+    std::optional<int> m_server;                           ///< The server's replica number, if there is a server.
     SerialResource m_handling GOSSIP_GUARDED_BY(m_mutex);  ///< The server's message processing.
-    std::deque<double>
-        m_serverDueS GOSSIP_GUARDED_BY(m_mutex);  ///< Completion time of each message at the server, ascending.
+    /// The completion time of each message at the server, ascending.
+    std::deque<double> m_serverDueS GOSSIP_GUARDED_BY(m_mutex);
     /// The per-replica state, kept together for cache locality.
     struct ReplicaLinks {
         RandomStream random;
-        SerialResource uplink;
-        SerialResource downlink;
+        SerialResource uplink = {};
+        SerialResource downlink = {};
         std::uint64_t bytes = 0;  ///< Bytes sent plus bytes received.
         /// For each of its messages, the time at which it leaves its current link.
-        std::vector<double> occupiedUntilS;
+        std::vector<double> occupiedUntilS = {};
         ExchangeRow sent;  ///< Total outgoing traffic; used only if there are too many replicas to count per pair.
     };
     std::vector<ReplicaLinks> m_replicas GOSSIP_GUARDED_BY(m_mutex);
-    bool m_countsPairs;
+    bool m_countsPairs = true;  ///< False if there are too many replicas to count the traffic of each pair.
     std::unordered_map<std::uint64_t, ExchangeRow> m_byPair GOSSIP_GUARDED_BY(m_mutex);
     Totals m_totals GOSSIP_GUARDED_BY(m_mutex);
 };

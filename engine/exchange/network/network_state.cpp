@@ -32,7 +32,10 @@ void Network::serialize(Archive& archive)
         m_byPair.clear();
         for (const ExchangeRow& pair : rows) {
             ExchangeRow& counted = row(pair.from, pair.to);
-            counted = {counted.from, counted.to, pair.sent, pair.delivered, pair.lost, pair.bytes};
+            counted.sent = pair.sent;
+            counted.delivered = pair.delivered;
+            counted.lost = pair.lost;
+            counted.bytes = pair.bytes;
         }
     }
 }

@@ -5,12 +5,13 @@ namespace gossip {
 
 namespace {
 
-/// Never communicates.
+/// The lower baseline: each worker follows x ← x − η g on its own data, and never communicates.
 struct LocalOnly : Protocol {
     void serialize(Archive&) override {}
 };
 
-/// One worker trains on all the data. The option changes only the scenario.
+/// The upper baseline: one worker follows x ← x − η g on all the data. The option takes effect through
+/// adaptScenarioToOneWorker(), so the protocol itself has nothing to do.
 struct Centralized : LocalOnly {
     struct Options {
         int batchMultiple = 1;
@@ -30,9 +31,19 @@ struct Centralized : LocalOnly {
     explicit Centralized(const Options&) {}
 };
 
+void adaptScenarioToOneWorker(Scenario& scenario)
+{
+    scenario.workers.count = 1;
+    scenario.workers.speed.clear();
+    const int multiple = OptionKeys::read<Centralized::Options>(scenario.protocol).batchMultiple;
+    scenario.training.batch *= multiple;
+    // The single worker is no faster than any other, so a larger batch takes longer.
+    scenario.workers.stepMs *= multiple;
+}
+
 }  // namespace
 
-ProtocolEntry isolatedEntry()
+ProtocolEntry localOnlyEntry()
 {
     return makeEntry<LocalOnly>(
         {.id = "isolated",
@@ -40,28 +51,22 @@ ProtocolEntry isolatedEntry()
          .help = GOSSIP_TEXT("Baseline without communication: each worker trains only on its own data."),
          .followsTopology = false,
          .exchanges = false,
-         .family = ProtocolFamily::isolated});
+         .family = ProtocolFamily::localOnly});
 }
 
-ProtocolEntry pooledEntry()
+ProtocolEntry centralizedEntry()
 {
     ProtocolEntry entry = makeEntry<Centralized>(
-        {.id = kPooledId,
+        {.id = kCentralizedId,
          .label = GOSSIP_TEXT("Centralized"),
          .help =
              GOSSIP_TEXT("Baseline in which a single worker trains on all the data. The number of workers is ignored."),
          .followsTopology = false,
          .exchanges = false,
-         .family = ProtocolFamily::pooled,
+         .family = ProtocolFamily::centralized,
          .singleNodeReason = GOSSIP_TEXT("Centralized training (pooled) runs on one PC only: it needs all the data in "
                                          "one place.")});
-    entry.adaptScenario = [](Scenario& scenario) {
-        scenario.workers.count = 1;
-        scenario.workers.speed.clear();
-        const int multiple = OptionKeys::read<Centralized::Options>(scenario.protocol).batchMultiple;
-        scenario.training.batch *= multiple;
-        scenario.workers.stepMs *= multiple;  // The one machine is no faster than a worker.
-    };
+    entry.adaptScenario = adaptScenarioToOneWorker;
     return entry;
 }
 

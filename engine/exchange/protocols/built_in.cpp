@@ -30,8 +30,8 @@ std::vector<ProtocolEntry> builtInEntries()
     GOSSIP_ADD_PROTOCOL(eamsgdEntry);
     GOSSIP_ADD_PROTOCOL(downpourEntry);
     GOSSIP_ADD_PROTOCOL(dilocoEntry);
-    GOSSIP_ADD_PROTOCOL(isolatedEntry);
-    GOSSIP_ADD_PROTOCOL(pooledEntry);
+    GOSSIP_ADD_PROTOCOL(localOnlyEntry);
+    GOSSIP_ADD_PROTOCOL(centralizedEntry);
     GOSSIP_ADD_PROTOCOL(ruleEntry);
     return entries;
 }

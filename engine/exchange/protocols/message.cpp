@@ -9,9 +9,15 @@
 
 namespace gossip {
 
-std::uint32_t Membership::rankOf(const WorkerSet& workers)
+std::uint32_t Membership::precedenceOf(const WorkerSet& workers)
 {
-    return 2 * std::uint32_t(workers.size()) + (workers.contains(0) ? 1 : 0);
+    const std::uint32_t tieBreaker = workers.contains(0) ? 1 : 0;
+    return 2 * std::uint32_t(workers.size()) + tieBreaker;
+}
+
+std::shared_ptr<const Membership> Membership::make(std::uint32_t version, std::uint32_t precedence, WorkerSet workers)
+{
+    return std::make_shared<const Membership>(Membership{version, precedence, std::move(workers)});
 }
 
 void MessageHeader::merge(const MessageHeader& other)
@@ -23,7 +29,7 @@ void MessageHeader::merge(const MessageHeader& other)
 
 void MessageHeader::serialize(Archive& archive)
 {
-    // The number after those of the types stands for a header that holds nothing.
+    // The type is saved as its index in the list of header types. The index past the end stands for an empty header.
     const std::span<const HeaderType* const> types = archive.headerTypes();
     auto number = std::uint8_t(std::ranges::find(types, m_type) - types.begin());
     archive.bounded(number, 0, std::uint8_t(types.size()));
@@ -37,14 +43,16 @@ void MessageHeader::serialize(Archive& archive)
 void Message::dropValues()
 {
     parameters.reset();
-    offset = count = 0;
+    offset = 0;
+    count = 0;
     content = MessageContent::headerOnly;
 }
 
 void Message::merge(const Message& other, MergePolicy policy)
 {
-    const double share = policy == MergePolicy::byWeight ? SumWeight::share(other.weight, weight) : 1.0;
+    double share = 1.0;  // The other message's share in the merged step count. A sum takes it over entirely.
     if (policy == MergePolicy::byWeight) {
+        share = SumWeight::share(other.weight, weight);
         mixInto(*parameters, *other.parameters, float(share));
     } else {
         addScaled(*parameters, *other.parameters, 1.0F);
@@ -80,19 +88,31 @@ void Message::serialize(Archive& archive)
 
 void serializeMembership(Archive& archive, std::shared_ptr<const Membership>& members)
 {
-    std::optional<Membership> copy = members ? std::optional(*members) : std::nullopt;
+    // A shared membership is immutable, so the archive works on a copy.
+    std::optional<Membership> copy;
+    if (members) {
+        copy = *members;
+    }
     archive.optional(copy, [&](Membership& each) {
-        archive(each.version, each.rank);
+        archive(each.version, each.precedence);
         each.workers.serialize(archive, archive.replicaCount());
     });
-    if (archive.isLoading()) {
-        members = copy ? std::make_shared<const Membership>(std::move(*copy)) : nullptr;
+    if (!archive.isLoading()) {
+        return;
+    }
+    if (copy) {
+        members = std::make_shared<const Membership>(std::move(*copy));
+    } else {
+        members.reset();
     }
 }
 
 void serializeCode(Archive& archive, std::shared_ptr<const std::string>& code)
 {
-    std::string bytes = archive.isLoading() ? std::string() : *code;
+    std::string bytes;
+    if (!archive.isLoading()) {
+        bytes = *code;
+    }
     archive(bytes);
     if (archive.isLoading()) {
         code = std::make_shared<const std::string>(std::move(bytes));

@@ -40,12 +40,16 @@ enum class MergePolicy : std::uint8_t {
 /// The set of workers that take part in a collective average, as known to the sender of a message.
 struct Membership {
     std::uint32_t version = 0;  ///< Increases with every change of the set.
-    std::uint32_t rank = 0;     ///< Precedence of the sender's model state; the higher rank wins (see rankOf()).
-    WorkerSet workers;          ///< Never empty.
+    /// When separated groups meet again, the model state with the higher precedence wins; see precedenceOf().
+    std::uint32_t precedence = 0;
+    WorkerSet workers;  ///< Never empty.
 
-    /// Returns the rank of a model state shared by \p workers. Larger groups rank higher; between groups of equal size,
-    /// the one that contains worker 0 does.
-    [[nodiscard]] static std::uint32_t rankOf(const WorkerSet& workers);
+    /// Returns the precedence of a model state shared by \p workers. A larger group takes precedence; between groups of
+    /// equal size, the one that contains worker 0 does.
+    [[nodiscard]] static std::uint32_t precedenceOf(const WorkerSet& workers);
+    /// Creates an immutable membership, which any number of messages can share.
+    [[nodiscard]] static std::shared_ptr<const Membership> make(std::uint32_t version, std::uint32_t precedence,
+                                                                WorkerSet workers);
 };
 
 /// A message that a protocol passes to Worker::send(). It is meant for designated initializers:

@@ -14,13 +14,13 @@ namespace gossip {
 
 class MessageHeader;
 
-/// What the engine does with one of the structs that a MessageHeader can hold.
+/// The type-erased operations on one of the structs that a MessageHeader can hold. Its address identifies the type.
 struct HeaderType {
     void (*serialize)(MessageHeader& header, Archive& archive);
     void (*merge)(MessageHeader& header, const MessageHeader& other);
 };
 
-/// What a protocol says in a message besides its values. It holds nothing, or a small struct that the protocol defines
+/// The protocol's own fields of a message. It holds nothing, or a small struct that the protocol defines
 /// and lists in Protocol::Headers:
 ///
 ///     struct Header {
@@ -74,6 +74,7 @@ public:
     /// Returns null if this header holds nothing.
     [[nodiscard]] const HeaderType* type() const { return m_type; }
 
+    /// Calls the struct's merge(), if it has one.
     void merge(const MessageHeader& other);
     /// The struct must be among the archive's header types.
     void serialize(Archive& archive);

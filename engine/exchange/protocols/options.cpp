@@ -11,9 +11,13 @@ double OptionKeys::valueOf(const OptionKey& key, double defaultValue, bool isInt
         const auto given = m_spec->parameters.find(key.key);
         return given == m_spec->parameters.end() ? defaultValue : given->second;
     }
+    double maximum = key.maximum;
+    if (!key.choices.empty()) {
+        maximum = double(key.choices.size() - 1);
+    }
     m_listed.push_back({.key = key.key,
                         .minimum = key.minimum,
-                        .maximum = key.choices.empty() ? key.maximum : double(key.choices.size() - 1),
+                        .maximum = maximum,
                         .defaultValue = defaultValue,
                         .integer = isInteger,
                         .unit = key.unit,

@@ -58,6 +58,8 @@ public:
     }
 
 private:
+    /// While reading, returns the value that the scenario gives, or else the default. While listing, records the key
+    /// and returns the default.
     double valueOf(const OptionKey& key, double defaultValue, bool isInteger);
 
     const ProtocolSpec* m_spec = nullptr;  ///< Null while the keys are being listed.

@@ -39,7 +39,7 @@ struct SynchronizedModels {
     bool hasLocalSteps = true;
 };
 
-/// What a protocol shows of itself to the metrics and to the accounting of sum-weights. The pointers and spans are
+/// The part of a protocol's state that the metrics and the accounting of sum-weights read. The pointers and spans are
 /// valid until the protocol's next hook.
 struct ProtocolState {
     int inbox = 0;  ///< Number of received models that have not been mixed in yet.
@@ -69,7 +69,7 @@ struct Notice {
         crashed,
         returned,        ///< The worker's own `message` never arrived, and its sum-weight is to be taken back.
         probabilitySet,  ///< The exchange probability is now `probability`, which may be the same as before.
-        driftEnded,      ///< Corruption has ended, during which its model has drifted away.
+        driftEnded,      ///< A corruption fault has ended, during which the worker's model drifted from the others.
     };
     Kind kind;
     Message* message = nullptr;  ///< The protocol may move from it.
@@ -131,6 +131,7 @@ public:
     {
         worker.send({.to = rejoiner, .values = worker.parameters()});
     }
+    /// A protocol that has sum-weights, an exchange probability or an inbox reports them here.
     [[nodiscard]] virtual ProtocolState state() const { return {}; }
     /// Saves or loads, for a checkpoint, all state that does not follow from the scenario; see Archive for an example.
     /// It is loaded into a new instance of the same scenario, from a file that may be damaged, so give bounds for every

@@ -40,6 +40,12 @@ const std::vector<ProtocolEntry>& registry()
     return entries;
 }
 
+/// Returns the entry of a protocol, which must be registered.
+const ProtocolEntry& entryOf(const ProtocolSpec& spec)
+{
+    return *std::ranges::find_if(registry(), [&](const ProtocolEntry& entry) { return entry.info.id == spec.id; });
+}
+
 bool isWellFormedName(const std::string& name, char separator)
 {
     constexpr std::size_t kMaxLength = 40;
@@ -63,13 +69,17 @@ Result<void> checkEntry(const ProtocolEntry& entry)
     if (info.hasServer != bool(entry.makeServer)) {
         return error("Protocol \"%1\" must set both hasServer and makeServer, or neither", {info.id});
     }
-    std::set<std::string> keys = {"id", "timeout_s", "learning_rate", "momentum", "nesterov", "weight_decay"};
+    // The scenario itself uses these keys, so they count as taken from the start.
+    std::set<std::string> takenKeys = {"id", "timeout_s", "learning_rate", "momentum", "nesterov", "weight_decay"};
     for (const ParameterInfo& parameter : info.parameters) {
-        if (!isWellFormedName(parameter.key, '_') || !keys.insert(parameter.key).second) {
+        const bool isNewKey = takenKeys.insert(parameter.key).second;
+        if (!isNewKey || !isWellFormedName(parameter.key, '_')) {
             return error("Protocol \"%1\": the parameter key \"%2\" is malformed, reserved or repeated",
                          {info.id, parameter.key});
         }
-        if (!(parameter.minimum <= parameter.defaultValue && parameter.defaultValue <= parameter.maximum)) {
+        const bool isDefaultInRange =
+            parameter.minimum <= parameter.defaultValue && parameter.defaultValue <= parameter.maximum;
+        if (!isDefaultInRange) {
             return error("Protocol \"%1\": the default of \"%2\" is out of its range", {info.id, parameter.key});
         }
     }
@@ -84,7 +94,7 @@ Result<void> registerProtocol(ProtocolEntry entry)
     const std::string& id = entry.info.id;
     Registrations& all = registrations();
     const Lock lock(all.mutex);
-    if (std::any_of(all.entries.begin(), all.entries.end(), [&](const ProtocolEntry& e) { return e.info.id == id; })) {
+    if (std::ranges::any_of(all.entries, [&](const ProtocolEntry& other) { return other.info.id == id; })) {
         return error("Protocol \"%1\" is already registered", {id});
     }
     if (all.isClosed) {
@@ -99,8 +109,7 @@ const std::vector<ProtocolInfo>& protocols()
 {
     static const std::vector<ProtocolInfo> infos = [] {
         std::vector<ProtocolInfo> all;
-        std::transform(registry().begin(), registry().end(), std::back_inserter(all),
-                       [](const ProtocolEntry& e) { return e.info; });
+        std::ranges::transform(registry(), std::back_inserter(all), &ProtocolEntry::info);
         return all;
     }();
     return infos;
@@ -108,8 +117,7 @@ const std::vector<ProtocolInfo>& protocols()
 
 const ProtocolInfo* findProtocol(const std::string& id)
 {
-    const auto found =
-        std::find_if(protocols().begin(), protocols().end(), [&](const ProtocolInfo& p) { return p.id == id; });
+    const auto found = std::ranges::find(protocols(), id, &ProtocolInfo::id);
     return found == protocols().end() ? nullptr : &*found;
 }
 
@@ -121,7 +129,10 @@ double effectiveTimeout(const ProtocolSpec& spec)
 
 bool isReliable(Delivery delivery, const ProtocolSpec& spec)
 {
-    return delivery == Delivery::protocolDefault ? findProtocol(spec.id)->reliable : delivery == Delivery::reliable;
+    if (delivery == Delivery::protocolDefault) {
+        return findProtocol(spec.id)->reliable;
+    }
+    return delivery == Delivery::reliable;
 }
 
 bool isGossip(const std::string& protocol)
@@ -130,23 +141,14 @@ bool isGossip(const std::string& protocol)
     return info != nullptr && info->exchanges && !info->barrier && !info->hasServer;
 }
 
-namespace {
-
-const ProtocolEntry& entryOf(const ProtocolSpec& spec)
-{
-    return *std::find_if(registry().begin(), registry().end(),
-                         [&](const ProtocolEntry& e) { return e.info.id == spec.id; });
-}
-
-}  // namespace
-
 void adaptToProtocol(Scenario& scenario)
 {
     if (!findProtocol(scenario.protocol.id)->followsTopology) {
         scenario.topology = {};  // A worker that rejoins would otherwise ask only its neighbors for a model.
         scenario.topologyChanges.clear();
     }
-    if (const ProtocolEntry& entry = entryOf(scenario.protocol); entry.adaptScenario) {
+    const ProtocolEntry& entry = entryOf(scenario.protocol);
+    if (entry.adaptScenario) {
         entry.adaptScenario(scenario);
     }
 }
@@ -171,9 +173,10 @@ ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParam
     Scenario effective = scenario;
     adaptToProtocol(effective);
     const double allNeighbors = double(topology->linkCount()) / workers;
-    ExpectedTraffic sent = entry.traffic(effective.protocol,
-                                         {runConstantsOf(effective, modelParameters), allNeighbors / topology->period(),
-                                          allNeighbors, scenario.workers.stepMs * 1e-3});
+    const double neighborsPerRound = allNeighbors / topology->period();
+    const double stepS = scenario.workers.stepMs * 1e-3;
+    const TrafficInputs inputs{runConstantsOf(effective, modelParameters), neighborsPerRound, allNeighbors, stepS};
+    ExpectedTraffic sent = entry.traffic(effective.protocol, inputs);
     sent.bytes += sent.messages * double(kHeaderBytes);
     return sent;
 }
@@ -191,7 +194,10 @@ std::unique_ptr<Protocol> makeProtocol(const ProtocolSpec& spec, int workers)
 std::unique_ptr<Protocol> makeServer(const ProtocolSpec& spec, int workers)
 {
     const ProtocolEntry& entry = entryOf(spec);
-    return entry.makeServer ? entry.makeServer(spec, workers) : nullptr;
+    if (!entry.makeServer) {
+        return nullptr;
+    }
+    return entry.makeServer(spec, workers);
 }
 
 }  // namespace gossip

@@ -13,12 +13,12 @@ namespace gossip {
 
 /// Broad category of a protocol. Charts give each family its own color.
 enum class ProtocolFamily {
-    gossip,     ///< Decentralized exchange between neighbors.
-    allReduce,  ///< Global average after every step.
-    localSgd,   ///< Periodic global average.
-    server,     ///< Exchange through a central server.
-    isolated,   ///< Local training only, without communication.
-    pooled      ///< Centralized training: one worker trains on all data, regardless of the scenario's worker count.
+    gossip,      ///< Decentralized exchange between neighbors.
+    allReduce,   ///< Global average after every step.
+    localSgd,    ///< Periodic global average.
+    server,      ///< Exchange through a central server.
+    localOnly,   ///< Local training only, without communication.
+    centralized  ///< One worker trains on all data, regardless of the scenario's worker count.
 };
 
 /// How the exchanges of a protocol drive the workers toward consensus, for predicting the rate of convergence.
@@ -38,7 +38,7 @@ struct ProtocolInfo {
     std::string source = {};  ///< The paper that defines the protocol.
     std::vector<ParameterInfo> parameters = {};
     bool followsTopology = true;  ///< False if the protocol decides by itself to which workers it sends.
-    bool exchanges = true;        ///< False if no worker ever sends (isolated and pooled).
+    bool exchanges = true;        ///< False if no worker ever sends (local only and centralized).
     bool reliable = false;        ///< Lost messages are retransmitted unless the scenario says otherwise.
     bool barrier = false;         ///< Workers wait for each other indefinitely unless the scenario sets a timeout.
     bool hasServer = false;       ///< A server holds the output model.
@@ -67,8 +67,8 @@ bool isGossip(const std::string& protocol);
 
 /// The mean traffic of one step of one worker.
 struct ExpectedTraffic {
-    double messages = 0.0;
-    double bytes = 0.0;  ///< A protocol leaves out the headers, and expectedTraffic() adds them.
+    double messages = 0.0;  ///< A fraction if the worker does not send at every step.
+    double bytes = 0.0;     ///< A protocol leaves out the headers, and expectedTraffic() adds them.
     /// For the memory check: how many of the worker's messages exist at the same time, and how many whole parameter
     /// arrays they amount to.
     double messagesAtOnce = messages;

@@ -25,12 +25,14 @@ struct TrafficInputs : RunConstants {
     double stepS;         ///< Duration of a step [s]; 0 if unknown.
 };
 
+/// Returns the traffic of so many equally large messages per step.
 inline ExpectedTraffic trafficOf(double messages, double bytesPerMessage)
 {
     return {messages, messages * bytesPerMessage};
 }
 
-/// Returns \p step for a protocol that sends on without waiting, so that the messages of a whole latency exist at once.
+/// Adjusts the traffic of one step for a protocol that keeps sending without waiting. All messages that it sends during
+/// one latency then exist at once.
 inline ExpectedTraffic withoutWaiting(ExpectedTraffic step, const TrafficInputs& run)
 {
     // A limited link holds the sender back; see Worker::linkIsFree().
@@ -81,9 +83,15 @@ ProtocolEntry makeEntry(ProtocolInfo info,
     using Options = typename Class::Options;
     info.parameters = OptionKeys::list(Options());
     const auto trafficOfSpec = [traffic](const ProtocolSpec& spec, const TrafficInputs& inputs) {
-        return traffic ? traffic(OptionKeys::read<Options>(spec), inputs) : ExpectedTraffic();
+        if (traffic == nullptr) {
+            return ExpectedTraffic();
+        }
+        return traffic(OptionKeys::read<Options>(spec), inputs);
     };
-    return {std::move(info), trafficOfSpec, makeInstance<Class>, Class::Headers::kAll};
+    return {.info = std::move(info),
+            .traffic = trafficOfSpec,
+            .make = makeInstance<Class>,
+            .headerTypes = Class::Headers::kAll};
 }
 
 /// Returns the entries that built_in.cpp lists.

@@ -5,8 +5,22 @@
 
 #include <cstdio>
 #include <cstdlib>
+#include <vector>
 
 namespace gossip {
+
+namespace {
+
+template <class Peers>
+std::optional<int> drawPeer(const Peers& peers, RandomStream& random)
+{
+    if (peers.empty()) {
+        return std::nullopt;
+    }
+    return peers[random.below(std::uint32_t(peers.size()))];
+}
+
+}  // namespace
 
 void Worker::mix(const Message& message, double share)
 {
@@ -21,12 +35,9 @@ void Worker::mix(const Message& message, double share)
 
 std::optional<int> randomNeighbor(Worker& worker)
 {
-    const auto drawFrom = [&worker](const auto& peers) {
-        return peers.empty() ? std::nullopt : std::optional(peers[worker.random().below(std::uint32_t(peers.size()))]);
-    };
     const Neighbors neighbors = worker.neighbors();
     if (!worker.run().isDistributed) {
-        return drawFrom(neighbors);
+        return drawPeer(neighbors, worker.random());
     }
     std::vector<int> reachable;
     for (const int neighbor : neighbors) {
@@ -34,13 +45,16 @@ std::optional<int> randomNeighbor(Worker& worker)
             reachable.push_back(neighbor);
         }
     }
-    return drawFrom(reachable);
+    return drawPeer(reachable, worker.random());
 }
 
 std::optional<int> randomNeighbor(Worker& worker, double probability)
 {
     // Draw even if p is 0 or 1, so that a worker's choice of peers does not depend on the history of p.
-    return worker.random().uniform() < probability ? randomNeighbor(worker) : std::nullopt;
+    if (worker.random().uniform() < probability) {
+        return randomNeighbor(worker);
+    }
+    return std::nullopt;
 }
 
 WorkerSet reachableWorkers(const Worker& worker)

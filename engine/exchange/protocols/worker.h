@@ -17,16 +17,16 @@ namespace gossip {
 
 struct Scenario;
 
-/// What is the same for all workers throughout a run.
+/// The values that are the same for all workers throughout a run.
 struct RunConstants {
     int workers = 1;                 ///< Including crashed ones and excluding the server.
     std::size_t parameterCount = 0;  ///< The parameter array also contains padding, which is zero on every worker.
     std::size_t modelBytes = 0;      ///< Size of one model on the wire, without the header.
     NetworkSpec network = {};        ///< The modeled network without faults.
-    bool isDistributed = false;      ///< True if a real network, of which nothing is known, carries messages too.
+    bool isDistributed = false;      ///< True if messages also cross a real network, whose speed is unknown.
 };
 
-/// \param scenario  Has had adaptToProtocol() applied.
+/// Returns the constants of a run of \p scenario, to which adaptToProtocol() must have been applied.
 RunConstants runConstantsOf(const Scenario& scenario, std::size_t parameterCount);
 
 /// A worker's optimizer, for a protocol that combines the workers' gradients before they are applied. Use it only
@@ -156,7 +156,7 @@ private:
 };
 
 /// Returns a uniformly random neighbor, or nullopt if the worker has none. On several PCs, only the reachable ones
-/// count, because firewalls may leave a worker one link of many for good.
+/// count, because firewalls may permanently block most of a worker's links.
 std::optional<int> randomNeighbor(Worker& worker);
 /// Returns randomNeighbor() with the given probability, and otherwise nullopt.
 std::optional<int> randomNeighbor(Worker& worker, double probability);

@@ -9,8 +9,8 @@ namespace gossip {
 namespace {
 
 /// Returns the first range that starts after \p worker. Only the range before it can contain the worker.
-template <class Runs>
-auto firstRangeAfter(const Runs& ranges, int worker)
+template <class Ranges>
+auto firstRangeAfter(const Ranges& ranges, int worker)
 {
     return std::upper_bound(ranges.begin(), ranges.end(), worker,
                             [](int w, const auto& range) { return w < range.first; });
@@ -30,8 +30,10 @@ void WorkerSet::insert(int worker)
     if (contains(worker)) {
         return;
     }
+    // Insert a range of one worker, and then join it with the ranges that it touches.
     const auto range = m_ranges.insert(firstRangeAfter(m_ranges, worker), {worker, worker + 1});
-    if (const auto after = std::next(range); after != m_ranges.end() && after->first == range->end) {
+    const auto after = std::next(range);
+    if (after != m_ranges.end() && after->first == range->end) {
         range->end = after->end;
         m_ranges.erase(after);
     }
@@ -80,11 +82,11 @@ int WorkerSet::next(int worker) const
 
 void WorkerSet::serialize(Archive& archive, int replicas)
 {
-    int least = 0;
+    int lowestFirst = 0;  // The ranges must ascend, with a gap between them.
     archive.sequence(m_ranges, [&](Range& range) {
-        archive.bounded(range.first, least, replicas - 1);
+        archive.bounded(range.first, lowestFirst, replicas - 1);
         archive.bounded(range.end, range.first + 1, replicas);
-        least = range.end + 1;
+        lowestFirst = range.end + 1;
     });
     archive.require(!m_ranges.empty());
 }

@@ -17,6 +17,7 @@ public:
 
     void insert(int worker);
     [[nodiscard]] bool contains(int worker) const;
+    /// Returns true if every member of \p others is in this set.
     [[nodiscard]] bool includes(const WorkerSet& others) const;
     [[nodiscard]] int size() const;
     /// Returns the number of members below \p worker.

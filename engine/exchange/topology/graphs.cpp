@@ -15,11 +15,20 @@ namespace {
 
 constexpr int kMaxDraws = 100;
 
+/// Formats \p number with up to six decimals, and without trailing zeros beyond the first decimal.
 std::string formatProbability(double number)
 {
     std::string digits = std::to_string(number);
     digits.erase(digits.find_last_not_of('0') + 1);
-    return digits.back() == '.' ? digits + "0" : digits;
+    if (digits.back() == '.') {
+        digits += '0';
+    }
+    return digits;
+}
+
+AdjacencyLists withoutLinks(int workers)
+{
+    return AdjacencyLists(std::size_t(workers));
 }
 
 void connect(AdjacencyLists& links, int a, int b)
@@ -54,18 +63,26 @@ std::optional<int> unreachedFromFirst(const AdjacencyLists& links)
         }
     }
     const auto missing = std::find(seen.begin(), seen.end(), false);
-    return missing == seen.end() ? std::nullopt : std::optional(int(missing - seen.begin()));
+    if (missing == seen.end()) {
+        return std::nullopt;
+    }
+    return int(missing - seen.begin());
 }
 
 /// Links each pair (i, j), i > j, with the given probability. Skips directly from one selected pair to the next
 /// (Batagelj and Brandes 2005), so the cost is proportional to the number of links.
 AdjacencyLists drawPairs(int workers, double probability, RandomStream& random)
 {
-    AdjacencyLists links(std::size_t(workers), std::vector<int>{});
+    AdjacencyLists links = withoutLinks(workers);
     const double logMiss = std::log1p(-probability);
     double column = -1.0;  // A double, because a skip can be huge.
-    for (int row = 1; row < workers;) {
-        column += 1.0 + (probability >= 1.0 ? 0.0 : std::floor(std::log1p(-random.uniform()) / logMiss));
+    int row = 1;
+    while (row < workers) {
+        double skipped = 0.0;  // The number of pairs before the next selected one is geometrically distributed.
+        if (probability < 1.0) {
+            skipped = std::floor(std::log1p(-random.uniform()) / logMiss);
+        }
+        column += 1.0 + skipped;
         while (row < workers && column >= row) {
             column -= row;
             ++row;
@@ -78,9 +95,11 @@ AdjacencyLists drawPairs(int workers, double probability, RandomStream& random)
     return links;
 }
 
+/// Links each worker to its \p degree nearest neighbors on a ring, and then moves the far end of each link to a random
+/// worker with probability \p rewire.
 AdjacencyLists drawRewired(int workers, int degree, double rewire, RandomStream& random)
 {
-    AdjacencyLists links(std::size_t(workers), std::vector<int>{});
+    AdjacencyLists links = withoutLinks(workers);
     const auto linked = [&](int a, int b) {
         const auto& list = links[std::size_t(a)];
         return std::find(list.begin(), list.end(), b) != list.end();
@@ -92,7 +111,9 @@ AdjacencyLists drawRewired(int workers, int degree, double rewire, RandomStream&
     }
     for (int hop = 1; hop <= degree / 2; ++hop) {
         for (int i = 0; i < workers; ++i) {
-            if (random.uniform() >= rewire || links[std::size_t(i)].size() >= std::size_t(workers - 1)) {
+            const bool keepsLink = random.uniform() >= rewire;
+            const bool isLinkedToAll = links[std::size_t(i)].size() >= std::size_t(workers - 1);
+            if (keepsLink || isLinkedToAll) {
                 continue;
             }
             int to = i;
@@ -133,7 +154,7 @@ Error tooManyLinksError(const char* key, int workers)
 
 AdjacencyLists ring(int workers)
 {
-    AdjacencyLists links(std::size_t(workers), std::vector<int>{});
+    AdjacencyLists links = withoutLinks(workers);
     for (int i = 0; i < workers; ++i) {
         connect(links, i, (i + 1) % workers);
     }
@@ -159,7 +180,7 @@ Result<AdjacencyLists> torus(int workers)
                      {std::to_string(workers)});
     }
     const int columns = workers / rows;
-    AdjacencyLists links(std::size_t(workers), std::vector<int>{});
+    AdjacencyLists links = withoutLinks(workers);
     for (int i = 0; i < workers; ++i) {
         const int row = i / columns;
         const int column = i % columns;
@@ -172,10 +193,11 @@ Result<AdjacencyLists> torus(int workers)
 
 AdjacencyLists exponential(int workers, HopDirection direction)
 {
-    AdjacencyLists links(std::size_t(workers), std::vector<int>{});
+    AdjacencyLists links = withoutLinks(workers);
     for (int i = 0; i < workers; ++i) {
         for (int hop = 1; hop < workers; hop *= 2) {
-            links[std::size_t(i)].push_back((i + (direction == HopDirection::forward ? hop : workers - hop)) % workers);
+            const int offset = direction == HopDirection::forward ? hop : workers - hop;
+            links[std::size_t(i)].push_back((i + offset) % workers);
         }
     }
     return links;
@@ -183,7 +205,7 @@ AdjacencyLists exponential(int workers, HopDirection direction)
 
 AdjacencyLists star(int workers)
 {
-    AdjacencyLists links(std::size_t(workers), std::vector<int>{});
+    AdjacencyLists links = withoutLinks(workers);
     for (int i = 1; i < workers; ++i) {
         connect(links, 0, i);
     }
@@ -192,18 +214,19 @@ AdjacencyLists star(int workers)
 
 Result<AdjacencyLists> erdosRenyi(int workers, double probability, std::uint64_t seed)
 {
-    const double usual = std::min(1.0, 2.0 * std::log(double(workers)) / workers);
-    const double drawn = probability > 0.0 ? probability : usual;
-    if (drawn * double(workers) * double(workers - 1) > double(kMaxLinks)) {
+    const double byDefault = std::min(1.0, 2.0 * std::log(double(workers)) / workers);
+    const double effective = probability > 0.0 ? probability : byDefault;
+    if (effective * double(workers) * double(workers - 1) > double(kMaxLinks)) {
         return tooManyLinksError("topology.edge_probability", workers);
     }
     std::optional<AdjacencyLists> links =
-        drawConnected(seed, [&](RandomStream& random) { return drawPairs(workers, drawn, random); });
+        drawConnected(seed, [&](RandomStream& random) { return drawPairs(workers, effective, random); });
     if (!links) {
         return error(
             GOSSIP_TEXT("topology.edge_probability: with %1, none of %2 random graphs of %3 workers was connected. Use "
                         "a higher value, such as %4, or 0 for the default."),
-            {formatProbability(drawn), std::to_string(kMaxDraws), std::to_string(workers), formatProbability(usual)});
+            {formatProbability(effective), std::to_string(kMaxDraws), std::to_string(workers),
+             formatProbability(byDefault)});
     }
     return *std::move(links);
 }
@@ -232,15 +255,17 @@ Result<AdjacencyLists> smallWorld(int workers, int degree, double rewire, std::u
 
 Result<AdjacencyLists> edgeList(int workers, const std::vector<std::pair<int, int>>& edges)
 {
-    AdjacencyLists links(std::size_t(workers), std::vector<int>{});
+    AdjacencyLists links = withoutLinks(workers);
     std::set<std::pair<int, int>> seen;
     for (std::size_t k = 0; k < edges.size(); ++k) {
         const auto [from, to] = edges[k];
         const std::string where = "topology.edges[" + std::to_string(k) + "]";
-        if (std::min(from, to) < 0 || std::max(from, to) >= workers) {
+        const int lower = std::min(from, to);
+        const int higher = std::max(from, to);
+        if (lower < 0 || higher >= workers) {
+            const int unknown = lower < 0 ? lower : higher;
             return error(GOSSIP_TEXT("%1: worker %2 does not exist; the workers are numbered 0 to %3"),
-                         {where, std::to_string(std::min(from, to) < 0 ? std::min(from, to) : std::max(from, to)),
-                          std::to_string(workers - 1)});
+                         {where, std::to_string(unknown), std::to_string(workers - 1)});
         }
         if (from == to) {
             return error(GOSSIP_TEXT("%1: worker %2 cannot be linked to itself"), {where, std::to_string(from)});
@@ -257,7 +282,7 @@ Result<AdjacencyLists> edgeList(int workers, const std::vector<std::pair<int, in
 
 AdjacencyLists reversed(const AdjacencyLists& links)
 {
-    AdjacencyLists back(links.size(), std::vector<int>{});
+    AdjacencyLists back(links.size());
     for (std::size_t from = 0; from < links.size(); ++from) {
         for (const int to : links[from]) {
             back[std::size_t(to)].push_back(int(from));

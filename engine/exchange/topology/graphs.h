@@ -18,9 +18,11 @@ inline constexpr std::size_t kMaxLinks = 4'000'000;
 /// Adjacency lists: for each worker, the workers that it may send to, in ascending order unless stated otherwise.
 using AdjacencyLists = std::vector<std::vector<int>>;
 
+/// Builds a ring in which each worker is linked to the previous and the next one.
 AdjacencyLists ring(int workers);
 /// Builds a torus whose grid is as close to square as the worker count allows. Fails if the count has no such factors.
 Result<AdjacencyLists> torus(int workers);
+/// Returns the number of rows of that grid: the largest divisor of \p workers that does not exceed its square root.
 int torusRows(int workers);
 /// Selects outgoing links (forward) or incoming links (backward).
 enum class HopDirection { forward, backward };
@@ -34,6 +36,7 @@ Result<AdjacencyLists> erdosRenyi(int workers, double probability, std::uint64_t
 /// Builds a small-world graph (Watts and Strogatz 1998): a ring with \p degree neighbors whose links are rewired with
 /// probability \p rewire. Redraws until the graph is connected.
 Result<AdjacencyLists> smallWorld(int workers, int degree, double rewire, std::uint64_t seed);
+/// Builds a graph from directed links {from, to}. Fails for an unknown worker, a self-loop or a repeated link.
 Result<AdjacencyLists> edgeList(int workers, const std::vector<std::pair<int, int>>& edges);
 
 /// Returns, for each worker, the workers that may send to it, in ascending order.

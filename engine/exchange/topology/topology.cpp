@@ -10,6 +10,7 @@ namespace gossip {
 
 namespace {
 
+/// Builds the links of any topology but the complete one.
 Result<topology::AdjacencyLists> linksOf(const TopologySpec& spec, int workers, std::uint64_t seed)
 {
     if (spec.id == "ring") {
@@ -30,7 +31,7 @@ Result<topology::AdjacencyLists> linksOf(const TopologySpec& spec, int workers, 
     if (spec.id == "edges") {
         return topology::edgeList(workers, spec.edges);
     }
-    return topology::exponential(workers, topology::HopDirection::forward);
+    return topology::exponential(workers, topology::HopDirection::forward);  // Both exponential topologies.
 }
 
 }  // namespace
@@ -48,10 +49,14 @@ Result<Topology> Topology::make(const TopologySpec& spec, int workers, std::uint
                                  "worker can reach every other; [from, to] is one direction."),
                      {std::to_string(missingPath->first), std::to_string(missingPath->second)});
     }
-    const bool exponential = spec.id == "exponential" || spec.id == "one-peer-exponential";
-    const topology::AdjacencyLists back =
-        exponential ? topology::exponential(workers, topology::HopDirection::backward) : topology::reversed(links);
-    made.m_circulant = exponential || spec.id == "ring";
+    const bool isExponential = spec.id == "exponential" || spec.id == "one-peer-exponential";
+    topology::AdjacencyLists back;
+    if (isExponential) {  // The incoming links must be ordered by hop too, so that both ends agree on a round's link.
+        back = topology::exponential(workers, topology::HopDirection::backward);
+    } else {
+        back = topology::reversed(links);
+    }
+    made.m_circulant = isExponential || spec.id == "ring";
     made.m_symmetric = back == links;
     made.m_out = PackedLists(links);
     if (!made.m_symmetric) {
@@ -78,7 +83,8 @@ Neighbors Topology::neighbors(const PackedLists& lists, int worker) const
         return Neighbors::allExcept(worker, m_workers);
     }
     const std::size_t first = lists.begin[std::size_t(worker)];
-    return Neighbors(std::span(lists.workers).subspan(first, lists.begin[std::size_t(worker) + 1] - first));
+    const std::size_t end = lists.begin[std::size_t(worker) + 1];
+    return Neighbors(std::span(lists.workers).subspan(first, end - first));
 }
 
 Neighbors Topology::out(int worker) const
@@ -93,33 +99,48 @@ Neighbors Topology::in(int worker) const
 
 Neighbors Topology::out(int worker, std::uint64_t round) const
 {
-    return m_period == 1 ? out(worker) : out(worker).only(round % std::uint64_t(m_period));
+    if (m_period == 1) {
+        return out(worker);
+    }
+    return out(worker).only(round % std::uint64_t(m_period));
 }
 
 Neighbors Topology::in(int worker, std::uint64_t round) const
 {
-    return m_period == 1 ? in(worker) : in(worker).only(round % std::uint64_t(m_period));
+    if (m_period == 1) {
+        return in(worker);
+    }
+    return in(worker).only(round % std::uint64_t(m_period));
 }
 
 std::uint64_t Topology::linkCount() const
 {
-    return m_complete ? std::uint64_t(m_workers) * std::uint64_t(m_workers - 1) : m_out.workers.size();
+    if (m_complete) {
+        return std::uint64_t(m_workers) * std::uint64_t(m_workers - 1);
+    }
+    return m_out.workers.size();
 }
 
 bool Topology::linked(int from, int to) const
 {
-    const Neighbors all = out(from);
-    return m_complete ? from != to : std::any_of(all.begin(), all.end(), [to](int worker) { return worker == to; });
+    if (m_complete) {
+        return from != to;
+    }
+    const Neighbors receivers = out(from);
+    return std::any_of(receivers.begin(), receivers.end(), [to](int worker) { return worker == to; });
 }
 
 std::vector<Topology::Weight> Topology::mixingRow(int worker, std::uint64_t round) const
 {
-    const std::size_t own = out(worker, round).size();
-    std::vector<Weight> row{{worker, 1.0 / double(1 + own)}};
+    const std::size_t ownDegree = out(worker, round).size();
+    std::vector<Weight> row{{worker, 1.0 / double(1 + ownDegree)}};
     double others = 0.0;
     for (const int from : in(worker, round)) {
-        const std::size_t degree = out(from, round).size();
-        row.push_back({from, 1.0 / double(1 + (m_symmetric ? std::max(own, degree) : degree))});
+        std::size_t degree = out(from, round).size();
+        if (m_symmetric) {
+            degree = std::max(ownDegree, degree);
+        }
+        row.push_back({from, 1.0 / double(1 + degree)});
         others += row.back().weight;
     }
     if (m_symmetric) {

@@ -33,7 +33,10 @@ public:
     [[nodiscard]] bool empty() const { return m_size == 0; }
     int operator[](std::size_t k) const
     {
-        return m_list != nullptr ? m_list[k] : int(k) + (int(k) >= m_skipped ? 1 : 0);
+        if (m_list != nullptr) {
+            return m_list[k];
+        }
+        return int(k) < m_skipped ? int(k) : int(k) + 1;
     }
 
     class Iterator {
@@ -70,7 +73,7 @@ public:
 private:
     const int* m_list = nullptr;
     std::size_t m_size = 0;
-    int m_skipped = 0;
+    int m_skipped = 0;  ///< Without a list: the only worker that is not a neighbor.
 };
 
 /// An immutable directed graph of the workers 0 … n−1. A link from → to means that `from` may send to `to`. The
@@ -110,6 +113,7 @@ public:
     /// Return the out-neighbors and in-neighbors in one of the worker's rounds, counted from 0.
     [[nodiscard]] Neighbors out(int worker, std::uint64_t round) const;
     [[nodiscard]] Neighbors in(int worker, std::uint64_t round) const;
+    /// Returns true if \p from may send to \p to in any round.
     [[nodiscard]] bool linked(int from, int to) const;
 
     /// Returns a row of the mixing matrix W: the weight that \p worker gives to each worker's parameters in one round,
@@ -138,7 +142,7 @@ private:
     bool m_circulant = false;
     int m_period = 1;
     PackedLists m_out;
-    PackedLists m_in;  ///< empty when symmetric
+    PackedLists m_in;  ///< Empty if the graph is symmetric.
 };
 
 /// The fraction by which one round of communication shrinks the slowest mode of the consensus distance.
@@ -161,9 +165,6 @@ SpectralGap spectralGap(const Topology& topology);
 /// graphs, it neglects that the weights differ.
 /// \return nullopt for a single worker, and for more than 100 unless the graph is complete or circulant.
 std::optional<SpectralGap> pushSpectralGap(const Topology& topology);
-
-/// Returns whichever of these two gaps describes \p protocol, or nullopt if neither does.
-std::optional<SpectralGap> spectralGap(const Topology& topology, const ProtocolSpec& protocol);
 
 /// Returns the number of rounds needed to halve a distance that each round multiplies by \p factor < 1.
 double halfLifeRounds(double factor);

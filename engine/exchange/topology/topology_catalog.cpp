@@ -71,18 +71,16 @@ const std::vector<TopologyInfo>& topologies()
         {"small-world",
          GOSSIP_TEXT("A ring with some links rewired at random (Watts–Strogatz)."),
          {degreeParameter(), rewireParameter()}},
-        {"edges",
-         GOSSIP_TEXT("A custom list of directed links, [[from, to], …]. Workers are numbered from 0."),
-         {},
-         true},
+        {.id = "edges",
+         .help = GOSSIP_TEXT("A custom list of directed links, [[from, to], …]. Workers are numbered from 0."),
+         .hasEdgeList = true},
     };
     return infos;
 }
 
 const TopologyInfo* findTopology(const std::string& id)
 {
-    const auto found =
-        std::find_if(topologies().begin(), topologies().end(), [&](const TopologyInfo& t) { return t.id == id; });
+    const auto found = std::ranges::find(topologies(), id, &TopologyInfo::id);
     return found == topologies().end() ? nullptr : &*found;
 }
 

@@ -17,8 +17,10 @@ struct TopologyInfo {
     bool hasEdgeList = false;  ///< True if the links are given explicitly by the `edges` key.
 };
 
+/// Returns all kinds of topology.
 const std::vector<TopologyInfo>& topologies();
 
+/// Returns the topology with \p id, or null if there is none.
 const TopologyInfo* findTopology(const std::string& id);
 
 }  // namespace gossip

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cmath>
 #include <complex>
+#include <functional>
 #include <numbers>
 #include <utility>
 
@@ -20,6 +21,10 @@ using SparseMixingMatrix = Eigen::SparseMatrix<double, Eigen::RowMajor>;
 constexpr int kMaxDenseWorkers = 1024;
 constexpr int kMaxPairwiseWorkers = 100;  // Push gossip has one unknown per pair of workers.
 constexpr int kMaxIterations = 400;
+/// The iteration at which convergence is first checked. A check is expensive, so each further one is twice as late.
+constexpr int kFirstConvergenceCheck = 25;
+/// If less than this remains of a vector after orthogonalization, the Krylov subspace cannot grow any more.
+constexpr double kExhaustedNorm = 1e-13;
 /// Residual relative to the gap. For symmetric matrices, the error of the gap is far smaller.
 constexpr double kTolerance = 1e-4;
 
@@ -28,7 +33,7 @@ constexpr double kTolerance = 1e-4;
 double gapOfCirculant(const Topology& topology)
 {
     const int n = topology.workers();
-    std::vector<decltype(topology.mixingRow(0))> rows;
+    std::vector<std::vector<Topology::Weight>> rows;
     for (int round = 0; round < topology.period(); ++round) {
         rows.push_back(topology.mixingRow(0, std::uint64_t(round)));
     }
@@ -62,15 +67,22 @@ SparseMixingMatrix mixingMatrix(const Topology& topology)
     return matrix;
 }
 
-double gapOfDense(const Topology& topology)
+/// Returns |λₖ| for all eigenvalues of the mixing matrix.
+Eigen::VectorXd eigenvalueModuli(const Topology& topology)
 {
     const Eigen::MatrixXd matrix(mixingMatrix(topology));
-    const Eigen::VectorXd moduli =
-        topology.isSymmetric()
-            ? Eigen::VectorXd(Eigen::SelfAdjointEigenSolver<Eigen::MatrixXd>(matrix, Eigen::EigenvaluesOnly)
-                                  .eigenvalues()
-                                  .cwiseAbs())
-            : Eigen::VectorXd(Eigen::EigenSolver<Eigen::MatrixXd>(matrix, false).eigenvalues().cwiseAbs());
+    if (topology.isSymmetric()) {
+        const Eigen::SelfAdjointEigenSolver<Eigen::MatrixXd> solver(matrix, Eigen::EigenvaluesOnly);
+        return solver.eigenvalues().cwiseAbs();
+    }
+    const Eigen::EigenSolver<Eigen::MatrixXd> solver(matrix, /*computeEigenvectors=*/false);
+    return solver.eigenvalues().cwiseAbs();
+}
+
+/// Returns 1 minus the second largest modulus of an eigenvalue.
+double gapOfDense(const Topology& topology)
+{
+    const Eigen::VectorXd moduli = eigenvalueModuli(topology);
     std::vector<double> sorted(moduli.begin(), moduli.end());
     std::nth_element(sorted.begin(), sorted.begin() + 1, sorted.end(), std::greater<>());
     return 1.0 - sorted[1];
@@ -86,27 +98,28 @@ SpectralGap smallestGap(const Eigen::VectorXd& start, const Apply& apply, const 
     Eigen::MatrixXd hessenberg = Eigen::MatrixXd::Zero(kMaxIterations + 1, kMaxIterations);
     basis.col(0) = start.normalized();
     SpectralGap found;
-    for (int k = 1, check = 25; k <= kMaxIterations; ++k) {
+    int nextCheck = kFirstConvergenceCheck;
+    for (int k = 1; k <= kMaxIterations; ++k) {
         Eigen::VectorXd next = apply(Eigen::VectorXd(basis.col(k - 1)));
-        for (int twice = 0; twice < 2; ++twice) {  // A single pass loses orthogonality to rounding.
+        for (int pass = 0; pass < 2; ++pass) {  // A single pass loses orthogonality to rounding.
             const Eigen::VectorXd along = basis.leftCols(k).transpose() * next;
             next -= basis.leftCols(k) * along;
             hessenberg.col(k - 1).head(k) += along;
         }
         const double rest = next.norm();
         hessenberg(k, k - 1) = rest;
-        constexpr double kExhausted = 1e-13;
-        if (k == check || rest < kExhausted) {
-            const Eigen::EigenSolver<Eigen::MatrixXd> small(hessenberg.topLeftCorner(k, k));
-            const Eigen::VectorXd gaps = gapsOf(small.eigenvalues());
-            Eigen::Index at = 0;
-            found.gap = gaps.minCoeff(&at);
-            const double residual = rest * std::abs(small.eigenvectors()(k - 1, at));
+        const bool isExhausted = rest < kExhaustedNorm;
+        if (k == nextCheck || isExhausted) {
+            const Eigen::EigenSolver<Eigen::MatrixXd> solver(hessenberg.topLeftCorner(k, k));
+            const Eigen::VectorXd gaps = gapsOf(solver.eigenvalues());
+            Eigen::Index slowestMode = 0;
+            found.gap = gaps.minCoeff(&slowestMode);
+            const double residual = rest * std::abs(solver.eigenvectors()(k - 1, slowestMode));
             found.converged = residual <= kTolerance * found.gap;
-            if (found.converged || rest < kExhausted) {
+            if (found.converged || isExhausted) {
                 break;
             }
-            check *= 2;
+            nextCheck *= 2;
         }
         basis.col(k) = next / rest;
     }
@@ -124,13 +137,14 @@ SpectralGap gapByIteration(const Topology& topology)
         each = random.normal();
     }
     start.array() -= start.mean();
-    return smallestGap(
-        start,
-        [&matrix](const Eigen::VectorXd& x) -> Eigen::VectorXd {
-            const Eigen::VectorXd next = matrix * x;
-            return next.array() - next.mean();
-        },
-        [](const Eigen::VectorXcd& eigenvalues) -> Eigen::VectorXd { return 1.0 - eigenvalues.array().abs(); });
+    const auto mix = [&matrix](const Eigen::VectorXd& x) -> Eigen::VectorXd {
+        const Eigen::VectorXd next = matrix * x;
+        return next.array() - next.mean();
+    };
+    const auto gapsOf = [](const Eigen::VectorXcd& eigenvalues) -> Eigen::VectorXd {
+        return 1.0 - eigenvalues.array().abs();
+    };
+    return smallestGap(start, mix, gapsOf);
 }
 
 /// Converts the rate at which the squared distance decays into the gap of the distance.
@@ -158,37 +172,53 @@ double pushDecayRateOfCirculant(const Topology& topology)
     constexpr int kBisections = 50;
     for (int i = 0; i < kBisections; ++i) {
         const double middle = 0.5 * (low + high);
-        ((damping / (damping - middle)).sum() < 2.0 * n ? low : high) = middle;
+        const bool isBelowRoot = (damping / (damping - middle)).sum() < 2.0 * n;
+        if (isBelowRoot) {
+            low = middle;
+        } else {
+            high = middle;
+        }
     }
     return low;
 }
 
-/// Iterates on the second moments Dⱼₖ = E(xⱼ − xₖ)² of all pairs j > k. A push from i to j sets xⱼ to (xᵢ + xⱼ)/2,
-/// which changes Dⱼₖ by (Dᵢₖ − Dⱼₖ)/2 − Dᵢⱼ/4.
-SpectralGap pushGapByIteration(const Topology& topology)
+/// Returns the index of the unordered pair {j, k}, j ≠ k, in the rows of a strictly lower triangular matrix.
+int workerPairIndex(int j, int k)
+{
+    const int row = std::max(j, k);
+    return row * (row - 1) / 2 + std::min(j, k);
+}
+
+/// Returns the expected change in one round of the second moments Dⱼₖ = E(xⱼ − xₖ)² of all pairs j > k. A push from i
+/// to j sets xⱼ to (xᵢ + xⱼ)/2, which changes Dⱼₖ by (Dᵢₖ − Dⱼₖ)/2 − Dᵢⱼ/4.
+Eigen::VectorXd momentChangePerRound(const Topology& topology, const Eigen::VectorXd& moments)
 {
     const int n = topology.workers();
-    const auto pairIndex = [](int j, int k) { return std::max(j, k) * (std::max(j, k) - 1) / 2 + std::min(j, k); };
-    const auto changePerRound = [&](const Eigen::VectorXd& moments) -> Eigen::VectorXd {
-        const auto moment = [&](int j, int k) { return j == k ? 0.0 : moments(pairIndex(j, k)); };
-        Eigen::VectorXd change = Eigen::VectorXd::Zero(moments.size());
-        for (int i = 0; i < n; ++i) {
-            const Neighbors receivers = topology.out(i);
-            const double rate = 1.0 / double(receivers.size());
-            for (const int j : receivers) {
-                for (int k = 0; k < n; ++k) {
-                    if (k != j) {
-                        change(pairIndex(j, k)) += rate * (0.5 * (moment(i, k) - moment(j, k)) - 0.25 * moment(i, j));
-                    }
+    const auto moment = [&](int j, int k) { return j == k ? 0.0 : moments(workerPairIndex(j, k)); };
+    Eigen::VectorXd change = Eigen::VectorXd::Zero(moments.size());
+    for (int i = 0; i < n; ++i) {
+        const Neighbors receivers = topology.out(i);
+        const double rate = 1.0 / double(receivers.size());
+        for (const int j : receivers) {
+            for (int k = 0; k < n; ++k) {
+                if (k != j) {
+                    change(workerPairIndex(j, k)) += rate * (0.5 * (moment(i, k) - moment(j, k)) - 0.25 * moment(i, j));
                 }
             }
         }
-        return change;
+    }
+    return change;
+}
+
+/// Iterates on the second moments of all pairs of workers; see momentChangePerRound().
+SpectralGap pushGapByIteration(const Topology& topology)
+{
+    const int n = topology.workers();
+    const auto changeOf = [&](const Eigen::VectorXd& moments) { return momentChangePerRound(topology, moments); };
+    const auto gapsOf = [](const Eigen::VectorXcd& eigenvalues) -> Eigen::VectorXd {
+        return eigenvalues.real().unaryExpr([](double growth) { return gapOfDecayRate(-growth); });
     };
-    return smallestGap(Eigen::VectorXd::Ones(n * (n - 1) / 2), changePerRound,
-                       [](const Eigen::VectorXcd& eigenvalues) -> Eigen::VectorXd {
-                           return eigenvalues.real().unaryExpr([](double growth) { return gapOfDecayRate(-growth); });
-                       });
+    return smallestGap(Eigen::VectorXd::Ones(n * (n - 1) / 2), changeOf, gapsOf);
 }
 
 }  // namespace
@@ -199,9 +229,12 @@ SpectralGap spectralGap(const Topology& topology)
         return {};
     }
     if (topology.isCirculant()) {
-        return {gapOfCirculant(topology), true};
+        return {.gap = gapOfCirculant(topology)};
     }
-    return topology.workers() <= kMaxDenseWorkers ? SpectralGap{gapOfDense(topology), true} : gapByIteration(topology);
+    if (topology.workers() <= kMaxDenseWorkers) {
+        return {.gap = gapOfDense(topology)};
+    }
+    return gapByIteration(topology);
 }
 
 std::optional<SpectralGap> pushSpectralGap(const Topology& topology)
@@ -211,12 +244,15 @@ std::optional<SpectralGap> pushSpectralGap(const Topology& topology)
         return std::nullopt;
     }
     if (topology.isComplete()) {  // Every aₖ of pushDecayRateOfCirculant() is n/(n − 1).
-        return SpectralGap{gapOfDecayRate(0.5 * (n + 1) / (n - 1)), true};
+        return SpectralGap{.gap = gapOfDecayRate(0.5 * (n + 1) / (n - 1))};
     }
     if (topology.isCirculant()) {
-        return SpectralGap{gapOfDecayRate(pushDecayRateOfCirculant(topology)), true};
+        return SpectralGap{.gap = gapOfDecayRate(pushDecayRateOfCirculant(topology))};
     }
-    return n <= kMaxPairwiseWorkers ? std::optional(pushGapByIteration(topology)) : std::nullopt;
+    if (n > kMaxPairwiseWorkers) {
+        return std::nullopt;
+    }
+    return pushGapByIteration(topology);
 }
 
 double halfLifeRounds(double factor)

@@ -18,27 +18,33 @@ namespace {
 
 constexpr std::size_t kMaxWeightsBytes = std::size_t{256} << 20U;
 
+/// Returns the sizes of Backbone::layers() for tokens of this width, without their weights.
 std::vector<Backbone::Dense> denseShapes(int width)
 {
     std::vector<Backbone::Dense> layers{{3 * Backbone::kPatchSide * Backbone::kPatchSide, width}};
     for (int block = 0; block < Backbone::kTaps.back(); ++block) {
-        layers.insert(layers.end(), Backbone::expansion, {width, width});
-        layers.insert(layers.end(), {{width, 4 * width}, {4 * width, width}});
+        layers.push_back({width, width});      // Query.
+        layers.push_back({width, width});      // Key.
+        layers.push_back({width, width});      // Value.
+        layers.push_back({width, width});      // Projection.
+        layers.push_back({width, 4 * width});  // Expansion.
+        layers.push_back({4 * width, width});  // Contraction.
     }
     return layers;
 }
 
-/// A wider token could exceed the range of PatchFeatures.
 bool isSupportedWidth(int width)
 {
-    return width > 0 && width <= 384 && width % Backbone::kHeadWidth == 0;
+    constexpr int kMaxWidth = 384;  // A wider token could exceed the range of PatchFeatures.
+    return width > 0 && width <= kMaxWidth && width % Backbone::kHeadWidth == 0;
 }
 
-/// Converts the tensors of the transformers library.
+/// Builds a Backbone from tensors that have the names and the layout of the transformers library.
 class BackboneBuilder {
 public:
     explicit BackboneBuilder(nn::StoredWeights stored) : m_stored(std::move(stored)) {}
 
+    /// Returns nullopt if a tensor is missing, has the wrong size or is not finite.
     std::optional<Backbone> build()
     {
         const std::vector<float> token = m_stored.tensors["embeddings.cls_token"].values;
@@ -62,9 +68,13 @@ public:
         }
         std::vector<float> positions =
             tensor("embeddings", ".position_embeddings", m_backbone.grid.size() + token.size());
+        // The first position is that of the class token, and the two are stored as their sum.
         std::ranges::transform(token, positions, positions.begin(), std::plus());
         m_backbone.parameters.insert(m_backbone.parameters.end(), positions.begin(), positions.end());
-        return allFinite(m_backbone.parameters) ? std::optional(std::move(m_backbone)) : std::nullopt;
+        if (!allFinite(m_backbone.parameters)) {
+            return std::nullopt;
+        }
+        return std::move(m_backbone);
     }
 
 private:
@@ -72,10 +82,15 @@ private:
     std::vector<float> tensor(const std::string& module, const char* name, std::size_t size, float neutral = 0.0F)
     {
         const std::vector<float>& values = m_stored.tensors[module + name].values;
-        return values.size() == size ? values : std::vector(size, module.empty() ? neutral : NAN);
+        if (values.size() == size) {
+            return values;
+        }
+        const float filler = module.empty() ? neutral : NAN;
+        return std::vector<float>(size, filler);
     }
 
     /// Appends the layer \p linear, with the affine part of the \p norm before it and the \p scale after it.
+    /// An empty name means that there is no such module. Without a \p scale, the outputs are scaled by \p otherScale.
     void add(const Backbone::Dense& shape, const std::string& linear, const std::string& norm, const std::string& scale,
              float otherScale = 1.0F)
     {
@@ -99,17 +114,27 @@ private:
     Backbone m_backbone;
 };
 
-/// Returns the four of \p from points, with their weights, that give point \p index of \p to. This is PyTorch's bicubic
-/// interpolation (Keys, "Cubic convolution interpolation for digital image processing", 1981, with a = −0.75).
+/// Returns the weight of a point at the distance \p x, from 0 to 2, in PyTorch's bicubic interpolation (Keys, "Cubic
+/// convolution interpolation for digital image processing", 1981, with a = −0.75).
+double cubicWeight(double x)
+{
+    if (x <= 1.0) {
+        return (1.25 * x - 2.25) * x * x + 1.0;
+    }
+    return -0.75 * (((x - 5.0) * x + 8.0) * x - 4.0);
+}
+
+/// For an axis that is resized from \p from to \p to points, returns the four old points, with their weights, that
+/// give the new point \p index.
 std::array<std::pair<int, float>, 4> cubicTaps(int index, int from, int to)
 {
     const double at = (index + 0.5) * from / to - 0.5;
     std::array<std::pair<int, float>, 4> taps;
     int point = int(std::floor(at)) - 1;
     for (auto& tap : taps) {
-        const double x = std::abs(at - point);
-        const double weight = x <= 1.0 ? (1.25 * x - 2.25) * x * x + 1.0 : -0.75 * (((x - 5.0) * x + 8.0) * x - 4.0);
-        tap = {std::clamp(point++, 0, from - 1), float(weight)};
+        const double weight = cubicWeight(std::abs(at - point));
+        tap = {std::clamp(point, 0, from - 1), float(weight)};
+        ++point;
     }
     return taps;
 }
@@ -119,7 +144,10 @@ Result<std::string> readWeightsFile(const std::string& path)
     // A model file may name any path. Pipes, devices and the files in /proc, which could block forever, have no size.
     std::error_code unreadable;
     const bool hasSize = std::filesystem::file_size(path, unreadable) > 0 && !unreadable;
-    std::optional<std::string> bytes = hasSize ? platform::readFile(path, kMaxWeightsBytes) : std::nullopt;
+    std::optional<std::string> bytes;
+    if (hasSize) {
+        bytes = platform::readFile(path, kMaxWeightsBytes);
+    }
     if (!bytes) {
         return error(GOSSIP_TEXT("model.backbone: cannot read %1. Use %2 or the path of a safetensors file."),
                      {path, kDefaultBackbone});
@@ -162,9 +190,10 @@ std::vector<float> Backbone::positions(const ImageShape& images) const
     const auto [rows, columns] = patchGrid(images.height, images.width);
     const auto width = std::size_t(grid.channels);
     const float* stored = parameters.data() + parameters.size() - grid.size();
-    std::vector<float> tokens(stored - width, stored);
+    std::vector<float> tokens(stored - width, stored);  // The class token precedes the stored positions.
     for (int patch = 0; patch < rows * columns; ++patch) {
-        float* token = &*tokens.insert(tokens.end(), width, 0.0F);
+        tokens.resize(tokens.size() + width);
+        float* token = &tokens[tokens.size() - width];
         for (const auto& [y, rowWeight] : cubicTaps(patch / columns, grid.height, rows)) {
             for (const auto& [x, columnWeight] : cubicTaps(patch % columns, grid.width, columns)) {
                 for (std::size_t i = 0; i < width; ++i) {
@@ -184,7 +213,9 @@ ImageShape Backbone::featureShape(const ImageShape& images) const
 
 std::array<int, 2> patchGrid(int height, int width, double maxSide)
 {
-    const double side = std::clamp(std::sqrt(double(height) * width / 256.0), 4.0, maxSide);
+    constexpr double kTargetPatches = 256.0;
+    constexpr double kMinSide = 4.0;
+    const double side = std::clamp(std::sqrt(double(height) * width / kTargetPatches), kMinSide, maxSide);
     return {std::max(1, int(std::lrint(height / side))), std::max(1, int(std::lrint(width / side)))};
 }
 
@@ -194,8 +225,9 @@ Result<void> checkBackboneImages(const ImageShape& images)
         return error(GOSSIP_TEXT("model.backbone needs grayscale or color images, but these have %1 channels."),
                      {std::to_string(images.channels)});
     }
-    if (const auto [rows, columns] = patchGrid(images.height, images.width);
-        rows > Backbone::kMaxGridSide * Backbone::kMaxGridSide / columns) {
+    constexpr int kMaxPatches = Backbone::kMaxGridSide * Backbone::kMaxGridSide;
+    const auto [rows, columns] = patchGrid(images.height, images.width);
+    if (rows > kMaxPatches / columns) {
         return error(GOSSIP_TEXT("model.backbone takes images of up to 518 × 518 pixels. Lower dataset.import.size."));
     }
     return {};

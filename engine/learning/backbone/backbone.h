@@ -19,10 +19,12 @@ inline constexpr std::array kBackboneDeviation{58.395F, 57.12F, 57.375F};
 /// features of a patch are the normalized outputs of the blocks kTaps.
 struct Backbone {
     static constexpr int kPatchSide = 14;  ///< In pixels.
-    static constexpr int kHeadWidth = 64;
-    static constexpr int kMaxGridSide = 37;
-    static constexpr std::array kTaps{6, 9, 12};
-    static constexpr float kEpsilon = 1e-6F;  ///< Of the layer normalization.
+    /// The longest image side, in pixels, that consists of whole patches and that `dataset.import.size` allows.
+    static constexpr int kMaxImportSide = 73 * kPatchSide;
+    static constexpr int kHeadWidth = 64;         ///< The values of a token that one attention head reads.
+    static constexpr int kMaxGridSide = 37;       ///< The rows and columns of the pretrained positions.
+    static constexpr std::array kTaps{6, 9, 12};  ///< The blocks that give the features, counted from 1.
+    static constexpr float kEpsilon = 1e-6F;      ///< Of the layer normalization.
 
     /// A linear layer, into which the neighboring scales and shifts are folded.
     struct Dense {
@@ -73,6 +75,7 @@ public:
     /// \param image  C × H × W values from 0 to 255, planar.
     [[nodiscard]] PatchFeatures extract(std::span<const std::uint8_t> image) const;
     [[nodiscard]] std::size_t storageBytes() const;  ///< Of PatchFeatures::storage.
+    /// Returns the features that extract() left in \p storage, which has storageBytes() bytes, without copying them.
     [[nodiscard]] PatchFeatures featuresIn(std::shared_ptr<const char> storage) const;
 
 private:

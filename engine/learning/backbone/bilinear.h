@@ -15,12 +15,12 @@ float resizedPixel(const Value* plane, const ImageShape& from, const ImageShape&
 {
     const double row = std::clamp((y + 0.5) * from.height / to.height - 0.5, 0.0, from.height - 1.0);
     const double column = std::clamp((x + 0.5) * from.width / to.width - 0.5, 0.0, from.width - 1.0);
-    const auto along = [&](int line) {
+    const auto interpolateRow = [&](int line) {
         const Value* pixels = plane + std::ptrdiff_t(line) * from.width;
         return std::lerp(double(pixels[int(column)]), double(pixels[int(std::ceil(column))]),
                          column - std::floor(column));
     };
-    return float(std::lerp(along(int(row)), along(int(std::ceil(row))), row - std::floor(row)));
+    return float(std::lerp(interpolateRow(int(row)), interpolateRow(int(std::ceil(row))), row - std::floor(row)));
 }
 
 }  // namespace gossip

@@ -37,18 +37,22 @@ std::shared_ptr<const char> FeatureCache::map(const std::string& file) const
     static Mutex mutex;
     static std::map<std::string, std::weak_ptr<const char>> mapped;
     std::error_code ignored;
-    fs::last_write_time(file, fs::file_time_type::clock::now(), ignored);
+    fs::last_write_time(file, fs::file_time_type::clock::now(), ignored);  // This tells trim() that it is in use.
     const Lock lock(mutex);
-    std::shared_ptr<const char> bytes = mapped[file].lock();
-    if (!bytes) {
-        const std::size_t size = m_extractor.storageBytes();
-        const std::size_t digits = formatChecksum(0).size();
-        bytes = platform::mapFile(file, size + digits);
-        if (!bytes || formatChecksum(checksum({bytes.get(), size})) != std::string_view(bytes.get() + size, digits)) {
-            return nullptr;
-        }
-        mapped[file] = bytes;
+    if (std::shared_ptr<const char> shared = mapped[file].lock()) {
+        return shared;
     }
+    const std::size_t size = m_extractor.storageBytes();
+    const std::size_t digits = formatChecksum(0).size();
+    std::shared_ptr<const char> bytes = platform::mapFile(file, size + digits);
+    if (!bytes) {
+        return nullptr;
+    }
+    const std::string_view storedChecksum(bytes.get() + size, digits);
+    if (formatChecksum(checksum({bytes.get(), size})) != storedChecksum) {
+        return nullptr;
+    }
+    mapped[file] = bytes;
     return bytes;
 }
 
@@ -62,11 +66,15 @@ PatchFeatures FeatureCache::featuresOf(std::span<const std::uint8_t> image) cons
     if (const std::shared_ptr<const char> known = map(file)) {
         return m_extractor.featuresIn(known);
     }
-    const PatchFeatures computed = m_extractor.extract(image);
+    PatchFeatures computed = m_extractor.extract(image);
     const std::string bytes(computed.storage.get(), m_extractor.storageBytes());
-    const std::shared_ptr<const char> stored =
-        platform::writeFileAtomically(file, bytes + formatChecksum(checksum(bytes))) ? map(file) : nullptr;
-    return stored ? m_extractor.featuresIn(stored) : computed;
+    if (!platform::writeFileAtomically(file, bytes + formatChecksum(checksum(bytes)))) {
+        return computed;
+    }
+    if (const std::shared_ptr<const char> stored = map(file)) {
+        return m_extractor.featuresIn(stored);
+    }
+    return computed;
 }
 
 void FeatureCache::trim(std::size_t minFiles, std::uintmax_t maxBytes) const
@@ -80,7 +88,9 @@ void FeatureCache::trim(std::size_t minFiles, std::uintmax_t maxBytes) const
     std::uintmax_t total = 0;
     for (std::size_t i = 0; i < entries.size(); ++i) {
         const std::uintmax_t bytes = fs::file_size(entries[i].second, failure);
-        total += failure ? 0 : bytes;
+        if (!failure) {
+            total += bytes;
+        }
         if (i >= minFiles && total > maxBytes) {
             fs::remove(entries[i].second, failure);
         }

@@ -23,6 +23,7 @@ public:
     void trim(std::size_t minFiles, std::uintmax_t maxBytes = 4'000'000'000) const;
 
 private:
+    /// Maps \p file into memory. Returns nullptr if it is missing or damaged.
     [[nodiscard]] std::shared_ptr<const char> map(const std::string& file) const;
 
     FeatureExtractor m_extractor;

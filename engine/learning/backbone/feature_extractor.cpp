@@ -81,29 +81,16 @@ public:
         std::ranges::copy(positions, m_tokens);
     }
 
+    /// Adds the embedded patches to the positions of all tokens but the first, which is the class token.
     void embed(const PackedLayer& layer, std::vector<float> pixels)
     {
         layer.apply(pixels.data(), m_tokens + m_width, m_stream);
     }
 
+    /// \param layers  Begin with those of the block, in the order of Backbone::Role.
     void runBlock(std::span<const PackedLayer> layers)
     {
-        normalize();
-        for (const auto role : {Backbone::query, Backbone::key, Backbone::value}) {
-            layers[role].apply(m_normalized, m_attention[role], m_stream);
-        }
-        const auto [queries, keys, values] = m_attention;
-        const nn::Layout scores = matrixLayout(m_count, m_count);
-        for (int first = 0; first < m_width; first += Backbone::kHeadWidth) {
-            dnnl::sgemm('N', 'T', m_count, m_count, Backbone::kHeadWidth, 1.0F, queries + first, m_width, keys + first,
-                        m_width, 0.0F, m_hidden, m_count);
-            run<dnnl::softmax_forward>(m_hidden, m_hidden, scores, dnnl::algorithm::softmax_accurate, scores, scores,
-                                       1);
-            // The head's output replaces its queries.
-            dnnl::sgemm('N', 'N', m_count, Backbone::kHeadWidth, m_count, 1.0F, m_hidden, m_count, values + first,
-                        m_width, 0.0F, queries + first, m_width);
-        }
-        layers[Backbone::projection].apply(queries, m_tokens, m_stream);
+        runAttention(layers);
         layers[Backbone::expansion].apply(normalize(), m_hidden, m_stream);
         layers[Backbone::contraction].apply(m_hidden, m_tokens, m_stream);
     }
@@ -118,6 +105,28 @@ public:
     }
 
 private:
+    /// Adds the multi-head self-attention of the tokens to them.
+    void runAttention(std::span<const PackedLayer> layers)
+    {
+        normalize();
+        for (const auto role : {Backbone::query, Backbone::key, Backbone::value}) {
+            layers[role].apply(m_normalized, m_attention[role], m_stream);
+        }
+        const auto [queries, keys, values] = m_attention;
+        const nn::Layout scores = matrixLayout(m_count, m_count);
+        for (int first = 0; first < m_width; first += Backbone::kHeadWidth) {
+            // Each head computes softmax(Q Kᵀ) V. The factor 1/√(head width) is folded into the query layer.
+            dnnl::sgemm('N', 'T', m_count, m_count, Backbone::kHeadWidth, 1.0F, queries + first, m_width, keys + first,
+                        m_width, 0.0F, m_hidden, m_count);
+            run<dnnl::softmax_forward>(m_hidden, m_hidden, scores, dnnl::algorithm::softmax_accurate, scores, scores,
+                                       1);
+            // The head's output replaces its queries.
+            dnnl::sgemm('N', 'N', m_count, Backbone::kHeadWidth, m_count, 1.0F, m_hidden, m_count, values + first,
+                        m_width, 0.0F, queries + first, m_width);
+        }
+        layers[Backbone::projection].apply(queries, m_tokens, m_stream);
+    }
+
     /// oneDNN aligns the memory to cache lines, which a vector does not.
     float* newMatrix(int columns)
     {
@@ -149,11 +158,12 @@ std::vector<float> patchPixels(std::span<const std::uint8_t> image, const ImageS
 {
     constexpr int kSide = Backbone::kPatchSide;
     const ImageShape resized{shape.channels, kSide * grid.height, kSide * grid.width};
+    const std::size_t planeStride = shape.channels == 1 ? 0 : image.size() / 3;  // A gray plane is read three times.
     std::vector<float> pixels;
     pixels.reserve(3 * resized.size() / std::size_t(shape.channels));
     for (int patch = 0; patch < grid.height * grid.width; ++patch) {
         for (std::size_t channel = 0; channel < 3; ++channel) {
-            const std::uint8_t* plane = &image[shape.channels == 1 ? 0 : channel * image.size() / 3];
+            const std::uint8_t* plane = &image[channel * planeStride];
             for (int i = 0; i < kSide * kSide; ++i) {
                 const int y = patch / grid.width * kSide + i / kSide;
                 const int x = patch % grid.width * kSide + i % kSide;
@@ -179,17 +189,7 @@ public:
     /// Packs the weights on first use, because a study whose features are all cached needs no copy of them.
     std::span<const PackedLayer> layers()
     {
-        std::call_once(m_isPacked, [this] {
-            using enum PackedLayer::Output;
-            constexpr std::array kOutputOfRole{stored, stored, stored, added, activated, added};
-            const std::vector<Backbone::Dense> plain = backbone->layers();
-            const int tokens = int(positions.size()) / backbone->grid.channels;
-            std::vector<PackedLayer> packed{{plain.front(), tokens - 1, added, engine}};
-            for (std::size_t i = 1; i < plain.size(); ++i) {
-                packed.emplace_back(plain[i], tokens, kOutputOfRole[(i - 1) % Backbone::roleCount], engine);
-            }
-            m_layers = std::move(packed);
-        });
+        std::call_once(m_isPacked, [this] { m_layers = packLayers(); });
         return m_layers;
     }
 
@@ -198,6 +198,20 @@ public:
     const dnnl::engine engine{dnnl::engine::kind::cpu, 0};
 
 private:
+    [[nodiscard]] std::vector<PackedLayer> packLayers() const
+    {
+        using enum PackedLayer::Output;
+        constexpr std::array kOutputOfRole{stored, stored, stored, added, activated, added};
+        const std::vector<Backbone::Dense> plain = backbone->layers();
+        const int tokens = int(positions.size()) / backbone->grid.channels;
+        std::vector<PackedLayer> packed;
+        packed.emplace_back(plain.front(), tokens - 1, added, engine);  // The class token has no patch to embed.
+        for (std::size_t i = 1; i < plain.size(); ++i) {
+            packed.emplace_back(plain[i], tokens, kOutputOfRole[(i - 1) % Backbone::roleCount], engine);
+        }
+        return packed;
+    }
+
     std::once_flag m_isPacked;
     std::vector<PackedLayer> m_layers;
 };
@@ -214,6 +228,7 @@ PatchFeatures FeatureExtractor::extract(std::span<const std::uint8_t> image) con
     const auto width = std::size_t(m_network->backbone->grid.channels);
     const auto features = std::size_t(m_features.channels);
     const std::size_t patches = m_features.size() / features;
+    // The storage holds each feature's mean, then its mean square, and then the quantized patches × features.
     const std::shared_ptr<char> storage(new char[storageBytes()](), std::default_delete<char[]>());
     auto* moments = reinterpret_cast<float*>(storage.get());
     auto* values = reinterpret_cast<std::int16_t*>(moments + 2 * features);
@@ -221,7 +236,8 @@ PatchFeatures FeatureExtractor::extract(std::span<const std::uint8_t> image) con
     const std::span<const PackedLayer> layers = m_network->layers();
     Transformer transformer(m_network->positions, int(width), m_network->engine);
     transformer.embed(layers.front(), patchPixels(image, m_images, m_features));
-    for (std::size_t tap = 0, block = 0; tap < Backbone::kTaps.size(); ++tap) {
+    std::size_t block = 0;
+    for (std::size_t tap = 0; tap < Backbone::kTaps.size(); ++tap) {
         for (; int(block) < Backbone::kTaps[tap]; ++block) {
             transformer.runBlock(layers.subspan(1 + block * Backbone::roleCount));
         }
@@ -245,9 +261,8 @@ std::size_t FeatureExtractor::storageBytes() const
 PatchFeatures FeatureExtractor::featuresIn(std::shared_ptr<const char> storage) const
 {
     const std::span moments(reinterpret_cast<const float*>(storage.get()), 2 * std::size_t(m_features.channels));
-    return {std::move(storage),
-            moments,
-            {reinterpret_cast<const std::int16_t*>(moments.data() + moments.size()), m_features.size()}};
+    const std::span values(reinterpret_cast<const std::int16_t*>(moments.data() + moments.size()), m_features.size());
+    return {std::move(storage), moments, values};
 }
 
 }  // namespace gossip

@@ -27,15 +27,19 @@ Result<void> addFeatures(Dataset& dataset, const BackbonePtr& backbone, const Ba
     Executor executor(threadBudget());
     std::size_t begun = 0;
     for (const auto split : {&Dataset::train, &Dataset::validation, &Dataset::test}) {
-        (features.*split).labels = (dataset.*split).labels;
-        (features.*split).patches.resize((dataset.*split).count());
-        std::span<const std::uint8_t> pixels = (dataset.*split).pixels;
-        for (PatchFeatures& patches : (features.*split).patches) {
-            if (progress && !progress(double(begun++) / double(count))) {
+        const LabeledSamples& images = dataset.*split;
+        LabeledSamples& extracted = features.*split;
+        extracted.labels = images.labels;
+        extracted.patches.resize(images.count());
+        std::span<const std::uint8_t> pixels = images.pixels;
+        for (PatchFeatures& patches : extracted.patches) {
+            if (progress && !progress(double(begun) / double(count))) {
                 return error(GOSSIP_TEXT("Loading the dataset was canceled"));
             }
-            executor.enqueue(
-                [&cache, &patches, image = pixels.first(dataset.shape.size())] { patches = cache.featuresOf(image); });
+            ++begun;
+            const std::span<const std::uint8_t> image = pixels.first(dataset.shape.size());
+            executor.enqueue([&cache, &patches, image] { patches = cache.featuresOf(image); });
+            // A short queue keeps the progress accurate and lets a cancellation take effect soon.
             executor.wait(std::size_t(executor.threads()));
             pixels = pixels.subspan(dataset.shape.size());
         }

@@ -108,7 +108,8 @@ CovarianceSum PatchMoments::covariance() const
     const std::size_t width = m_sums.size() / kTappedBlocks;
     CovarianceSum sum{m_images};
     for (std::size_t i = 0; i < m_sums.size(); ++i) {
-        for (std::size_t j = i - i % width; j <= i; ++j) {
+        const std::size_t blockStart = i - i % width;
+        for (std::size_t j = blockStart; j <= i; ++j) {
             sum.triangles.push_back(m_products[i * width + j % width] - float(m_sums[i] * m_sums[j] / m_images));
         }
     }
@@ -144,12 +145,14 @@ std::optional<data::PatchGaussian> fitGaussian(std::vector<float> mean, const Co
             gaussian.whitening.push_back(float(value));
         }
     }
-    // The head's input is standardized but not whitened, with which it missed more on some products. The distance
-    // starts from the same input, so the whitening undoes that division.
+    // The head reads standardized features, because it missed more defects on some products with whitened ones. The
+    // distance starts from the same features, so the whitening matrix multiplies them by their deviations again.
     data::raiseSmallDeviations(gaussian.scaling.deviation);
     const auto columns = std::size_t(width);
     for (std::size_t i = 0; i < gaussian.whitening.size(); ++i) {
-        gaussian.whitening[i] *= gaussian.scaling.deviation[i / (columns * columns) * columns + i % columns];
+        const std::size_t block = i / (columns * columns);
+        const std::size_t feature = block * columns + i % columns;
+        gaussian.whitening[i] *= gaussian.scaling.deviation[feature];
     }
     return gaussian;
 }
@@ -165,7 +168,8 @@ std::vector<float> logDistances(const data::PatchGaussian& gaussian, const Patch
     forEachBand(std::size_t(features), [&](std::int64_t block, std::int64_t row, std::int64_t end) {
         dnnl::sgemm('N', 'T', end - row, patches, end, 1.0F, gaussian.whitening.data() + (block + row) * width, width,
                     values.data() + block, features, 0.0F, whitened.data(), patches);
-        for (const float* value = whitened.data(); row < end; ++row) {
+        const float* value = whitened.data();
+        for (std::int64_t bandRow = row; bandRow < end; ++bandRow) {
             for (float& distance : distances) {
                 distance += *value * *value;
                 ++value;
@@ -182,7 +186,8 @@ data::HeatScale fitHeatScale(const std::vector<std::vector<float>>& goodImages)
     constexpr double kLeastSpread = 0.01;
     Eigen::ArrayXd peaks(goodImages.size());
     std::ranges::transform(goodImages, peaks.begin(), [](const auto& image) { return std::ranges::max(image); });
-    const double gain = 1.0 / std::max(std::sqrt((peaks - peaks.mean()).square().mean()), kLeastSpread);
+    const double peakDeviation = std::sqrt((peaks - peaks.mean()).square().mean());
+    const double gain = 1.0 / std::max(peakDeviation, kLeastSpread);
     double meanScore = 0.0;
     for (Eigen::Index i = 0; i < peaks.size(); ++i) {
         const std::vector<float>& image = goodImages[std::size_t(i)];

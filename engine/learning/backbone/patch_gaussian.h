@@ -21,7 +21,7 @@ struct CovarianceSum {
 
     /// Returns false, and changes nothing, if the two have different sizes.
     bool add(const CovarianceSum& other);
-    /// Returns the bytes of one for this number of features.
+    /// Returns the size of `triangles` in bytes for this number of features.
     static std::size_t bytes(int features);
     void serialize(Archive& archive) { archive(images, triangles); }
 };

@@ -43,15 +43,28 @@ DownloadSetting firstSetting(std::initializer_list<const char*> names)
     return {};
 }
 
+DownloadSetting proxyVariableFor(const std::string& url)
+{
+    if (toLowerAscii(url).starts_with("https:")) {
+        return firstSetting({"https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY"});
+    }
+    return firstSetting({"http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY"});
+}
+
 /// libcurl would choose the proxy by itself, but it ignores HTTP_PROXY in upper case. It still applies NO_PROXY.
 DownloadSetting proxyFor(const std::string& url)
 {
-    const DownloadSetting stated = toLowerAscii(url).starts_with("https:")
-                                       ? firstSetting({"https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY"})
-                                       : firstSetting({"http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY"});
+    DownloadSetting stated = proxyVariableFor(url);
+    const bool usesMirror = !variableOrDefault("HF_ENDPOINT").empty();
     // A mirror usually lies on this side of the system's proxy.
-    const std::string system = variableOrDefault("HF_ENDPOINT").empty() ? platform::systemProxy() : "";
-    return stated.value.empty() && !system.empty() ? DownloadSetting{"Windows", system} : stated;
+    if (!stated.value.empty() || usesMirror) {
+        return stated;
+    }
+    const std::string system = platform::systemProxy();
+    if (system.empty()) {
+        return {};
+    }
+    return {"Windows", system};
 }
 
 DownloadSetting certificateBundle()
@@ -63,8 +76,13 @@ DownloadSetting certificateBundle()
 /// first.
 long stallSeconds()
 {
+    constexpr long kDefaultSeconds = 60;
+    constexpr double kMaxSeconds = 3600.0;
     const std::optional<double> chosen = parseCsvNumber(variableOrDefault("HF_HUB_DOWNLOAD_TIMEOUT"));
-    return chosen && *chosen >= 1.0 ? long(std::min(*chosen, 3600.0)) : 60L;
+    if (chosen && *chosen >= 1.0) {
+        return long(std::min(*chosen, kMaxSeconds));
+    }
+    return kDefaultSeconds;
 }
 
 /// Removes everything from the scheme to the last "@", so that even a password that is not escaped disappears.
@@ -72,7 +90,8 @@ std::string withoutCredentials(std::string url)
 {
     if (const std::size_t at = url.rfind('@'); at != std::string::npos) {
         const std::size_t colon = url.find(':');
-        const std::size_t from = colon < at && url.compare(colon, 3, "://") == 0 ? colon + 3 : 0;
+        const bool hasScheme = colon < at && url.compare(colon, 3, "://") == 0;
+        const std::size_t from = hasScheme ? colon + 3 : 0;
         url.erase(from, at + 1 - from);
     }
     return url;
@@ -91,8 +110,10 @@ std::string urlWithCredentials(const PretrainedBackbone& backbone)
 {
     std::string endpoint = variableOrDefault("HF_ENDPOINT");
     endpoint.erase(endpoint.find_last_not_of('/') + 1);
-    return (endpoint.empty() ? "https://huggingface.co" : endpoint) + "/" + backbone.repository +
-           "/resolve/main/model.safetensors";
+    if (endpoint.empty()) {
+        endpoint = "https://huggingface.co";
+    }
+    return endpoint + "/" + backbone.repository + "/resolve/main/model.safetensors";
 }
 
 /// The outcome of one HTTP request.
@@ -122,8 +143,11 @@ void configureRequest(CURL* request, HttpReply& reply)
     curl_easy_setopt(request, CURLOPT_USERAGENT, "gossiplab");
     curl_easy_setopt(request, CURLOPT_PROXY, proxyFor(reply.url).value.c_str());
     curl_easy_setopt(request, CURLOPT_PROXYAUTH, CURLAUTH_ANY);
-    const std::string stated = certificateBundle().value;
-    if (const std::string file = stated.empty() ? platform::systemCertificates() : stated; !file.empty()) {
+    std::string file = certificateBundle().value;
+    if (file.empty()) {
+        file = platform::systemCertificates();
+    }
+    if (!file.empty()) {
         curl_easy_setopt(request, CURLOPT_CAINFO, file.c_str());
         curl_easy_setopt(request, CURLOPT_PROXY_CAINFO, file.c_str());
     }
@@ -157,7 +181,11 @@ HttpReply httpGet(const std::string& url, std::size_t maxBytes, const BackbonePr
     }
     configureRequest(request.get(), reply);
     curl_multi_add_handle(loop.get(), request.get());
-    for (int running = 1; running > 0 && curl_multi_perform(loop.get(), &running) == CURLM_OK;) {
+    int running = 1;
+    while (running > 0) {
+        if (curl_multi_perform(loop.get(), &running) != CURLM_OK) {
+            break;
+        }
         if (progress && !progress(double(reply.body.size()) / double(maxBytes))) {
             reply.code = CURLE_ABORTED_BY_CALLBACK;
             break;
@@ -171,11 +199,26 @@ HttpReply httpGet(const std::string& url, std::size_t maxBytes, const BackbonePr
     }
     char* redirect = nullptr;
     curl_easy_getinfo(request.get(), CURLINFO_REDIRECT_URL, &redirect);
-    reply.redirect = redirect != nullptr ? redirect : "";
+    if (redirect != nullptr) {
+        reply.redirect = redirect;
+    }
     curl_easy_getinfo(request.get(), CURLINFO_RESPONSE_CODE, &reply.status);
     curl_easy_getinfo(request.get(), CURLINFO_HTTP_CONNECTCODE, &reply.tunnelStatus);
     curl_multi_remove_handle(loop.get(), request.get());
     return reply;
+}
+
+/// Returns the environment variable that the user should set to a CA certificate file.
+std::string certificateVariable()
+{
+    const std::string inUse = certificateBundle().name;
+    return inUse.empty() ? "SSL_CERT_FILE" : inUse;
+}
+
+bool looksLikeWebPage(const std::string& body)
+{
+    const std::size_t first = body.find_first_not_of(" \t\r\n\xEF\xBB\xBF");  // Spaces and a byte order mark.
+    return first != std::string::npos && body[first] == '<';
 }
 
 /// Explains why a request got no answer from the server.
@@ -193,8 +236,7 @@ Error connectionError(const HttpReply& reply)
         return error(GOSSIP_TEXT("The certificate of %1 could not be verified (%2). Check this PC's clock. If your "
                                  "network inspects HTTPS traffic, set the environment variable %3 to its CA "
                                  "certificate file."),
-                     {server, reply.detail.data(),
-                      certificateBundle().name.empty() ? "SSL_CERT_FILE" : certificateBundle().name});
+                     {server, reply.detail.data(), certificateVariable()});
     case CURLE_SSL_CACERT_BADFILE:
         return error(GOSSIP_TEXT("The CA certificates could not be read (%1). Check the environment variables "
                                  "REQUESTS_CA_BUNDLE, CURL_CA_BUNDLE and SSL_CERT_FILE, or install the package "
@@ -251,8 +293,7 @@ Result<void> checkReply(const HttpReply& reply, const PretrainedBackbone& backbo
     if (reply.code == CURLE_OK && weightsChecksum(reply.body) == backbone.checksum) {
         return {};
     }
-    if (const std::size_t first = reply.body.find_first_not_of(" \t\r\n\xEF\xBB\xBF");
-        first != std::string::npos && reply.body[first] == '<') {
+    if (looksLikeWebPage(reply.body)) {
         return error(GOSSIP_TEXT("%1 sent a web page instead of the file. Your network may require a login or block "
                                  "the site. Open the address in a browser to find out."),
                      {server});
@@ -277,7 +318,9 @@ std::filesystem::path backboneFileIn(const std::filesystem::path& dataFolder, co
 Result<void> storeBackbone(const PretrainedBackbone& backbone, const std::string& bytes)
 {
     const std::filesystem::path file = backboneFileIn(dataFolders().front(), backbone);
-    if (std::error_code failure; !std::filesystem::create_directories(file.parent_path(), failure) && failure) {
+    std::error_code failure;
+    std::filesystem::create_directories(file.parent_path(), failure);
+    if (failure) {
         return platform::fileError(file.parent_path().string(), failure);
     }
     return platform::writeFileAtomically(file.string(), bytes);
@@ -288,9 +331,13 @@ Result<void> storeBackbone(const PretrainedBackbone& backbone, const std::string
 const std::vector<PretrainedBackbone>& pretrainedBackbones()
 {
     static const std::vector<PretrainedBackbone> backbones{
-        {kDefaultBackbone, "DINOv2-small", "facebook/dinov2-small", 88'249'960,
-         "ae1e99fcefd534ed978cdeb8326f08030c96e28b7a81ffcbc98a857c84d14be1",
-         GOSSIP_TEXT("The weights are published by Meta under Apache-2.0, which allows commercial use.")}};
+        {.id = kDefaultBackbone,
+         .label = "DINOv2-small",
+         .repository = "facebook/dinov2-small",
+         .bytes = 88'249'960,
+         .checksum = "ae1e99fcefd534ed978cdeb8326f08030c96e28b7a81ffcbc98a857c84d14be1",
+         .licenseNote =
+             GOSSIP_TEXT("The weights are published by Meta under Apache-2.0, which allows commercial use.")}};
     return backbones;
 }
 
@@ -301,9 +348,12 @@ std::string downloadCommand(std::string_view id)
 
 const PretrainedBackbone* findPretrainedBackbone(std::string_view id)
 {
-    const auto& all = pretrainedBackbones();
-    const auto found = std::find_if(all.begin(), all.end(), [id](const auto& backbone) { return backbone.id == id; });
-    return found == all.end() ? nullptr : &*found;
+    for (const PretrainedBackbone& backbone : pretrainedBackbones()) {
+        if (backbone.id == id) {
+            return &backbone;
+        }
+    }
+    return nullptr;
 }
 
 std::string weightsChecksum(std::string_view bytes)
@@ -340,7 +390,11 @@ Result<void> downloadBackbone(const PretrainedBackbone& backbone, const Backbone
 {
     // Redirects are followed here, because each address may need another proxy.
     HttpReply reply = httpGet(urlWithCredentials(backbone), backbone.bytes, progress);
-    for (int count = 0; count < kMaxRedirects && reply.code == CURLE_OK && !reply.redirect.empty(); ++count) {
+    for (int count = 0; count < kMaxRedirects; ++count) {
+        const bool isRedirect = reply.code == CURLE_OK && !reply.redirect.empty();
+        if (!isRedirect) {
+            break;
+        }
         reply = httpGet(reply.redirect, backbone.bytes, progress);
     }
     GOSSIP_TRY(checkReply(reply, backbone));

@@ -24,6 +24,12 @@ double uniformSymmetric(double bound, RandomStream random)
     return bound * (2.0 * random.uniform() - 1.0);
 }
 
+/// Returns \p position in a row or column of \p length pixels, counted from the other end if \p isReversed.
+int reversedIf(bool isReversed, int position, int length)
+{
+    return isReversed ? length - 1 - position : position;
+}
+
 }  // namespace
 
 bool needsAugmenter(const AugmentSpec& augment)
@@ -39,7 +45,8 @@ void drawAugmentations(const AugmentSpec& augment, const ImageShape& images, con
     for (std::size_t i = 0; i < augmentations.size(); ++i) {
         const std::uint64_t image = step * augmentations.size() + i;
         const auto draws = [&](AugmentSetting setting) { return streamForSetting(setting, seed, worker, image); };
-        Augmentation& augmentation = augmentations[i] = {};
+        Augmentation& augmentation = augmentations[i];
+        augmentation = {};
         drawCrops(images, window, augment.flip, seed, worker, image, std::span(&augmentation.crop, 1));
         if (augment.flipVertical) {
             augmentation.flipVertical = draws(AugmentSetting::flipVertical).below(2) == 1;
@@ -88,27 +95,29 @@ Augmenter::Levels Augmenter::levelsOf(const Augmentation& augmentation)
 /// the row and a term for the column.
 void Augmenter::computeOffsets(const Augmentation& augmentation)
 {
-    const auto sourceRow = [&](int y) {
-        const int inWindow = augmentation.flipVertical ? m_window.height - 1 - y : y;
-        return std::size_t(
-                   std::clamp(augmentation.crop.top + inWindow - augmentation.shiftDown, 0, m_images.height - 1)) *
-               std::size_t(m_images.width);
+    const auto rowOffset = [&](int y) {
+        const int inWindow = reversedIf(augmentation.flipVertical, y, m_window.height);
+        const int row = std::clamp(augmentation.crop.top + inWindow - augmentation.shiftDown, 0, m_images.height - 1);
+        return std::size_t(row) * std::size_t(m_images.width);
     };
-    const auto sourceColumn = [&](int x) {
-        const int inWindow = augmentation.crop.mirrored ? m_window.width - 1 - x : x;
-        return std::size_t(
-            std::clamp(augmentation.crop.left + inWindow - augmentation.shiftRight, 0, m_images.width - 1));
+    const auto columnOffset = [&](int x) {
+        const int inWindow = reversedIf(augmentation.crop.mirrored, x, m_window.width);
+        const int column =
+            std::clamp(augmentation.crop.left + inWindow - augmentation.shiftRight, 0, m_images.width - 1);
+        return std::size_t(column);
     };
     // After one clockwise quarter turn, output row y is source column y read from the bottom.
-    const int last = m_window.height - 1;
     const int turns = augmentation.quarterTurns;
+    const bool isTransposed = turns % 2 != 0;
+    const bool areRowsReversed = turns == 2 || turns == 3;
+    const bool areColumnsReversed = turns == 1 || turns == 2;
     for (int y = 0; y < m_window.height; ++y) {
-        const int at = turns == 2 || turns == 3 ? last - y : y;
-        m_rows[std::size_t(y)] = turns % 2 == 0 ? sourceRow(at) : sourceColumn(at);
+        const int source = reversedIf(areRowsReversed, y, m_window.height);
+        m_rows[std::size_t(y)] = isTransposed ? columnOffset(source) : rowOffset(source);
     }
     for (int x = 0; x < m_window.width; ++x) {
-        const int at = turns == 1 || turns == 2 ? m_window.width - 1 - x : x;
-        m_columns[std::size_t(x)] = turns % 2 == 0 ? sourceColumn(at) : sourceRow(at);
+        const int source = reversedIf(areColumnsReversed, x, m_window.width);
+        m_columns[std::size_t(x)] = isTransposed ? rowOffset(source) : columnOffset(source);
     }
 }
 
@@ -117,7 +126,8 @@ void Augmenter::copy(const std::uint8_t* plane, const std::array<float, 256>& ta
     for (const std::size_t row : m_rows) {
         const std::uint8_t* const from = plane + row;
         for (const std::size_t column : m_columns) {
-            *to++ = table[from[column]];
+            *to = table[from[column]];
+            ++to;
         }
     }
 }
@@ -127,7 +137,7 @@ void Augmenter::operator()(const LabeledSamples& images, std::span<const std::ui
                            std::span<float> out)
 {
     assert(augmentations.size() >= indices.size() && out.size() >= indices.size() * m_window.size());
-    const auto plane = std::size_t(m_images.height) * std::size_t(m_images.width);
+    const auto planeSize = std::size_t(m_images.height) * std::size_t(m_images.width);
     float* to = out.data();
     for (std::size_t i = 0; i < indices.size(); ++i) {
         computeOffsets(augmentations[i]);
@@ -137,7 +147,7 @@ void Augmenter::operator()(const LabeledSamples& images, std::span<const std::ui
             std::transform(levels.begin(), levels.end(), table.begin(), [&](std::uint8_t level) {
                 return (float(level) - scaling.mean[channel]) / scaling.deviation[channel];
             });
-            copy(images.pixels.data() + indices[i] * m_images.size() + channel * plane, table, to);
+            copy(images.pixels.data() + indices[i] * m_images.size() + channel * planeSize, table, to);
             to += m_rows.size() * m_columns.size();
         }
     }
@@ -149,25 +159,29 @@ namespace gossip {
 
 Result<ImageShape> networkInputShape(const AugmentSpec& augment, const ImageShape& images)
 {
-    const int largest = std::min(images.height, images.width);
-    if (augment.crop > largest) {
+    const int maxCrop = std::min(images.height, images.width);
+    if (augment.crop > maxCrop) {
         return error(GOSSIP_TEXT("training.augment.crop: %1 is too large for images of %2 × %3 pixels; it must be "
                                  "between 0 (no cropping) and %4"),
                      {std::to_string(augment.crop), std::to_string(images.width), std::to_string(images.height),
-                      std::to_string(largest)});
+                      std::to_string(maxCrop)});
     }
-    const ImageShape window = augment.crop == 0 ? images : ImageShape{images.channels, augment.crop, augment.crop};
+    ImageShape window = images;
+    if (augment.crop != 0) {
+        window.height = augment.crop;
+        window.width = augment.crop;
+    }
     if (augment.quarterTurns && window.height != window.width) {
         return error(GOSSIP_TEXT("training.augment.quarter_turns: images of %1 × %2 pixels are not square and cannot "
                                  "be rotated; turn this off, or crop them to squares with training.augment.crop"),
                      {std::to_string(window.width), std::to_string(window.height)});
     }
-    const int furthest = std::min(window.height, window.width) / 2;
-    if (augment.shift > furthest) {
+    const int maxShift = std::min(window.height, window.width) / 2;
+    if (augment.shift > maxShift) {
         return error(GOSSIP_TEXT("training.augment.shift: %1 is too large for images of %2 × %3 pixels; it must be "
                                  "between 0 (no shift) and %4"),
                      {std::to_string(augment.shift), std::to_string(window.width), std::to_string(window.height),
-                      std::to_string(furthest)});
+                      std::to_string(maxShift)});
     }
     return window;
 }

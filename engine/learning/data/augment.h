@@ -12,6 +12,7 @@
 #include <span>
 #include <vector>
 
+/// Random changes to training images: crops, shifts, flips, rotations, contrast and brightness.
 namespace gossip {
 
 /// Returns the shape of the network input for images of the given shape, after applying `training.augment.crop`. Fails
@@ -61,6 +62,7 @@ private:
     using Levels = std::array<std::uint8_t, 256>;
     static Levels levelsOf(const Augmentation& augmentation);
     void computeOffsets(const Augmentation& augmentation);
+    /// Copies one channel of an image through m_rows and m_columns. \p table maps each pixel value to its output.
     void copy(const std::uint8_t* plane, const std::array<float, 256>& table, float* to) const;
 
     ImageShape m_images;

@@ -11,8 +11,11 @@
 namespace gossip::data {
 namespace {
 
-using Histogram = std::array<std::uint64_t, 256>;
+constexpr std::size_t kPixelValues = 256;
 
+using Histogram = std::array<std::uint64_t, kPixelValues>;
+
+/// Counts how often each pixel value occurs in one channel of all images.
 Histogram countPixels(const LabeledSamples& images, const ImageShape& shape, int channel)
 {
     // Alternate between four histograms. Most pixels are background, and incrementing the same bin again would wait for
@@ -22,10 +25,10 @@ Histogram countPixels(const LabeledSamples& images, const ImageShape& shape, int
     for (std::size_t n = 0; n < images.count(); ++n) {
         const std::uint8_t* pixels = images.pixels.data() + n * shape.size() + std::size_t(channel) * plane;
         for (std::size_t i = 0; i < plane; ++i) {
-            ++counts[i & 3U][pixels[i]];
+            ++counts[i % counts.size()][pixels[i]];
         }
     }
-    for (std::size_t value = 0; value < 256; ++value) {
+    for (std::size_t value = 0; value < kPixelValues; ++value) {
         counts[0][value] += counts[1][value] + counts[2][value] + counts[3][value];
     }
     return counts[0];
@@ -33,15 +36,15 @@ Histogram countPixels(const LabeledSamples& images, const ImageShape& shape, int
 
 void copyRow(const std::uint8_t* from, std::size_t count, const float* table, float* to)
 {
-    for (float* const end = to + count; to != end;) {
-        *to++ = table[*from++];
+    for (std::size_t i = 0; i < count; ++i) {
+        to[i] = table[from[i]];
     }
 }
 
 void mirrorRow(const std::uint8_t* from, std::size_t count, const float* table, float* to)
 {
-    for (float* at = to + count; at != to;) {
-        *--at = table[*from++];
+    for (std::size_t i = 0; i < count; ++i) {
+        to[count - 1 - i] = table[from[i]];
     }
 }
 
@@ -57,19 +60,47 @@ void addColumn(Standardization& scaling, const float* column, std::size_t rows, 
         sum += double(value);
         isBinary = isBinary && (value == 0.0F || value == 1.0F);
     }
-    const double mean = rows > 0 && !isBinary ? sum / double(rows) : 0.0;
+    if (isBinary) {  // This includes a column without rows.
+        scaling.mean.push_back(0.0F);
+        scaling.deviation.push_back(1.0F);
+        return;
+    }
+    const double mean = sum / double(rows);
     double squares = 0.0;
     for (std::size_t i = 0; i < rows; ++i) {
-        const double off = double(column[i * stride]) - mean;
-        squares += off * off;
+        const double offset = double(column[i * stride]) - mean;
+        squares += offset * offset;
     }
-    const auto deviation = float(std::sqrt(squares / double(std::max<std::size_t>(rows, 1))));
+    const auto deviation = float(std::sqrt(squares / double(rows)));
     // For a constant column, the deviation is only the rounding error of the mean.
     const bool varies = deviation > 1e-6F * std::abs(float(mean)) && std::isnormal(deviation);
     scaling.mean.push_back(float(mean));
-    scaling.deviation.push_back(!isBinary && varies ? deviation : 1.0F);
+    scaling.deviation.push_back(varies ? deviation : 1.0F);
 }
 
+/// Appends the statistics of one channel of \p pixelCount pixels, whose values have the histogram \p counts.
+void addChannel(Standardization& scaling, const Histogram& counts, double pixelCount)
+{
+    std::uint64_t sum = 0;
+    std::uint64_t squares = 0;
+    for (std::uint64_t value = 0; value < kPixelValues; ++value) {
+        sum += value * counts[value];
+        squares += value * value * counts[value];
+    }
+    double mean = 0.0;
+    double variance = 0.0;
+    if (pixelCount > 0.0) {
+        mean = double(sum) / pixelCount;
+        variance = double(squares) / pixelCount - mean * mean;
+    }
+    // Pixels are integers, so any real variation is far above this threshold. Anything below it is the rounding error
+    // of a constant channel.
+    const bool varies = variance > 1e-9;
+    scaling.mean.push_back(float(mean));
+    scaling.deviation.push_back(varies ? float(std::sqrt(variance)) : 1.0F);
+}
+
+/// Returns the statistics of each feature over the patches of all images.
 Standardization patchStatistics(const std::vector<PatchFeatures>& images)
 {
     std::vector<double> moments(images.front().moments.size());
@@ -79,23 +110,33 @@ Standardization patchStatistics(const std::vector<PatchFeatures>& images)
         }
     }
     Standardization scaling;
-    for (std::size_t i = 0, features = moments.size() / 2; i < features; ++i) {
-        scaling.mean.push_back(float(moments[i]));
-        scaling.deviation.push_back(float(std::sqrt(std::max(1e-9, moments[features + i] - moments[i] * moments[i]))));
+    const std::size_t features = moments.size() / 2;
+    for (std::size_t i = 0; i < features; ++i) {
+        const double mean = moments[i];
+        const double meanSquare = moments[features + i];
+        const double variance = std::max(1e-9, meanSquare - mean * mean);
+        scaling.mean.push_back(float(mean));
+        scaling.deviation.push_back(float(std::sqrt(variance)));
     }
     return scaling;
 }
 
-/// The first percentile is taken, because a blank frame may have slipped into the training images.
+/// Returns Standardization::leastContrast. It follows from the first percentile instead of the minimum, because a blank
+/// frame may have slipped into the training images.
 float leastContrast(const LabeledSamples& images, const ImageShape& shape)
 {
     constexpr std::size_t kMaxExamined = 1000;
-    std::vector<double> contrasts{0.0};
-    for (std::size_t i = 0; i < images.count(); i += images.count() / kMaxExamined + 1) {
+    if (images.count() == 0) {
+        return 0.0F;
+    }
+    const std::size_t stride = images.count() / kMaxExamined + 1;
+    std::vector<double> contrasts;
+    for (std::size_t i = 0; i < images.count(); i += stride) {
         contrasts.push_back(contrastOf(std::span(images.pixels).subspan(i * shape.size(), shape.size()), shape));
     }
     std::ranges::sort(contrasts);
-    return float(std::exp2(std::floor(std::log2(contrasts[(contrasts.size() + 98) / 100]))));
+    const double firstPercentile = contrasts[(contrasts.size() - 1) / 100];
+    return float(std::exp2(std::floor(std::log2(firstPercentile))));
 }
 
 }  // namespace
@@ -104,10 +145,10 @@ double contrastOf(std::span<const std::uint8_t> image, const ImageShape& shape)
 {
     const std::size_t area = image.size() / std::size_t(shape.channels);
     double variance = 0.0;
-    for (; !image.empty(); image = image.subspan(area)) {
+    for (std::size_t channelStart = 0; channelStart < image.size(); channelStart += area) {
         std::uint64_t sum = 0;
         std::uint64_t squares = 0;
-        for (const std::uint64_t pixel : image.first(area)) {
+        for (const std::uint64_t pixel : image.subspan(channelStart, area)) {
             sum += pixel;
             squares += pixel * pixel;
         }
@@ -139,21 +180,9 @@ Standardization computeStandardization(const LabeledSamples& images, const Image
         return scaling;
     }
     scaling.leastContrast = leastContrast(images, shape);
-    const double count = double(images.count()) * double(shape.height) * double(shape.width);
+    const double pixelsPerChannel = double(images.count()) * double(shape.height) * double(shape.width);
     for (int channel = 0; channel < shape.channels; ++channel) {
-        const Histogram counts = countPixels(images, shape, channel);
-        std::uint64_t sum = 0;
-        std::uint64_t squares = 0;
-        for (std::uint64_t value = 0; value < 256; ++value) {
-            sum += value * counts[value];
-            squares += value * value * counts[value];
-        }
-        const double mean = count > 0.0 ? double(sum) / count : 0.0;
-        const double variance = count > 0.0 ? double(squares) / count - mean * mean : 0.0;
-        scaling.mean.push_back(float(mean));
-        // Pixels are integers, so any real variation is far above this threshold. Anything below it is the rounding
-        // error of a constant channel.
-        scaling.deviation.push_back(variance > 1e-9 ? float(std::sqrt(variance)) : 1.0F);
+        addChannel(scaling, countPixels(images, shape, channel), pixelsPerChannel);
     }
     return scaling;
 }
@@ -175,7 +204,8 @@ void BatchSampler::next(std::span<std::uint32_t> images)
             m_position = 0;
             shuffle();
         }
-        image = m_part[m_position++];
+        image = m_part[m_position];
+        ++m_position;
     }
     m_drawn += images.size();
 }
@@ -247,15 +277,16 @@ void BalancedSampler::draw(std::uint64_t step, std::span<std::uint32_t> images) 
 void drawCrops(const ImageShape& images, const ImageShape& window, bool flip, std::uint64_t seed, std::uint32_t worker,
                std::uint64_t step, std::span<ImageCrop> crops)
 {
-    const auto places = [](int whole, int part) { return std::uint32_t(whole - part + 1); };
+    const auto possibleTops = std::uint32_t(images.height - window.height + 1);
+    const auto possibleLefts = std::uint32_t(images.width - window.width + 1);
     RandomStream random(seed, RandomPurpose::augment, worker);
     for (std::size_t i = 0; i < crops.size(); ++i) {
         // Each image uses its own Philox block, so its draws never shift those of another image.
         random.skipTo(step * crops.size() + i);
-        const std::uint32_t top = random.below(places(images.height, window.height));
-        const std::uint32_t left = random.below(places(images.width, window.width));
+        const std::uint32_t top = random.below(possibleTops);
+        const std::uint32_t left = random.below(possibleLefts);
         const bool mirrored = random.below(2) == 1;
-        crops[i] = {int(top), int(left), flip && mirrored};
+        crops[i] = {.top = int(top), .left = int(left), .mirrored = flip && mirrored};
     }
 }
 
@@ -266,9 +297,9 @@ BatchGatherer::BatchGatherer(const ImageShape& images, const ImageShape& window,
 {
     assert(scaling.mean.size() == std::size_t(images.channels) && scaling.deviation.size() == scaling.mean.size());
     assert(window.channels == images.channels && window.height <= images.height && window.width <= images.width);
-    m_table.reserve(scaling.mean.size() * 256);
+    m_table.reserve(scaling.mean.size() * kPixelValues);
     for (std::size_t channel = 0; channel < scaling.mean.size(); ++channel) {
-        for (int value = 0; value < 256; ++value) {
+        for (std::size_t value = 0; value < kPixelValues; ++value) {
             m_table.push_back((float(value) - scaling.mean[channel]) / scaling.deviation[channel]);
         }
     }
@@ -280,15 +311,17 @@ void BatchGatherer::copy(const std::uint8_t* image, const ImageCrop& crop, float
     const auto planeBytes = std::size_t(m_images.height) * rowBytes;
     const auto length = std::size_t(m_window.width);
     for (std::size_t channel = 0; channel < std::size_t(m_images.channels); ++channel) {
-        const float* table = m_table.data() + channel * 256;
+        const float* table = m_table.data() + channel * kPixelValues;
         const std::uint8_t* from =
             image + channel * planeBytes + std::size_t(crop.top) * rowBytes + std::size_t(crop.left);
-        for (int row = 0; row < m_window.height; ++row, from += rowBytes, to += length) {
+        for (int row = 0; row < m_window.height; ++row) {
             if (crop.mirrored) {
                 mirrorRow(from, length, table, to);
             } else {
                 copyRow(from, length, table, to);
             }
+            from += rowBytes;
+            to += length;
         }
     }
 }
@@ -301,8 +334,9 @@ void BatchGatherer::copyRows(const std::vector<float>& values, std::span<const s
     for (const std::uint32_t row : rows) {
         const float* from = values.data() + row * columns;
         for (std::size_t column = 0; column < columns; ++column) {
-            *to++ = (from[column] - m_scaling.mean[column]) / m_scaling.deviation[column];
+            to[column] = (from[column] - m_scaling.mean[column]) / m_scaling.deviation[column];
         }
+        to += columns;
     }
 }
 
@@ -311,7 +345,8 @@ void BatchGatherer::operator()(const LabeledSamples& images, std::span<const std
 {
     assert(crops.size() >= indices.size() && out.size() >= indices.size() * m_window.size());
     if (!images.values.empty()) {
-        return copyRows(images.values, indices, out);
+        copyRows(images.values, indices, out);
+        return;
     }
     for (std::size_t i = 0; i < indices.size(); ++i) {
         copy(images.pixels.data() + indices[i] * m_images.size(), crops[i], out.data() + i * m_window.size());
@@ -323,9 +358,11 @@ void BatchGatherer::operator()(const LabeledSamples& images, std::span<const std
 {
     assert(out.size() >= indices.size() * m_window.size());
     if (!images.values.empty()) {
-        return copyRows(images.values, indices, out);
+        copyRows(images.values, indices, out);
+        return;
     }
-    const ImageCrop center{(m_images.height - m_window.height) / 2, (m_images.width - m_window.width) / 2, false};
+    const ImageCrop center{.top = (m_images.height - m_window.height) / 2,
+                           .left = (m_images.width - m_window.width) / 2};
     for (std::size_t i = 0; i < indices.size(); ++i) {
         copy(images.pixels.data() + indices[i] * m_images.size(), center, out.data() + i * m_window.size());
     }

@@ -6,36 +6,14 @@
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/learning/data/dataset.h"
+#include "engine/learning/data/partition.h"
 
 #include <cstdint>
 #include <span>
 #include <vector>
 
+/// Turns a worker's part of the data into mini-batches: chooses the samples, crops them and standardizes them.
 namespace gossip::data {
-
-/// The indices of each worker's training samples, in ascending order. The parts are disjoint and cover all samples,
-/// except that the partition kinds `groups` and `labels` leave out classes that no worker holds.
-using WorkerParts = std::vector<std::vector<std::uint32_t>>;
-
-/// Partitions the training set among the workers as the scenario specifies. The result depends only on the seed, the
-/// labels, the sites of the samples and the workers.
-///
-/// - `iid`: random parts of equal size (± 1).
-/// - `dirichlet`: for each class, worker i gets the share q_i with q ~ Dir(alpha · 1), drawn once. A worker left
-///   without samples takes one from the largest part.
-/// - `shards`: the samples are sorted by class, cut into workers × shards_per_worker shards and assigned at random.
-/// - `labels`: each worker holds labels_per_worker classes. Every class is held equally often (± 1) and is divided
-///   among its holders.
-/// - `quantity`: worker k gets a random subset with a size ∝ (k+1)^−exponent, and at least one sample.
-/// - `groups`: each class is divided equally among the workers of all groups that hold it.
-/// - `sites`: the samples of a site are divided equally, class by class, among the workers of the group with the same
-///   name.
-/// - `regions`: the playground's points are cut into sectors around the origin, with equally many points (± 1). They
-///   follow each other clockwise from the top, as the workers do on the map.
-///
-/// For centralized (pooled) training there is a single part with all samples. Fails if a worker would get no sample and
-/// so could not fill a batch, or if a site has no workers.
-Result<WorkerParts> partition(const Scenario& scenario, const Dataset& dataset, int workers);
 
 /// Returns the standard deviation of the pixels of one image around the means of their channels.
 double contrastOf(std::span<const std::uint8_t> image, const ImageShape& shape);
@@ -43,8 +21,8 @@ double contrastOf(std::span<const std::uint8_t> image, const ImageShape& shape);
 /// Computes the mean and standard deviation of each channel or table column. Binary columns (one-hot categories, flags)
 /// are left unscaled, because a rare 1 would become a huge value.
 Standardization computeStandardization(const LabeledSamples& images, const ImageShape& shape);
-/// Some features of a backbone hardly vary. Divided by its own deviation, such a feature could reach huge values on new
-/// images, so each variance is raised by a quarter of the mean variance.
+/// Raises each variance by a quarter of the mean variance. Some features of a backbone hardly vary, and divided by its
+/// own deviation, such a feature could reach huge values on new images.
 void raiseSmallDeviations(std::vector<float>& deviations);
 
 /// Produces an endless sequence of one worker's sample indices. The worker's part is reshuffled for each pass (Philox,
@@ -125,7 +103,7 @@ private:
     ImageShape m_images;
     ImageShape m_window;
     Standardization m_scaling;
-    std::vector<float> m_table;  ///< [channel][256]
+    std::vector<float> m_table;  ///< For each channel, the standardized values of the 256 pixel values.
 };
 
 }  // namespace gossip::data

@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+/// A dataset in memory: its samples and labels, their statistics, and what the import found out about them.
 namespace gossip {
 
 struct Backbone;
@@ -30,7 +31,7 @@ namespace data {
 /// Per-channel standardization, (value − mean) / deviation, with statistics from the training set. Pixel values are
 /// 0–255.
 struct Standardization {
-    std::vector<float> mean;       ///< per channel
+    std::vector<float> mean;       ///< One value per channel.
     std::vector<float> deviation;  ///< Population standard deviation per channel; 1 for a constant channel, so never 0.
     /// For pixels: a standard deviation within one image that nearly all training images exceed. It is rounded down to
     /// a power of two, so that it tells little about any image.
@@ -44,13 +45,18 @@ struct SiteScaling : Standardization {
     /// See LabeledSamples::products. The entry is empty or absent for a product that the site has not trained on.
     std::vector<Standardization> byProduct;
 
+    /// Returns true if the site has statistics of \p product.
     [[nodiscard]] bool has(std::size_t product) const
     {
         return product < byProduct.size() && !byProduct[product].mean.empty();
     }
+    /// Returns the statistics of \p product, or the overall ones if it has none.
     [[nodiscard]] const Standardization& of(std::size_t product) const
     {
-        return has(product) ? byProduct[product] : static_cast<const Standardization&>(*this);
+        if (has(product)) {
+            return byProduct[product];
+        }
+        return *this;
     }
 };
 
@@ -62,7 +68,8 @@ struct HeatScale {
 
 /// The distribution of the good patches at one site; see backbone/patch_gaussian.h.
 struct PatchGaussian {
-    static constexpr float kLeastDistance = 1e-6F;  ///< It is added to each squared distance, whose logarithm is taken.
+    static constexpr float kLeastDistance =
+        1e-6F;  ///< It is added to each squared distance to keep its logarithm finite.
 
     Standardization scaling;  ///< Per feature.
     /// One lower triangular matrix per block of the backbone, features × width in all. It whitens standardized
@@ -72,12 +79,12 @@ struct PatchGaussian {
 };
 }  // namespace data
 
-/// What a backbone makes of one image. The features are normalized to less than ±20, so they are kept as fixed-point
-/// numbers, which are more precise than floats of 16 bits.
+/// The features that a backbone extracts from one image. They are normalized to less than ±20, so they are kept as
+/// fixed-point numbers, which are more precise than floats of 16 bits.
 struct PatchFeatures {
     static constexpr float kUnit = 1.0F / 1600.0F;
 
-    std::shared_ptr<const char> storage;
+    std::shared_ptr<const char> storage;   ///< It owns the memory that `moments` and `values` refer to.
     std::span<const float> moments;        ///< Each feature's mean over the patches, and then each one's mean square.
     std::span<const std::int16_t> values;  ///< Patches × features, in multiples of kUnit.
     /// If it is set, the patch head standardizes with it, and adds its own heat map to `heat`.
@@ -94,10 +101,10 @@ struct CorrectionCounts {
     bool operator==(const CorrectionCounts&) const = default;
 };
 
-/// What casts doubt on results from a dataset.
-struct DataDoubts {
+/// The warnings and assumptions that must accompany results from a dataset.
+struct DataWarnings {
     std::vector<LocalizedText> toFix = {};        ///< Open questions that have no safe answer.
-    std::vector<LocalizedText> warnings = {};     ///< The most harmful first.
+    std::vector<LocalizedText> general = {};      ///< The warnings of any kind, the most harmful first.
     std::vector<LocalizedText> assumptions = {};  ///< The safe answers to open questions, and what the user confirmed.
     LocalizedText shortcut = {};                  ///< Why the result may look better than it is. It may be empty.
     LocalizedText shrinking = {};                 ///< Says how much the images are shrunk, if small defects may vanish.
@@ -130,8 +137,8 @@ struct LabeledSamples {
     std::vector<PatchFeatures> patches = {};
     /// For a table with a product column: N indices into the categories of that column. Otherwise it is empty.
     std::vector<std::uint16_t> products = {};
-    /// User datasets only: N hashes that corrections follow. Unlike `keys`, they tell rows apart that are equal by
-    /// chance.
+    /// User datasets only: N hashes by which corrections identify their samples. Unlike `keys`, they tell apart rows
+    /// that are equal by chance.
     std::vector<std::uint64_t> contents = {};
     /// N numbers that are equal for the views of one part, which get one verdict. Empty if no part has several views.
     std::vector<std::uint32_t> viewOf = {};
@@ -142,12 +149,12 @@ struct LabeledSamples {
 
 /// A complete dataset in memory. It is immutable once shared and can then be read from any thread.
 struct Dataset {
-    std::string id;  ///< as in the scenario, e.g. "fashion-mnist"
+    std::string id;  ///< The id in the scenario, such as "fashion-mnist".
     ImageShape shape;
     std::vector<std::string> classNames;  ///< One English name per class.
     LabeledSamples train;
     LabeledSamples test;
-    LabeledSamples validation = {};            ///< Used for every choice. Empty unless the split settings request it.
+    LabeledSamples validation = {};            ///< Used for model selection. Empty unless the split requests it.
     std::vector<std::string> groupNames = {};  ///< User datasets only: the sites that the samples come from.
     /// User datasets only: JSON that describes how a file is converted to a sample. It is stored in the run folder and
     /// in exported models.
@@ -160,7 +167,7 @@ struct Dataset {
     std::string labelColumn = {};
     /// False if the test set was drawn at random, and neither given by the source nor by the order in time.
     bool hasGivenTest = true;
-    DataDoubts doubts = {};
+    DataWarnings warnings = {};
     bool has16BitImages = false;                    ///< User datasets only.
     std::shared_ptr<const Backbone> backbone = {};  ///< Null unless it has computed `features`.
     /// What the trained layers read instead of the samples, with the same splits, order and labels. For images, these
@@ -171,6 +178,7 @@ struct Dataset {
     data::Standardization tableScaling = {};
     ViewRule views = {};
 
+    /// Returns what the trained layers read: the features if there are any, and otherwise the samples themselves.
     [[nodiscard]] const Dataset& modelInputs() const { return features ? *features : *this; }
 };
 

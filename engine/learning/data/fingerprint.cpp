@@ -10,6 +10,7 @@ namespace gossip::data {
 
 namespace {
 
+/// The names of the fields for error messages, in the order in which they are stored.
 constexpr std::array kFingerprintFields{GOSSIP_TEXT("channels, height and width"),
                                         GOSSIP_TEXT("classes"),
                                         GOSSIP_TEXT("training data"),
@@ -46,8 +47,25 @@ std::uint32_t checksumOfNames(const std::vector<std::string>& names)
     return sum;
 }
 
+std::string fingerprintOfShape(const ImageShape& shape)
+{
+    return std::to_string(shape.channels) + " × " + std::to_string(shape.height) + " × " + std::to_string(shape.width);
+}
+
+/// Only the backbone's id counts, because the features themselves are rounded differently on other processors.
+std::string fingerprintOfBackbone(const Dataset& dataset)
+{
+    if (!dataset.features) {
+        return kAbsent;
+    }
+    return dataset.features->id;
+}
+
 std::string fingerprintOfSites(const Dataset& dataset)
 {
+    if (dataset.groupNames.empty()) {
+        return kAbsent;
+    }
     std::uint32_t sum = checksumOfNames(dataset.groupNames);
     for (const LabeledSamples* split : {&dataset.train, &dataset.validation, &dataset.test}) {
         sum = checksum(portableBytes(split->groups), sum);
@@ -64,52 +82,67 @@ std::string fingerprintOfSplit(const LabeledSamples& images)
     return formatCountAndChecksum(images.count(), checksum(labels, checksum(values, checksum(pixels))));
 }
 
+std::string fingerprintOfValidation(const Dataset& dataset)
+{
+    if (dataset.validation.count() == 0) {
+        return kAbsent;
+    }
+    return fingerprintOfSplit(dataset.validation);
+}
+
 }  // namespace
 
 std::vector<std::uint64_t> imageChecksums(const LabeledSamples& images)
 {
     const std::string_view pixels(reinterpret_cast<const char*>(images.pixels.data()), images.pixels.size());
-    std::vector<std::uint64_t> sums(pixels.empty() ? 0 : images.count());
+    if (pixels.empty()) {
+        return {};
+    }
+    std::vector<std::uint64_t> sums(images.count());
     for (std::size_t i = 0; i < sums.size(); ++i) {
         const std::size_t size = pixels.size() / sums.size();
         const std::string_view image = pixels.substr(i * size, size);
-        sums[i] = std::uint64_t{checksum(image.substr(0, size / 2))} << 32U | checksum(image.substr(size / 2));
+        const std::uint64_t ofFirstHalf = checksum(image.substr(0, size / 2));
+        const std::uint64_t ofSecondHalf = checksum(image.substr(size / 2));
+        sums[i] = ofFirstHalf << 32U | ofSecondHalf;
     }
     return sums;
 }
 
 DatasetFingerprint::DatasetFingerprint(const Dataset& dataset)
-{
-    const ImageShape& shape = dataset.shape;
-    m_fields = {std::to_string(shape.channels) + " × " + std::to_string(shape.height) + " × " +
-                    std::to_string(shape.width),
-                formatCountAndChecksum(dataset.classNames.size(), checksumOfNames(dataset.classNames)),
-                fingerprintOfSplit(dataset.train), fingerprintOfSplit(dataset.test),
-                // The features themselves are rounded differently on other processors.
-                dataset.features ? dataset.features->id : kAbsent,
-                dataset.validation.count() > 0 ? fingerprintOfSplit(dataset.validation) : kAbsent,
-                dataset.groupNames.empty() ? kAbsent : fingerprintOfSites(dataset)};
-}
+    : m_fields{fingerprintOfShape(dataset.shape),
+               formatCountAndChecksum(dataset.classNames.size(), checksumOfNames(dataset.classNames)),
+               fingerprintOfSplit(dataset.train),
+               fingerprintOfSplit(dataset.test),
+               fingerprintOfBackbone(dataset),
+               fingerprintOfValidation(dataset),
+               fingerprintOfSites(dataset)}
+{}
 
 Result<void> DatasetFingerprint::verifyMatches(const DatasetFingerprint& current, const std::string& folder) const
 {
-    const auto [then, other] =
-        std::mismatch(m_fields.begin(), m_fields.end(), current.m_fields.begin(), current.m_fields.end());
-    if (then == m_fields.end() || other == current.m_fields.end()) {
-        return {};
+    const std::size_t commonFields = std::min(m_fields.size(), current.m_fields.size());
+    for (std::size_t i = 0; i < commonFields; ++i) {
+        if (m_fields[i] != current.m_fields[i]) {
+            return error(GOSSIP_TEXT("The run in %1 used different data (%2: %3 in the run, %4 now)"),
+                         {folder, translatable(kFingerprintFields[i]), m_fields[i], current.m_fields[i]},
+                         FailureKind::data);
+        }
     }
-    return error(GOSSIP_TEXT("The run in %1 used different data (%2: %3 in the run, %4 now)"),
-                 {folder, translatable(kFingerprintFields[std::size_t(then - m_fields.begin())]), *then, *other},
-                 FailureKind::data);
+    return {};
 }
 
 std::string DatasetFingerprint::str() const
 {
     std::string all;
     for (const std::string& each : m_fields) {
-        if (each != kAbsent) {
-            all += (all.empty() ? "" : ", ") + each;
+        if (each == kAbsent) {
+            continue;
         }
+        if (!all.empty()) {
+            all += ", ";
+        }
+        all += each;
     }
     return all;
 }

@@ -5,12 +5,13 @@
 
 #include <algorithm>
 
-namespace gossip {
+namespace gossip::data {
 
 namespace {
 
 constexpr double kPatternMaximum = 100.0;  // The patterns range from 0 to this value.
 
+/// Returns the initial value of \p worker in a pattern that is not random.
 double patternAt(StartPattern pattern, int worker, int workers)
 {
     switch (pattern) {
@@ -27,18 +28,18 @@ double patternAt(StartPattern pattern, int worker, int workers)
 
 }  // namespace
 
-void data::fillInitialVector(const Scenario& scenario, int worker, std::span<float> numbers)
+void fillInitialVector(const Scenario& scenario, int worker, std::span<float> numbers)
 {
-    const bool walks = scenario.workload == Workload::randomWalk;
-    if (!walks && scenario.startValues.empty() && scenario.start == StartPattern::random) {
+    if (scenario.workload == Workload::randomWalk) {
+        std::ranges::fill(numbers, 0.0F);
+    } else if (!scenario.startValues.empty()) {
+        std::ranges::fill(numbers, float(scenario.startValues[std::size_t(worker)]));
+    } else if (scenario.start == StartPattern::random) {
         RandomStream random(scenario.seed, RandomPurpose::init, std::uint32_t(worker));
-        std::generate(numbers.begin(), numbers.end(), [&random] { return float(random.normal()); });
-        return;
+        std::ranges::generate(numbers, [&random] { return float(random.normal()); });
+    } else {
+        std::ranges::fill(numbers, float(patternAt(scenario.start, worker, scenario.workers.count)));
     }
-    const double all = walks                          ? 0.0
-                       : scenario.startValues.empty() ? patternAt(scenario.start, worker, scenario.workers.count)
-                                                      : scenario.startValues[std::size_t(worker)];
-    std::fill(numbers.begin(), numbers.end(), float(all));
 }
 
-}  // namespace gossip
+}  // namespace gossip::data

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/data/labels.h"
 
+#include "engine/core/philox.h"
 #include "engine/core/text/string_utils.h"
+#include "engine/learning/data/partition.h"
 
 #include <algorithm>
 #include <cmath>
@@ -14,7 +16,7 @@ namespace {
 /// The noise streams are keyed by worker, so label noise uses an index that no worker has.
 constexpr std::uint32_t kLabelNoiseStream = 0xFFFFFFFFU;
 
-/// Assigns a different class to the fraction \p share of \p images.
+/// Assigns a different class to the given \p fraction of \p images, which are indices into \p labels.
 void addNoise(std::vector<std::uint16_t>& labels, std::vector<std::uint32_t> images, int classes, double fraction,
               RandomStream random)
 {
@@ -68,8 +70,9 @@ Result<std::vector<std::uint16_t>> trainingLabels(const Scenario& scenario, cons
     if (spec.labelNoiseByWorker.empty()) {
         return noisyLabels(dataset.train.labels, classes, spec.labelNoise, scenario.seed);
     }
+    // Centralized training must get the same wrong labels as the workers would, so the protocol is ignored here.
     Scenario divided = scenario;
-    divided.protocol = {};  // Pooled training uses the same data as the workers would, including the wrong labels.
+    divided.protocol = {};
     GOSSIP_TRY_ASSIGN(const WorkerParts parts, partition(divided, dataset, scenario.workers.count));
     std::vector<std::uint16_t> labels = dataset.train.labels;
     for (std::size_t worker = 0; worker < parts.size(); ++worker) {
@@ -103,16 +106,17 @@ Result<std::vector<float>> classWeights(const TrainingSpec& training, const std:
     std::vector<double> samples = classSizes(classNames.size(), labels, parts);
     if (training.sampling == Sampling::balanced) {
         // Every class that has samples is drawn about equally often.
-        std::transform(samples.begin(), samples.end(), samples.begin(),
-                       [](double count) { return std::min(count, 1.0); });
+        for (double& count : samples) {
+            count = std::min(count, 1.0);
+        }
     }
     GOSSIP_TRY_ASSIGN(std::vector<double> weights, givenWeights(training.classWeightsByName, classNames));
     if (training.classWeights == ClassWeights::balanced) {
         std::transform(samples.begin(), samples.end(), weights.begin(),
                        [](double count) { return 1.0 / std::max(count, 1.0); });
     }
-    const double sum = std::inner_product(samples.begin(), samples.end(), weights.begin(), 0.0);
-    const double scale = std::accumulate(samples.begin(), samples.end(), 0.0) / sum;
+    const double weightedCount = std::inner_product(samples.begin(), samples.end(), weights.begin(), 0.0);
+    const double scale = std::accumulate(samples.begin(), samples.end(), 0.0) / weightedCount;
     std::vector<float> scaled(weights.size());
     std::transform(weights.begin(), weights.end(), scaled.begin(),
                    [scale](double weight) { return float(scale * weight); });

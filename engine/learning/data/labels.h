@@ -10,9 +10,10 @@
 #include <span>
 #include <vector>
 
+/// Label noise and the loss weights of the classes.
 namespace gossip::data {
 
-/// Returns \p labels with exactly the fraction \p share (rounded) changed to a random other class. For the same seed,
+/// Returns \p labels with exactly the given \p fraction (rounded) changed to a random other class. For the same seed,
 /// the samples changed at a smaller fraction are a subset of those changed at a larger one.
 std::vector<std::uint16_t> noisyLabels(std::span<const std::uint16_t> labels, int classes, double fraction,
                                        std::uint64_t seed);

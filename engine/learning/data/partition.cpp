@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/data/partition.h"
 
+#include "engine/core/philox.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/learning/data/batches.h"
 
 #include <algorithm>
 #include <cmath>
-#include <map>
+#include <iterator>
 #include <numbers>
 #include <numeric>
 #include <string>
@@ -54,9 +54,9 @@ void distributeByShare(const SampleIndices& images, const std::vector<double>& s
     std::size_t begin = 0;
     for (std::size_t w = 0; w < shares.size(); ++w) {
         cumulative += shares[w];
-        const bool last = w + 1 == shares.size();
+        const bool isLast = w + 1 == shares.size();  // The last part takes the rest, whatever the rounding.
         const double cut = std::round(cumulative * double(images.size()));
-        const std::size_t end = last ? images.size() : std::clamp(std::size_t(cut), begin, images.size());
+        const std::size_t end = isLast ? images.size() : std::clamp(std::size_t(cut), begin, images.size());
         parts[w].insert(parts[w].end(), images.begin() + std::ptrdiff_t(begin), images.begin() + std::ptrdiff_t(end));
         begin = end;
     }
@@ -108,19 +108,25 @@ double sampleLogGamma(double alpha, RandomStream& random)
     }
 }
 
+/// Scales \p shares so that they sum to 1.
+void normalizeShares(std::vector<double>& shares)
+{
+    const double sum = std::accumulate(shares.begin(), shares.end(), 0.0);
+    for (double& share : shares) {
+        share /= sum;
+    }
+}
+
+/// Draws one share per worker from a symmetric Dirichlet distribution, by normalizing independent gamma samples.
 std::vector<double> sampleDirichlet(double alpha, int workers, RandomStream& random)
 {
     std::vector<double> shares(std::size_t(workers), 0.0);
     std::generate(shares.begin(), shares.end(), [&] { return sampleLogGamma(alpha, random); });
     const double largest = *std::max_element(shares.begin(), shares.end());
-    double sum = 0.0;
     for (double& share : shares) {
         share = std::exp(share - largest);
-        sum += share;
     }
-    for (double& share : shares) {
-        share /= sum;
-    }
+    normalizeShares(shares);
     return shares;
 }
 
@@ -138,21 +144,18 @@ WorkerParts partitionByDirichlet(double alpha, std::span<const std::uint16_t> la
 WorkerParts partitionByQuantity(double exponent, std::size_t count, int workers, RandomStream& random)
 {
     std::vector<double> shares(std::size_t(workers), 0.0);
-    double sum = 0.0;
     for (std::size_t w = 0; w < shares.size(); ++w) {
         shares[w] = std::pow(double(w + 1), -exponent);
-        sum += shares[w];
     }
-    for (double& share : shares) {
-        share /= sum;
-    }
+    normalizeShares(shares);
     WorkerParts parts(std::size_t(workers), SampleIndices{});
     distributeByShare(shuffledIndices(count, random), shares, parts);
     fillEmptyParts(parts);
     return parts;
 }
 
-/// McMahan et al., "Communication-efficient learning of deep networks from decentralized data", 2017, section 3.
+/// Sorts the samples by class, cuts them into equal shards and deals those out at random (McMahan et al.,
+/// "Communication-efficient learning of deep networks from decentralized data", 2017, section 3).
 Result<WorkerParts> partitionByShards(int perWorker, std::span<const std::uint16_t> labels, int classes, int workers,
                                       RandomStream& random)
 {
@@ -185,7 +188,8 @@ WorkerParts distributeClasses(const std::vector<SampleIndices>& images, const st
     std::size_t turn = 0;
     for (std::size_t c = 0; c < images.size(); ++c) {
         if (!recipients[c].empty()) {
-            distributeEqually(images[c], recipients[c], turn++, parts);
+            distributeEqually(images[c], recipients[c], turn, parts);
+            ++turn;
         }
     }
     return parts;
@@ -212,14 +216,24 @@ Result<WorkerParts> partitionByLabels(int perWorker, std::span<const std::uint16
     return distributeClasses(indicesByClass(labels, classes, random), recipients, workers);
 }
 
-/// The workers that hold each class, in worker order.
+/// Returns the workers of the group called \p name, or null if there is no such group.
+const std::vector<int>* findGroupMembers(const Groups& groups, const std::string& name)
+{
+    for (const auto& [groupName, members] : groups) {
+        if (groupName == name) {
+            return &members;
+        }
+    }
+    return nullptr;
+}
+
+/// Returns the workers that hold each class, in ascending order.
 Result<std::vector<std::vector<int>>> holdersOfClasses(const Scenario& scenario, int classes, int workers)
 {
     std::vector<std::vector<int>> recipients(std::size_t(classes), std::vector<int>{});
     for (const auto& [name, held] : scenario.dataset.partition.classes) {
-        const auto group = std::find_if(scenario.workers.groups.begin(), scenario.workers.groups.end(),
-                                        [&name = name](const auto& entry) { return entry.first == name; });
-        if (group == scenario.workers.groups.end()) {
+        const std::vector<int>* members = findGroupMembers(scenario.workers.groups, name);
+        if (members == nullptr) {
             return error(GOSSIP_TEXT("dataset.partition.classes: site \"%1\" is not in workers.groups"), {name});
         }
         for (const int c : held) {
@@ -229,9 +243,8 @@ Result<std::vector<std::vector<int>>> holdersOfClasses(const Scenario& scenario,
                         "dataset.partition.classes.%1: class %2 does not exist; the dataset has classes 0 to %3"),
                     {name, std::to_string(c), std::to_string(classes - 1)});
             }
-            std::vector<int>& takersOfClass = recipients[std::size_t(c)];
-            std::copy_if(group->second.begin(), group->second.end(), std::back_inserter(takersOfClass),
-                         [&](int w) { return w >= 0 && w < workers; });
+            const auto exists = [workers](int worker) { return worker >= 0 && worker < workers; };
+            std::ranges::copy_if(*members, std::back_inserter(recipients[std::size_t(c)]), exists);
         }
     }
     for (std::vector<int>& ofClass : recipients) {
@@ -246,6 +259,14 @@ struct SampleSites {
     std::span<const std::uint16_t> ofSample;
     std::span<const std::string> names;
 };
+
+SampleSites sitesOfTrainingSamples(const Dataset& dataset)
+{
+    if (dataset.train.groups.size() < dataset.train.count()) {
+        return {};
+    }
+    return {.ofSample = dataset.train.groups, .names = dataset.groupNames};
+}
 
 /// Returns the sample indices of each site, grouped by class and in random order within each class.
 std::vector<SampleIndices> indicesBySite(const SampleSites& sites, const std::vector<SampleIndices>& images)
@@ -277,10 +298,8 @@ Result<WorkerParts> partitionBySites(const Groups& groups, const SampleSites& si
     WorkerParts parts(std::size_t(workers), SampleIndices{});
     for (std::size_t site = 0; site < ofSite.size(); ++site) {
         const std::string& name = sites.names[site];
-        const auto group =
-            std::find_if(groups.begin(), groups.end(), [&name](const auto& each) { return each.first == name; });
-        if (group != groups.end()) {
-            distributeEqually(ofSite[site], group->second, 0, parts);
+        if (const std::vector<int>* members = findGroupMembers(groups, name)) {
+            distributeEqually(ofSite[site], *members, 0, parts);
         } else if (!ofSite[site].empty()) {
             return error(GOSSIP_TEXT("workers.groups: site \"%2\" has %1 training samples but no workers; partition "
                                      "kind sites requires workers for every site"),
@@ -290,16 +309,22 @@ Result<WorkerParts> partitionBySites(const Groups& groups, const SampleSites& si
     return parts;
 }
 
-/// Sectors of equal counts, unlike those of equal angles, leave no worker without points, whatever was drawn.
+/// Cuts the plane into one sector per worker. The sectors have equally many points instead of equal angles, so that no
+/// worker is left without points, whatever the user has drawn.
 /// \param points  The x and y of each sample.
 WorkerParts partitionBySectors(std::span<const float> points, int workers)
 {
     constexpr double kTurn = 2.0 * std::numbers::pi;
     std::vector<std::pair<double, std::uint32_t>> byAngle;
     for (std::uint32_t i = 0; i < points.size() / 2; ++i) {
-        // The first sector is centered on the top.
-        const double angle = std::atan2(double(points[2 * i]), double(points[2 * i + 1])) + kTurn / (2.0 * workers);
-        byAngle.emplace_back(angle < 0.0 ? angle + kTurn : angle, i);
+        const auto x = double(points[2 * i]);
+        const auto y = double(points[2 * i + 1]);
+        // The angle runs clockwise from the top. Half a sector is added to center the first sector there.
+        double angle = std::atan2(x, y) + kTurn / (2.0 * workers);
+        if (angle < 0.0) {
+            angle += kTurn;
+        }
+        byAngle.emplace_back(angle, i);
     }
     std::ranges::sort(byAngle);
     WorkerParts parts(std::size_t(workers), SampleIndices{});
@@ -313,8 +338,6 @@ Result<WorkerParts> partitionByKind(const Scenario& scenario, const Dataset& dat
 {
     const std::span<const std::uint16_t> labels = dataset.train.labels;
     const auto classes = int(dataset.classNames.size());
-    const bool areSitesKnown = dataset.train.groups.size() >= dataset.train.count();
-    const SampleSites sites = areSitesKnown ? SampleSites{dataset.train.groups, dataset.groupNames} : SampleSites{};
     RandomStream random(scenario.seed, RandomPurpose::partition, 0);
     const PartitionSpec& spec = scenario.dataset.partition;
     switch (spec.kind) {
@@ -331,13 +354,14 @@ Result<WorkerParts> partitionByKind(const Scenario& scenario, const Dataset& dat
         return distributeClasses(indicesByClass(labels, classes, random), recipients, workers);
     }
     case PartitionKind::sites:
-        return partitionBySites(scenario.workers.groups, sites, indicesByClass(labels, classes, random), workers);
+        return partitionBySites(scenario.workers.groups, sitesOfTrainingSamples(dataset),
+                                indicesByClass(labels, classes, random), workers);
     case PartitionKind::regions:
         return partitionBySectors(dataset.train.values, workers);
     case PartitionKind::iid:
         break;
     }
-    return partitionByQuantity(0.0, labels.size(), workers, random);
+    return partitionByQuantity(0.0, labels.size(), workers, random);  // The exponent 0 gives equal shares.
 }
 
 }  // namespace
@@ -349,20 +373,19 @@ Result<WorkerParts> partition(const Scenario& scenario, const Dataset& dataset, 
         return error(GOSSIP_TEXT("%1 training samples are too few for %2 workers; each needs at least one"),
                      {std::to_string(labels.size()), std::to_string(workers)});
     }
-    if (isPooled(scenario.protocol)) {
+    if (isCentralized(scenario.protocol)) {
         SampleIndices all(labels.size());
         std::iota(all.begin(), all.end(), 0U);
         return WorkerParts{std::move(all)};
     }
-    Result<WorkerParts> parts = partitionByKind(scenario, dataset, workers);
-    GOSSIP_TRY(parts);
-    for (std::size_t w = 0; w < parts->size(); ++w) {
-        if ((*parts)[w].empty()) {
+    GOSSIP_TRY_ASSIGN(WorkerParts parts, partitionByKind(scenario, dataset, workers));
+    for (std::size_t w = 0; w < parts.size(); ++w) {
+        if (parts[w].empty()) {
             return error(GOSSIP_TEXT("dataset.partition: worker %1 would get no training samples; assign it a class, "
                                      "use more samples (dataset.train_limit), or choose another data distribution"),
                          {scenario.workerName(int(w))});
         }
-        std::sort((*parts)[w].begin(), (*parts)[w].end());
+        std::ranges::sort(parts[w]);
     }
     return parts;
 }

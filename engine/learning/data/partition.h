@@ -11,6 +11,35 @@
 #include <string>
 #include <vector>
 
+/// Divides the training samples among the workers, and describes the result.
+namespace gossip::data {
+
+/// The indices of each worker's training samples, in ascending order. The parts are disjoint and cover all samples,
+/// except that the partition kinds `groups` and `labels` leave out classes that no worker holds.
+using WorkerParts = std::vector<std::vector<std::uint32_t>>;
+
+/// Partitions the training set among the workers as the scenario specifies. The result depends only on the seed, the
+/// labels, the sites of the samples and the workers.
+///
+/// - `iid`: random parts of equal size (± 1).
+/// - `dirichlet`: for each class, worker i gets the share q_i with q ~ Dir(alpha · 1), drawn once. A worker left
+///   without samples takes one from the largest part.
+/// - `shards`: the samples are sorted by class, cut into workers × shards_per_worker shards and assigned at random.
+/// - `labels`: each worker holds labels_per_worker classes. Every class is held equally often (± 1) and is divided
+///   among its holders.
+/// - `quantity`: worker k gets a random subset with a size ∝ (k+1)^−exponent, and at least one sample.
+/// - `groups`: each class is divided equally among the workers of all groups that hold it.
+/// - `sites`: the samples of a site are divided equally, class by class, among the workers of the group with the same
+///   name.
+/// - `regions`: the playground's points are cut into sectors around the origin, with equally many points (± 1). They
+///   follow each other clockwise from the top, as the workers do on the map.
+///
+/// For centralized (pooled) training there is a single part with all samples. Fails if a worker would get no sample and
+/// so could not fill a batch, or if a site has no workers.
+Result<WorkerParts> partition(const Scenario& scenario, const Dataset& dataset, int workers);
+
+}  // namespace gossip::data
+
 namespace gossip {
 
 /// The number of training samples, indexed by [worker][class].

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// The counts of classes per worker that partition.h declares, and the warnings that follow from them.
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/learning/data/batches.h"
 #include "engine/learning/data/partition.h"
 
 #include <algorithm>
@@ -25,28 +25,28 @@ Result<ClassMatrix> classCounts(const Scenario& scenario, const Dataset& dataset
 std::optional<LocalizedText> unusedClassesWarning(const ClassMatrix& counts, std::span<const std::uint16_t> labels,
                                                   std::span<const std::string> classNames)
 {
-    std::vector<std::uint64_t> left(classNames.size(), 0);
+    std::vector<std::uint64_t> unused(classNames.size(), 0);
     for (const std::uint16_t label : labels) {
-        ++left[label];
+        ++unused[label];
     }
     for (const std::vector<std::uint32_t>& worker : counts) {
         for (std::size_t label = 0; label < worker.size(); ++label) {
-            left[label] -= worker[label];
+            unused[label] -= worker[label];
         }
     }
     std::vector<std::string> names;
-    std::uint64_t images = 0;
-    for (std::size_t label = 0; label < left.size(); ++label) {
-        if (left[label] > 0) {
+    std::uint64_t unusedTotal = 0;
+    for (std::size_t label = 0; label < unused.size(); ++label) {
+        if (unused[label] > 0) {
             names.push_back(classNames[label]);
-            images += left[label];
+            unusedTotal += unused[label];
         }
     }
     if (names.empty()) {
         return std::nullopt;
     }
     return LocalizedText{GOSSIP_TEXT("No worker is assigned %1, so %2 of %3 training samples are unused."),
-                         {formatNameList(names), std::to_string(images), std::to_string(labels.size())}};
+                         {formatNameList(names), std::to_string(unusedTotal), std::to_string(labels.size())}};
 }
 
 std::optional<LocalizedText> tinyWorkersWarning(const ClassMatrix& counts)
@@ -57,6 +57,7 @@ std::optional<LocalizedText> tinyWorkersWarning(const ClassMatrix& counts)
     }
     std::ranges::sort(cumulative);
     std::partial_sum(cumulative.begin(), cumulative.end(), cumulative.begin());
+    // Look for the largest set of tiny workers, from all workers down to half of them.
     for (std::size_t tiny = counts.size(); tiny > 0 && 2 * tiny >= counts.size(); --tiny) {
         const double share = cumulative[tiny - 1] / cumulative.back();
         const double influence = double(tiny) / double(counts.size());

@@ -34,7 +34,7 @@ namespace {
 struct InitFile {
     nn::StoredWeights weights;
     /// What Gossip Lab recorded about the model; nullopt if another program saved it. Its parameters are not used.
-    std::optional<TrainedModel> own = {};
+    std::optional<TrainedModel> recorded = {};
 };
 
 Result<InitFile> readOnnxInit(std::string_view bytes, const std::string& path)
@@ -45,7 +45,8 @@ Result<InitFile> readOnnxInit(std::string_view bytes, const std::string& path)
     auto next = model.parameters.begin();
     for (const nn::ParameterShape& parameter : nn::parameterShapes(shapes)) {
         const auto end = next + std::ptrdiff_t(parameter.count());
-        weights.tensors[parameter.name] = {parameter.dims, {std::exchange(next, end), end}};
+        weights.tensors[parameter.name] = {parameter.dims, {next, end}};
+        next = end;
     }
     return InitFile{std::move(weights), std::move(model)};
 }
@@ -67,10 +68,12 @@ Result<InitFile> readInitFile(std::string path)
     GOSSIP_TRY_ASSIGN(nn::StoredWeights weights, nn::parseSafetensors(bytes, path));
     InitFile file{std::move(weights)};
     if (file.weights.metadata.contains(kProvenanceName)) {
-        if (const std::string entry = applyMetadata(file.weights.metadata, file.own.emplace(), {}); !entry.empty()) {
+        file.recorded.emplace();
+        const std::string invalidEntry = applyMetadata(file.weights.metadata, *file.recorded, {});
+        if (!invalidEntry.empty()) {
             return error(GOSSIP_TEXT("The model %1 uses a feature that this version of Gossip Lab does not support "
                                      "(%2). Use the version that exported it."),
-                         {path, entry});
+                         {path, invalidEntry});
         }
     }
     return file;
@@ -108,23 +111,26 @@ Result<void> checkSameBackbone(const TrainedModel& model, const Dataset& dataset
     return {};
 }
 
+/// Returns \p layers without the settings that may change when a model is trained further, such as its classes.
+std::vector<LayerSpec> comparableLayers(std::vector<LayerSpec> layers)
+{
+    for (LayerSpec& layer : layers) {
+        layer = nn::withDefaults(layer);
+        layer.init = {};
+        layer.rate = {};
+        layer.goodUnit = {};
+    }
+    if (!layers.empty()) {
+        layers.back().units = {};
+    }
+    return layers;
+}
+
 /// Tensors of equal shapes are not enough: another stride or a missing ReLU would silently compute something else.
 Result<void> checkSameLayers(const std::vector<LayerSpec>& stored, const std::vector<LayerSpec>& wanted,
                              const std::string& path)
 {
-    const auto computation = [](std::vector<LayerSpec> layers) {
-        for (LayerSpec& layer : layers) {
-            layer = nn::withDefaults(layer);
-            layer.init = {};
-            layer.rate = {};
-            layer.goodUnit = {};
-        }
-        if (!layers.empty()) {
-            layers.back().units = {};
-        }
-        return layers;
-    };
-    if (computation(stored) == computation(wanted)) {
+    if (comparableLayers(stored) == comparableLayers(wanted)) {
         return {};
     }
     return error(GOSSIP_TEXT("model.init: %1 has other layers than this scenario's model. Use the same model.id or "
@@ -132,30 +138,30 @@ Result<void> checkSameLayers(const std::vector<LayerSpec>& stored, const std::ve
                  {path});
 }
 
-/// \param then, now  Dataset::preprocessing of the model and of this run.
-Result<void> checkSameImages(const nlohmann::json& then, const nlohmann::json& now, const std::string& path)
+/// \param trained, current  Dataset::preprocessing of the model and of this run.
+Result<void> checkSameImages(const nlohmann::json& trained, const nlohmann::json& current, const std::string& path)
 {
-    if (then.at("colour") != now.at("colour")) {
-        return needsSetting(path, "dataset.import.color", then.at("colour") == "rgb" ? "rgb" : "gray");
+    if (trained.at("colour") != current.at("colour")) {
+        return needsSetting(path, "dataset.import.color", trained.at("colour") == "rgb" ? "rgb" : "gray");
     }
-    if (then.at("height") != now.at("height") || then.at("width") != now.at("width")) {
-        const std::array size{then.at("height").get<int>(), then.at("width").get<int>()};
+    if (trained.at("height") != current.at("height") || trained.at("width") != current.at("width")) {
+        const std::array size{trained.at("height").get<int>(), trained.at("width").get<int>()};
         return needsSetting(path, "dataset.import.size", nlohmann::json(size).dump());
     }
-    if (then.at("fit") != now.at("fit")) {
-        return needsSetting(path, "dataset.import.fit", then.at("fit").get<std::string>());
+    if (trained.at("fit") != current.at("fit")) {
+        return needsSetting(path, "dataset.import.fit", trained.at("fit").get<std::string>());
     }
     const auto cropOf = [](const nlohmann::json& settings) {
         return settings.value("crop", nlohmann::json{0, 0, 1, 1});
     };
-    if (cropOf(then) != cropOf(now)) {
-        return needsSetting(path, "dataset.import.crop", cropOf(then).dump());
+    if (cropOf(trained) != cropOf(current)) {
+        return needsSetting(path, "dataset.import.crop", cropOf(trained).dump());
     }
     const auto usesRange = [](const nlohmann::json& settings) {
         return !settings.contains("pixel_types") || settings.at("pixel_types") != nlohmann::json::array({"uint8"});
     };
-    if (usesRange(then) && usesRange(now) && then.at("range") != now.at("range")) {
-        const auto range = then.at("range").get<std::array<double, 2>>();
+    if (usesRange(trained) && usesRange(current) && trained.at("range") != current.at("range")) {
+        const auto range = trained.at("range").get<std::array<double, 2>>();
         return needsSetting(path, "dataset.import.pixel_range", nlohmann::json(range).dump());
     }
     return {};
@@ -163,7 +169,7 @@ Result<void> checkSameImages(const nlohmann::json& then, const nlohmann::json& n
 
 /// Checks that every input of a table keeps its meaning. A column's offset follows from the data, so \p mean is shifted
 /// to make up for a new one.
-Result<void> matchColumns(const nlohmann::json& then, const nlohmann::json& now, std::vector<float>& mean,
+Result<void> matchColumns(const nlohmann::json& trained, const nlohmann::json& current, std::vector<float>& mean,
                           const std::string& path)
 {
     using Names = std::vector<std::string>;
@@ -174,13 +180,13 @@ Result<void> matchColumns(const nlohmann::json& then, const nlohmann::json& now,
         }
         return names;
     };
-    if (namesOf(then) != namesOf(now)) {
-        return needsSetting(path, "dataset.import.columns", nlohmann::json(namesOf(then)).dump());
+    if (namesOf(trained) != namesOf(current)) {
+        return needsSetting(path, "dataset.import.columns", nlohmann::json(namesOf(trained)).dump());
     }
     std::size_t input = 0;
-    for (std::size_t i = 0; i < now.size(); ++i) {
-        const nlohmann::json& before = then.at(i);
-        const nlohmann::json& column = now.at(i);
+    for (std::size_t i = 0; i < current.size(); ++i) {
+        const nlohmann::json& before = trained.at(i);
+        const nlohmann::json& column = current.at(i);
         const auto name = column.at("name").get<std::string>();
         const Names categories = before.value("categories", Names());
         const bool hasOthers = before.value("others", false);
@@ -201,12 +207,20 @@ Result<void> matchColumns(const nlohmann::json& then, const nlohmann::json& now,
         if (input < mean.size()) {
             mean[input] = float(double(mean[input]) + (before.value("offset", 0.0) - column.value("offset", 0.0)));
         }
-        input += categories.empty() ? 1 : categories.size() + (hasOthers ? 1 : 0);
+        if (categories.empty()) {
+            ++input;
+            continue;
+        }
+        input += categories.size();
+        if (hasOthers) {
+            ++input;
+        }
     }
     return {};
 }
 
-/// Returns the standardization under which the samples of \p dataset mean to \p model what its training data did.
+/// Returns the standardization that \p model was trained with, adapted to the column offsets of \p dataset. Fails if
+/// \p dataset was prepared differently from the model's training data.
 Result<data::Standardization> keptStandardization(const TrainedModel& model, const Dataset& dataset,
                                                   const std::string& path)
 {
@@ -219,10 +233,13 @@ Result<data::Standardization> keptStandardization(const TrainedModel& model, con
     }
     try {
         if (!model.preprocessing.empty() && !dataset.preprocessing.empty()) {
-            const nlohmann::json then = nlohmann::json::parse(model.preprocessing);
-            const nlohmann::json now = nlohmann::json::parse(dataset.preprocessing);
-            GOSSIP_TRY(model.isTable ? matchColumns(then.at("columns"), now.at("columns"), scaling.mean, path)
-                                     : checkSameImages(then, now, path));
+            const nlohmann::json trained = nlohmann::json::parse(model.preprocessing);
+            const nlohmann::json current = nlohmann::json::parse(dataset.preprocessing);
+            if (model.isTable) {
+                GOSSIP_TRY(matchColumns(trained.at("columns"), current.at("columns"), scaling.mean, path));
+            } else {
+                GOSSIP_TRY(checkSameImages(trained, current, path));
+            }
         }
     } catch (const nlohmann::json::exception&) {
         return otherData;
@@ -236,7 +253,7 @@ Result<data::Standardization> keptStandardization(const TrainedModel& model, con
 /// For each class of the run, the stored output that it continues, or nullopt if the class is new.
 using StoredOutputs = std::vector<std::optional<std::size_t>>;
 
-/// Appends one row of \p tensor, which has \p rows of them, for each of \p outputs.
+/// Appends one row of \p tensor, which has \p rows of them, for each of \p outputs. A new class gets the mean row.
 void appendRows(std::span<const float> tensor, std::size_t rows, const StoredOutputs& outputs, std::vector<float>& to)
 {
     const std::size_t width = tensor.size() / rows;
@@ -255,7 +272,8 @@ Result<std::vector<float>> fittedParameters(const InitFile& file, std::vector<La
                                             const ImageShape& input, const std::vector<std::string>& classNames,
                                             const std::string& path)
 {
-    const int stored = file.own ? int(file.own->classNames.size()) : nn::storedOutputCount(file.weights, layers);
+    const int stored =
+        file.recorded ? int(file.recorded->classNames.size()) : nn::storedOutputCount(file.weights, layers);
     if (stored > 0 && stored <= nn::kMaxChannels) {  // Otherwise importWeights() says what is wrong with the tensor.
         layers.back().units = stored;
     }
@@ -265,8 +283,8 @@ Result<std::vector<float>> fittedParameters(const InitFile& file, std::vector<La
     const auto rows = std::size_t(layers.back().units);
     StoredOutputs outputs(classNames.size());
     for (std::size_t i = 0; i < outputs.size(); ++i) {
-        if (file.own) {
-            outputs[i] = findClassName(file.own->classNames, classNames[i]);
+        if (file.recorded) {
+            outputs[i] = findClassName(file.recorded->classNames, classNames[i]);
         } else if (rows == outputs.size()) {
             outputs[i] = i;
         }
@@ -294,25 +312,25 @@ Result<InitialModel> loadInitialModel(const Scenario& scenario, const Dataset& d
                       resolveModel(scenario.model, input, int(dataset.classNames.size())));
     if (!saved.parameters.empty()) {
         const std::size_t means = saved.scaling.mean.size();
-        if (saved.parameters.size() != parameterCount(layers, input) || saved.scaling.deviation.size() != means ||
-            (means != 0 && means != std::size_t(input.channels))) {
+        const bool parametersFit = saved.parameters.size() == parameterCount(layers, input);
+        const bool meansFit = means == 0 || means == std::size_t(input.channels);
+        if (!parametersFit || !meansFit || saved.scaling.deviation.size() != means) {
             return error(GOSSIP_TEXT("The run cannot be resumed with another model or other data."));
         }
         return saved;
     }
     GOSSIP_TRY_ASSIGN(const InitFile file, readInitFile(path));
-    Result<data::Standardization> scaling = data::Standardization();
-    if (file.own) {
-        GOSSIP_TRY(checkSameBackbone(*file.own, dataset, path));
-        scaling = keptStandardization(*file.own, dataset, path);
-        GOSSIP_TRY(scaling);
-        GOSSIP_TRY(checkSameLayers(file.own->layers, layers, path));
+    data::Standardization scaling;
+    if (file.recorded) {
+        GOSSIP_TRY(checkSameBackbone(*file.recorded, dataset, path));
+        GOSSIP_TRY_ASSIGN(scaling, keptStandardization(*file.recorded, dataset, path));
+        GOSSIP_TRY(checkSameLayers(file.recorded->layers, layers, path));
     }
     GOSSIP_TRY_ASSIGN(std::vector<float> parameters, fittedParameters(file, layers, input, dataset.classNames, path));
-    InitialModel initial{std::move(parameters), std::move(*scaling)};
-    if (file.own) {
-        initial.trainedImages = file.own->trainedImages;
-        std::ranges::copy_if(file.own->classNames, std::back_inserter(initial.droppedClasses),
+    InitialModel initial{std::move(parameters), std::move(scaling)};
+    if (file.recorded) {
+        initial.trainedImages = file.recorded->trainedImages;
+        std::ranges::copy_if(file.recorded->classNames, std::back_inserter(initial.droppedClasses),
                              [&dataset](const std::string& name) { return !findClassName(dataset.classNames, name); });
     } else if (nn::storedOutputCount(file.weights, layers) == int(dataset.classNames.size())) {
         initial.assumedClasses = dataset.classNames;
@@ -327,7 +345,8 @@ std::vector<std::uint64_t> trainedImages(const InitialModel& initial, const Data
     if (!dataset.train.names.empty()) {
         std::ranges::copy(data::imageChecksums(dataset.train), std::inserter(all, all.end()));
     }
-    return {all.begin(), std::next(all.begin(), std::ptrdiff_t(std::min(all.size(), kMaxImages)))};
+    const auto kept = std::ptrdiff_t(std::min(all.size(), kMaxImages));
+    return {all.begin(), std::next(all.begin(), kept)};
 }
 
 std::size_t countSeenTestImages(const InitialModel& initial, const Dataset& dataset)
@@ -343,7 +362,10 @@ std::size_t countSeenTestImages(const InitialModel& initial, const Dataset& data
 std::string initialModelProvenance(const std::string& path)
 {
     const Result<InitFile> file = readInitFile(path);
-    return file && file->own ? file->own->provenance : std::string();
+    if (!file || !file->recorded) {
+        return {};
+    }
+    return file->recorded->provenance;
 }
 
 }  // namespace gossip

@@ -43,6 +43,7 @@ Result<LayerSpec> readLayer(const Json& json, const std::string& path)
                       kindFrom(nn::layerDescriptors()).read(json.value("kind", Json()), pathTo(path, "kind")));
     const nn::LayerDescriptor& descriptor = nn::descriptorOf(kind);
     LayerSpec layer;
+    // A field whose default is another field starts at 0, which withDefaults() replaces.
     for (const nn::LayerField& field : descriptor.fields) {
         if (field.defaultsTo != nullptr) {
             layer.*std::get<int LayerSpec::*>(field.member) = 0;

@@ -25,6 +25,15 @@ using Names = std::vector<std::string>;
 
 constexpr std::size_t kChecksumDigits = 8;  // A model file ends with them; see checksumTrailer().
 
+/// Returns a whole \p level as an integer, so that it is written without a decimal point.
+Description describePixelLevel(double level)
+{
+    if (level == std::round(level)) {
+        return std::llround(level);
+    }
+    return level;
+}
+
 /// \param stored  Dataset::preprocessing. It is empty for built-in datasets, whose models take padded images.
 Description describeImagePreprocessing(const nlohmann::json& stored, const TrainedModel& model)
 {
@@ -34,9 +43,10 @@ Description describeImagePreprocessing(const nlohmann::json& stored, const Train
     };
     const data::Standardization pixels = sampleStatistics(model);
     const auto range = stored.value("range", std::array{0.0, 65535.0});
-    const auto level = [](double value) {
-        return value == std::round(value) ? Description(std::llround(value)) : Description(value);
-    };
+    Names pixelTypes{"uint8"};
+    if (!model.preprocessing.empty()) {
+        pixelTypes = stored.value("pixel_types", Names());
+    }
     return {
         {"kind", "image"},
         {"height", shape.height},
@@ -44,11 +54,11 @@ Description describeImagePreprocessing(const nlohmann::json& stored, const Train
         {"color", shape.channels == 1 ? "gray" : "rgb"},
         {"crop", stored.value("crop", std::array{0.0, 0.0, 1.0, 1.0})},
         {"fit", stored.value("fit", "pad")},
-        {"range_16_bit", Description::array({level(range[0]), level(range[1])})},
+        {"range_16_bit", Description::array({describePixelLevel(range[0]), describePixelLevel(range[1])})},
         {"brightness", {{"mean", average(pixels.mean)}, {"deviation", average(pixels.deviation)}}},
         {"channels", {{"mean", pixels.mean}, {"deviation", pixels.deviation}}},
         {"least_contrast", pixels.leastContrast},
-        {"pixel_types", model.preprocessing.empty() ? Names{"uint8"} : stored.value("pixel_types", Names())},
+        {"pixel_types", pixelTypes},
         {"missing_pixels", stored.value("missing_pixels", false)},
         {"steps",
          {"Apply the EXIF orientation, and composite transparent pixels over white.",
@@ -73,33 +83,57 @@ Description describeColumn(const nlohmann::json& stored, const TrainedModel& mod
     } else {
         column["fill"] = fill;
         column["offset"] = stored.value("offset", 0.0);
-        if (const data::Standardization usual = sampleStatistics(model); input < usual.mean.size()) {
-            column["mean"] = stored.value("offset", 0.0) + double(usual.mean[input]);
-            column["deviation"] = usual.deviation[input];
+        const data::Standardization statistics = sampleStatistics(model);
+        if (input < statistics.mean.size()) {
+            column["mean"] = stored.value("offset", 0.0) + double(statistics.mean[input]);
+            column["deviation"] = statistics.deviation[input];
         }
     }
     return column;
 }
 
+/// Returns \p values with their last ones replaced by \p tail.
+std::vector<float> withTailReplaced(std::vector<float> values, const std::vector<float>& tail)
+{
+    std::ranges::copy_backward(tail, values.end());
+    return values;
+}
+
+/// Returns the graph's inputs `mean` and `deviation` that apply \p scaling to the second copy of a row, or null if
+/// \p scaling does not fit a row.
+Description describeScalingInputs(const TrainedModel& model, const data::Standardization& scaling)
+{
+    const std::size_t rowSize = model.sampleShape.size();
+    if (scaling.mean.size() != rowSize || scaling.deviation.size() != rowSize) {
+        return nullptr;
+    }
+    return {{kMeanInputName, withTailReplaced(model.mean, scaling.mean)},
+            {kDeviationInputName, withTailReplaced(model.deviation, scaling.deviation)}};
+}
+
 /// Lists the graph's mean and deviation for each site of a study's model, overall and by the index of the product.
 Description describeSiteScaling(const TrainedModel& model)
 {
-    const auto describe = [&model](const data::Standardization& own) {
-        const auto after = [](std::vector<float> both, const std::vector<float>& second) {
-            std::ranges::copy_backward(second, both.end());
-            return both;
-        };
-        return own.mean.size() != model.sampleShape.size() || own.deviation.size() != own.mean.size()
-                   ? Description()
-                   : Description{{kMeanInputName, after(model.mean, own.mean)},
-                                 {kDeviationInputName, after(model.deviation, own.deviation)}};
-    };
     Description sites = Description::object();
     for (const SiteCalibration& site : model.sites) {
-        sites[site.name] = {{"overall", describe(site.scaling)}, {"products", Description::array()}};
-        std::ranges::transform(site.scaling.byProduct, std::back_inserter(sites[site.name]["products"]), describe);
+        Description products = Description::array();
+        for (const data::Standardization& product : site.scaling.byProduct) {
+            products.push_back(describeScalingInputs(model, product));
+        }
+        sites[site.name] = {{"overall", describeScalingInputs(model, site.scaling)}, {"products", std::move(products)}};
     }
     return sites;
+}
+
+/// Returns how many inputs of the model a column of Dataset::preprocessing fills.
+std::size_t inputCountOfColumn(const nlohmann::json& column)
+{
+    if (!column.contains("categories")) {
+        return 1;
+    }
+    const std::size_t categories = column["categories"].size();
+    const bool hasOthers = column.value("others", false);
+    return hasOthers ? categories + 1 : categories;
 }
 
 Description describeTablePreprocessing(const nlohmann::json& stored, const TrainedModel& model)
@@ -108,8 +142,7 @@ Description describeTablePreprocessing(const nlohmann::json& stored, const Train
     std::size_t input = 0;
     for (const nlohmann::json& column : stored.at("columns")) {
         columns.push_back(describeColumn(column, model, input));
-        input +=
-            column.contains("categories") ? column["categories"].size() + (column.value("others", false) ? 1 : 0) : 1;
+        input += inputCountOfColumn(column);
     }
     return {
         {"kind", "table"},
@@ -142,7 +175,10 @@ Description describePreprocessing(const TrainedModel& model)
 {
     try {
         const nlohmann::json stored = nlohmann::json::parse(model.preprocessing.empty() ? "{}" : model.preprocessing);
-        return model.isTable ? describeTablePreprocessing(stored, model) : describeImagePreprocessing(stored, model);
+        if (model.isTable) {
+            return describeTablePreprocessing(stored, model);
+        }
+        return describeImagePreprocessing(stored, model);
     } catch (const nlohmann::json::exception&) {
         return nullptr;
     }
@@ -151,35 +187,56 @@ Description describePreprocessing(const TrainedModel& model)
 Description describeInput(const TrainedModel& model)
 {
     const ImageShape& shape = model.sampleShape;
-    return {{"name", model.isTable ? kTableInputName : kImageInputName},
+    if (model.isTable) {
+        return {{"name", kTableInputName}, {"type", "float32"}, {"shape", Description::array({"N", shape.channels})}};
+    }
+    return {{"name", kImageInputName},
             {"type", "float32"},
-            {"shape", model.isTable ? Description::array({"N", shape.channels})
-                                    : Description::array({"N", shape.channels, shape.height, shape.width})}};
+            {"shape", Description::array({"N", shape.channels, shape.height, shape.width})}};
+}
+
+/// Converts log-odds to a probability.
+double probabilityOfScore(double score)
+{
+    return 1.0 / (1.0 + std::exp(-score));
+}
+
+/// Adds the rule that decides between OK and NG. Its entries are null where the model has no good class or threshold.
+void addVerdictRule(Description& description, const TrainedModel& model)
+{
+    for (const char* key : {"good_class", "threshold", "score_threshold", "verdict"}) {
+        description[key] = nullptr;
+    }
+    const std::optional<int> good = findGoodClass(model.classNames, model.inspection.goodClass);
+    if (!good) {
+        return;
+    }
+    description["good_class"] = model.classNames[std::size_t(*good)];
+    const std::optional<double>& threshold = model.inspection.threshold;
+    if (!threshold) {
+        description["verdict"] = "OK if good_class is the most probable class, and otherwise NG.";
+        return;
+    }
+    description["threshold"] = probabilityOfScore(*threshold);
+    description["score_threshold"] = *threshold;
+    description["verdict"] = "NG if the score, ln(sum of the probabilities of the other classes) - "
+                             "ln(probability of good_class), is at least score_threshold, and otherwise "
+                             "OK. threshold is the same limit for that sum, which rounds to 1 early.";
 }
 
 }  // namespace
 
 std::string describeModel(const TrainedModel& model, std::string_view onnx)
 {
-    const std::optional<int> good = findGoodClass(model.classNames, model.inspection.goodClass);
-    const std::optional<double>& threshold = model.inspection.threshold;
-    const auto probabilityOf = [](double score) { return 1.0 / (1.0 + std::exp(-score)); };
-    const char* const verdict = threshold ? "NG if the score, ln(sum of the probabilities of the other classes) - "
-                                            "ln(probability of good_class), is at least score_threshold, and otherwise "
-                                            "OK. threshold is the same limit for that sum, which rounds to 1 early."
-                                          : "OK if good_class is the most probable class, and otherwise NG.";
     Description description{{"format", kModelDescriptionFormat},
                             {"schema_version", 1},
                             {"model_checksum", std::string(onnx.substr(onnx.size() - kChecksumDigits))},
-                            {"class_names", model.classNames},
-                            {"good_class", good ? Description(model.classNames[std::size_t(*good)]) : Description()},
-                            {"threshold", good && threshold ? Description(probabilityOf(*threshold)) : Description()},
-                            {"score_threshold", good && threshold ? Description(*threshold) : Description()},
-                            {"verdict", good ? Description(verdict) : Description()},
-                            {"input", describeInput(model)},
-                            {"outputs", Description::array({kProbabilitiesOutputName})},
-                            {"preprocessing", describePreprocessing(model)},
-                            {kProvenanceName, model.provenance}};
+                            {"class_names", model.classNames}};
+    addVerdictRule(description, model);
+    description["input"] = describeInput(model);
+    description["outputs"] = Description::array({kProbabilitiesOutputName});
+    description["preprocessing"] = describePreprocessing(model);
+    description[kProvenanceName] = model.provenance;
     if (model.outputsHeatMap) {
         description["outputs"].push_back(kHeatMapOutputName);
     }
@@ -188,7 +245,7 @@ std::string describeModel(const TrainedModel& model, std::string_view onnx)
             continue;  // The graph has the good patches of one site, which the thresholds of the others do not fit.
         }
         description["site"] = model.site;
-        description["site_thresholds"][site.name] = probabilityOf(site.threshold);
+        description["site_thresholds"][site.name] = probabilityOfScore(site.threshold);
         description["site_score_thresholds"][site.name] = site.threshold;
     }
     if (model.views.count > 1) {

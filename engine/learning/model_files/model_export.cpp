@@ -25,8 +25,11 @@ bool isUnrelatedFile(const std::string& path)
     if (!std::filesystem::exists(path, unknown)) {
         return false;
     }
-    return !std::filesystem::is_regular_file(path, unknown) ||  // Opening a pipe could block forever.
-           platform::readFile(path, kHeadBytes).value_or("").find(kModelDescriptionFormat) == std::string::npos;
+    if (!std::filesystem::is_regular_file(path, unknown)) {
+        return true;  // Opening a pipe could block forever.
+    }
+    const std::string head = platform::readFile(path, kHeadBytes).value_or("");
+    return head.find(kModelDescriptionFormat) == std::string::npos;
 }
 
 }  // namespace
@@ -47,8 +50,8 @@ Result<std::vector<ExportedFile>> onnxFiles(const TrainedModel& model, const std
 Result<void> writeModel(const TrainedModel& model, const std::string& path)
 {
     if (lowercaseExtension(path) == "safetensors") {
-        const Result<std::string> bytes = toSafetensors(model);
-        return bytes ? platform::writeFileAtomically(path, *bytes) : Result<void>(bytes.error());
+        GOSSIP_TRY_ASSIGN(const std::string bytes, toSafetensors(model));
+        return platform::writeFileAtomically(path, bytes);
     }
     GOSSIP_TRY_ASSIGN(const std::vector<ExportedFile> files, onnxFiles(model, path));
     for (const ExportedFile& file : files) {

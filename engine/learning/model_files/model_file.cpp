@@ -28,6 +28,20 @@ Result<TrainedModel> loadCompleteModel(const std::string& path)
     return model;
 }
 
+/// Returns the standardization that is applied when the network's input is gathered.
+data::Standardization gatherScaling(const TrainedModel& model)
+{
+    data::Standardization scaling{model.mean, model.deviation};
+    if (model.repeatsRows()) {
+        // ModelFile::predict() standardizes the second copy of a row, so it is left as it is here.
+        for (std::size_t i = model.sampleShape.size(); i < scaling.mean.size(); ++i) {
+            scaling.mean[i] = 0.0F;
+            scaling.deviation[i] = 1.0F;
+        }
+    }
+    return scaling;
+}
+
 }  // namespace
 
 struct ModelFile::Impl {
@@ -37,16 +51,17 @@ struct ModelFile::Impl {
         std::unique_ptr<nn::ExecutionSlot> slot = acquireSlot();
         const std::span<const float> logits = slot->infer(parameters, gather, inputs, std::array{std::uint32_t(index)});
         const std::span<const float> heat = slot->heatMap();
-        Prediction answer{int(std::ranges::max_element(logits) - logits.begin()),
-                          {},
-                          {logits.begin(), logits.end()},
-                          {heat.begin(), heat.end()}};
+        Prediction answer{.label = int(std::ranges::max_element(logits) - logits.begin()),
+                          .probabilities = {},
+                          .logits = {logits.begin(), logits.end()},
+                          .heat = {heat.begin(), heat.end()}};
         appendSoftmax(logits, answer.probabilities);
         const Lock lock(mutex);
         idleSlots.push_back(std::move(slot));
         return answer;
     }
 
+    /// Returns scratch memory that no other thread is using.
     std::unique_ptr<nn::ExecutionSlot> acquireSlot()
     {
         {
@@ -77,7 +92,9 @@ ModelFile::~ModelFile() = default;
 Result<ModelFilePtr> ModelFile::read(const std::string& path, const std::string& site)
 {
     GOSSIP_TRY_ASSIGN(TrainedModel model, loadCompleteModel(path));
-    GOSSIP_TRY(site.empty() ? Result<void>() : selectSite(model, site));
+    if (!site.empty()) {
+        GOSSIP_TRY(selectSite(model, site));
+    }
     return compile(std::move(model));
 }
 
@@ -89,17 +106,21 @@ Result<ModelFilePtr> ModelFile::compile(TrainedModel model)
         nn::Net::compile({.layers = model.layers, .input = model.input, .batch = 1, .inferenceBatch = 1}));
     FlatArray parameters(net->flatSize());
     net->importPlain(std::exchange(model.parameters, {}), parameters);
-    data::Standardization scaling{model.mean, model.deviation};
-    for (std::size_t i = model.sampleShape.size(); model.repeatsRows() && i < scaling.mean.size(); ++i) {
-        scaling.mean[i] = 0.0F;  // predict() standardizes the second copy of a row.
-        scaling.deviation[i] = 1.0F;
-    }
-    const data::BatchGatherer gather(model.backbone || model.repeatsRows() ? model.input : model.sampleShape,
-                                     model.input, scaling);
-    std::unique_ptr<Impl> impl(
-        new Impl{model, sampleStatistics(model), {}, net, gather, std::move(parameters), {}, {}});
-    if (const auto own = std::ranges::find(model.sites, model.site, &SiteCalibration::name); own != model.sites.end()) {
-        impl->statistics.byProduct = own->scaling.byProduct;
+    const data::Standardization scaling = gatherScaling(model);
+    const bool convertsSamples = model.backbone || model.repeatsRows();  // See predict().
+    const ImageShape& gatheredShape = convertsSamples ? model.input : model.sampleShape;
+    const data::BatchGatherer gather(gatheredShape, model.input, scaling);
+    std::unique_ptr<Impl> impl(new Impl{.model = model,
+                                        .statistics = sampleStatistics(model),
+                                        .extractor = {},
+                                        .net = net,
+                                        .gather = gather,
+                                        .parameters = std::move(parameters),
+                                        .mutex = {},
+                                        .idleSlots = {}});
+    const auto selectedSite = std::ranges::find(model.sites, model.site, &SiteCalibration::name);
+    if (selectedSite != model.sites.end()) {
+        impl->statistics.byProduct = selectedSite->scaling.byProduct;
     }
     if (model.backbone && model.backboneSource.empty()) {
         impl->extractor.emplace(model.backbone, model.sampleShape);
@@ -113,8 +134,8 @@ Result<ModelFilePtr> ModelFile::compile(TrainedModel model)
 
 Result<void> ModelFile::convert(const std::string& from, const std::string& to)
 {
-    const Result<TrainedModel> model = loadCompleteModel(from);
-    return model ? writeModel(*model, to) : Result<void>(model.error());
+    GOSSIP_TRY_ASSIGN(const TrainedModel model, loadCompleteModel(from));
+    return writeModel(model, to);
 }
 
 const TrainedModel& ModelFile::description() const
@@ -160,16 +181,20 @@ Prediction ModelFile::predict(const LabeledSamples& samples, std::size_t index, 
     const std::size_t size = shape().size();
     LabeledSamples inputs;
     if (m_impl->model.backbone) {
-        PatchFeatures image = samples.patches.empty()
-                                  ? m_impl->extractor->extract(std::span(samples.pixels).subspan(index * size, size))
-                                  : samples.patches[index];
+        PatchFeatures image;
+        if (samples.patches.empty()) {
+            image = m_impl->extractor->extract(std::span(samples.pixels).subspan(index * size, size));
+        } else {
+            image = samples.patches[index];
+        }
         // A study tests a head with the Gaussian of the tested site.
         if (m_impl->gaussian && !image.gaussian) {
             image = withGaussian(image, m_impl->gaussian, logDistances(*m_impl->gaussian, image));
         }
         inputs.patches = {std::move(image)};
     } else if (m_impl->model.repeatsRows()) {
-        const data::Standardization& nominal = (site ? *site : m_impl->statistics).of(samples.productOf(index));
+        const data::SiteScaling& scaling = site != nullptr ? *site : m_impl->statistics;
+        const data::Standardization& nominal = scaling.of(samples.productOf(index));
         const float* row = &samples.values[index * size];
         inputs.values.assign(row, row + size);
         for (std::size_t i = 0; i < size; ++i) {

@@ -75,22 +75,13 @@ void GraphBuilder::addTransformerBlock(std::size_t firstLayer, std::int64_t toke
     addNode("Add", {attended});
 }
 
-void GraphBuilder::addBackbone()
+/// Turns the images into three standardized channels that consist of whole patches.
+void GraphBuilder::addBackbonePreprocessing()
 {
     constexpr int kSide = Backbone::kPatchSide;
-    const Backbone& backbone = *m_model.backbone;
     const ImageShape& images = m_model.sampleShape;
-    const auto [features, rows, columns] = m_model.input;
-    const int tokens = 1 + rows * columns;
-    // In this order, the tensors are Backbone::parameters again.
-    const std::vector<Backbone::Dense> layers = backbone.layers();
-    for (std::size_t i = 0; i < layers.size(); ++i) {
-        addInitializer(backboneTensorName(i, ".weight"), {layers[i].inputs, layers[i].outputs}, layers[i].weights);
-        addInitializer(backboneTensorName(i, ".bias"), {layers[i].outputs}, layers[i].biases);
-    }
-    const std::string positions = backboneTensorName(0, ".positions");
-    addInitializer(positions, {1, tokens, backbone.grid.channels}, backbone.positions(images));
-
+    const int rows = m_model.input.height;
+    const int columns = m_model.input.width;
     if (images.channels == 1) {
         addAttribute(addWithConstant("Conv", {1.0F, 1.0F, 1.0F}, {3, 1, 1, 1}), "kernel_shape", {1, 1});
     }
@@ -109,6 +100,25 @@ void GraphBuilder::addBackbone()
         // Interpolating between pixel centers is the default, but OpenCV refuses a node that does not say so.
         addTextAttribute(resize, "coordinate_transformation_mode", "half_pixel");
     }
+}
+
+void GraphBuilder::addBackbone()
+{
+    constexpr int kSide = Backbone::kPatchSide;
+    const Backbone& backbone = *m_model.backbone;
+    const ImageShape& images = m_model.sampleShape;
+    const auto [features, rows, columns] = m_model.input;
+    const int tokens = 1 + rows * columns;
+    // In this order, the tensors are Backbone::parameters again.
+    const std::vector<Backbone::Dense> layers = backbone.layers();
+    for (std::size_t i = 0; i < layers.size(); ++i) {
+        addInitializer(backboneTensorName(i, ".weight"), {layers[i].inputs, layers[i].outputs}, layers[i].weights);
+        addInitializer(backboneTensorName(i, ".bias"), {layers[i].outputs}, layers[i].biases);
+    }
+    const std::string positions = backboneTensorName(0, ".positions");
+    addInitializer(positions, {1, tokens, backbone.grid.channels}, backbone.positions(images));
+
+    addBackbonePreprocessing();
     addReshape({kKeepBatch, 3, rows, kSide, columns, kSide});
     addAttribute(addNode("Transpose"), "perm", {0, 2, 4, 1, 3, 5});
     addReshape({kKeepBatch, tokens - 1, layers.front().inputs});
@@ -150,6 +160,23 @@ void GraphBuilder::addGaussian()
     addWithConstant("Add", {m_model.heatScale.offset});
 }
 
+/// Returns the name of the softmax of N × \p values, and continues with the logarithm of the sum of their exponentials,
+/// N × 1.
+std::string GraphBuilder::addLogSumExp(int values)
+{
+    constexpr float kLeastShare = 1e-30F;  // It keeps the logarithm finite.
+    const std::string logits = m_current;
+    addAttribute(addNode("Softmax"), "axis", 1);
+    std::string shares = m_current;
+    addWithConstant("Add", {kLeastShare});
+    addNode("Log");
+    addNode("Neg");
+    addNode("Add", {logits});
+    addNode("Mul", {shares});
+    addWithConstant("MatMul", std::vector(std::size_t(values), 1.0F), {values, 1});
+    return shares;
+}
+
 /// With the shares p of the patches, the logarithm of their mean odds is Σ p · heat − Σ p · log p − log(patches).
 /// Unlike the odds themselves, that cannot overflow.
 void GraphBuilder::addPatchHead(const LayerSpec& head, std::span<const std::string> parameters)
@@ -161,21 +188,9 @@ void GraphBuilder::addPatchHead(const LayerSpec& head, std::span<const std::stri
     const std::string scores = addWithConstant("Mul", {nn::kPatchBiasInput}).output(0);
     if (head.goodUnit == 0) {
         addNode("GlobalAveragePool");
-        return flattenOnce();
+        flattenOnce();
+        return;
     }
-    // Returns the softmax of N × values, and continues with the logarithm of the sum of their exponentials, N × 1.
-    const auto addLogSumExp = [this](int values) {
-        const std::string logits = m_current;
-        addAttribute(addNode("Softmax"), "axis", 1);
-        const std::string shares = m_current;
-        addWithConstant("Add", {1e-30F});
-        addNode("Log");
-        addNode("Neg");
-        addNode("Add", {logits});
-        addNode("Mul", {shares});
-        addWithConstant("MatMul", std::vector(std::size_t(values), 1.0F), {values, 1});
-        return shares;
-    };
     addSlice(head.goodUnit - 1, head.goodUnit);
     if (!m_model.whitening.empty()) {
         const std::string correction = std::exchange(m_current, standardized);
@@ -183,7 +198,7 @@ void GraphBuilder::addPatchHead(const LayerSpec& head, std::span<const std::stri
         addNode("Add", {correction});
     }
     if (m_model.outputsHeatMap) {
-        m_graph.mutable_node()->rbegin()->set_output(0, m_current = kHeatMapOutputName);
+        renameLatestOutput(kHeatMapOutputName);
         declareFloatTensor(*m_graph.add_output(), kHeatMapOutputName, {1, m_model.input.height, m_model.input.width});
     }
     flattenOnce();
@@ -196,18 +211,25 @@ void GraphBuilder::addPatchHead(const LayerSpec& head, std::span<const std::stri
     addNode("MatMul", {pooling});
     addReshape({kKeepBatch, head.units});
 
-    // The logit of the good class is set such that the odds of all others together are those of a defect.
+    addGoodClassLogit(head, defect);
+}
+
+/// Replaces the logit of the good class such that the odds of all other classes together are those of a defect.
+/// \param defect  The name of the log-odds of a defect, N × 1.
+void GraphBuilder::addGoodClassLogit(const LayerSpec& head, const std::string& defect)
+{
+    constexpr float kExcludedLogit = -1e4F;  // Its exponential is 0.
     const auto perClass = [&head](float ofGood, float ofOthers) {
         std::vector<float> values(std::size_t(head.units), ofOthers);
         values[std::size_t(head.goodUnit - 1)] = ofGood;
         return values;
     };
-    const std::string kinds = addWithConstant("Mul", perClass(0.0F, 1.0F), {1, head.units}).output(0);
-    addWithConstant("Add", perClass(-1e4F, 0.0F), {1, head.units});
+    const std::string defectLogits = addWithConstant("Mul", perClass(0.0F, 1.0F), {1, head.units}).output(0);
+    addWithConstant("Add", perClass(kExcludedLogit, 0.0F), {1, head.units});
     addLogSumExp(head.units);
     addNode("Sub", {defect});
     addWithConstant("MatMul", perClass(1.0F, 0.0F), {1, head.units});
-    addNode("Add", {kinds});
+    addNode("Add", {defectLogits});
 }
 
 }  // namespace gossip

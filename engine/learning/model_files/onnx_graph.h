@@ -33,10 +33,13 @@ private:
     void addInputsAndOutputs();
     void addCenterCrop();
     void addBackbone();
+    void addBackbonePreprocessing();
     void addTransformerBlock(std::size_t firstLayer, std::int64_t tokens);
     void addDense(std::size_t layer);
     void addGaussian();
     void addPatchHead(const LayerSpec& head, std::span<const std::string> parameters);
+    void addGoodClassLogit(const LayerSpec& head, const std::string& defect);
+    std::string addLogSumExp(int values);
     void addHinges();
     void addInstanceNorm(std::int64_t channels, float epsilon);
     void addSlice(std::int64_t first, std::int64_t end);  ///< Along the axis after the batch.
@@ -52,7 +55,9 @@ private:
     void addReshape(const Dims& dims);
     [[nodiscard]] std::string constantName() const { return "constant_" + std::to_string(m_graph.node_size()); }
     void flattenOnce();
+    void renameLatestOutput(const char* name);
 
+    /// Adds a node whose inputs are the current tensor and then \p constants. Its output becomes the current tensor.
     onnx::NodeProto& addNode(const char* type, const std::vector<std::string>& constants = {});
     void addInitializer(const std::string& name, const Dims& dims, std::span<const float> values);
     void addInitializer(const std::string& name, const Dims& values);

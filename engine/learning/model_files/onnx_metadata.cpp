@@ -67,7 +67,10 @@ void modelInputFields(JsonArchive& json, TrainedModel& model)
 /// The probability is written for other programs. It cannot tell high thresholds apart, so only the score is used.
 void thresholdFields(JsonArchive& json, std::optional<double>& score)
 {
-    std::optional<double> probability = score ? std::optional(1.0 / (1.0 + std::exp(-*score))) : std::nullopt;
+    std::optional<double> probability;
+    if (score) {
+        probability = 1.0 / (1.0 + std::exp(-*score));
+    }
     json.optionalField("threshold", probability);
     json.optionalField("score_threshold", score);
     json.require("score_threshold", score || !probability);
@@ -96,6 +99,27 @@ void heatScaleFields(JsonArchive& json, data::HeatScale& scale)
     json.field("offset", scale.offset);
 }
 
+void siteCalibrationFields(JsonArchive& entry, SiteCalibration& site, const TrainedModel& model)
+{
+    entry.field("name", site.name);
+    std::optional threshold = site.threshold;
+    thresholdFields(entry, threshold);
+    site.threshold = *threshold;
+    entry.optionalField("mean", site.scaling.mean);
+    entry.optionalField("deviation", site.scaling.deviation);
+    entry.optionalField("products", site.scaling.byProduct, [&model](JsonArchive& product, auto& scaling) {
+        product.field("mean", scaling.mean);
+        product.field("deviation", scaling.deviation);
+        const bool isEmptyOrValid = scaling.mean.empty() || isValidNormalization(scaling, model.sampleShape);
+        product.require("mean", model.repeatsRows() && isEmptyOrValid);
+    });
+    if (!model.whitening.empty()) {
+        entry.field("heat_scale", site.heatScale, heatScaleFields);
+        entry.require("mean", isValidNormalization(site.scaling, model.input));
+    }
+    entry.require("mean", !model.repeatsRows() || isValidNormalization(site.scaling, model.sampleShape));
+}
+
 /// Lists the entries of every model whose values are JSON, except for its layers.
 void modelEntries(JsonArchive& json, TrainedModel& model)
 {
@@ -115,23 +139,7 @@ void modelEntries(JsonArchive& json, TrainedModel& model)
     }
     json.optionalField("trained_images", model.trainedImages);
     json.optionalField("sites", model.sites, [&model](JsonArchive& entry, SiteCalibration& site) {
-        entry.field("name", site.name);
-        std::optional threshold = site.threshold;
-        thresholdFields(entry, threshold);
-        site.threshold = *threshold;
-        entry.optionalField("mean", site.scaling.mean);
-        entry.optionalField("deviation", site.scaling.deviation);
-        entry.optionalField("products", site.scaling.byProduct, [&model](JsonArchive& product, auto& scaling) {
-            product.field("mean", scaling.mean);
-            product.field("deviation", scaling.deviation);
-            product.require("mean", model.repeatsRows() &&
-                                        (scaling.mean.empty() || isValidNormalization(scaling, model.sampleShape)));
-        });
-        if (!model.whitening.empty()) {
-            entry.field("heat_scale", site.heatScale, heatScaleFields);
-            entry.require("mean", isValidNormalization(site.scaling, model.input));
-        }
-        entry.require("mean", !model.repeatsRows() || isValidNormalization(site.scaling, model.sampleShape));
+        siteCalibrationFields(entry, site, model);
     });
     if (!model.sites.empty()) {
         json.field("site", model.site);
@@ -159,9 +167,16 @@ void backboneEntries(JsonArchive& json, TrainedModel& model, Backbone& backbone)
 void readLayersEntry(JsonArchive& json, const Metadata& metadata, const char* key, std::vector<LayerSpec>& layers)
 {
     const Result<Json> list = parseStrictJson(metadataValue(metadata, key));
-    const auto read = list ? layersFormat().read(*list, key) : list.error();
+    layers.clear();
+    json.require(key, bool(list));
+    if (!list) {
+        return;
+    }
+    const auto read = layersFormat().read(*list, key);
     json.require(key, bool(read));
-    layers = read ? *read : std::vector<LayerSpec>();
+    if (read) {
+        layers = *read;
+    }
 }
 
 }  // namespace

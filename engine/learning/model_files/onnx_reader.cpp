@@ -51,7 +51,7 @@ public:
         constexpr std::uint32_t kLengthDelimited = 2;
         constexpr std::uint32_t kFixed32 = 5;
         const std::uint32_t tag = m_in.ReadTag();
-        number = tag >> 3U;
+        number = tag >> 3U;  // The three lowest bits are the wire type.
         switch (tag & 7U) {
         case kVarint:
             return tag != 0 && m_in.ReadVarint64(&value);
@@ -140,7 +140,11 @@ void readMetadataEntry(std::string_view message, Metadata& metadata)
     std::string_view key;
     std::string_view value;
     for (ProtobufFieldReader fields(message); fields.next();) {
-        (fields.number == kEntryKey ? key : value) = fields.bytes;
+        if (fields.number == kEntryKey) {
+            key = fields.bytes;
+        } else {
+            value = fields.bytes;
+        }
     }
     metadata[std::string(key)] = value;
 }
@@ -151,6 +155,15 @@ bool isConsistentModel(const TrainedModel& model)
     const auto shapes = nn::layerShapes(model.layers, model.input);
     return shapes && hasConsistentInput(model) && hasParameters(model, nn::parameterShapes(*shapes)) &&
            std::size_t(shapes->back().out.channels) == model.classNames.size();
+}
+
+bool hasFiniteWeights(const TrainedModel& model)
+{
+    const auto isFinite = [](float value) { return std::isfinite(value); };
+    if (model.backbone && !std::ranges::all_of(model.backbone->parameters, isFinite)) {
+        return false;
+    }
+    return std::ranges::all_of(model.parameters, isFinite) && std::ranges::all_of(model.whitening, isFinite);
 }
 
 }  // namespace
@@ -207,9 +220,7 @@ Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source)
                                  "Use the version that exported it."),
                      {source, invalidEntry});
     }
-    const auto isFinite = [](float value) { return std::isfinite(value); };
-    if (!std::ranges::all_of(model.parameters, isFinite) || !std::ranges::all_of(model.whitening, isFinite) ||
-        (model.backbone && !std::ranges::all_of(model.backbone->parameters, isFinite))) {
+    if (!hasFiniteWeights(model)) {
         return error(GOSSIP_TEXT("The model %1 diverged during training and cannot make predictions. Retrain it with a "
                                  "lower learning rate."),
                      {source});
@@ -228,7 +239,9 @@ Result<void> embedBackbone(TrainedModel& model, const std::string& source)
                      {source, loaded.error().message});
     }
     const std::string path = std::exchange(model.backboneSource, {});
-    if (std::exchange(model.backbone, *loaded)->checksum != (*loaded)->checksum || !hasConsistentInput(model)) {
+    const std::string trainedChecksum = model.backbone->checksum;
+    model.backbone = *loaded;
+    if (model.backbone->checksum != trainedChecksum || !hasConsistentInput(model)) {
         return error(GOSSIP_TEXT("%1 was trained with a different version of the backbone %2. Restore that version, or "
                                  "train the model again."),
                      {source, path});
@@ -238,8 +251,8 @@ Result<void> embedBackbone(TrainedModel& model, const std::string& source)
 
 Result<TrainedModel> readModel(const std::string& path)
 {
-    const Result<std::string> bytes = readModelBytes(path);
-    return bytes ? fromOnnx(*bytes, path) : bytes.error();
+    GOSSIP_TRY_ASSIGN(const std::string bytes, readModelBytes(path));
+    return fromOnnx(bytes, path);
 }
 
 }  // namespace gossip

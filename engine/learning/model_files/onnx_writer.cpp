@@ -44,6 +44,40 @@ void addAttributes(onnx::NodeProto& node, const std::vector<nn::OnnxAttribute>& 
     }
 }
 
+/// Returns true if the model's whitening matrices, one per tapped block, fit its features and its head.
+bool hasConsistentWhitening(const TrainedModel& model)
+{
+    if (!model.backbone || model.layers.back().goodUnit == 0) {
+        return false;
+    }
+    const auto features = std::size_t(model.input.channels);
+    const std::size_t blocks = Backbone::kTaps.size();
+    return features % blocks == 0 && model.whitening.size() == features * features / blocks;
+}
+
+bool backboneFitsInput(const TrainedModel& model)
+{
+    if (model.isTable || !checkBackboneImages(model.sampleShape)) {
+        return false;
+    }
+    if (!model.backboneSource.empty()) {
+        return true;  // The backbone's weights are not loaded, so its shape is unknown.
+    }
+    return model.backbone->isConsistent() && model.backbone->featureShape(model.sampleShape) == model.input;
+}
+
+/// Returns how many values at the end of TrainedModel::mean and TrainedModel::deviation depend on the site.
+std::size_t siteScalingSize(const TrainedModel& model)
+{
+    if (model.repeatsRows()) {
+        return model.sampleShape.size();
+    }
+    if (!model.whitening.empty()) {
+        return model.mean.size();
+    }
+    return 0;
+}
+
 }  // namespace
 
 void addAttribute(onnx::NodeProto& node, const char* name, std::int64_t value)
@@ -120,9 +154,10 @@ void GraphBuilder::addInitializer(const std::string& name, const Dims& values)
 void GraphBuilder::addInputsAndOutputs()
 {
     const ImageShape& shape = m_model.sampleShape;
-    declareFloatTensor(*m_graph.add_input(), m_current.c_str(),
-                       m_flat ? Dims{shape.channels} : Dims{shape.channels, shape.height, shape.width});
-    // The heat map is optional, because OpenCV returns only one by default, and not necessarily the first.
+    const Dims inputDims = m_flat ? Dims{shape.channels} : Dims{shape.channels, shape.height, shape.width};
+    declareFloatTensor(*m_graph.add_input(), m_current.c_str(), inputDims);
+    // The heat map is a second output only on request, because OpenCV returns only one output by default, and not
+    // necessarily the first.
     declareFloatTensor(*m_graph.add_output(), kProbabilitiesOutputName, {std::int64_t(m_model.classNames.size())});
 }
 
@@ -168,9 +203,16 @@ void GraphBuilder::addNormalization(std::span<const float> mean, std::span<const
 
 void GraphBuilder::flattenOnce()
 {
-    if (!std::exchange(m_flat, true)) {
+    if (!m_flat) {
         addAttribute(addNode("Flatten"), "axis", 1);
+        m_flat = true;
     }
+}
+
+void GraphBuilder::renameLatestOutput(const char* name)
+{
+    m_graph.mutable_node()->rbegin()->set_output(0, name);
+    m_current = name;
 }
 
 void GraphBuilder::addLayer(const LayerSpec& layer, const nn::LayerShape& shape)
@@ -210,6 +252,8 @@ void GraphBuilder::addNodes(const LayerSpec& layer, const ImageShape& in, std::s
     } else if (layer.kind == LayerKind::patchHead) {
         addPatchHead(layer, parameters);
     }
+    // The other kinds list their operators in their descriptors. An operator's inputs are indices into `values`, which
+    // holds the layer's input and then the output of each operator so far.
     std::vector<std::string> values{m_current};
     for (const nn::OnnxOperator& onnxOperator : nn::descriptorOf(layer.kind).onnx) {
         std::vector<std::string> others;
@@ -342,8 +386,7 @@ Result<void> GraphBuilder::build()
     for (std::size_t i = 0; i < shapes->size(); ++i) {
         addLayer(nn::withDefaults(m_model.layers[i]), (*shapes)[i]);
     }
-    m_graph.mutable_node()->rbegin()->set_output(0, kLogitsTensorName);
-    m_current = kLogitsTensorName;
+    renameLatestOutput(kLogitsTensorName);
     onnx::NodeProto& softmax = addNode("Softmax");
     addAttribute(softmax, "axis", 1);
     softmax.set_output(0, kProbabilitiesOutputName);
@@ -368,27 +411,27 @@ bool hasConsistentInput(const TrainedModel& model)
     if (full.height < 1 || full.width < 1 || std::size_t(full.height) > nn::kMaxActivations / std::size_t(full.width)) {
         return false;
     }
-    if (bool(model.backbone) != (std::ranges::count(model.layers, LayerKind::patchHead, &LayerSpec::kind) > 0)) {
+    const bool hasBackbone = model.backbone != nullptr;
+    const bool hasPatchHead =
+        std::ranges::any_of(model.layers, [](const LayerSpec& layer) { return layer.kind == LayerKind::patchHead; });
+    if (hasBackbone != hasPatchHead) {
         return false;
     }
-    const auto features = std::size_t(input.channels);
-    const std::size_t blocks = Backbone::kTaps.size();
-    if (!model.whitening.empty() && (!model.backbone || model.layers.back().goodUnit == 0 || features % blocks != 0 ||
-                                     model.whitening.size() != features * features / blocks)) {
+    if (!model.whitening.empty() && !hasConsistentWhitening(model)) {
         return false;
     }
-    if (!model.backbone) {
-        return model.repeatsRows()
-                   ? input == ImageShape{2 * full.channels, 1, 1}
-                   : full.channels == input.channels && full.height >= input.height && full.width >= input.width;
+    if (hasBackbone) {
+        return backboneFitsInput(model);
     }
-    return !model.isTable && checkBackboneImages(full) &&
-           (!model.backboneSource.empty() ||
-            (model.backbone->isConsistent() && model.backbone->featureShape(full) == input));
+    if (model.repeatsRows()) {
+        return input == ImageShape{2 * full.channels, 1, 1};
+    }
+    return full.channels == input.channels && full.height >= input.height && full.width >= input.width;
 }
 
 data::Standardization sampleStatistics(const TrainedModel& model)
 {
+    // Of a row that is read twice, the statistics of the second copy are returned.
     const int skipped = model.repeatsRows() ? model.sampleShape.channels : 0;
     const std::vector<float>& mean = model.backbone ? model.pixelStatistics.mean : model.mean;
     const std::vector<float>& deviation = model.backbone ? model.pixelStatistics.deviation : model.deviation;
@@ -397,12 +440,12 @@ data::Standardization sampleStatistics(const TrainedModel& model)
 
 Result<void> selectSite(TrainedModel& model, const std::string& site)
 {
-    const std::size_t columns = model.repeatsRows()        ? model.sampleShape.size()
-                                : !model.whitening.empty() ? model.mean.size()
-                                                           : 0;
+    const std::size_t scalingSize = siteScalingSize(model);
     std::vector<std::string> names;
     for (const SiteCalibration& each : model.sites) {
-        if (each.name == site && each.scaling.mean.size() == columns && each.scaling.deviation.size() == columns) {
+        const bool scalingFits =
+            each.scaling.mean.size() == scalingSize && each.scaling.deviation.size() == scalingSize;
+        if (each.name == site && scalingFits) {
             std::ranges::copy_backward(each.scaling.mean, model.mean.end());
             std::ranges::copy_backward(each.scaling.deviation, model.deviation.end());
             model.heatScale = each.heatScale;
@@ -412,9 +455,10 @@ Result<void> selectSite(TrainedModel& model, const std::string& site)
         }
         names.push_back(each.name);
     }
-    return error(names.size() < 2
-                     ? GOSSIP_TEXT("This model has no settings for other sites.")
-                     : GOSSIP_TEXT("Each site has its own settings for this model. Choose one of %1 with --site."),
+    if (names.size() < 2) {
+        return error(GOSSIP_TEXT("This model has no settings for other sites."));
+    }
+    return error(GOSSIP_TEXT("Each site has its own settings for this model. Choose one of %1 with --site."),
                  {formatNameList(names)});
 }
 
@@ -435,8 +479,8 @@ Result<std::string> toOnnx(const TrainedModel& model)
         own.set_version(1);
     }
     proto.mutable_graph()->set_name("gossiplab");
-    const Result<void> built = GraphBuilder(*proto.mutable_graph(), model).build();
-    GOSSIP_TRY(built);
+    GraphBuilder builder(*proto.mutable_graph(), model);
+    GOSSIP_TRY(builder.build());
     for (const auto& [key, value] : metadataOf(model)) {
         onnx::StringStringEntryProto& entry = *proto.add_metadata_props();
         entry.set_key(key);

@@ -8,9 +8,9 @@
 namespace gossip::nn {
 namespace {
 
-bool isCallerOwned(MemoryRegion slotFrame)
+bool isCallerOwned(MemoryRegion region)
 {
-    return slotFrame == MemoryRegion::parameters || slotFrame == MemoryRegion::gradient;
+    return region == MemoryRegion::parameters || region == MemoryRegion::gradient;
 }
 
 }  // namespace
@@ -43,7 +43,7 @@ BoundProgram::BoundProgram(const Program& program, const dnnl::engine& engine, c
 void BoundProgram::run(Frame& frame, dnnl::stream& stream)
 {
     for (ExternalTensor& external : m_externalTensors) {
-        external.memory.set_data_handle(frame.at(external.place));
+        external.memory.set_data_handle(frame.at(external.location));
     }
     for (std::size_t i = 0; i < m_argumentRanges.size(); ++i) {
         runStep(i, frame, stream);
@@ -59,9 +59,9 @@ void BoundProgram::runStep(std::size_t i, Frame& frame, dnnl::stream& stream)
         return;
     }
     // The C API takes the argument array directly. The C++ API would copy it to the heap on every step.
-    const ArgumentRange& span = m_argumentRanges[i];
+    const ArgumentRange& range = m_argumentRanges[i];
     dnnl::error::wrap_c_api(
-        dnnl_primitive_execute(step.primitive.get(), stream.get(), int(span.count), m_arguments.data() + span.first),
+        dnnl_primitive_execute(step.primitive.get(), stream.get(), int(range.count), m_arguments.data() + range.first),
         "a layer could not be computed");
 }
 

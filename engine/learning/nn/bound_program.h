@@ -45,7 +45,7 @@ private:
     };
     struct ExternalTensor {
         dnnl::memory memory;
-        MemoryLocation place;
+        MemoryLocation location;
     };
     const Program& m_program;
     std::vector<dnnl::memory> m_memories;

@@ -8,7 +8,12 @@ Tensor ParameterTable::add(const ParameterShape& shape, const Layout& layout)
     constexpr std::size_t kFloatsPerCacheLine = 16;
     Parameter parameter;
     parameter.layout = layout;
-    parameter.view = {shape.name, shape.dims, m_floats, layout.get_size() / sizeof(float), shape.fanIn, shape.init};
+    parameter.view = {.name = shape.name,
+                      .dims = shape.dims,
+                      .offset = m_floats,
+                      .storage = layout.get_size() / sizeof(float),
+                      .fanIn = shape.fanIn,
+                      .init = shape.init};
     m_floats += (parameter.view.storage + kFloatsPerCacheLine - 1) / kFloatsPerCacheLine * kFloatsPerCacheLine;
     m_all.push_back(parameter);
     return {layout, {MemoryRegion::parameters, parameter.view.offset * sizeof(float)}, nullptr};

@@ -85,7 +85,9 @@ LayerSpec withDefaults(LayerSpec layer)
     for (const LayerField& field : descriptorOf(layer.kind).fields) {
         if (field.defaultsTo != nullptr) {
             int& value = layer.*std::get<int LayerSpec::*>(field.member);
-            value = value == 0 ? layer.*field.defaultsTo : value;
+            if (value == 0) {
+                value = layer.*field.defaultsTo;
+            }
         }
     }
     return layer;

@@ -129,9 +129,10 @@ Layers resnet20()
         layerOfKind(LayerKind::relu)};
     for (const int filters : {16, 32, 64}) {
         for (int block = 0; block < 3; ++block) {
+            const bool halvesResolution = block == 0 && filters > 16;
             layers.push_back({.kind = LayerKind::residual,
                               .filters = filters,
-                              .stride = block == 0 && filters > 16 ? 2 : 1,
+                              .stride = halvesResolution ? 2 : 1,
                               .init = Initialization::he,
                               .groups = kGroups});
         }
@@ -238,6 +239,7 @@ Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageS
     if (layers.back().kind == LayerKind::linear) {
         layers.back().units = classes;
     } else if (layers.back().kind == LayerKind::patchHead) {
+        // The good unit is counted from 1, and 0 means that there is no good class.
         layers.back() = {.kind = LayerKind::patchHead, .units = classes, .goodUnit = goodClass.value_or(-1) + 1};
     }
     insertFlatten(layers);
@@ -245,8 +247,10 @@ Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageS
     const auto shapes = nn::layerShapes(layers, input);
     // The user did not write the layers of a named model, so an error about one of them would not help.
     constexpr int kSideThatFitsAllModels = 28;
-    if (!shapes && model.layers.empty() && std::min(input.height, input.width) < kSideThatFitsAllModels &&
-        std::ranges::count(layers, LayerKind::convolution, &LayerSpec::kind) > 0) {
+    const bool isNamedModel = model.layers.empty();
+    const bool isImageSmall = std::min(input.height, input.width) < kSideThatFitsAllModels;
+    const bool hasConvolution = std::ranges::count(layers, LayerKind::convolution, &LayerSpec::kind) > 0;
+    if (!shapes && isNamedModel && isImageSmall && hasConvolution) {
         return error(GOSSIP_TEXT("The model %1 needs larger images than %2 × %3 pixels. Use mlp or compact-cnn."),
                      {model.id, std::to_string(input.width), std::to_string(input.height)});
     }

@@ -22,6 +22,7 @@ struct ModelInfo {
     std::string help;  ///< Help text, marked with GOSSIP_TEXT.
 };
 
+/// Returns all built-in models.
 const std::vector<ModelInfo>& models();
 
 /// Returns the layers of \p model adapted to the data; the last linear layer gets one unit per class. Fails if the
@@ -29,7 +30,7 @@ const std::vector<ModelInfo>& models();
 Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageShape& input, int classes,
                                             std::optional<int> goodClass = {});
 
-/// Returns the number of trainable parameters of a network with these layers.
+/// Returns the number of trainable parameters of a network with these layers, or 0 if they do not fit the input.
 std::size_t parameterCount(const std::vector<LayerSpec>& layers, const ImageShape& input);
 
 }  // namespace gossip

@@ -28,7 +28,7 @@ constexpr std::size_t kMaxBatchActivations = 500'000'000;  // Floats per pass (2
 using Layers = std::vector<std::unique_ptr<Layer>>;
 
 /// What all layers of a network share.
-struct LayerSetting {
+struct SharedLayerState {
     bool usesFusedConvolutions;
     ParameterTable& table;
     std::shared_ptr<DropoutCounter> dropoutCounter = std::make_shared<DropoutCounter>();
@@ -41,10 +41,10 @@ class LayerFactory {
 public:
     /// \param branch  names the branch; empty for a whole network
     LayerFactory(const std::vector<LayerSpec>& specs, const std::vector<LayerShape>& shapes,
-                 const LayerSetting& setting, std::string branch = {})
+                 const SharedLayerState& shared, std::string branch = {})
         : m_specs(specs),
           m_shapes(shapes),
-          m_setting(setting),
+          m_shared(shared),
           m_branch(std::move(branch))
     {}
 
@@ -62,19 +62,25 @@ private:
         return (m_branch.empty() ? "layer" : m_branch) + std::to_string(i);
     }
 
-    /// Advances \p i if the next layer is of this kind.
+    /// If the next layer is of this kind, advances \p i to it and returns true.
     bool takeNext(std::size_t& i, LayerKind kind) const
     {
         const bool isNext = i + 1 < m_specs.size() && m_specs[i + 1].kind == kind;
-        i += isNext ? 1 : 0;
+        if (isNext) {
+            ++i;
+        }
         return isNext;
     }
 
     void add(std::size_t i, bool isReluFused)
     {
         if (const auto create = descriptorOf(m_specs[i].kind).make) {
-            m_layers.push_back(
-                create({nameAt(i), m_specs[i], m_shapes[i], isReluFused, m_setting.table, m_setting.dropoutCounter}));
+            m_layers.push_back(create({.name = nameAt(i),
+                                       .spec = m_specs[i],
+                                       .shape = m_shapes[i],
+                                       .isReluFused = isReluFused,
+                                       .table = m_shared.table,
+                                       .dropoutCounter = m_shared.dropoutCounter}));
         }
     }
 
@@ -86,7 +92,7 @@ private:
         takeNext(i, LayerKind::frozenBatchNorm);  // It is already part of the convolution's parameters.
         if (kind == LayerKind::residual) {
             appendResidualBlock(first);
-        } else if (kind == LayerKind::convolution && m_setting.usesFusedConvolutions) {
+        } else if (kind == LayerKind::convolution && m_shared.usesFusedConvolutions) {
             appendFusedConvolution(first, i);
         } else if (descriptorOf(kind).canFuseRelu && takeNext(i, LayerKind::relu)) {
             const std::size_t relu = i;
@@ -112,13 +118,13 @@ private:
             parts.pooling = m_specs[i];
         }
         parts.out = m_shapes[i].out;
-        m_layers.push_back(std::make_unique<FusedConvolution>(nameAt(first), parts, m_setting.table));
+        m_layers.push_back(std::make_unique<FusedConvolution>(nameAt(first), parts, m_shared.table));
     }
 
     void appendResidualBlock(std::size_t i)
     {
         const auto layersOf = [&](const ResidualBranch& branch, const char* name) {
-            return LayerFactory(branch.layers, branch.shapes, m_setting, nameAt(i) + name).make();
+            return LayerFactory(branch.layers, branch.shapes, m_shared, nameAt(i) + name).make();
         };
         const ResidualBranches branches = residualBranches(m_specs[i], m_shapes[i].in, nameAt(i));
         m_layers.push_back(
@@ -127,7 +133,7 @@ private:
 
     const std::vector<LayerSpec>& m_specs;
     const std::vector<LayerShape>& m_shapes;
-    const LayerSetting& m_setting;
+    const SharedLayerState& m_shared;
     std::string m_branch;
     Layers m_layers;
 };
@@ -150,6 +156,7 @@ Program trainingProgram(CompiledNet& impl, const Layers& layers)
     ProgramBuilder builder(impl.engine, Pass::training, impl.implementations);
     const Tensor logits = forwardThrough(builder, layers, inputTensor(impl.options.batch, impl.options.input));
     Tensor gradient = appendCrossEntropy(builder, logits, impl.options.classWeights, impl.options.labelSmoothing);
+    // The backward pass ends at the first layer with parameters, because nothing before it learns.
     const auto first =
         std::find_if(layers.begin(), layers.end(), [](const auto& layer) { return layer->hasParameters(); });
     for (auto it = layers.end(); it != first;) {
@@ -267,8 +274,8 @@ Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
             impl->inference =
                 patchHeadProgram({impl->engine, Pass::inference, impl->implementations}, options, weights, biases);
         } else {
-            const LayerSetting setting{FusedConvolution::isSupported(), table};
-            const Layers layers = LayerFactory(options.layers, shapes, setting).make();
+            const SharedLayerState shared{FusedConvolution::isSupported(), table};
+            const Layers layers = LayerFactory(options.layers, shapes, shared).make();
             impl->training = trainingProgram(*impl, layers);
             impl->inference = inferenceProgram(*impl, layers);
         }
@@ -346,6 +353,7 @@ std::uint32_t Net::layoutChecksum() const
         view.init = Initialization::uniform;  // Zeros would look the same in every layout.
     }
     importPlain(initialValues(views, 1), x);
+    // Only the signs enter the checksum, so it does not depend on how the values were rounded.
     std::string signs(x.size(), '0');
     std::transform(x.begin(), x.end(), signs.begin(), [](float value) { return value < 0.0F ? '-' : '+'; });
     return checksum(signs);

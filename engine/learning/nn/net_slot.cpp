@@ -107,7 +107,11 @@ void ExecutionSlot::setPatches(const LabeledSamples& split, std::span<const std:
 std::span<const float> ExecutionSlot::infer(std::span<const float> parameters, const data::BatchGatherer& gather,
                                             const LabeledSamples& split, std::span<const std::uint32_t> samples)
 {
-    split.patches.empty() ? gather(split, samples, inferenceInput()) : setPatches(split, samples, gather.scaling());
+    if (split.patches.empty()) {
+        gather(split, samples, inferenceInput());
+    } else {
+        setPatches(split, samples, gather.scaling());
+    }
     return infer(parameters, int(samples.size()));
 }
 
@@ -115,9 +119,11 @@ std::span<const float> ExecutionSlot::heatMap() const
 {
     const CompiledNet& net = m_impl->data;
     const Frame& frame = m_impl->inferenceFrame;
-    const int patches =
-        net.options.layers.front().goodUnit > 0 ? net.options.input.height * net.options.input.width : 0;
-    return {frame.at(net.inference.output) + frame.samples.size() * std::size_t(net.classes), std::size_t(patches)};
+    const bool hasGoodClass = net.options.layers.front().goodUnit > 0;
+    const int patches = hasGoodClass ? net.options.input.height * net.options.input.width : 0;
+    // In the output of a patch head, the heat map follows the logits.
+    const std::size_t logitCount = frame.samples.size() * std::size_t(net.classes);
+    return {frame.at(net.inference.output) + logitCount, std::size_t(patches)};
 }
 
 }  // namespace gossip::nn

@@ -20,7 +20,7 @@ std::size_t ArenaPlan::allocate(std::size_t bytes)
     // Best fit keeps the large gaps for the large tensors.
     auto best = m_free.end();
     for (auto it = m_free.begin(); it != m_free.end(); ++it) {
-        if (it->second >= bytes && (best == m_free.end() || it->second < best->second)) {
+        if (it->bytes >= bytes && (best == m_free.end() || it->bytes < best->bytes)) {
             best = it;
         }
     }
@@ -29,10 +29,10 @@ std::size_t ArenaPlan::allocate(std::size_t bytes)
         m_size += bytes;
         return offset;
     }
-    const std::size_t offset = best->first;
-    best->first += bytes;
-    best->second -= bytes;
-    if (best->second == 0) {
+    const std::size_t offset = best->offset;
+    best->offset += bytes;
+    best->bytes -= bytes;
+    if (best->bytes == 0) {
         m_free.erase(best);
     }
     return offset;
@@ -40,14 +40,21 @@ std::size_t ArenaPlan::allocate(std::size_t bytes)
 
 void ArenaPlan::release(std::size_t offset, std::size_t bytes)
 {
-    auto at = m_free.insert(std::lower_bound(m_free.begin(), m_free.end(), std::pair{offset, bytes}), {offset, bytes});
-    if (const auto next = at + 1; next != m_free.end() && at->first + at->second == next->first) {
-        at->second += next->second;
+    const auto position = std::ranges::lower_bound(m_free, offset, {}, &FreeRange::offset);
+    const auto released = m_free.insert(position, FreeRange{offset, bytes});
+    // Merge the range with the free ranges that touch it.
+    const auto next = released + 1;
+    if (next != m_free.end() && released->end() == next->offset) {
+        released->bytes += next->bytes;
         m_free.erase(next);
     }
-    if (at != m_free.begin() && (at - 1)->first + (at - 1)->second == at->first) {
-        (at - 1)->second += at->second;
-        m_free.erase(at);
+    if (released == m_free.begin()) {
+        return;
+    }
+    const auto previous = released - 1;
+    if (previous->end() == released->offset) {
+        previous->bytes += released->bytes;
+        m_free.erase(released);
     }
 }
 
@@ -62,6 +69,7 @@ Tensor ProgramBuilder::allocate(const Layout& layout)
 {
     const std::size_t bytes = alignArenaSize(std::max<std::size_t>(layout.get_size(), 1));
     const std::size_t offset = m_arena->allocate(bytes);
+    // The pointer owns nothing. Its deleter frees the range when the last copy of the tensor is destroyed.
     const auto release = [arena = m_arena, offset, bytes](void*) { arena->release(offset, bytes); };
     return {layout, {MemoryRegion::arena, offset}, std::shared_ptr<void>(nullptr, release)};
 }

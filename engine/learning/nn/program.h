@@ -88,13 +88,20 @@ struct Parameter {
 /// order in which they are built.
 class ArenaPlan {
 public:
+    /// Reserves a range and returns its offset in bytes.
     std::size_t allocate(std::size_t bytes);
     void release(std::size_t offset, std::size_t bytes);
     [[nodiscard]] std::size_t size() const { return m_size; }
 
 private:
-    /// Free ranges (offset, bytes), sorted and never adjacent.
-    std::vector<std::pair<std::size_t, std::size_t>> m_free;
+    struct FreeRange {
+        std::size_t offset = 0;
+        std::size_t bytes = 0;
+
+        [[nodiscard]] std::size_t end() const { return offset + bytes; }
+    };
+
+    std::vector<FreeRange> m_free;  ///< Sorted by offset and never adjacent.
     std::size_t m_size = 0;
 };
 
@@ -107,6 +114,7 @@ public:
     [[nodiscard]] Pass pass() const { return m_pass; }
     [[nodiscard]] bool isTraining() const { return m_pass == Pass::training; }
 
+    /// Returns a new tensor in the arena. Its contents are undefined until a step writes them.
     Tensor allocate(const Layout& layout);
     /// Returns \p tensor in the given layout, appending a reorder step only if the layout differs.
     Tensor reordered(const Tensor& tensor, const Layout& layout);
@@ -117,6 +125,7 @@ public:
     void addStep(std::shared_ptr<const Kernel> kernel);
     /// Records which implementation a convolution or inner product uses, for Net::implementations().
     void recordImplementation(const std::string& what, const char* implementation);
+    /// Returns the finished program, whose logits are at \p output. The builder cannot be used afterward.
     Program finish(const MemoryLocation& output);
 
 private:

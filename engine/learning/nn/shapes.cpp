@@ -2,7 +2,6 @@
 #include "engine/learning/nn/shapes.h"
 
 #include <algorithm>
-#include <optional>
 #include <string>
 
 namespace gossip::nn {
@@ -17,10 +16,13 @@ Result<LayerShape> shapeOf(const LayerContext& context, bool isFlat)
                                  "Move it before the flatten and linear layers."),
                      {context.path(""), descriptor.name});
     }
-    return descriptor.shape != nullptr ? descriptor.shape(context) : LayerShape{context.in, context.in};
+    if (descriptor.shape == nullptr) {
+        return LayerShape{context.in, context.in};
+    }
+    return descriptor.shape(context);
 }
 
-std::optional<Error> checkLayerListAndInput(const std::vector<LayerSpec>& layers, const ImageShape& input)
+Result<void> checkLayerListAndInput(const std::vector<LayerSpec>& layers, const ImageShape& input)
 {
     if (layers.empty() || layers.size() > kMaxLayers) {
         return error(GOSSIP_TEXT("model.layers has %1 entries; it must have between 1 and %2."),
@@ -32,7 +34,7 @@ std::optional<Error> checkLayerListAndInput(const std::vector<LayerSpec>& layers
                      {std::to_string(input.width), std::to_string(input.height), std::to_string(input.channels),
                       std::to_string(kMaxActivations)});
     }
-    return std::nullopt;
+    return {};
 }
 
 }  // namespace
@@ -48,21 +50,21 @@ Result<std::vector<LayerShape>> layerShapes(const std::vector<LayerSpec>& layers
             GOSSIP_TEXT("model.layers ends with a %1 layer; the last layer must be linear, with one output per class."),
             {descriptorOf(layers.back().kind).name});
     }
-    if (auto failure = checkLayerListAndInput(layers, input)) {
-        return *failure;
-    }
+    GOSSIP_TRY(checkLayerListAndInput(layers, input));
     std::vector<LayerShape> shapes;
     bool isFlat = false;
     std::size_t parameters = 0;
     std::size_t activations = input.size();
     for (std::size_t i = 0; i < layers.size(); ++i) {
         const LayerDescriptor& descriptor = descriptorOf(layers[i].kind);
-        if (layers[i].kind == LayerKind::frozenBatchNorm && (i == 0 || layers[i - 1].kind != LayerKind::convolution)) {
+        const bool followsConvolution = i > 0 && layers[i - 1].kind == LayerKind::convolution;
+        if (layers[i].kind == LayerKind::frozenBatchNorm && !followsConvolution) {
             return error(GOSSIP_TEXT("model.layers[%1]: a %2 layer must directly follow a convolution."),
                          {std::to_string(i), descriptor.name});
         }
-        GOSSIP_TRY_ASSIGN(const LayerShape shape,
-                          shapeOf({i, withDefaults(layers[i]), i == 0 ? input : shapes.back().out}, isFlat));
+        const ImageShape in = i == 0 ? input : shapes.back().out;
+        const LayerContext context{.index = i, .spec = withDefaults(layers[i]), .in = in};
+        GOSSIP_TRY_ASSIGN(const LayerShape shape, shapeOf(context, isFlat));
         parameters += totalCount(shape.parameters);
         activations += shape.activations();
         if (parameters > kMaxParameters || activations > kMaxActivations) {

@@ -52,11 +52,12 @@ bool augmentsImages(const AugmentSpec& augment)
 Result<void> checkTableCompatibility(const Scenario& scenario)
 {
     const std::vector<LayerSpec>& layers = scenario.model.layers;
-    if (const auto sliding = std::find_if(layers.begin(), layers.end(), isSpatialLayer); sliding != layers.end()) {
+    const auto spatial = std::ranges::find_if(layers, isSpatialLayer);
+    if (spatial != layers.end()) {
         return error(
             GOSSIP_TEXT(
                 "model.layers[%1] requires images, but the data is a table; use only linear, relu and dropout layers"),
-            {std::to_string(sliding - layers.begin())});
+            {std::to_string(spatial - layers.begin())});
     }
     if (layers.empty() && !isTabularModel(scenario.model.id)) {
         return error(GOSSIP_TEXT("model.id: %1 requires images, but the data is a table; use one of %2"),
@@ -73,7 +74,8 @@ Result<void> checkHeadCompatibility(const Scenario& scenario)
     const ModelSpec& model = scenario.model;
     const bool isPatchHead =
         model.layers.empty() ? model.id == kPatchHead : model.layers.front().kind == LayerKind::patchHead;
-    if (model.backbone.empty() == isPatchHead) {
+    const bool hasBackbone = !model.backbone.empty();
+    if (hasBackbone != isPatchHead) {
         return error(GOSSIP_TEXT("model.backbone and the model patch-head need each other. Set both or neither."));
     }
     if (isPatchHead && augmentsImages(scenario.training.augment)) {

@@ -31,13 +31,17 @@ std::string shownTensorName(const std::string& name)
     return truncateForDisplay(name, kMaxLength);
 }
 
-/// Decodes an IEEE 754 binary16 number.
+/// Decodes an IEEE 754 binary16 number, which has a sign bit, 5 bits of exponent and 10 bits of fraction.
 float decodeHalf(std::uint64_t bits)
 {
     const auto exponent = int((bits >> 10U) & 31U);
     const auto fraction = float(bits & 1023U);
-    float magnitude = exponent == 0 ? std::ldexp(fraction, -24) : std::ldexp(1024.0F + fraction, exponent - 25);
-    if (exponent == 31) {
+    float magnitude = 0.0F;
+    if (exponent == 0) {
+        magnitude = std::ldexp(fraction, -24);  // The number is subnormal.
+    } else if (exponent < 31) {
+        magnitude = std::ldexp(1024.0F + fraction, exponent - 25);
+    } else {
         magnitude = fraction > 0.0F ? std::numeric_limits<float>::quiet_NaN() : std::numeric_limits<float>::infinity();
     }
     return (bits & 0x8000U) != 0 ? -magnitude : magnitude;
@@ -56,7 +60,10 @@ std::optional<StoredFloatType> storedFloatType(const std::string& dtype)
         {"F32", {4, [](std::uint64_t bits) { return std::bit_cast<float>(std::uint32_t(bits)); }}},
         {"F64", {8, [](std::uint64_t bits) { return float(std::bit_cast<double>(bits)); }}}};
     const auto found = types.find(dtype);
-    return found == types.end() ? std::nullopt : std::optional(found->second);
+    if (found == types.end()) {
+        return std::nullopt;
+    }
+    return found->second;
 }
 
 /// A tensor as the header describes it.
@@ -78,8 +85,9 @@ bool readExtent(const nlohmann::json& json, std::size_t dataBytes, TensorEntry& 
     };
     const nlohmann::json& shape = json.at("shape");
     const nlohmann::json& offsets = json.at("data_offsets");
-    if (!areAtMost(shape, std::numeric_limits<int>::max()) || shape.size() > kMaxStoredDims ||
-        !areAtMost(offsets, dataBytes) || offsets.size() != 2) {
+    const bool isShapeValid = areAtMost(shape, std::numeric_limits<int>::max()) && shape.size() <= kMaxStoredDims;
+    const bool areOffsetsValid = areAtMost(offsets, dataBytes) && offsets.size() == 2;
+    if (!isShapeValid || !areOffsetsValid) {
         return false;
     }
     shape.get_to(entry.dims);
@@ -133,7 +141,10 @@ Result<std::vector<TensorEntry>> tensorEntries(const nlohmann::json& header, std
 /// last two parts, the layer and the tensor.
 std::size_t wrapperPrefixLength(const std::vector<TensorEntry>& entries)
 {
-    std::string_view shared = entries.empty() ? std::string_view() : std::string_view(entries.front().name);
+    if (entries.empty()) {
+        return 0;
+    }
+    std::string_view shared = entries.front().name;
     for (const TensorEntry& entry : entries) {
         const std::size_t lastDot = entry.name.rfind('.');
         const std::string_view layer(entry.name.data(), lastDot == std::string::npos ? 0 : lastDot);
@@ -152,21 +163,38 @@ std::string formatDims(const std::vector<int>& dims)
     return "[" + text + "]";
 }
 
-/// Returns the function that gives the start of the stored names of a layer's tensors, such as "layer3." or "3.".
-auto storedPrefixes(const StoredWeights& stored, const std::vector<LayerSpec>& layers)
-{
-    const auto startsWithLayer = [](const auto& tensor) { return tensor.first.starts_with("layer"); };
-    const std::string word = std::ranges::any_of(stored.tensors, startsWithLayer) ? "layer" : "";
-    const auto hasWeight = [&](std::size_t index) {
-        return stored.tensors.contains(word + std::to_string(index) + ".weight");
-    };
-    // resolveModel() inserts a flatten layer, which a torch.nn.Sequential for a table does not have.
-    const auto flatten = std::size_t(std::ranges::find(layers, LayerKind::flatten, &LayerSpec::kind) - layers.begin());
-    const bool lacksFlatten = !hasWeight(layers.size() - 1) && hasWeight(layers.size() - 2);
-    return [=](std::size_t index) {
-        return word + std::to_string(lacksFlatten && index > flatten ? index - 1 : index) + ".";
-    };
-}
+/// The scheme by which a file names the tensors of each layer.
+class StoredNames {
+public:
+    StoredNames(const StoredWeights& stored, const std::vector<LayerSpec>& layers)
+    {
+        const auto startsWithLayer = [](const auto& tensor) { return tensor.first.starts_with("layer"); };
+        if (std::ranges::any_of(stored.tensors, startsWithLayer)) {
+            m_stem = "layer";
+        }
+        const auto hasWeight = [&](std::size_t index) {
+            return stored.tensors.contains(m_stem + std::to_string(index) + ".weight");
+        };
+        // resolveModel() inserts a flatten layer, which a torch.nn.Sequential for a table does not have.
+        const bool lacksFlatten = !hasWeight(layers.size() - 1) && hasWeight(layers.size() - 2);
+        if (lacksFlatten) {
+            const auto flatten = std::ranges::find(layers, LayerKind::flatten, &LayerSpec::kind);
+            m_uncountedLayer = std::size_t(flatten - layers.begin());
+        }
+    }
+
+    /// Returns the start of the stored names of a layer's tensors, such as "layer3." or "3.".
+    [[nodiscard]] std::string prefixOf(std::size_t index) const
+    {
+        const bool isShifted = m_uncountedLayer && index > *m_uncountedLayer;
+        const std::size_t storedIndex = isShifted ? index - 1 : index;
+        return m_stem + std::to_string(storedIndex) + ".";
+    }
+
+private:
+    std::string m_stem;                           ///< The text before the index.
+    std::optional<std::size_t> m_uncountedLayer;  ///< The layer that the stored indices leave out.
+};
 
 /// Hands out the stored tensors by name, and keeps track of those that nothing has asked for.
 class TensorSupply {
@@ -203,18 +231,18 @@ public:
         if (!has(prefix + "weight") && !has(prefix + "running_mean")) {
             return {};
         }
-        std::vector<std::span<const float>> parts;
-        for (const char* part : {"weight", "bias", "running_mean", "running_var"}) {
-            GOSSIP_TRY_ASSIGN(const std::span<const float> values, take(prefix + part, {int(bias.size())}));
-            parts.push_back(values);
-        }
+        const std::vector<int> dims{int(bias.size())};
+        GOSSIP_TRY_ASSIGN(const std::span<const float> gamma, take(prefix + "weight", dims));
+        GOSSIP_TRY_ASSIGN(const std::span<const float> beta, take(prefix + "bias", dims));
+        GOSSIP_TRY_ASSIGN(const std::span<const float> mean, take(prefix + "running_mean", dims));
+        GOSSIP_TRY_ASSIGN(const std::span<const float> variance, take(prefix + "running_var", dims));
         const std::size_t perFilter = weights.size() / bias.size();
         for (std::size_t filter = 0; filter < bias.size(); ++filter) {
-            const double scale = double(parts[0][filter]) / std::sqrt(double(parts[3][filter]) + kBatchNormEpsilon);
+            const double scale = double(gamma[filter]) / std::sqrt(double(variance[filter]) + kBatchNormEpsilon);
             for (float& weight : weights.subspan(filter * perFilter, perFilter)) {
                 weight = float(scale * double(weight));
             }
-            bias[filter] = float(double(parts[1][filter]) + scale * (double(bias[filter]) - double(parts[2][filter])));
+            bias[filter] = float(double(beta[filter]) + scale * (double(bias[filter]) - double(mean[filter])));
         }
         GOSSIP_TRY(checkFinite(weights, prefix + "running_var"));
         return checkFinite(bias, prefix + "running_mean");
@@ -244,6 +272,25 @@ private:
     std::string m_source;
     std::map<std::string, const StoredTensor*> m_unused;
 };
+
+/// Returns the prefix of the batch normalization that may be folded into a convolution of layer \p index, if \p part
+/// names the bias of such a convolution.
+std::optional<std::string> normalizationAfterBias(const StoredNames& names, const std::vector<LayerSpec>& layers,
+                                                  std::size_t index, const std::string& part)
+{
+    // The biases of a residual block's convolutions, each with the normalization that follows it in torchvision.
+    static const std::map<std::string, std::string> blockNormalizations{
+        {"conv1.bias", "bn1."}, {"conv2.bias", "bn2."}, {"downsample.0.bias", "downsample.1."}};
+    if (blockNormalizations.contains(part)) {
+        return names.prefixOf(index) + blockNormalizations.at(part);
+    }
+    const bool isConvolutionBias = layers[index].kind == LayerKind::convolution && part == "bias";
+    const bool isNormalized = index + 1 < layers.size() && layers[index + 1].kind == LayerKind::frozenBatchNorm;
+    if (isConvolutionBias && isNormalized) {
+        return names.prefixOf(index + 1);
+    }
+    return std::nullopt;
+}
 
 }  // namespace
 
@@ -280,39 +327,40 @@ Result<StoredWeights> parseSafetensors(std::string_view bytes, const std::string
 
 int storedOutputCount(const StoredWeights& stored, const std::vector<LayerSpec>& layers)
 {
-    const auto found = stored.tensors.find(storedPrefixes(stored, layers)(layers.size() - 1) + "weight");
-    return found != stored.tensors.end() && found->second.dims.size() == 2 ? found->second.dims[0] : 0;
+    const std::string name = StoredNames(stored, layers).prefixOf(layers.size() - 1) + "weight";
+    const auto found = stored.tensors.find(name);
+    if (found == stored.tensors.end() || found->second.dims.size() != 2) {
+        return 0;
+    }
+    return found->second.dims[0];
 }
 
 Result<std::vector<float>> importWeights(const StoredWeights& stored, const std::vector<LayerSpec>& layers,
                                          const std::vector<LayerShape>& shapes, const std::string& source)
 {
-    // The biases of a residual block's convolutions, each with the normalization that follows it in torchvision.
-    static const std::map<std::string, std::string> blockNormalizations{
-        {"conv1.bias", "bn1."}, {"conv2.bias", "bn2."}, {"downsample.0.bias", "downsample.1."}};
-    const auto prefixOf = storedPrefixes(stored, layers);
+    const StoredNames names(stored, layers);
     TensorSupply supply(stored, source);
     std::vector<float> plain;
     std::size_t previous = 0;  // Where the previous tensor starts. Before a bias, it holds the weights.
     for (std::size_t i = 0; i < layers.size(); ++i) {
-        const bool isConvolution = layers[i].kind == LayerKind::convolution;
+        const bool isConvolutionOrLinear =
+            layers[i].kind == LayerKind::convolution || layers[i].kind == LayerKind::linear;
         for (const ParameterShape& parameter : shapes[i].parameters) {
             const std::string part = parameter.name.substr(parameter.name.find('.') + 1);
-            const bool isBlockBias = blockNormalizations.contains(part);
-            const bool isConvolutionBias = isBlockBias || (isConvolution && part == "bias");
+            const std::string storedName = names.prefixOf(i) + part;
+            const std::optional<std::string> normalization = normalizationAfterBias(names, layers, i, part);
+            const bool isOptionalBias = normalization.has_value() || (isConvolutionOrLinear && part == "bias");
             const std::size_t start = plain.size();
-            const bool isOptional = isConvolutionBias || (layers[i].kind == LayerKind::linear && part == "bias");
-            if (isOptional && !supply.has(prefixOf(i) + part)) {
+            if (isOptionalBias && !supply.has(storedName)) {
                 plain.resize(start + parameter.count());
             } else {
-                GOSSIP_TRY_ASSIGN(const std::span<const float> values, supply.take(prefixOf(i) + part, parameter.dims));
+                GOSSIP_TRY_ASSIGN(const std::span<const float> values, supply.take(storedName, parameter.dims));
                 plain.insert(plain.end(), values.begin(), values.end());
             }
-            if (isBlockBias ||
-                (isConvolutionBias && i + 1 < layers.size() && layers[i + 1].kind == LayerKind::frozenBatchNorm)) {
-                GOSSIP_TRY(supply.fold(isBlockBias ? prefixOf(i) + blockNormalizations.at(part) : prefixOf(i + 1),
-                                       std::span(plain).subspan(previous, start - previous),
-                                       std::span(plain).subspan(start)));
+            if (normalization) {
+                const std::span<float> weights = std::span(plain).subspan(previous, start - previous);
+                const std::span<float> bias = std::span(plain).subspan(start);
+                GOSSIP_TRY(supply.fold(*normalization, weights, bias));
             }
             previous = start;
         }

@@ -10,7 +10,10 @@ namespace {
 
 std::optional<double> ratioIfDefined(std::uint64_t part, std::uint64_t whole)
 {
-    return whole == 0 ? std::nullopt : std::optional(double(part) / double(whole));
+    if (whole == 0) {
+        return std::nullopt;
+    }
+    return double(part) / double(whole);
 }
 
 }  // namespace
@@ -27,11 +30,11 @@ std::vector<ClassScore> classScores(const std::vector<std::vector<std::uint64_t>
     std::vector<ClassScore> scores(confusion.size());
     for (std::size_t k = 0; k < confusion.size(); ++k) {
         const std::uint64_t samples = std::accumulate(confusion[k].begin(), confusion[k].end(), std::uint64_t{0});
-        const std::uint64_t right = confusion[k].at(k);
+        const std::uint64_t correct = confusion[k].at(k);
         scores[k].name = k < classNames.size() ? classNames[k] : std::to_string(k);
         scores[k].samples = samples;
-        scores[k].precision = ratioIfDefined(right, predicted[k]);
-        scores[k].recall = ratioIfDefined(right, samples);
+        scores[k].precision = ratioIfDefined(correct, predicted[k]);
+        scores[k].recall = ratioIfDefined(correct, samples);
     }
     return scores;
 }
@@ -45,7 +48,10 @@ std::optional<double> classImbalance(std::vector<std::uint64_t> classSizes)
     }
     const auto [smallest, largest] = std::ranges::minmax(classSizes);
     const double ratio = double(largest) / double(smallest);
-    return ratio >= kMinImbalance ? std::optional(ratio) : std::nullopt;
+    if (ratio < kMinImbalance) {
+        return std::nullopt;
+    }
+    return ratio;
 }
 
 }  // namespace gossip

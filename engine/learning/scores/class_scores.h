@@ -10,7 +10,8 @@
 
 namespace gossip {
 
-/// Per-class scores from a confusion matrix.
+/// Returns the precision and recall of each class. \p confusion is indexed by true and then predicted class. A class
+/// beyond \p classNames is named by its index.
 std::vector<ClassScore> classScores(const std::vector<std::vector<std::uint64_t>>& confusion,
                                     const std::vector<std::string>& classNames);
 

@@ -18,8 +18,9 @@ std::vector<Proportion> recallCounts(const std::vector<std::vector<std::uint64_t
     for (std::size_t k = 0; k < confusion.size(); ++k) {
         const std::uint64_t samples = std::accumulate(confusion[k].begin(), confusion[k].end(), std::uint64_t{0});
         if (samples > 0) {
-            recalls.push_back(
-                {std::min(confusion[k].at(k), samples), samples});  // A hostile file can overflow the sum.
+            // The sum can be less than its part if a hostile file makes it overflow.
+            const std::uint64_t correct = std::min(confusion[k].at(k), samples);
+            recalls.push_back({.count = correct, .total = samples});
         }
     }
     return recalls;

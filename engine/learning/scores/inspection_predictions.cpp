@@ -13,11 +13,12 @@ namespace {
 /// A view of the predictions of one evaluation, indexed by row in evaluation order.
 class PredictionView {
 public:
-    explicit PredictionView(const Evaluation& evaluation)
-        : m_evaluation(evaluation),
-          m_classes(
-              evaluation.sampleIndices.empty() ? 0 : evaluation.probabilities.size() / evaluation.sampleIndices.size())
-    {}
+    explicit PredictionView(const Evaluation& evaluation) : m_evaluation(evaluation)
+    {
+        if (!evaluation.sampleIndices.empty()) {
+            m_classes = evaluation.probabilities.size() / evaluation.sampleIndices.size();
+        }
+    }
     /// Returns the class with the highest probability.
     [[nodiscard]] int predictedClass(std::size_t row) const
     {
@@ -31,7 +32,7 @@ public:
 
 private:
     const Evaluation& m_evaluation;
-    std::size_t m_classes;
+    std::size_t m_classes = 0;
 };
 
 }  // namespace
@@ -55,7 +56,9 @@ std::vector<SiteScore> siteScores(const Evaluation& evaluation, const Dataset& d
         }
         std::vector confusion(classes, std::vector<std::uint64_t>(classes));
         for (const std::size_t row : rowsOfSite[site]) {
-            ++confusion[test.labels[evaluation.sampleIndices[row]]][std::size_t(predictions.predictedClass(row))];
+            const std::size_t truth = test.labels[evaluation.sampleIndices[row]];
+            const auto predicted = std::size_t(predictions.predictedClass(row));
+            ++confusion[truth][predicted];
         }
         scores.push_back({dataset.groupNames[site], scoreOf(confusion, metric), rowsOfSite[site].size()});
     }
@@ -70,8 +73,8 @@ std::vector<ConfidentMistake> mistakesByConfidence(const Evaluation& evaluation,
         const std::uint32_t image = evaluation.sampleIndices[row];
         const int truth = images.labels[image];
         const int predicted = predictions.predictedClass(row);
-        if (const float probability = predictions.probability(row, predicted);
-            predicted != truth && std::isfinite(probability)) {
+        const float probability = predictions.probability(row, predicted);
+        if (predicted != truth && std::isfinite(probability)) {
             found.push_back({{image, truth, predicted}, probability});
         }
     }

@@ -35,7 +35,10 @@ int ScoreAccumulator::add(std::span<const float> logits, int label)
     m_lossSum += std::log(exponentials) + double(*best) - double(logits[std::size_t(label)]);
     const auto predicted = std::size_t(best - logits.begin());
     ++m_confusion[std::size_t(label)][predicted];
-    m_correct[std::size_t(label)] += std::isfinite(exponentials) && predicted == std::size_t(label) ? 1 : 0;
+    const bool isValid = std::isfinite(exponentials);
+    if (isValid && predicted == std::size_t(label)) {
+        ++m_correct[std::size_t(label)];
+    }
     ++m_count[std::size_t(label)];
     return int(predicted);
 }
@@ -66,9 +69,11 @@ Evaluation ScoreAccumulator::result() const
             ++classes;
         }
     }
-    Evaluation result{m_lossSum / sum(m_count), sum(m_correct) / sum(m_count), m_confusion};
-    result.balancedAccuracy = recalls / classes;
-    return result;
+    const double samples = sum(m_count);
+    return {.loss = m_lossSum / samples,
+            .accuracy = sum(m_correct) / samples,
+            .confusion = m_confusion,
+            .balancedAccuracy = recalls / classes};
 }
 
 }  // namespace gossip

@@ -20,6 +20,7 @@ public:
     /// \param logits  One value per class. A NaN makes the loss NaN and counts as a wrong prediction.
     /// \return The predicted class.
     int add(std::span<const float> logits, int label);
+    /// Adds all samples of \p other, which must have the same number of classes.
     void add(const ScoreAccumulator& other);
     /// Returns the result so far. The loss and the accuracies are NaN if nothing was added.
     [[nodiscard]] Evaluation result() const;
@@ -27,8 +28,8 @@ public:
 private:
     std::vector<std::vector<std::uint64_t>> m_confusion;
     double m_lossSum = 0.0;
-    std::vector<std::uint64_t> m_correct;  ///< Per class.
-    std::vector<std::uint64_t> m_count;
+    std::vector<std::uint64_t> m_correct;  ///< The number of correct predictions for each true class.
+    std::vector<std::uint64_t> m_count;    ///< The number of samples of each class.
 };
 
 }  // namespace gossip

@@ -4,7 +4,6 @@
 #include <gsl/gsl_cdf.h>
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <numeric>
 
@@ -40,15 +39,34 @@ struct MeanVariance {
     [[nodiscard]] double pValueOf(double mean) const
     {
         const double t = std::abs(mean) / std::sqrt(variance);
-        return std::isfinite(t) ? 2.0 * gsl_cdf_tdist_Q(t, degreesOfFreedom) : 0.0;
+        if (!std::isfinite(t)) {
+            return 0.0;
+        }
+        return 2.0 * gsl_cdf_tdist_Q(t, degreesOfFreedom);
     }
 };
 
-/// Returns the variance over the seeds alone, and the same with \p testVariance added. A claim must hold under both,
-/// because with few seeds the second has so many more degrees of freedom that it can give the narrower interval.
+/// The variance of a mean, estimated in two ways. A claim must hold under both, because with few seeds the second has
+/// so many more degrees of freedom that it can give the narrower interval.
+struct MeanUncertainty {
+    MeanVariance overSeeds;
+    MeanVariance overSeedsAndTestSets;
+
+    [[nodiscard]] double halfWidth() const { return std::max(overSeeds.halfWidth(), overSeedsAndTestSets.halfWidth()); }
+    [[nodiscard]] double pValueOf(double mean) const
+    {
+        return std::max(overSeeds.pValueOf(mean), overSeedsAndTestSets.pValueOf(mean));
+    }
+    [[nodiscard]] ConfidenceInterval intervalAround(double mean) const
+    {
+        const double half = halfWidth();
+        return {mean - half, mean + half};
+    }
+};
+
 /// Requires at least two values, whose sample variance is taken to be at least \p minVariance.
-std::array<MeanVariance, 2> variancesOfMean(const SeedValues& values, double mean, double testVariance,
-                                            double minVariance = 0.0)
+/// \param testVariance  The variance of the mean over random test sets.
+MeanUncertainty uncertaintyOfMean(const SeedValues& values, double mean, double testVariance, double minVariance = 0.0)
 {
     double squares = 0.0;
     for (const auto& [seed, value] : values) {
@@ -57,19 +75,10 @@ std::array<MeanVariance, 2> variancesOfMean(const SeedValues& values, double mea
     const auto count = double(values.size());
     const double overSeeds = std::max(squares / (count - 1.0), minVariance) / count;
     const double total = overSeeds + testVariance;
+    // These are Satterthwaite's degrees of freedom if the test variance is known exactly.
     const double ratio = testVariance > 0.0 ? total / overSeeds : 1.0;
-    return {{{overSeeds, count - 1.0}, {total, std::min((count - 1.0) * ratio * ratio, kMaxDegreesOfFreedom)}}};
-}
-
-double halfWidthOf(const std::array<MeanVariance, 2>& variances)
-{
-    return std::max(variances[0].halfWidth(), variances[1].halfWidth());
-}
-
-ConfidenceInterval tInterval(double mean, const std::array<MeanVariance, 2>& variances)
-{
-    const double half = halfWidthOf(variances);
-    return {mean - half, mean + half};
+    const double totalDegrees = std::min((count - 1.0) * ratio * ratio, kMaxDegreesOfFreedom);
+    return {.overSeeds = {overSeeds, count - 1.0}, .overSeedsAndTestSets = {total, totalDegrees}};
 }
 
 /// Returns how far the lower Clopper-Pearson limit lies below the observed rate.
@@ -87,9 +96,38 @@ double distanceToExactLimit(double successes, double trials)
     double high = rate;
     for (int step = 0; step < kBisectionSteps; ++step) {
         const double middle = (low + high) / 2.0;
-        (gsl_cdf_beta_P(middle, successes, trials - successes + 1.0) < kSignificanceLevel / 2.0 ? low : high) = middle;
+        const double tailProbability = gsl_cdf_beta_P(middle, successes, trials - successes + 1.0);
+        if (tailProbability < kSignificanceLevel / 2.0) {
+            low = middle;
+        } else {
+            high = middle;
+        }
     }
     return rate - low;
+}
+
+/// Returns the unbiased estimate of the variance of an observed \p rate.
+double varianceOfRate(double rate, double trials)
+{
+    constexpr double kLargestVariance = 0.25;
+    if (trials <= 1.0) {
+        return kLargestVariance;  // One trial says nothing about the variance.
+    }
+    return rate * (1.0 - rate) / (trials - 1.0);
+}
+
+/// Returns the margin of a sum of rates on one side, given the distance of each rate from its exact limit on that side.
+double marginOfSum(const std::vector<double>& distances, double normalMargin)
+{
+    double squares = 0.0;
+    double sum = 0.0;
+    for (const double distance : distances) {
+        squares += distance * distance;
+        sum += distance;
+    }
+    // The recovered variance alone is too small for many tiny classes. The margin never exceeds the case that all rates
+    // are at their limits together.
+    return std::min(std::max(std::sqrt(squares), normalMargin), sum);
 }
 
 }  // namespace
@@ -98,7 +136,7 @@ Estimate estimateMean(const SeedValues& values)
 {
     Estimate estimate{int(values.size()), meanOverSeeds(values), {}};
     if (estimate.count >= kMinSeedsForClaim) {
-        estimate.interval = tInterval(estimate.mean, variancesOfMean(values, estimate.mean, 0.0));
+        estimate.interval = uncertaintyOfMean(values, estimate.mean, 0.0).intervalAround(estimate.mean);
     }
     return estimate;
 }
@@ -109,16 +147,19 @@ Estimate estimateRate(const SeedValues& values, double testVariance, double samp
     if (estimate.count < kMinSeedsForClaim) {
         return estimate;
     }
-    const double standardError =
-        halfWidthOf(variancesOfMean(values, estimate.mean, testVariance)) / gsl_cdf_ugaussian_Pinv(kUpperQuantile);
-    double effectiveSamples = samples;
-    if (const double binomial = estimate.mean * (1.0 - estimate.mean); binomial > 0.0 && standardError > 0.0) {
-        effectiveSamples = std::min(samples, binomial / (standardError * standardError));
+    if (estimate.mean == 0.0) {
+        // A rate of zero has the exact one-sided bound.
+        estimate.interval = ConfidenceInterval{0.0, 1.0 - std::pow(kSignificanceLevel, 1.0 / std::round(samples))};
+        return estimate;
     }
-    // A rate of zero has the exact one-sided bound.
-    const double zeroBound = 1.0 - std::pow(kSignificanceLevel, 1.0 / std::round(samples));
-    estimate.interval =
-        estimate.mean == 0.0 ? ConfidenceInterval{0.0, zeroBound} : wilsonInterval(estimate.mean, effectiveSamples);
+    const double halfWidth = uncertaintyOfMean(values, estimate.mean, testVariance).halfWidth();
+    const double standardError = halfWidth / gsl_cdf_ugaussian_Pinv(kUpperQuantile);
+    const double varianceOfOneSample = estimate.mean * (1.0 - estimate.mean);
+    double effectiveSamples = samples;
+    if (varianceOfOneSample > 0.0 && standardError > 0.0) {
+        effectiveSamples = std::min(samples, varianceOfOneSample / (standardError * standardError));
+    }
+    estimate.interval = wilsonInterval(estimate.mean, effectiveSamples);
     return estimate;
 }
 
@@ -131,7 +172,10 @@ ConfidenceInterval wilsonInterval(double rate, double samples)
     const double shrinkage = 1.0 + z * z / samples;
     const double middle = (rate + z * z / (2.0 * samples)) / shrinkage;
     const double half = z / shrinkage * std::sqrt(rate * (1.0 - rate) / samples + z * z / (4.0 * samples * samples));
-    return {rate <= 0.0 ? 0.0 : middle - half, rate >= 1.0 ? 1.0 : middle + half};
+    // At the ends of the range, rounding must not move the limit away from the rate.
+    const double low = rate <= 0.0 ? 0.0 : middle - half;
+    const double high = rate >= 1.0 ? 1.0 : middle + half;
+    return {low, high};
 }
 
 ConfidenceInterval meanOfRatesInterval(const std::vector<std::pair<double, double>>& counts)
@@ -141,26 +185,21 @@ ConfidenceInterval meanOfRatesInterval(const std::vector<std::pair<double, doubl
     }
     double sum = 0.0;
     double variance = 0.0;
+    std::vector<double> distancesDown;
+    std::vector<double> distancesUp;
     for (const auto& [successes, trials] : counts) {
         const double rate = successes / trials;
         sum += rate;
-        variance += trials > 1.0 ? rate * (1.0 - rate) / (trials - 1.0) : 0.25;  // One trial says nothing about it.
+        variance += varianceOfRate(rate, trials);
+        distancesDown.push_back(distanceToExactLimit(successes, trials));
+        // The upper limit of the successes mirrors the lower limit of the failures.
+        distancesUp.push_back(distanceToExactLimit(trials - successes, trials));
     }
     const double normalMargin = gsl_cdf_ugaussian_Pinv(kUpperQuantile) * std::sqrt(variance);
-    const auto margin = [&](bool isUpper) {
-        double squares = 0.0;
-        double distances = 0.0;
-        for (const auto& [successes, trials] : counts) {
-            const double distance = distanceToExactLimit(isUpper ? trials - successes : successes, trials);
-            squares += distance * distance;
-            distances += distance;
-        }
-        // The recovered variance alone is too small for many tiny classes. The margin never exceeds the case that all
-        // rates are at their limits together.
-        return std::min(std::max(std::sqrt(squares), normalMargin), distances);
-    };
     const auto size = double(counts.size());
-    return {std::max(0.0, (sum - margin(false)) / size), std::min(1.0, (sum + margin(true)) / size)};
+    const double low = (sum - marginOfSum(distancesDown, normalMargin)) / size;
+    const double high = (sum + marginOfSum(distancesUp, normalMargin)) / size;
+    return {std::max(0.0, low), std::min(1.0, high)};
 }
 
 Difference pairedDifference(const SeedValues& first, const SeedValues& second, double testVariance, double resolution)
@@ -173,17 +212,19 @@ Difference pairedDifference(const SeedValues& first, const SeedValues& second, d
     }
     Difference difference;
     difference.count = int(differences.size());
-    difference.mean = differences.empty() ? 0.0 : meanOverSeeds(differences);
+    if (!differences.empty()) {
+        difference.mean = meanOverSeeds(differences);
+    }
     if (difference.count < kMinSeedsForClaim) {
         return difference;
     }
     // Values on a coarse grid often give the same difference with every seed, which would pass for certainty. The two
     // rounding errors alone have this variance.
     const double roundingVariance = resolution * resolution / 6.0;
-    const auto variances = variancesOfMean(differences, difference.mean, testVariance, roundingVariance);
-    difference.interval = tInterval(difference.mean, variances);
+    const MeanUncertainty uncertainty = uncertaintyOfMean(differences, difference.mean, testVariance, roundingVariance);
+    difference.interval = uncertainty.intervalAround(difference.mean);
     if (std::abs(difference.mean) > resolution) {
-        difference.pValue = std::max(variances[0].pValueOf(difference.mean), variances[1].pValueOf(difference.mean));
+        difference.pValue = uncertainty.pValueOf(difference.mean);
     }
     difference.isSignificant = difference.pValue < kSignificanceLevel;
     return difference;
@@ -198,7 +239,9 @@ void applyHolmCorrection(std::vector<Difference>& differences, std::size_t famil
     double adjusted = 0.0;
     for (const std::size_t index : order) {
         Difference& difference = differences[index];
-        adjusted = std::clamp(difference.pValue * double(remaining--), adjusted, 1.0);
+        // An adjusted p-value is never below the one before it.
+        adjusted = std::clamp(difference.pValue * double(remaining), adjusted, 1.0);
+        --remaining;
         difference.pValue = adjusted;
         difference.isSignificant = adjusted < kSignificanceLevel;
     }

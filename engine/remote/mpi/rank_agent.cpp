@@ -40,11 +40,11 @@ Result<void> RankAgent::start(Participant& participant, ProcessId process, const
 {
     GOSSIP_TRY_ASSIGN(const std::shared_ptr<CommandLog> commandLog, CommandLog::create(kRunId, m_manifest));
     const transport::PeerInfo& self = m_peers.at(process);
-    const int host = commandLog->findHost(self.name).value_or(Placement::kObserver);
+    const int rank = commandLog->findRank(self.name).value_or(Placement::kObserver);
     participant.commandLog = commandLog;
     participant.wire = std::make_shared<RankWire>(m_link, process, m_wakeSignal);
     participant.session =
-        std::make_shared<DistributedSession>(participant.wire, commandLog, SessionRole{process, host});
+        std::make_shared<DistributedSession>(participant.wire, commandLog, SessionRole{process, rank});
     runOptions.threads = m_options.threads;
     runOptions.writesCheckpoints = false;
     GOSSIP_TRY_ASSIGN(std::unique_ptr<Run> run,
@@ -75,13 +75,16 @@ std::unique_ptr<Run> RankAgent::serve()
     constexpr double kPollIntervalS = 0.02;
     double lastPollS = 0.0;
     m_lastProgressS = transport::steadyS();
-    // The other ranks stay until the recorder has everything that it needs from them.
-    while (m_recorder.run ? !m_recorder.run->hasEnded() : !m_link.isClosing()) {
+    while (!isOver()) {
         std::vector<std::string> arrivals = m_link.receive();
         for (std::string& bytes : arrivals) {
             deliver(RankWire::decode(std::move(bytes)));
         }
-        const bool isWoken = m_wakeSignal->wait(!arrivals.empty() ? 0.0 : m_link.isBusy() ? kBusyWaitS : kIdleWaitS);
+        double waitS = 0.0;
+        if (arrivals.empty()) {
+            waitS = m_link.isBusy() ? kBusyWaitS : kIdleWaitS;
+        }
+        const bool isWoken = m_wakeSignal->wait(waitS);
         const bool isPollDue = transport::steadyS() - lastPollS >= kPollIntervalS;
         if (isPollDue) {
             lastPollS = transport::steadyS();
@@ -95,6 +98,15 @@ std::unique_ptr<Run> RankAgent::serve()
     return std::move(m_recorder.run);
 }
 
+/// The other ranks stay until rank 0 closes the link, because the recorder may still need something from them.
+bool RankAgent::isOver() const
+{
+    if (m_recorder.run) {
+        return m_recorder.run->hasEnded();
+    }
+    return m_link.isClosing();
+}
+
 void RankAgent::deliver(const RankWire::Arrival& arrival)
 {
     const std::optional<Envelope> envelope = decodeEnvelope(arrival.message.header);
@@ -105,30 +117,42 @@ void RankAgent::deliver(const RankWire::Arrival& arrival)
     if (const auto* entries = std::get_if<LogEntries>(&envelope->payload)) {
         m_workers.commandLog->add(*entries);
     } else if (const auto* heartbeat = std::get_if<Heartbeat>(&envelope->payload)) {
-        for (PcStatus& status : m_ranks) {
-            if (status.name == from.name) {
-                status.metrics = heartbeat->metrics;
-            }
-        }
-        m_recorder.session->setPcStatus(m_ranks);
-        if (heartbeat->wantsStop) {
-            stopRun();
-        }
+        handleHeartbeat(from.name, *heartbeat);
     } else {
         const Participant& receiver = arrival.to == recorderProcess(m_link) ? m_recorder : m_workers;
         receiver.session->handleMessage(from, envelope->payload, arrival.message.body);
     }
 }
 
+void RankAgent::handleHeartbeat(const std::string& sender, const Heartbeat& heartbeat)
+{
+    for (ClusterNodeStatus& status : m_ranks) {
+        if (status.name == sender) {
+            status.metrics = heartbeat.metrics;
+        }
+    }
+    m_recorder.session->setNodeStatus(m_ranks);
+    if (heartbeat.wantsStop) {
+        stopRun();
+    }
+}
+
+void RankAgent::broadcastNewLogEntries()
+{
+    const LogEntries entries = m_recorder.commandLog->entries(m_entriesSent);
+    if (entries.empty()) {
+        return;
+    }
+    m_entriesSent += entries.size();
+    for (int rank = 0; rank < m_link.size(); ++rank) {
+        MessageSender{*m_recorder.wire, kRunId}.send(processOfRank(rank), entries);
+    }
+}
+
 void RankAgent::tick()
 {
     if (m_recorder.run) {
-        if (const LogEntries fresh = m_recorder.commandLog->entries(m_entriesSent); !fresh.empty()) {
-            m_entriesSent += fresh.size();
-            for (int rank = 0; rank < m_link.size(); ++rank) {
-                MessageSender{*m_recorder.wire, kRunId}.send(processOfRank(rank), fresh);
-            }
-        }
+        broadcastNewLogEntries();
         m_recorder.session->tick(m_peers);
     }
     m_workers.session->tick(m_peers);
@@ -138,7 +162,7 @@ void RankAgent::tick()
 void RankAgent::pollWorkers()
 {
     constexpr double kHeartbeatIntervalS = 0.2;
-    if (m_workers.run->hasEnded() && m_workers.run->wait().stoppedBy == "error") {
+    if (m_workers.run->hasEnded() && m_workers.run->wait().stoppedBy == StoppedBy::error) {
         throw std::runtime_error(m_workers.run->wait().reason.str());
     }
     m_workers.run->drain(m_update);
@@ -149,7 +173,7 @@ void RankAgent::pollWorkers()
     m_lastHeartbeatS = transport::steadyS();
     Heartbeat heartbeat;
     m_workers.session->fillByteCounts(heartbeat.metrics);
-    heartbeat.metrics.state = PcState::running;
+    heartbeat.metrics.state = NodeState::running;
     heartbeat.metrics.residentBytes = platform::processUsage().residentBytes;
     heartbeat.wantsStop = !m_options.shouldContinue();
     MessageSender{*m_workers.wire, kRunId}.send(recorderProcess(m_link), heartbeat);
@@ -164,7 +188,9 @@ void RankAgent::pollRecorder()
     m_options.onUpdate(m_update);
     // No command can revive the workers of a batch job, so a lasting stall would only use up its allocation.
     const RunStatus& status = m_update.status;
-    if (std::exchange(m_steps, status.steps) != status.steps || status.state != RunState::stalled) {
+    const bool hasMadeSteps = status.steps != m_steps;
+    m_steps = status.steps;
+    if (hasMadeSteps || status.state != RunState::stalled) {
         m_lastProgressS = transport::steadyS();
     } else if (transport::steadyS() - m_lastProgressS > m_recorder.run->scenario().nodes.deadAfterS) {
         m_options.notify({GOSSIP_TEXT("No worker could continue, and no recovery is scheduled."), {}});

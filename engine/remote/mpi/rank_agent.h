@@ -15,9 +15,9 @@ namespace gossip::remote {
 /// Returns the name of \p rank in `nodes.hosts`. The names sort like the ranks.
 std::string rankName(int rank);
 
-/// Does for a rank what PcNetwork does for a PC: it delivers messages to the session of the rank's workers and, on rank
-/// 0, to that of an observer that records and controls the run. The ranks are fixed and trusted, so there are no
-/// members or repeated messages.
+/// The counterpart of NodeNetwork for one rank of an MPI job. It delivers messages to the session of the rank's workers
+/// and, on rank 0, to that of an observer that records and controls the run. The ranks are fixed and trusted, so there
+/// are no members or repeated messages.
 ///
 /// Threading: use only on the thread of the link.
 class RankAgent {
@@ -50,6 +50,9 @@ private:
     Result<void> start(Participant& participant, ProcessId process, const Scenario& scenario, const DatasetPtr& dataset,
                        RunOptions runOptions);
     void deliver(const RankWire::Arrival& arrival);
+    [[nodiscard]] bool isOver() const;
+    void handleHeartbeat(const std::string& sender, const Heartbeat& heartbeat);
+    void broadcastNewLogEntries();
     void tick();
     void pollWorkers();
     void pollRecorder();
@@ -66,7 +69,7 @@ private:
     double m_lastHeartbeatS = 0.0;
 
     // Only rank 0 uses the following members.
-    std::vector<PcStatus> m_ranks;
+    std::vector<ClusterNodeStatus> m_ranks;
     std::size_t m_entriesSent = 0;
     bool m_isStopping = false;
     std::uint64_t m_steps = 0;

@@ -24,11 +24,14 @@ struct RankPlan {
     std::string identity;  ///< Equal on ranks that can work together.
 };
 
-Result<RankPlan> planRankRun(const RankLink& link, const Scenario& given, const DatasetPtr& dataset)
+Result<RankPlan> planRankRun(const RankLink& link, const Scenario& given, const Result<DatasetPtr>& loaded)
 {
-    if (const int most = std::min(given.workers.count, kMaxMembers); link.size() > most) {
+    GOSSIP_TRY(loaded);
+    const DatasetPtr& dataset = *loaded;
+    const int maxRanks = std::min(given.workers.count, kMaxMembers);
+    if (link.size() > maxRanks) {
         return error(GOSSIP_TEXT("There are %1 ranks, but this run can use at most %2. Each rank needs a worker."),
-                     {std::to_string(link.size()), std::to_string(most)});
+                     {std::to_string(link.size()), std::to_string(maxRanks)});
     }
     RankPlan plan;
     std::vector<std::string> names;
@@ -47,7 +50,9 @@ Result<RankPlan> planRankRun(const RankLink& link, const Scenario& given, const 
     plan.scenario = shared;
     plan.scenario.name = given.name;
     plan.scenario.dataset = given.dataset;
-    GOSSIP_TRY_ASSIGN(const RunSetup setup, prepareRun(plan.scenario, dataset, 1, NodeShare{std::vector<int>(1, 0)}));
+    // Every rank prepares the same share, so that their fingerprints can be compared.
+    const NodeShare firstWorker{.workers = {0}};
+    GOSSIP_TRY_ASSIGN(const RunSetup setup, prepareRun(plan.scenario, dataset, 1, firstWorker));
     plan.identity = plan.manifest.scenario + setup.fingerprint.str() +
                     std::to_string(remote::ModelCodec(setup.effective, setup.net).layout());
     return plan;
@@ -100,7 +105,7 @@ Result<void> moveEarlierAttempt(const Scenario& scenario, const RankRunOptions& 
     }
     const Result<RunFiles> files = readRunFolder(options.folder);
     if (files && files->summary && files->summary->outcome != RunState::stopped &&
-        files->summary->stoppedBy != "error") {
+        files->summary->stoppedBy != StoppedBy::error) {
         return error(GOSSIP_TEXT("The run in %1 has already ended."), {options.folder}, FailureKind::alreadyFinished);
     }
     std::error_code failure;
@@ -122,16 +127,25 @@ Result<void> moveEarlierAttempt(const Scenario& scenario, const RankRunOptions& 
 Result<std::unique_ptr<Run>> runOnRanks(RankLink& link, const Scenario& scenario, const Result<DatasetPtr>& dataset,
                                         const RankRunOptions& options)
 {
-    const Result<RankPlan> plan = dataset ? planRankRun(link, scenario, *dataset) : Result<RankPlan>(dataset.error());
+    const Result<RankPlan> plan = planRankRun(link, scenario, dataset);
     GOSSIP_TRY(checkOnAllRanks(link, plan));
     GOSSIP_TRY(checkRanksMatch(link, *plan));
-    const bool records = link.rank() == 0;
-    GOSSIP_TRY(checkOnAllRanks(link, records && options.resume ? moveEarlierAttempt(plan->scenario, options)
-                                                               : Result<void>()));
+    // Only rank 0 records the run, but all ranks must take part in every check.
+    const bool isRecorder = link.rank() == 0;
+    Result<void> folderPrepared;
+    if (isRecorder && options.resume) {
+        folderPrepared = moveEarlierAttempt(plan->scenario, options);
+    }
+    GOSSIP_TRY(checkOnAllRanks(link, folderPrepared));
+
     remote::RankAgent agent(link, plan->manifest, options);
-    GOSSIP_TRY(checkOnAllRanks(link, records ? agent.startRecorder(plan->scenario, *dataset) : Result<void>()));
+    Result<void> recorderStarted;
+    if (isRecorder) {
+        recorderStarted = agent.startRecorder(plan->scenario, *dataset);
+    }
+    GOSSIP_TRY(checkOnAllRanks(link, recorderStarted));
     GOSSIP_TRY(checkOnAllRanks(link, agent.startWorkers(plan->scenario, *dataset)));
-    if (records) {
+    if (isRecorder) {
         std::ranges::for_each(distributionNotes(scenario, std::size_t(link.size())), options.notify);
     }
     return agent.serve();

@@ -25,7 +25,7 @@ struct RankRunOptions {
 };
 
 /// Runs \p scenario in real time, with its workers spread over the ranks of \p link. Every rank must call it, and
-/// destroy its link afterward. The data are partitioned as on one PC, so all ranks must have loaded the same data.
+/// destroy its link afterward. The data are partitioned as on one node, so all ranks must have loaded the same data.
 /// Blocks until the run has ended. If one rank cannot start, all fail.
 /// \param dataset  May be an error, which the other ranks then learn of.
 /// \return On rank 0 the ended run that has written the folder, and otherwise null.

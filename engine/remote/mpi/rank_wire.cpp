@@ -17,6 +17,12 @@ struct RankTrailer {
     std::uint64_t hasBody;
 };
 
+/// Reverses processOfRank() and recorderProcess().
+int rankOfProcess(const RankLink& link, transport::ProcessId process)
+{
+    return process == recorderProcess(link) ? 0 : int(process - 1);
+}
+
 }  // namespace
 
 transport::ProcessId processOfRank(int rank)
@@ -47,7 +53,11 @@ bool WakeSignal::wait(double timeoutS)
 
 void RankWire::send(transport::ProcessId to, transport::Lane /*lane*/, transport::WireMessage message)
 {
-    const RankTrailer trailer{m_self, to, message.body ? message.body->size() : 0, message.body ? 1U : 0U};
+    RankTrailer trailer{.from = m_self, .to = to, .bodyBytes = 0, .hasBody = 0};
+    if (message.body) {
+        trailer.bodyBytes = message.body->size();
+        trailer.hasBody = 1;
+    }
     std::string bytes;
     bytes.reserve(trailer.bodyBytes + message.header.size() + sizeof(trailer));
     if (message.body) {
@@ -55,7 +65,7 @@ void RankWire::send(transport::ProcessId to, transport::Lane /*lane*/, transport
     }
     bytes += message.header;
     bytes.append(reinterpret_cast<const char*>(&trailer), sizeof(trailer));
-    m_link.send(to == recorderProcess(m_link) ? 0 : int(to - 1), std::move(bytes));
+    m_link.send(rankOfProcess(m_link, to), std::move(bytes));
 }
 
 RankWire::Arrival RankWire::decode(std::string bytes)

@@ -15,6 +15,7 @@ namespace gossip::remote {
 
 namespace {
 
+/// Formats a request as one line of JSON. Without a time, the line identifies the repeats of the request.
 std::string auditLine(const AuditRecord& request, const std::string& time = {})
 {
     nlohmann::ordered_json line{{"at", time},
@@ -68,13 +69,20 @@ void AuditLog::record(const AuditRecord& request, double nowS)
     if (countRepeat(request)) {
         return;
     }
-    const AuditRecord excess{request.sender, {}, request.request, "too-many"};
-    const bool isAllowed = takeAllowance(request, nowS);
-    if (isAllowed || !countRepeat(excess)) {
-        const AuditRecord& written = isAllowed ? request : excess;
-        m_windows[auditLine(written)] = {written, nowS + kWindowS};
-        (void)append(written);
+    if (takeAllowance(request, nowS)) {
+        writeAndOpenWindow(request, nowS);
+        return;
     }
+    const AuditRecord excess{.sender = request.sender, .request = request.request, .outcome = "too-many"};
+    if (!countRepeat(excess)) {
+        writeAndOpenWindow(excess, nowS);
+    }
+}
+
+void AuditLog::writeAndOpenWindow(const AuditRecord& request, double nowS)
+{
+    m_windows[auditLine(request)] = {.request = request, .endsAtS = nowS + kWindowS};
+    (void)append(request);  // After a failure, the line is kept for the next attempt.
 }
 
 Result<void> AuditLog::write(const AuditRecord& request)
@@ -116,8 +124,9 @@ bool AuditLog::countRepeat(const AuditRecord& request)
 bool AuditLog::takeAllowance(const AuditRecord& request, double nowS)
 {
     Allowance& allowance = m_allowances[request.request + " " + request.outcome + " " + request.sender];
-    allowance = {std::min(kMaxAllowance, allowance.lines + std::max(0.0, nowS - allowance.atS) / kSecondsPerLine),
-                 nowS};
+    const double recoveredLines = std::max(0.0, nowS - allowance.atS) / kSecondsPerLine;
+    allowance.lines = std::min(kMaxAllowance, allowance.lines + recoveredLines);
+    allowance.atS = nowS;
     if (allowance.lines < 1.0) {
         return false;
     }

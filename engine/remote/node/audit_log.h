@@ -15,9 +15,9 @@ namespace gossip::remote {
 
 /// One line of an AuditLog, without its time.
 struct AuditRecord {
-    std::string sender;   ///< A member's name, or empty if it is unknown.
-    std::string address;  ///< Empty if it is unknown.
-    std::string request;  ///< The kind of request. Like `outcome`, it must come from a small, fixed set.
+    std::string sender = {};   ///< A member's name, or empty if it is unknown.
+    std::string address = {};  ///< Empty if it is unknown.
+    std::string request;       ///< The kind of request. Like `outcome`, it must come from a small, fixed set.
     std::string outcome;
     nlohmann::ordered_json details = nlohmann::ordered_json::object();
 };
@@ -64,8 +64,11 @@ private:
         double atS = 0.0;
     };
 
+    /// If the same request has an open window, counts this one there and returns true.
     bool countRepeat(const AuditRecord& request) GOSSIP_REQUIRES(m_mutex);
+    /// Takes one line from the sender's allowance, which is a token bucket. Returns false if it is empty.
     bool takeAllowance(const AuditRecord& request, double nowS) GOSSIP_REQUIRES(m_mutex);
+    void writeAndOpenWindow(const AuditRecord& request, double nowS) GOSSIP_REQUIRES(m_mutex);
     Result<void> append(const AuditRecord& request) GOSSIP_REQUIRES(m_mutex);
     Result<void> flush() GOSSIP_REQUIRES(m_mutex);
 

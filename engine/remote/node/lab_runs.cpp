@@ -24,6 +24,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
+/// A run that the leader has chosen may use half of this node's memory.
 double memoryLimitBytes()
 {
     constexpr double kIfUnknown = 4e9;
@@ -44,8 +45,9 @@ fs::path runFolder(const fs::path& parent, const SharedRun& run)
         }
         byAge.emplace(entry.last_write_time(ignored), entry.path());
     }
-    for (; byAge.size() >= kKeptRuns; byAge.erase(byAge.begin())) {
+    while (byAge.size() >= kKeptRuns) {
         fs::remove_all(byAge.begin()->second, ignored);
+        byAge.erase(byAge.begin());
     }
     return parent / (fs::path(defaultRunFolder(run.scenario)).filename().string() + suffix);
 }
@@ -55,10 +57,11 @@ fs::path runFolder(const fs::path& parent, const SharedRun& run)
 bool losesMostMessages(const Summary& summary, const std::vector<int>& workers)
 {
     constexpr std::uint64_t kMinMessages = 10;
+    const auto isLocal = [&workers](int worker) { return std::ranges::find(workers, worker) != workers.end(); };
     std::uint64_t sent = 0;
     std::uint64_t delivered = 0;
     for (const ExchangeRow& row : summary.exchanges) {
-        if (std::ranges::count(workers, row.from) > 0 && std::ranges::count(workers, row.to) == 0) {
+        if (isLocal(row.from) && !isLocal(row.to)) {
             sent += row.sent;
             delivered += row.delivered;
         }
@@ -66,35 +69,113 @@ bool losesMostMessages(const Summary& summary, const std::vector<int>& workers)
     return sent >= kMinMessages && 2 * delivered < sent;
 }
 
-/// Returns the processes of the proposal's hosts once all that are connected are prepared, and otherwise none.
-Result<std::map<std::string, ProcessId>> preparedHosts(const PcTable& table, const SharedRun& proposal)
+using ProcessByNodeName = std::map<std::string, ProcessId>;
+
+/// Returns the processes of the proposal's nodes once all that are connected are prepared, and until then an empty map.
+/// Fails if a node refuses, or if too few are connected.
+Result<ProcessByNodeName> preparedNodes(const NodeTable& table, const SharedRun& proposal)
 {
     const NodesSpec& nodes = proposal.scenario.nodes;
-    std::map<std::string, ProcessId> prepared;
+    ProcessByNodeName prepared;
     std::vector<std::string> missing;
     for (const auto& [name, workers] : nodes.hosts) {
-        const auto pc = table.byName().find(name);
-        if (pc == table.byName().end()) {
+        const auto found = table.byName().find(name);
+        if (found == table.byName().end()) {
             missing.push_back(name);
-        } else if (const PcMetrics& told = pc->second.heartbeat.metrics; pc->second.run != proposal.id) {
             continue;
-        } else if (told.state == PcState::refused) {
-            return Error{told.problem};
-        } else if (told.state == PcState::prepared) {
-            prepared[name] = pc->second.peer.process;
+        }
+        const NodeTable::Entry& node = found->second;
+        if (node.run != proposal.id) {
+            continue;  // Its report is still about an earlier run.
+        }
+        const NodeMetrics& reported = node.heartbeat.metrics;
+        if (reported.state == NodeState::refused) {
+            return Error{reported.problem};
+        }
+        if (reported.state == NodeState::prepared) {
+            prepared[name] = node.peer.process;
         }
     }
     const std::size_t connected = nodes.hosts.size() - missing.size();
-    if (!missing.empty() && (nodes.minPeers == 0 || int(connected) < nodes.minPeers)) {
+    const bool canStartWithoutMissing = nodes.minPeers != 0 && int(connected) >= nodes.minPeers;
+    if (!missing.empty() && !canStartWithoutMissing) {
         return error(GOSSIP_TEXT("Not connected: %1. Check their network, and that Gossip Lab is open there."),
                      {formatNameList(missing)});
     }
-    return prepared.size() == connected ? prepared : std::map<std::string, ProcessId>();
+    if (prepared.size() != connected) {
+        return ProcessByNodeName();
+    }
+    return prepared;
+}
+
+/// Blocks until preparedNodes() has a result, or until \p shouldContinue returns false.
+Result<ProcessByNodeName> waitForPreparedNodes(const NodeNetwork& network, const SharedRun& proposal,
+                                               const Node::ContinuePredicate& shouldContinue)
+{
+    Result<ProcessByNodeName> prepared = ProcessByNodeName();
+    waitUntil([&] {
+        if (!shouldContinue()) {
+            prepared = error(GOSSIP_TEXT("Stopped waiting for the other PCs."));
+            return true;
+        }
+        prepared = preparedNodes(network.table(), proposal);
+        return !prepared || !prepared->empty();
+    });
+    return prepared;
+}
+
+/// Returns \p scenario with its workers spread over the nodes. Fails if it needs a link that does not work.
+Result<Scenario> distributeOverNodes(const Scenario& scenario, const NodeStatus& status)
+{
+    std::vector<std::string> names = status.connectedNames();
+    if (scenario.nodes.minPeers > 0) {  // The nodes that are not connected may join the run later.
+        names.resize(status.nodes.size());
+        std::ranges::transform(status.nodes, names.begin(), &ClusterNodeStatus::name);
+    }
+    GOSSIP_TRY_ASSIGN(const Scenario distributed, makeDistributedScenario(scenario, names));
+    GOSSIP_TRY(checkLinks(distributed, status.nodes));
+    return withBalancedPushes(distributed, status.nodes);
+}
+
+/// Returns the proposal of a run, upon which the nodes load their data.
+Result<NodeNetwork::CommandLogPtr> makeRunProposal(const Scenario& distributed, const DatasetPtr& dataset)
+{
+    GOSSIP_TRY_ASSIGN(const RunSetup layout, layOutRun(distributed, distributed.nodes.hosts.front().first, dataset));
+    RunManifest manifest{.scenario = toJson(distributed)};
+    manifest.data.layout = ModelCodec(layout.effective, layout.net).layout();
+    if (dataset && dataset->backbone) {
+        manifest.data.pixelStatistics = data::computeStandardization(dataset->train, dataset->shape);
+    }
+    return CommandLog::create(transport::randomId(), manifest);
+}
+
+/// Waits until the nodes are prepared for the announced \p proposal, starts the recorder, and announces the run.
+Result<std::unique_ptr<Run>> startProposedRun(NodeNetwork& network, const CommandLog& proposal,
+                                              const Scenario& distributed, DatasetPtr dataset,
+                                              const RunOptions& options, const Node::ContinuePredicate& shouldContinue)
+{
+    RunManifest manifest = proposal.manifest;
+    GOSSIP_TRY_ASSIGN(manifest.initialNodes, waitForPreparedNodes(network, proposal.run, shouldContinue));
+    // The run keeps the id of its proposal.
+    GOSSIP_TRY_ASSIGN(const NodeNetwork::CommandLogPtr log, CommandLog::create(proposal.run.id, manifest));
+    const auto session = network.createSession(SessionKind::recorder, log, network.members());
+    GOSSIP_TRY_ASSIGN(std::unique_ptr<Run> run, startDistributedRun(session, distributed, std::move(dataset), options));
+    network.announceRun(log);
+    // Without the first reports, all workers would be shown as crashed.
+    constexpr double kFirstReportsS = 5.0;
+    waitUntil([&] { return session->phase() != SessionPhase::waiting; }, kFirstReportsS);
+    return run;
+}
+
+/// Puts the name of a node before the message of \p why.
+Error errorOfNode(const std::string& name, const Error& why)
+{
+    return error(GOSSIP_TEXT("%1: %2"), {name, why.message});
 }
 
 }  // namespace
 
-Result<std::unique_ptr<Run>> startLabRun(PcNetwork& network, const Scenario& scenario, DatasetPtr dataset,
+Result<std::unique_ptr<Run>> startLabRun(NodeNetwork& network, const Scenario& scenario, DatasetPtr dataset,
                                          RunOptions options, const Node::ContinuePredicate& shouldContinue)
 {
     GOSSIP_TRY(checkUsesOnlyBuiltIns(scenario));
@@ -103,56 +184,36 @@ Result<std::unique_ptr<Run>> startLabRun(PcNetwork& network, const Scenario& sce
     }
     constexpr double kLinkingS = 5.0;
     waitUntil([&] { return network.table().areLinksKnown(steadyS()) || !shouldContinue(); }, kLinkingS);
-    const NodeStatus status = network.status();
-    std::vector<std::string> names = status.connectedNames();
-    if (scenario.nodes.minPeers > 0) {  // The others may join the run later.
-        names.resize(status.pcs.size());
-        std::ranges::transform(status.pcs, names.begin(), &PcStatus::name);
-    }
-    Result<Scenario> shared = makeDistributedScenario(scenario, names);
-    GOSSIP_TRY(shared);
-    GOSSIP_TRY(checkLinks(*shared, status.pcs));
-    shared = withBalancedPushes(*shared, status.pcs);
-    GOSSIP_TRY_ASSIGN(const RunSetup layout, layOutRun(*shared, shared->nodes.hosts.front().first, dataset));
-    RunManifest manifest{toJson(*shared), {ModelCodec(layout.effective, layout.net).layout()}};
-    if (dataset && dataset->backbone) {
-        manifest.data.pixelStatistics = data::computeStandardization(dataset->train, dataset->shape);
-    }
-    GOSSIP_TRY_ASSIGN(const PcNetwork::CommandLogPtr proposal, CommandLog::create(transport::randomId(), manifest));
+    GOSSIP_TRY_ASSIGN(const Scenario distributed, distributeOverNodes(scenario, network.status()));
+    GOSSIP_TRY_ASSIGN(const NodeNetwork::CommandLogPtr proposal, makeRunProposal(distributed, dataset));
 
     network.announceRun(proposal);
-    Result<std::map<std::string, ProcessId>> hosts = manifest.initialNodes;
-    waitUntil([&] {
-        hosts = shouldContinue() ? preparedHosts(network.table(), proposal->run)
-                                 : error(GOSSIP_TEXT("Stopped waiting for the other PCs."));
-        return !hosts || !hosts->empty();
-    });
-    manifest.initialNodes = hosts ? *hosts : manifest.initialNodes;
-    // The run keeps the id of its proposal.
-    const Result<PcNetwork::CommandLogPtr> log = hosts ? CommandLog::create(proposal->run.id, manifest) : hosts.error();
-    const auto session =
-        log ? network.createSession(PcNetwork::SessionKind::recorder, *log, network.members()) : nullptr;
     options.writesCheckpoints = false;
     Result<std::unique_ptr<Run>> run =
-        log ? startDistributedRun(session, *shared, std::move(dataset), options) : log.error();
-    network.announceRun(run ? *log : nullptr);
-    // Without the first reports, all workers would be shown as crashed.
-    constexpr double kFirstReportsS = 5.0;
-    waitUntil([&] { return !run || session->phase() != SessionPhase::waiting; }, kFirstReportsS);
+        startProposedRun(network, *proposal, distributed, std::move(dataset), options, shouldContinue);
+    if (!run) {
+        network.announceRun(nullptr);
+    }
     return run;
 }
 
-LabRunService::LabRunService(PcNetwork& network, AuditLog& audit, NodeOptions options)
+LabRunService::LabRunService(NodeNetwork& network, AuditLog& audit, NodeOptions options)
     : m_network(network),
       m_audit(audit),
       m_options(std::move(options)),
-      m_thread([this](const std::stop_token& stop) {
-          for (m_stop = stop; !stop.stop_requested(); std::this_thread::sleep_for(std::chrono::milliseconds(40))) {
-              poll();
-          }
-          leave();
-      })
+      m_thread([this](const std::stop_token& stop) { serve(stop); })
 {}
+
+void LabRunService::serve(const std::stop_token& stop)
+{
+    constexpr std::chrono::milliseconds kPollInterval{40};
+    m_stop = stop;
+    while (!stop.stop_requested()) {
+        poll();
+        std::this_thread::sleep_for(kPollInterval);
+    }
+    leave();
+}
 
 std::optional<JoinedRun> LabRunService::joinedRun() const
 {
@@ -162,7 +223,8 @@ std::optional<JoinedRun> LabRunService::joinedRun() const
 
 void LabRunService::poll()
 try {
-    if (PcNetwork::CommandLogPtr newest = m_network.commandLog(); newest != m_log) {
+    NodeNetwork::CommandLogPtr newest = m_network.commandLog();
+    if (newest != m_log) {
         leave();
         follow(std::move(newest));
     }
@@ -170,66 +232,83 @@ try {
         pollRun();
     }
 } catch (const std::exception&) {
-    m_network.setRunState(m_log, PcState::refused,
-                          {GOSSIP_TEXT("%1: %2"), {m_network.ownName(), errorOfCurrentException().message}});
+    m_network.setRunState(m_log, NodeState::refused,
+                          errorOfNode(m_network.ownName(), errorOfCurrentException()).message);
 }
 
-void LabRunService::follow(PcNetwork::CommandLogPtr log)
+void LabRunService::follow(NodeNetwork::CommandLogPtr log)
 {
     m_log = std::move(log);
-    if (!m_log || !m_log->findHost(m_network.ownName())) {
-        return m_network.setRunState(m_log, PcState::idle);
+    if (!m_log || !m_log->findRank(m_network.ownName())) {
+        m_network.setRunState(m_log, NodeState::idle);
+        return;
     }
     const bool isProposal = m_log->manifest.initialNodes.empty();
-    Result<void> accepted = prepare();
-    AuditRecord line{
-        m_network.members().front().name, {}, isProposal ? "proposal" : "start", accepted ? "accepted" : "refused"};
-    // Ids are written as text, because many readers of JSON round large numbers.
-    line.details = {{"run", std::to_string(m_log->run.id)}, {"scenario", m_log->run.scenario.name}};
-    if (!accepted) {
-        line.details["reason"] = accepted.error().str();
+    Result<void> outcome = prepare();
+    recordRequest(isProposal ? "proposal" : "start", outcome);
+    if (outcome && !isProposal) {
+        outcome = begin();
     }
-    m_audit.record(line, steadyS());
-    accepted = accepted && !isProposal ? begin() : accepted;
-    if (!accepted && accepted.error().kind != FailureKind::alreadyFinished) {
-        return m_network.setRunState(m_log, PcState::refused, accepted.error().message);
+    if (!outcome && outcome.error().kind != FailureKind::alreadyFinished) {
+        m_network.setRunState(m_log, NodeState::refused, outcome.error().message);
+    } else if (isProposal) {
+        m_network.setRunState(m_log, NodeState::prepared);
+    } else {
+        m_network.setRunState(m_log, outcome ? NodeState::running : NodeState::ended);
     }
-    m_network.setRunState(m_log, isProposal ? PcState::prepared : accepted ? PcState::running : PcState::ended);
 }
 
-/// Its errors can be sent to the leader, because they name no file of this PC.
+void LabRunService::recordRequest(const char* request, const Result<void>& outcome)
+{
+    AuditRecord line{
+        .sender = m_network.members().front().name, .request = request, .outcome = outcome ? "accepted" : "refused"};
+    // Ids are written as text, because many readers of JSON round large numbers.
+    line.details = {{"run", std::to_string(m_log->run.id)}, {"scenario", m_log->run.scenario.name}};
+    if (!outcome) {
+        line.details["reason"] = outcome.error().str();
+    }
+    m_audit.record(line, steadyS());
+}
+
+Result<void> LabRunService::loadDataset(const std::string& ownName)
+{
+    const Scenario& scenario = m_log->run.scenario;
+    m_dataset.reset();
+    platform::releaseFreedMemory();  // Otherwise what earlier runs have freed would count against this one.
+    m_residentBytesBefore = double(platform::processUsage().residentBytes);
+    const PretrainedBackbone* backbone = findPretrainedBackbone(scenario.model.backbone);
+    if (backbone != nullptr && installedPath(*backbone).empty()) {
+        return missingBackboneError(ownName);
+    }
+    if (scenario.workload != Workload::training) {
+        return {};
+    }
+    GOSSIP_TRY(checkMemory(estimateLoadBytes(scenario)));
+    const auto isStillWanted = [this](double) { return !m_stop.stop_requested() && m_network.commandLog() == m_log; };
+    const Result<DatasetPtr> loaded = datasets::loadForTraining(scenario, isStillWanted);
+    if (!loaded) {
+        return error(GOSSIP_TEXT("%1 cannot load the dataset %2. Install it there, or choose another example."),
+                     {ownName, translatable(datasets::labelOf(scenario.dataset))});
+    }
+    m_dataset = *loaded;
+    return {};
+}
+
 Result<void> LabRunService::prepare()
 {
     const Scenario& scenario = m_log->run.scenario;
     const std::string name = m_network.ownName();
-    const auto named = [&name](const Error& why) { return error(GOSSIP_TEXT("%1: %2"), {name, why.message}); };
     if (const Result<void> harmless = checkUsesOnlyBuiltIns(scenario); !harmless) {
-        return named(harmless.error());
+        return errorOfNode(name, harmless.error());
     }
     if (m_preparedScenario != m_log->manifest.scenario) {
         m_preparedScenario.clear();
-        m_dataset.reset();
-        platform::releaseFreedMemory();  // Otherwise what earlier runs have freed would count against this one.
-        m_residentBytesBefore = double(platform::processUsage().residentBytes);
-        if (const PretrainedBackbone* backbone = findPretrainedBackbone(scenario.model.backbone);
-            backbone && installedPath(*backbone).empty()) {
-            return missingBackboneError(name);
-        }
-        if (scenario.workload == Workload::training) {
-            GOSSIP_TRY(checkMemory(estimateLoadBytes(scenario)));
-            const Result<DatasetPtr> loaded = datasets::loadForTraining(
-                scenario, [this](double) { return !m_stop.stop_requested() && m_network.commandLog() == m_log; });
-            if (!loaded) {
-                return error(GOSSIP_TEXT("%1 cannot load the dataset %2. Install it there, or choose another example."),
-                             {name, translatable(datasets::labelOf(scenario.dataset))});
-            }
-            m_dataset = *loaded;
-        }
+        GOSSIP_TRY(loadDataset(name));
         m_preparedScenario = m_log->manifest.scenario;
     }
     const Result<RunSetup> layout = layOutRun(scenario, name, m_dataset);
     if (!layout) {
-        return named(layout.error());
+        return errorOfNode(name, layout.error());
     }
     if (ModelCodec(layout->effective, layout->net).layout() != m_log->manifest.data.layout) {
         return error(GOSSIP_TEXT("The processor of %1 lays the model out differently from the leader’s, and this "
@@ -255,10 +334,11 @@ Result<void> LabRunService::begin()
     const fs::path folder = runFolder(fs::path(m_options.folder) / "runs", m_log->run);
     const RunFolderState state = runFolderState(folder.string());
     const bool resumes = state == RunFolderState::interrupted || state == RunFolderState::finished;
-    if (std::error_code ignored; !resumes) {
+    if (!resumes) {
+        std::error_code ignored;
         fs::remove_all(folder, ignored);
     }
-    m_session = m_network.createSession(PcNetwork::SessionKind::lab, m_log, m_network.members());
+    m_session = m_network.createSession(SessionKind::lab, m_log, m_network.members());
     Result<std::unique_ptr<Run>> run = startDistributedRun(
         m_session, m_log->run.scenario, m_dataset,
         {.folder = folder.string(), .threads = m_options.threads, .resume = resumes, .drawsDecisionMaps = true});
@@ -268,46 +348,62 @@ Result<void> LabRunService::begin()
     }
     m_run = std::move(*run);
     m_beganS = steadyS();
-    std::optional<JoinedRun> joined =
-        JoinedRun{m_log->run.id, m_dataset, m_session->share().workers, folder.string(), m_run};
+    std::optional<JoinedRun> joined = JoinedRun{.id = m_log->run.id,
+                                                .dataset = m_dataset,
+                                                .workers = m_session->share().workers,
+                                                .folder = folder.string(),
+                                                .run = m_run};
     const Lock lock(m_mutex);
-    m_joined.swap(joined);
+    m_joined.swap(joined);  // The previous run is thus destroyed after the lock has been released.
     return {};
 }
 
 void LabRunService::pollRun()
 {
-    const bool hasEnded = m_run->hasEnded();
+    const bool hasEnded = m_run->hasEnded();  // This is read first, so that the last update is not missed.
     m_run->drain(m_update);
     m_session->forwardToObservers(m_update.delta);
-    const std::string name = m_network.ownName();
     if (hasEnded) {
         const Summary summary = std::exchange(m_run, nullptr)->wait();
-        if (summary.stoppedBy == "error") {
-            return m_network.setRunState(
-                m_log, PcState::refused,
-                {GOSSIP_TEXT("%1 has left the run because of an error, which it shows."), {name}});
-        }
-        const bool losesMessages = losesMostMessages(summary, m_session->share().workers);
-        return m_network.setRunState(
-            m_log, PcState::ended,
-            {losesMessages ? GOSSIP_TEXT("Fewer than half of the models that %1 sent have arrived. If its link is too "
-                                         "slow, raise workers.step_ms, or communicate less often.")
-                           : "",
-             {name}});
+        reportEnd(summary);
+    } else {
+        enforceLimits();
     }
+}
+
+void LabRunService::reportEnd(const Summary& summary)
+{
+    const std::string name = m_network.ownName();
+    if (summary.stoppedBy == StoppedBy::error) {
+        m_network.setRunState(m_log, NodeState::refused,
+                              {GOSSIP_TEXT("%1 has left the run because of an error, which it shows."), {name}});
+        return;
+    }
+    LocalizedText advice{"", {name}};
+    if (losesMostMessages(summary, m_session->share().workers)) {
+        advice.text = GOSSIP_TEXT("Fewer than half of the models that %1 sent have arrived. If its link is too "
+                                  "slow, raise workers.step_ms, or communicate less often.");
+    }
+    m_network.setRunState(m_log, NodeState::ended, advice);
+}
+
+void LabRunService::enforceLimits()
+{
     // A fault that holds messages back can make a run outgrow any estimate. Leaving it writes a checkpoint, which needs
     // room too.
     constexpr double kRoomForCheckpoint = 0.5;
     const double grownBytes = double(platform::processUsage().residentBytes) - m_residentBytesBefore;
-    const bool isTooLarge = grownBytes > std::max(m_estimatedBytes, kRoomForCheckpoint * memoryLimitBytes());
-    if (isTooLarge || steadyS() - m_beganS > kMaxRunS) {
-        leave();
-        m_network.setRunState(m_log, PcState::refused,
-                              {isTooLarge ? GOSSIP_TEXT("%1 has left the run, which was using up its memory.")
-                                          : GOSSIP_TEXT("%1 has left the run after an hour."),
-                               {name}});
+    if (grownBytes > std::max(m_estimatedBytes, kRoomForCheckpoint * memoryLimitBytes())) {
+        leaveBecause(GOSSIP_TEXT("%1 has left the run, which was using up its memory."));
+    } else if (steadyS() - m_beganS > kMaxRunS) {
+        leaveBecause(GOSSIP_TEXT("%1 has left the run after an hour."));
     }
+}
+
+void LabRunService::leaveBecause(const char* reason)
+{
+    leave();
+    m_network.setRunState(m_log, NodeState::refused, {reason, {m_network.ownName()}});
 }
 
 void LabRunService::leave()
@@ -320,9 +416,9 @@ void LabRunService::leave()
     }
 }
 
-Error missingBackboneError(const std::string& pc)
+Error missingBackboneError(const std::string& nodeName)
 {
-    return error(GOSSIP_TEXT("%1 does not have the pretrained model. Download it there, and try again."), {pc});
+    return error(GOSSIP_TEXT("%1 does not have the pretrained model. Download it there, and try again."), {nodeName});
 }
 
 }  // namespace gossip::remote

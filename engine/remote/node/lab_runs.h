@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/remote/node/pc_network.h"
+#include "engine/remote/node/node_network.h"
 
 /// Runs on built-in data, in which every member takes part without asking its user.
 namespace gossip::remote {
 
-Error missingBackboneError(const std::string& pc);
+/// Returns the error for a node on which the pretrained model is not installed.
+Error missingBackboneError(const std::string& nodeName);
 
 /// The leader's side; see Node::startRun().
-Result<std::unique_ptr<Run>> startLabRun(PcNetwork& network, const Scenario& scenario, DatasetPtr dataset,
+Result<std::unique_ptr<Run>> startLabRun(NodeNetwork& network, const Scenario& scenario, DatasetPtr dataset,
                                          RunOptions options, const Node::ContinuePredicate& shouldContinue);
 
 /// Every PC's side: loads the data of the leader's proposal, and trains its workers in the run that follows. It trusts
@@ -17,28 +18,39 @@ Result<std::unique_ptr<Run>> startLabRun(PcNetwork& network, const Scenario& sce
 /// Threading: it has its own thread, and joinedRun() is thread-safe.
 class LabRunService {
 public:
-    static constexpr double kMaxRunS = 3600.0;
+    static constexpr double kMaxRunS = 3600.0;  ///< A node leaves a run that takes longer.
 
     /// The first two arguments must outlive this object.
-    LabRunService(PcNetwork& network, AuditLog& audit, NodeOptions options);
+    LabRunService(NodeNetwork& network, AuditLog& audit, NodeOptions options);
 
     [[nodiscard]] std::optional<JoinedRun> joinedRun() const;
 
 private:
+    void serve(const std::stop_token& stop);
     void poll();
-    void follow(PcNetwork::CommandLogPtr log);
+    /// Prepares for a new proposal of the leader or begins its run, and reports the outcome.
+    void follow(NodeNetwork::CommandLogPtr log);
+    void recordRequest(const char* request, const Result<void>& outcome);
+    /// Loads the data, and checks that the run fits this node. Its errors can be sent to the leader, because they name
+    /// no file of this node.
     Result<void> prepare();
+    Result<void> loadDataset(const std::string& ownName);
     Result<void> checkMemory(double bytes) const;
     Result<void> begin();
     void pollRun();
+    void reportEnd(const Summary& summary);
+    /// Leaves a run that takes too much memory or time.
+    void enforceLimits();
+    /// \param reason  A GOSSIP_TEXT() in which %1 is this node's name.
+    void leaveBecause(const char* reason);
     void leave();
 
-    PcNetwork& m_network;
+    NodeNetwork& m_network;
     AuditLog& m_audit;
     const NodeOptions m_options;
     std::stop_token m_stop;
-    PcNetwork::CommandLogPtr m_log;
-    std::string m_preparedScenario;
+    NodeNetwork::CommandLogPtr m_log;
+    std::string m_preparedScenario;  ///< The scenario, as JSON, for which m_dataset was loaded.
     DatasetPtr m_dataset;
     std::shared_ptr<DistributedSession> m_session;
     std::shared_ptr<Run> m_run;  ///< Null unless it is running.

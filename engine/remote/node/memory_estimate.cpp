@@ -16,11 +16,14 @@ namespace gossip::remote {
 
 namespace {
 
-/// Returns the workers of the PC \p site, and kServerReplica if it has the server.
-std::vector<int> nodesOfSite(const Scenario& scenario, const std::string& site)
+/// Returns the workers of the node \p nodeName, and kServerReplica if it has the server.
+std::vector<int> replicasOfNode(const Scenario& scenario, const std::string& nodeName)
 {
-    const auto host = std::ranges::find(scenario.nodes.hosts, site, &Groups::value_type::first);
-    return host == scenario.nodes.hosts.end() ? std::vector<int>() : host->second;
+    const auto host = std::ranges::find(scenario.nodes.hosts, nodeName, &Groups::value_type::first);
+    if (host == scenario.nodes.hosts.end()) {
+        return {};
+    }
+    return host->second;
 }
 
 double protocolParameter(const Scenario& scenario, const char* key, double otherwise)
@@ -29,36 +32,51 @@ double protocolParameter(const Scenario& scenario, const char* key, double other
     return found == scenario.protocol.parameters.end() ? otherwise : found->second;
 }
 
-/// Returns the number of peers with which \p node exchanges a model at the same time.
-double simultaneousPeers(const Scenario& scenario, int node)
+/// Returns the number of peers with which \p replica exchanges a model at the same time.
+double simultaneousPeers(const Scenario& scenario, int replica)
 {
     const auto collective = Collective(protocolParameter(scenario, "collective", double(Collective::ring)));
     // The chunks of the other collectives add up to one model.
-    if (node == kServerReplica || chosenCollective(collective, runConstantsOf(scenario, 0)) == Collective::direct) {
+    if (replica == kServerReplica || chosenCollective(collective, runConstantsOf(scenario, 0)) == Collective::direct) {
         return scenario.workers.count;
     }
     if (!findProtocol(scenario.protocol.id)->needsFixedLinks) {
         return 1.0;
     }
     const Result<Topology> topology = Topology::make(scenario.topology, scenario.workers.count, scenario.seed);
-    return topology ? double(std::max(topology->in(node).size(), topology->out(node).size())) : scenario.workers.count;
+    if (!topology) {
+        return scenario.workers.count;
+    }
+    return double(std::max(topology->in(replica).size(), topology->out(replica).size()));
 }
 
-/// Returns the number of arrays of the model's size that \p node needs.
-double modelCopiesOfNode(const Scenario& scenario, int node)
+/// Returns the number of arrays of the model's size that the optimizer keeps.
+double optimizerMoments(const TrainingSpec& training)
+{
+    if (training.optimizer == Optimizer::adamw) {
+        return 2.0;
+    }
+    return training.momentum > 0.0 ? 1.0 : 0.0;
+}
+
+/// Returns the number of arrays of the model's size that \p replica needs.
+double modelCopiesOfReplica(const Scenario& scenario, int replica)
 {
     constexpr double kModelAndProtocol = 5.0;  // The model, and about four arrays of the protocol.
     constexpr double kPerPeer = 1.5;           // Messages of one round, and some of the next.
     constexpr double kWithCheckpoint = 3.0;    // A checkpoint is built in memory, in a buffer that grows by doubling.
     constexpr double kNotSaved = 4.0;          // The gradient, and the snapshots for evaluation and observers.
-    const TrainingSpec& training = scenario.training;
-    const double moments = training.optimizer == Optimizer::adamw ? 2.0 : training.momentum > 0.0 ? 1.0 : 0.0;
-    return kWithCheckpoint * (kModelAndProtocol + moments + kPerPeer * simultaneousPeers(scenario, node)) + kNotSaved;
+    const double moments = optimizerMoments(scenario.training);
+    return kWithCheckpoint * (kModelAndProtocol + moments + kPerPeer * simultaneousPeers(scenario, replica)) +
+           kNotSaved;
 }
 
 double backboneBytes(const Dataset& dataset)
 {
-    return dataset.backbone ? sizeof(float) * double(dataset.backbone->parameters.size()) : 0.0;
+    if (!dataset.backbone) {
+        return 0.0;
+    }
+    return sizeof(float) * double(dataset.backbone->parameters.size());
 }
 
 }  // namespace
@@ -94,27 +112,27 @@ double estimateLoadBytes(const Scenario& scenario)
            kActivationBytes * platform::coreCount();
 }
 
-Result<RunSetup> layOutRun(const Scenario& scenario, const std::string& site, const DatasetPtr& dataset)
+Result<RunSetup> layOutRun(const Scenario& scenario, const std::string& nodeName, const DatasetPtr& dataset)
 {
-    NodeShare share{nodesOfSite(scenario, site)};
+    NodeShare share{replicasOfNode(scenario, nodeName)};
     std::erase(share.workers, kServerReplica);
     return prepareRun(scenario, dataset, 1, share);
 }
 
-double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const std::string& site, int threads)
+double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const std::string& nodeName, int threads)
 {
     constexpr double kForResults = 16.0;  // The output and the best model, their evaluation and the ONNX file.
     constexpr double kPerLink = 3.0;      // A message, its encoded form and its encrypted frames.
     constexpr double kPerPrediction = 16.0;
     constexpr double kForExport = 7.0;  // Copies of the backbone while the ONNX file is written and read again.
-    const double otherPcs = double(scenario.nodes.hosts.size()) - 1.0;
+    const double otherNodes = double(scenario.nodes.hosts.size()) - 1.0;
     const double modelBytes = sizeof(float) * double(layout.work->flatSize());
-    const std::vector<int> nodes = nodesOfSite(scenario, site);
-    double copies = kForResults + kPerLink * (otherPcs + std::min(otherPcs, 1.0 * scenario.nodes.inboxModels));
-    for (const int node : nodes) {
-        copies += modelCopiesOfNode(layout.effective, node);
+    const std::vector<int> replicas = replicasOfNode(scenario, nodeName);
+    double copies = kForResults + kPerLink * (otherNodes + std::min(otherNodes, 1.0 * scenario.nodes.inboxModels));
+    for (const int replica : replicas) {
+        copies += modelCopiesOfReplica(layout.effective, replica);
     }
-    double bytes = copies * modelBytes + kPerLink * otherPcs * double(ReliableChannel::kWindowBytes);
+    double bytes = copies * modelBytes + kPerLink * otherNodes * double(ReliableChannel::kWindowBytes);
     if (layout.net) {
         // One more slot is used to time steps and to score models.
         const double slots = (threads == 0 ? platform::coreCount() : threads) + 1;
@@ -122,7 +140,7 @@ double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const 
         const Dataset& dataset = *layout.data->dataset;
         const double classes = double(dataset.classNames.size());
         const double scored = double(dataset.test.count() + dataset.validation.count());
-        bytes += kPerPrediction * classes * (scored + classes) * double(nodes.size() + 1);
+        bytes += kPerPrediction * classes * (scored + classes) * double(replicas.size() + 1);
         bytes += kForExport * backboneBytes(dataset);
     }
     return bytes;

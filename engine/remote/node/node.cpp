@@ -12,7 +12,7 @@
 
 namespace gossip {
 
-using transport::PcMembership;
+using transport::NodeMembership;
 
 struct Node::Parts {
     static Result<std::unique_ptr<Node>> open(const NodeOptions& options, transport::MeshOptions meshOptions);
@@ -25,20 +25,24 @@ struct Node::Parts {
 
     platform::FolderLock lock;
     remote::AuditLog audit;
-    remote::PcNetwork network;
+    remote::NodeNetwork network;
     remote::LabRunService runs;
     remote::SiteConsent consent;
 };
 
 namespace {
 
-std::string chosenPcName(const NodeOptions& options)
+/// Returns the name in \p options, or else this node's last name, or else its host name without the domain.
+std::string chosenNodeName(const NodeOptions& options)
 {
-    const std::optional<RememberedPcs> remembered = rememberedPcs(options.folder);
+    if (!options.name.empty()) {
+        return usableNodeName(options.name);
+    }
+    if (const std::optional<RememberedNodes> remembered = rememberedNodes(options.folder)) {
+        return usableNodeName(remembered->self);
+    }
     const std::string host = platform::hostName();
-    return usablePcName(!options.name.empty() ? options.name
-                        : remembered          ? remembered->self
-                                              : host.substr(0, host.find('.')));
+    return usableNodeName(host.substr(0, host.find('.')));
 }
 
 }  // namespace
@@ -48,20 +52,20 @@ std::string defaultNodeFolder()
     return (dataFolders().front() / "gossiplab" / "pcs").string();
 }
 
-std::optional<RememberedPcs> rememberedPcs(const std::string& folder)
+std::optional<RememberedNodes> rememberedNodes(const std::string& folder)
 {
-    const std::optional<PcMembership> membership = PcMembership::read(folder);
+    const std::optional<NodeMembership> membership = NodeMembership::read(folder);
     if (!membership) {
         return std::nullopt;
     }
-    RememberedPcs remembered{membership->find(membership->ownKey())->name, {}};
+    RememberedNodes remembered{membership->find(membership->ownKey())->name, {}};
     std::ranges::transform(membership->members, std::back_inserter(remembered.names), &transport::Member::name);
     return remembered;
 }
 
-Result<void> removePc(const std::string& name, const std::string& folder)
+Result<void> removeNode(const std::string& name, const std::string& folder)
 {
-    std::optional<PcMembership> membership = PcMembership::read(folder);
+    std::optional<NodeMembership> membership = NodeMembership::read(folder);
     if (!membership || !membership->isLeader(membership->ownKey())) {
         return error(GOSSIP_TEXT("Only the leader can remove a PC, and this PC does not lead."));
     }
@@ -69,17 +73,19 @@ Result<void> removePc(const std::string& name, const std::string& folder)
     return membership->write(folder);
 }
 
-void forgetPcs(const std::string& folder)
+void forgetNodes(const std::string& folder)
 {
     std::error_code ignored;
-    std::filesystem::remove(PcMembership::pathIn(folder), ignored);
+    std::filesystem::remove(NodeMembership::pathIn(folder), ignored);
 }
 
 std::vector<std::string> NodeStatus::connectedNames() const
 {
     std::vector<std::string> names;
-    for (const PcStatus& pc : pcs) {
-        names.insert(names.end(), pc.isConnected() ? 1 : 0, pc.name);
+    for (const ClusterNodeStatus& node : nodes) {
+        if (node.isConnected()) {
+            names.push_back(node.name);
+        }
     }
     return names;
 }
@@ -92,19 +98,23 @@ Result<std::unique_ptr<Node>> Node::Parts::open(const NodeOptions& options, tran
 {
     constexpr int kThreads = 6;  // ZeroMQ aborts the process if it cannot create a thread.
     GOSSIP_TRY(checkThreadsAvailable(kThreads));
-    if (std::error_code failure; !std::filesystem::create_directories(options.folder, failure) && failure) {
+    std::error_code failure;
+    std::filesystem::create_directories(options.folder, failure);
+    if (failure) {
         return platform::fileError(options.folder, failure);
     }
     if (platform::FolderLock::isHeld(options.folder)) {
         return error(GOSSIP_TEXT("Another Gossip Lab on this PC already works with other PCs. Close it first."));
     }
     GOSSIP_TRY_ASSIGN(platform::FolderLock lock, platform::FolderLock::acquire(options.folder));
-    const PcMembership membership = meshOptions.membership;
+    const NodeMembership membership = meshOptions.membership;
     meshOptions.folder = options.folder;
     meshOptions.port = options.port;
     GOSSIP_TRY_ASSIGN(std::unique_ptr<transport::EncryptedMesh> mesh,
                       transport::EncryptedMesh::open(std::move(meshOptions)));
-    GOSSIP_TRY(mesh->isLeader() ? membership.write(options.folder) : Result<void>());
+    if (mesh->isLeader()) {
+        GOSSIP_TRY(membership.write(options.folder));
+    }
     auto parts = std::make_unique<Parts>(std::move(lock), std::move(mesh), options);
     GOSSIP_TRY(parts->audit.open(options.folder + "/audit.jsonl"));
     return std::unique_ptr<Node>(new Node(std::move(parts)));
@@ -112,13 +122,14 @@ Result<std::unique_ptr<Node>> Node::Parts::open(const NodeOptions& options, tran
 
 Result<std::unique_ptr<Node>> Node::lead(const NodeOptions& options)
 {
-    std::optional<PcMembership> membership = PcMembership::read(options.folder);
+    std::optional<NodeMembership> membership = NodeMembership::read(options.folder);
     if (!membership || !membership->isLeader(membership->ownKey())) {
-        membership = PcMembership::create();
+        membership = NodeMembership::create();
     }
-    // The members keep their names, so the leader's own goes through the same check for uniqueness.
+    // The leader's name must not be that of a member. So the leader is added anew, which makes its name unique, and is
+    // then moved to the front.
     std::erase_if(membership->members, [key = membership->ownKey()](const auto& each) { return each.key == key; });
-    membership->add(chosenPcName(options), membership->ownKey());
+    membership->add(chosenNodeName(options), membership->ownKey());
     std::rotate(membership->members.begin(), membership->members.end() - 1, membership->members.end());
     return Parts::open(options, {.folder = {}, .membership = *membership});
 }
@@ -126,9 +137,11 @@ Result<std::unique_ptr<Node>> Node::lead(const NodeOptions& options)
 Result<std::unique_ptr<Node>> Node::join(const NodeOptions& options, const std::string& code,
                                          const std::string& leaderAddress)
 {
-    GOSSIP_TRY_ASSIGN(const std::string address,
-                      leaderAddress.empty() ? leaderAddress : transport::normalizeAddress(leaderAddress));
-    std::optional<PcMembership> earlier = PcMembership::read(options.folder);
+    std::string address;
+    if (!leaderAddress.empty()) {
+        GOSSIP_TRY_ASSIGN(address, transport::normalizeAddress(leaderAddress));
+    }
+    std::optional<NodeMembership> earlier = NodeMembership::read(options.folder);
     if (earlier && earlier->isLeader(earlier->ownKey())) {
         earlier.reset();
     }
@@ -144,12 +157,12 @@ Result<std::unique_ptr<Node>> Node::join(const NodeOptions& options, const std::
     }
     GOSSIP_TRY_ASSIGN(const transport::JoinCode parsed, transport::JoinCode::parse(code));
     // A PC that enters a code although it is a member stays the same one. A copy of it has to take another name.
-    const std::string name = chosenPcName(options);
+    const std::string name = chosenNodeName(options);
     const bool keepsKey = earlier && earlier->find(earlier->ownKey())->name == name;
-    const PcMembership joining{.secret = keepsKey ? earlier->secret : PcMembership::create().secret,
-                               .members = {},
-                               .leaderAddress = address,
-                               .isAddressGiven = !address.empty()};
+    const NodeMembership joining{.secret = keepsKey ? earlier->secret : NodeMembership::create().secret,
+                                 .members = {},
+                                 .leaderAddress = address,
+                                 .isAddressGiven = !address.empty()};
     return Parts::open(options, {.folder = {}, .membership = joining, .code = parsed, .name = name});
 }
 
@@ -179,11 +192,16 @@ void Node::showToMembers(std::string view)
 Result<StudyOffer> Node::makeOffer(const std::vector<std::string>& names, StudyRecipe recipe,
                                    double falseAlarmRate) const
 {
-    StudyOffer offer{transport::randomId(), m_parts->network.members(), recipe, falseAlarmRate};
+    StudyOffer offer{.id = transport::randomId(),
+                     .members = m_parts->network.members(),
+                     .recipe = recipe,
+                     .falseAlarmRate = falseAlarmRate};
     const std::string self = m_parts->network.ownName();
-    std::erase_if(offer.members,
-                  [&](const auto& each) { return each.name != self && std::ranges::count(names, each.name) == 0; });
-    // The result must not depend on who has joined first.
+    const auto isLeftOut = [&](const transport::Member& member) {
+        return member.name != self && std::ranges::find(names, member.name) == names.end();
+    };
+    std::erase_if(offer.members, isLeftOut);
+    // The result must not depend on the order in which the members have joined.
     std::ranges::sort(offer.members.begin() + 1, offer.members.end(), {}, &transport::Member::name);
     if (offer.members.size() < 2) {
         return error(GOSSIP_TEXT("A study on several PCs needs at least one other PC. Invite one first."));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/remote/session/cluster_node_status.h"
 #include "engine/remote/session/distribution.h"
-#include "engine/remote/session/pc_status.h"
 #include "engine/remote/study/study_offer.h"
 #include "engine/run/run.h"
 #include "engine/study/study_driver.h"
@@ -20,6 +20,7 @@ namespace gossip {
 /// Returns the folder in the user's data folder that holds this PC's key, its audit.jsonl and its latest runs.
 std::string defaultNodeFolder();
 
+/// Settings for Node::lead() and Node::join().
 struct NodeOptions {
     std::string folder = defaultNodeFolder();
     std::string name = {};  ///< For a PC that joins or begins to lead. If empty, it keeps its name or takes the host's.
@@ -29,21 +30,22 @@ struct NodeOptions {
 };
 
 /// The PCs that this PC has last worked with, the leader first.
-struct RememberedPcs {
+struct RememberedNodes {
     std::string self;
     std::vector<std::string> names;
 
     [[nodiscard]] bool isLeader() const { return self == names.front(); }
 };
 /// Returns nullopt if this PC has never led or joined. It only reads a file.
-std::optional<RememberedPcs> rememberedPcs(const std::string& folder = defaultNodeFolder());
+std::optional<RememberedNodes> rememberedNodes(const std::string& folder = defaultNodeFolder());
 /// Removes a member from the list of the leader in \p folder. A Node that is running there notices it within a second,
-/// drops the member's connections, and ends its code.
-Result<void> removePc(const std::string& name, const std::string& folder = defaultNodeFolder());
+/// drops the member's connections, and lets its code expire.
+Result<void> removeNode(const std::string& name, const std::string& folder = defaultNodeFolder());
 
 /// Deletes this PC's key and its list of members, so that it no longer returns to them. No Node may be running there.
-void forgetPcs(const std::string& folder = defaultNodeFolder());
+void forgetNodes(const std::string& folder = defaultNodeFolder());
 
+/// A snapshot of what a node knows about its connection and about the other nodes.
 struct NodeStatus {
     std::string self;  ///< The name of this PC. The leader may have added a number to it.
     bool isLeader = false;
@@ -52,7 +54,7 @@ struct NodeStatus {
     /// For the leader: the code as XXXX-XXXX-XXXX-XXXX while it is valid, and otherwise empty.
     std::string code;
     double codeLeftS = 0.0;
-    LocalizedText whyCodeEnded;          ///< Empty while it is valid, and before the first one.
+    LocalizedText whyCodeExpired;        ///< Empty while it is valid, and before the first one.
     std::vector<std::string> addresses;  ///< For the leader: what a PC enters if it finds no leader, the best first.
 
     /// For a member: true while the leader has admitted it and is connected. It is always true for the leader.
@@ -60,13 +62,13 @@ struct NodeStatus {
     /// Why it is not connected, and what to do. It is empty during the first seconds. The PC keeps trying.
     LocalizedText problem;
     bool needsAddress = false;  ///< No leader has answered, so the user should be asked for its address.
-    /// The code is wrong or has ended, or this PC was removed. Trying longer is of no use; it takes a new code.
+    /// The code is wrong or has expired, or this PC was removed. Trying longer is of no use; it takes a new code.
     bool needsCode = false;
 
     /// All members, the leader first. A member that is not connected knows only their names.
-    std::vector<PcStatus> pcs;
-    std::optional<StudyOffer>
-        offer;  ///< The study that the leader asks for, until this PC has finished or declined it.
+    std::vector<ClusterNodeStatus> nodes;
+    /// The study that the leader asks for, until this PC has finished or declined it.
+    std::optional<StudyOffer> offer;
     /// The folder of the unfinished study that this PC has consented to, or empty. On a member it is set only while
     /// that study is `offer`, and the user need not be asked again. Pass it to Node::resumeStudy().
     std::string approvedFolder;
@@ -80,13 +82,13 @@ struct JoinedRun {
     DatasetPtr dataset;        ///< Null for a workload without data.
     std::vector<int> workers;  ///< Those of this PC. Run::scenario() has the workers of all PCs in `nodes.hosts`.
     std::string folder;
-    /// The node drains it, so only its other members may be called. Run::leave() takes this PC out of the run.
+    /// The node drains it, so any function but Run::drain() may be called. Run::leave() takes this PC out of the run.
     std::shared_ptr<Run> run;
 };
 
 /// This PC as one of several. It talks to the others on a background thread, and takes part in the leader's runs on
 /// built-in data by itself. Its own data are used only within takePart() and resumeStudy().
-/// Threading: thread-safe. The members that block say so, and must have returned before the node is destroyed.
+/// Threading: thread-safe. The functions that block say so, and must have returned before the node is destroyed.
 /// Ownership: the destructor leaves a run, which can take a few seconds. A Run that outlives its node ends.
 class Node {
 public:
@@ -119,7 +121,7 @@ public:
     /// Sends a view of the run to the members that are in it; see RunViewWriter. One that lags behind misses some.
     void showToMembers(std::string view);
     /// Returns the offer of a study to the members \p names, which the user has confirmed. The members are asked as
-    /// soon as the leader passes it to takePart(), and that ends the code.
+    /// soon as the leader passes it to takePart(), upon which the code expires.
     [[nodiscard]] Result<StudyOffer> makeOffer(const std::vector<std::string>& names, StudyRecipe recipe,
                                                double falseAlarmRate) const;
 

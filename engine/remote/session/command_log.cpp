@@ -8,16 +8,6 @@
 
 namespace gossip::remote {
 
-namespace {
-
-bool endsRun(const LogEntry& entry)
-{
-    const FlowCommand* flow = std::get_if<FlowCommand>(&entry.command);
-    return flow && *flow >= FlowCommand::stop;
-}
-
-}  // namespace
-
 Result<std::shared_ptr<CommandLog>> CommandLog::create(std::uint64_t id, RunManifest runManifest)
 {
     GOSSIP_TRY_ASSIGN(Scenario scenario, parseScenario(runManifest.scenario));
@@ -28,35 +18,42 @@ Result<std::shared_ptr<CommandLog>> CommandLog::create(std::uint64_t id, RunMani
     return std::shared_ptr<CommandLog>(new CommandLog(std::move(runManifest), std::move(run)));
 }
 
-std::optional<int> CommandLog::findHost(const std::string& name) const
+std::optional<int> CommandLog::findRank(const std::string& name) const
 {
-    const Groups& hosts = run.scenario.nodes.hosts;
-    const auto found =
-        std::find_if(hosts.begin(), hosts.end(), [&name](const auto& host) { return host.first == name; });
-    return found == hosts.end() ? std::nullopt : std::optional(int(found - hosts.begin()));
+    const Groups& nodes = run.scenario.nodes.hosts;
+    const auto found = std::ranges::find(nodes, name, &Groups::value_type::first);
+    if (found == nodes.end()) {
+        return std::nullopt;
+    }
+    return int(found - nodes.begin());
 }
 
-std::vector<int> CommandLog::hostByReplica() const
+std::vector<int> CommandLog::rankByReplica() const
 {
     const Scenario& scenario = run.scenario;
-    std::vector<int> hosts(std::size_t(scenario.workers.count) + 1, 0);
-    for (std::size_t host = 0; host < scenario.nodes.hosts.size(); ++host) {
-        for (const int replica : scenario.nodes.hosts[host].second) {
-            hosts[std::size_t(replica == kServerReplica ? scenario.workers.count : replica)] = int(host);
+    const auto serverIndex = std::size_t(scenario.workers.count);
+    std::vector<int> ranks(serverIndex + 1, 0);
+    for (std::size_t rank = 0; rank < scenario.nodes.hosts.size(); ++rank) {
+        for (const int replica : scenario.nodes.hosts[rank].second) {
+            const std::size_t index = replica == kServerReplica ? serverIndex : std::size_t(replica);
+            ranks[index] = int(rank);
         }
     }
     if (!findProtocol(scenario.protocol.id)->hasServer) {
-        hosts.pop_back();
+        ranks.pop_back();
     }
-    return hosts;
+    return ranks;
 }
 
-NodeShare CommandLog::shareOf(int host) const
+NodeShare CommandLog::shareOf(int rank) const
 {
-    NodeShare share{
-        {}, manifest.usesOwnData, manifest.data.scaling, manifest.data.samples, manifest.data.pixelStatistics};
-    if (host != Placement::kObserver) {
-        share.workers = run.scenario.nodes.hosts[std::size_t(host)].second;
+    NodeShare share{.workers = {},
+                    .usesLocalDataset = manifest.usesOwnData,
+                    .scaling = manifest.data.scaling,
+                    .samples = manifest.data.samples,
+                    .pixelStatistics = manifest.data.pixelStatistics};
+    if (rank != Placement::kObserver) {
+        share.workers = run.scenario.nodes.hosts[std::size_t(rank)].second;
         std::erase(share.workers, kServerReplica);
     }
     return share;
@@ -82,8 +79,12 @@ RejectReason CommandLog::add(const LogEntries& received)
     const Lock lock(m_mutex);
     RejectReason refusal = nullptr;
     for (const LogEntry& entry : received) {
-        // A full log must not keep a later entry from ending the run.
-        refusal = m_ids.contains(entry.id) || append(entry) ? refusal : kMalformed;
+        if (m_ids.contains(entry.id)) {
+            continue;
+        }
+        if (!append(entry)) {
+            refusal = kMalformed;  // The loop goes on, because a later entry may end the run even if the log is full.
+        }
     }
     return refusal;
 }
@@ -91,8 +92,9 @@ RejectReason CommandLog::add(const LogEntries& received)
 Result<void> CommandLog::append(LogEntry entry)
 {
     const std::size_t bytes = encodeEnvelope({run.id, LogEntries{entry}}).size();
-    const bool isFirstStop = endsRun(entry) && !m_isStopped;
-    if (!isFirstStop && (m_entries.size() >= kMaxEntries || m_bytes + bytes > kMaxBytes)) {
+    const bool isFirstStop = entry.endsRun() && !m_isStopped;
+    const bool isFull = m_entries.size() >= kMaxEntries || m_bytes + bytes > kMaxBytes;
+    if (isFull && !isFirstStop) {
         return error(GOSSIP_TEXT("This run has reached the limit of %1 commands."), {std::to_string(m_entries.size())});
     }
     if (auto* fault = std::get_if<Fault>(std::get_if<Command>(&entry.command))) {
@@ -101,7 +103,9 @@ Result<void> CommandLog::append(LogEntry entry)
     m_ids.insert(entry.id);
     m_digest += entry.id;
     m_bytes += bytes;
-    m_isStopped = m_isStopped || isFirstStop;
+    if (isFirstStop) {
+        m_isStopped = true;
+    }
     entry.atS = std::clamp(entry.atS, 0.0, kMaxMessageTimeS);
     m_entries.push_back(std::move(entry));
     return {};

@@ -9,6 +9,7 @@
 
 namespace gossip::remote {
 
+/// The id and the scenario of a distributed run, which are the same in all of its processes.
 struct SharedRun {
     std::uint64_t id = 0;
     Scenario scenario;
@@ -29,13 +30,13 @@ public:
     const RunManifest manifest;
     const SharedRun run;
 
-    /// Returns the index of the PC \p name in `nodes.hosts`, or nullopt if that PC holds no workers.
-    [[nodiscard]] std::optional<int> findHost(const std::string& name) const;
-    /// Returns the workers and data settings of one host.
-    /// \param host  Index in `nodes.hosts`, or Placement::kObserver.
-    [[nodiscard]] NodeShare shareOf(int host) const;
-    /// Returns the host index of each replica (the workers, then the server if there is one); see Placement.
-    [[nodiscard]] std::vector<int> hostByReplica() const;
+    /// Returns the rank of the node \p name, which is its index in `nodes.hosts`, or nullopt if it holds no workers.
+    [[nodiscard]] std::optional<int> findRank(const std::string& name) const;
+    /// Returns the workers and data settings of one node.
+    /// \param rank  Index in `nodes.hosts`, or Placement::kObserver.
+    [[nodiscard]] NodeShare shareOf(int rank) const;
+    /// Returns the rank of each replica (the workers, then the server if there is one); see Placement.
+    [[nodiscard]] std::vector<int> rankByReplica() const;
 
     /// Creates a new entry and adds it. Only the recorder does that.
     Result<void> issue(double atS, RunCommand command);

@@ -51,9 +51,9 @@ DistributedRun::~DistributedRun()
 
 void DistributedRun::launch()
 {
-    // The model must be the same on all PCs, whatever their data are called.
-    m_shared.scenario.dataset.path =
-        scenario().dataset.path.empty() && !m_session->share().usesLocalDataset ? "" : "data";
+    // The model must be the same on all nodes, whatever their data are called.
+    const bool usesBuiltInData = scenario().dataset.path.empty() && !m_session->share().usesLocalDataset;
+    m_shared.scenario.dataset.path = usesBuiltInData ? "" : "data";
     m_engine->models().setShared(m_shared);
     m_session->attach(*m_engine);
     m_controlThread = std::jthread([this] { control(); });
@@ -89,9 +89,13 @@ void DistributedRun::record()
     Recorder& recorder = m_engine->recorder();
     const bool isDue = recorder.isEvaluationDue(m_engine->scheduler().now());
     if (isDue && m_session->isEvaluatedElsewhere()) {
-        return recorder.poll(DueEvaluation::skip);
+        recorder.poll(DueEvaluation::skip);
+        return;
     }
-    const std::optional<RemoteSnapshot> remote = isDue ? m_session->pollSnapshot() : std::nullopt;
+    std::optional<RemoteSnapshot> remote;
+    if (isDue) {
+        remote = m_session->pollSnapshot();
+    }
     recorder.poll(remote ? DueEvaluation::start : DueEvaluation::postpone, remote);
 }
 
@@ -117,8 +121,9 @@ void DistributedRun::saveIfDue()
 RunEnding DistributedRun::conclude()
 {
     std::optional<RemoteSnapshot> remote = m_session->pollSnapshot();
-    for (; !remote; remote = m_session->pollSnapshot()) {
+    while (!remote) {
         m_engine->scheduler().runPendingWork();
+        remote = m_session->pollSnapshot();
     }
     RunEnding ending = m_engine->conclude(remote);
     if (m_engine->setup().net) {
@@ -131,7 +136,7 @@ RunEnding DistributedRun::conclude()
     if (m_session->phase() == SessionPhase::left) {
         ending.history.stopCause = StopCause::left;
     }
-    ending.otherFiles.emplace_back("cluster.json", toJson(m_session->pcs()));
+    ending.otherFiles.emplace_back("cluster.json", toJson(m_session->nodes()));
     return ending;
 }
 
@@ -140,18 +145,22 @@ void DistributedRun::exchangeTestCounts(RunEnding& ending)
     const RunSetup& setup = m_engine->setup();
     const std::optional<int> good = setup.goodClass();
     // A study counts the mistakes on a site's own data once, over all folds.
-    const ScoredModel* tested =
-        m_session->isObserver() || m_session->share().usesLocalDataset || ending.history.hasFailed()
-            ? nullptr
-            : ending.models.exported();
-    std::vector<SiteResult> sites = m_session->exchangeTestCounts(tested ? classCountsOf(tested->test.confusion, good)
-                                                                         : std::vector<ClassCounts>());
+    const bool reportsCounts =
+        !m_session->isObserver() && !m_session->share().usesLocalDataset && !ending.history.hasFailed();
+    const ScoredModel* tested = reportsCounts ? ending.models.exported() : nullptr;
+    std::vector<ClassCounts> ownCounts;
+    if (tested != nullptr) {
+        ownCounts = classCountsOf(tested->test.confusion, good);
+    }
+    std::vector<SiteResult> sites = m_session->exchangeTestCounts(std::move(ownCounts));
     for (SiteResult& site : sites) {
-        site.counts.resize(arePossible(site.counts, good) ? site.counts.size() : 0);
+        if (!arePossible(site.counts, good)) {
+            site.counts.clear();
+        }
     }
     if (!sites.empty()) {
-        const bool isAlone = m_engine->scheduler().group().isTrainingAlone();
-        const ClusterResult result{setup.scenario.name, setup.classNames(), good, isAlone, std::move(sites)};
+        const bool isLocalOnly = m_engine->scheduler().group().isLocalOnlyTraining();
+        const ClusterResult result{setup.scenario.name, setup.classNames(), good, isLocalOnly, std::move(sites)};
         ending.otherFiles = clusterResultFiles(result);
         m_shared.missingSites = result.missingSites();
         m_engine->models().setShared(m_shared);

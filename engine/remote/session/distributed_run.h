@@ -8,9 +8,9 @@
 
 namespace gossip::remote {
 
-/// Starts this process's part of a run on several PCs: its own workers or, for an observer, none. Commands given to the
-/// result apply to all PCs, if this is the recorder. Fails as Run::start() does.
-/// \param scenario  The shared scenario, with the location of this PC's data.
+/// Starts this process's part of a run on several nodes: its own workers or, for an observer, none. Commands given to
+/// the result apply to all nodes, if this is the recorder. Fails as Run::start() does.
+/// \param scenario  The shared scenario, with the location of this node's data.
 Result<std::unique_ptr<Run>> startDistributedRun(const std::shared_ptr<DistributedSession>& session,
                                                  const Scenario& scenario, DatasetPtr dataset, RunOptions options);
 

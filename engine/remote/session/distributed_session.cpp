@@ -10,7 +10,6 @@
 #include "engine/run/evaluation_interval.h"
 
 #include <algorithm>
-#include <numeric>
 #include <utility>
 
 namespace gossip::remote {
@@ -20,6 +19,19 @@ using transport::steadyS;
 namespace {
 
 constexpr std::chrono::milliseconds kSessionPollInterval{20};
+
+bool hasPeerNamed(const std::map<ProcessId, transport::PeerInfo>& peers, const std::string& name)
+{
+    return std::ranges::any_of(peers, [&name](const auto& each) { return each.second.name == name; });
+}
+
+EventKind eventKindOfPresence(Presence state)
+{
+    if (state == Presence::up) {
+        return EventKind::nodeUp;
+    }
+    return state == Presence::dead ? EventKind::nodeDead : EventKind::nodeSilent;
+}
 
 }  // namespace
 
@@ -45,7 +57,7 @@ DistributedSession::DistributedSession(std::shared_ptr<transport::Wire> wire, st
     : m_wire(std::move(wire)),
       m_commandLog(std::move(commandLog)),
       m_role(role),
-      m_channel({*m_wire, m_commandLog->run.id}, m_commandLog->hostByReplica(), spec().inboxModels),
+      m_channel({*m_wire, m_commandLog->run.id}, m_commandLog->rankByReplica(), spec().inboxModels),
       m_sender{*m_wire, m_commandLog->run.id},
       m_roster{*m_commandLog, role}
 {}
@@ -97,9 +109,10 @@ void DistributedSession::join()
     }
     setPhase(SessionPhase::running);
     m_lastFullyConnectedS = steadyS();
-    for (int host = 0; host < int(m_roster.hosts.size()); ++host) {
-        if (host != m_role.host && !m_roster.hosts[std::size_t(host)].isUp() && !m_roster.isHeardByLeader(host)) {
-            m_run->logEvent(EventKind::pcSilent, m_roster.nameOf(host));
+    for (int rank = 0; rank < m_roster.nodeCount(); ++rank) {
+        const bool isHeardAnywhere = m_roster.nodeAt(rank).isUp() || m_roster.isHeardByLeader(rank);
+        if (rank != m_role.rank && !isHeardAnywhere) {
+            m_run->logEvent(EventKind::nodeSilent, m_roster.nameOf(rank));
         }
     }
 }
@@ -131,71 +144,123 @@ RejectReason DistributedSession::handleMessage(const transport::PeerInfo& from, 
     if (!m_run || m_isAbandoned) {
         return nullptr;
     }
-    const std::optional<int> host = from.isRecorder ? std::nullopt : m_commandLog->findHost(from.name);
-    const bool isHost = host && *host != m_role.host;
-    const bool observes = from.isRecorder;
-    const auto* report = std::get_if<StatusReport>(&payload);
-    const auto* request = std::get_if<SnapshotRequest>(&payload);
-    RejectReason refusal = nullptr;
-    if (report && observes && report->phase == SessionPhase::left) {
-        m_roster.observers.erase(from.process);
-    } else if (report && observes) {
-        // After all nodes have resumed from checkpoints, the recorder's clock is ahead by the time they lost.
-        m_run->synchronizer.catchUpWith(*report);
-        RemoteProcess& observer = m_roster.observers[from.process];
-        observer.lastReportS = steadyS();
-        observer.report.stampS = report->stampS;
-        observer.report.final.source = report->final.source;
-    } else if (request &&
-               (request->wantsModels ? observes && spec().evaluation == Evaluator::observer : observes || isHost)) {
-        // Only observers take cuts. A sketch reveals a small model, so there are none of a site's own data.
-        recordCut(observes ? request->cut : 0);
-        m_run->snapshots.answerRequest(from.process, *request, !m_commandLog->manifest.usesOwnData);
-    } else if (request || !isHost) {
-        refusal = kNotAllowed;
-    } else if (report && m_run->reports.isValid(*host, *report)) {
-        handleReport(*host, from.process, *report);
-    } else if (const auto* reply = std::get_if<SnapshotReply>(&payload);
-               reply && (!reply->replica || m_roster.holds(*host, *reply->replica))) {
-        refusal = m_run->snapshots.handleReply(from.process, *reply, body);
-    } else if (const auto* channelMessage = std::get_if<ChannelMessage>(&payload)) {
-        if (const auto* push = std::get_if<Push>(channelMessage)) {
-            recordCut(push->cut);
-        }
-        m_run->withChannelContext([&](const ReliableChannel::CallContext& context) {
-            refusal = m_channel.handleMessage(*host, from.process, *channelMessage, body, context);
-        });
-    } else {
-        refusal = m_run->engine.setup().net ? m_run->finalRound.handleMessage(*host, payload, body) : kMalformed;
+    if (from.isRecorder) {
+        return handleObserverMessage(from.process, payload);
     }
+    const std::optional<int> rank = m_commandLog->findRank(from.name);
+    if (!rank || *rank == m_role.rank) {
+        return kNotAllowed;
+    }
+    return handleNodeMessage(*rank, from.process, payload, body);
+}
+
+RejectReason DistributedSession::handleObserverMessage(ProcessId from, const Payload& payload)
+{
+    if (const auto* report = std::get_if<StatusReport>(&payload)) {
+        handleObserverReport(from, *report);
+        return nullptr;
+    }
+    const auto* request = std::get_if<SnapshotRequest>(&payload);
+    if (request == nullptr || (request->wantsModels && spec().evaluation != Evaluator::observer)) {
+        return kNotAllowed;
+    }
+    recordCut(request->cut);
+    answerSnapshotRequest(from, *request);
+    return nullptr;
+}
+
+RejectReason DistributedSession::handleNodeMessage(int rank, ProcessId from, const Payload& payload,
+                                                   const MessageBody& body)
+{
+    if (const auto* request = std::get_if<SnapshotRequest>(&payload)) {
+        // Only observers get whole models, and only their requests take a cut.
+        if (request->wantsModels) {
+            return kNotAllowed;
+        }
+        answerSnapshotRequest(from, *request);
+        return nullptr;
+    }
+    if (const auto* report = std::get_if<StatusReport>(&payload)) {
+        if (!m_run->reports.isValid(rank, *report)) {
+            return kMalformed;
+        }
+        handleNodeReport(rank, from, *report);
+        return nullptr;
+    }
+    if (const auto* reply = std::get_if<SnapshotReply>(&payload)) {
+        if (reply->replica && !m_roster.holds(rank, *reply->replica)) {
+            return kMalformed;
+        }
+        return m_run->snapshots.handleReply(from, *reply, body);
+    }
+    if (const auto* message = std::get_if<ChannelMessage>(&payload)) {
+        return handleChannelMessage(rank, from, *message, body);
+    }
+    if (!m_run->engine.setup().net) {
+        return kMalformed;  // Only a training run has a final round.
+    }
+    return m_run->finalRound.handleMessage(rank, payload, body);
+}
+
+RejectReason DistributedSession::handleChannelMessage(int rank, ProcessId from, const ChannelMessage& message,
+                                                      const MessageBody& body)
+{
+    if (const auto* push = std::get_if<Push>(&message)) {
+        recordCut(push->cut);
+    }
+    RejectReason refusal = nullptr;
+    m_run->withChannelContext([&](const ReliableChannel::CallContext& context) {
+        refusal = m_channel.handleMessage(rank, from, message, body, context);
+    });
     return refusal;
 }
 
-void DistributedSession::handleReport(int hostIndex, ProcessId from, const StatusReport& report)
+void DistributedSession::answerSnapshotRequest(ProcessId from, const SnapshotRequest& request)
 {
-    RemoteProcess& host = m_roster.hosts[std::size_t(hostIndex)];
-    if (host.process == from && report.stampS < host.report.stampS) {
+    // A sketch reveals a small model, so there are none of a site's own data.
+    const bool mayHaveSketches = !m_commandLog->manifest.usesOwnData;
+    m_run->snapshots.answerRequest(from, request, mayHaveSketches);
+}
+
+void DistributedSession::handleObserverReport(ProcessId from, const StatusReport& report)
+{
+    if (report.phase == SessionPhase::left) {
+        m_roster.observers.erase(from);
+        return;
+    }
+    // After all nodes have resumed from checkpoints, the recorder's clock is ahead by the time they lost.
+    m_run->synchronizer.catchUpWith(report);
+    RemoteProcess& observer = m_roster.observers[from];
+    observer.lastReportS = steadyS();
+    observer.report.stampS = report.stampS;
+    observer.report.final.source = report.final.source;
+}
+
+void DistributedSession::handleNodeReport(int rank, ProcessId from, const StatusReport& report)
+{
+    RemoteProcess& node = m_roster.nodeAt(rank);
+    if (node.process == from && report.stampS < node.report.stampS) {
         return;  // A newer report has already arrived.
     }
-    if (host.isUp() && (host.process != from || report.phase == SessionPhase::left)) {
-        setHostState(hostIndex, Presence::silent);
+    if (node.isUp() && (node.process != from || report.phase == SessionPhase::left)) {
+        setPresence(rank, Presence::silent);
     }
     if (report.phase == SessionPhase::left) {
         return;
     }
     const double arrivedS = steadyS();
     if (m_phase != SessionPhase::waiting) {
-        m_run->recovery.handleReport(hostIndex, from, report, arrivedS);
+        m_run->recovery.handleReport(rank, from, report, arrivedS);
     }
-    host.process = from;
-    host.lastReportS = arrivedS;
-    host.report = report;
-    host.heardHosts |= ~report.unreachableHosts;
-    m_run->synchronizer.synchronizeClock(host, m_phase);
-    if (!host.isUp()) {
-        setHostState(hostIndex, Presence::up);
+    node.process = from;
+    node.lastReportS = arrivedS;
+    node.report = report;
+    node.heardRanks |= ~report.unreachableRanks;
+    m_run->synchronizer.synchronizeClock(node, m_phase);
+    if (!node.isUp()) {
+        setPresence(rank, Presence::up);
     }
-    m_run->reports.applyReport(host);
+    m_run->reports.applyReport(node);
 }
 
 void DistributedSession::forwardToObservers(const RunDelta& delta)
@@ -210,8 +275,8 @@ void DistributedSession::recordCut(std::uint64_t number)
 {
     if (number > m_channel.cutNumber) {
         m_channel.cutNumber = number;
-        m_run->snapshots.recordCut(number, computeBalance(),
-                                   !m_roster.observers.empty() && spec().evaluation == Evaluator::observer);
+        const bool withModels = !m_roster.observers.empty() && spec().evaluation == Evaluator::observer;
+        m_run->snapshots.recordCut(number, computeBalance(), withModels);
     }
 }
 
@@ -222,23 +287,7 @@ void DistributedSession::tick(const std::map<ProcessId, transport::PeerInfo>& pe
         return;
     }
     const double nowS = steadyS();
-    const auto isGone = [&](ProcessId process, const RemoteProcess& partner) {
-        return !peers.contains(process) || nowS - partner.lastReportS > spec().deadAfterS;
-    };
-    for (int hostIndex = 0; hostIndex < int(m_roster.hosts.size()); ++hostIndex) {
-        RemoteProcess& host = m_roster.hosts[std::size_t(hostIndex)];
-        if (m_phase == SessionPhase::waiting) {
-            host.isLinked =
-                std::ranges::count(
-                    peers, m_roster.nameOf(hostIndex), [](const auto& each) -> auto& { return each.second.name; }) > 0;
-        }
-        if (host.isUp() && isGone(host.process, host)) {
-            setHostState(hostIndex, Presence::silent);
-        } else if (host.state == Presence::silent && nowS - host.lastReportS > spec().deadAfterS) {
-            setHostState(hostIndex, Presence::dead);
-        }
-    }
-    std::erase_if(m_roster.observers, [&](const auto& each) { return isGone(each.first, each.second); });
+    updatePresence(peers, nowS);
     if (isObserver() && m_phase == SessionPhase::running) {
         detectPartition();
     }
@@ -260,45 +309,63 @@ void DistributedSession::tick(const std::map<ProcessId, transport::PeerInfo>& pe
     m_run->reports.sendReports(m_sender, peers, [this](StatusReport& report) GOSSIP_REQUIRES(m_mutex) {
         report.phase = m_phase;
         report.cut = m_channel.cutNumber;
-        report.balance = m_balance;
+        report.balance = m_finalBalance;
         report.final = m_reportedFinal;
     });
     m_ticked.notifyAll();
 }
 
-/// Reports a partition only after a delay, because hosts notice a PC joining or leaving at slightly different times.
+/// Notices the processes that have disconnected or stopped reporting.
+void DistributedSession::updatePresence(const std::map<ProcessId, transport::PeerInfo>& peers, double nowS)
+{
+    const auto isOverdue = [&](const RemoteProcess& partner) { return nowS - partner.lastReportS > spec().deadAfterS; };
+    for (int rank = 0; rank < m_roster.nodeCount(); ++rank) {
+        RemoteProcess& node = m_roster.nodeAt(rank);
+        if (m_phase == SessionPhase::waiting) {
+            node.isLinked = hasPeerNamed(peers, m_roster.nameOf(rank));
+        }
+        if (node.isUp() && (!peers.contains(node.process) || isOverdue(node))) {
+            setPresence(rank, Presence::silent);
+        } else if (node.state == Presence::silent && isOverdue(node)) {
+            setPresence(rank, Presence::dead);
+        }
+    }
+    std::erase_if(m_roster.observers,
+                  [&](const auto& each) { return !peers.contains(each.first) || isOverdue(each.second); });
+}
+
+/// Reports a partition only after a delay, because nodes notice a node joining or leaving at slightly different times.
 void DistributedSession::detectPartition()
 {
-    m_lastFullyConnectedS = m_roster.hasLostLink() ? m_lastFullyConnectedS : steadyS();
-    if (const bool apart = steadyS() - m_lastFullyConnectedS > spec().silentS / 2;
-        std::exchange(m_isPartitioned, apart) != apart) {
-        m_run->logEvent(apart ? EventKind::pcCut : EventKind::pcHealed, "network");
+    if (!m_roster.hasLostLink()) {
+        m_lastFullyConnectedS = steadyS();
+    }
+    const bool isPartitioned = steadyS() - m_lastFullyConnectedS > spec().silentS / 2;
+    if (isPartitioned != m_isPartitioned) {
+        m_isPartitioned = isPartitioned;
+        m_run->logEvent(isPartitioned ? EventKind::nodeCut : EventKind::nodeHealed, "network");
     }
 }
 
-void DistributedSession::setHostState(int hostIndex, Presence state)
+void DistributedSession::setPresence(int rank, Presence state)
 {
-    RemoteProcess& host = m_roster.hosts[std::size_t(hostIndex)];
-    const bool isNews = m_phase == SessionPhase::running;
-    host.state = state;
+    RemoteProcess& node = m_roster.nodeAt(rank);
+    node.state = state;
     m_run->withChannelContext([&](const ReliableChannel::CallContext& context) {
-        if (!host.isUp()) {
-            context.group.directory().markHostDown(hostIndex);
-            m_channel.onHostDown(hostIndex, context);
+        if (!node.isUp()) {
+            context.group.directory().markRankDown(rank);
+            m_channel.onNodeDown(rank, context);
         } else if (!isObserver()) {
-            m_channel.onHostUp(hostIndex, host.process, context);
+            m_channel.onNodeUp(rank, node.process, context);
         }
     });
-    m_run->snapshots.removeProcess(host.process);
-    if (isObserver()) {  // Otherwise a run without any remaining host would appear to reach its end.
-        m_run->scheduler.setClockStopped(std::ranges::none_of(m_roster.hosts, &RemoteProcess::isUp));
+    m_run->snapshots.removeProcess(node.process);
+    if (isObserver()) {  // Otherwise a run without any remaining node would appear to reach its end.
+        m_run->scheduler.setClockStopped(std::ranges::none_of(m_roster.nodes, &RemoteProcess::isUp));
     }
     m_run->reports.reportSoon();
-    if (isNews) {
-        const EventKind kind = host.isUp()               ? EventKind::pcUp
-                               : state == Presence::dead ? EventKind::pcDead
-                                                         : EventKind::pcSilent;
-        m_run->logEvent(kind, m_roster.nameOf(hostIndex));
+    if (m_phase == SessionPhase::running) {
+        m_run->logEvent(eventKindOfPresence(state), m_roster.nameOf(rank));
     }
 }
 
@@ -310,48 +377,74 @@ bool DistributedSession::isEvaluatedElsewhere() const
 
 void DistributedSession::beginSnapshot()
 {
-    std::set<ProcessId> there;
-    for (const RemoteProcess& host : m_roster.hosts) {
-        if (host.isUp()) {
-            there.insert(host.process);
-            m_requestedCut = std::max(m_requestedCut, host.report.cut);
+    std::set<ProcessId> reachable;
+    for (const RemoteProcess& node : m_roster.nodes) {
+        if (node.isUp()) {
+            reachable.insert(node.process);
+            m_requestedCut = std::max(m_requestedCut, node.report.cut);
         }
     }
-    m_run->snapshots.beginCollecting(there, isObserver() && spec().evaluation == Evaluator::observer,
-                                     isObserver() && !m_balance ? ++m_requestedCut : 0, 1e-3 * spec().heartbeatMs);
+    // After the end, the final balances are known and nothing is in flight, so no cut is needed.
+    std::uint64_t cut = 0;
+    if (isObserver() && !m_finalBalance) {
+        cut = ++m_requestedCut;
+    }
+    const bool wantsModels = isObserver() && spec().evaluation == Evaluator::observer;
+    m_run->snapshots.beginCollecting(reachable, wantsModels, cut, 1e-3 * spec().heartbeatMs);
     m_snapshotStartS = steadyS();
     m_wire->wake();
 }
 
+double DistributedSession::snapshotTimeoutS() const
+{
+    constexpr double kObserverTimeoutS = 600.0;  // Covers a node that keeps reporting but never answers the request.
+    if (m_phase == SessionPhase::left) {
+        return spec().silentS;
+    }
+    return isObserver() ? kObserverTimeoutS : spec().deadAfterS;
+}
+
 std::optional<RemoteSnapshot> DistributedSession::pollSnapshot()
 {
-    constexpr double kSnapshotTimeoutS = 600.0;  // Covers a host that keeps reporting but never answers the request.
     const Lock lock(m_mutex);
     if (!m_run->snapshots.isCollecting()) {
         beginSnapshot();
     }
-    const double timeoutS = m_phase == SessionPhase::left ? spec().silentS
-                            : isObserver()                ? kSnapshotTimeoutS
-                                                          : spec().deadAfterS;
-    if (!m_run->snapshots.isComplete() && !m_isAbandoned && steadyS() - m_snapshotStartS < timeoutS) {
+    const bool hasTimedOut = steadyS() - m_snapshotStartS >= snapshotTimeoutS();
+    if (!m_run->snapshots.isComplete() && !m_isAbandoned && !hasTimedOut) {
         return std::nullopt;
     }
     RemoteSnapshot snapshot{m_run->snapshots.finish(), {}};
-    const Scenario& scenario = m_commandLog->run.scenario;
-    const std::map<ProcessId, WeightBalance> balances =
-        m_balance ? m_roster.finalBalances(*m_balance) : m_run->snapshots.balances();
-    // The weight of a PC that only others reach would seem to have vanished.
-    if (!balances.empty() && (isObserver() || m_roster.hearsAllThatOthersHear()) &&
-        makeProtocol(scenario.protocol, scenario.workers.count)->state().weight) {
-        snapshot.weights = computeWeightAccount(balances);
-        snapshot.valueMean = scenario.workload == Workload::training ? std::nullopt : computeValueMean(balances);
-    }
-    for (const RemoteProcess& host : m_roster.hosts) {
-        if (host.lastDetails && spec().evaluation == Evaluator::local) {
-            snapshot.accuracies.insert(host.lastDetails->accuracies.begin(), host.lastDetails->accuracies.end());
+    addWeightAccount(snapshot);
+    if (spec().evaluation == Evaluator::local) {
+        for (const RemoteProcess& node : m_roster.nodes) {
+            if (node.lastDetails) {
+                snapshot.accuracies.insert(node.lastDetails->accuracies.begin(), node.lastDetails->accuracies.end());
+            }
         }
     }
     return snapshot;
+}
+
+/// Adds nothing unless the protocol has sum-weights and all balances are known.
+void DistributedSession::addWeightAccount(RemoteSnapshot& snapshot) const
+{
+    const std::map<ProcessId, WeightBalance> balances =
+        m_finalBalance ? m_roster.finalBalances(*m_finalBalance) : m_run->snapshots.balances();
+    // The weight of a node that only others reach would seem to have vanished.
+    const bool seesAllNodes = isObserver() || m_roster.hearsAllThatOthersHear();
+    if (balances.empty() || !seesAllNodes) {
+        return;
+    }
+    const Scenario& scenario = sharedScenario();
+    const bool hasSumWeights = makeProtocol(scenario.protocol, scenario.workers.count)->state().weight.has_value();
+    if (!hasSumWeights) {
+        return;
+    }
+    snapshot.weights = computeWeightAccount(balances);
+    if (scenario.workload != Workload::training) {
+        snapshot.valueMean = computeValueMean(balances);
+    }
 }
 
 // --- Ending ---
@@ -372,7 +465,7 @@ WeightBalance DistributedSession::computeBalance()
     // predecessor.
     balance.initial = m_roster.isInitialNode() ? m_initialWeight : 0.0;
     balance.gone -= m_initialWeight - balance.initial;
-    if (sharedScenario().workload == Workload::training) {  // The values are of no use then, and reveal a parameter.
+    if (sharedScenario().workload == Workload::training) {  // The values would only reveal a parameter.
         balance.held.value = 0.0;
         for (auto& [process, mass] : balance.netSent) {
             mass.value = 0.0;
@@ -388,26 +481,29 @@ void DistributedSession::waitUntil(const std::function<bool()>& isDone, double u
     }
 }
 
+void DistributedSession::waitForOthers(SessionPhase phase, double untilS)
+{
+    const auto isDone = [&]() GOSSIP_REQUIRES(m_mutex) { return m_channel.isIdle() && m_roster.allHaveReached(phase); };
+    waitUntil(isDone, untilS);
+}
+
 void DistributedSession::drain()
 {
     const Lock lock(m_mutex);
     const bool leaves = m_run->synchronizer.isLeaving();
     double untilS = steadyS() + (leaves ? spec().silentS : spec().deadAfterS);
-    const auto waitFor = [&](SessionPhase ofOthers) GOSSIP_REQUIRES(m_mutex) {
-        waitUntil([&]() GOSSIP_REQUIRES(m_mutex) { return m_channel.isIdle() && m_roster.allHaveReached(ofOthers); },
-                  untilS);
-    };
-    waitFor(SessionPhase::waiting);
-    setPhase(leaves ? SessionPhase::left : SessionPhase::drained);
+    waitUntil([this] { return m_channel.isIdle(); }, untilS);
     if (leaves) {
+        setPhase(SessionPhase::left);
         return;
     }
-    waitFor(SessionPhase::drained);
-    m_balance = computeBalance();
+    setPhase(SessionPhase::drained);
+    waitForOthers(SessionPhase::drained, untilS);
+    m_finalBalance = computeBalance();
     m_run->snapshots.invalidateSketches();
     setPhase(SessionPhase::ended);
-    untilS += spec().silentS;  // If the time ran out for all PCs, they still have to hear that from each other.
-    waitFor(SessionPhase::ended);
+    untilS += spec().silentS;  // If the time ran out for all nodes, they still have to hear that from each other.
+    waitForOthers(SessionPhase::ended, untilS);
     beginSnapshot();  // A snapshot that is already being collected predates the end.
 }
 
@@ -419,7 +515,7 @@ void DistributedSession::withdraw()
     }
 }
 
-/// Returns how long to wait for a PC that is still connected. It may be sending a large model over a slow link.
+/// Returns how long to wait for a node that is still connected. It may be sending a large model over a slow link.
 double DistributedSession::finalTimeoutS() const
 {
     constexpr double kTimeoutFactor = 10.0;
@@ -429,20 +525,22 @@ double DistributedSession::finalTimeoutS() const
 std::optional<FlatArray> DistributedSession::averageFinalModels()
 {
     const Lock lock(m_mutex);
-    if (m_run->group().isTrainingAlone() || (isObserver() && spec().evaluation == Evaluator::local)) {
-        m_run->finalRound.averaging.finishAlone();
+    const bool isObserverWithoutModels = isObserver() && spec().evaluation == Evaluator::local;
+    if (m_run->group().isLocalOnlyTraining() || isObserverWithoutModels) {
+        m_run->finalRound.averaging.finishLocally();
         return std::nullopt;
     }
     if (!isObserver()) {
         m_run->finalRound.contribute(m_run->recovery.endsBehind());
     }
     if (m_phase == SessionPhase::ended) {
-        // A PC that has just returned may reach only some of the others yet, and must not average without the rest.
+        // A node that has just returned may reach only some of the others yet, and must not average without the rest.
         // The leader collects the average for as long as it is there.
         constexpr double kReconnectFactor = 3.0;
-        waitUntil([this]() GOSSIP_REQUIRES(
-                      m_mutex) { return m_roster.hosts.front().isUp() || m_roster.hearsAllThatOthersHear(); },
-                  steadyS() + kReconnectFactor * spec().silentS);
+        const auto hasReconnected = [this]() GOSSIP_REQUIRES(m_mutex) {
+            return m_roster.nodes.front().isUp() || m_roster.hearsAllThatOthersHear();
+        };
+        waitUntil(hasReconnected, steadyS() + kReconnectFactor * spec().silentS);
         const double deadlineS = steadyS() + finalTimeoutS();
         m_run->finalRound.begin(deadlineS);
         m_wire->wake();
@@ -450,7 +548,7 @@ std::optional<FlatArray> DistributedSession::averageFinalModels()
         waitUntil([this]() GOSSIP_REQUIRES(m_mutex) { return m_run->finalRound.averaging.isFinished(); },
                   deadlineS + finalTimeoutS());
     }
-    m_run->finalRound.averaging.finishAlone();
+    m_run->finalRound.averaging.finishLocally();
     return m_run->finalRound.averaging.model();
 }
 
@@ -491,40 +589,46 @@ void DistributedSession::hurry()
 
 // --- Status ---
 
-void DistributedSession::fillByteCounts(PcMetrics& metrics) const
+void DistributedSession::fillByteCounts(NodeMetrics& metrics) const
 {
     const Lock lock(m_mutex);
     metrics.exchangeBytes = m_channel.bytesSent();
     metrics.measuringBytes = m_sender.bytes;
 }
 
-void DistributedSession::setPcStatus(std::vector<PcStatus> pcs)
+void DistributedSession::setNodeStatus(std::vector<ClusterNodeStatus> nodes)
 {
     const Lock lock(m_mutex);
-    m_roster.completePcStatus(pcs);
-    m_pcs = std::move(pcs);
+    m_roster.completeNodeStatus(nodes);
+    m_nodes = std::move(nodes);
 }
 
-std::vector<PcStatus> DistributedSession::pcs() const
+std::vector<ClusterNodeStatus> DistributedSession::nodes() const
 {
     const Lock lock(m_mutex);
-    std::vector<PcStatus> all = m_pcs;
-    for (PcStatus& pc : all) {  // The PCs report the end only after their files are written.
-        const std::optional<int> host = m_commandLog->findHost(pc.name);
-        if (host &&
-            (host == m_role.host ? m_phase : m_roster.hosts[std::size_t(*host)].report.phase) == SessionPhase::ended) {
-            pc.metrics.state = PcState::ended;
+    std::vector<ClusterNodeStatus> statuses = m_nodes;
+    // A node's heartbeat reports the end only after its files are written, but its session reports it earlier.
+    for (ClusterNodeStatus& status : statuses) {
+        const std::optional<int> rank = m_commandLog->findRank(status.name);
+        if (!rank) {
+            continue;
+        }
+        const SessionPhase itsPhase = *rank == m_role.rank ? m_phase : m_roster.nodeAt(*rank).report.phase;
+        if (itsPhase == SessionPhase::ended) {
+            status.metrics.state = NodeState::ended;
         }
     }
-    return all;
+    return statuses;
 }
 
 std::uint64_t DistributedSession::rejectedElsewhere() const
 {
     const Lock lock(m_mutex);
     std::uint64_t sum = 0;
-    for (const RemoteProcess& host : m_roster.hosts) {
-        sum += host.lastDetails ? host.lastDetails->rejected : 0;
+    for (const RemoteProcess& node : m_roster.nodes) {
+        if (node.lastDetails) {
+            sum += node.lastDetails->rejected;
+        }
     }
     return sum;
 }

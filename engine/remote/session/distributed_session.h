@@ -13,8 +13,8 @@
 namespace gossip::remote {
 
 /// One process's participation in a distributed run. It connects the process's Run, which holds some of the workers or
-/// none, to its PcNetwork or RankAgent, which delivers messages. It goes through the phases of the run, decides who may
-/// send what, and calls its parts, which have no locks of their own.
+/// none, to its NodeNetwork or RankAgent, which delivers messages. It goes through the phases of the run, decides which
+/// messages each process may send, and calls its parts, which have no locks of their own.
 ///
 /// Threading: thread-safe; only handleMessage() and tick() send. Its lock must be taken before the scheduler's.
 class DistributedSession {
@@ -26,13 +26,13 @@ public:
     // --- Called by the run of startDistributedRun(), never under the scheduler's lock ---
 
     /// Returns the workers and the data that this process holds.
-    [[nodiscard]] NodeShare share() const { return m_commandLog->shareOf(m_role.host); }
-    /// Returns the scenario as all processes received it, without anything that is local to this PC.
+    [[nodiscard]] NodeShare share() const { return m_commandLog->shareOf(m_role.rank); }
+    /// Returns the scenario as all processes received it, without anything that is local to this node.
     [[nodiscard]] const Scenario& sharedScenario() const { return m_commandLog->run.scenario; }
-    /// Returns which host holds each replica, and the transport to the other hosts.
-    [[nodiscard]] Placement placement() { return {m_commandLog->hostByReplica(), m_role.host, &m_channel}; }
+    /// Returns which node holds each replica, and the transport to the other nodes.
+    [[nodiscard]] Placement placement() { return {m_commandLog->rankByReplica(), m_role.rank, &m_channel}; }
     /// Returns true if this process holds no workers and only records the run.
-    [[nodiscard]] bool isObserver() const { return m_role.host == Placement::kObserver; }
+    [[nodiscard]] bool isObserver() const { return m_role.rank == Placement::kObserver; }
 
     /// Connects the session to \p engine. The commands that its checkpoint already contains are not applied again.
     void attach(RunEngine& engine);
@@ -43,7 +43,7 @@ public:
 
     /// Blocks until the other processes have reported or the wait times out. The workers of a late process rejoin.
     void join();
-    /// Issues a command to all PCs, including this one. It is ignored unless this is the recorder.
+    /// Issues a command to all nodes, including this one. It is ignored unless this is the recorder.
     void issueCommand(RunCommand command);
     /// Returns true if a connected observer evaluates all models, so that this node does not have to.
     [[nodiscard]] bool isEvaluatedElsewhere() const;
@@ -55,34 +55,36 @@ public:
     void drain();
     /// Tells the other processes to go on without this one, whose run has failed.
     void withdraw();
-    /// Called after drain() in a training run. Blocks until the reachable PCs have averaged their models.
+    /// Called after drain() in a training run. Blocks until the reachable nodes have averaged their models.
     /// \return The common model, or nullopt if there is none or this process may not have it.
     std::optional<FlatArray> averageFinalModels();
-    /// Called after averageFinalModels(). Tells the other PCs how the final model did on this PC's test data, and
+    /// Called after averageFinalModels(). Tells the other nodes how the final model did on this node's test data, and
     /// blocks until they have done the same.
-    /// \param counts  One entry per class, or none if this PC has not tested the model.
-    /// \return A row per PC, or none if this process is an observer that has not seen the end of the run.
+    /// \param counts  One entry per class, or none if this node has not tested the model.
+    /// \return A row per node, or none if this process is an observer that has not seen the end of the run.
     std::vector<SiteResult> exchangeTestCounts(std::vector<ClassCounts> counts);
 
-    /// Returns the number of messages that other PCs have rejected. Only an observer knows it.
+    /// Returns the number of messages that other nodes have rejected. Only an observer knows it.
     [[nodiscard]] std::uint64_t rejectedElsewhere() const;
 
     // --- Called by the owner of the wire ---
 
     /// Handles a message for this run. Returns the reason for rejecting it, or null.
     RejectReason handleMessage(const transport::PeerInfo& from, const Payload& payload, const MessageBody& body);
-    /// Does the periodic work: detects silent hosts, applies new log entries, and sends queued messages and reports.
+    /// Does the periodic work: detects silent nodes, applies new log entries, and sends queued messages and reports.
     void tick(const std::map<ProcessId, transport::PeerInfo>& peers);
     /// Buffers what a node's Run has produced, for the next report to observers.
     void forwardToObservers(const RunDelta& delta);
     /// Stops the local Run because no more messages will be delivered.
     void abandon();
-    /// Gives the end of the run only a few more seconds to wait for the other PCs, because this node is shutting down.
+    /// Limits all further waits for the other nodes to a few seconds, because this node is shutting down.
     void hurry();
-    void fillByteCounts(PcMetrics& metrics) const;
-    /// Keeps \p pcs, and what the run knows about them, for pcs().
-    void setPcStatus(std::vector<PcStatus> pcs);
-    [[nodiscard]] std::vector<PcStatus> pcs() const;
+    /// Sets the two counts of the bytes that this process has sent.
+    void fillByteCounts(NodeMetrics& metrics) const;
+    /// Keeps \p nodes, and what the run knows about them, for nodes().
+    void setNodeStatus(std::vector<ClusterNodeStatus> nodes);
+    [[nodiscard]] std::vector<ClusterNodeStatus> nodes() const;
+    /// Returns the size of the largest valid message body, or 0 while no run is attached.
     [[nodiscard]] std::size_t maxBodyBytes() const;
     [[nodiscard]] SessionPhase phase() const;
 
@@ -91,18 +93,30 @@ private:
     struct Parts;
 
     [[nodiscard]] const NodesSpec& spec() const { return m_commandLog->run.scenario.nodes; }
-    void setHostState(int host, Presence state) GOSSIP_REQUIRES(m_mutex);
+    void updatePresence(const std::map<ProcessId, transport::PeerInfo>& peers, double nowS) GOSSIP_REQUIRES(m_mutex);
+    void setPresence(int rank, Presence state) GOSSIP_REQUIRES(m_mutex);
     void setPhase(SessionPhase phase) GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] WeightBalance computeBalance() GOSSIP_REQUIRES(m_mutex);
     void recordCut(std::uint64_t number) GOSSIP_REQUIRES(m_mutex);
     void detectPartition() GOSSIP_REQUIRES(m_mutex);
     void beginSnapshot() GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] double snapshotTimeoutS() const GOSSIP_REQUIRES(m_mutex);
+    void addWeightAccount(RemoteSnapshot& snapshot) const GOSSIP_REQUIRES(m_mutex);
 
     [[nodiscard]] double finalTimeoutS() const;
     /// Waits until \p isDone returns true, the session is abandoned or the time \p untilS has come.
     void waitUntil(const std::function<bool()>& isDone, double untilS) GOSSIP_REQUIRES(m_mutex);
+    /// Waits until the channel is idle and all reachable nodes have reached \p phase, or as waitUntil() does.
+    void waitForOthers(SessionPhase phase, double untilS) GOSSIP_REQUIRES(m_mutex);
 
-    void handleReport(int host, ProcessId from, const StatusReport& report) GOSSIP_REQUIRES(m_mutex);
+    RejectReason handleObserverMessage(ProcessId from, const Payload& payload) GOSSIP_REQUIRES(m_mutex);
+    RejectReason handleNodeMessage(int rank, ProcessId from, const Payload& payload, const MessageBody& body)
+        GOSSIP_REQUIRES(m_mutex);
+    RejectReason handleChannelMessage(int rank, ProcessId from, const ChannelMessage& message, const MessageBody& body)
+        GOSSIP_REQUIRES(m_mutex);
+    void answerSnapshotRequest(ProcessId from, const SnapshotRequest& request) GOSSIP_REQUIRES(m_mutex);
+    void handleObserverReport(ProcessId from, const StatusReport& report) GOSSIP_REQUIRES(m_mutex);
+    void handleNodeReport(int rank, ProcessId from, const StatusReport& report) GOSSIP_REQUIRES(m_mutex);
 
     const std::shared_ptr<transport::Wire> m_wire;
     const std::shared_ptr<CommandLog> m_commandLog;
@@ -119,14 +133,14 @@ private:
     SessionPhase m_phase GOSSIP_GUARDED_BY(m_mutex) = SessionPhase::waiting;
     bool m_isAbandoned GOSSIP_GUARDED_BY(m_mutex) = false;
     double m_initialWeight GOSSIP_GUARDED_BY(m_mutex) = 0.0;
-    std::optional<WeightBalance> m_balance GOSSIP_GUARDED_BY(m_mutex);
+    std::optional<WeightBalance> m_finalBalance GOSSIP_GUARDED_BY(m_mutex);  ///< Set by drain().
     double m_lastHeartbeatS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     double m_snapshotStartS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     std::uint64_t m_requestedCut GOSSIP_GUARDED_BY(m_mutex) = 0;
-    /// When no link between the reachable PCs was last found to be lost.
+    /// When no link between the reachable nodes was last found to be lost.
     double m_lastFullyConnectedS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     bool m_isPartitioned GOSSIP_GUARDED_BY(m_mutex) = false;
-    std::vector<PcStatus> m_pcs GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<ClusterNodeStatus> m_nodes GOSSIP_GUARDED_BY(m_mutex);
 };
 
 }  // namespace gossip::remote

@@ -17,25 +17,60 @@
 namespace gossip {
 namespace {
 
-Groups assignWorkersToPcs(const Scenario& scenario, const std::vector<std::string>& pcs)
+bool hasOneGroupPerNode(const Scenario& scenario, const std::vector<std::string>& nodes)
 {
+    constexpr int kNoGroup = -1;
     const Groups& groups = scenario.workers.groups;
     const std::vector<int> groupOf = scenario.groupOfWorker();
-    const auto hasPc = [&pcs](const auto& group) {
-        return std::find(pcs.begin(), pcs.end(), group.first) != pcs.end();
+    const bool isEveryWorkerInGroup = std::ranges::find(groupOf, kNoGroup) == groupOf.end();
+    const auto isNamedAfterNode = [&nodes](const auto& group) {
+        return std::ranges::find(nodes, group.first) != nodes.end();
     };
-    if (groups.size() == pcs.size() && std::all_of(groups.begin(), groups.end(), hasPc) &&
-        std::count(groupOf.begin(), groupOf.end(), -1) == 0) {
-        return groups;
+    return isEveryWorkerInGroup && groups.size() == nodes.size() && std::ranges::all_of(groups, isNamedAfterNode);
+}
+
+Groups assignWorkersToNodes(const Scenario& scenario, const std::vector<std::string>& nodes)
+{
+    if (hasOneGroupPerNode(scenario, nodes)) {
+        return scenario.workers.groups;
+    }
+    if (nodes.empty()) {
+        return {};
     }
     const auto workers = std::size_t(scenario.workers.count);
-    Groups hosts(std::min(pcs.size(), workers));
-    for (std::size_t worker = 0; worker < workers && !hosts.empty(); ++worker) {
-        const std::size_t host = worker * hosts.size() / workers;
-        hosts[host].first = pcs[host];
-        hosts[host].second.push_back(int(worker));
+    Groups blocks(std::min(nodes.size(), workers));
+    for (std::size_t worker = 0; worker < workers; ++worker) {
+        const std::size_t rank = worker * blocks.size() / workers;
+        blocks[rank].first = nodes[rank];
+        blocks[rank].second.push_back(int(worker));
     }
-    return hosts;
+    return blocks;
+}
+
+/// Gives the server to the first node, unless one already holds it.
+void placeServerOnNode(Groups& replicasByNode)
+{
+    const auto holdsServer = [](const auto& node) {
+        return std::ranges::find(node.second, kServerReplica) != node.second.end();
+    };
+    if (!replicasByNode.empty() && std::ranges::none_of(replicasByNode, holdsServer)) {
+        replicasByNode.front().second.push_back(kServerReplica);
+    }
+}
+
+/// Removes the names of this node's files, which the other nodes must not learn.
+void removeLocalPaths(Scenario& scenario)
+{
+    // The scenario that an import proposes is named after the file or folder.
+    const std::string file = std::filesystem::path(scenario.dataset.path).filename().string();
+    const std::string stem = file.substr(0, file.find('.'));
+    if (!file.empty() && (scenario.name == file || scenario.name == stem)) {
+        scenario.name = "own-data";
+    }
+    scenario.dataset.path.clear();
+    scenario.dataset.import.list.clear();
+    scenario.dataset.import.exclude.clear();
+    scenario.dataset.import.corrections.clear();
 }
 
 /// Removes what only a simulation needs, and returns the keys that had an effect.
@@ -68,139 +103,59 @@ std::vector<std::string> dropSimulatedSettings(Scenario& scenario)
 /// The links between the replicas of a distributed scenario.
 class Links {
 public:
-    Links(const Scenario& scenario, const std::vector<PcStatus>& pcs)
+    Links(const Scenario& scenario, const std::vector<ClusterNodeStatus>& nodes)
     {
         for (const auto& [name, replicas] : scenario.nodes.hosts) {
             for (const int replica : replicas) {
-                m_pcs[replica] = pcNamed(pcs, name);
+                m_nodes[replica] = nodeNamed(nodes, name);
             }
         }
     }
 
-    [[nodiscard]] const std::string& pcOf(int replica) const { return m_pcs.at(replica).name; }
+    [[nodiscard]] const std::string& nodeNameOf(int replica) const { return m_nodes.at(replica).name; }
     [[nodiscard]] bool works(int from, int to) const
     {
-        return std::ranges::count(m_pcs.at(from).unreachable, pcOf(to)) == 0;
+        const std::vector<std::string>& unreachable = m_nodes.at(from).unreachable;
+        return std::ranges::find(unreachable, nodeNameOf(to)) == unreachable.end();
     }
 
 private:
-    std::map<int, PcStatus> m_pcs;
+    std::map<int, ClusterNodeStatus> m_nodes;  ///< By replica.
 };
 
-/// Fails unless the links of \p topology that \p works accepts are all of them or, if that suffices, connect all
-/// workers.
-Result<void> checkTopology(const Topology& topology, bool needsAll, const std::function<Result<void>(int, int)>& works)
+/// Fails if \p checkLink rejects a link of \p topology that is needed. Unless \p needsAll, a link is needed only if the
+/// working links do not connect its two workers.
+Result<void> checkTopology(const Topology& topology, bool needsAll,
+                           const std::function<Result<void>(int, int)>& checkLink)
 {
+    // Two workers have the same number here once a path of working links is known between them.
     std::vector<int> component(std::size_t(topology.workers()));
     std::iota(component.begin(), component.end(), 0);
     std::vector<std::pair<int, int>> missing;
     for (int from = 0; from < topology.workers(); ++from) {
         for (const int to : topology.out(from)) {
-            if (!works(from, to)) {
+            const int ofSender = component[std::size_t(from)];
+            const int ofReceiver = component[std::size_t(to)];
+            if (!checkLink(from, to)) {
                 missing.emplace_back(from, to);
-            } else if (const int a = component[std::size_t(from)], b = component[std::size_t(to)]; a != b) {
-                std::ranges::replace(component, a, b);
+            } else if (ofSender != ofReceiver) {
+                std::ranges::replace(component, ofSender, ofReceiver);
             }
         }
     }
-    const auto needed = std::ranges::find_if(missing, [&](const std::pair<int, int>& link) {
-        return needsAll || component[std::size_t(link.first)] != component[std::size_t(link.second)];
-    });
-    return needed == missing.end() ? Result<void>() : works(needed->first, needed->second);
-}
-
-}  // namespace
-
-Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<std::string>& pcs)
-{
-    if (const std::string& why = findProtocol(scenario.protocol.id)->singleNodeReason; !why.empty()) {
-        return error(why);
-    }
-    dropSimulatedSettings(scenario);
-    // Even a perfect network returns a message whose receiver has not begun the run. Workers that wait for that
-    // message without a timeout would never continue.
-    if (findProtocol(scenario.protocol.id)->reliable && effectiveTimeout(scenario.protocol) == 0.0) {
-        scenario.network.delivery = Delivery::protocolDefault;
-    }
-    // The scenario that an import proposes is named after the file or folder.
-    if (const std::string file = std::filesystem::path(scenario.dataset.path).filename().string();
-        !file.empty() && (scenario.name == file || scenario.name == file.substr(0, file.find('.')))) {
-        scenario.name = "own-data";
-    }
-    scenario.dataset.path.clear();
-    scenario.dataset.import.list.clear();
-    scenario.dataset.import.exclude.clear();
-    scenario.dataset.import.corrections.clear();
-    Groups& hosts = scenario.nodes.hosts;
-    if (hosts.empty()) {
-        hosts = assignWorkersToPcs(scenario, pcs);
-    }
-    const auto holdsServer = [](const auto& host) {
-        return std::count(host.second.begin(), host.second.end(), kServerReplica) > 0;
-    };
-    if (findProtocol(scenario.protocol.id)->hasServer && !hosts.empty() &&
-        std::none_of(hosts.begin(), hosts.end(), holdsServer)) {
-        hosts.front().second.push_back(kServerReplica);
-    }
-    return checkScenario(scenario);
-}
-
-std::vector<LocalizedText> distributionNotes(const Scenario& scenario, std::size_t pcs)
-{
-    std::vector<LocalizedText> notes;
-    Scenario real = scenario;
-    if (const std::vector<std::string> keys = dropSimulatedSettings(real); !keys.empty()) {
-        notes.push_back({GOSSIP_TEXT("On several PCs the real network and clock replace these settings: %1."),
-                         {formatNameList(keys)}});
-    }
-    if (scenario.nodes.hosts.empty() && int(pcs) > scenario.workers.count) {
-        notes.push_back(
-            {GOSSIP_TEXT(
-                 "Only %1 of the %2 PCs take part, because each needs a worker. Raise workers.count to use all."),
-             {std::to_string(scenario.workers.count), std::to_string(pcs)}});
-    }
-    return notes;
-}
-
-Result<void> checkLinks(const Scenario& scenario, const std::vector<PcStatus>& pcs)
-{
-    const ProtocolInfo& protocol = *findProtocol(scenario.protocol.id);
-    const Links links(scenario, pcs);
-    const auto works = [&](int from, int to) -> Result<void> {
-        if (links.works(from, to)) {
-            return {};
+    for (const auto& [from, to] : missing) {
+        if (needsAll || component[std::size_t(from)] != component[std::size_t(to)]) {
+            return checkLink(from, to);
         }
-        return error(GOSSIP_TEXT("%1 and %2 cannot reach each other, and this run of %3 needs that link. Choose GoSGD "
-                                 "with all workers linked, or allow Gossip Lab in the firewall of one of the two."),
-                     {links.pcOf(from), links.pcOf(to), translatable(protocol.label)});
-    };
-    if (!protocol.exchanges || std::ranges::all_of(pcs, [](const PcStatus& pc) { return pc.unreachable.empty(); })) {
-        return {};
     }
-    if (protocol.hasServer) {
-        for (int worker = 0; worker < scenario.workers.count; ++worker) {
-            GOSSIP_TRY(works(worker, kServerReplica));
-        }
-        return {};
-    }
-    const bool usesAllPairs = !protocol.followsTopology || protocol.family != ProtocolFamily::gossip;
-    GOSSIP_TRY_ASSIGN(const Topology topology, Topology::make(usesAllPairs ? TopologySpec() : scenario.topology,
-                                                              scenario.workers.count, scenario.seed));
-    return checkTopology(topology, usesAllPairs || protocol.needsFixedLinks, works);
+    return {};
 }
 
-Scenario withBalancedPushes(Scenario scenario, const std::vector<PcStatus>& pcs)
+/// Returns how many pushes each worker receives if every worker sends one to a random peer that it reaches.
+std::vector<double> expectedPushesReceived(const Links& links, int workers)
 {
-    constexpr double kTolerated = 1.5;
-    const MixingModel mixing = findProtocol(scenario.protocol.id)->mixing;
-    const std::optional<double> probability = initialExchangeProbability(scenario.protocol);
-    if ((mixing != MixingModel::pushes && mixing != MixingModel::pushesInTurn) || !probability ||
-        scenario.topology.id != TopologySpec().id) {
-        return scenario;
-    }
-    const Links links(scenario, pcs);
-    std::vector<double> received(std::size_t(scenario.workers.count));
-    for (int from = 0; from < scenario.workers.count; ++from) {
+    std::vector<double> received(std::size_t(workers), 0.0);
+    for (int from = 0; from < workers; ++from) {
         std::vector<int> peers(received.size());
         std::iota(peers.begin(), peers.end(), 0);
         std::erase_if(peers, [&](int to) { return to == from || !links.works(from, to); });
@@ -208,13 +163,98 @@ Scenario withBalancedPushes(Scenario scenario, const std::vector<PcStatus>& pcs)
             received[std::size_t(to)] += 1.0 / double(peers.size());
         }
     }
+    return received;
+}
+
+}  // namespace
+
+Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<std::string>& nodes)
+{
+    const ProtocolInfo& protocol = *findProtocol(scenario.protocol.id);
+    if (!protocol.singleNodeReason.empty()) {
+        return error(protocol.singleNodeReason);
+    }
+    dropSimulatedSettings(scenario);
+    // Even a perfect network returns a message whose receiver has not begun the run. Workers that wait for that
+    // message without a timeout would never continue.
+    if (protocol.reliable && effectiveTimeout(scenario.protocol) == 0.0) {
+        scenario.network.delivery = Delivery::protocolDefault;
+    }
+    removeLocalPaths(scenario);
+    if (scenario.nodes.hosts.empty()) {
+        scenario.nodes.hosts = assignWorkersToNodes(scenario, nodes);
+    }
+    if (protocol.hasServer) {
+        placeServerOnNode(scenario.nodes.hosts);
+    }
+    return checkScenario(scenario);
+}
+
+std::vector<LocalizedText> distributionNotes(const Scenario& scenario, std::size_t nodeCount)
+{
+    std::vector<LocalizedText> notes;
+    Scenario real = scenario;
+    if (const std::vector<std::string> keys = dropSimulatedSettings(real); !keys.empty()) {
+        notes.push_back({GOSSIP_TEXT("On several PCs the real network and clock replace these settings: %1."),
+                         {formatNameList(keys)}});
+    }
+    if (scenario.nodes.hosts.empty() && int(nodeCount) > scenario.workers.count) {
+        notes.push_back(
+            {GOSSIP_TEXT(
+                 "Only %1 of the %2 PCs take part, because each needs a worker. Raise workers.count to use all."),
+             {std::to_string(scenario.workers.count), std::to_string(nodeCount)}});
+    }
+    return notes;
+}
+
+Result<void> checkLinks(const Scenario& scenario, const std::vector<ClusterNodeStatus>& nodes)
+{
+    const ProtocolInfo& protocol = *findProtocol(scenario.protocol.id);
+    const Links links(scenario, nodes);
+    const auto checkLink = [&](int from, int to) -> Result<void> {
+        if (links.works(from, to)) {
+            return {};
+        }
+        return error(GOSSIP_TEXT("%1 and %2 cannot reach each other, and this run of %3 needs that link. Choose GoSGD "
+                                 "with all workers linked, or allow Gossip Lab in the firewall of one of the two."),
+                     {links.nodeNameOf(from), links.nodeNameOf(to), translatable(protocol.label)});
+    };
+    const bool allLinksWork =
+        std::ranges::all_of(nodes, [](const ClusterNodeStatus& node) { return node.unreachable.empty(); });
+    if (!protocol.exchanges || allLinksWork) {
+        return {};
+    }
+    if (protocol.hasServer) {
+        for (int worker = 0; worker < scenario.workers.count; ++worker) {
+            GOSSIP_TRY(checkLink(worker, kServerReplica));
+        }
+        return {};
+    }
+    const bool usesAllPairs = !protocol.followsTopology || protocol.family != ProtocolFamily::gossip;
+    const TopologySpec usedTopology = usesAllPairs ? TopologySpec() : scenario.topology;
+    GOSSIP_TRY_ASSIGN(const Topology topology, Topology::make(usedTopology, scenario.workers.count, scenario.seed));
+    return checkTopology(topology, usesAllPairs || protocol.needsFixedLinks, checkLink);
+}
+
+Scenario withBalancedPushes(Scenario scenario, const std::vector<ClusterNodeStatus>& nodes)
+{
+    constexpr double kMaxReceivedPerSent = 1.5;
+    const MixingModel mixing = findProtocol(scenario.protocol.id)->mixing;
+    const bool isPushGossip = mixing == MixingModel::pushes || mixing == MixingModel::pushesInTurn;
+    const bool linksAllWorkers = scenario.topology.id == TopologySpec().id;
+    const std::optional<double> probability = initialExchangeProbability(scenario.protocol);
+    if (!isPushGossip || !probability || !linksAllWorkers) {
+        return scenario;
+    }
+    const std::vector<double> received = expectedPushesReceived(Links(scenario, nodes), scenario.workers.count);
     for (int worker = 0; worker < scenario.workers.count; ++worker) {
-        if (const double factor = received[std::size_t(worker)]; factor > kTolerated) {
-            Fault more;
-            more.kind = FaultKind::probability;
-            more.workers = {worker};
-            more.probability = std::min(1.0, factor * *probability);
-            scenario.faults.insert(scenario.faults.begin(), more);
+        const double receivedPerSent = received[std::size_t(worker)];
+        if (receivedPerSent > kMaxReceivedPerSent) {
+            Fault morePushes;
+            morePushes.kind = FaultKind::probability;
+            morePushes.workers = {worker};
+            morePushes.probability = std::min(1.0, receivedPerSent * *probability);
+            scenario.faults.insert(scenario.faults.begin(), morePushes);
         }
     }
     return scenario;
@@ -236,7 +276,10 @@ Result<void> checkUsesOnlyBuiltIns(const Scenario& scenario)
                      {formatNameList(keys)});
     }
     const std::string& why = findProtocol(scenario.protocol.id)->singleNodeReason;
-    return why.empty() ? Result<void>() : error(why);
+    if (!why.empty()) {
+        return error(why);
+    }
+    return {};
 }
 
 }  // namespace gossip

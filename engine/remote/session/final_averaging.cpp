@@ -3,6 +3,7 @@
 
 #include "engine/core/checksum.h"
 #include "engine/core/vector_ops.h"
+#include "engine/remote/session/rank_mask.h"
 
 #include <algorithm>
 #include <bit>
@@ -12,11 +13,6 @@ namespace gossip::remote {
 
 namespace {
 
-std::uint64_t hostBit(int host)
-{
-    return host == Placement::kObserver ? 0 : std::uint64_t{1} << host;
-}
-
 bool hasModelToGive(const Contribution& contribution)
 {
     return contribution.workers > 0 || contribution.isServerModel;
@@ -24,7 +20,7 @@ bool hasModelToGive(const Contribution& contribution)
 
 bool isStillAveraging(const FinalAveraging::Peer& peer)
 {
-    return peer.host != Placement::kObserver && !peer.status.contributors;
+    return peer.rank != Placement::kObserver && !peer.status.contributors;
 }
 
 }  // namespace
@@ -35,17 +31,17 @@ void FinalAveraging::setOwnContribution(const Contribution& contribution, const 
         m_own = contribution;
         m_ownModel = m_codec.encodeModel(model);
     }
-    add(m_host, m_own, model);
+    add(m_rank, m_own, model);
 }
 
 /// The server's model is the result of a protocol that has one. Otherwise every worker counts the same.
-void FinalAveraging::add(int host, const Contribution& contribution, const FlatArray& model)
+void FinalAveraging::add(int rank, const Contribution& contribution, const FlatArray& model)
 {
-    m_status.received |= hostBit(host);
+    m_status.received |= rankBit(rank);
     if (!hasModelToGive(contribution)) {
         return;
     }
-    m_collectedHosts |= hostBit(host);
+    m_collectedRanks |= rankBit(rank);
     m_collected.workers += contribution.workers;
     if (contribution.isServerModel || m_mean.empty()) {
         m_mean = model;
@@ -55,52 +51,90 @@ void FinalAveraging::add(int host, const Contribution& contribution, const FlatA
     }
 }
 
-/// Returns the host to get the common model from, or null if this host has to compute it. A finished model is taken
-/// only if it is no worse than what the others could still make: it may come from a PC that was cut off.
-const FinalAveraging::Peer* FinalAveraging::chooseSource(const std::vector<Peer>& peers) const
+/// Returns the peer whose finished model has the most contributors, or null. A model without this node's contribution
+/// counts only if it is no worse than what the others could still make: it may come from a node that was cut off.
+const FinalAveraging::Peer* FinalAveraging::bestFinishedPeer(const std::vector<Peer>& peers) const
 {
-    const auto attainable = std::ranges::count_if(peers, isStillAveraging) + (hasModelToGive(m_own) ? 1 : 0);
+    auto attainable = std::ranges::count_if(peers, isStillAveraging);
+    if (hasModelToGive(m_own)) {
+        ++attainable;
+    }
     const Peer* best = nullptr;
+    int bestCount = 0;
     for (const Peer& peer : peers) {
-        const std::optional<std::uint64_t>& hosts = peer.status.contributors;
-        if (hosts && ((*hosts & hostBit(m_host)) != 0 || std::popcount(*hosts) >= attainable) &&
-            (!best || std::popcount(*hosts) > std::popcount(*best->status.contributors))) {
+        if (!peer.status.contributors) {
+            continue;
+        }
+        const int count = std::popcount(*peer.status.contributors);
+        const bool isAcceptable = hasRank(*peer.status.contributors, m_rank) || count >= attainable;
+        if (isAcceptable && (best == nullptr || count > bestCount)) {
             best = &peer;
+            bestCount = count;
         }
     }
-    const auto first = std::ranges::find_if(peers, isStillAveraging);
-    const bool collects = first != peers.end() && (first->host < m_host || m_host == Placement::kObserver);
-    return best ? best : collects ? &*first : nullptr;
+    return best;
+}
+
+/// Returns the node to get the common model from, or null if this node has to compute it.
+const FinalAveraging::Peer* FinalAveraging::chooseSource(const std::vector<Peer>& peers) const
+{
+    if (const Peer* finished = bestFinishedPeer(peers)) {
+        return finished;
+    }
+    const auto lowest = std::ranges::find_if(peers, isStillAveraging);
+    if (lowest != peers.end() && (lowest->rank < m_rank || m_rank == Placement::kObserver)) {
+        return &*lowest;
+    }
+    return nullptr;
 }
 
 void FinalAveraging::advance(const std::vector<Peer>& peers, bool isOverdue)
 {
     if (!isFinished()) {
-        const Peer* source = chooseSource(peers);
-        m_status.source = source ? std::optional(source->host) : std::nullopt;
-        const auto isAwaited = [this](const Peer& peer) {
-            return isStillAveraging(peer) && (m_status.received & hostBit(peer.host)) == 0;
-        };
-        if (!source && (isOverdue || std::ranges::none_of(peers, isAwaited))) {
-            finish(m_collectedHosts, m_mean.empty() ? nullptr : m_codec.encodeModel(m_mean));
-        } else if (source && m_host != Placement::kObserver && isStillAveraging(*source) &&
-                   (source->status.received & hostBit(m_host)) == 0) {
-            transmit(source->process, m_own, m_ownModel);
+        if (const Peer* source = chooseSource(peers)) {
+            follow(*source);
+        } else {
+            collect(peers, isOverdue);
         }
     }
-    for (const Peer& peer : peers) {
-        if (isFinished() && peer.status.source == m_host) {
-            transmit(peer.process, CommonModel{*m_status.contributors}, m_common);
+    if (isFinished()) {
+        for (const Peer& peer : peers) {
+            if (peer.status.source == m_rank) {
+                transmit(peer.process, CommonModel{*m_status.contributors}, m_common);
+            }
         }
     }
-    std::erase_if(m_transfers,
-                  [&peers](const auto& each) { return std::ranges::count(peers, each.first, &Peer::process) == 0; });
+    std::erase_if(m_transfers, [&peers](const auto& each) {
+        return std::ranges::find(peers, each.first, &Peer::process) == peers.end();
+    });
 }
 
-void FinalAveraging::finishAlone()
+/// Expects the common model from \p source, and sends it this node's contribution if it still needs that.
+void FinalAveraging::follow(const Peer& source)
+{
+    m_status.source = source.rank;
+    const bool needsContribution = isStillAveraging(source) && !hasRank(source.status.received, m_rank);
+    if (m_rank != Placement::kObserver && needsContribution) {
+        transmit(source.process, m_own, m_ownModel);
+    }
+}
+
+/// Acts as the collector, which finishes once it has all contributions or the time is up.
+void FinalAveraging::collect(const std::vector<Peer>& peers, bool isOverdue)
+{
+    m_status.source.reset();
+    const auto isAwaited = [this](const Peer& peer) {
+        return isStillAveraging(peer) && !hasRank(m_status.received, peer.rank);
+    };
+    if (isOverdue || std::ranges::none_of(peers, isAwaited)) {
+        finish(m_collectedRanks, m_mean.empty() ? nullptr : m_codec.encodeModel(m_mean));
+    }
+}
+
+void FinalAveraging::finishLocally()
 {
     if (!isFinished()) {
-        finish(m_ownModel ? hostBit(m_host) : 0, m_ownModel);
+        finish(m_ownModel ? rankBit(m_rank) : 0, m_ownModel);
     }
 }
 
@@ -121,32 +155,43 @@ void FinalAveraging::transmit(ProcessId to, Payload payload, const MessageBody& 
     if (!transfer.queued.expired() || transport::steadyS() < transfer.repeatS) {
         return;
     }
+    // The wire gets an alias of the body with its own reference count, which shows when it has left the queue.
     const auto owner = std::make_shared<const MessageBody>(body);
-    transfer = {owner, transport::steadyS() + transfer.delayS, 2.0 * transfer.delayS};
-    m_sender.send(to, std::move(payload), transport::Lane::bulk, body ? MessageBody(owner, body.get()) : nullptr);
+    MessageBody alias = body ? MessageBody(owner, body.get()) : nullptr;
+    transfer.queued = owner;
+    transfer.repeatS = transport::steadyS() + transfer.delayS;
+    transfer.delayS *= 2.0;
+    m_sender.send(to, std::move(payload), transport::Lane::bulk, std::move(alias));
 }
 
-RejectReason FinalAveraging::handleMessage(int host, const Contribution& contribution, const MessageBody& body)
+RejectReason FinalAveraging::handleMessage(int rank, const Contribution& contribution, const MessageBody& body)
 {
-    if (isFinished() || (m_status.received & hostBit(host)) != 0) {
+    if (isFinished() || hasRank(m_status.received, rank)) {
         return nullptr;
     }
     const std::optional<FlatArray> model = m_codec.decodeModel(body);
-    const bool isUsable = model && allFinite(*model);
-    add(host, isUsable ? contribution : Contribution(), isUsable ? *model : FlatArray());
-    return isUsable || !hasModelToGive(contribution) ? nullptr : kMalformed;
+    if (model && allFinite(*model)) {
+        add(rank, contribution, *model);
+        return nullptr;
+    }
+    add(rank, Contribution(), FlatArray());  // The node is no longer waited for.
+    return hasModelToGive(contribution) ? kMalformed : nullptr;
 }
 
-RejectReason FinalAveraging::handleMessage(int host, const CommonModel& common, const MessageBody& body)
+RejectReason FinalAveraging::handleMessage(int rank, const CommonModel& common, const MessageBody& body)
 {
-    if (isFinished() || m_status.source != host) {
+    if (isFinished() || m_status.source != rank) {
+        return nullptr;
+    }
+    if (common.contributors == 0) {
+        finish(0, nullptr);
         return nullptr;
     }
     const std::optional<FlatArray> model = m_codec.decodeModel(body);
-    if (common.contributors != 0 && !(model && allFinite(*model))) {
+    if (!model || !allFinite(*model)) {
         return kMalformed;
     }
-    finish(common.contributors, common.contributors != 0 ? body : nullptr);
+    finish(common.contributors, body);
     return nullptr;
 }
 

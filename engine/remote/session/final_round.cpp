@@ -2,6 +2,7 @@
 #include "engine/remote/session/final_round.h"
 
 #include "engine/core/vector_ops.h"
+#include "engine/remote/session/rank_mask.h"
 
 #include <algorithm>
 #include <bit>
@@ -17,22 +18,24 @@ bool isOfSameModel(const FinalStatus& a, const FinalStatus& b)
 
 }  // namespace
 
-/// A partition that was injected as a fault also divides the final averaging. A host goes with its first replica.
-int FinalRound::partitionSideOf(int host) const
+/// A partition that was injected as a fault also divides the final averaging. A node goes with its first replica.
+int FinalRound::partitionSideOf(int rank) const
 {
-    return m_run.group()
-        .activeFaults()
-        ->sides()[std::size_t(std::ranges::find(m_roster.hostOf, host) - m_roster.hostOf.begin())];
+    const auto firstReplica = std::ranges::find(m_roster.rankOf, rank) - m_roster.rankOf.begin();
+    return m_run.group().activeFaults()->sides()[std::size_t(firstReplica)];
 }
 
+/// Returns the nodes that have stopped training and that this process may average with.
 std::vector<FinalAveraging::Peer> FinalRound::finalPeers() const
 {
     std::vector<FinalAveraging::Peer> peers;
-    for (int index = 0; index < int(m_roster.hosts.size()); ++index) {
-        const RemoteProcess& host = m_roster.hosts[std::size_t(index)];
-        if (host.isUp() && host.report.phase >= SessionPhase::drained &&
-            (m_roster.isObserver() || partitionSideOf(index) == partitionSideOf(m_roster.role.host))) {
-            peers.push_back({host.process, index, host.report.final});
+    for (int rank = 0; rank < m_roster.nodeCount(); ++rank) {
+        const RemoteProcess& node = m_roster.nodeAt(rank);
+        if (!node.isUp() || node.report.phase < SessionPhase::drained) {
+            continue;
+        }
+        if (m_roster.isObserver() || partitionSideOf(rank) == partitionSideOf(m_roster.role.rank)) {
+            peers.push_back({node.process, rank, node.report.final});
         }
     }
     return peers;
@@ -40,21 +43,22 @@ std::vector<FinalAveraging::Peer> FinalRound::finalPeers() const
 
 void FinalRound::contribute(bool areOutdated)
 {
-    const auto counts = [&](int replica) {
+    const auto contributes = [&](int replica) {
         return m_run.group().isLocal(replica) && m_run.group().isAlive(replica) && !areOutdated &&
-               m_run.group().activeFaults()->sides()[std::size_t(replica)] == partitionSideOf(m_roster.role.host);
+               m_run.group().activeFaults()->sides()[std::size_t(replica)] == partitionSideOf(m_roster.role.rank);
     };
     Contribution own;
     FlatArray mean;
     FlatArray model;
     for (int worker = 0; worker < m_run.group().workers(); ++worker) {
-        if (counts(worker)) {
+        if (contributes(worker)) {
             m_run.group().copyScoredModel(worker, model);
             mean.resize(model.size());
-            mixInto(mean, model, 1.0F / float(++own.workers));
+            ++own.workers;
+            mixInto(mean, model, 1.0F / float(own.workers));
         }
     }
-    if (const std::optional<int> server = m_run.group().server(); server && counts(*server)) {
+    if (const std::optional<int> server = m_run.group().server(); server && contributes(*server)) {
         m_run.group().copyParameters(*server, mean);
         own.isServerModel = true;
     }
@@ -63,31 +67,42 @@ void FinalRound::contribute(bool areOutdated)
 
 void FinalRound::advance()
 {
-    if (m_deadlineS > 0.0) {
-        std::vector<FinalAveraging::Peer> peers = finalPeers();
-        for (const auto& [process, observer] : m_roster.observers) {
-            if (m_roster.spec().evaluation == Evaluator::observer) {
-                peers.push_back({process, Placement::kObserver, observer.report.final});
-            }
-        }
-        averaging.advance(peers, transport::steadyS() > m_deadlineS);
+    if (!m_deadlineS) {
+        return;
     }
+    std::vector<FinalAveraging::Peer> peers = finalPeers();
+    if (m_roster.spec().evaluation == Evaluator::observer) {
+        for (const auto& [process, observer] : m_roster.observers) {
+            peers.push_back({process, Placement::kObserver, observer.report.final});
+        }
+    }
+    averaging.advance(peers, transport::steadyS() > *m_deadlineS);
 }
 
-RejectReason FinalRound::handleMessage(int host, const Payload& payload, const MessageBody& body)
+RejectReason FinalRound::handleMessage(int rank, const Payload& payload, const MessageBody& body)
 {
     if (const auto* common = std::get_if<CommonModel>(&payload)) {
-        return averaging.handleMessage(host, *common, body);
+        return averaging.handleMessage(rank, *common, body);
     }
     const auto* contribution = std::get_if<Contribution>(&payload);
-    const bool isPossible = contribution && !m_roster.isObserver() &&
-                            contribution->workers <= m_roster.log.shareOf(host).workers.size() &&
-                            (!contribution->isServerModel || m_roster.holds(host, m_run.group().workers()));
-    return isPossible ? averaging.handleMessage(host, *contribution, body) : kMalformed;
+    if (contribution == nullptr || m_roster.isObserver() || !isPossible(rank, *contribution)) {
+        return kMalformed;
+    }
+    return averaging.handleMessage(rank, *contribution, body);
+}
+
+/// Returns true if the node of \p rank holds the replicas for which \p contribution speaks.
+bool FinalRound::isPossible(int rank, const Contribution& contribution) const
+{
+    const int server = m_run.group().workers();
+    if (contribution.isServerModel && !m_roster.holds(rank, server)) {
+        return false;
+    }
+    return contribution.workers <= m_roster.log.shareOf(rank).workers.size();
 }
 
 /// Returns the status that identifies the model of this process's result. An observer that may not have the model
-/// reports on the one that most PCs contributed to.
+/// reports on the one that most nodes contributed to.
 FinalStatus FinalRound::referenceStatus() const
 {
     FinalStatus reference = averaging.status();
@@ -110,17 +125,19 @@ std::vector<SiteResult> FinalRound::siteResults() const
 {
     const std::size_t classes = m_run.engine.setup().data->dataset->classNames.size();
     const FinalStatus reference = referenceStatus();
+    // Without a common model each node has tested its own. That is of interest only in local-only training.
+    const bool areOthersOfInterest = reference.contributors != 0 || m_run.group().isLocalOnlyTraining();
     std::vector<SiteResult> sites;
-    for (int host = 0; host < int(m_roster.hosts.size()); ++host) {
-        const FinalStatus& status =
-            host == m_roster.role.host ? reference : m_roster.hosts[std::size_t(host)].report.final;
-        // Without a common model each PC has tested its own. That is of interest only if it was meant to train alone.
-        const bool isComparable =
-            host == m_roster.role.host ||
-            (isOfSameModel(status, reference) && (reference.contributors != 0 || m_run.group().isTrainingAlone()));
-        const bool hasTested = isComparable && status.counts && status.counts->size() == classes;
-        sites.push_back({m_roster.nameOf(host), (*reference.contributors >> host & 1U) != 0,
-                         hasTested ? *status.counts : std::vector<ClassCounts>()});
+    for (int rank = 0; rank < m_roster.nodeCount(); ++rank) {
+        const bool isOwn = rank == m_roster.role.rank;
+        const FinalStatus& status = isOwn ? reference : m_roster.nodeAt(rank).report.final;
+        const bool isComparable = isOwn || (areOthersOfInterest && isOfSameModel(status, reference));
+        std::vector<ClassCounts> counts;
+        if (isComparable && status.counts && status.counts->size() == classes) {
+            counts = *status.counts;
+        }
+        const bool hasContributed = hasRank(*reference.contributors, rank);
+        sites.push_back({m_roster.nameOf(rank), hasContributed, std::move(counts)});
     }
     return sites;
 }

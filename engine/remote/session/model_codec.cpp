@@ -10,11 +10,27 @@
 
 namespace gossip::remote {
 
+namespace {
+
+int countReplicasOf(const Scenario& scenario)
+{
+    const bool hasServer = findProtocol(scenario.protocol.id)->hasServer;
+    return hasServer ? scenario.workers.count + 1 : scenario.workers.count;
+}
+
+/// A workload without a network has a plain vector of parameters.
+std::size_t countParametersOf(const nn::Net* net, const Scenario& scenario)
+{
+    return net != nullptr ? net->parameterCount() : std::size_t(scenario.dimension);
+}
+
+}  // namespace
+
 ModelCodec::ModelCodec(const Scenario& scenario, std::shared_ptr<const nn::Net> net)
     : m_net(std::move(net)),
       m_flatSize(m_net ? m_net->flatSize() : std::size_t(scenario.dimension)),
-      m_parameters(m_net ? m_net->parameterCount() : m_flatSize),
-      m_replicas(scenario.workers.count + (findProtocol(scenario.protocol.id)->hasServer ? 1 : 0)),
+      m_parameters(countParametersOf(m_net.get(), scenario)),
+      m_replicas(countReplicasOf(scenario)),
       m_headerTypes(headerTypesOf(scenario.protocol)),
       m_seed(scenario.seed),
       m_compression(scenario.network.compression),
@@ -23,7 +39,10 @@ ModelCodec::ModelCodec(const Scenario& scenario, std::shared_ptr<const nn::Net> 
 
 std::uint32_t ModelCodec::layout() const
 {
-    return m_usesMemoryLayout && m_net ? m_net->layoutChecksum() : 0;
+    if (!m_usesMemoryLayout || !m_net) {
+        return 0;
+    }
+    return m_net->layoutChecksum();
 }
 
 std::size_t ModelCodec::maxBodyBytes() const
@@ -48,22 +67,27 @@ MessageBody ModelCodec::encodeModel(std::span<const float> x, Compression compre
     const std::span values(reinterpret_cast<float*>(bytes->data()), m_parameters);
     nn::useOneThread();
     m_net->exportPlain(x, values);
-    return compression == Compression::none ? bytes : encodeValues(values, compression);
+    if (compression == Compression::none) {
+        return bytes;
+    }
+    return encodeValues(values, compression);
 }
 
 void ModelCodec::decodePlain(std::string_view bytes, Compression compression, std::span<float> x) const
 {
     if (!m_net) {
-        return unpack(bytes, compression, x);
+        unpack(bytes, compression, x);
+        return;
     }
+    const auto* values = reinterpret_cast<const float*>(bytes.data());
     FlatArray unpacked;
     if (compression != Compression::none) {
         unpacked.resize(m_parameters);
         unpack(bytes, compression, unpacked);
+        values = unpacked.data();
     }
     nn::useOneThread();
-    m_net->importPlain(
-        {unpacked.empty() ? reinterpret_cast<const float*>(bytes.data()) : unpacked.data(), m_parameters}, x);
+    m_net->importPlain({values, m_parameters}, x);
 }
 
 /// Saves or loads the fields of a RoutedMessage that its receiver needs.
@@ -93,8 +117,10 @@ MessageBody ModelCodec::encodeBody(const RoutedMessage& message) const
     if (!message.parameters) {
         return message.code;
     }
-    return m_usesMemoryLayout ? encodeValues(message.values(), m_compression)
-                              : encodeModel(message.values(), m_compression);
+    if (m_usesMemoryLayout) {
+        return encodeValues(message.values(), m_compression);
+    }
+    return encodeModel(message.values(), m_compression);
 }
 
 std::optional<RoutedMessage> ModelCodec::decodeMessage(std::string_view header, const MessageBody& body,
@@ -103,27 +129,54 @@ std::optional<RoutedMessage> ModelCodec::decodeMessage(std::string_view header, 
     RoutedMessage message;
     Archive archive = Archive::forLoading(header);
     serializeHeader(archive, message);
-    // The sender's array may be padded differently.
-    message.count = m_usesMemoryLayout || message.count == 0 ? message.count : m_flatSize;
-    const bool isWhole = message.count == m_flatSize;
-    const bool fits = message.count <= m_flatSize && message.offset <= m_flatSize - message.count &&
-                      (isWhole || message.content != MessageContent::model);
-    const std::size_t values = isWhole && !m_usesMemoryLayout ? m_parameters : message.count;
-    const bool isEncoded = message.content == MessageContent::encoded;
-    const bool hasItsBody = isEncoded ? values == 0 && body && body->size() <= maxBodyBytes()
-                                      : (body ? body->size() : 0) == wireBytes(values, m_compression);
-    if (!archive.end() || !fits || message.weight.value() > m_replicas || !hasItsBody) {
+    if (!m_usesMemoryLayout && message.count != 0) {
+        message.count = m_flatSize;  // The sender's array may be padded differently.
+    }
+    if (!archive.end() || !fitsParameterArray(message) || message.weight.value() > m_replicas ||
+        !isBodyOf(message, body)) {
         return std::nullopt;
     }
-    if (isEncoded) {  // The protocol validates the code. A copy does not keep the transport's large buffer in use.
+    if (message.content == MessageContent::encoded) {
+        // The protocol validates the code. A copy does not keep the transport's large buffer in use.
         message.code = std::make_shared<const std::string>(*body);
     }
-    if (values > 0) {
+    if (valuesOnWire(message) > 0) {
         message.parameters = arrays.acquire();
         const auto carried = message.rawValues().first(message.count);
-        m_usesMemoryLayout ? unpack(*body, m_compression, carried) : decodePlain(*body, m_compression, carried);
+        if (m_usesMemoryLayout) {
+            unpack(*body, m_compression, carried);
+        } else {
+            decodePlain(*body, m_compression, carried);
+        }
     }
     return message;
+}
+
+/// Returns true if the values of \p message lie within the parameter array. A model must fill it.
+bool ModelCodec::fitsParameterArray(const RoutedMessage& message) const
+{
+    if (message.content == MessageContent::model && message.count != m_flatSize) {
+        return false;
+    }
+    return message.count <= m_flatSize && message.offset <= m_flatSize - message.count;
+}
+
+/// Plain tensors are sent without the padding of the parameter array.
+std::size_t ModelCodec::valuesOnWire(const RoutedMessage& message) const
+{
+    const bool isPlain = !m_usesMemoryLayout && message.count == m_flatSize;
+    return isPlain ? m_parameters : message.count;
+}
+
+/// Returns true if \p body has the size that the header of \p message calls for.
+bool ModelCodec::isBodyOf(const RoutedMessage& message, const MessageBody& body) const
+{
+    const std::size_t values = valuesOnWire(message);
+    if (message.content == MessageContent::encoded) {
+        return values == 0 && body && body->size() <= maxBodyBytes();
+    }
+    const std::size_t bodyBytes = body ? body->size() : 0;
+    return bodyBytes == wireBytes(values, m_compression);
 }
 
 std::optional<FlatArray> ModelCodec::decodeModel(const MessageBody& body) const
@@ -138,17 +191,23 @@ std::optional<FlatArray> ModelCodec::decodeModel(const MessageBody& body) const
 
 FlatArray ModelCodec::sketch(std::span<const float> x) const
 {
+    constexpr std::size_t kSignsPerDraw = 32;
     FlatArray values(m_parameters);
     unpack(*encodeModel(x), Compression::none, values);
     FlatArray sums(kSketchSize, 0.0F);
-    RandomStream random(m_seed, RandomPurpose::noise,
-                        std::uint32_t(m_replicas));  // This stream index belongs to no replica.
+    // Each block of kSketchSize values is rotated at random, and each value is added with a random sign. All processes
+    // draw the same numbers, from a stream that belongs to no replica.
+    RandomStream random(m_seed, RandomPurpose::noise, std::uint32_t(m_replicas));
     for (std::size_t first = 0; first < values.size(); first += kSketchSize) {
         const std::size_t rotation = random.below(kSketchSize);
         std::uint32_t signs = 0;
         for (std::size_t i = first; i < std::min(values.size(), first + kSketchSize); ++i) {
-            signs = i % 32 == 0 ? random() : signs >> 1U;
-            sums[(i + rotation) % kSketchSize] += (float(signs & 1U) * 2.0F - 1.0F) * values[i];
+            if (i % kSignsPerDraw == 0) {
+                signs = random();
+            }
+            const float sign = float(signs & 1U) * 2.0F - 1.0F;
+            signs >>= 1U;
+            sums[(i + rotation) % kSketchSize] += sign * values[i];
         }
     }
     return sums;

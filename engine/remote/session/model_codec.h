@@ -7,7 +7,7 @@
 
 namespace gossip::remote {
 
-/// Encodes and decodes model parameters for transmission between PCs. Whole models are sent as plain tensors, whose
+/// Encodes and decodes model parameters for transmission between nodes. Whole models are sent as plain tensors, whose
 /// layout is the same on every processor. Slices of the parameter array and int8 blocks are sent in their in-memory
 /// layout, and what a protocol has encoded itself is sent as it is.
 /// Threading: thread-safe.
@@ -37,18 +37,21 @@ public:
     /// Decodes the output of encodeModel(). Returns nullopt if the body has the wrong size.
     [[nodiscard]] std::optional<FlatArray> decodeModel(const MessageBody& body) const;
     /// Computes a count sketch of a model (Charikar et al. 2002). The sketch is linear, so the squared distance of two
-    /// sketches estimates that of their models, with a relative standard deviation of at most √(2 / kSketchSize) = 4.4
-    /// %.
+    /// sketches estimates that of their models. The relative standard deviation is at most
+    /// √(2 / kSketchSize) = 4.4 %.
     [[nodiscard]] FlatArray sketch(std::span<const float> x) const;
 
 private:
     void serializeHeader(Archive& archive, RoutedMessage& message) const;
     [[nodiscard]] MessageBody encodeModel(std::span<const float> x, Compression compression) const;
+    [[nodiscard]] bool fitsParameterArray(const RoutedMessage& message) const;
+    [[nodiscard]] std::size_t valuesOnWire(const RoutedMessage& message) const;
+    [[nodiscard]] bool isBodyOf(const RoutedMessage& message, const MessageBody& body) const;
     void decodePlain(std::string_view bytes, Compression compression, std::span<float> x) const;
 
     std::shared_ptr<const nn::Net> m_net;
-    std::size_t m_flatSize;
-    std::size_t m_parameters;
+    std::size_t m_flatSize;    ///< Length of the parameter array, with its padding.
+    std::size_t m_parameters;  ///< Number of parameters, without the padding.
     int m_replicas;
     std::span<const HeaderType* const> m_headerTypes;
     std::uint64_t m_seed;

@@ -2,6 +2,7 @@
 #include "engine/remote/session/outage_recovery.h"
 
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/remote/session/rank_mask.h"
 
 #include <algorithm>
 #include <utility>
@@ -9,24 +10,24 @@
 
 namespace gossip::remote {
 
-void OutageRecovery::handleReport(int hostIndex, ProcessId from, const StatusReport& report, double arrivedS)
+void OutageRecovery::handleReport(int rank, ProcessId from, const StatusReport& report, double arrivedS)
 {
-    const RemoteProcess& host = m_roster.hosts[std::size_t(hostIndex)];
-    const bool wasOutage = host.process != from || report.stampS - host.report.stampS > m_roster.spec().silentS;
-    const std::uint64_t ourSide = ~m_roster.unreachableHosts() & ~(std::uint64_t{1} << hostIndex);
-    const bool isBehind = wasOutage && hasFallenBehind(host, ourSide, report);
-    const bool adopts = isBehind && report.phase == SessionPhase::running && !m_run.isEnding();
-    if (isBehind) {
-        m_fellBehindS = arrivedS;
-        m_endsBehind = !adopts;
+    const RemoteProcess& node = m_roster.nodeAt(rank);
+    const bool wasOutage = node.process != from || report.stampS - node.report.stampS > m_roster.spec().silentS;
+    const std::uint64_t ourSide = ~m_roster.unreachableRanks() & ~rankBit(rank);
+    if (!wasOutage || !hasFallenBehind(node, ourSide, report)) {
+        return;
     }
-    if (adopts) {
-        m_run.withChannelContext([&](const auto& turn) { turn.group.lifecycle().discardModels(ourSide, turn.nowS); });
-        m_outdatedHosts = ourSide;
+    m_fellBehindS = arrivedS;
+    m_endsBehind = report.phase != SessionPhase::running || m_run.isEnding();
+    if (!m_endsBehind) {
+        m_run.withChannelContext(
+            [&](const auto& context) { context.group.lifecycle().discardModels(ourSide, context.nowS); });
+        m_outdatedRanks = ourSide;
     }
 }
 
-/// A request for a model is answered only by a host that hears this one, so requests follow the changes of that set.
+/// A request for a model is answered only by a node that hears this one, so requests follow the changes of that set.
 void OutageRecovery::requestModelsIfDue()
 {
     if (m_roster.isObserver() || m_run.isEnding()) {
@@ -34,49 +35,66 @@ void OutageRecovery::requestModelsIfDue()
     }
     std::uint64_t up = 0;
     std::uint64_t listening = 0;
-    for (std::size_t index = 0; index < m_roster.hosts.size(); ++index) {
-        const RemoteProcess& host = m_roster.hosts[index];
-        up |= std::uint64_t(host.isUp()) << index;
-        listening |= std::uint64_t(host.isUp() && (host.report.unreachableHosts >> m_roster.role.host & 1U) == 0)
-                     << index;
+    for (int rank = 0; rank < m_roster.nodeCount(); ++rank) {
+        const RemoteProcess& node = m_roster.nodeAt(rank);
+        if (!node.isUp()) {
+            continue;
+        }
+        up |= rankBit(rank);
+        if (!hasRank(node.report.unreachableRanks, m_roster.role.rank)) {
+            listening |= rankBit(rank);
+        }
     }
-    if (const std::uint64_t changed = std::exchange(m_listeningHosts, listening) ^ listening; changed != 0) {
-        m_run.withChannelContext([changed](const auto& turn) {
-            turn.group.lifecycle().repeatStateRequests(changed, turn.nowS, turn.outbox);
+    const std::uint64_t changed = listening ^ m_listeningRanks;
+    m_listeningRanks = listening;
+    if (changed != 0) {
+        m_run.withChannelContext([changed](const auto& context) {
+            context.group.lifecycle().repeatStateRequests(changed, context.nowS, context.outbox);
         });
     }
-    if (m_outdatedHosts != 0 && ((listening & ~m_outdatedHosts) != 0 || (up & ~m_outdatedHosts) == 0)) {
-        m_outdatedHosts = 0;
-        m_run.withChannelContext([](const auto& turn) { turn.group.lifecycle().adoptModels(turn.nowS, turn.outbox); });
+    const bool canAskCurrentNode = (listening & ~m_outdatedRanks) != 0;
+    const bool areAllOutdated = (up & ~m_outdatedRanks) == 0;
+    if (m_outdatedRanks != 0 && (canAskCurrentNode || areAllOutdated)) {
+        m_outdatedRanks = 0;
+        m_run.withChannelContext(
+            [](const auto& context) { context.group.lifecycle().adoptModels(context.nowS, context.outbox); });
     }
 }
 
 /// Returns true if, during the outage that \p report ends, the other side has trained clearly more than this one: this
-/// PC was frozen, or cut off with a minority. Mixing its models in would then undo part of the others' progress. Sides
-/// of similar size merge as their protocol has it.
-/// \param ourSide  Bit mask of this host and the others that it is already connected to.
-bool OutageRecovery::hasFallenBehind(const RemoteProcess& host, std::uint64_t ourSide, const StatusReport& report) const
+/// node was frozen, or cut off with a minority. Mixing its models in would then undo part of the others' progress.
+/// Sides of similar size merge as their protocol has it.
+/// \param ourSide  Bit mask of this node and the others that it is already connected to.
+bool OutageRecovery::hasFallenBehind(const RemoteProcess& node, std::uint64_t ourSide, const StatusReport& report) const
 {
     constexpr double kClearlyMore = 1.4;
     const Scenario& scenario = m_roster.log.run.scenario;
+    const bool trainsTogether =
+        m_run.engine.setup().net && !m_roster.isObserver() && !m_run.group().isLocalOnlyTraining();
+    const bool isAlreadyHandled = m_fellBehindS > node.lastReportS;
+    if (!trainsTogether || isAlreadyHandled) {
+        return false;
+    }
     // Workers that wait for each other indefinitely cannot get ahead.
-    if (!m_run.engine.setup().net || m_roster.isObserver() || m_fellBehindS > host.lastReportS ||
-        effectiveTimeout(scenario.protocol) == 0.0 || m_run.group().isTrainingAlone() ||
-        std::ranges::none_of(report.replicas,
-                             [](const ReplicaReport& replica) { return replica.state == ReplicaState::running; })) {
+    const bool canGetAhead = effectiveTimeout(scenario.protocol) != 0.0;
+    const bool hasRunningReplica = std::ranges::any_of(
+        report.replicas, [](const ReplicaReport& replica) { return replica.state == ReplicaState::running; });
+    if (!canGetAhead || !hasRunningReplica) {
         return false;
     }
     const std::vector<std::uint64_t> known = m_run.group().directory().steps();
-    double ours = 0.0;
-    double theirs = 0.0;
+    double ourSteps = 0.0;
+    double theirSteps = 0.0;
     for (std::size_t replica = 0; replica < known.size(); ++replica) {
-        const bool isOurSide = (ourSide >> m_roster.hostOf[replica] & 1U) != 0;
-        const auto before = double(host.stepsAtReport.empty() ? std::min(known[replica], report.steps[replica])
-                                                              : host.stepsAtReport[replica]);
-        (isOurSide ? ours : theirs) +=
-            std::max(0.0, double(isOurSide ? known[replica] : report.steps[replica]) - before);
+        const auto before = double(node.stepsAtReport.empty() ? std::min(known[replica], report.steps[replica])
+                                                              : node.stepsAtReport[replica]);
+        if (hasRank(ourSide, m_roster.rankOf[replica])) {
+            ourSteps += std::max(0.0, double(known[replica]) - before);
+        } else {
+            theirSteps += std::max(0.0, double(report.steps[replica]) - before);
+        }
     }
-    return theirs > kClearlyMore * ours + scenario.workers.count;
+    return theirSteps > kClearlyMore * ourSteps + scenario.workers.count;
 }
 
 }  // namespace gossip::remote

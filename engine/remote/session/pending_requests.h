@@ -35,9 +35,10 @@ public:
     {
         for (auto& [to, request] : m_pending) {
             if (nowS >= request.dueS) {
-                sender.send(to, request.payload, request.body ? transport::Lane::bulk : transport::Lane::control,
-                            request.body);
-                request.dueS = nowS + std::exchange(request.delayS, std::min(2.0 * request.delayS, m_maxDelayS));
+                const transport::Lane lane = request.body ? transport::Lane::bulk : transport::Lane::control;
+                sender.send(to, request.payload, lane, request.body);
+                request.dueS = nowS + request.delayS;
+                request.delayS = std::min(2.0 * request.delayS, m_maxDelayS);
             }
         }
     }

@@ -1,18 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/session/reliable_channel.h"
 
+#include "engine/remote/session/rank_mask.h"
+
 #include <algorithm>
+#include <utility>
 
 namespace gossip::remote {
 
 using transport::Lane;
 
-ReliableChannel::ReliableChannel(MessageSender sender, std::vector<int> hostOf, int inboxModels)
+ReliableChannel::ReliableChannel(MessageSender sender, std::vector<int> rankOf, int inboxModels)
     : m_sender(sender),
-      m_hostOf(std::move(hostOf)),
+      m_rankOf(std::move(rankOf)),
       m_inboxModels(std::size_t(inboxModels)),
-      m_hosts(kMaxMembers),
-      m_waiting(m_hostOf.size())
+      m_nodes(kMaxMembers),
+      m_waiting(m_rankOf.size())
 {}
 
 void ReliableChannel::send(RoutedMessage&& message)
@@ -30,34 +33,34 @@ void ReliableChannel::close()
     const Lock lock(m_mutex);
     m_isClosed = true;
     m_posted.clear();
-    m_hosts.clear();
+    m_nodes.clear();
     m_links.clear();
 }
 
-void ReliableChannel::onHostUp(int hostIndex, ProcessId process, const CallContext& context)
+void ReliableChannel::onNodeUp(int rank, ProcessId process, const CallContext& context)
 {
-    Host& host = m_hosts[std::size_t(hostIndex)];
-    if (host.process != process && host.process != 0) {
-        onHostDown(hostIndex, context);
-        for (auto& [push, message] : std::exchange(m_links[host.process].unacknowledged, {})) {
+    Destination& node = m_nodes[std::size_t(rank)];
+    if (node.process != process && node.process != 0) {
+        onNodeDown(rank, context);
+        for (auto& [push, message] : std::exchange(m_links[node.process].unacknowledged, {})) {
             context.group.router().onReceiverLost(std::move(message), context.nowS);
         }
     }
-    host.process = process;
-    host.isUp = true;
+    node.process = process;
+    node.isUp = true;
     sendFence(process);
 }
 
-void ReliableChannel::onHostDown(int hostIndex, const CallContext& context)
+void ReliableChannel::onNodeDown(int rank, const CallContext& context)
 {
-    Host& host = m_hosts[std::size_t(hostIndex)];
-    host.isUp = false;
-    flush(host, context);
-    std::erase_if(m_offers, [&host](const PendingOffer& offer) { return offer.from == host.process; });
+    Destination& node = m_nodes[std::size_t(rank)];
+    node.isUp = false;
+    flush(node, context);
+    std::erase_if(m_offers, [&node](const PendingOffer& offer) { return offer.from == node.process; });
     sendGrants(false);
 }
 
-// --- sending ---
+// --- Sending ---
 
 void ReliableChannel::processOutgoing(const CallContext& context)
 {
@@ -67,40 +70,54 @@ void ReliableChannel::processOutgoing(const CallContext& context)
         posted.swap(m_posted);
     }
     for (RoutedMessage& message : posted) {
-        Host& host = m_hosts[std::size_t(m_hostOf[std::size_t(message.to)])];
-        MessageRouter& router = context.group.router();
-        if (router.isOutdated(message) ||
-            (router.isWeightPerishable(message, context.nowS) && message.mergePolicy == MergePolicy::byWeight &&
-             hasTooMuchUnsettled(host, message.from))) {
+        Destination& node = m_nodes[std::size_t(m_rankOf[std::size_t(message.to)])];
+        if (mustReturnToSender(node, message, context)) {
             --m_waiting[std::size_t(message.from)];
-            router.onUndeliverable(std::move(message), context.nowS);
+            context.group.router().onUndeliverable(std::move(message), context.nowS);
             continue;
         }
-        enqueue(host, std::move(message), context);
-        flush(host, context);
+        enqueue(node, std::move(message), context);
+        flush(node, context);
     }
 }
 
+bool ReliableChannel::mustReturnToSender(const Destination& node, const RoutedMessage& message,
+                                         const CallContext& context)
+{
+    MessageRouter& router = context.group.router();
+    if (router.isOutdated(message)) {
+        return true;
+    }
+    const bool risksWeight =
+        router.isWeightPerishable(message, context.nowS) && message.mergePolicy == MergePolicy::byWeight;
+    return risksWeight && hasTooMuchUnsettled(node, message.from);
+}
+
 /// One queued push is already too much, because all later ones would be merged into it.
-bool ReliableChannel::hasTooMuchUnsettled(const Host& host, int sender)
+bool ReliableChannel::hasTooMuchUnsettled(const Destination& node, int sender)
 {
     const auto isSendersWeight = [sender](const RoutedMessage& each) {
         return each.from == sender && !each.weight.isZero();
     };
-    return host.isUp && (std::ranges::any_of(host.queue, isSendersWeight) ||
-                         std::ranges::count_if(m_links[host.process].unacknowledged, [&](const auto& push) {
-                             return isSendersWeight(push.second);
-                         }) >= kMaxUnsettledPushes);
+    if (!node.isUp) {
+        return false;
+    }
+    if (std::ranges::any_of(node.queue, isSendersWeight)) {
+        return true;
+    }
+    const auto unacknowledged = std::ranges::count_if(m_links[node.process].unacknowledged,
+                                                      [&](const auto& push) { return isSendersWeight(push.second); });
+    return unacknowledged >= kMaxUnsettledPushes;
 }
 
-void ReliableChannel::enqueue(Host& host, RoutedMessage&& message, const CallContext& context)
+void ReliableChannel::enqueue(Destination& node, RoutedMessage&& message, const CallContext& context)
 {
-    const auto earlier = std::find_if(host.queue.begin(), host.queue.end(), [&message](const RoutedMessage& other) {
+    const auto earlier = std::ranges::find_if(node.queue, [&message](const RoutedMessage& other) {
         return message.mergePolicy != MergePolicy::never && other.mergePolicy == message.mergePolicy &&
                other.from == message.from && Replica::unsentKey(other) == Replica::unsentKey(message);
     });
-    if (earlier == host.queue.end()) {
-        host.queue.push_back(std::move(message));
+    if (earlier == node.queue.end()) {
+        node.queue.push_back(std::move(message));
         return;
     }
     earlier->merge(message);
@@ -110,30 +127,43 @@ void ReliableChannel::enqueue(Host& host, RoutedMessage&& message, const CallCon
     context.group.network().countLost(message.from, message.to);
 }
 
-void ReliableChannel::flush(Host& host, const CallContext& context)
+/// Sends the queued messages for as long as flow control allows. If the node is down, all go back to their senders.
+void ReliableChannel::flush(Destination& node, const CallContext& context)
 {
-    while (!host.queue.empty() && (!host.isUp || canSendNext(host, m_links[host.process]))) {
-        RoutedMessage message = std::move(host.queue.front());
-        host.queue.pop_front();
-        --m_waiting[std::size_t(message.from)];
-        if (!host.isUp) {
-            context.group.router().onUndeliverable(std::move(message), context.nowS);
-            continue;
+    while (!node.queue.empty()) {
+        if (node.isUp && !canSendNext(node, m_links[node.process])) {
+            return;
         }
-        PeerState& link = m_links[host.process];
-        context.group.network().add(
-            {.from = message.from, .to = message.to, .bytes = message.payloadBytes + kHeaderBytes});
-        context.group.network().addBytes(message.from, message.payloadBytes + kHeaderBytes);
-        link.netSent.add(message.weight.value(), message.values());
-        const RoutedMessage& kept = link.unacknowledged[++link.sent] = std::move(message);
-        m_sender.send(host.process,
-                      Push{link.sent, link.unacknowledged.begin()->first, context.codec.encodeHeader(kept), cutNumber},
-                      Lane::bulk, context.codec.encodeBody(kept));
+        RoutedMessage message = std::move(node.queue.front());
+        node.queue.pop_front();
+        --m_waiting[std::size_t(message.from)];
+        if (node.isUp) {
+            sendPush(node.process, std::move(message), context);
+        } else {
+            context.group.router().onUndeliverable(std::move(message), context.nowS);
+        }
     }
 }
 
+void ReliableChannel::sendPush(ProcessId to, RoutedMessage&& message, const CallContext& context)
+{
+    PeerState& link = m_links[to];
+    const auto bytes = message.payloadBytes + kHeaderBytes;
+    context.group.network().add({.from = message.from, .to = message.to, .bytes = bytes});
+    context.group.network().addBytes(message.from, bytes);
+    link.netSent.add(message.weight.value(), message.values());
+    ++link.sent;
+    RoutedMessage& kept = link.unacknowledged[link.sent];
+    kept = std::move(message);
+    Push push{.number = link.sent,
+              .oldestUnacknowledged = link.unacknowledged.begin()->first,
+              .message = context.codec.encodeHeader(kept),
+              .cut = cutNumber};
+    m_sender.send(to, std::move(push), Lane::bulk, context.codec.encodeBody(kept));
+}
+
 /// Returns whether flow control allows sending the first queued message. Sends an offer if that message needs a grant.
-bool ReliableChannel::canSendNext(const Host& host, PeerState& link)
+bool ReliableChannel::canSendNext(const Destination& node, PeerState& link)
 {
     std::size_t bytes = 0;
     for (const auto& [push, message] : link.unacknowledged) {
@@ -143,11 +173,12 @@ bool ReliableChannel::canSendNext(const Host& host, PeerState& link)
         return false;
     }
     const std::uint64_t next = link.sent + 1;
-    if (host.queue.front().payloadBytes <= kWindowBytes || link.granted == next) {
+    if (node.queue.front().payloadBytes <= kWindowBytes || link.granted == next) {
         return true;
     }
-    if (std::exchange(link.offered, next) != next) {
-        m_sender.send(host.process, Offer{next});
+    if (link.offered != next) {
+        link.offered = next;
+        m_sender.send(node.process, Offer{next});
     }
     return false;
 }
@@ -160,11 +191,14 @@ void ReliableChannel::sendFence(ProcessId to)
 
 void ReliableChannel::resendControlMessages()
 {
-    for (const Host& host : m_hosts) {
-        if (host.isUp && !m_links[host.process].unacknowledged.empty()) {
-            sendFence(host.process);
-        } else if (host.isUp && !host.queue.empty()) {
-            m_sender.send(host.process, Offer{m_links[host.process].sent + 1});
+    for (const Destination& node : m_nodes) {
+        if (!node.isUp) {
+            continue;
+        }
+        if (!m_links[node.process].unacknowledged.empty()) {
+            sendFence(node.process);
+        } else if (!node.queue.empty()) {
+            m_sender.send(node.process, Offer{m_links[node.process].sent + 1});
         }
     }
     sendGrants(true);
@@ -174,7 +208,7 @@ void ReliableChannel::handleAck(PeerState& link, const Ack& ack, const CallConte
 {
     while (!link.unacknowledged.empty() && link.unacknowledged.begin()->first <= ack.seen) {
         auto push = link.unacknowledged.extract(link.unacknowledged.begin());
-        if (std::find(ack.accepted.begin(), ack.accepted.end(), push.key()) != ack.accepted.end()) {
+        if (std::ranges::find(ack.accepted, push.key()) != ack.accepted.end()) {
             context.group.router().onDelivered(push.mapped(), context.nowS);
         } else {
             link.netSent.add(-push.mapped().weight.value(), push.mapped().values());
@@ -183,18 +217,18 @@ void ReliableChannel::handleAck(PeerState& link, const Ack& ack, const CallConte
     }
 }
 
-// --- receiving ---
+// --- Receiving ---
 
-RejectReason ReliableChannel::handleMessage(int hostIndex, ProcessId from, const ChannelMessage& channelMessage,
+RejectReason ReliableChannel::handleMessage(int rank, ProcessId from, const ChannelMessage& channelMessage,
                                             const MessageBody& body, const CallContext& context)
 {
-    Host& host = m_hosts[std::size_t(hostIndex)];
+    Destination& node = m_nodes[std::size_t(rank)];
     PeerState& link = m_links[from];
     RejectReason refusal = nullptr;
     bool hasMissedPushes = false;
     if (const auto* push = std::get_if<Push>(&channelMessage)) {
         hasMissedPushes = push->number > link.ack.seen + 1;
-        refusal = receivePush(hostIndex, from, *push, body, context);
+        refusal = receivePush(rank, from, *push, body, context);
         m_sender.send(from, link.ack);
     } else if (const auto* fenced = std::get_if<Fence>(&channelMessage)) {
         hasMissedPushes = fenced->number > link.ack.seen;
@@ -203,46 +237,65 @@ RejectReason ReliableChannel::handleMessage(int hostIndex, ProcessId from, const
     } else if (const auto* ack = std::get_if<Ack>(&channelMessage)) {
         handleAck(link, *ack, context);
     } else if (const auto* offer = std::get_if<Offer>(&channelMessage)) {
-        if (host.isUp && host.process == from &&
-            std::none_of(m_offers.begin(), m_offers.end(),
-                         [from](const PendingOffer& other) { return other.from == from; })) {
-            m_offers.push_back({from, offer->number});
-        }
-    } else if (link.granted = std::get<Grant>(channelMessage).number; host.queue.empty() || link.granted <= link.sent) {
-        // The grant is no longer needed: skip its number to free the receiver's slot.
-        link.sent += link.granted == link.sent + 1 ? 1 : 0;
-        sendFence(from);
+        handleOffer(node, from, *offer);
+    } else {
+        handleGrant(node, from, std::get<Grant>(channelMessage));
     }
     if (hasMissedPushes) {  // One of them may have been a model that a replica is waiting for.
-        context.group.lifecycle().repeatStateRequests(std::uint64_t{1} << hostIndex, context.nowS, context.outbox);
+        context.group.lifecycle().repeatStateRequests(rankBit(rank), context.nowS, context.outbox);
     }
-    flush(host, context);
+    flush(node, context);
     sendGrants(false);
     return refusal;
 }
 
-RejectReason ReliableChannel::receivePush(int host, ProcessId from, const Push& push, const MessageBody& body,
+void ReliableChannel::handleOffer(const Destination& node, ProcessId from, const Offer& offer)
+{
+    const bool isFromCurrentProcess = node.isUp && node.process == from;
+    const bool hasPendingOffer = std::ranges::find(m_offers, from, &PendingOffer::from) != m_offers.end();
+    if (isFromCurrentProcess && !hasPendingOffer) {
+        m_offers.push_back({from, offer.number});
+    }
+}
+
+void ReliableChannel::handleGrant(const Destination& node, ProcessId from, const Grant& grant)
+{
+    PeerState& link = m_links[from];
+    link.granted = grant.number;
+    const bool isStillNeeded = !node.queue.empty() && link.granted > link.sent;
+    if (isStillNeeded) {
+        return;
+    }
+    // Skipping the granted number frees the receiver's slot.
+    if (link.granted == link.sent + 1) {
+        ++link.sent;
+    }
+    sendFence(from);
+}
+
+RejectReason ReliableChannel::receivePush(int rank, ProcessId from, const Push& push, const MessageBody& body,
                                           const CallContext& context)
 {
     PeerState& link = m_links[from];
-    std::vector<std::uint64_t>& taken = link.ack.accepted;
+    std::vector<std::uint64_t>& accepted = link.ack.accepted;
     if (push.number <= link.ack.seen) {
         return "replayed";
     }
     link.ack.seen = push.number;
-    std::erase_if(taken, [&push](std::uint64_t hostIndex) { return hostIndex < push.oldestUnacknowledged; });
+    std::erase_if(accepted, [&push](std::uint64_t number) { return number < push.oldestUnacknowledged; });
     std::optional<RoutedMessage> message = context.codec.decodeMessage(push.message, body, context.group.arrays());
-    if (!message || m_hostOf[std::size_t(message->from)] != host || taken.size() >= kWindowPushes ||
+    if (!message || m_rankOf[std::size_t(message->from)] != rank || accepted.size() >= kWindowPushes ||
         !context.group.isValidMessage(*message)) {
         return kMalformed;
     }
     message->sentS = std::clamp(message->sentS, 0.0, context.nowS);
     context.group.directory().updateSteps(message->from, message->senderStep, context.nowS);
-    WeightMass given = link.netSent;
-    given.add(-message->weight.value(), message->values());
+    // This is computed first, because receive() may take the values out of the message.
+    WeightMass netSentIfAccepted = link.netSent;
+    netSentIfAccepted.add(-message->weight.value(), message->values());
     if (context.group.receive(*message, context.nowS, context.outbox)) {
-        link.netSent = given;
-        taken.push_back(push.number);
+        link.netSent = netSentIfAccepted;
+        accepted.push_back(push.number);
     }
     return nullptr;
 }
@@ -251,8 +304,10 @@ void ReliableChannel::sendGrants(bool resend)
 {
     std::erase_if(m_offers, [this](const PendingOffer& offer) { return offer.number <= m_links[offer.from].ack.seen; });
     for (std::size_t i = 0; i < std::min(m_inboxModels, m_offers.size()); ++i) {
-        if (!std::exchange(m_offers[i].isGranted, true) || resend) {
-            m_sender.send(m_offers[i].from, Grant{m_offers[i].number});
+        PendingOffer& offer = m_offers[i];
+        if (!offer.isGranted || resend) {
+            offer.isGranted = true;
+            m_sender.send(offer.from, Grant{offer.number});
         }
     }
 }
@@ -260,9 +315,10 @@ void ReliableChannel::sendGrants(bool resend)
 bool ReliableChannel::isIdle() const
 {
     const Lock lock(m_mutex);
-    return m_posted.empty() && std::all_of(m_hosts.begin(), m_hosts.end(), [this](const Host& host) {
-               return !host.isUp || (host.queue.empty() && m_links.at(host.process).unacknowledged.empty());
-           });
+    const auto isBusy = [this](const Destination& node) {
+        return node.isUp && (!node.queue.empty() || !m_links.at(node.process).unacknowledged.empty());
+    };
+    return m_posted.empty() && std::ranges::none_of(m_nodes, isBusy);
 }
 
 void ReliableChannel::addToBalance(WeightBalance& balance) const
@@ -272,8 +328,8 @@ void ReliableChannel::addToBalance(WeightBalance& balance) const
     };
     const Lock lock(m_mutex);
     std::for_each(m_posted.begin(), m_posted.end(), add);
-    for (const Host& host : m_hosts) {
-        std::for_each(host.queue.begin(), host.queue.end(), add);
+    for (const Destination& node : m_nodes) {
+        std::for_each(node.queue.begin(), node.queue.end(), add);
     }
     for (const auto& [process, link] : m_links) {
         balance.netSent[process] = link.netSent;
@@ -285,11 +341,18 @@ WeightAccount computeWeightAccount(const std::map<ProcessId, WeightBalance>& bal
     WeightAccount account{.vanished = 1.0};
     for (const auto& [process, balance] : balances) {
         account.living += balance.held.weight;
-        // A negative amount was reclaimed from a predecessor process.
-        (balance.gone < 0.0 ? account.vanished : account.givenUp) += balance.gone;
+        if (balance.gone < 0.0) {
+            account.vanished += balance.gone;  // This amount was reclaimed from a predecessor process.
+        } else {
+            account.givenUp += balance.gone;
+        }
         account.vanished -= balance.initial;
         for (const auto& [other, given] : balance.netSent) {
-            (balances.contains(other) ? account.inFlight : account.vanished) += given.weight;
+            if (balances.contains(other)) {
+                account.inFlight += given.weight;
+            } else {
+                account.vanished += given.weight;
+            }
         }
     }
     return account;
@@ -302,7 +365,9 @@ std::optional<double> computeValueMean(const std::map<ProcessId, WeightBalance>&
     for (const auto& [process, balance] : balances) {
         sum += balance.held.value;
         for (const auto& [other, given] : balance.netSent) {
-            sum += balances.contains(other) ? given.value : 0.0;
+            if (balances.contains(other)) {
+                sum += given.value;
+            }
         }
     }
     const WeightAccount account = computeWeightAccount(balances);

@@ -25,9 +25,9 @@ public:
     static constexpr std::size_t kWindowPushes = 64;
     static constexpr std::ptrdiff_t kMaxUnsettledPushes = 4;
 
-    /// \param hostOf  Host index of each replica; see Placement.
+    /// \param rankOf  The rank of each replica's node; see Placement.
     /// \param inboxModels  Maximum number of large pushes that are granted at the same time.
-    ReliableChannel(MessageSender sender, std::vector<int> hostOf, int inboxModels);
+    ReliableChannel(MessageSender sender, std::vector<int> rankOf, int inboxModels);
 
     void send(RoutedMessage&& message) override;
     [[nodiscard]] int queuedCount(int replica) const override { return m_waiting[std::size_t(replica)]; }
@@ -39,14 +39,14 @@ public:
         double nowS;
         Outbox& outbox;
     };
-    /// Marks \p host as reachable through \p process. If the host had another process before, that process is treated
-    /// as gone, together with the pushes that it never acknowledged.
-    void onHostUp(int host, ProcessId process, const CallContext& context);
-    /// Marks \p host as unreachable. Its queued messages, and all later ones until onHostUp(), are returned to their
-    /// senders.
-    void onHostDown(int host, const CallContext& context);
-    /// Handles a message from the channel of another host. Returns the reason for rejecting it, or null.
-    RejectReason handleMessage(int host, ProcessId from, const ChannelMessage& channelMessage, const MessageBody& body,
+    /// Marks the node of \p rank as reachable through \p process. If the node had another process before, that process
+    /// is treated as gone, together with the pushes that it never acknowledged.
+    void onNodeUp(int rank, ProcessId process, const CallContext& context);
+    /// Marks the node of \p rank as unreachable. Its queued messages, and all later ones until onNodeUp(), are returned
+    /// to their senders.
+    void onNodeDown(int rank, const CallContext& context);
+    /// Handles a message from the channel of another node. Returns the reason for rejecting it, or null.
+    RejectReason handleMessage(int rank, ProcessId from, const ChannelMessage& channelMessage, const MessageBody& body,
                                const CallContext& context);
     /// Queues the messages passed to send() since the last call and transmits as many as flow control allows.
     void processOutgoing(const CallContext& context);
@@ -55,7 +55,7 @@ public:
     /// Releases all parameter arrays of the worker group and makes send() ignore further messages.
     void close();
 
-    /// Returns true if no message to a reachable host is queued or unacknowledged.
+    /// Returns true if no message to a reachable node is queued or unacknowledged.
     [[nodiscard]] bool isIdle() const;
     /// Adds the sum-weight of the queued messages to `balance.held` and fills in `balance.netSent`.
     void addToBalance(WeightBalance& balance) const;
@@ -66,43 +66,49 @@ public:
 private:
     /// State of the exchange with one process, in both directions.
     struct PeerState {
-        std::uint64_t sent = 0;
-        std::map<std::uint64_t, RoutedMessage> unacknowledged;
-        std::uint64_t offered = 0;
-        std::uint64_t granted = 0;
-        Ack ack;
+        std::uint64_t sent = 0;                                 ///< The number of the last push.
+        std::map<std::uint64_t, RoutedMessage> unacknowledged;  ///< By the number of the push.
+        std::uint64_t offered = 0;                              ///< The number in the last Offer to it.
+        std::uint64_t granted = 0;                              ///< The number in the last Grant from it.
+        Ack ack;                                                ///< Describes the pushes that have come from it.
         WeightMass netSent;
     };
-    struct Host {
+    /// Another node, with its current process and the messages that wait to be sent there.
+    struct Destination {
         ProcessId process = 0;
         bool isUp = false;
         std::deque<RoutedMessage> queue;
     };
 
-    [[nodiscard]] bool hasTooMuchUnsettled(const Host& host, int sender);
-    void enqueue(Host& host, RoutedMessage&& message, const CallContext& context);
-    void flush(Host& host, const CallContext& context);
-    bool canSendNext(const Host& host, PeerState& link);
-    RejectReason receivePush(int host, ProcessId from, const Push& push, const MessageBody& body,
+    [[nodiscard]] bool mustReturnToSender(const Destination& node, const RoutedMessage& message,
+                                          const CallContext& context);
+    [[nodiscard]] bool hasTooMuchUnsettled(const Destination& node, int sender);
+    void enqueue(Destination& node, RoutedMessage&& message, const CallContext& context);
+    void flush(Destination& node, const CallContext& context);
+    bool canSendNext(const Destination& node, PeerState& link);
+    RejectReason receivePush(int rank, ProcessId from, const Push& push, const MessageBody& body,
                              const CallContext& context);
     void handleAck(PeerState& link, const Ack& ack, const CallContext& context);
+    void handleOffer(const Destination& node, ProcessId from, const Offer& offer);
+    void handleGrant(const Destination& node, ProcessId from, const Grant& grant);
+    void sendPush(ProcessId to, RoutedMessage&& message, const CallContext& context);
     void sendGrants(bool resend);
     void sendFence(ProcessId to);
 
     MessageSender m_sender;
-    const std::vector<int> m_hostOf;
+    const std::vector<int> m_rankOf;
     const std::size_t m_inboxModels;
-    std::vector<Host> m_hosts;
+    std::vector<Destination> m_nodes;  ///< By rank.
     std::map<ProcessId, PeerState> m_links;
     struct PendingOffer {
         ProcessId from;
         std::uint64_t number;
         bool isGranted = false;
     };
-    std::deque<PendingOffer> m_offers;  ///< Granted in order of arrival.
-    std::vector<std::atomic<int>> m_waiting;
+    std::deque<PendingOffer> m_offers;        ///< Granted in order of arrival.
+    std::vector<std::atomic<int>> m_waiting;  ///< By sender: the number of messages that are posted or queued.
     mutable Mutex m_mutex;
-    Outbox m_posted GOSSIP_GUARDED_BY(m_mutex);
+    Outbox m_posted GOSSIP_GUARDED_BY(m_mutex);  ///< Passed to send(), and not yet queued.
     bool m_isClosed GOSSIP_GUARDED_BY(m_mutex) = false;
 };
 

@@ -1,61 +1,67 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/session/roster.h"
 
+#include "engine/remote/session/rank_mask.h"
+
 #include <algorithm>
 
 namespace gossip::remote {
 
-bool Roster::holds(int host, int replica) const
+bool Roster::holds(int rank, int replica) const
 {
-    return std::size_t(replica) < hostOf.size() && hostOf[std::size_t(replica)] == host;
+    return std::size_t(replica) < rankOf.size() && rankOf[std::size_t(replica)] == rank;
 }
 
 bool Roster::isInitialNode() const
 {
-    const auto& founders = log.manifest.initialNodes;
-    return std::any_of(founders.begin(), founders.end(),
-                       [this](const auto& each) { return each.second == role.process; });
+    return std::ranges::any_of(log.manifest.initialNodes,
+                               [this](const auto& each) { return each.second == role.process; });
 }
 
-std::uint64_t Roster::unreachableHosts() const
+std::uint64_t Roster::unreachableRanks() const
 {
-    std::uint64_t mask = 0;
-    for (std::size_t host = 0; host < hosts.size(); ++host) {
-        mask |= std::uint64_t(!hosts[host].isUp() && int(host) != role.host) << host;
+    std::uint64_t unreachable = 0;
+    for (int rank = 0; rank < nodeCount(); ++rank) {
+        if (rank != role.rank && !nodeAt(rank).isUp()) {
+            unreachable |= rankBit(rank);
+        }
     }
-    return mask;
+    return unreachable;
 }
 
 bool Roster::hearsAllThatOthersHear() const
 {
-    const std::uint64_t unheard = unreachableHosts();
-    return std::ranges::none_of(hosts, [unheard](const RemoteProcess& host) {
-        return host.isUp() && (unheard & ~host.report.unreachableHosts) != 0;
+    const std::uint64_t unheard = unreachableRanks();
+    return std::ranges::none_of(nodes, [unheard](const RemoteProcess& node) {
+        const std::uint64_t heardOnlyThere = unheard & ~node.report.unreachableRanks;
+        return node.isUp() && heardOnlyThere != 0;
     });
 }
 
-bool Roster::isHeardByLeader(int host) const
+bool Roster::isHeardByLeader(int rank) const
 {
-    return hosts.front().isUp() && (hosts.front().report.unreachableHosts >> host & 1U) == 0;
+    const RemoteProcess& leader = nodes.front();
+    return leader.isUp() && !hasRank(leader.report.unreachableRanks, rank);
 }
 
 bool Roster::hasLostLink() const
 {
-    std::uint64_t there = 0;
-    std::uint64_t unheard = 0;
-    for (std::size_t hostIndex = 0; hostIndex < hosts.size(); ++hostIndex) {
-        if (const RemoteProcess& host = hosts[hostIndex]; host.isUp() && host.report.phase == SessionPhase::running) {
-            there |= std::uint64_t{1} << hostIndex;
-            unheard |= host.report.unreachableHosts & host.heardHosts;
+    std::uint64_t running = 0;
+    std::uint64_t noLongerHeard = 0;
+    for (int rank = 0; rank < nodeCount(); ++rank) {
+        const RemoteProcess& node = nodeAt(rank);
+        if (node.isUp() && node.report.phase == SessionPhase::running) {
+            running |= rankBit(rank);
+            noLongerHeard |= node.report.unreachableRanks & node.heardRanks;
         }
     }
-    return (there & unheard) != 0;
+    return (running & noLongerHeard) != 0;
 }
 
 bool Roster::allHaveReached(SessionPhase phase) const
 {
-    return std::all_of(hosts.begin(), hosts.end(),
-                       [phase](const RemoteProcess& host) { return !host.isUp() || host.report.phase >= phase; });
+    return std::ranges::all_of(
+        nodes, [phase](const RemoteProcess& node) { return !node.isUp() || node.report.phase >= phase; });
 }
 
 bool Roster::mayJoin(double waitedS, bool isRunEnding) const
@@ -63,53 +69,78 @@ bool Roster::mayJoin(double waitedS, bool isRunEnding) const
     // Initial nodes wait longer, because the others have agreed to take part.
     constexpr double kInitialNodeTimeoutFactor = 5.0;
     bool allAreHeard = true;
-    bool hasBegun = false;
-    bool yields = false;  // If all hosts restart at once, the one with the lowest index goes first.
-    for (int hostIndex = 0; hostIndex < int(hosts.size()); ++hostIndex) {
-        const RemoteProcess& host = hosts[std::size_t(hostIndex)];
-        const bool isHeard = host.isUp() && host.report.logDigest == log.digest();
-        const bool isExpected = hostIndex != role.host && log.manifest.initialNodes.contains(nameOf(hostIndex)) &&
-                                (host.isLinked || !isHeardByLeader(hostIndex));
-        allAreHeard = allAreHeard && (isHeard || !isExpected);
-        hasBegun = hasBegun || (isHeard && host.report.phase != SessionPhase::waiting);
-        yields = yields || (isHeard && hostIndex < role.host);
+    bool hasAnotherBegun = false;
+    bool isLowerRankHeard = false;
+    for (int rank = 0; rank < nodeCount(); ++rank) {
+        const RemoteProcess& node = nodeAt(rank);
+        const bool isHeard = node.isUp() && node.report.logDigest == log.digest();
+        if (isHeard) {
+            hasAnotherBegun = hasAnotherBegun || node.report.phase != SessionPhase::waiting;
+            isLowerRankHeard = isLowerRankHeard || rank < role.rank;
+        } else if (isExpectedAtStart(rank)) {
+            allAreHeard = false;
+        }
     }
     if (isInitialNode()) {
         return allAreHeard || waitedS > kInitialNodeTimeoutFactor * spec().silentS;
     }
-    const bool mayBeFirst = (!isObserver() && !yields) || isRunEnding;
-    return (hasBegun && allAreHeard) || (waitedS > spec().silentS && (hasBegun || mayBeFirst));
+    const bool hasTimedOut = waitedS > spec().silentS;
+    if (hasAnotherBegun) {
+        return allAreHeard || hasTimedOut;
+    }
+    // If all nodes restart at once, the one with the lowest rank goes first.
+    const bool mayBeFirst = (!isObserver() && !isLowerRankHeard) || isRunEnding;
+    return hasTimedOut && mayBeFirst;
+}
+
+/// A node that the leader hears, but to which this process has no link, will never report here.
+bool Roster::isExpectedAtStart(int rank) const
+{
+    const bool isOtherInitialNode = rank != role.rank && log.manifest.initialNodes.contains(nameOf(rank));
+    return isOtherInitialNode && (nodeAt(rank).isLinked || !isHeardByLeader(rank));
 }
 
 std::map<ProcessId, WeightBalance> Roster::finalBalances(const WeightBalance& own) const
 {
     std::map<ProcessId, WeightBalance> balances{{role.process, own}};
-    for (const RemoteProcess& host : hosts) {
-        if (host.report.balance) {
-            balances[host.process] = *host.report.balance;
+    for (const RemoteProcess& node : nodes) {
+        if (node.report.balance) {
+            balances[node.process] = *node.report.balance;
         }
     }
     return balances;
 }
 
-void Roster::completePcStatus(std::vector<PcStatus>& pcs) const
+void Roster::completeNodeStatus(std::vector<ClusterNodeStatus>& statuses) const
 {
-    for (PcStatus& pc : pcs) {
-        const std::optional<int> hostIndex = log.findHost(pc.name);
-        const RemoteProcess* host = hostIndex ? &hosts[std::size_t(*hostIndex)] : nullptr;
-        pc.workers = hostIndex ? spec().hosts[std::size_t(*hostIndex)].second : std::vector<int>();
-        if (host && !host->clockSamples.empty()) {
-            const auto [errorS, offsetS] = *std::min_element(host->clockSamples.begin(), host->clockSamples.end());
-            pc.clockErrorMs = 1e3 * errorS;
-            pc.clockOffsetMs = 1e3 * offsetS;
+    for (ClusterNodeStatus& status : statuses) {
+        const std::optional<int> rank = log.findRank(status.name);
+        if (!rank) {
+            status.workers.clear();
+            continue;
         }
-        if (host && host->lastDetails) {
-            pc.modelledBytes = 0;
-            for (const ExchangeRow& row : host->lastDetails->exchanges) {
-                *pc.modelledBytes += holds(*hostIndex, row.to) ? 0 : row.bytes;
-            }
+        status.workers = spec().hosts[std::size_t(*rank)].second;
+        const RemoteProcess& node = nodeAt(*rank);
+        if (!node.clockSamples.empty()) {
+            const ClockSample& best = *std::min_element(node.clockSamples.begin(), node.clockSamples.end());
+            status.clockErrorMs = 1e3 * best.errorS;
+            status.clockOffsetMs = 1e3 * best.offsetS;
+        }
+        if (node.lastDetails) {
+            status.modelledBytes = bytesToOtherNodes(*rank, node.lastDetails->exchanges);
         }
     }
+}
+
+std::uint64_t Roster::bytesToOtherNodes(int rank, const std::vector<ExchangeRow>& exchanges) const
+{
+    std::uint64_t bytes = 0;
+    for (const ExchangeRow& row : exchanges) {
+        if (!holds(rank, row.to)) {
+            bytes += row.bytes;
+        }
+    }
+    return bytes;
 }
 
 }  // namespace gossip::remote

@@ -3,12 +3,12 @@
 
 #include "engine/remote/session/command_log.h"
 
+#include <compare>
 #include <cstdint>
 #include <deque>
 #include <map>
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 namespace gossip::remote {
@@ -16,24 +16,37 @@ namespace gossip::remote {
 /// The identity of this process in the run. The one that holds no workers records the run and issues its commands.
 struct SessionRole {
     ProcessId process = 0;
-    int host = Placement::kObserver;
+    int rank = Placement::kObserver;  ///< The index of its node in `nodes.hosts`.
 };
 
-enum class Presence : std::uint8_t { unheard, up, silent, dead };
+/// Whether the reports of another process arrive.
+enum class Presence : std::uint8_t {
+    unheard,  ///< None has arrived yet.
+    up,
+    silent,  ///< They have stopped, or the process has left.
+    dead     ///< There has been none for `nodes.dead_after_s`.
+};
+
+/// One measurement of how far another process's run clock is ahead. The most precise sample sorts first.
+struct ClockSample {
+    double errorS = 0.0;  ///< Half the round-trip time.
+    double offsetS = 0.0;
+
+    auto operator<=>(const ClockSample&) const = default;
+};
 
 /// The state of another process in the run.
 struct RemoteProcess {
     ProcessId process = 0;  ///< 0 until the first report arrives.
     Presence state = Presence::unheard;
     bool isLinked = true;          ///< False if, before the run began here, this process had no connection to it.
-    std::uint64_t heardHosts = 0;  ///< Bit mask of the hosts that it has heard from at some time.
+    std::uint64_t heardRanks = 0;  ///< Bit mask of the nodes that it has heard from at some time.
     double lastReportS = 0.0;
     StatusReport report;
     std::vector<std::uint64_t> stepsAtReport;  ///< By replica: the steps that this process knew of after that report.
     std::optional<ObserverDetails> lastDetails;
     ProcessId lastDetailsProcess = 0;
-    /// Clock error and offset in seconds, from the newest reports.
-    std::deque<std::pair<double, double>> clockSamples;
+    std::deque<ClockSample> clockSamples;  ///< From the newest reports.
 
     [[nodiscard]] bool isUp() const { return state == Presence::up; }
 };
@@ -43,31 +56,41 @@ struct RemoteProcess {
 struct Roster {
     const CommandLog& log;
     const SessionRole role;
-    const std::vector<int> hostOf = log.hostByReplica();
-    std::vector<RemoteProcess> hosts =
-        std::vector<RemoteProcess>(spec().hosts.size());  ///< This host's own is never up.
+    const std::vector<int> rankOf = log.rankByReplica();  ///< By replica.
+    /// By rank. The entry of this process's own node is never up.
+    std::vector<RemoteProcess> nodes = std::vector<RemoteProcess>(spec().hosts.size());
     std::map<ProcessId, RemoteProcess> observers = {};
 
     [[nodiscard]] const NodesSpec& spec() const { return log.run.scenario.nodes; }
-    [[nodiscard]] bool isObserver() const { return role.host == Placement::kObserver; }
-    [[nodiscard]] const std::string& nameOf(int host) const { return spec().hosts[std::size_t(host)].first; }
-    [[nodiscard]] bool holds(int host, int replica) const;
+    [[nodiscard]] bool isObserver() const { return role.rank == Placement::kObserver; }
+    [[nodiscard]] int nodeCount() const { return int(nodes.size()); }
+    [[nodiscard]] RemoteProcess& nodeAt(int rank) { return nodes[std::size_t(rank)]; }
+    [[nodiscard]] const RemoteProcess& nodeAt(int rank) const { return nodes[std::size_t(rank)]; }
+    [[nodiscard]] const std::string& nameOf(int rank) const { return spec().hosts[std::size_t(rank)].first; }
+    /// Returns true if the node of \p rank holds \p replica, which may be any number.
+    [[nodiscard]] bool holds(int rank, int replica) const;
+    /// Returns true if this process was there when the run started; see RunManifest::initialNodes.
     [[nodiscard]] bool isInitialNode() const;
 
-    /// Returns the bit mask of the other hosts that this process does not hear from.
-    [[nodiscard]] std::uint64_t unreachableHosts() const;
+    /// Returns the bit mask of the other nodes that this process does not hear from.
+    [[nodiscard]] std::uint64_t unreachableRanks() const;
     [[nodiscard]] bool hearsAllThatOthersHear() const;
-    /// Returns true if the first host, which is the leader, hears from \p host and this process hears from the leader.
-    [[nodiscard]] bool isHeardByLeader(int host) const;
-    /// Returns true if two running hosts that this process reaches have heard from each other, and no longer do.
+    /// Returns true if the first node, which is the leader, hears the node of \p rank and is itself heard here.
+    [[nodiscard]] bool isHeardByLeader(int rank) const;
+    /// Returns true if two running nodes that this process reaches have heard from each other, and no longer do.
     [[nodiscard]] bool hasLostLink() const;
+    /// Returns true if all nodes that are up have reported \p phase or a later one.
     [[nodiscard]] bool allHaveReached(SessionPhase phase) const;
     /// Returns true if this process may begin, after it has waited for the others for \p waitedS seconds.
     [[nodiscard]] bool mayJoin(double waitedS, bool isRunEnding) const;
-    /// Returns the balances of the hosts that have ended, and \p own.
+    /// Returns the balances of the nodes that have ended, and \p own.
     [[nodiscard]] std::map<ProcessId, WeightBalance> finalBalances(const WeightBalance& own) const;
-    /// Adds the workers, the clock offsets and the modeled byte counts to \p pcs.
-    void completePcStatus(std::vector<PcStatus>& pcs) const;
+    /// Adds the workers, the clock offsets and the modeled byte counts to \p statuses.
+    void completeNodeStatus(std::vector<ClusterNodeStatus>& statuses) const;
+
+private:
+    [[nodiscard]] bool isExpectedAtStart(int rank) const;
+    [[nodiscard]] std::uint64_t bytesToOtherNodes(int rank, const std::vector<ExchangeRow>& exchanges) const;
 };
 
 }  // namespace gossip::remote

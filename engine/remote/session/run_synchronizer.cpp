@@ -9,12 +9,19 @@ void RunSynchronizer::applyNewEntries()
 {
     for (const LogEntry& entry : m_roster.log.entries(m_appliedCount)) {
         ++m_appliedCount;
-        const FlowCommand* flow = std::get_if<FlowCommand>(&entry.command);
-        if (!m_run.isEnding() && (flow || m_appliedIds.insert(entry.id).second)) {
-            m_isStopped = flow && *flow >= FlowCommand::stop;
-            m_run.scheduler.catchUp(entry.atS);
-            m_run.engine.apply(entry.command, entry.atS);
+        if (m_run.isEnding()) {
+            continue;
         }
+        // A checkpoint may already contain the effect of a command. Flow commands are always applied again.
+        if (!std::holds_alternative<FlowCommand>(entry.command)) {
+            const bool isNew = m_appliedIds.insert(entry.id).second;
+            if (!isNew) {
+                continue;
+            }
+        }
+        m_isStopped = entry.endsRun();
+        m_run.scheduler.catchUp(entry.atS);
+        m_run.engine.apply(entry.command, entry.atS);
     }
 }
 
@@ -26,24 +33,28 @@ bool RunSynchronizer::isLeaving() const
 bool RunSynchronizer::catchUpWith(const StatusReport& report)
 {
     applyNewEntries();
-    const bool may = report.logDigest == m_roster.log.digest() && isValidMessageTime(report.timeS) && !m_run.isEnding();
-    if (may) {
-        m_run.scheduler.catchUp(report.timeS);
+    if (report.logDigest != m_roster.log.digest() || !isValidMessageTime(report.timeS) || m_run.isEnding()) {
+        return false;
     }
-    return may;
+    m_run.scheduler.catchUp(report.timeS);
+    return true;
 }
 
-void RunSynchronizer::synchronizeClock(RemoteProcess& host, SessionPhase ownPhase)
+void RunSynchronizer::synchronizeClock(RemoteProcess& node, SessionPhase ownPhase)
 {
     constexpr std::size_t kMaxClockSamples = 16;
-    const StatusReport& report = host.report;
-    if (catchUpWith(report) && report.echoS && report.phase == SessionPhase::running &&
-        ownPhase == SessionPhase::running) {
-        const double oneWayS = std::abs(host.lastReportS - *report.echoS) / 2;
-        host.clockSamples.emplace_back(oneWayS, report.timeS + oneWayS - m_run.scheduler.now());
-        if (host.clockSamples.size() > kMaxClockSamples) {
-            host.clockSamples.pop_front();
-        }
+    const StatusReport& report = node.report;
+    if (!catchUpWith(report)) {
+        return;
+    }
+    const bool areBothRunning = report.phase == SessionPhase::running && ownPhase == SessionPhase::running;
+    if (!report.echoS || !areBothRunning) {
+        return;
+    }
+    const double oneWayS = std::abs(node.lastReportS - *report.echoS) / 2;
+    node.clockSamples.push_back({.errorS = oneWayS, .offsetS = report.timeS + oneWayS - m_run.scheduler.now()});
+    if (node.clockSamples.size() > kMaxClockSamples) {
+        node.clockSamples.pop_front();
     }
 }
 

@@ -22,11 +22,12 @@ public:
     /// Applies the new entries, and advances the clock to the time in \p report. Returns false if the logs differ, the
     /// time is invalid or the run has ended.
     bool catchUpWith(const StatusReport& report);
-    /// Catches up with the newest report of \p host, and measures the offset of its clock.
-    void synchronizeClock(RemoteProcess& host, SessionPhase ownPhase);
+    /// Catches up with the newest report of \p node, and measures the offset of its clock.
+    void synchronizeClock(RemoteProcess& node, SessionPhase ownPhase);
 
+    /// Returns the ids of the commands whose effects are part of the run's state.
     [[nodiscard]] const std::set<std::uint64_t>& appliedIds() const { return m_appliedIds; }
-    /// Returns true if the local run was asked to end, but not by an entry, so that it continues on the other PCs.
+    /// Returns true if the local run was asked to end, but not by an entry, so that it continues on the other nodes.
     [[nodiscard]] bool isLeaving() const;
 
 private:

@@ -17,23 +17,36 @@ namespace {
 
 constexpr double kMinFrameIntervalS = 0.2;
 constexpr std::size_t kMaxFrameItems = 64;  // Of events, and of messages.
+constexpr int kMaxViewMapSide = 64;
+constexpr std::size_t kMaxFrameRecords = 2;  // The latest record with results, and the latest one without.
+
+template <class Number>
+Number plottableOrNan(Number number)
+{
+    constexpr auto kLargest = Number(1e30);
+    return std::abs(number) < kLargest ? number : Number(NAN);
+}
+
+// Like serialize(), the following functions both save and load. What they load is untrusted.
 
 /// Single precision is enough for the live view, and keeps the axes of the charts finite.
-void viewNumber(Archive& archive, std::optional<double>& value)
+void serializeViewNumber(Archive& archive, std::optional<double>& value)
 {
     archive.optional(value, [&archive](double& number) {
-        auto single = float(std::abs(number) < 1e30 ? number : NAN);
+        auto single = float(plottableOrNan(number));
         archive(single);
-        number = !archive.isLoading() ? number : std::abs(single) < 1e30F ? single : NAN;
+        if (archive.isLoading()) {
+            number = plottableOrNan(single);
+        }
     });
 }
 
 template <class Row>
-void viewRow(Archive& archive, Row& row, const CsvSchema<Row>& table)
+void serializeViewRow(Archive& archive, Row& row, const CsvSchema<Row>& table)
 {
     const auto field = [&]<class Member>(const Member& member) {
         if constexpr (std::is_same_v<Member, std::optional<double> Row::*>) {
-            viewNumber(archive, row.*member);
+            serializeViewNumber(archive, row.*member);
         } else if constexpr (std::is_same_v<Member, double Row::*>) {
             archive.bounded(row.*member, 0.0, kMaxTimeS);
         } else if constexpr (std::is_member_pointer_v<Member>) {
@@ -48,18 +61,18 @@ void viewRow(Archive& archive, Row& row, const CsvSchema<Row>& table)
     }
 }
 
-void viewMap(Archive& archive, std::shared_ptr<const DecisionMap>& shared)
+void serializeViewMap(Archive& archive, std::shared_ptr<const DecisionMap>& shared)
 {
     if (archive.flag(shared != nullptr)) {
         DecisionMap map = shared ? *shared : DecisionMap();
-        archive.bounded(map.side, 1, 64);
+        archive.bounded(map.side, 1, kMaxViewMapSide);
         archive(map.cells);
         archive.require(std::ssize(map.cells) == map.side * map.side);
         shared = std::make_shared<const DecisionMap>(std::move(map));
     }
 }
 
-void viewEvent(Archive& archive, Event& event)
+void serializeViewEvent(Archive& archive, Event& event)
 {
     std::string kind = eventKindName(event);
     archive.seconds(event.timeS);
@@ -71,12 +84,12 @@ void viewEvent(Archive& archive, Event& event)
 }
 
 /// \param faults  When loading, they must be those of the run's scenario.
-void viewFaults(Archive& archive, std::shared_ptr<const ActiveFaults>& faults)
+void serializeViewFaults(Archive& archive, std::shared_ptr<const ActiveFaults>& faults)
 {
     std::vector<FaultInstance> all = faults->all();
     archive.sequence(all, [&](FaultInstance& each) {
         Event begun = makeFaultBeginEvent(each.fault, each.fault.atS, each.id);
-        viewEvent(archive, begun);
+        serializeViewEvent(archive, begun);
         if (archive.flag(!each.isActive())) {
             archive.seconds(each.endedS);
         }
@@ -91,11 +104,28 @@ void viewFaults(Archive& archive, std::shared_ptr<const ActiveFaults>& faults)
     }
 }
 
+void serializeViewRecord(Archive& archive, Record& record, int workers)
+{
+    serializeViewRow(archive, record.metrics, metricsTable());
+    archive(record.averagedModelAttainable);
+    serializeViewMap(archive, record.averagedDecisionMap);
+    record.workers.resize(std::size_t(workers));
+    for (int worker = 0; worker < workers; ++worker) {
+        WorkerRow& row = record.workers[std::size_t(worker)];
+        serializeViewRow(archive, row, workersTable());
+        archive.require(row.worker == worker);
+        archive.anyNumber(row.waitedS);
+        archive(row.exampleAnswers);
+        serializeViewMap(archive, row.decisionMap);
+    }
+}
+
 /// \param frame  When loading, its status must be that of the run's scenario, which gives the numbers of replicas.
-void viewFrame(Archive& archive, RunUpdate& frame)
+void serializeViewFrame(Archive& archive, RunUpdate& frame)
 {
     RunStatus& status = frame.status;
-    archive.setReplicaCount(int(status.workers.size()) + (status.server ? 1 : 0));
+    const int workers = int(status.workers.size());
+    archive.setReplicaCount(status.server ? workers + 1 : workers);
     archive.enumeration(status.state, RunState::failed);
     archive.seconds(status.timeS, status.epochs, status.standstillS);
     archive(status.steps);
@@ -105,52 +135,55 @@ void viewFrame(Archive& archive, RunUpdate& frame)
         archive.anyNumber(worker.trainLoss, worker.log2SumWeight);
         archive(worker.steps);
     }
-    viewFaults(archive, status.faults);
-    archive.sequence(frame.delta.records, [&](Record& record) {
-        viewRow(archive, record.metrics, metricsTable());
-        archive(record.averagedModelAttainable);
-        viewMap(archive, record.averagedDecisionMap);
-        record.workers.resize(status.workers.size());
-        for (int worker = 0; WorkerRow & row : record.workers) {
-            viewRow(archive, row, workersTable());
-            archive.require(row.worker == worker++);
-            archive.anyNumber(row.waitedS);
-            archive(row.exampleAnswers);
-            viewMap(archive, row.decisionMap);
-        }
-    });
-    archive.sequence(frame.delta.events, [&](Event& event) { viewEvent(archive, event); });
+    serializeViewFaults(archive, status.faults);
+    archive.sequence(frame.delta.records, [&](Record& record) { serializeViewRecord(archive, record, workers); });
+    archive.sequence(frame.delta.events, [&](Event& event) { serializeViewEvent(archive, event); });
     archive.sequence(frame.delta.messages, [&](MessageTrace& trace) {
         archive(trace.id);
         archive.replica(trace.from);
         archive.replica(trace.to);
         archive.enumeration(trace.status, MessageStatus::rejected);
     });
-    archive.require(frame.delta.records.size() <= 2 && frame.delta.events.size() <= kMaxFrameItems &&
+    archive.require(frame.delta.records.size() <= kMaxFrameRecords && frame.delta.events.size() <= kMaxFrameItems &&
                     frame.delta.messages.size() <= kMaxFrameItems);
+}
+
+Result<ScenarioDocument> withAtLeastWorkers(const ScenarioDocument& document, std::size_t workers)
+{
+    if (document.scenario().workers.count >= int(workers)) {
+        return document;
+    }
+    return document.with({"workers.count=" + std::to_string(workers)});
+}
+
+/// The workers of a node that has several are numbered from 1.
+void nameWorkersAfterNodes(Scenario& scenario)
+{
+    scenario.workers.names.resize(std::size_t(scenario.workers.count));
+    for (auto [node, workers] : scenario.nodes.hosts) {
+        std::erase(workers, kServerReplica);
+        for (std::size_t i = 0; i < workers.size(); ++i) {
+            std::string& name = scenario.workers.names[std::size_t(workers[i])];
+            name = node;
+            if (workers.size() > 1) {
+                name += " #" + std::to_string(i + 1);
+            }
+        }
+    }
 }
 
 }  // namespace
 
-Result<Scenario> withWorkerPerPc(const ScenarioDocument& document, const std::vector<std::string>& pcs)
+Result<Scenario> withWorkerPerNode(const ScenarioDocument& document, const std::vector<std::string>& nodes)
 {
     GOSSIP_TRY(checkUsesOnlyBuiltIns(document.scenario()));
-    GOSSIP_TRY_ASSIGN(const ScenarioDocument enough,
-                      document.scenario().workers.count < std::ssize(pcs)
-                          ? document.with({"workers.count=" + std::to_string(pcs.size())})
-                          : document);
-    GOSSIP_TRY_ASSIGN(Scenario scenario, makeDistributedScenario(enough.scenario(), pcs));
-    scenario.workers.names.resize(std::size_t(scenario.workers.count));
-    for (auto [pc, workers] : scenario.nodes.hosts) {
-        std::erase(workers, kServerReplica);
-        for (int number = 0; const int worker : workers) {
-            scenario.workers.names[std::size_t(worker)] =
-                workers.size() == 1 ? pc : pc + " #" + std::to_string(++number);
-        }
-    }
-    // The other PCs' models and values are fetched only for an evaluation.
-    double& everyS = scenario.evaluation.everyS;
-    everyS = scenario.recordingEveryS = std::max(everyS, scenario.recordingEveryS);
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument enlarged, withAtLeastWorkers(document, nodes.size()));
+    GOSSIP_TRY_ASSIGN(Scenario scenario, makeDistributedScenario(enlarged.scenario(), nodes));
+    nameWorkersAfterNodes(scenario);
+    // The other nodes' models and values are fetched only for an evaluation, so every record must be one.
+    const double everyS = std::max(scenario.evaluation.everyS, scenario.recordingEveryS);
+    scenario.evaluation.everyS = everyS;
+    scenario.recordingEveryS = everyS;
     return checkScenario(scenario);
 }
 
@@ -167,13 +200,15 @@ std::optional<std::string> RunViewWriter::add(const RunUpdate& update, Time now)
     std::ranges::copy(update.delta.events, std::back_inserter(kept.events));
     std::ranges::copy_if(update.delta.messages, std::back_inserter(kept.messages),
                          [](const MessageTrace& trace) { return trace.status != MessageStatus::delivered; });
-    if (std::exchange(m_frame.status, update.status).state == update.status.state && now < m_due) {
+    const bool hasStateChanged = update.status.state != m_frame.status.state;
+    m_frame.status = update.status;
+    if (!hasStateChanged && now < m_due) {
         return std::nullopt;
     }
     kept.events.resize(std::min(kept.events.size(), kMaxFrameItems));
     kept.messages.resize(std::min(kept.messages.size(), kMaxFrameItems));
     Archive archive = Archive::forSaving();
-    viewFrame(archive, m_frame);
+    serializeViewFrame(archive, m_frame);
     kept.events.clear();
     kept.messages.clear();
     std::string bytes = archive.finish();
@@ -186,7 +221,9 @@ RunViewReader::RunViewReader(const Scenario& scenario)
 {
     const bool hasServer = findProtocol(scenario.protocol.id)->hasServer;
     m_pending.status.workers.resize(std::size_t(scenario.workers.count));
-    m_pending.status.server = hasServer ? std::optional(ServerStatus()) : std::nullopt;
+    if (hasServer) {
+        m_pending.status.server = ServerStatus();
+    }
     m_pending.status.faults = std::make_shared<const ActiveFaults>(scenario, hasServer);
 }
 
@@ -194,7 +231,7 @@ bool RunViewReader::add(std::string_view bytes)
 {
     RunUpdate frame{m_pending.status, {}};
     Archive archive = Archive::forLoading(bytes);
-    viewFrame(archive, frame);
+    serializeViewFrame(archive, frame);
     if (!archive.end()) {
         return false;
     }
@@ -222,9 +259,10 @@ void RunViewReader::drain(RunUpdate& update)
     update.status.network = update.status.faults->network();
     update.status.probability = update.status.faults->highestProbability();
     // Most of the messages are kept for the next calls, or their dots would move in waves.
-    std::vector<MessageTrace>& now = update.delta.messages;
-    m_pending.delta.messages.assign(now.begin() + (std::ssize(now) + 3) / 4, now.end());
-    now.resize((now.size() + 3) / 4);
+    std::vector<MessageTrace>& messages = update.delta.messages;
+    const std::size_t quarter = (messages.size() + 3) / 4;
+    m_pending.delta.messages.assign(messages.begin() + std::ptrdiff_t(quarter), messages.end());
+    messages.resize(quarter);
 }
 
 }  // namespace gossip

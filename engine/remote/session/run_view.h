@@ -11,9 +11,9 @@
 /// holds the whole present state, so any may be lost.
 namespace gossip {
 
-/// Returns the scenario of \p document for watching it on \p pcs: every PC has a worker, the workers are named after
-/// their PCs, and every record holds all of them. Fails if the members would not run it.
-Result<Scenario> withWorkerPerPc(const ScenarioDocument& document, const std::vector<std::string>& pcs);
+/// Returns the scenario of \p document for watching it on \p nodes: every node has a worker, the workers are named
+/// after their nodes, and every record holds all of them. Fails if the members would not run it.
+Result<Scenario> withWorkerPerNode(const ScenarioDocument& document, const std::vector<std::string>& nodes);
 
 /// Makes the frames for Node::showToMembers(). Threading: one thread at a time.
 class RunViewWriter {

@@ -24,7 +24,8 @@ std::map<int, MessageBody> SnapshotCollector::models() const
 {
     std::map<int, MessageBody> all;
     FlatArray x;
-    for (int replica = 0; replica <= m_group.server().value_or(m_group.workers() - 1); ++replica) {
+    const int lastReplica = m_group.server().value_or(m_group.workers() - 1);
+    for (int replica = 0; replica <= lastReplica; ++replica) {
         if (m_group.isLocal(replica)) {
             m_group.copyScoredModel(replica, x);
             all[replica] = m_codec.encodeModel(x);
@@ -35,7 +36,10 @@ std::map<int, MessageBody> SnapshotCollector::models() const
 
 void SnapshotCollector::recordCut(std::uint64_t number, WeightBalance balance, bool withModels)
 {
-    m_cut = {m_cut.number, number, std::move(balance), withModels ? models() : std::map<int, MessageBody>()};
+    m_cut = {.previousNumber = m_cut.number, .number = number, .balance = std::move(balance), .models = {}};
+    if (withModels) {
+        m_cut.models = models();
+    }
 }
 
 void SnapshotCollector::answerRequest(ProcessId to, const SnapshotRequest& request, bool mayHaveSketches)
@@ -48,14 +52,21 @@ void SnapshotCollector::answerRequest(ProcessId to, const SnapshotRequest& reque
         answered.lastBody = body;
         m_sender.send(to, SnapshotReply{request.id, replica}, transport::Lane::bulk, std::move(body));
     };
-    if (answered.requestId != request.id && !answered.lastBody.expired()) {
+    const bool isNew = request.id != answered.requestId;
+    if (isNew && !answered.lastBody.expired()) {
         return;  // The previous answer is still queued. The requester will ask again.
     }
-    const bool isNew = std::exchange(answered.requestId, request.id) != request.id;
+    answered.requestId = request.id;
     const bool isOfCut = request.cut > m_cut.previousNumber && request.cut <= m_cut.number;
     if (isNew && request.wantsModels) {
-        for (const auto& [replica, body] :
-             isOfCut && !m_cut.models.empty() ? std::exchange(m_cut.models, {}) : models()) {
+        std::map<int, MessageBody> bodies;
+        if (isOfCut) {
+            bodies.swap(m_cut.models);
+        }
+        if (bodies.empty()) {
+            bodies = models();
+        }
+        for (const auto& [replica, body] : bodies) {
             send(replica, body);
         }
     } else if (isNew && mayHaveSketches) {
@@ -63,8 +74,11 @@ void SnapshotCollector::answerRequest(ProcessId to, const SnapshotRequest& reque
             send(worker, m_codec.encodeValues(sketch));
         }
     }
-    m_sender.send(to, SnapshotReply{request.id, {}, isOfCut ? std::optional(m_cut.balance) : std::nullopt},
-                  transport::Lane::bulk);
+    SnapshotReply finalReply{.requestId = request.id, .replica = std::nullopt};
+    if (isOfCut) {
+        finalReply.balance = m_cut.balance;
+    }
+    m_sender.send(to, std::move(finalReply), transport::Lane::bulk);
 }
 
 void SnapshotCollector::beginCollecting(const std::set<ProcessId>& from, bool wantsModels, std::uint64_t cut,
@@ -98,7 +112,8 @@ RejectReason SnapshotCollector::handleReply(ProcessId from, const SnapshotReply&
     if (m_request->wantsModels) {
         values = m_codec.decodeModel(body);
     } else if (body && body->size() == sizeof(float) * ModelCodec::kSketchSize) {
-        unpack(*body, Compression::none, values.emplace(ModelCodec::kSketchSize));
+        values = FlatArray(ModelCodec::kSketchSize);
+        unpack(*body, Compression::none, *values);
     }
     if (!values) {
         return kMalformed;
@@ -115,9 +130,12 @@ void SnapshotCollector::removeProcess(ProcessId process)
 
 std::map<ProcessId, WeightBalance> SnapshotCollector::balances() const
 {
+    if (!isComplete()) {
+        return {};
+    }
     std::map<ProcessId, WeightBalance> all;
     for (const auto& [process, balance] : m_balances.replies()) {
-        if (!balance || !isComplete()) {
+        if (!balance) {
             return {};
         }
         all[process] = *balance;
@@ -127,12 +145,16 @@ std::map<ProcessId, WeightBalance> SnapshotCollector::balances() const
 
 std::map<int, FlatArray> SnapshotCollector::finish()
 {
-    if (std::exchange(m_request, std::nullopt)->wantsModels) {
-        for (auto& [replica, x] : std::exchange(m_collected, {})) {
-            m_group.directory().setRemoteModel(replica, std::move(x));
-        }
+    const bool areWholeModels = m_request->wantsModels;
+    m_request.reset();
+    std::map<int, FlatArray> collected = std::exchange(m_collected, {});
+    if (!areWholeModels) {
+        return collected;
     }
-    return std::exchange(m_collected, {});
+    for (auto& [replica, x] : collected) {
+        m_group.directory().setRemoteModel(replica, std::move(x));
+    }
+    return {};
 }
 
 }  // namespace gossip::remote

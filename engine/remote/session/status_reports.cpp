@@ -24,8 +24,18 @@ bool isWorkerEvent(const Event& event)
 template <class Item>
 void appendUpToLimit(std::vector<Item>& kept, const std::vector<Item>& more)
 {
-    kept.insert(kept.end(), more.begin(),
-                more.begin() + std::ptrdiff_t(std::min(more.size(), kMaxDetailItems - kept.size())));
+    const std::size_t count = std::min(more.size(), kMaxDetailItems - kept.size());
+    kept.insert(kept.end(), more.begin(), more.begin() + std::ptrdiff_t(count));
+}
+
+/// Returns StatusReport::echoS for a report to \p partner that is sent at \p stampS.
+std::optional<double> echoFor(const RemoteProcess& partner, double stampS)
+{
+    const bool hasReported = partner.lastReportS > 0.0;
+    if (!hasReported) {
+        return std::nullopt;
+    }
+    return partner.report.stampS + stampS - partner.lastReportS;
 }
 
 }  // namespace
@@ -41,18 +51,18 @@ void StatusReports::forwardToObservers(const RunDelta& delta)
             }
         }
     }
+    if (m_roster.observers.empty()) {
+        return;
+    }
     std::vector<Event> events;
-    std::copy_if(
-        delta.events.begin(), delta.events.end(), std::back_inserter(events),
-        [resumedS = m_resumedS](const Event& event) { return isWorkerEvent(event) && event.timeS >= resumedS; });
-    // Only the sender's host reports a message, so it never appears to arrive before it was sent.
+    std::ranges::copy_if(delta.events, std::back_inserter(events),
+                         [this](const Event& event) { return isWorkerEvent(event) && event.timeS >= m_resumedS; });
+    // Only the sender's node reports a message, so it never appears to arrive before it was sent.
     std::vector<MessageTrace> messages;
     std::ranges::copy_if(delta.messages, std::back_inserter(messages),
-                         [this](const MessageTrace& trace) { return m_roster.holds(m_roster.role.host, trace.from); });
-    if (!m_roster.observers.empty()) {
-        appendUpToLimit(m_pendingDetails.events, events);
-        appendUpToLimit(m_pendingDetails.messages, messages);
-    }
+                         [this](const MessageTrace& trace) { return m_roster.holds(m_roster.role.rank, trace.from); });
+    appendUpToLimit(m_pendingDetails.events, events);
+    appendUpToLimit(m_pendingDetails.messages, messages);
 }
 
 ObserverDetails StatusReports::takeDetails()
@@ -60,9 +70,13 @@ ObserverDetails StatusReports::takeDetails()
     ObserverDetails details = std::exchange(m_pendingDetails, {});
     m_pendingDetails.accuracies = details.accuracies;
     details.exchanges = m_run.group().network().exchanges();
+    const int serverIndex = m_run.group().workers();
     for (ExchangeRow& row : details.exchanges) {
-        for (int* replica : {&row.from, &row.to}) {
-            *replica = *replica == kServerReplica ? m_run.group().workers() : *replica;
+        if (row.from == kServerReplica) {
+            row.from = serverIndex;
+        }
+        if (row.to == kServerReplica) {
+            row.to = serverIndex;
         }
     }
     details.bytesByReplica = m_run.group().network().bytesByReplica();
@@ -78,33 +92,36 @@ StatusReport StatusReports::makeReport() const
     report.timeS = m_run.scheduler.now();
     report.stampS = transport::steadyS();
     report.logDigest = m_roster.log.digest();
-    report.unreachableHosts = m_roster.unreachableHosts();
+    report.unreachableRanks = m_roster.unreachableRanks();
     return report;
 }
 
 void StatusReports::sendReports(MessageSender& sender, const std::map<ProcessId, transport::PeerInfo>& peers,
                                 const std::function<void(StatusReport&)>& complete)
 {
-    std::vector<bool> living(m_roster.hostOf.size());
+    std::vector<bool> living(m_roster.rankOf.size());
     for (std::size_t replica = 0; replica < living.size(); ++replica) {
         living[replica] = m_run.group().isLocal(int(replica)) && m_run.group().isAlive(int(replica));
     }
-    const bool isForAll = std::exchange(m_reportedLiving, living) != living;
-    if (!isForAll && (m_roster.observers.empty() || transport::steadyS() - m_lastDetailsS < kDetailsEveryS)) {
+    const bool isDueForNodes = living != m_reportedLiving;
+    const bool isDueForObservers =
+        !m_roster.observers.empty() && transport::steadyS() - m_lastDetailsS >= kDetailsEveryS;
+    if (!isDueForNodes && !isDueForObservers) {
         return;
     }
+    m_reportedLiving = std::move(living);
     StatusReport outgoing = makeReport();
     complete(outgoing);
     const auto send = [&](ProcessId to, const RemoteProcess& partner) {
-        outgoing.echoS = partner.lastReportS > 0.0
-                             ? std::optional(partner.report.stampS + outgoing.stampS - partner.lastReportS)
-                             : std::nullopt;
+        outgoing.echoS = echoFor(partner, outgoing.stampS);
         sender.send(to, outgoing);
     };
-    for (const auto& [process, contact] : peers) {
-        if (const auto host = m_roster.log.findHost(contact.name);
-            isForAll && !contact.isRecorder && host && host != m_roster.role.host) {
-            send(process, m_roster.hosts[std::size_t(*host)]);
+    if (isDueForNodes) {
+        for (const auto& [process, peer] : peers) {
+            const std::optional<int> rank = m_roster.log.findRank(peer.name);
+            if (!peer.isRecorder && rank && *rank != m_roster.role.rank) {
+                send(process, m_roster.nodeAt(*rank));
+            }
         }
     }
     m_lastDetailsS = outgoing.stampS;
@@ -116,70 +133,80 @@ void StatusReports::sendReports(MessageSender& sender, const std::map<ProcessId,
 
 // --- Receiving reports ---
 
-bool StatusReports::isValid(int host, const StatusReport& report) const
+bool StatusReports::isValid(int rank, const StatusReport& report) const
 {
     using std::ranges::all_of;
-    return isValidMessageTime(report.timeS) && report.steps.size() == m_roster.hostOf.size() &&
-           all_of(report.steps, [](std::uint64_t steps) { return steps <= kMaxReportedSteps; }) &&
-           all_of(report.replicas,
-                  [&](const ReplicaReport& replica) { return m_roster.holds(host, replica.replica); }) &&
-           std::size_t(std::bit_width(report.final.contributors.value_or(0))) <= m_roster.hosts.size() &&
-           (!report.details || (m_roster.isObserver() && isValid(host, *report.details)));
+    const bool areStepsValid = report.steps.size() == m_roster.rankOf.size() &&
+                               all_of(report.steps, [](std::uint64_t steps) { return steps <= kMaxReportedSteps; });
+    const bool areReplicasItsOwn =
+        all_of(report.replicas, [&](const ReplicaReport& replica) { return m_roster.holds(rank, replica.replica); });
+    const bool doContributorsExist =
+        std::size_t(std::bit_width(report.final.contributors.value_or(0))) <= m_roster.nodes.size();
+    const bool areDetailsValid = !report.details || (m_roster.isObserver() && isValid(rank, *report.details));
+    return isValidMessageTime(report.timeS) && areStepsValid && areReplicasItsOwn && doContributorsExist &&
+           areDetailsValid;
 }
 
-bool StatusReports::isValid(int host, const ObserverDetails& details) const
+bool StatusReports::isValid(int rank, const ObserverDetails& details) const
 {
-    using std::ranges::all_of;
     const int workers = m_roster.log.run.scenario.workers.count;
-    const auto isReplica = [this](int replica) { return std::size_t(replica) < m_roster.hostOf.size(); };
-    const auto isNamed = [&](int replica) {
+    const auto isReplica = [this](int replica) { return std::size_t(replica) < m_roster.rankOf.size(); };
+    // Events name the server by kServerReplica, and all other items by the index after the last worker.
+    const auto isReplicaOfEvent = [&](int replica) {
         return replica == kServerReplica ? isReplica(workers) : isReplica(replica) && replica < workers;
     };
-    const auto isItsWorker = [&](int replica) { return m_roster.holds(host, replica) && replica < workers; };
     const auto isScore = [](double value) { return value >= 0.0 && value <= 1.0; };
-    return details.bytesByReplica.size() == m_roster.hostOf.size() &&
-           all_of(details.exchanges,
-                  [&](const ExchangeRow& row) { return m_roster.holds(host, row.from) && isReplica(row.to); }) &&
-           all_of(details.accuracies,
-                  [&](const auto& each) {
-                      return isItsWorker(each.first) && isScore(each.second.plain) && isScore(each.second.balanced);
-                  }) &&
-           all_of(details.events,
-                  [&](const Event& event) {
-                      return isWorkerEvent(event) && isNamed(*event.worker) && isNamed(event.from.value_or(0));
-                  }) &&
-           all_of(details.messages, [&](const MessageTrace& trace) {
-               return isReplica(trace.from) && isReplica(trace.to) && isValidMessageTime(trace.sentS) &&
-                      isValidMessageTime(trace.arrivesS);
-           });
+
+    const auto isValidExchange = [&](const ExchangeRow& row) {
+        return m_roster.holds(rank, row.from) && isReplica(row.to);
+    };
+    const auto isValidAccuracy = [&](const auto& each) {
+        const auto& [worker, accuracies] = each;
+        const bool isItsWorker = m_roster.holds(rank, worker) && worker < workers;
+        return isItsWorker && isScore(accuracies.plain) && isScore(accuracies.balanced);
+    };
+    const auto isValidEvent = [&](const Event& event) {
+        return isWorkerEvent(event) && isReplicaOfEvent(*event.worker) && isReplicaOfEvent(event.from.value_or(0));
+    };
+    const auto isValidTrace = [&](const MessageTrace& trace) {
+        return isReplica(trace.from) && isReplica(trace.to) && isValidMessageTime(trace.sentS) &&
+               isValidMessageTime(trace.arrivesS);
+    };
+    using std::ranges::all_of;
+    return details.bytesByReplica.size() == m_roster.rankOf.size() && all_of(details.exchanges, isValidExchange) &&
+           all_of(details.accuracies, isValidAccuracy) && all_of(details.events, isValidEvent) &&
+           all_of(details.messages, isValidTrace);
 }
 
-void StatusReports::applyReport(RemoteProcess& host)
+void StatusReports::applyReport(RemoteProcess& node)
 {
-    const StatusReport& report = host.report;
-    m_run.withChannelContext([&](const ReliableChannel::CallContext& turn) {
+    const StatusReport& report = node.report;
+    m_run.withChannelContext([&](const ReliableChannel::CallContext& context) {
         for (const ReplicaReport& replica : report.replicas) {
-            turn.group.directory().updateProxy(replica, report.unreachableHosts, turn.nowS);
+            context.group.directory().updateProxy(replica, report.unreachableRanks, context.nowS);
         }
         for (std::size_t replica = 0; replica < report.steps.size(); ++replica) {
-            turn.group.directory().updateSteps(int(replica), report.steps[replica], turn.nowS);
+            context.group.directory().updateSteps(int(replica), report.steps[replica], context.nowS);
         }
-        turn.group.lifecycle().repeatStateRequests(0, turn.nowS, turn.outbox);
+        context.group.lifecycle().repeatStateRequests(0, context.nowS, context.outbox);
     });
-    host.stepsAtReport = m_run.group().directory().steps();
+    node.stepsAtReport = m_run.group().directory().steps();
     if (report.details) {
-        addTrafficCounts(host, *report.details);
+        addTrafficCounts(node, *report.details);
         forwardToListener(*report.details);
     }
 }
 
-void StatusReports::addTrafficCounts(RemoteProcess& host, const ObserverDetails& details)
+/// The counts in \p details are cumulative, so only their increase since the previous report is added.
+void StatusReports::addTrafficCounts(RemoteProcess& node, const ObserverDetails& details)
 {
-    if (std::exchange(host.lastDetailsProcess, host.process) != host.process && host.lastDetails) {
+    const bool isOfNewProcess = node.lastDetailsProcess != node.process;
+    node.lastDetailsProcess = node.process;
+    if (isOfNewProcess && node.lastDetails) {
         // First report of a restarted process: the counts from its checkpoint are already included.
-        host.lastDetails = details;
+        node.lastDetails = details;
     }
-    ObserverDetails before = std::exchange(host.lastDetails, details).value_or(ObserverDetails());
+    ObserverDetails before = std::exchange(node.lastDetails, details).value_or(ObserverDetails());
     before.bytesByReplica.resize(details.bytesByReplica.size());
     std::map<std::pair<int, int>, ExchangeRow> rows;
     for (const ExchangeRow& row : before.exchanges) {
@@ -188,8 +215,12 @@ void StatusReports::addTrafficCounts(RemoteProcess& host, const ObserverDetails&
     Network& network = m_run.group().network();
     for (const ExchangeRow& now : details.exchanges) {
         const ExchangeRow& was = rows[{now.from, now.to}];
-        network.add({now.from, now.to, now.sent - was.sent, now.delivered - was.delivered, now.lost - was.lost,
-                     now.bytes - was.bytes});
+        network.add({.from = now.from,
+                     .to = now.to,
+                     .sent = now.sent - was.sent,
+                     .delivered = now.delivered - was.delivered,
+                     .lost = now.lost - was.lost,
+                     .bytes = now.bytes - was.bytes});
     }
     for (std::size_t replica = 0; replica < details.bytesByReplica.size(); ++replica) {
         network.addBytes(int(replica), details.bytesByReplica[replica] - before.bytesByReplica[replica]);

@@ -10,8 +10,8 @@
 
 namespace gossip::remote {
 
-/// Both ends of the StatusReport: tells the other processes about the local replicas, and updates the proxies of
-/// theirs.
+/// Sends and receives the StatusReport. It tells the other processes about the local replicas, and updates the proxies
+/// of their replicas.
 /// Threading: one thread at a time.
 class StatusReports {
 public:
@@ -28,16 +28,16 @@ public:
     void sendReports(MessageSender& sender, const std::map<ProcessId, transport::PeerInfo>& peers,
                      const std::function<void(StatusReport&)>& complete);
 
-    /// Returns true if every value of \p report is in its range, and \p host speaks only for its own replicas.
-    [[nodiscard]] bool isValid(int host, const StatusReport& report) const;
-    /// Passes the newest report of \p host, which must be valid, on to the local run.
-    void applyReport(RemoteProcess& host);
+    /// Returns true if every value of \p report is in its range, and concerns only the replicas of \p rank.
+    [[nodiscard]] bool isValid(int rank, const StatusReport& report) const;
+    /// Passes the newest report of \p node, which must be valid, on to the local run.
+    void applyReport(RemoteProcess& node);
 
 private:
     [[nodiscard]] StatusReport makeReport() const;
     [[nodiscard]] ObserverDetails takeDetails();
-    [[nodiscard]] bool isValid(int host, const ObserverDetails& details) const;
-    void addTrafficCounts(RemoteProcess& host, const ObserverDetails& details);
+    [[nodiscard]] bool isValid(int rank, const ObserverDetails& details) const;
+    void addTrafficCounts(RemoteProcess& node, const ObserverDetails& details);
     void forwardToListener(const ObserverDetails& details);
 
     const Roster& m_roster;

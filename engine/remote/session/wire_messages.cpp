@@ -8,7 +8,7 @@
 
 namespace gossip {
 
-/// Text from other PCs is shown to users, so its length is limited and terminal control characters are neutralized.
+/// Text from other nodes is shown to users, so its length is limited and terminal control characters are neutralized.
 static void serializeShownText(Archive& archive, std::string& text)
 {
     constexpr std::size_t kMaxTextLength = 1000;
@@ -24,10 +24,24 @@ static void serialize(Archive& archive, LocalizedText& message)
     constexpr std::size_t kMaxArguments = 9;
     serializeShownText(archive, message.text);
     archive.sequence(message.arguments, [&archive](TextArgument& argument) {
-        std::string english = argument.str();
-        serializeShownText(archive, archive.isLoading() ? argument.text : english);
+        if (archive.isLoading()) {
+            serializeShownText(archive, argument.text);
+        } else {
+            std::string english = argument.str();
+            serializeShownText(archive, english);
+        }
     });
     archive.require(message.arguments.size() <= kMaxArguments);
+}
+
+/// The kind of an event is sent by name. The receiver rejects a report that contains an unknown one.
+static void serialize(Archive& archive, EventKind& kind)
+{
+    std::string name = eventKindName(kind);
+    archive(name);
+    if (archive.isLoading()) {
+        kind = parseEventKind(name);
+    }
 }
 
 }  // namespace gossip
@@ -41,10 +55,7 @@ static void serialize(Archive& a, FaultKind& v) { a.enumeration(v, faultKinds().
 static void serialize(Archive& a, ReplicaState& v) { a.enumeration(v, ReplicaState::diverged); }
 static void serialize(Archive& a, MessageStatus& v) { a.enumeration(v, MessageStatus::rejected); }
 static void serialize(Archive& a, FlowCommand& v) { a.enumeration(v, FlowCommand::reached); }
-static void serialize(Archive& a, PcState& v) { a.enumeration(v, PcState::absent); }
-// The kind of an event is sent by name. The receiver rejects a report that contains an unknown one.
-static void serialize(Archive& a, EventKind& v) { std::string name = eventKindName(v); a(name);
-    if (a.isLoading()) { v = parseEventKind(name); } }
+static void serialize(Archive& a, NodeState& v) { a.enumeration(v, NodeState::absent); }
 static void serialize(Archive& a, ClassCounts& v) { a(v.tested, v.correct, v.calledGood); }
 static void serialize(Archive& a, EndFaults& v) { a(v.faultIds); }
 static void serialize(Archive& a, Event& v) { a(v.kind, v.worker, v.from); }
@@ -53,11 +64,11 @@ static void serialize(Archive& a, Fault& v) { a(v.atS, v.kind, v.forS, v.workers
     v.latencyMs, v.jitterMs, v.bandwidthMbps, v.loss, v.probability, v.mode); }
 static void serialize(Archive& a, MessageTrace& v) { a(v.id, v.from, v.to, v.status, v.sentS, v.arrivesS, v.resent,
     v.request); }
-static void serialize(Archive& a, ReplicaReport& v) { a(v.replica, v.state, v.suspended, v.waitedS, v.newestLoss, v.tally,
-    v.inbox, v.weight, v.probability); }
-static void serialize(Archive& a, PcMetrics& v) { a(v.state, v.progress, v.problem, v.residentBytes, v.exchangeBytes,
+static void serialize(Archive& a, ReplicaReport& v) { a(v.replica, v.state, v.suspended, v.waitedS, v.newestLoss,
+    v.statistics, v.inbox, v.weight, v.probability); }
+static void serialize(Archive& a, NodeMetrics& v) { a(v.state, v.progress, v.problem, v.residentBytes, v.exchangeBytes,
     v.measuringBytes); a.require(std::abs(v.progress.value_or(0.0) - 0.5) <= 0.5); }
-static void serialize(Archive& a, PcStatus& v) { a(v.name, v.metrics, v.unreachable); }
+static void serialize(Archive& a, ClusterNodeStatus& v) { a(v.name, v.metrics, v.unreachable); }
 static void serialize(Archive& a, WorkerAccuracies& v) { a(v.plain, v.balanced); }
 
 }  // namespace gossip
@@ -72,7 +83,7 @@ static void serialize(Archive& a, DatasetProfile& v) { a(v.layout, v.pixelStatis
 static void serialize(Archive& a, RunManifest& v) { a(v.scenario, v.data, v.initialNodes); }
 static void serialize(Archive& a, Heartbeat& v) { a(v.metrics, v.study, v.reachable, v.hasStart,
     v.logDigest, v.wantsStop); }
-static void serialize(Archive& a, LeaderHeartbeat& v) { a(v.pcs, v.offer, v.attempt, v.whyStudyEnded); }
+static void serialize(Archive& a, LeaderHeartbeat& v) { a(v.nodes, v.offer, v.attempt, v.whyStudyEnded); }
 static void serialize(Archive&, DuplicateNode&) {}
 static void serialize(Archive& a, LogEntry& v) { a(v.id, v.atS, v.command); }
 static void serialize(Archive&, ShownView&) {}
@@ -90,15 +101,15 @@ static void serialize(Archive& a, FinalStatus& v) { a(v.source, v.received, v.co
 static void serialize(Archive& a, Contribution& v) { a(v.workers, v.isServerModel); }
 static void serialize(Archive& a, CommonModel& v) { a(v.contributors); }
 static void serialize(Archive& a, StatusReport& v) { a(v.phase, v.timeS, v.logDigest, v.stampS, v.echoS,
-    v.unreachableHosts, v.replicas, v.cut, v.steps, v.balance, v.details, v.final); }
+    v.unreachableRanks, v.replicas, v.cut, v.steps, v.balance, v.details, v.final); }
 static void serialize(Archive& a, SnapshotRequest& v) { a(v.id, v.wantsModels, v.cut); }
 static void serialize(Archive& a, SnapshotReply& v) { a(v.requestId, v.replica, v.balance); }
 static void serialize(Archive& a, Envelope& v) { a(v.run, v.payload); }
 // clang-format on
 
-std::string encodeEnvelope(const Envelope& header)
+std::string encodeEnvelope(const Envelope& envelope)
 {
-    return toBytes(header);
+    return toBytes(envelope);
 }
 
 std::optional<Envelope> decodeEnvelope(std::string_view bytes)
@@ -109,7 +120,10 @@ std::optional<Envelope> decodeEnvelope(std::string_view bytes)
 void MessageSender::send(ProcessId to, Payload payload, transport::Lane lane, MessageBody body)
 {
     std::string header = encodeEnvelope({run, std::move(payload)});
-    bytes += header.size() + (body ? body->size() : 0);
+    bytes += header.size();
+    if (body) {
+        bytes += body->size();
+    }
     wire.send(to, lane, {std::move(header), std::move(body)});
 }
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/learning/data/batches.h"
-#include "engine/remote/session/pc_status.h"
+#include "engine/remote/session/cluster_node_status.h"
 #include "engine/remote/study/study_offer.h"
 #include "engine/remote/transport/wire.h"
 #include "engine/run/folder/cluster_result.h"
@@ -19,7 +19,7 @@
 #include <variant>
 #include <vector>
 
-/// All messages that PCs exchange. None of them has a field for a training sample, a file name or a path.
+/// All messages that nodes exchange. None of them has a field for a training sample, a file name or a path.
 namespace gossip::remote {
 
 using transport::ProcessId;
@@ -37,9 +37,9 @@ inline constexpr std::uint64_t kMaxReportedSteps = 1'000'000'000'000;
 
 /// A member's periodic report to the leader. Its envelope names the run that the member knows.
 struct Heartbeat {
-    PcMetrics metrics{PcState::idle};
+    NodeMetrics metrics{NodeState::idle};
     std::uint64_t study = 0;  ///< The StudyOffer::id that `metrics` are about, or 0 if they are about the run.
-    std::vector<std::string> reachable = {};  ///< The PCs to which it is connected.
+    std::vector<std::string> reachable = {};  ///< The nodes to which it is connected.
     bool hasStart = false;                    ///< False if it knows only the proposal of the run.
     std::uint64_t logDigest = 0;              ///< CommandLog::digest() of the run.
     bool wantsStop = false;                   ///< Only for a rank of an MPI job.
@@ -47,28 +47,28 @@ struct Heartbeat {
 
 /// The leader's periodic report to a member. Its envelope names the leader's run.
 struct LeaderHeartbeat {
-    std::vector<PcStatus> pcs;
+    std::vector<ClusterNodeStatus> nodes;
     std::optional<StudyOffer> offer = {};  ///< Only for the members of that study.
     std::uint64_t attempt = 0;             ///< See StudyShare.
     LocalizedText whyStudyEnded = {};      ///< After the offer has been withdrawn because of a failure.
 };
 
-/// What must be equal on all PCs of a run.
+/// What must be equal on all nodes of a run.
 struct DatasetProfile {
     std::uint32_t layout = 0;            ///< Checksum of the in-memory parameter layout, or 0 if it does not matter.
-    std::uint64_t samples = 0;           ///< The number of training samples, or 0 if every PC has all of them.
-    data::Standardization scaling = {};  ///< It may be empty if every PC has all samples.
+    std::uint64_t samples = 0;           ///< The number of training samples, or 0 if every node has all of them.
+    data::Standardization scaling = {};  ///< It may be empty if every node has all samples.
     data::Standardization pixelStatistics = {};  ///< Only with a backbone; see TrainedModel.
 };
 
-/// Defines a distributed run. Without initial nodes it is a proposal, upon which the PCs load their data.
+/// Defines a distributed run. Without initial nodes it is a proposal, upon which the nodes load their data.
 struct RunManifest {
     std::string scenario;  ///< As JSON.
     DatasetProfile data = {};
-    /// The processes, by PC name, whose workers start with a sum-weight. The workers of all others rejoin.
+    /// The processes, by node name, whose workers start with a sum-weight. The workers of all others rejoin.
     std::map<std::string, ProcessId> initialNodes = {};
     /// True for a run of a study, whose manifest each site makes for itself. It is never sent, so no message can make a
-    /// PC train on its own data.
+    /// node train on its own data.
     bool usesOwnData = false;
 };
 
@@ -80,6 +80,12 @@ struct LogEntry {
     std::uint64_t id = 0;
     double atS = 0.0;
     RunCommand command;
+
+    [[nodiscard]] bool endsRun() const
+    {
+        const FlowCommand* flow = std::get_if<FlowCommand>(&command);
+        return flow != nullptr && (*flow == FlowCommand::stop || *flow == FlowCommand::reached);
+    }
 };
 using LogEntries = std::vector<LogEntry>;
 
@@ -138,15 +144,17 @@ struct WeightMass {
     void add(double w, std::span<const float> x)
     {
         weight += w;
-        value += !x.empty() && std::isfinite(x.front()) ? w * double(x.front()) : 0.0;
+        if (!x.empty() && std::isfinite(x.front())) {
+            value += w * double(x.front());
+        }
     }
 };
 
 /// The sum-weight of one process at one instant. Invariant: held + gone = initial + received − sent.
 struct WeightBalance {
     double initial = 0.0;
-    WeightMass held;
-    double gone = 0.0;
+    WeightMass held;    ///< By its replicas, and in the messages that it has queued.
+    double gone = 0.0;  ///< Lost or given up. It is negative if more was reclaimed from a predecessor process.
     std::map<ProcessId, WeightMass> netSent;  ///< Sent minus received, for each other process.
 };
 
@@ -160,15 +168,20 @@ struct ObserverDetails {
     std::vector<MessageTrace> messages;
 };
 
-/// The phase of one process in a run. `drained`: it takes no more steps and everything it sent is acknowledged. `left`:
-/// it has ended while the run continues on the other PCs.
-enum class SessionPhase : std::uint8_t { waiting, running, drained, ended, left };
+/// The phases of one process in a run, in their order.
+enum class SessionPhase : std::uint8_t {
+    waiting,  ///< It waits for the first reports of the others.
+    running,
+    drained,  ///< It takes no more steps, and everything that it sent is acknowledged.
+    ended,    ///< It has computed its final WeightBalance.
+    left      ///< It has ended while the run continues on the other nodes.
+};
 
 /// How far a process has got with the final averaging; see FinalAveraging.
 struct FinalStatus {
-    std::optional<int> source;   ///< The host from which the process expects the common model.
-    std::uint64_t received = 0;  ///< Bit mask of the hosts whose Contribution it has.
-    /// Once it has finished: the bit mask of the hosts whose models the common model contains. 0 if there is none.
+    std::optional<int> source;   ///< The node from which the process expects the common model.
+    std::uint64_t received = 0;  ///< Bit mask of the nodes whose Contribution it has.
+    /// Once it has finished: the bit mask of the nodes whose models the common model contains. 0 if there is none.
     std::optional<std::uint64_t> contributors;
     std::uint32_t modelChecksum = 0;
     /// Once it has tested the model on its own data: the counts by class. Empty if it could not test.
@@ -176,28 +189,28 @@ struct FinalStatus {
 
     bool operator==(const FinalStatus&) const = default;
 };
-/// A host's part in the final averaging. The body holds the mean of its workers' models, or the server's model.
+/// A node's part in the final averaging. The body holds the mean of its workers' models, or the server's model.
 struct Contribution {
-    std::uint32_t workers = 0;  ///< 0 if the host has nothing to contribute; there is no body then.
+    std::uint32_t workers = 0;  ///< 0 if the node has nothing to contribute; there is no body then.
     bool isServerModel = false;
 };
-/// The result of the final averaging. The body holds the model, unless no host contributed.
+/// The result of the final averaging. The body holds the model, unless no node contributed.
 struct CommonModel {
-    std::uint64_t contributors = 0;  ///< Bit mask of hosts.
+    std::uint64_t contributors = 0;  ///< Bit mask of nodes.
 };
 
 /// The periodic report of one DistributedSession to the other processes of the run.
 struct StatusReport {
     SessionPhase phase = SessionPhase::waiting;
-    double timeS = 0.0;
-    std::uint64_t logDigest = 0;
-    double stampS = 0.0;  ///< Send time on the sender's steady clock.
+    double timeS = 0.0;           ///< The time of the run on the sender's clock.
+    std::uint64_t logDigest = 0;  ///< CommandLog::digest() of the sender.
+    double stampS = 0.0;          ///< Send time on the sender's steady clock.
     /// The newest stamp from the receiver plus the time since it arrived; gives the round-trip time.
     std::optional<double> echoS;
-    std::uint64_t unreachableHosts = 0;  ///< Bit mask of the hosts that the sender does not hear from.
-    std::uint64_t cut = 0;
-    std::vector<ReplicaReport> replicas;
-    std::vector<std::uint64_t> steps;
+    std::uint64_t unreachableRanks = 0;    ///< Bit mask of the nodes that the sender does not hear from.
+    std::uint64_t cut = 0;                 ///< The newest cut that the sender has taken; see SnapshotRequest.
+    std::vector<ReplicaReport> replicas;   ///< Only those that the sender holds.
+    std::vector<std::uint64_t> steps;      ///< For every replica of the run, as far as the sender knows.
     std::optional<WeightBalance> balance;  ///< Set once the sender has ended.
     std::optional<ObserverDetails> details;
     FinalStatus final;
@@ -223,7 +236,7 @@ using Payload =
     std::variant<Heartbeat, LeaderHeartbeat, RunManifest, DuplicateNode, LogEntries, ShownView, StudyShare, StudyShares,
                  ChannelMessage, StatusReport, SnapshotRequest, SnapshotReply, Contribution, CommonModel>;
 
-/// Returns true for the messages that a DistributedSession handles.
+/// Returns true for the messages that a DistributedSession handles. They are listed last in Payload.
 inline bool isOfSession(const Payload& payload)
 {
     return payload.index() >= Payload(ChannelMessage()).index();
@@ -234,7 +247,7 @@ struct Envelope {
     std::uint64_t run = 0;
     Payload payload;
 };
-std::string encodeEnvelope(const Envelope& header);
+std::string encodeEnvelope(const Envelope& envelope);
 /// Returns nullopt if \p bytes are not a valid envelope. The caller must still validate the values, such as replica
 /// indices.
 std::optional<Envelope> decodeEnvelope(std::string_view bytes);

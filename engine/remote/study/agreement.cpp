@@ -21,6 +21,7 @@ namespace {
 
 using Column = SiteOutline::Column;
 
+/// Returns one input of the model for all \p rows, each of which has \p width inputs.
 std::vector<double> valuesOfInput(const LabeledSamples& rows, std::size_t width, std::size_t input)
 {
     std::vector<double> values;
@@ -30,31 +31,60 @@ std::vector<double> valuesOfInput(const LabeledSamples& rows, std::size_t width,
     return values;
 }
 
+/// Returns the categories of a text column, the usual one first, in the form of ImportSpec::categories.
+std::vector<std::string> categoriesOf(const nlohmann::json& column)
+{
+    auto categories = column["categories"].get<std::vector<std::string>>();
+    const auto usual = categories.begin() + std::ptrdiff_t(column.value("usual", 0.0));
+    std::rotate(categories.begin(), usual, usual + 1);
+    if (column.value("others", false)) {
+        categories.emplace_back(kOtherCategories);
+    }
+    return categories;
+}
+
+/// Returns the number of the model's inputs that \p column fills: one per category, or one for a number.
+std::size_t inputCountOf(const Column& column)
+{
+    return std::max<std::size_t>(1, column.categories.size());
+}
+
 /// Returns the feature columns in the order of the model's inputs, or none if \p data is not a table.
 std::vector<Column> columnsOf(const Dataset& data)
 {
     const auto json = nlohmann::json::parse(data.preprocessing, nullptr, false);
+    if (!json.contains("columns")) {
+        return {};
+    }
     std::vector<Column> columns;
     std::size_t input = 0;
-    for (const auto& each : json.contains("columns") ? json["columns"] : nlohmann::json()) {
+    for (const auto& each : json["columns"]) {
         Column& column = columns.emplace_back(Column{each.value("name", ""), {}});
-        if (const double offset = each.value("offset", 0.0); offset != 0.0) {
+        const double offset = each.value("offset", 0.0);
+        if (offset != 0.0) {
             std::vector<double> numbers = valuesOfInput(data.train, data.shape.size(), input);
-            std::ranges::for_each(numbers, [offset](double& number) { number += offset; });
+            for (double& number : numbers) {
+                number += offset;
+            }
             column.nominal = summarizeColumn(std::move(numbers)).mean;
         }
         column.isProduct = column.name == json.value("product_column", "");
         if (each.contains("categories")) {
-            each["categories"].get_to(column.categories);
-            const auto usual = column.categories.begin() + std::ptrdiff_t(each.value("usual", 0.0));
-            std::rotate(column.categories.begin(), usual, usual + 1);
-            if (each.value("others", false)) {
-                column.categories.emplace_back(kOtherCategories);
-            }
+            column.categories = categoriesOf(each);
         }
-        input += std::max<std::size_t>(1, column.categories.size());
+        input += inputCountOf(column);
     }
     return columns;
+}
+
+/// Appends the class \p name unless it is listed already. It gets the spelling of the site \p own, if that has one.
+void addClassOnce(std::vector<std::string>& classes, const std::string& name, const SiteOutline& own)
+{
+    if (findClassName(classes, name)) {
+        return;
+    }
+    const std::optional<std::size_t> known = findClassName(own.classes, name);
+    classes.push_back(known ? own.classes[*known] : name);
 }
 
 /// Returns the good class, if there is one, and then the others that have samples, as the site \p self names them.
@@ -65,22 +95,25 @@ std::vector<std::string> classesOfAll(const std::vector<SiteOutline>& sites, std
     if (own.goodClass) {
         classes.push_back(own.classes[std::size_t(*own.goodClass)]);
     }
+    for (const SiteOutline& site : sites) {
+        for (std::size_t i = 0; i < site.classes.size(); ++i) {
+            if (int(i) != site.goodClass && site.samples[i] > 0) {
+                addClassOnce(classes, site.classes[i], own);
+            }
+        }
+    }
     // If there are only good samples, the model still needs the empty class that the import has added.
-    for (const bool needsSamples : {true, false}) {
-        for (const SiteOutline& site : sites) {
-            for (std::size_t i = 0; i < site.classes.size() && (needsSamples || classes.size() < 2); ++i) {
-                const std::string& name = site.classes[i];
-                if (int(i) != site.goodClass && (site.samples[i] > 0 || !needsSamples) &&
-                    !findClassName(classes, name)) {
-                    const std::optional<std::size_t> known = findClassName(own.classes, name);
-                    classes.push_back(known ? own.classes[*known] : name);
-                }
+    for (const SiteOutline& site : sites) {
+        for (std::size_t i = 0; i < site.classes.size(); ++i) {
+            if (classes.size() < 2 && int(i) != site.goodClass) {
+                addClassOnce(classes, site.classes[i], own);
             }
         }
     }
     return classes;
 }
 
+/// Fails if \p site lacks something that \p other has, or has it in another form.
 Result<void> checkSitesFit(const std::string& name, const SiteOutline& site, const std::string& otherName,
                            const SiteOutline& other)
 {
@@ -90,7 +123,8 @@ Result<void> checkSitesFit(const std::string& name, const SiteOutline& site, con
     }
     if (other.goodClass && site.goodClass) {
         const std::string& good = other.classes[std::size_t(*other.goodClass)];
-        if (const auto same = findClassName(site.classes, good); same && int(*same) != site.goodClass) {
+        const std::optional<std::size_t> same = findClassName(site.classes, good);
+        if (same && int(*same) != site.goodClass) {
             return error(
                 GOSSIP_TEXT("The class \"%3\" is the good one on %2, but not on %1. Check the good class on both."),
                 {name, otherName, good});
@@ -116,16 +150,23 @@ Result<void> checkSitesFit(const std::string& name, const SiteOutline& site, con
     return {};
 }
 
-/// Without a good class, a site that shares no class with any other probably has other names for the same things.
+bool haveCommonClass(const SiteOutline& site, const SiteOutline& other)
+{
+    return std::ranges::any_of(
+        site.classes, [&other](const std::string& name) { return findClassName(other.classes, name).has_value(); });
+}
+
+/// Checks each pair of sites. Without a good class, a site that shares no class with any other is refused, because it
+/// probably has other names for the same things.
 Result<void> checkAllSitesFit(const StudyOffer& offer, const std::vector<SiteOutline>& sites)
 {
     for (std::size_t i = 0; i < sites.size(); ++i) {
         bool sharesClass = sites[i].goodClass.has_value();
         for (std::size_t k = 0; k < sites.size(); ++k) {
             GOSSIP_TRY(checkSitesFit(offer.members[i].name, sites[i], offer.members[k].name, sites[k]));
-            sharesClass = sharesClass || (k != i && std::ranges::any_of(sites[i].classes, [&](const std::string& name) {
-                                              return findClassName(sites[k].classes, name).has_value();
-                                          }));
+            if (!sharesClass && k != i) {
+                sharesClass = haveCommonClass(sites[i], sites[k]);
+            }
         }
         if (!sharesClass) {
             return error(GOSSIP_TEXT("No other site has any class of %1, which are %2. Give the same classes the same "
@@ -136,40 +177,59 @@ Result<void> checkAllSitesFit(const StudyOffer& offer, const std::vector<SiteOut
     return {};
 }
 
+/// \p site must have a column of that name, as checkSitesFit() ensures.
+const Column& siteColumnNamed(const SiteOutline& site, const std::string& name)
+{
+    return *std::ranges::find(site.columns, name, &Column::name);
+}
+
+/// Returns the categories that any site has in the column \p name. Those beyond kMaxCategories become kOtherCategories.
+/// \param isProduct  Lifts that limit. Too many products are refused later, because they cannot share their nominal
+/// values.
+std::vector<std::string> categoriesOfAll(const std::vector<SiteOutline>& sites, const std::string& name, bool isProduct)
+{
+    std::vector<std::string> all;
+    bool hasOthers = false;
+    for (const SiteOutline& site : sites) {
+        for (const std::string& category : siteColumnNamed(site, name).categories) {
+            // A column without text in the training rows has only the empty category, which cannot be listed.
+            const std::string listed = category.empty() ? "-" : category;
+            if (std::ranges::find(all, listed) != all.end()) {
+                continue;
+            }
+            const bool isFull = all.size() == kMaxCategories && !isProduct;
+            if (listed == kOtherCategories || isFull) {
+                hasOthers = true;
+            } else {
+                all.push_back(listed);
+            }
+        }
+    }
+    if (hasOthers) {
+        all.emplace_back(kOtherCategories);
+    }
+    return all;
+}
+
 /// Gives every site the leader's order of the columns, and the categories of all.
 void agreeOnColumns(ImportSpec& import, const std::vector<SiteOutline>& sites)
 {
     import.columns.clear();
     import.categories.clear();
-    for (const Column& first : sites.front().columns) {
-        import.columns.push_back(first.name);
-        if (first.nominal != 0.0) {
-            import.fill[first.name] = first.nominal;  // The import subtracts it from a listed column.
+    for (const Column& column : sites.front().columns) {
+        import.columns.push_back(column.name);
+        if (column.nominal != 0.0) {
+            import.fill[column.name] = column.nominal;  // The import subtracts it from a listed column.
         }
         // Among listed columns, the import would recognize that of the product only by its name.
-        const bool isProduct = std::ranges::any_of(sites, [&first](const SiteOutline& site) {
-            return std::ranges::find(site.columns, first.name, &Column::name)->isProduct;
-        });
+        const bool isProduct = std::ranges::any_of(
+            sites, [&column](const SiteOutline& site) { return siteColumnNamed(site, column.name).isProduct; });
         if (isProduct && import.productColumn.empty()) {
-            import.productColumn = first.name;
+            import.productColumn = column.name;
         }
-        std::vector<std::string> all;
-        bool hasOthers = false;
-        for (const SiteOutline& site : sites) {
-            for (const std::string& category : std::ranges::find(site.columns, first.name, &Column::name)->categories) {
-                // A column without text in the training rows has only the empty category, which cannot be listed.
-                if (const std::string listed = category.empty() ? "-" : category;
-                    std::ranges::count(all, listed) == 0) {
-                    // Too many products are refused later, because they cannot share their nominal values.
-                    const bool isOther = listed == kOtherCategories || (all.size() == kMaxCategories && !isProduct);
-                    hasOthers = hasOthers || isOther;
-                    all.insert(all.end(), isOther ? 0 : 1, listed);
-                }
-            }
-        }
-        all.insert(all.end(), hasOthers ? 1 : 0, kOtherCategories);
-        if (!all.empty()) {
-            import.categories.emplace_back(first.name, std::move(all));
+        std::vector<std::string> categories = categoriesOfAll(sites, column.name, isProduct);
+        if (!categories.empty()) {
+            import.categories.emplace_back(column.name, std::move(categories));
         }
     }
 }
@@ -177,13 +237,13 @@ void agreeOnColumns(ImportSpec& import, const std::vector<SiteOutline>& sites)
 /// Chooses what loses no site's information: the largest size, and color if any site has it.
 ImageShape agreeOnImages(ImportSpec& import, const std::vector<SiteOutline>& sites)
 {
-    ImageShape shape =
-        std::ranges::max(sites, {}, [](const SiteOutline& each) { return each.shape.height * each.shape.width; }).shape;
-    shape.channels =
-        std::ranges::any_of(sites, [](const SiteOutline& each) { return each.shape.channels > 1; }) ? 3 : 1;
+    const auto pixelsOf = [](const SiteOutline& site) { return site.shape.height * site.shape.width; };
+    const bool hasColor = std::ranges::any_of(sites, [](const SiteOutline& site) { return site.shape.channels > 1; });
+    ImageShape shape = std::ranges::max(sites, {}, pixelsOf).shape;
+    shape.channels = hasColor ? 3 : 1;
     import.height = shape.height;
     import.width = shape.width;
-    import.color = shape.channels > 1 ? ImportColor::rgb : ImportColor::gray;
+    import.color = hasColor ? ImportColor::rgb : ImportColor::gray;
     return shape;
 }
 
@@ -191,6 +251,34 @@ bool usesGaussian(const Dataset& trainingSet)
 {
     const std::vector<PatchFeatures>& images = trainingSet.modelInputs().train.patches;
     return !images.empty() && images.front().gaussian;
+}
+
+/// Returns true if every input from \p firstInput on has the same value in all training rows.
+bool areInputsConstantFrom(const Dataset& data, std::size_t firstInput)
+{
+    for (std::size_t input = firstInput; input < data.shape.size(); ++input) {
+        const std::vector<double> values = valuesOfInput(data.train, data.shape.size(), input);
+        if (std::ranges::min(values) != std::ranges::max(values)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/// Returns each site's summary of one input, from the columns of a table or else from the scaling.
+std::vector<ColumnSummary> summariesOfInput(const std::vector<FoldProfile>& sites, std::size_t input)
+{
+    std::vector<ColumnSummary> summaries;
+    for (const FoldProfile& site : sites) {
+        if (site.scaling.mean.empty()) {
+            summaries.push_back(site.columns[input]);
+        } else {
+            summaries.push_back({.count = site.samples,
+                                 .mean = double(site.scaling.mean[input]),
+                                 .deviation = double(site.scaling.deviation[input])});
+        }
+    }
+    return summaries;
 }
 
 }  // namespace
@@ -203,19 +291,21 @@ void SiteOutline::serialize(Archive& archive)
     archive.bounded(shape.height, 1, kMaxSide);
     archive.bounded(shape.width, 1, kMaxSide);
     const auto isShowable = [](const std::string& name) { return name == truncateForDisplay(name, kMaxNames); };
-    archive.require(samples.size() == classes.size() && std::size_t(goodClass.value_or(0)) < classes.size() &&
-                    std::max(classes.size(), columns.size()) <= kMaxNames && std::ranges::all_of(classes, isShowable) &&
+    const bool areClassesValid =
+        samples.size() == classes.size() && std::size_t(goodClass.value_or(0)) < classes.size();
+    const bool isWithinLimit = std::max(classes.size(), columns.size()) <= kMaxNames;
+    archive.require(areClassesValid && isWithinLimit && std::ranges::all_of(classes, isShowable) &&
                     std::ranges::all_of(columns, isShowable, &Column::name));
 }
 
 SiteOutline outlineSite(const Dataset& data, const Scenario& own, StudyRecipe recipe)
 {
-    SiteOutline outline{data.classNames,
-                        std::vector<std::uint32_t>(data.classNames.size()),
-                        findGoodClass(data.classNames, own.dataset.import.goodClass),
-                        data.hasGivenTest,
-                        recipe == StudyRecipe::fromScratch ? data.shape : ImageShape(),
-                        columnsOf(data)};
+    SiteOutline outline{.classes = data.classNames,
+                        .samples = std::vector<std::uint32_t>(data.classNames.size()),
+                        .goodClass = findGoodClass(data.classNames, own.dataset.import.goodClass),
+                        .hasGivenTest = data.hasGivenTest,
+                        .shape = recipe == StudyRecipe::fromScratch ? data.shape : ImageShape(),
+                        .columns = columnsOf(data)};
     for (const LabeledSamples* split : {&data.train, &data.validation, &data.test}) {
         for (const std::uint16_t label : split->labels) {
             ++outline.samples[label];
@@ -233,21 +323,22 @@ DatasetPtr withConstantColumns(const DatasetPtr& data, Scenario& own, const std:
     const std::size_t ownColumns = import.columns.size();
     for (const SiteOutline& site : sites) {
         for (const Column& column : site.columns) {
-            if (std::ranges::count(import.columns, column.name) + std::ranges::count(import.leaveOut, column.name) ==
-                0) {
+            const bool isListed = std::ranges::count(import.columns, column.name) > 0;
+            const bool isLeftOut = std::ranges::count(import.leaveOut, column.name) > 0;
+            if (!isListed && !isLeftOut) {
                 import.columns.push_back(column.name);
             }
         }
     }
-    const Result<DatasetPtr> more = import.columns.size() > ownColumns ? load(wider) : Error();
-    for (std::size_t input = data->shape.size(); more && input < (*more)->shape.size(); ++input) {
-        const std::vector<double> values = valuesOfInput((*more)->train, (*more)->shape.size(), input);
-        if (std::ranges::min(values) != std::ranges::max(values)) {
-            return data;
-        }
+    if (import.columns.size() == ownColumns) {
+        return data;
     }
-    own = more ? wider : own;
-    return more ? *more : data;
+    const Result<DatasetPtr> widerData = load(wider);
+    if (!widerData || !areInputsConstantFrom(**widerData, data->shape.size())) {
+        return data;
+    }
+    own = wider;
+    return *widerData;
 }
 
 Result<Scenario> agreeOnScenario(const StudyOffer& offer, std::size_t self, const Scenario& own,
@@ -267,7 +358,10 @@ Result<Scenario> agreeOnScenario(const StudyOffer& offer, std::size_t self, cons
     std::size_t defects = 0;
     for (std::size_t i = 0; i < sites.size(); ++i) {
         scenario.workers.names.push_back(offer.members[i].name);
-        title += (i > 0 ? ", " : "") + offer.members[i].name;
+        if (i > 0) {
+            title += ", ";
+        }
+        title += offer.members[i].name;
         const std::size_t all = std::accumulate(sites[i].samples.begin(), sites[i].samples.end(), std::size_t{0});
         samples += all;
         defects += all - sites[i].samples[std::size_t(sites[i].goodClass.value_or(0))];
@@ -275,9 +369,12 @@ Result<Scenario> agreeOnScenario(const StudyOffer& offer, std::size_t self, cons
     scenario.title = {{"en", truncateForDisplay(title, kMaxTitleLength)}};  // The name is of this PC's data only.
 
     agreeOnColumns(scenario.dataset.import, sites);
-    const ImageShape shape =
-        offer.recipe == StudyRecipe::fromScratch ? agreeOnImages(scenario.dataset.import, sites) : ImageShape();
-    datasets::applyRecipe(scenario, offer.isOfTables(), shape, samples * (kStudyFolds - 1) / kStudyFolds);
+    ImageShape shape;
+    if (offer.recipe == StudyRecipe::fromScratch) {
+        shape = agreeOnImages(scenario.dataset.import, sites);
+    }
+    const std::size_t trainingSamples = samples * (kStudyFolds - 1) / kStudyFolds;
+    datasets::applyRecipe(scenario, offer.isOfTables(), shape, trainingSamples);
     if (offer.needsBackbone()) {
         datasets::applyBackboneRecipe(scenario, sites[self].goodClass ? std::optional(defects) : std::nullopt);
     } else if (offer.recipe == StudyRecipe::neuralTable) {
@@ -300,17 +397,19 @@ FoldProfile profileFold(const Dataset& trainingSet)
     FoldProfile profile{.samples = rows.count(), .scaling = {}, .columns = {}};
     if (!isTable(trainingSet)) {
         const Dataset& inputs = trainingSet.modelInputs();
-        profile.scaling =
-            usesGaussian(trainingSet) ? profile.scaling : data::computeStandardization(inputs.train, inputs.shape);
+        if (!usesGaussian(trainingSet)) {
+            profile.scaling = data::computeStandardization(inputs.train, inputs.shape);
+        }
         return profile;
     }
     // Nothing is said about a text column, because the frequencies of its categories can amount to its cells.
     for (const Column& column : columnsOf(trainingSet)) {
-        std::vector<double> numbers = column.categories.empty()
-                                          ? valuesOfInput(rows, trainingSet.shape.size(), profile.columns.size())
-                                          : std::vector<double>();
-        profile.columns.insert(profile.columns.end(), std::max<std::size_t>(1, column.categories.size()),
-                               summarizeColumn(std::move(numbers)));
+        ColumnSummary summary;
+        if (column.categories.empty()) {
+            const std::size_t input = profile.columns.size();
+            summary = summarizeColumn(valuesOfInput(rows, trainingSet.shape.size(), input));
+        }
+        profile.columns.insert(profile.columns.end(), inputCountOf(column), summary);
     }
     return profile;
 }
@@ -327,17 +426,11 @@ std::optional<DatasetProfile> poolProfiles(const Dataset& trainingSet, const std
         }
         pooled.samples += site.samples;
     }
-    // The second copy of a table's row needs no scaling, and neither do the features that a Gaussian has judged.
+    // The second copy of a table's row needs no scaling, and neither do the features that a Gaussian has scored.
     pooled.scaling.mean.assign(std::size_t(trainingSet.modelInputs().shape.channels), 0.0F);
     pooled.scaling.deviation.assign(pooled.scaling.mean.size(), 1.0F);
     for (std::size_t i = 0; i < std::max(inputs, own.columns.size()); ++i) {
-        std::vector<ColumnSummary> summaries;
-        for (const FoldProfile& site : sites) {
-            summaries.push_back(inputs == 0 ? site.columns[i]
-                                            : ColumnSummary{site.samples, double(site.scaling.mean[i]),
-                                                            double(site.scaling.deviation[i])});
-        }
-        const ColumnSummary whole = poolColumn(summaries);
+        const ColumnSummary whole = poolColumn(summariesOfInput(sites, i));
         if (!std::isfinite(float(whole.mean))) {
             return std::nullopt;
         }

@@ -28,6 +28,7 @@ struct SiteOutline {
 
     void serialize(Archive& archive);
 };
+/// \param own  The scenario from which \p data were loaded.
 SiteOutline outlineSite(const Dataset& data, const Scenario& own, StudyRecipe recipe);
 
 /// The import leaves out a column that is the same in all rows, which it need not be at other sites. This returns the
@@ -52,6 +53,7 @@ struct FoldProfile {
 
     void serialize(Archive& archive);
 };
+/// Describes this site's training set of one fold.
 FoldProfile profileFold(const Dataset& trainingSet);
 /// Returns the profile of all sites' samples together, or nullopt if one of \p sites does not fit \p trainingSet.
 std::optional<DatasetProfile> poolProfiles(const Dataset& trainingSet, const std::vector<FoldProfile>& sites);

@@ -16,6 +16,28 @@ double powerOfTwoBelow(double value)
     return std::ldexp(1.0, std::ilogb(value));
 }
 
+/// Divides the numbers into intervals of the width \p step, and returns the center of the one that holds \p value.
+double centerOfInterval(double value, double step)
+{
+    return step * (std::floor(value / step) + 0.5);
+}
+
+/// Returns how often the most frequent of the \p sorted numbers occurs.
+std::size_t mostRepeatsIn(const std::vector<double>& sorted)
+{
+    std::size_t mostRepeats = 0;
+    std::size_t repeats = 0;
+    for (std::size_t i = 0; i < sorted.size(); ++i) {
+        if (i > 0 && sorted[i] == sorted[i - 1]) {
+            ++repeats;
+        } else {
+            repeats = 1;
+        }
+        mostRepeats = std::max(mostRepeats, repeats);
+    }
+    return mostRepeats;
+}
+
 /// Pools summaries by the law of total variance.
 ColumnSummary combineSummaries(std::span<const ColumnSummary> all)
 {
@@ -24,7 +46,7 @@ ColumnSummary combineSummaries(std::span<const ColumnSummary> all)
         whole.count += each.count;
     }
     if (whole.count == 0) {
-        return {0, 0.0, 1.0};
+        return {.count = 0, .mean = 0.0, .deviation = 1.0};
     }
     const auto share = [&whole](const ColumnSummary& each) { return double(each.count) / double(whole.count); };
     for (const ColumnSummary& each : all) {
@@ -58,18 +80,22 @@ ColumnSummary summarizeColumn(std::vector<double> numbers)
     const double mean = std::accumulate(numbers.begin(), numbers.end(), 0.0) / count;
     std::ranges::sort(numbers);
     double squares = 0.0;
-    std::size_t mostRepeats = 0;
-    for (std::size_t i = 0, repeats = 0; i < numbers.size(); ++i) {
-        squares += std::pow(numbers[i] - mean, 2);
-        repeats = i > 0 && numbers[i] == numbers[i - 1] ? repeats + 1 : 1;
-        mostRepeats = std::max(mostRepeats, repeats);
+    for (const double number : numbers) {
+        squares += std::pow(number - mean, 2);
     }
     const double deviation = std::sqrt(squares / count);
-    const bool isCoarse = numbers.size() - mostRepeats < kMinVaryingNumbers;
-    const double step = isCoarse ? powerOfTwoBelow(std::max({std::abs(mean), deviation, kSmallestMagnitude}))
-                                 : powerOfTwoBelow(deviation) / 4.0;
-    return {numbers.size(), step * (std::floor(mean / step) + 0.5),
-            isCoarse ? step : step * std::round(deviation / step), isCoarse};
+    const std::size_t varyingNumbers = numbers.size() - mostRepeatsIn(numbers);
+    if (varyingNumbers < kMinVaryingNumbers) {
+        const double magnitude = powerOfTwoBelow(std::max({std::abs(mean), deviation, kSmallestMagnitude}));
+        return {.count = numbers.size(),
+                .mean = centerOfInterval(mean, magnitude),
+                .deviation = magnitude,
+                .isCoarse = true};
+    }
+    const double step = powerOfTwoBelow(deviation) / 4.0;
+    return {.count = numbers.size(),
+            .mean = centerOfInterval(mean, step),
+            .deviation = step * std::round(deviation / step)};
 }
 
 ColumnSummary poolColumn(std::span<const ColumnSummary> all)

@@ -1,45 +1,58 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/remote/node/pc_network.h"
+#include "engine/remote/node/node_network.h"
 
 namespace gossip::remote {
 
 /// A PC's consent to one study, which is kept in a file so that it outlives the process. While it holds, this class
-/// takes the PC through attempts at that study until one is complete. The members are those of Node.
+/// takes the PC through attempts at that study until one is complete. The public functions implement those of Node.
 /// Threading: thread-safe. Only one study runs at a time.
 class SiteConsent {
 public:
     /// The first two arguments must outlive this object.
-    SiteConsent(PcNetwork& network, AuditLog& audit, std::string path);
+    SiteConsent(NodeNetwork& network, AuditLog& audit, std::string path);
 
+    /// See NodeStatus::approvedFolder.
     [[nodiscard]] std::string approvedFolder(const NodeStatus& status) const;
     Result<Study> takePart(const Consent& consent, const StudyOptions& options);
     Result<Study> resume(const StudyOptions& options);
     void decline();
 
 private:
+    /// The contents of the file.
     struct Approval {
         Consent consent;
         std::string folder;
         std::string scenario;  ///< As JSON, for as long as the folder has none.
 
-        void serialize(Archive& archive) { archive(consent.offer, consent.sharesLoneModel, folder, scenario); }
+        void serialize(Archive& archive) { archive(consent.offer, consent.sharesLocalModel, folder, scenario); }
     };
     /// Why a study does not go on.
     struct Ending {
         Error error;
-        bool isFinal = false;     ///< False if the study can be resumed.
-        LocalizedText told = {};  ///< What the other sites learn, if it is final.
+        bool isFinal = false;       ///< False if the study can be resumed.
+        LocalizedText shared = {};  ///< What the other sites learn, if it is final.
+
+        /// Returns a final ending whose reason the other sites may know.
+        static Ending finalFor(const LocalizedText& why) { return {.error = {why}, .isFinal = true, .shared = why}; }
     };
 
     Result<Study> run(const Approval& approval, const StudyOptions& options);
+    /// Begins again whenever the leader announces a new attempt, until the study is complete or has to end.
     std::variant<Study, Ending> makeAttempts(const Approval& approval, const StudyOptions& options);
+    /// Returns nullopt if the attempt was interrupted.
+    std::optional<std::variant<Study, Ending>> attemptOnce(const Approval& approval, const Scenario& own,
+                                                           const StudyOptions& given);
+    /// Returns why the study cannot go on now, or nullopt if it can.
     [[nodiscard]] std::optional<Ending> findEnding(const StudyOffer& offer, const StudyOptions& options) const;
+    /// \param ending  Null if the study is complete.
     void withdrawOffer(const StudyOffer& offer, const Ending* ending);
+    [[nodiscard]] std::optional<Approval> currentApproval() const;
+    [[nodiscard]] bool hasApproval() const;
     void forget();
 
-    PcNetwork& m_network;
+    NodeNetwork& m_network;
     AuditLog& m_audit;
     const std::string m_path;
     std::atomic<bool> m_isRunning = false;

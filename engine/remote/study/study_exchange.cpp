@@ -7,7 +7,7 @@
 
 namespace gossip::remote {
 
-void StudyExchange::handIn(std::optional<StudyShare> share, MessageBody body)
+void StudyExchange::startAllGather(std::optional<StudyShare> share, MessageBody body)
 {
     // A share can take long on a slow link, and is lost only with a connection, after which it is sent again at once.
     constexpr double kFirstDelayS = 10.0;
@@ -78,26 +78,36 @@ RejectReason StudyExchange::handleShare(transport::Wire& wire, const transport::
     if (share.attempt != m_attempt) {
         return nullptr;
     }
-    if (site.pass != 0 && site.pass != share.pass) {
+    const bool hasSiteRestarted = site.pass != 0 && site.pass != share.pass;
+    if (hasSiteRestarted) {
         beginAttempt();
         return nullptr;
     }
-    const auto answer = [&](ProcessId to) GOSSIP_REQUIRES(m_mutex) {
-        MessageSender{wire}.send(to, StudyShares{m_attempt, m_step - 1}, transport::Lane::bulk, m_previousShares);
-    };
-    if (share.step + 1 == m_step && m_previousShares) {
-        answer(from.process);
+    const bool hasMissedAnswer = share.step + 1 == m_step && m_previousShares;
+    if (hasMissedAnswer) {
+        sendPreviousShares(wire, from.process);
     } else if (share.step == m_step) {
-        site = {from.process, share.pass, body};
-        if (std::ranges::all_of(m_sites, [](const Site& each) { return each.share != nullptr; })) {
-            m_previousShares = std::make_shared<const std::string>(toBytes(takeShares(share.isSum)));
-            ++m_step;
-            for (const Site& each : m_sites) {
-                answer(each.process);
-            }
-        }
+        site = {.process = from.process, .pass = share.pass, .share = body};
+        finishStepIfComplete(wire, share.isSum);
     }
     return nullptr;
+}
+
+void StudyExchange::finishStepIfComplete(transport::Wire& wire, bool isSum)
+{
+    if (std::ranges::any_of(m_sites, [](const Site& site) { return site.share == nullptr; })) {
+        return;
+    }
+    m_previousShares = std::make_shared<const std::string>(toBytes(takeShares(isSum)));
+    ++m_step;
+    for (const Site& site : m_sites) {
+        sendPreviousShares(wire, site.process);
+    }
+}
+
+void StudyExchange::sendPreviousShares(transport::Wire& wire, ProcessId to) const
+{
+    MessageSender{wire}.send(to, StudyShares{m_attempt, m_step - 1}, transport::Lane::bulk, m_previousShares);
 }
 
 /// If the sums do not fit together, the list is empty, which every site refuses.
@@ -112,7 +122,8 @@ std::vector<std::string> StudyExchange::takeShares(bool isSum)
     }
     CovarianceSum total;
     for (const std::string& bytes : shares) {
-        if (const std::optional<CovarianceSum> sum = fromBytes<CovarianceSum>(bytes); !sum || !total.add(*sum)) {
+        const std::optional<CovarianceSum> sum = fromBytes<CovarianceSum>(bytes);
+        if (!sum || !total.add(*sum)) {
             return {};
         }
     }

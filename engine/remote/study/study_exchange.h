@@ -6,9 +6,9 @@
 
 namespace gossip::remote {
 
-/// The one way in which the sites of a study talk: at each step, every site hands in its share and gets those of all.
-/// The leader only collects and returns them. It asks for nothing, so a site sends only what its own program decides.
-/// A share is repeated until it is answered, so any message may be lost.
+/// The one way in which the sites of a study talk: an all-gather, in which each site sends its share and gets all
+/// shares. The leader only collects and returns them. It asks for nothing, so a site sends only what its own program
+/// decides. A share is repeated until it is answered, so any message may be lost.
 /// Threading: thread-safe; only handleShare() and tick() send.
 class StudyExchange {
 public:
@@ -17,9 +17,11 @@ public:
     // --- Every site ---
 
     /// Replaces the share that awaits its answer. Without one, nothing more is sent.
-    void handIn(std::optional<StudyShare> share, MessageBody body = {});
+    void startAllGather(std::optional<StudyShare> share, MessageBody body = {});
     [[nodiscard]] MessageBody answer() const;  ///< Returns null until the answer has arrived.
+    /// Keeps the leader's answer if it is the one to the current share.
     void handleShares(const StudyShares& shares, const MessageBody& body);
+    /// Sends the current share if that is due.
     /// \param leader  Its process, or 0 if it is not connected.
     void tick(transport::Wire& wire, ProcessId leader);
 
@@ -27,7 +29,8 @@ public:
 
     /// Begins to collect from \p sites, or ends that if there are none.
     void collectFrom(std::vector<transport::Member> sites);
-    [[nodiscard]] std::uint64_t attempt() const;
+    [[nodiscard]] std::uint64_t attempt() const;  ///< See StudyShare. It is 0 while nothing is collected.
+    /// Keeps a site's share, and answers all sites once the last one has arrived.
     RejectReason handleShare(transport::Wire& wire, const transport::PeerInfo& from, const StudyShare& share,
                              const MessageBody& body);
 
@@ -38,6 +41,9 @@ private:
         MessageBody share;
     };
     void beginAttempt() GOSSIP_REQUIRES(m_mutex);
+    /// If all sites have sent their shares, answers them and moves on to the next step.
+    void finishStepIfComplete(transport::Wire& wire, bool isSum) GOSSIP_REQUIRES(m_mutex);
+    void sendPreviousShares(transport::Wire& wire, ProcessId to) const GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] std::vector<std::string> takeShares(bool isSum) GOSSIP_REQUIRES(m_mutex);
 
     mutable Mutex m_mutex;

@@ -6,6 +6,42 @@
 #include "engine/study/study.h"
 
 namespace gossip {
+namespace {
+
+/// The parts of a ConsentText that depend on the kind of data.
+struct ConsentWording {
+    const char* title;
+    const char* stays;
+    const char* isSent;
+};
+
+constexpr ConsentWording kTableWording{
+    .title = GOSSIP_TEXT("%1 asks for a study on your table"),
+    .stays = GOSSIP_TEXT("The rows, the file names and the scores."),
+    .isSent = GOSSIP_TEXT("Models, class and column names, the categories of text columns, counts and sums, all "
+                          "encrypted.")};
+
+constexpr ConsentWording kImageWording{.title = GOSSIP_TEXT("%1 asks for a study on your images"),
+                                       .stays = GOSSIP_TEXT("The images, their file names, scores and heat maps."),
+                                       .isSent = GOSSIP_TEXT("Models, class names, counts and sums, all encrypted.")};
+
+/// Lists the sites other than \p self. A consent must name all of them, however many there are.
+std::string partnerNames(const StudyOffer& offer, const std::string& self)
+{
+    std::string names;
+    for (const transport::Member& member : offer.members) {
+        if (member.name == self) {
+            continue;
+        }
+        if (!names.empty()) {
+            names += ", ";
+        }
+        names += member.name;
+    }
+    return names;
+}
+
+}  // namespace
 
 Result<StudyRecipe> recipeOf(const Scenario& proposal)
 {
@@ -24,31 +60,21 @@ void StudyOffer::serialize(Archive& archive)
 {
     archive(id, members);
     archive.enumeration(recipe, StudyRecipe::neuralTable);
-    archive.bounded(falseAlarmRate, kFalseAlarmStops.front(), kFalseAlarmStops.back());
+    archive.bounded(falseAlarmRate, kFalseAlarmRates.front(), kFalseAlarmRates.back());
     archive.require(id != 0 && members.size() > 1 && transport::isValidMemberList(members));
 }
 
 ConsentText describeConsent(const StudyOffer& offer, const std::string& self)
 {
-    std::string partners;  // All are named, however many there are.
-    for (const transport::Member& member : offer.members) {
-        partners += member.name == self ? "" : (partners.empty() ? "" : ", ") + member.name;
-    }
-    const bool isTable = offer.isOfTables();
-    return {
-        {isTable ? GOSSIP_TEXT("%1 asks for a study on your table") : GOSSIP_TEXT("%1 asks for a study on your images"),
-         {offer.members.front().name}},
-        {{{GOSSIP_TEXT("Stays on this PC"), {}},
-          {isTable ? GOSSIP_TEXT("The rows, the file names and the scores.")
-                   : GOSSIP_TEXT("The images, their file names, scores and heat maps."),
-           {}}},
-         {{GOSSIP_TEXT("Is sent to %1"), {partners}},
-          {isTable ? GOSSIP_TEXT("Models, class and column names, the categories of text columns, counts and sums, all "
-                                 "encrypted.")
-                   : GOSSIP_TEXT("Models, class names, counts and sums, all encrypted."),
-           {}}},
-         {{GOSSIP_TEXT("Your risk"), {}}, {kRemainingRisk, {}}}},
-        {GOSSIP_TEXT("Also test our model on their defects, and theirs on ours"), {}}};
+    const ConsentWording& wording = offer.isOfTables() ? kTableWording : kImageWording;
+    ConsentText text;
+    text.title = {wording.title, {offer.members.front().name}};
+    text.sections = {
+        {.heading = {GOSSIP_TEXT("Stays on this PC"), {}}, .text = {wording.stays, {}}},
+        {.heading = {GOSSIP_TEXT("Is sent to %1"), {partnerNames(offer, self)}}, .text = {wording.isSent, {}}},
+        {.heading = {GOSSIP_TEXT("Your risk"), {}}, .text = {kRemainingRisk, {}}}};
+    text.secondTest = {GOSSIP_TEXT("Also test our model on their defects, and theirs on ours"), {}};
+    return text;
 }
 
 }  // namespace gossip

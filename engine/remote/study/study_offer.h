@@ -43,17 +43,18 @@ struct ConsentText {
     };
     LocalizedText title;
     std::vector<Section> sections;  ///< What stays on this PC, what is sent to whom, and the risk.
-    LocalizedText secondTest;       ///< The label of the choice Consent::sharesLoneModel.
+    LocalizedText secondTest;       ///< The label of the choice Consent::sharesLocalModel.
 };
+/// Returns the text to show before the consent to \p offer.
 /// \param self  The name of this PC.
 ConsentText describeConsent(const StudyOffer& offer, const std::string& self);
 
-/// A site's yes to one offer.
+/// A site's consent to one offer.
 struct Consent {
     StudyOffer offer;
     /// Whether the model that this site trains alone is tested by the other sites, and theirs here. That happens only
     /// if all sites agree.
-    bool sharesLoneModel = true;
+    bool sharesLocalModel = true;
 };
 
 }  // namespace gossip

@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
+#include <optional>
+#include <string_view>
 
 namespace gossip::transport {
 
@@ -18,36 +20,71 @@ std::string zoneOf(const std::string& ip)
     return ip.substr(std::min(ip.size(), ip.find('%')));
 }
 
+std::string withoutZone(const std::string& ip)
+{
+    return ip.substr(0, ip.find('%'));
+}
+
+/// Returns nullopt unless all of \p digits are a port from 1 to 65535.
+std::optional<std::uint16_t> parsePort(std::string_view digits)
+{
+    std::uint16_t port = 0;
+    const char* const end = digits.data() + digits.size();
+    if (std::from_chars(digits.data(), end, port).ptr != end || port == 0) {
+        return std::nullopt;
+    }
+    return port;
+}
+
+/// Returns the canonical spelling of a host name or an IP address, or nullopt if \p written is neither.
+std::optional<std::string> parseHost(const std::string& written, bool isFollowedByPort)
+{
+    const bool hasBrackets = written.starts_with('[') && written.ends_with(']');
+    const std::string ip = canonicalIp(hasBrackets ? written.substr(1, written.size() - 2) : written);
+    if (ip.empty()) {
+        return platform::isHostOrInterfaceName(written) ? std::optional(written) : std::nullopt;
+    }
+    if (isFollowedByPort && isIpv6(written) && !hasBrackets) {
+        return std::nullopt;  // The port could be the last group of the address.
+    }
+    return ip;
+}
+
 }  // namespace
 
 Result<std::string> normalizeAddress(const std::string& text)
 {
     const bool hasPort = text.find(':') != std::string::npos && !text.ends_with(']') && canonicalIp(text).empty();
-    const std::string written = hasPort ? text.substr(0, text.rfind(':')) : text;
-    const bool hasBrackets = written.starts_with('[') && written.ends_with(']');
-    const std::string ip = canonicalIp(hasBrackets ? written.substr(1, written.size() - 2) : written);
-    const bool isHost =
-        ip.empty() ? platform::isHostOrInterfaceName(written) : hasBrackets || !hasPort || !isIpv6(written);
-
-    std::uint16_t port = hasPort ? 0 : kClusterPort;
-    const char* const end = text.data() + text.size();
-    const bool isWhole = !hasPort || std::from_chars(text.data() + written.size() + 1, end, port).ptr == end;
-    if (!isHost || !isWhole || port == 0) {
+    std::string writtenHost = text;
+    std::optional<std::uint16_t> port = std::uint16_t{kClusterPort};
+    if (hasPort) {
+        const std::size_t colon = text.rfind(':');
+        writtenHost = text.substr(0, colon);
+        port = parsePort(std::string_view(text).substr(colon + 1));
+    }
+    const std::optional<std::string> host = parseHost(writtenHost, hasPort);
+    if (!host || !port) {
         return error(GOSSIP_TEXT("\"%1\" is not a valid address; it must be HOST or HOST:PORT, such as "
                                  "192.168.1.20:47800 or [fd00::20]:47800"),
                      {truncateForDisplay(text, 60)});
     }
-    return joinAddress(ip.empty() ? written : ip, std::to_string(port));
+    return joinAddress(*host, std::to_string(*port));
 }
 
 std::string joinAddress(const std::string& host, const std::string& port)
 {
-    return (isIpv6(host) ? "[" + host + "]" : host) + ":" + port;
+    if (isIpv6(host)) {
+        return "[" + host + "]:" + port;
+    }
+    return host + ":" + port;
 }
 
 std::string hostOf(const std::string& address)
 {
-    return address.starts_with('[') ? address.substr(1, address.find(']') - 1) : address.substr(0, address.find(':'));
+    if (address.starts_with('[')) {
+        return address.substr(1, address.find(']') - 1);
+    }
+    return address.substr(0, address.find(':'));
 }
 
 std::string portOf(const std::string& address)
@@ -63,14 +100,23 @@ bool isIpv6(const std::string& host)
 std::string translatePassedAddress(const std::string& text, const std::string& senderIp)
 {
     const Result<std::string> address = normalizeAddress(text);
-    const std::string ip = address ? canonicalIp(hostOf(*address)) : "";
-    if (ip.empty() || (!zoneOf(ip).empty() && zoneOf(senderIp).empty())) {
+    if (!address) {
         return {};
     }
-    if (ip.starts_with("127.") || ip == "::1") {
+    const std::string ip = canonicalIp(hostOf(*address));
+    if (ip.empty()) {
+        return {};
+    }
+    const bool isLinkLocal = !zoneOf(ip).empty();
+    if (isLinkLocal) {
+        const std::string zone = zoneOf(senderIp);
+        return zone.empty() ? std::string() : joinAddress(withoutZone(ip) + zone, portOf(*address));
+    }
+    const bool isLoopback = ip.starts_with("127.") || ip == "::1";
+    if (isLoopback) {
         return joinAddress(senderIp, portOf(*address));
     }
-    return zoneOf(ip).empty() ? *address : joinAddress(ip.substr(0, ip.find('%')) + zoneOf(senderIp), portOf(*address));
+    return *address;
 }
 
 std::vector<LocalAddress> localAddresses()
@@ -82,6 +128,7 @@ std::vector<LocalAddress> localAddresses()
         }
         LocalAddress& local = found.emplace_back(LocalAddress{ip, {}});
         if (canBroadcast && zoneOf(ip).empty()) {
+            // IPv6 has no broadcast, but a multicast address for all nodes on the link of an interface.
             local.broadcastIp = isIpv6(ip) ? "ff02::1%" + std::to_string(index) : "255.255.255.255";
         }
     }

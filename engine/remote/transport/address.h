@@ -22,17 +22,17 @@ std::string portOf(const std::string& address);
 using platform::canonicalIp;
 bool isIpv6(const std::string& host);
 
-/// Translates an address that the PC at \p senderIp has passed on into this PC's view: a loopback address means the
-/// sender's PC, and a link-local one is on the link to the sender. Returns an empty string if it is of no use here.
+/// Translates an address that the node at \p senderIp has passed on into this node's view: a loopback address means the
+/// sender's node, and a link-local one is on the link to the sender. Returns an empty string if it is of no use here.
 std::string translatePassedAddress(const std::string& text, const std::string& senderIp);
 
 /// One IP address of a network interface that is up.
 struct LocalAddress {
     std::string ip;
-    /// The address that reaches all PCs on the link. Empty if there is none, or if `ip` is link-local IPv6.
+    /// The address that reaches all nodes on the link. Empty if there is none, or if `ip` is link-local IPv6.
     std::string broadcastIp;
 };
-/// Returns this PC's current addresses.
+/// Returns this node's current addresses.
 std::vector<LocalAddress> localAddresses();
 
 }  // namespace gossip::transport

@@ -18,10 +18,10 @@ public:
     [[nodiscard]] std::shared_ptr<std::string> acquire() const
     {
         std::shared_ptr<std::string> buffer(new std::string, [freeList = m_freeList](std::string* bytes) {
-            const std::unique_ptr<std::string> back(bytes);
+            const std::unique_ptr<std::string> released(bytes);
             const Lock lock(freeList->mutex);
             if (freeList->spare.size() < kMaxSpareBuffers) {
-                freeList->spare.push_back(std::move(*back));
+                freeList->spare.push_back(std::move(*released));
             }
         });
         const Lock lock(m_freeList->mutex);

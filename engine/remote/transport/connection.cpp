@@ -22,25 +22,30 @@ ProcessId deriveProcessId(const std::string& key, std::uint64_t nonce)
 
 Connection::Connection(Socket& socket, std::string route) : m_socket(socket), m_route(std::move(route)) {}
 
-void Connection::send(const ControlFrame& signal)
+void Connection::send(const ControlFrame& control)
 {
-    if (!isBroken && sendBudget.isExceeded()) {
+    if (isBroken) {
+        return;
+    }
+    if (sendBudget.isExceeded()) {
         hasExceededSendBudget = true;
         isBroken = true;
+        return;
     }
-    if (!isBroken) {
-        const auto frame = sendBudget.chargeFrame(std::make_shared<const std::string>(encodeFrame(signal)));
-        isBroken = !m_socket.send(m_route, *frame, frame);
-    }
+    const auto frame = sendBudget.chargeFrame(std::make_shared<const std::string>(encodeFrame(control)));
+    isBroken = !m_socket.send(m_route, *frame, frame);
 }
 
 void Connection::send(WireMessage message)
 {
     const std::string_view body = message.body ? *message.body : std::string_view();
     send(MessageStart{std::move(message.header), body.size()});
-    message.body = message.body ? sendBudget.chargeBody(message.body) : nullptr;
+    if (!message.body) {
+        return;
+    }
+    const SendBudget::Buffer owner = sendBudget.chargeBody(message.body);
     for (std::size_t first = 0; first < body.size() && !isBroken; first += kFrameBytes) {
-        isBroken = !m_socket.send(m_route, body.substr(first, kFrameBytes), message.body);
+        isBroken = !m_socket.send(m_route, body.substr(first, kFrameBytes), owner);
     }
 }
 
@@ -49,27 +54,16 @@ Connection::Received Connection::receiveFrame(std::string_view frame, std::size_
 {
     lastReceivedS = steadyS();
     if (m_incoming.bodyBytes > 0) {
-        if (frame.size() > m_incoming.bodyBytes) {
-            isBroken = true;
-            return Rejection{"malformed"};
-        }
-        m_incoming.bodyBytes -= frame.size();
-        if (m_body) {
-            m_body->append(frame);
-        }
-        if (m_body && m_incoming.bodyBytes == 0) {
-            return WireMessage{std::move(m_incoming.header), std::move(m_body)};
-        }
-        return {};
+        return receiveBodyFrame(frame);
     }
-    std::optional<ControlFrame> signal = decodeFrame(frame);
-    if (!signal) {
+    std::optional<ControlFrame> control = decodeFrame(frame);
+    if (!control) {
         return isOfOtherVersion(frame) ? kWrongVersion : Rejection{"malformed"};
     }
-    if (!std::holds_alternative<MessageStart>(*signal)) {
-        return std::move(*signal);
+    if (!std::holds_alternative<MessageStart>(*control)) {
+        return std::move(*control);
     }
-    m_incoming = std::get<MessageStart>(std::move(*signal));
+    m_incoming = std::get<MessageStart>(std::move(*control));
     if (m_incoming.bodyBytes == 0) {
         return WireMessage{std::move(m_incoming.header)};
     }
@@ -83,9 +77,26 @@ Connection::Received Connection::receiveFrame(std::string_view frame, std::size_
     return {};
 }
 
+Connection::Received Connection::receiveBodyFrame(std::string_view frame)
+{
+    if (frame.size() > m_incoming.bodyBytes) {
+        isBroken = true;
+        return Rejection{"malformed"};
+    }
+    m_incoming.bodyBytes -= frame.size();
+    if (!m_body) {
+        return {};  // The message is being discarded.
+    }
+    m_body->append(frame);
+    if (m_incoming.bodyBytes > 0) {
+        return {};
+    }
+    return WireMessage{std::move(m_incoming.header), std::move(m_body)};
+}
+
 void Connection::discardMessage()
 {
-    std::string().swap(m_incoming.header);
+    std::string().swap(m_incoming.header);  // Unlike clear(), this frees the memory.
     m_body.reset();
 }
 

@@ -24,7 +24,7 @@ public:
     /// \param route  Routing id of the connection; see Socket::send().
     Connection(Socket& socket, std::string route);
 
-    void send(const ControlFrame& signal);
+    void send(const ControlFrame& control);
     void send(WireMessage message);
 
     /// Why a frame was rejected.
@@ -37,12 +37,14 @@ public:
     /// complete.
     Received receiveFrame(std::string_view frame, std::size_t maxBodyBytes, const BufferPool& buffers);
 
+    /// Returns true once the peer's first KeepAlive has arrived.
+    [[nodiscard]] bool hasGreeted() const { return peer.process != 0; }
     [[nodiscard]] bool isReceivingBody() const { return m_body != nullptr; }
     /// Frees the message that is being received, and ignores the rest of it.
     void discardMessage();
 
-    std::string key;  ///< Public key of the peer, authenticated by the handshake.
-    std::string host;
+    std::string key;                   ///< Public key of the peer, authenticated by the handshake.
+    std::string host;                  ///< IP address of the peer.
     std::string dialedAddress;         ///< Empty for an accepted connection.
     bool isAccepted = false;           ///< False for an outgoing connection.
     platform::TcpConnection tcp;       ///< Set once the connection is established.
@@ -57,6 +59,8 @@ public:
     bool isBroken = false;  ///< If true, nothing more is sent on this connection.
 
 private:
+    Received receiveBodyFrame(std::string_view frame);
+
     Socket& m_socket;
     std::string m_route;
     MessageStart m_incoming;              ///< The message being received; bodyBytes counts the bytes still missing.

@@ -12,13 +12,12 @@ namespace gossip::transport {
 
 namespace {
 
-/// Keeps the oldest, so that a PC with a copy of the key cannot push out the first.
+/// Keeps the oldest, so that a node with a copy of the key cannot push out the first.
 void limitConnectionCount(std::vector<Connection*> connections, Refusals& refused)
 {
     // A process at the address of an outgoing connection may be a stranger until it has greeted.
-    std::erase_if(connections, [](const Connection* each) {
-        return each->isBroken || (!each->isAccepted && each->peer.process == 0);
-    });
+    std::erase_if(connections,
+                  [](const Connection* each) { return each->isBroken || (!each->isAccepted && !each->hasGreeted()); });
     std::ranges::sort(connections, {}, &Connection::openedS);
     for (std::size_t i = ConnectionTable::kMaxConnectionsPerMember; i < connections.size(); ++i) {
         connections[i]->isBroken = true;
@@ -33,18 +32,20 @@ void limitUndeliveredBytes(const std::vector<Connection*>& connections, Refusals
     std::multimap<std::uint64_t, Connection*> bySize;
     for (Connection* each : connections) {
         const std::uint64_t read = each->isBroken ? 0 : each->tcp.bytesRead();
-        bySize.emplace(read - std::min(read, each->deliveredBytes), each);
+        const std::uint64_t undelivered = read - std::min(read, each->deliveredBytes);
+        bySize.emplace(undelivered, each);
     }
     std::uint64_t total = 0;
     for (const auto& [bytes, connection] : bySize) {
-        if (total += bytes; total > ConnectionTable::kMaxUndeliveredBytes) {
+        total += bytes;
+        if (total > ConnectionTable::kMaxUndeliveredBytes) {
             connection->isBroken = true;
             ++refused["oversized"];
         }
     }
 }
 
-/// A PC sends one body after another on one connection. A second body may be left on a connection that was lost.
+/// A node sends one body after another on one connection. A second body may be left on a connection that was lost.
 void limitUnfinishedBodies(std::vector<Connection*> connections, Refusals& refused)
 {
     constexpr std::size_t kMaxUnfinishedBodies = 2;
@@ -71,24 +72,32 @@ Connection& ConnectionTable::add(Socket& socket, const std::string& route, const
 
 /// On the bulk lane, keep-alives can be stuck behind a model whose packets were lost. That lane therefore gets a longer
 /// timeout, and only the control lane decides whether a peer is silent.
-bool ConnectionTable::isOpen(const Connection& connection) const
+double ConnectionTable::silenceTimeoutS(const Connection& connection, double nowS) const
 {
     constexpr double kBulkTimeoutFactor = 5.0;
     constexpr double kHandshakeTimeoutFactor = 2.0;
+    if (connection.peer.lane == Lane::bulk && nowS >= strictLivenessUntilS) {
+        return m_silentS * kBulkTimeoutFactor;
+    }
+    if (!connection.hasGreeted()) {
+        return m_silentS * kHandshakeTimeoutFactor;
+    }
+    return m_silentS;
+}
+
+bool ConnectionTable::isOpen(const Connection& connection) const
+{
     const double nowS = steadyS();
-    const bool usesBulkTimeout = connection.peer.lane == Lane::bulk && nowS >= strictLivenessUntilS;
-    const double timeoutFactor = usesBulkTimeout                ? kBulkTimeoutFactor
-                                 : connection.peer.process == 0 ? kHandshakeTimeoutFactor
-                                                                : 1.0;
-    return !connection.isBroken && nowS - connection.lastReceivedS < m_silentS * timeoutFactor;
+    return !connection.isBroken && nowS - connection.lastReceivedS < silenceTimeoutS(connection, nowS);
 }
 
 void ConnectionTable::send(ProcessId to, Lane lane, WireMessage message)
 {
     Connection* oldest = nullptr;  // If both sides have connected to each other, all messages use the older connection.
     for (auto& [place, connection] : entries) {
-        if (connection.peer.process == to && connection.peer.lane == lane && isOpen(connection) &&
-            peerInfoOf(connection) && (oldest == nullptr || connection.openedS < oldest->openedS)) {
+        const bool isUsable = connection.peer.process == to && connection.peer.lane == lane && isOpen(connection) &&
+                              peerInfoOf(connection);
+        if (isUsable && (oldest == nullptr || connection.openedS < oldest->openedS)) {
             oldest = &connection;
         }
     }
@@ -99,13 +108,14 @@ void ConnectionTable::send(ProcessId to, Lane lane, WireMessage message)
 
 void ConnectionTable::sendKeepAlive(Connection& connection) const
 {
-    connection.send(KeepAlive{m_nonce, connection.peer.lane, std::uint16_t(port), joinRequest});
+    connection.send(
+        KeepAlive{.process = m_nonce, .lane = connection.peer.lane, .port = std::uint16_t(port), .join = joinRequest});
 }
 
 std::optional<PeerInfo> ConnectionTable::peerInfoOf(const Connection& connection) const
 {
     const Member* member = m_membership.find(connection.key);
-    if (member == nullptr || connection.peer.process == 0 || connection.peer.process == m_process) {
+    if (member == nullptr || !connection.hasGreeted() || connection.peer.process == m_process) {
         return std::nullopt;
     }
     return PeerInfo{
@@ -114,19 +124,24 @@ std::optional<PeerInfo> ConnectionTable::peerInfoOf(const Connection& connection
 
 std::map<ProcessId, PeerInfo> ConnectionTable::connectedPeers() const
 {
-    std::map<ProcessId, PeerInfo> found;
-    std::set<ProcessId> inBulk;
+    std::map<ProcessId, PeerInfo> peers;
+    std::set<ProcessId> withBulkLane;
     for (const auto& [place, connection] : entries) {
-        if (const std::optional<PeerInfo> contact = isOpen(connection) ? peerInfoOf(connection) : std::nullopt) {
-            if (connection.peer.lane == Lane::bulk) {
-                inBulk.insert(contact->process);
-            } else {
-                found[contact->process] = *contact;
-            }
+        if (!isOpen(connection)) {
+            continue;
+        }
+        const std::optional<PeerInfo> peer = peerInfoOf(connection);
+        if (!peer) {
+            continue;
+        }
+        if (connection.peer.lane == Lane::bulk) {
+            withBulkLane.insert(peer->process);
+        } else {
+            peers[peer->process] = *peer;
         }
     }
-    std::erase_if(found, [&inBulk](const auto& each) { return !inBulk.contains(each.first); });
-    return found;
+    std::erase_if(peers, [&withBulkLane](const auto& each) { return !withBulkLane.contains(each.first); });
+    return peers;
 }
 
 std::map<std::string, std::string> ConnectionTable::addresses() const
@@ -143,7 +158,7 @@ std::map<std::string, std::string> ConnectionTable::addresses() const
 const Connection* ConnectionTable::controlConnection(const std::string& key) const
 {
     for (const auto& [place, connection] : entries) {
-        if (connection.key == key && connection.peer.process != 0 && connection.peer.lane == Lane::control &&
+        if (connection.key == key && connection.hasGreeted() && connection.peer.lane == Lane::control &&
             isOpen(connection)) {
             return &connection;
         }

@@ -12,9 +12,6 @@
 
 namespace gossip::transport {
 
-/// The number of rejected connections and messages, by reason.
-using Refusals = std::map<std::string, std::uint64_t>;
-
 /// All connections of one process, accepted and outgoing: which are alive, which member is at the other end, and how
 /// much each member can make this process hold.
 /// Threading: one thread at a time.
@@ -26,7 +23,7 @@ public:
     static constexpr std::uint64_t kMaxUndeliveredBytes = 4 * Socket::kMaxFrameBytes;
 
     /// \param membership, silentS  Must outlive this object, which follows their changes; see EncryptedMesh::silentS.
-    ConnectionTable(const PcMembership& membership, const double& silentS)
+    ConnectionTable(const NodeMembership& membership, const double& silentS)
         : m_membership(membership),
           m_silentS(silentS),
           m_process(deriveProcessId(membership.ownKey(), m_nonce))
@@ -35,7 +32,9 @@ public:
     /// Adds a connection to the holder of \p key. All connections of a member share one SendBudget.
     /// \param route  The routing id of an accepted connection, or empty for an outgoing one.
     Connection& add(Socket& socket, const std::string& route, const std::string& key);
+    /// Returns the one connection of a socket that the Dialer has opened.
     [[nodiscard]] Connection& outgoing(Socket& socket) { return entries.at({&socket, {}}); }
+    /// Drops the message if \p to has no open connection on \p lane.
     void send(ProcessId to, Lane lane, WireMessage message);
     void sendKeepAlive(Connection& connection) const;
     /// Breaks the connections with which a member exceeds a limit. The limits apply to all its connections together,
@@ -43,23 +42,27 @@ public:
     void enforceLimits(std::size_t maxQueuedBodies, Refusals& refused);
 
     [[nodiscard]] ProcessId process() const { return m_process; }
+    /// Returns true unless the connection is broken or has been silent for too long.
     [[nodiscard]] bool isOpen(const Connection& connection) const;
     /// Returns nullopt unless another process of a member has greeted on the connection.
     [[nodiscard]] std::optional<PeerInfo> peerInfoOf(const Connection& connection) const;
+    /// Returns the processes that have an open connection on both lanes.
     [[nodiscard]] std::map<ProcessId, PeerInfo> connectedPeers() const;
     /// Returns an open control connection on which the holder of \p key has greeted, or null.
     [[nodiscard]] const Connection* controlConnection(const std::string& key) const;
-    /// Returns the keys of the connected members by their addresses, as seen from this PC.
+    /// Returns the keys of the connected members by their addresses, as seen from this node.
     [[nodiscard]] std::map<std::string, std::string> addresses() const;
 
     std::map<std::pair<Socket*, std::string>, Connection> entries;  ///< By socket and routing id.
     int port = 0;                                                   ///< The port on which this process listens.
-    std::optional<JoinRequest> joinRequest;  ///< Is part of every greeting until the leader has admitted this PC.
+    std::optional<JoinRequest> joinRequest;  ///< Is part of every greeting until the leader has admitted this node.
     /// Until this time every connection must show its own signs of life, within the short timeout.
     double strictLivenessUntilS = 0.0;
 
 private:
-    const PcMembership& m_membership;
+    [[nodiscard]] double silenceTimeoutS(const Connection& connection, double nowS) const;
+
+    const NodeMembership& m_membership;
     const double& m_silentS;
     const std::uint64_t m_nonce = randomId();
     const ProcessId m_process;

@@ -3,7 +3,6 @@
 
 #include "engine/remote/transport/connection_table.h"
 
-#include <array>
 #include <map>
 #include <memory>
 
@@ -15,7 +14,7 @@ namespace gossip::transport {
 class Dialer {
 public:
     /// All arguments must outlive this object.
-    Dialer(zmq::context_t& context, const PcMembership& membership, ConnectionTable& connections)
+    Dialer(zmq::context_t& context, const NodeMembership& membership, ConnectionTable& connections)
         : m_context(context),
           m_membership(membership),
           m_connections(connections)
@@ -23,23 +22,27 @@ public:
 
     /// Ignores \p address unless it is an IP address with a port, and \p key is that of another member.
     void addAddress(const std::string& address, const std::string& key);
-    /// Closes the outgoing connections that are over, and opens those that are due.
+    /// Closes the outgoing connections that have ended, and opens those that are due.
     void update();
     /// Closes all outgoing connections, and forgets all addresses.
     void close();
 
 private:
+    /// One address of a member, with the sockets of the lanes that have been opened to it.
     struct Target {
         double addedS = 0.0;
         double nextAttemptS = 0.0;
-        std::array<std::unique_ptr<Socket>, 2> lanes;
+        std::unique_ptr<Socket> control;
+        std::unique_ptr<Socket> bulk;
     };
 
-    void connect(const std::string& key, const std::string& address, Target& target, Lane lane);
+    [[nodiscard]] bool hasClosed(Socket* socket) const;
+    void openNextLane(const std::string& key, const std::string& address, Target& target);
+    [[nodiscard]] std::unique_ptr<Socket> connect(const std::string& key, const std::string& address, Lane lane);
     void disconnect(Target& target);
 
     zmq::context_t& m_context;
-    const PcMembership& m_membership;
+    const NodeMembership& m_membership;
     const std::string m_ownKey = m_membership.ownKey();
     ConnectionTable& m_connections;
     std::map<std::string, std::map<std::string, Target>> m_targets;  ///< By key and address.

@@ -10,7 +10,7 @@
 namespace gossip::transport {
 namespace {
 
-// These are the same in all versions, so that two different ones get far enough to say so.
+// These are the same in all versions, so that nodes of different versions find each other and can report that.
 constexpr std::string_view kQueryMagic = "gossiplab?";
 constexpr std::string_view kAnswerMagic = "gossiplab!";
 constexpr std::size_t kDatagramBytes = kAnswerMagic.size() + kKeyBytes + kSaltBytes;
@@ -29,8 +29,9 @@ std::string encodeAnnouncement(const Announcement& announcement)
 
 std::optional<Announcement> decodeAnnouncement(std::string_view bytes)
 {
-    if (!bytes.starts_with(kAnswerMagic) ||
-        (bytes.size() != kDatagramBytes && bytes.size() != kDatagramBytes - kSaltBytes)) {
+    const bool hasKeyAndSalt = bytes.size() == kDatagramBytes;
+    const bool hasOnlyKey = bytes.size() == kDatagramBytes - kSaltBytes;
+    if (!bytes.starts_with(kAnswerMagic) || (!hasKeyAndSalt && !hasOnlyKey)) {
         return std::nullopt;
     }
     bytes.remove_prefix(kAnswerMagic.size());
@@ -144,7 +145,7 @@ void Finder::resolveHost()
     if (!canonicalIp(host).empty()) {
         m_ips = {host};
     } else if (!m_lookup.valid()) {
-        // The thread is detached, because a lookup can take longer than anybody would wait for this object's end.
+        // The thread is detached, because a lookup can take too long for the destructor to wait for it.
         std::packaged_task<std::vector<std::string>()> lookUp([host] { return platform::resolveHostName(host); });
         m_lookup = lookUp.get_future();
         std::thread(std::move(lookUp)).detach();
@@ -153,7 +154,8 @@ void Finder::resolveHost()
 
 void Finder::sendQuery(const std::string& fromIp, const std::string& toIp, int port)
 {
-    const UdpSocket& socket = m_sockets.try_emplace(fromIp, fromIp, 0).first->second;
+    constexpr int kAnyPort = 0;
+    const UdpSocket& socket = m_sockets.try_emplace(fromIp, fromIp, kAnyPort).first->second;
     socket.send(discoveryQuery(), toIp, port);
 }
 

@@ -10,13 +10,14 @@
 #include <string>
 #include <vector>
 
-/// Finding PCs by UDP. A query holds nothing, and every PC answers it with its public key. No answer is trusted: it
+/// Finding nodes by UDP. A query holds nothing, and every node answers it with its public key. No answer is trusted: it
 /// only suggests an address, at which the handshake then has to prove that key.
 namespace gossip::transport {
 
+/// The answer to a query.
 struct Announcement {
     std::string key;
-    std::string salt;  ///< Of the leader's latest code. It is empty on other PCs.
+    std::string salt;  ///< The salt of the leader's latest code. It is empty on other nodes.
 };
 /// The query is as long as an answer, so that a forged sender gains no traffic from it.
 std::string discoveryQuery();
@@ -24,6 +25,7 @@ std::string encodeAnnouncement(const Announcement& announcement);
 /// Returns nullopt if the untrusted \p bytes are no answer.
 std::optional<Announcement> decodeAnnouncement(std::string_view bytes);
 
+/// Owns a UDP socket that is bound to one local address.
 class UdpSocket {
 public:
     /// If the system refuses the socket, it sends and receives nothing.
@@ -46,11 +48,11 @@ public:
     void answer(const Announcement& announcement) const;
 
 private:
-    std::array<UdpSocket, 2> m_sockets;
+    std::array<UdpSocket, 2> m_sockets;  ///< For IPv4 and IPv6.
 };
 
-/// Spaces out a PC's broadcasts, which reach every device on its network: a few right after it begins to look for its
-/// leader, and then at most two a minute. One schedule serves all searches of a PC, so a link that comes and goes
+/// Spaces out a node's broadcasts, which reach every device on its network: a few right after it begins to look for its
+/// leader, and then at most two a minute. One schedule serves all searches of a node, so a link that comes and goes
 /// causes no further ones.
 class BroadcastSchedule {
 public:
@@ -68,12 +70,12 @@ class Finder {
 public:
     struct Found {
         Announcement announcement;
-        std::string address;  ///< A PC listens for TCP on the port at which it answers.
+        std::string address;  ///< A node listens for TCP on the port at which it answers.
     };
 
     /// Makes poll() ask \p address twice a second. It is a result of normalizeAddress(), or empty to ask none.
     void keepAsking(const std::string& address);
-    /// Sends one query to all PCs on the networks of this one.
+    /// Sends one query to all nodes on the networks of this one.
     void broadcast();
     /// Sends the query that is due, and returns the new answers. Does not block.
     std::vector<Found> poll();
@@ -85,7 +87,8 @@ private:
     void sendQuery(const std::string& fromIp, const std::string& toIp, int port);
 
     std::string m_address;
-    std::vector<std::string> m_ips;  ///< Of its host. A name is looked up again and again, because it may move.
+    /// The IP addresses of the host in m_address. A name is looked up again and again, because it may move.
+    std::vector<std::string> m_ips;
     std::future<std::vector<std::string>> m_lookup;
     std::map<std::string, UdpSocket> m_sockets;  ///< By local address, which selects the interface of a broadcast.
     double m_nextQueryS = 0.0;

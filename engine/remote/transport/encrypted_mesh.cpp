@@ -20,7 +20,7 @@ EncryptedMesh::EncryptedMesh(MeshOptions options)
       m_code(options.code)
 {
     if (m_code) {
-        m_connections.joinRequest = {m_code->token, usablePcName(options.name)};
+        m_connections.joinRequest = {m_code->token, usableNodeName(options.name)};
     }
     m_wakeReceiver.bind(kWakeEndpoint);
     m_wakeSender.connect(kWakeEndpoint);
@@ -32,7 +32,7 @@ EncryptedMesh::EncryptedMesh(MeshOptions options)
     m_listener.set(zmq::sockopt::router_mandatory, 1);
     // Otherwise ZeroMQ would keep a second connection with the same routing id, and its frames, unread forever.
     m_listener.set(zmq::sockopt::router_handover, 1);
-    // With this option, the wildcard means both families. ZeroMQ falls back to IPv4 on a PC without IPv6.
+    // With this option, the wildcard means both families. ZeroMQ falls back to IPv4 on a node without IPv6.
     m_listener.set(zmq::sockopt::ipv6, 1);
 }
 
@@ -44,7 +44,12 @@ Result<std::unique_ptr<EncryptedMesh>> EncryptedMesh::open(MeshOptions options)
     }
     const std::optional<int> port = options.port;
     std::unique_ptr<EncryptedMesh> mesh(new EncryptedMesh(std::move(options)));
-    if (!mesh->listen(port.value_or(kClusterPort)) && (port || mesh->isLeader() || !mesh->listen(0))) {
+    const bool mayUseAnyPort = !port && !mesh->isLeader();
+    bool isListening = mesh->listen(port.value_or(kClusterPort));
+    if (!isListening && mayUseAnyPort) {
+        isListening = mesh->listen(0);
+    }
+    if (!isListening) {
         const std::string reason = zmq_strerror(zmq_errno());
         return error(GOSSIP_TEXT("Cannot listen on port %1: %2. Close the other program that uses it."),
                      {std::to_string(port.value_or(kClusterPort)), reason});
@@ -55,7 +60,8 @@ Result<std::unique_ptr<EncryptedMesh>> EncryptedMesh::open(MeshOptions options)
 
 bool EncryptedMesh::listen(int port)
 {
-    if (!m_listener.bind("tcp://*:" + (port == 0 ? "*" : std::to_string(port)))) {
+    const std::string portOrWildcard = port == 0 ? "*" : std::to_string(port);
+    if (!m_listener.bind("tcp://*:" + portOrWildcard)) {
         return false;
     }
     m_endpoint = m_listener.lastEndpoint();
@@ -65,12 +71,21 @@ bool EncryptedMesh::listen(int port)
 
 std::vector<Member> EncryptedMesh::members() const
 {
-    return m_connections.joinRequest ? std::vector<Member>() : m_membership.members;
+    if (m_connections.joinRequest) {
+        return {};
+    }
+    return m_membership.members;
+}
+
+/// The name and the key are empty until the leader has been found.
+Member EncryptedMesh::knownLeader() const
+{
+    return m_membership.members.empty() ? Member() : m_membership.members.front();
 }
 
 LeaderProblem EncryptedMesh::leaderProblem() const
 {
-    const Member leader = m_membership.members.empty() ? Member() : m_membership.members.front();
+    const Member leader = knownLeader();
     if (incompatibleKeys.contains(leader.key)) {
         return {
             {GOSSIP_TEXT("The leader has another version of Gossip Lab. Install the same version on all PCs."), {}}};
@@ -90,8 +105,8 @@ std::vector<EncryptedMesh::ReceivedMessage> EncryptedMesh::receive(double timeou
 {
     std::vector<Socket*> sockets{&m_wakeReceiver, &m_authenticator, &m_listener};
     for (const auto& [place, connection] : m_connections.entries) {
-        if (place.first != &m_listener) {
-            sockets.push_back(place.first);
+        if (Socket* socket = place.first; socket != &m_listener) {
+            sockets.push_back(socket);
         }
     }
     std::vector<ReceivedMessage> arrivals;
@@ -113,13 +128,16 @@ std::vector<EncryptedMesh::ReceivedMessage> EncryptedMesh::receive(double timeou
 /// handshake, so that it can read its token and give an answer that cannot be forged.
 void EncryptedMesh::answerHandshakes()
 {
-    for (auto asked = m_authenticator.receive(); !asked.empty(); asked = m_authenticator.receive()) {
-        const std::string key(asked.back().to_string_view());
+    for (auto request = m_authenticator.receive(); !request.empty(); request = m_authenticator.receive()) {
+        const std::string requestId = request.at(1).to_string();
+        const std::string key(request.back().to_string_view());
         const bool isAdmitted = isLeader() || m_membership.find(key) != nullptr;
         if (!isAdmitted) {
             ++refused["not-a-member"];
         }
-        m_authenticator.send({"1.0", asked.at(1).to_string(), isAdmitted ? "200" : "400", "", toHex(key), ""});
+        const std::string statusCode = isAdmitted ? "200" : "400";
+        // The frames are the version, the request id, the status code and its text, the user id, and metadata.
+        m_authenticator.send({"1.0", requestId, statusCode, "", toHex(key), ""});
     }
 }
 
@@ -140,34 +158,50 @@ void EncryptedMesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arr
             return;
         }
         bytes += wireBytesOf(frames.back());
-        Connection* const ofMember = connectionFor(socket, frames);
-        if (ofMember == nullptr) {
-            continue;
+        if (Connection* connection = connectionFor(socket, frames)) {
+            handleFrames(*connection, frames, arrivals);
         }
-        Connection& connection = *ofMember;
-        connection.deliveredBytes += wireBytesOf(frames.back());
-        if (frames.size() > (connection.isAccepted ? 2U : 1U)) {  // A ROUTER socket puts the routing id first.
-            connection.isBroken = true;
-            ++refused["malformed"];
-            continue;
+    }
+}
+
+/// Processes one ZeroMQ message from a member, and appends the message that it completes, if any, to \p arrivals.
+void EncryptedMesh::handleFrames(Connection& connection, const std::vector<zmq::message_t>& frames,
+                                 std::vector<ReceivedMessage>& arrivals)
+{
+    connection.deliveredBytes += wireBytesOf(frames.back());
+    const std::size_t expectedFrames = connection.isAccepted ? 2 : 1;  // A ROUTER socket puts the routing id first.
+    if (frames.size() > expectedFrames) {
+        connection.isBroken = true;
+        ++refused["malformed"];
+        return;
+    }
+    keepControlLaneAlive(connection);
+    Connection::Received received = connection.receiveFrame(frames.back().to_string_view(), maxBodyBytes, m_buffers);
+    if (const auto* control = std::get_if<ControlFrame>(&received)) {
+        handleControlFrame(connection, *control);
+    } else if (const auto* rejection = std::get_if<Connection::Rejection>(&received)) {
+        ++refused[*rejection];
+        if (std::string_view(*rejection) == Connection::kWrongVersion) {
+            incompatibleKeys.insert(connection.key);
         }
-        // On a saturated link keep-alives are delayed, so bulk data also count as a sign of life.
-        for (auto& [place, other] : m_connections.entries) {
-            if (other.peer.process == connection.peer.process && other.peer.lane < connection.peer.lane &&
-                other.peer.process != 0 && steadyS() >= m_connections.strictLivenessUntilS) {
-                other.lastReceivedS = steadyS();
-            }
+    } else if (auto* message = std::get_if<WireMessage>(&received)) {
+        if (const std::optional<PeerInfo> sender = m_connections.peerInfoOf(connection)) {
+            arrivals.push_back({*sender, std::move(*message)});
         }
-        auto taken = connection.receiveFrame(frames.back().to_string_view(), maxBodyBytes, m_buffers);
-        if (const auto* signal = std::get_if<ControlFrame>(&taken)) {
-            handleControlFrame(connection, *signal);
-        } else if (const auto* rejection = std::get_if<Connection::Rejection>(&taken)) {
-            ++refused[*rejection];
-            if (std::string_view(*rejection) == Connection::kWrongVersion) {
-                incompatibleKeys.insert(connection.key);
-            }
-        } else if (auto* message = std::get_if<WireMessage>(&taken); message && m_connections.peerInfoOf(connection)) {
-            arrivals.push_back({*m_connections.peerInfoOf(connection), std::move(*message)});
+    }
+}
+
+/// On a saturated link keep-alives are delayed, so a frame on the bulk lane also counts as a sign of life of the
+/// control lane.
+void EncryptedMesh::keepControlLaneAlive(const Connection& active)
+{
+    const double nowS = steadyS();
+    if (active.peer.lane != Lane::bulk || !active.hasGreeted() || nowS < m_connections.strictLivenessUntilS) {
+        return;
+    }
+    for (auto& [place, other] : m_connections.entries) {
+        if (other.peer.process == active.peer.process && other.peer.lane == Lane::control) {
+            other.lastReceivedS = nowS;
         }
     }
 }
@@ -184,8 +218,8 @@ Connection* EncryptedMesh::connectionFor(Socket& socket, const std::vector<zmq::
     if (!m_membership.find(key) && !admitStranger(route, frames.back(), key)) {
         return nullptr;
     }
-    if (const auto known = m_connections.entries.find({&socket, route});
-        known != m_connections.entries.end() && known->second.key == key) {
+    const auto known = m_connections.entries.find({&socket, route});
+    if (known != m_connections.entries.end() && known->second.key == key) {
         return &known->second;
     }
     // A connecting peer may choose its routing id, including one that another peer used before.
@@ -195,8 +229,9 @@ Connection* EncryptedMesh::connectionFor(Socket& socket, const std::vector<zmq::
     Connection& connection = m_connections.add(socket, route, key);
     connection.host = canonicalIp(propertyOf(frames.back(), "Peer-Address"));
     m_connections.sendKeepAlive(connection);
-    // The descriptor of a closed connection may have been reused.
-    connection.descriptor = connection.isBroken ? -1 : descriptorOf(frames.back());
+    if (!connection.isBroken) {  // The descriptor of a closed connection may have been reused.
+        connection.descriptor = descriptorOf(frames.back());
+    }
     connection.tcp = m_accepted.identify(connection.descriptor);
     return &connection;
 }
@@ -208,42 +243,54 @@ bool EncryptedMesh::admitStranger(const std::string& route, const zmq::message_t
         m_accepted.shutDown(descriptorOf(frame));
         return false;
     }
-    followRemovals();  // A removal ends the code, and must not be overwritten.
+    followRemovals();  // A removal lets the code expire, and must not be overwritten below.
     const std::optional<JoinRefusal> refusal = invitation.admit(
         frame.to_string_view(), key, canonicalIp(propertyOf(frame, "Peer-Address")), m_membership, steadyS());
     if (refusal) {
-        ++refused[*refusal == JoinRefusal::notAMember ? "not-a-member" : "wrong-code"];
+        const char* reason = *refusal == JoinRefusal::notAMember ? "not-a-member" : "wrong-code";
+        ++refused[reason];
         m_listener.send(route, encodeFrame(*refusal));
-    } else {
-        (void)m_membership.write(m_folder);  // If that fails, followRemovals() drops the member again.
+        return false;
     }
-    return !refusal;
+    (void)m_membership.write(m_folder);  // If that fails, followRemovals() drops the member again.
+    return true;
 }
 
-void EncryptedMesh::handleControlFrame(Connection& connection, const ControlFrame& signal)
+void EncryptedMesh::handleControlFrame(Connection& connection, const ControlFrame& control)
 {
-    if (const auto* greeting = std::get_if<KeepAlive>(&signal)) {
-        if (connection.peer.process == 0) {
-            // The connecting side determines the lane.
-            connection.peer = {deriveProcessId(connection.key, greeting->process),
-                               connection.isAccepted ? greeting->lane : connection.peer.lane, greeting->port};
-            incompatibleKeys.erase(connection.key);
-            if (isLeader() && connection.peer.lane == Lane::control) {
-                connection.send(MemberList{m_membership.members, m_connections.addresses()});
-            }
+    if (const auto* keepAlive = std::get_if<KeepAlive>(&control)) {
+        if (!connection.hasGreeted()) {
+            handleGreeting(connection, *keepAlive);
         }
-    } else if (!m_membership.isLeader(connection.key) || isLeader()) {
+        return;
+    }
+    const bool isFromLeaderToMember = m_membership.isLeader(connection.key) && !isLeader();
+    if (!isFromLeaderToMember) {
         ++refused["not-allowed"];
-    } else if (const auto* list = std::get_if<MemberList>(&signal)) {
+    } else if (const auto* list = std::get_if<MemberList>(&control)) {
         adoptMemberList(connection, *list);
     } else if (m_search) {
-        m_search->setRefusal(std::get<JoinRefusal>(signal));
+        m_search->setRefusal(std::get<JoinRefusal>(control));
+    }
+}
+
+void EncryptedMesh::handleGreeting(Connection& connection, const KeepAlive& greeting)
+{
+    // The connecting side determines the lane.
+    const Lane lane = connection.isAccepted ? greeting.lane : connection.peer.lane;
+    connection.peer = {
+        .process = deriveProcessId(connection.key, greeting.process), .lane = lane, .port = greeting.port};
+    incompatibleKeys.erase(connection.key);
+    if (isLeader() && lane == Lane::control) {
+        connection.send(MemberList{m_membership.members, m_connections.addresses()});
     }
 }
 
 void EncryptedMesh::adoptMemberList(const Connection& toLeader, const MemberList& list)
 {
-    if (list.members.front().key != toLeader.key || std::ranges::count(list.members, m_ownKey, &Member::key) == 0) {
+    const bool beginsWithLeader = list.members.front().key == toLeader.key;
+    const bool includesThisNode = std::ranges::find(list.members, m_ownKey, &Member::key) != list.members.end();
+    if (!beginsWithLeader || !includesThisNode) {
         ++refused["malformed"];
         return;
     }
@@ -252,7 +299,7 @@ void EncryptedMesh::adoptMemberList(const Connection& toLeader, const MemberList
     if (list.members != m_membership.members || address != known) {
         m_membership.members = list.members;
         m_membership.leaderAddress = address;
-        (void)m_membership.write(m_folder);  // If that fails, the PC needs a code again after its next start.
+        (void)m_membership.write(m_folder);  // If that fails, the node needs a code again after its next start.
     }
     m_connections.joinRequest.reset();
     for (const auto& [seenAt, key] : list.keyByAddress) {
@@ -272,17 +319,22 @@ void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event
     // it. It does not report which connection is affected.
     if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
         m_connections.strictLivenessUntilS = steadyS() + silentS + 2.0 * kHeartbeatS;
-        ++refused[event.value == ZMQ_PROTOCOL_ERROR_ZMTP_INVALID_SEQUENCE ? "replayed" : "unreadable"];
+        const char* reason = event.value == ZMQ_PROTOCOL_ERROR_ZMTP_INVALID_SEQUENCE ? "replayed" : "unreadable";
+        ++refused[reason];
     }
     // If a descriptor is accepted again, its previous connection has ended, even if ZeroMQ has not reported that.
-    if (event.kind == ZMQ_EVENT_DISCONNECTED || event.kind == ZMQ_EVENT_ACCEPTED ||
-        (event.kind == ZMQ_EVENT_CLOSED && !isListener)) {
-        for (auto& [place, connection] : m_connections.entries) {
-            if (place.first == &socket && (!isListener || connection.descriptor == event.value)) {
-                connection.isBroken = true;
-                connection.descriptor = -1;
-                m_lastMaintenanceS = 0.0;
-            }
+    const bool hasConnectionEnded = event.kind == ZMQ_EVENT_DISCONNECTED || event.kind == ZMQ_EVENT_ACCEPTED ||
+                                    (event.kind == ZMQ_EVENT_CLOSED && !isListener);
+    if (!hasConnectionEnded) {
+        return;
+    }
+    for (auto& [place, connection] : m_connections.entries) {
+        // Only the listener has more than one connection.
+        const bool isAffected = place.first == &socket && (!isListener || connection.descriptor == event.value);
+        if (isAffected) {
+            connection.isBroken = true;
+            connection.descriptor = -1;
+            m_lastMaintenanceS = 0.0;  // Makes the maintenance due at once.
         }
     }
 }
@@ -308,23 +360,29 @@ void EncryptedMesh::runMaintenance()
     searchForLeader();
     m_dialer.update();
     std::erase_if(m_connections.entries, [&](const auto& each) {
-        return each.first.first == &m_listener && each.second.isBroken && nowS - each.second.lastReceivedS > silentS;
+        const Socket* socket = each.first.first;
+        const Connection& connection = each.second;
+        return socket == &m_listener && connection.isBroken && nowS - connection.lastReceivedS > silentS;
     });
 }
 
+/// Another process removes a member by changing the leader's saved membership.
 void EncryptedMesh::followRemovals()
 {
-    const std::optional<PcMembership> saved = isLeader() ? PcMembership::read(m_folder) : std::nullopt;
-    if (saved && saved->secret == m_membership.secret && saved->isLeader(m_ownKey) &&
-        saved->members != m_membership.members) {
+    if (!isLeader()) {
+        return;
+    }
+    const std::optional<NodeMembership> saved = NodeMembership::read(m_folder);
+    const bool isOfThisLeader = saved && saved->secret == m_membership.secret && saved->isLeader(m_ownKey);
+    if (isOfThisLeader && saved->members != m_membership.members) {
         m_membership.members = saved->members;
-        invitation.end(GOSSIP_TEXT("The code has ended because a PC was removed."), steadyS());
+        invitation.expire(GOSSIP_TEXT("The code has expired because a PC was removed."), steadyS());
     }
 }
 
 void EncryptedMesh::searchForLeader()
 {
-    const std::string leader = m_membership.members.empty() ? "" : m_membership.members.front().key;
+    const std::string leader = knownLeader().key;
     if (isLeader() || m_connections.controlConnection(leader)) {
         m_search.reset();
         return;
@@ -357,7 +415,9 @@ void EncryptedMesh::enforceLimits()
         m_listener.unbind(std::exchange(m_endpoint, {}));
         m_accepted = {};
         for (auto& [place, connection] : m_connections.entries) {
-            connection.isBroken = connection.isBroken || connection.isAccepted;
+            if (connection.isAccepted) {
+                connection.isBroken = true;
+            }
             connection.descriptor = -1;
         }
     }
@@ -366,7 +426,10 @@ void EncryptedMesh::enforceLimits()
 void EncryptedMesh::sendKeepAlives()
 {
     const MemberList list{m_membership.members, m_connections.addresses()};
-    const bool sendsList = isLeader() && std::exchange(m_sentList, list) != list;
+    const bool sendsList = isLeader() && list != m_sentList;
+    if (sendsList) {
+        m_sentList = list;
+    }
     std::set<ProcessId> heard;
     for (const auto& [place, connection] : m_connections.entries) {
         if (connection.peer.lane == Lane::control && m_connections.isOpen(connection)) {
@@ -375,8 +438,9 @@ void EncryptedMesh::sendKeepAlives()
     }
     for (auto& [place, connection] : m_connections.entries) {
         // After a network partition TCP retries at growing intervals, so opening a new connection is faster.
-        connection.isBroken = !m_membership.find(connection.key) || !m_connections.isOpen(connection) ||
-                              (connection.peer.process != 0 && !heard.contains(connection.peer.process));
+        const bool hasLostControlLane = connection.hasGreeted() && !heard.contains(connection.peer.process);
+        connection.isBroken =
+            !m_membership.find(connection.key) || !m_connections.isOpen(connection) || hasLostControlLane;
         m_connections.sendKeepAlive(connection);
         if (sendsList && connection.peer.lane == Lane::control && m_connections.peerInfoOf(connection)) {
             connection.send(list);

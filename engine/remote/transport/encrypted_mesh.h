@@ -16,16 +16,16 @@ namespace gossip::transport {
 struct MeshOptions {
     /// Where the membership is kept. The leader follows changes that another process makes there.
     std::string folder;
-    PcMembership membership;  ///< It has no members if the PC joins with a code.
+    NodeMembership membership;  ///< It has no members if the node joins with a code.
     std::optional<JoinCode> code = {};
     std::string name = {};  ///< Only with a code.
     /// 0 picks a free port. Without one it is kClusterPort; a member takes any other if that is in use.
     std::optional<int> port = {};
 };
 
-/// The Wire between PCs: ZeroMQ with CURVE encryption over TCP. Each PC listens on one ROUTER socket. The members
+/// The Wire between nodes: ZeroMQ with CURVE encryption over TCP. Each node listens on one ROUTER socket. The members
 /// connect to the leader, and to each other at the addresses that the leader tells them, with one DEALER socket per
-/// lane. A connection carries traffic in both directions, so it is enough if one of two PCs can reach the other.
+/// lane. A connection carries traffic in both directions, so it is enough if one of two nodes can reach the other.
 ///
 /// Threading: one thread at a time, except for wake(). All background work, including keep-alives, happens inside
 /// receive().
@@ -53,8 +53,9 @@ public:
     [[nodiscard]] int port() const { return m_connections.port; }
     [[nodiscard]] const std::string& ownKey() const { return m_ownKey; }
     [[nodiscard]] bool isLeader() const { return m_membership.isLeader(m_ownKey); }
-    /// Returns no members until the leader has admitted this PC.
+    /// Returns no members until the leader has admitted this node.
     [[nodiscard]] std::vector<Member> members() const;
+    /// Returns why this member is not connected to its leader. The text is empty if there is nothing to report.
     [[nodiscard]] LeaderProblem leaderProblem() const;
 
     static constexpr double kHeartbeatS = 0.5;
@@ -68,12 +69,17 @@ public:
 
 private:
     explicit EncryptedMesh(MeshOptions options);
+    [[nodiscard]] Member knownLeader() const;
     bool listen(int port);
     void answerHandshakes();
     void readSocket(Socket& socket, std::vector<ReceivedMessage>& arrivals);
     Connection* connectionFor(Socket& socket, const std::vector<zmq::message_t>& frames);
     bool admitStranger(const std::string& route, const zmq::message_t& frame, const std::string& key);
-    void handleControlFrame(Connection& connection, const ControlFrame& signal);
+    void handleFrames(Connection& connection, const std::vector<zmq::message_t>& frames,
+                      std::vector<ReceivedMessage>& arrivals);
+    void keepControlLaneAlive(const Connection& active);
+    void handleControlFrame(Connection& connection, const ControlFrame& control);
+    void handleGreeting(Connection& connection, const KeepAlive& greeting);
     void adoptMemberList(const Connection& toLeader, const MemberList& list);
     void handleSocketEvent(Socket& socket, const Socket::Event& event);
     void runMaintenance();
@@ -83,7 +89,7 @@ private:
     void sendKeepAlives();
 
     const std::string m_folder;
-    PcMembership m_membership;
+    NodeMembership m_membership;
     const std::string m_ownKey = m_membership.ownKey();
     const std::optional<JoinCode> m_code;
     BroadcastSchedule m_broadcasts;

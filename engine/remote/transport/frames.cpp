@@ -40,7 +40,10 @@ std::string encodeFrame(const ControlFrame& frame)
 std::optional<ControlFrame> decodeFrame(std::string_view bytes)
 {
     const std::string prefix = versionPrefix();
-    return bytes.starts_with(prefix) ? fromBytes<ControlFrame>(bytes.substr(prefix.size())) : std::nullopt;
+    if (!bytes.starts_with(prefix)) {
+        return std::nullopt;
+    }
+    return fromBytes<ControlFrame>(bytes.substr(prefix.size()));
 }
 
 bool isOfOtherVersion(std::string_view bytes)

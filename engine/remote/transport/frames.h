@@ -30,7 +30,7 @@ struct KeepAlive {
     std::optional<JoinRequest> join = {};
 };
 /// The leader's answer to a key that it does not admit.
-enum class JoinRefusal : std::uint8_t { notAMember, wrongCode, codeEnded, addressBlocked, full };
+enum class JoinRefusal : std::uint8_t { notAMember, wrongCode, codeExpired, addressBlocked, full };
 /// The leader's list of members, and where it sees those that are connected.
 struct MemberList {
     std::vector<Member> members;

@@ -14,11 +14,56 @@ constexpr unsigned kDigitBits = 5;
 constexpr unsigned kFingerprintDigits = 12;
 constexpr unsigned kTokenDigits = 4;
 
+/// Returns as many of the highest bits of the first eight \p bytes as make up this number of \p digits.
 std::uint64_t leadingDigits(const std::string& bytes, unsigned digits)
 {
     std::uint64_t number = 0;
     std::memcpy(&number, bytes.data(), sizeof number);
     return number >> (64 - kDigitBits * digits);
+}
+
+/// Returns true for the characters that are skipped in a typed code. A Japanese keyboard makes dashes that are not
+/// ASCII.
+bool isCodeSeparator(char typed)
+{
+    const bool isAscii = static_cast<unsigned char>(typed) < 0x80;
+    return !isAscii || typed <= ' ' || typed == '-';
+}
+
+/// Returns the character of kCodeDigits that \p typed stands for. Letters that look like digits count as those.
+char canonicalCodeDigit(char typed)
+{
+    if (typed == 'o') {
+        return '0';
+    }
+    if (typed == 'i' || typed == 'l') {
+        return '1';
+    }
+    const bool isLowercase = typed >= 'a' && typed <= 'z';
+    return isLowercase ? char(typed - 'a' + 'A') : typed;
+}
+
+/// Returns the lowest \p digits of \p number in Base32, the most significant one first.
+std::string toCodeDigits(std::uint64_t number, unsigned digits)
+{
+    std::string text;
+    for (unsigned left = digits; left > 0; --left) {
+        text += kCodeDigits[(number >> (kDigitBits * (left - 1))) % kCodeDigits.size()];
+    }
+    return text;
+}
+
+/// Returns nullopt unless the untrusted \p frame is a greeting that asks for admission.
+std::optional<JoinRequest> joinRequestIn(std::string_view frame)
+{
+    if (frame.size() > Invitation::kMaxFrameBytes) {
+        return std::nullopt;
+    }
+    const std::optional<ControlFrame> decoded = decodeFrame(frame);
+    if (!decoded || !std::holds_alternative<KeepAlive>(*decoded)) {
+        return std::nullopt;
+    }
+    return std::get<KeepAlive>(*decoded).join;
 }
 
 }  // namespace
@@ -27,13 +72,12 @@ Result<JoinCode> JoinCode::parse(std::string_view text)
 {
     std::vector<std::size_t> digits;
     for (const char typed : foldCaseAndWidth(text)) {
-        // Letters that look like digits count as those. A Japanese keyboard makes dashes that are not ASCII.
-        const char letter = typed == 'o' ? '0' : typed == 'i' || typed == 'l' ? '1' : typed;
-        if (letter > ' ' && letter != '-' && static_cast<unsigned char>(letter) < 0x80) {
-            digits.push_back(kCodeDigits.find(letter >= 'a' && letter <= 'z' ? char(letter - 'a' + 'A') : letter));
+        if (!isCodeSeparator(typed)) {
+            digits.push_back(kCodeDigits.find(canonicalCodeDigit(typed)));
         }
     }
-    if (digits.size() != kFingerprintDigits + kTokenDigits || std::ranges::count(digits, std::string_view::npos) > 0) {
+    const bool hasUnknownDigit = std::ranges::find(digits, std::string_view::npos) != digits.end();
+    if (digits.size() != kFingerprintDigits + kTokenDigits || hasUnknownDigit) {
         return error(GOSSIP_TEXT("A code has 16 letters and digits, such as K7QM-3XWP-9TDA-42HF. Compare it with the "
                                  "leader’s screen."));
     }
@@ -49,12 +93,11 @@ Result<JoinCode> JoinCode::parse(std::string_view text)
 
 std::string JoinCode::text() const
 {
-    std::string text;
-    for (const auto& [number, digits] : {std::pair(fingerprint, kFingerprintDigits), {token, kTokenDigits}}) {
-        for (unsigned left = digits; left > 0; --left) {
-            text += left % 4 == 0 && !text.empty() ? "-" : "";
-            text += kCodeDigits[(number >> (kDigitBits * (left - 1))) % kCodeDigits.size()];
-        }
+    constexpr std::size_t kGroupSize = 4;
+    const std::string digits = toCodeDigits(fingerprint, kFingerprintDigits) + toCodeDigits(token, kTokenDigits);
+    std::string text = digits.substr(0, kGroupSize);
+    for (std::size_t first = kGroupSize; first < digits.size(); first += kGroupSize) {
+        text += "-" + digits.substr(first, kGroupSize);
     }
     return text;
 }
@@ -68,43 +111,45 @@ Invitation::Invitation(const std::string& leaderKey, double nowS)
     : m_salt(randomBytes(kSaltBytes)),
       m_code{fingerprintOf(leaderKey, m_salt),
              std::uint32_t(leadingDigits(randomBytes(sizeof(std::uint64_t)), kTokenDigits))},
-      m_endsS(nowS + kValidS),
-      m_whyEnded(GOSSIP_TEXT("The code has ended after 15 minutes."))
+      m_expiresS(nowS + kValidS),
+      m_whyExpired(GOSSIP_TEXT("The code has expired after 15 minutes."))
 {}
 
 std::optional<JoinRefusal> Invitation::admit(std::string_view frame, const std::string& key, const std::string& ip,
-                                             PcMembership& membership, double nowS)
+                                             NodeMembership& membership, double nowS)
 {
-    const std::optional<ControlFrame> decoded = frame.size() <= kMaxFrameBytes ? decodeFrame(frame) : std::nullopt;
-    const KeepAlive* greeting = decoded ? std::get_if<KeepAlive>(&*decoded) : nullptr;
-    if (greeting == nullptr || !greeting->join) {
+    const std::optional<JoinRequest> request = joinRequestIn(frame);
+    if (!request) {
         return JoinRefusal::notAMember;
     }
     if (!isOpen(nowS)) {
-        return JoinRefusal::codeEnded;
+        return JoinRefusal::codeExpired;
     }
     const auto earlier = m_wrongTokensByIp.find(ip);
     if (earlier != m_wrongTokensByIp.end() && earlier->second >= kMaxWrongTokensPerAddress) {
         return JoinRefusal::addressBlocked;
     }
-    if (const std::uint32_t token = greeting->join->token; token != m_code.token) {
+    if (request->token != m_code.token) {
         // Repeating a token that is known to be wrong gains nothing, and must not fill the memory with addresses.
-        if (m_wrongTokens.insert(token).second) {
+        if (m_wrongTokens.insert(request->token).second) {
             ++m_wrongTokensByIp[ip];
         }
         if (m_wrongTokens.size() >= kMaxWrongTokens) {
-            end(GOSSIP_TEXT("The code has ended because it was entered wrongly 20 times."), nowS);
+            expire(GOSSIP_TEXT("The code has expired because it was entered wrongly 20 times."), nowS);
         }
         return JoinRefusal::wrongCode;
     }
-    return membership.add(greeting->join->name, key) ? std::nullopt : std::optional(JoinRefusal::full);
+    if (!membership.add(request->name, key)) {
+        return JoinRefusal::full;
+    }
+    return std::nullopt;
 }
 
-void Invitation::end(const char* why, double nowS)
+void Invitation::expire(const char* why, double nowS)
 {
     if (isOpen(nowS)) {
-        m_endsS = nowS;
-        m_whyEnded = why;
+        m_expiresS = nowS;
+        m_whyExpired = why;
     }
 }
 

@@ -21,8 +21,8 @@ struct JoinCode {
 };
 
 inline constexpr std::size_t kSaltBytes = 16;
-/// Returns the salted BLAKE2b of a leader's key. The salt is public and new for each code, so that nobody can search
-/// for a key with the same fingerprint in advance.
+/// Returns the salted BLAKE2b of a leader's key. The salt is public and new for each code, so that an attacker cannot
+/// search for a key with the same fingerprint in advance.
 std::uint64_t fingerprintOf(const std::string& key, const std::string& salt);
 
 /// A leader's code, and its decision on keys that are not members. Times are those of steadyS().
@@ -34,29 +34,30 @@ public:
     static constexpr std::size_t kMaxWrongTokensPerAddress = 5;
     static constexpr std::size_t kMaxFrameBytes = 512;
 
-    Invitation() = default;  ///< It admits nobody.
+    Invitation() = default;  ///< It has no code, and refuses every key.
     Invitation(const std::string& leaderKey, double nowS);
 
     /// Decides on the only frame that an unknown \p key may send, and adds it to \p membership if it has the token.
     /// \return Nullopt if the key is a member now.
     std::optional<JoinRefusal> admit(std::string_view frame, const std::string& key, const std::string& ip,
-                                     PcMembership& membership, double nowS);
-    /// Ends the code, unless it has ended already.
-    void end(const char* why, double nowS);
+                                     NodeMembership& membership, double nowS);
+    /// Lets the code expire now, unless it has expired already.
+    /// \param why  A GOSSIP_TEXT() for whyExpired().
+    void expire(const char* why, double nowS);
 
-    [[nodiscard]] bool isOpen(double nowS) const { return nowS < m_endsS; }
-    [[nodiscard]] double endsS() const { return m_endsS; }
+    [[nodiscard]] bool isOpen(double nowS) const { return nowS < m_expiresS; }
+    [[nodiscard]] double expiresS() const { return m_expiresS; }
     [[nodiscard]] const JoinCode& code() const { return m_code; }
     [[nodiscard]] const std::string& salt() const { return m_salt; }  ///< Empty if there has never been a code.
-    /// Returns the sentence for a code that has ended, and otherwise an empty text.
-    [[nodiscard]] LocalizedText whyEnded(double nowS) const { return {isOpen(nowS) ? "" : m_whyEnded, {}}; }
+    /// Returns why the code has expired, or an empty text while it is valid.
+    [[nodiscard]] LocalizedText whyExpired(double nowS) const { return {isOpen(nowS) ? "" : m_whyExpired, {}}; }
 
 private:
     std::string m_salt;
     JoinCode m_code;
-    double m_endsS = -1.0;
-    const char* m_whyEnded = "";
-    /// One mistake counts once, although a PC may try it at several addresses of the leader.
+    double m_expiresS = -1.0;
+    const char* m_whyExpired = "";
+    /// One mistake counts once, although a node may try it at several addresses of the leader.
     std::set<std::uint32_t> m_wrongTokens;
     std::map<std::string, std::size_t> m_wrongTokensByIp;
 };

@@ -6,7 +6,8 @@
 namespace gossip::transport {
 namespace {
 
-constexpr double kSearchPatienceS = 6.0;
+/// No problem is reported before the search has taken this long.
+constexpr double kSearchGraceS = 6.0;
 
 LocalizedText refusalText(JoinRefusal refusal, const std::string& leader)
 {
@@ -16,8 +17,8 @@ LocalizedText refusalText(JoinRefusal refusal, const std::string& leader)
     case JoinRefusal::wrongCode:
         return {GOSSIP_TEXT("The last four characters of the code are wrong. Compare them with the leader’s screen."),
                 {}};
-    case JoinRefusal::codeEnded:
-        return {GOSSIP_TEXT("This code has ended. Ask for a new one at the leader."), {}};
+    case JoinRefusal::codeExpired:
+        return {GOSSIP_TEXT("This code has expired. Ask for a new one at the leader."), {}};
     case JoinRefusal::addressBlocked:
         return {GOSSIP_TEXT("A wrong code was entered here five times. Ask for a new one at the leader."), {}};
     case JoinRefusal::full:
@@ -29,7 +30,8 @@ LocalizedText refusalText(JoinRefusal refusal, const std::string& leader)
 
 }  // namespace
 
-LeaderSearch::LeaderSearch(const PcMembership& membership, std::optional<JoinCode> code, BroadcastSchedule& broadcasts)
+LeaderSearch::LeaderSearch(const NodeMembership& membership, std::optional<JoinCode> code,
+                           BroadcastSchedule& broadcasts)
     : m_broadcasts(broadcasts),
       m_givenAddress(membership.isAddressGiven ? membership.leaderAddress : ""),
       m_code(code)
@@ -47,7 +49,7 @@ std::vector<Finder::Found> LeaderSearch::collectAnswers()
         }
         return m_finder.poll();
     }
-    // An answer may name another sender, by a forgery or a second network card. That address is not contacted.
+    // An answer may name another sender, through forgery or a second network card. That address is not contacted.
     std::vector<Finder::Found> found;
     for (const Finder::Found& answer : m_finder.poll()) {
         for (const std::string& address : m_finder.askedAddresses()) {
@@ -57,27 +59,38 @@ std::vector<Finder::Found> LeaderSearch::collectAnswers()
     return found;
 }
 
-std::vector<Finder::Found> LeaderSearch::poll(PcMembership& membership)
+void LeaderSearch::adoptLeaderIfCodeFits(const Announcement& announcement, NodeMembership& membership)
+{
+    const bool isFromLeader = !announcement.salt.empty();
+    if (!m_code || !isFromLeader) {
+        return;
+    }
+    if (fingerprintOf(announcement.key, announcement.salt) == m_code->fingerprint) {
+        membership.members = {Member{.name = "", .key = announcement.key}};
+    } else {
+        m_hasHeardOtherCode = true;
+    }
+}
+
+std::vector<Finder::Found> LeaderSearch::poll(NodeMembership& membership)
 {
     if (isRefused()) {
         return {};
     }
     std::vector<Finder::Found> found = collectAnswers();
     for (const auto& [announcement, address] : found) {
-        if (membership.members.empty() && m_code && !announcement.salt.empty()) {
-            if (fingerprintOf(announcement.key, announcement.salt) == m_code->fingerprint) {
-                membership.members = {{"", announcement.key}};
-            } else {
-                m_hasHeardOtherCode = true;
-            }
+        if (membership.members.empty()) {
+            adoptLeaderIfCodeFits(announcement, membership);
         }
         if (membership.isLeader(announcement.key)) {
             m_lastAnswerS = steadyS();
-            m_firstAnswerS = m_leaderAddress.empty() ? m_lastAnswerS : m_firstAnswerS;
+            if (m_leaderAddress.empty()) {
+                m_firstAnswerS = m_lastAnswerS;
+            }
             m_leaderAddress = address;
         }
     }
-    if (steadyS() - m_lastAnswerS > 2.0 * kSearchPatienceS) {
+    if (steadyS() - m_lastAnswerS > 2.0 * kSearchGraceS) {
         m_leaderAddress.clear();
     }
     std::erase_if(found, [&membership](const Finder::Found& each) { return !membership.find(each.announcement.key); });
@@ -89,13 +102,16 @@ LeaderProblem LeaderSearch::problem(const std::string& leader) const
     if (m_refusal) {
         return {.text = refusalText(*m_refusal, leader), .needsCode = true};
     }
-    if (steadyS() - (m_leaderAddress.empty() ? m_beganS : m_firstAnswerS) < kSearchPatienceS) {
+    const bool hasLeaderAnswered = !m_leaderAddress.empty();
+    const double waitingSinceS = hasLeaderAnswered ? m_firstAnswerS : m_beganS;
+    if (steadyS() - waitingSinceS < kSearchGraceS) {
         return {};
     }
-    if (!m_leaderAddress.empty()) {
-        return {{GOSSIP_TEXT("The leader at %1 answers, but does not let this PC connect. On the leader, allow Gossip "
+    if (hasLeaderAnswered) {
+        return {.text = {GOSSIP_TEXT(
+                             "The leader at %1 answers, but does not let this PC connect. On the leader, allow Gossip "
                              "Lab in the firewall (TCP port %2)."),
-                 {hostOf(m_leaderAddress), portOf(m_leaderAddress)}}};
+                         {hostOf(m_leaderAddress), portOf(m_leaderAddress)}}};
     }
     if (!leader.empty()) {
         return {.text = {GOSSIP_TEXT("%1 does not answer. Check the network cable or Wi-Fi of this PC, and that Gossip "
@@ -104,11 +120,12 @@ LeaderProblem LeaderSearch::problem(const std::string& leader) const
                 .needsAddress = true};
     }
     if (m_hasHeardOtherCode) {
-        return {{GOSSIP_TEXT("A leader answers, but it shows another code. Compare the code with its screen. If your "
+        return {.text = {GOSSIP_TEXT(
+                             "A leader answers, but it shows another code. Compare the code with its screen. If your "
                              "leader is on another network, enter its address."),
-                 {}},
-                true,
-                true};
+                         {}},
+                .needsAddress = true,
+                .needsCode = true};
     }
     if (!m_givenAddress.empty()) {
         return {

@@ -6,33 +6,35 @@
 
 namespace gossip::transport {
 
-/// Why a PC is not connected to its leader; see NodeStatus.
+/// Why a node is not connected to its leader; see NodeStatus.
 struct LeaderProblem {
     LocalizedText text = {};
     bool needsAddress = false;
     bool needsCode = false;
 };
 
-/// A PC's search for its leader, from a code or from the end of a connection until it is connected. It tells from what
-/// it hears what is wrong. If the user has given the leader's address, it contacts only that. Otherwise it asks where
-/// the leader was last, and broadcasts until the leader answers.
+/// A node's search for its leader. It begins when a code is entered or the connection is lost, and lasts until the node
+/// is connected. The answers, or their absence, show what is wrong. If the user has given the leader's address, only
+/// that is contacted. Otherwise the node asks where the leader was last, and broadcasts until the leader answers.
 /// Threading: one thread at a time.
 class LeaderSearch {
 public:
     /// \param code  Nullopt if the leader's key is known.
     /// \param broadcasts  Must outlive this object.
-    LeaderSearch(const PcMembership& membership, std::optional<JoinCode> code, BroadcastSchedule& broadcasts);
+    LeaderSearch(const NodeMembership& membership, std::optional<JoinCode> code, BroadcastSchedule& broadcasts);
 
-    /// Returns the members that have answered since the last call. A PC that has no members yet takes the first key
+    /// Returns the members that have answered since the last call. A node that has no members yet takes the first key
     /// that fits the code as its leader's.
-    std::vector<Finder::Found> poll(PcMembership& membership);
+    std::vector<Finder::Found> poll(NodeMembership& membership);
     void setRefusal(JoinRefusal refusal) { m_refusal = refusal; }
     [[nodiscard]] bool isRefused() const { return m_refusal.has_value(); }
-    /// \param leader  Its name, which is empty while this PC is joining.
+    /// Returns what keeps this node from connecting. The text is empty during the first seconds of the search.
+    /// \param leader  Its name, which is empty while this node is joining.
     [[nodiscard]] LeaderProblem problem(const std::string& leader) const;
 
 private:
     std::vector<Finder::Found> collectAnswers();
+    void adoptLeaderIfCodeFits(const Announcement& announcement, NodeMembership& membership);
 
     Finder m_finder;
     BroadcastSchedule& m_broadcasts;

@@ -16,23 +16,39 @@
 namespace gossip {
 namespace {
 
-constexpr std::size_t kMaxPcNameLength = 32;
+constexpr std::size_t kMaxNodeNameLength = 32;
 
-/// Keeps the first \p characters of the valid UTF-8 at the beginning of \p text, and replaces the troublesome ones.
-std::string cleanPcName(std::string_view text, std::size_t characters)
+std::size_t utf8ByteCount(char32_t character)
+{
+    if (character < 0x80) {
+        return 1;
+    }
+    if (character < 0x800) {
+        return 2;
+    }
+    return character < 0x10000 ? 3 : 4;
+}
+
+bool isAllowedInNodeName(char32_t character)
+{
+    constexpr std::u32string_view kSpecialInPathsOrSettings = U" /\\:*?\"<>|.,;=%&";
+    // Some of these marks are invisible or reorder the text, so that one name could pose as another.
+    const bool isGeneralPunctuation = character >= 0x2000 && character <= 0x206F;
+    return !isControl(character) && !isGeneralPunctuation &&
+           kSpecialInPathsOrSettings.find(character) == std::u32string_view::npos;
+}
+
+/// Keeps up to \p maxCharacters of the valid UTF-8 at the beginning of \p text, and replaces those that are not allowed
+/// with hyphens.
+std::string cleanNodeName(std::string_view text, std::size_t maxCharacters)
 {
     text = text.substr(0, validUtf8Length(text));
+    std::vector<char32_t> characters = decodeUtf8(text).value_or(std::vector<char32_t>());
+    characters.resize(std::min(characters.size(), maxCharacters));
     std::string name;
-    for (const char32_t character : decodeUtf8(text).value_or(std::vector<char32_t>())) {
-        const std::size_t bytes = character < 0x80 ? 1 : character < 0x800 ? 2 : character < 0x10000 ? 3 : 4;
-        // The marks from U+2000 on are invisible or reorder the text, so that one name could pose as another.
-        const bool isPlain = !isControl(character) && (character < 0x2000 || character > 0x206F) &&
-                             std::string_view(" /\\:*?\"<>|.,;=%&").find(text.front()) == std::string_view::npos;
-        if (characters == 0) {
-            break;
-        }
-        --characters;
-        name += isPlain ? text.substr(0, bytes) : "-";
+    for (const char32_t character : characters) {
+        const std::size_t bytes = utf8ByteCount(character);
+        name += isAllowedInNodeName(character) ? text.substr(0, bytes) : "-";
         text.remove_prefix(bytes);
     }
     return name.empty() ? "PC" : name;
@@ -40,9 +56,9 @@ std::string cleanPcName(std::string_view text, std::size_t characters)
 
 }  // namespace
 
-std::string usablePcName(std::string_view wanted)
+std::string usableNodeName(std::string_view wanted)
 {
-    return cleanPcName(wanted, kMaxPcNameLength);
+    return cleanNodeName(wanted, kMaxNodeNameLength);
 }
 
 }  // namespace gossip
@@ -69,24 +85,31 @@ void Member::serialize(Archive& archive)
 
 bool isValidMemberList(const std::vector<Member>& members)
 {
+    if (members.empty() || members.size() > kMaxMembers) {
+        return false;
+    }
     std::set<std::string> names;
     std::set<std::string> keys;
-    return !members.empty() && members.size() <= kMaxMembers && std::ranges::all_of(members, [&](const Member& each) {
-        return each.name == usablePcName(each.name) && names.insert(foldCaseAndWidth(each.name)).second &&
-               each.key.size() == kKeyBytes && keys.insert(each.key).second;
-    });
+    for (const Member& member : members) {
+        if (member.name != usableNodeName(member.name) || member.key.size() != kKeyBytes) {
+            return false;
+        }
+        names.insert(foldCaseAndWidth(member.name));
+        keys.insert(member.key);
+    }
+    return names.size() == members.size() && keys.size() == members.size();
 }
 
-PcMembership PcMembership::create()
+NodeMembership NodeMembership::create()
 {
-    return {randomBytes(kKeyBytes), {}};
+    return {.secret = randomBytes(kKeyBytes), .members = {}};
 }
 
-std::optional<PcMembership> PcMembership::read(const std::string& folder)
+std::optional<NodeMembership> NodeMembership::read(const std::string& folder)
 try {
     constexpr std::size_t kMaxBytes = 1 << 16;
     const auto json = nlohmann::json::parse(platform::readFile(pathIn(folder), kMaxBytes).value_or(""));
-    PcMembership membership{keyFromHex(json.at("secret_key").get<std::string>()), {}, json.at("leader_address")};
+    NodeMembership membership{keyFromHex(json.at("secret_key").get<std::string>()), {}, json.at("leader_address")};
     membership.isAddressGiven = json.value("address_given", false);
     for (const nlohmann::json& member : json.at("members")) {
         membership.members.push_back({member.at("name"), keyFromHex(member.at("key").get<std::string>())});
@@ -98,7 +121,7 @@ try {
     return std::nullopt;
 }
 
-Result<void> PcMembership::write(const std::string& folder) const
+Result<void> NodeMembership::write(const std::string& folder) const
 {
     nlohmann::json json{
         {"secret_key", toHex(secret)}, {"leader_address", leaderAddress}, {"address_given", isAddressGiven}};
@@ -108,20 +131,20 @@ Result<void> PcMembership::write(const std::string& folder) const
     return platform::writeFileAtomically(pathIn(folder), json.dump(1) + "\n", platform::FileReaders::owner);
 }
 
-std::string PcMembership::ownKey() const
+std::string NodeMembership::ownKey() const
 {
     std::string key(crypto_scalarmult_BYTES, '\0');
     crypto_scalarmult_base(sodiumBytes(key), sodiumBytes(secret));
     return key;
 }
 
-const Member* PcMembership::find(const std::string& key) const
+const Member* NodeMembership::find(const std::string& key) const
 {
     const auto found = std::ranges::find(members, key, &Member::key);
     return found == members.end() ? nullptr : &*found;
 }
 
-bool PcMembership::add(const std::string& name, const std::string& key)
+bool NodeMembership::add(const std::string& name, const std::string& key)
 {
     if (members.size() >= kMaxMembers) {
         return false;
@@ -130,15 +153,16 @@ bool PcMembership::add(const std::string& name, const std::string& key)
         return std::ranges::any_of(
             members, [&](const Member& each) { return foldCaseAndWidth(each.name) == foldCaseAndWidth(wanted); });
     };
-    std::string unique = usablePcName(name);
+    constexpr std::size_t kRoomForNumber = sizeof "-64";
+    std::string unique = usableNodeName(name);
     for (int number = 2; isTaken(unique); ++number) {
-        unique = cleanPcName(name, kMaxPcNameLength - sizeof "-64") + "-" + std::to_string(number);
+        unique = cleanNodeName(name, kMaxNodeNameLength - kRoomForNumber) + "-" + std::to_string(number);
     }
     members.push_back({unique, key});
     return true;
 }
 
-Result<void> PcMembership::remove(const std::string& name)
+Result<void> NodeMembership::remove(const std::string& name)
 {
     const auto found = std::ranges::find(members.begin() + 1, members.end(), name, &Member::name);
     if (found == members.end()) {
@@ -175,10 +199,14 @@ std::string toHex(std::string_view bytes)
 
 std::string keyFromHex(std::string_view text)
 {
+    if (text.size() != 2 * kKeyBytes) {
+        return {};
+    }
     std::string key(kKeyBytes, '\0');
-    const bool isRead = text.size() == 2 * kKeyBytes && sodium_hex2bin(sodiumBytes(key), kKeyBytes, text.data(),
-                                                                       text.size(), nullptr, nullptr, nullptr) == 0;
-    return isRead ? key : std::string();
+    if (sodium_hex2bin(sodiumBytes(key), kKeyBytes, text.data(), text.size(), nullptr, nullptr, nullptr) != 0) {
+        return {};
+    }
+    return key;
 }
 
 }  // namespace gossip::transport

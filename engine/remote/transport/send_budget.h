@@ -37,11 +37,12 @@ private:
     static Buffer charge(Buffer buffer, const std::shared_ptr<Amount>& amount)
     {
         constexpr std::size_t kBookkeepingBytes = 256;
-        const std::string* const text = buffer.get();
-        const std::size_t bytes = text->size() + kBookkeepingBytes;
+        const std::string* const contents = buffer.get();
+        const std::size_t bytes = contents->size() + kBookkeepingBytes;
         ++amount->count;
         amount->bytes += bytes;
-        return {text, [buffer = std::move(buffer), amount, bytes](const std::string*) {
+        // The deleter keeps the original buffer alive, and refunds its bytes when the last copy is released.
+        return {contents, [buffer = std::move(buffer), amount, bytes](const std::string*) {
                     --amount->count;
                     amount->bytes -= bytes;
                 }};

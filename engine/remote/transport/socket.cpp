@@ -38,8 +38,10 @@ std::uint64_t wireBytesOf(const zmq::message_t& frame)
 {
     constexpr std::uint64_t kCurveBytes = 33;
     constexpr std::uint64_t kMaxShortFrameBytes = 255;
+    constexpr std::uint64_t kShortHeaderBytes = 2;
+    constexpr std::uint64_t kLongHeaderBytes = 9;
     const std::uint64_t size = frame.size() + kCurveBytes;
-    return size + (size > kMaxShortFrameBytes ? 9 : 2);
+    return size + (size > kMaxShortFrameBytes ? kLongHeaderBytes : kShortHeaderBytes);
 }
 
 Socket::Socket(zmq::context_t& context, zmq::socket_type type) : m_context(context)
@@ -63,7 +65,8 @@ void Socket::configureForNetwork()
     set(zmq::sockopt::sndhwm, 65536);  // All frames of a model are queued at once, without copying.
     set(zmq::sockopt::backlog, 1024);  // With a full backlog, the system would turn away members along with strangers.
     // Lets the system close a dead connection and free its queue. ZeroMQ drops connections that refuse the option.
-    set(zmq::sockopt::tcp_maxrt, platform::canLimitRetransmissions() ? 10000 : 0);
+    constexpr int kMaxRetransmissionMs = 10000;
+    set(zmq::sockopt::tcp_maxrt, platform::canLimitRetransmissions() ? kMaxRetransmissionMs : 0);
     set(zmq::sockopt::tcp_keepalive, 1);
     set(zmq::sockopt::tcp_keepalive_idle, 10);
     const std::string endpoint = "inproc://events-" + std::to_string(randomId());
@@ -100,20 +103,23 @@ bool Socket::sendFrame(zmq::message_t frame, bool hasMore)
 
 bool Socket::send(std::string_view route, std::string_view bytes, const std::shared_ptr<const std::string>& owner)
 {
-    using Share = std::shared_ptr<const std::string>;
-    const auto release = [](void*, void* share) { delete static_cast<Share*>(share); };
     if (!route.empty() && !sendFrame(zmq::message_t(route), true)) {
         return false;
     }
-    return sendFrame(owner ? zmq::message_t(const_cast<char*>(bytes.data()), bytes.size(), release, new Share(owner))
-                           : zmq::message_t(bytes),
-                     false);
+    if (!owner) {
+        return sendFrame(zmq::message_t(bytes), false);
+    }
+    // ZeroMQ holds a copy of the shared pointer until it has sent the bytes.
+    using Owner = std::shared_ptr<const std::string>;
+    const auto release = [](void*, void* heldOwner) { delete static_cast<Owner*>(heldOwner); };
+    return sendFrame(zmq::message_t(const_cast<char*>(bytes.data()), bytes.size(), release, new Owner(owner)), false);
 }
 
 void Socket::send(const std::vector<std::string>& frames)
 {
     for (const std::string& frame : frames) {
-        sendFrame(zmq::message_t(frame), &frame != &frames.back());
+        const bool hasMore = &frame != &frames.back();
+        sendFrame(zmq::message_t(frame), hasMore);
     }
 }
 
@@ -123,7 +129,10 @@ std::vector<zmq::message_t> Socket::receive()
     m_isQuiet = false;
     std::vector<zmq::message_t> frames;
     do {
-        zmq::message_t& frame = frames.size() < kMaxFrames ? frames.emplace_back() : frames.back();
+        if (frames.size() < kMaxFrames) {
+            frames.emplace_back();  // Beyond the limit, each frame overwrites the last one.
+        }
+        zmq::message_t& frame = frames.back();
         zmq::recv_result_t size;
         if (!succeeds([&] { size = m_socket.recv(frame, zmq::recv_flags::dontwait); }) || !size) {
             return {};
@@ -156,17 +165,19 @@ bool Socket::hasPendingInput()
 }
 
 /// Polls file descriptors instead of sockets. Given sockets, zmq_poll() queries each one twice with two system calls,
-/// and a cluster of 24 PCs has about a hundred sockets.
+/// and a cluster of 24 nodes has about a hundred sockets.
 std::vector<Socket*> Socket::waitFor(const std::vector<Socket*>& sockets, double timeoutS)
 {
     std::vector<zmq::pollitem_t> items;
-    std::vector<std::pair<Socket*, Socket*>> withOwners;
+    std::vector<std::pair<Socket*, Socket*>> withOwners;  // A monitor that is ready counts for its socket.
     for (Socket* socket : sockets) {
         for (Socket* each : {socket, socket->m_events.get()}) {
             if (each && each->m_socket.handle()) {
                 items.push_back({nullptr, each->m_socket.get(zmq::sockopt::fd), ZMQ_POLLIN, 0});
                 withOwners.emplace_back(each, socket);
-                timeoutS = each->hasPendingInput() ? 0.0 : timeoutS;
+                if (each->hasPendingInput()) {
+                    timeoutS = 0.0;
+                }
             }
         }
     }
@@ -174,8 +185,11 @@ std::vector<Socket*> Socket::waitFor(const std::vector<Socket*>& sockets, double
     std::vector<Socket*> ready;
     for (std::size_t i = 0; i < items.size(); ++i) {
         const auto [each, owner] = withOwners[i];
-        each->m_isQuiet = each->m_isQuiet && items[i].revents == 0;
-        if (each->hasPendingInput() && (ready.empty() || ready.back() != owner)) {
+        if (items[i].revents != 0) {
+            each->m_isQuiet = false;
+        }
+        const bool isOwnerListed = !ready.empty() && ready.back() == owner;
+        if (each->hasPendingInput() && !isOwnerListed) {
             ready.push_back(owner);
         }
     }

@@ -14,6 +14,7 @@
 
 namespace gossip::transport {
 
+/// Returns a context whose sockets copy the frames that they receive, so that their memory can be limited.
 zmq::context_t makeZmqContext();
 
 /// Returns a property of the frame's connection, such as "User-Id" or "Peer-Address", or an empty string if it is
@@ -40,7 +41,7 @@ public:
     {
         succeeds([&] { m_socket.set(option, value); });
     }
-    /// Sets the memory limits and timeouts for a socket that talks to other PCs, and starts monitoring it for
+    /// Sets the memory limits and timeouts for a socket that talks to other nodes, and starts monitoring it for
     /// nextEvent().
     void configureForNetwork();
     bool bind(const std::string& endpoint)
@@ -62,15 +63,18 @@ public:
     /// \param route  Routing id of the connection for a ROUTER socket, otherwise empty.
     /// \param owner  If set, it keeps \p bytes alive and they are sent without copying.
     bool send(std::string_view route, std::string_view bytes, const std::shared_ptr<const std::string>& owner = {});
+    /// Sends one multipart message without blocking.
     void send(const std::vector<std::string>& frames);
     /// Returns the frames of the next message, or an empty list if no message is waiting. Of a message with
     /// more than eight frames, only eight are returned.
     std::vector<zmq::message_t> receive();
 
+    /// A report of ZeroMQ's socket monitor, for example that a connection has begun or ended.
     struct Event {
-        int kind = 0;  ///< One of the ZMQ_EVENT_* constants.
-        int value = 0;
+        int kind = 0;   ///< One of the ZMQ_EVENT_* constants.
+        int value = 0;  ///< The descriptor of the connection, or an error code.
     };
+    /// Returns nullopt if no event is waiting. Requires configureForNetwork().
     std::optional<Event> nextEvent();
 
     /// Waits up to \p timeoutS seconds until one of \p sockets has a message or an event. The sockets must be bound or

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -27,8 +28,11 @@ struct PeerInfo {
     std::string name = {};
     std::string key = {};
     bool isRecorder = false;  ///< True for the part of the leader that records and controls a run, and trains nothing.
-    std::string host = {};
+    std::string host = {};    ///< The IP address at which this process sees it.
 };
+
+/// The number of rejected connections and messages, by reason.
+using Refusals = std::map<std::string, std::uint64_t>;
 
 /// Interface for sending messages to other processes. A message arrives whole or not at all, and the messages of one
 /// lane arrive in order while a connection lasts. When connections change, messages may be lost or reordered.

@@ -25,6 +25,8 @@ namespace {
 
 using ExportNotes = std::vector<LocalizedText>;
 
+constexpr std::size_t kMaxTableBytes = std::size_t{1} << 30U;
+
 struct ExporterEntry {
     ExportFormat info;
     /// Null for model formats.
@@ -48,21 +50,27 @@ Result<void> writeTableCopy(std::string table, const std::string& path)
     return platform::writeFileAtomically(path, table);
 }
 
-/// Copies the main table of the folder: the metrics of a run, or the runs of an experiment. The events of a run,
+/// Copies the events or the curves beside the exported table \p path, as NAME.events.csv or NAME.curves.csv.
+Result<void> writeCompanionTables(const std::string& folder, const std::string& path)
+{
+    for (const std::string name : {"events.csv", "curves.csv"}) {
+        if (std::optional<std::string> table = platform::readFile(folder + '/' + name, kMaxTableBytes)) {
+            const std::string companionPath = std::filesystem::path(path).replace_extension(name).string();
+            GOSSIP_TRY(writeTableCopy(std::move(*table), companionPath));
+        }
+    }
+    return {};
+}
+
+/// Copies the main table of the folder: the metrics of a run, or the runs of a comparison. The events of a run,
 /// without which its curves cannot be understood, and the curves of a comparison go into a second file.
 Result<ExportNotes> writeMainTable(const std::string& folder, const std::string& path)
 {
-    constexpr std::size_t kMaxTableBytes = std::size_t{1} << 30U;
     for (const char* name : {"metrics.csv", "runs.csv", "scores.csv"}) {
         const std::string source = (std::filesystem::path(folder) / name).string();
         if (std::optional<std::string> table = platform::readFile(source, kMaxTableBytes)) {
             GOSSIP_TRY(writeTableCopy(std::move(*table), path));
-            for (const std::string second : {"events.csv", "curves.csv"}) {
-                if (std::optional<std::string> rows = platform::readFile(folder + '/' + second, kMaxTableBytes)) {
-                    const std::string secondPath = std::filesystem::path(path).replace_extension(second).string();
-                    GOSSIP_TRY(writeTableCopy(std::move(*rows), secondPath));
-                }
-            }
+            GOSSIP_TRY(writeCompanionTables(folder, path));
             return ExportNotes();
         }
     }
@@ -83,19 +91,94 @@ const std::vector<ExporterEntry>& exporterTable()
     return all;
 }
 
+/// Returns the format that the extension of \p path selects, or nullptr.
 const ExporterEntry* findExporter(const std::string& path)
 {
     const std::string extension = "." + lowercaseExtension(path);
-    const auto found = std::find_if(exporterTable().begin(), exporterTable().end(),
-                                    [&](const ExporterEntry& format) { return format.info.extension == extension; });
-    return found == exporterTable().end() ? nullptr : &*found;
+    for (const ExporterEntry& format : exporterTable()) {
+        if (format.info.extension == extension) {
+            return &format;
+        }
+    }
+    return nullptr;
+}
+
+std::string listExportExtensions()
+{
+    std::string list;
+    for (const ExporterEntry& format : exporterTable()) {
+        if (!list.empty()) {
+            list += ", ";
+        }
+        list += format.info.extension;
+    }
+    return list;
+}
+
+/// Returns true if \p path is an existing table or model directly in \p folder.
+bool isResultFileOf(const std::string& folder, const std::string& path, const ExportFormat& format)
+{
+    std::error_code ignored;
+    const std::filesystem::path target = std::filesystem::weakly_canonical(path, ignored);
+    const bool isResultType = format.extension == ".csv" || format.extension == ".onnx";
+    return isResultType && std::filesystem::exists(target, ignored) &&
+           std::filesystem::equivalent(target.parent_path(), folder, ignored);
 }
 
 /// Fails if \p model is the best one, and the run in \p folder has ended without using a validation set.
 Result<void> checkModelChoice(const std::string& folder, ModelChoice model)
 {
-    const auto file = model.worker == ModelChoice::kBest ? readSummaryFile(folder) : std::nullopt;
-    return file && !file->summary.usedValidation ? noBestModelError() : Result<void>();
+    if (model.worker != ModelChoice::kBest) {
+        return {};
+    }
+    const auto file = readSummaryFile(folder);
+    if (file && !file->summary.usedValidation) {
+        return noBestModelError();
+    }
+    return {};
+}
+
+/// Returns the warnings about the output model of the run in \p folder.
+ExportNotes outputModelWarnings(const std::string& folder)
+{
+    ExportNotes notes;
+    const auto file = readSummaryFile(folder);
+    if (file && file->summary.hasWarning(RunWarning::notLearned)) {
+        notes.push_back({GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}});
+    }
+    if (file && file->summary.hasWarning(RunWarning::partialAveraging)) {
+        notes.push_back(describeWarning(RunWarning::partialAveraging, {}, file->summary));
+    }
+    if (const std::optional<ClusterResult> sites = readClusterResult(folder)) {
+        if (const std::optional<LocalizedText> partial = partialModelWarning(*sites)) {
+            notes.push_back(*partial);
+        }
+    }
+    return notes;
+}
+
+/// Converts one of the models that the run has saved to the format of \p path.
+Result<ExportNotes> exportSavedModel(const std::string& folder, const std::string& path, ModelChoice model)
+{
+    GOSSIP_TRY(checkModelChoice(folder, model));
+    const bool isLocalModel = model.worker >= 0;
+    const std::string source = modelFileIn(folder, model);
+    if (source.empty() && isLocalModel && !modelFileIn(folder, {}).empty()) {
+        return error(
+            GOSSIP_TEXT("There is no worker %1 among the models in %2. A single run on one PC saves the local models "
+                        "that it scores at its end, so none of a crashed worker."),
+            {std::to_string(model.worker), folder});
+    }
+    if (source.empty()) {
+        return error(GOSSIP_TEXT("%1 holds no trained model: the run has not finished, or does not train one. Resume "
+                                 "an interrupted run first."),
+                     {folder});
+    }
+    GOSSIP_TRY(ModelFile::convert(source, path));
+    if (isLocalModel) {
+        return ExportNotes();
+    }
+    return outputModelWarnings(folder);
 }
 
 }  // namespace
@@ -104,8 +187,9 @@ const std::vector<ExportFormat>& exportFormats()
 {
     static const std::vector<ExportFormat> all = [] {
         std::vector<ExportFormat> infos;
-        std::transform(exporterTable().begin(), exporterTable().end(), std::back_inserter(infos),
-                       [](const ExporterEntry& format) { return format.info; });
+        for (const ExporterEntry& format : exporterTable()) {
+            infos.push_back(format.info);
+        }
         return infos;
     }();
     return all;
@@ -130,8 +214,12 @@ std::string modelFileIn(const std::string& folder, ModelChoice model)
     if (!checkModelChoice(folder, model)) {
         return {};
     }
-    const std::string best = model.worker == ModelChoice::kBest ? existing("best.onnx") : std::string();
-    return best.empty() ? existing("model.onnx") : best;  // Without best.onnx, the final model was the best.
+    if (model.worker == ModelChoice::kBest) {
+        if (std::string best = existing("best.onnx"); !best.empty()) {
+            return best;
+        }
+    }
+    return existing("model.onnx");  // Without best.onnx, the final model was the best.
 }
 
 Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path, ModelChoice model,
@@ -140,62 +228,25 @@ Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const
     GOSSIP_TRY(checkKeepsSources(path, folder));
     const ExporterEntry* format = findExporter(path);
     if (format == nullptr) {
-        std::string known;
-        for (const ExporterEntry& each : exporterTable()) {
-            known += (known.empty() ? "" : ", ") + each.info.extension;
-        }
-        return error(GOSSIP_TEXT("%1: the file extension selects the format; use one of %2"), {path, known});
+        return error(GOSSIP_TEXT("%1: the file extension selects the format; use one of %2"),
+                     {path, listExportExtensions()});
     }
-    std::error_code ignored;
-    const std::filesystem::path target = std::filesystem::weakly_canonical(path, ignored);
-    const bool isResultType = format->info.extension == ".csv" || format->info.extension == ".onnx";
-    if (isResultType && std::filesystem::exists(target, ignored) &&
-        std::filesystem::equivalent(target.parent_path(), folder, ignored)) {
+    if (isResultFileOf(folder, path, format->info)) {
         return error(GOSSIP_TEXT("%1 belongs to the results that are being exported. Choose another name or folder."),
                      {path});
     }
     if (format->write != nullptr) {
         return format->write(folder, path, study);
     }
-    GOSSIP_TRY(checkModelChoice(folder, model));
-    const std::string source = modelFileIn(folder, model);
-    if (source.empty() && model.worker >= 0 && !modelFileIn(folder, {}).empty()) {
-        return error(
-            GOSSIP_TEXT("There is no worker %1 among the models in %2. A single run on one PC saves the local models "
-                        "that it scores at its end, so none of a crashed worker."),
-            {std::to_string(model.worker), folder});
-    }
-    if (source.empty()) {
-        return error(GOSSIP_TEXT("%1 holds no trained model: the run has not finished, or does not train one. Resume "
-                                 "an interrupted run first."),
-                     {folder});
-    }
-    GOSSIP_TRY(ModelFile::convert(source, path));
-    ExportNotes notes;
-    if (model.worker >= 0) {
-        return notes;  // The warnings are about the output model.
-    }
-    const auto file = readSummaryFile(folder);
-    if (file && file->summary.hasWarning(RunWarning::notLearned)) {
-        notes.push_back({GOSSIP_TEXT("The model is not fit for use, whatever its accuracy suggests."), {}});
-    }
-    if (file && file->summary.hasWarning(RunWarning::partialAveraging)) {
-        notes.push_back(describeWarning(RunWarning::partialAveraging, {}, file->summary));
-    }
-    const std::optional<ClusterResult> sites = readClusterResult(folder);
-    if (const auto partial = sites ? partialModelWarning(*sites) : std::nullopt) {
-        notes.push_back(*partial);
-    }
-    return notes;
+    return exportSavedModel(folder, path, model);
 }
 
 Result<void> checkKeepsSources(const std::string& output, const std::string& folder)
 {
-    const Result<Scenario> scenario = readFolderScenario(folder);
-    for (const std::string& input :
-         scenario ? std::vector{scenario->dataset.path, scenario->model.init, scenario->model.backbone}
-                  : std::vector<std::string>()) {
-        GOSSIP_TRY(platform::checkKeepsInput(output, input));
+    if (const Result<Scenario> scenario = readFolderScenario(folder)) {
+        for (const std::string& input : {scenario->dataset.path, scenario->model.init, scenario->model.backbone}) {
+            GOSSIP_TRY(platform::checkKeepsInput(output, input));
+        }
     }
     for (const char* own : {"metrics.csv", "events.csv", "workers.csv", "exchanges.csv", "predictions.csv",
                             "comparison.csv", "corrections.csv", "model.onnx", "best.onnx", "models", "runs"}) {

@@ -33,7 +33,7 @@ struct StudyExportOptions {
 /// Atomically exports a run directory to \p path, in the format given by its extension. Interrupted runs are supported.
 /// The directory of a comparison or study can only be exported as .xlsx or .csv. May block for seconds.
 /// \param model  For model formats: one of the models that the run saved at its end.
-/// \return ExportNotes for the user, for example about rows that did not fit.
+/// \return Notes for the user, for example about rows that did not fit.
 Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path,
                                                 ModelChoice model = {}, const StudyExportOptions& study = {});
 

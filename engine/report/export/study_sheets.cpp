@@ -2,7 +2,7 @@
 #include "engine/report/export/study_sheets.h"
 
 #include "engine/core/text/utf8.h"
-#include "engine/study/study_page.h"
+#include "engine/report/study/study_page.h"
 
 #include <algorithm>
 #include <string>
@@ -31,17 +31,28 @@ public:
         worksheet_set_column(m_sheet, 1, 20, 20.0, nullptr);
     }
 
-    /// Writes a row of texts, followed by numbers.
-    void addRow(const std::vector<LocalizedText>& texts, bool isBold = false, const std::vector<double>& numbers = {},
-                bool arePercent = false)
+    struct Row {
+        std::vector<LocalizedText> texts;
+        bool isBold = false;               ///< Applies to the texts.
+        std::vector<double> numbers = {};  ///< They follow the texts.
+        bool arePercent = false;
+    };
+
+    void addTexts(const std::vector<LocalizedText>& texts) { addRow({.texts = texts}); }
+    void addHeading(const std::vector<LocalizedText>& texts) { addRow({.texts = texts, .isBold = true}); }
+    void skipRow() { ++m_row; }
+
+    void addRow(const Row& row)
     {
-        for (std::size_t i = 0; i < std::min<std::size_t>(texts.size() + numbers.size(), LXW_COL_MAX); ++i) {
-            if (i < texts.size()) {
-                const std::string text = truncateForDisplay(m_translate(texts[i]), kMaxStudyCellLength);
-                worksheet_write_string(m_sheet, m_row, lxw_col_t(i), text.c_str(), isBold ? m_bold : nullptr);
+        lxw_format* textFormat = row.isBold ? m_bold : nullptr;
+        lxw_format* numberFormat = row.arePercent ? m_percent : m_whole;
+        const std::size_t columns = std::min<std::size_t>(row.texts.size() + row.numbers.size(), LXW_COL_MAX);
+        for (std::size_t i = 0; i < columns; ++i) {
+            if (i < row.texts.size()) {
+                const std::string text = truncateForDisplay(m_translate(row.texts[i]), kMaxStudyCellLength);
+                worksheet_write_string(m_sheet, m_row, lxw_col_t(i), text.c_str(), textFormat);
             } else {
-                worksheet_write_number(m_sheet, m_row, lxw_col_t(i), numbers[i - texts.size()],
-                                       arePercent ? m_percent : m_whole);
+                worksheet_write_number(m_sheet, m_row, lxw_col_t(i), row.numbers[i - row.texts.size()], numberFormat);
             }
         }
         ++m_row;
@@ -58,34 +69,36 @@ private:
 
 void writeStudyPageSheet(StudySheetWriter sheet, const StudyPage& page)
 {
-    sheet.addRow({page.headline}, true);
+    sheet.addHeading({page.headline});
     for (const LocalizedText& sentence : {page.warning, page.explanation, page.nextStep}) {
-        sheet.addRow({sentence});
+        sheet.addTexts({sentence});
     }
     for (const StudyPage::Chart& chart : page.charts) {
-        sheet.addRow({chart.title,
-                      {GOSSIP_TEXT("Result"), {}},
-                      {GOSSIP_TEXT("Value"), {}},
-                      {GOSSIP_TEXT("95 % confidence interval"), {}}},
-                     true);
+        sheet.addHeading({chart.title,
+                          {GOSSIP_TEXT("Result"), {}},
+                          {GOSSIP_TEXT("Value"), {}},
+                          {GOSSIP_TEXT("95 % confidence interval"), {}}});
         for (const StudyPage::Bar& bar : chart.bars) {
-            sheet.addRow({bar.label, bar.text}, bar.arm == page.mainArm,
-                         {bar.value.mean, bar.value.interval->low, bar.value.interval->high}, true);
+            sheet.addRow({.texts = {bar.label, bar.text},
+                          .isBold = bar.arm == page.mainArm,
+                          .numbers = {bar.value.mean, bar.value.interval->low, bar.value.interval->high},
+                          .arePercent = true});
         }
-        sheet.addRow({chart.caption});
-        sheet.addRow({});
+        sheet.addTexts({chart.caption});
+        sheet.skipRow();
     }
-    sheet.addRow({page.kinds.title, page.kinds.text});
+    sheet.addTexts({page.kinds.title, page.kinds.text});
     for (const StudyPage::Fact& fact : page.facts) {
-        sheet.addRow({fact.value, fact.meaning});
+        sheet.addTexts({fact.value, fact.meaning});
     }
-    sheet.addRow({});
+    sheet.skipRow();
     for (const std::vector<LocalizedText>& row : page.sites) {
-        sheet.addRow(row, &row == &page.sites.front());
+        const bool isHeader = &row == &page.sites.front();
+        sheet.addRow({.texts = row, .isBold = isHeader});
     }
-    sheet.addRow({});
+    sheet.skipRow();
     for (const auto& [title, text] : page.evidence) {
-        sheet.addRow({title, text});
+        sheet.addTexts({title, text});
     }
 }
 
@@ -96,16 +109,19 @@ void writeSampleCountsSheet(StudySheetWriter sheet, const Study& study)
     for (const std::string& name : data.classes) {
         header.push_back({"%1", {name}});
     }
-    sheet.addRow(header, true);
+    sheet.addHeading(header);
     for (const SiteCounts& site : data.sites) {
-        sheet.addRow({LocalizedText{site.name.empty() ? GOSSIP_TEXT("Test data") : "%1", {site.name}}}, false,
-                     std::vector<double>(site.testSamples.begin(), site.testSamples.end()));
+        const LocalizedText name{site.name.empty() ? GOSSIP_TEXT("Test data") : "%1", {site.name}};
+        const std::vector<double> counts(site.testSamples.begin(), site.testSamples.end());
+        sheet.addRow({.texts = {name}, .numbers = counts});
     }
-    sheet.addRow({});
-    sheet.addRow({header.front(), {GOSSIP_TEXT("Missed"), {}}, {GOSSIP_TEXT("Test data"), {}}}, true);
-    for (const KindResult& kind :
-         study.isComplete() ? study.missesByKind(study.mainArm()) : std::vector<KindResult>()) {
-        sheet.addRow({LocalizedText{"%1", {kind.name}}}, false, {kind.missed, kind.tested});
+    sheet.skipRow();
+    sheet.addHeading({header.front(), {GOSSIP_TEXT("Missed"), {}}, {GOSSIP_TEXT("Test data"), {}}});
+    if (!study.isComplete()) {
+        return;
+    }
+    for (const KindResult& kind : study.missesByKind(study.mainArm())) {
+        sheet.addRow({.texts = {LocalizedText{"%1", {kind.name}}}, .numbers = {kind.missed, kind.tested}});
     }
 }
 

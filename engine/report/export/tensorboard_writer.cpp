@@ -26,12 +26,17 @@ namespace {
 /// CRC-32C (Castagnoli), bit-reversed.
 std::uint32_t crc32c(std::string_view bytes)
 {
+    constexpr std::uint32_t kPolynomial = 0x82F63B78U;
     static const std::array<std::uint32_t, 256> kTable = [] {
         std::array<std::uint32_t, 256> table{};
         for (std::uint32_t i = 0; i < table.size(); ++i) {
             std::uint32_t value = i;
             for (int bit = 0; bit < 8; ++bit) {
-                value = (value >> 1U) ^ ((value & 1U) != 0 ? 0x82F63B78U : 0U);
+                const bool isLowBitSet = (value & 1U) != 0;
+                value >>= 1U;
+                if (isLowBitSet) {
+                    value ^= kPolynomial;
+                }
             }
             table[i] = value;
         }
@@ -54,6 +59,7 @@ std::string littleEndian(Number value)
     return bytes;
 }
 
+/// Frames \p data as a record: its length and the data itself, each followed by its masked checksum.
 std::string tfRecord(const std::string& data)
 {
     const auto masked = [](std::string_view bytes) {
@@ -67,23 +73,25 @@ std::string tfRecord(const std::string& data)
 /// Encodes the fields of one Protocol Buffers message.
 class ProtobufWriter {
 public:
-    ProtobufWriter& integer(unsigned number, std::uint64_t value) { return tag(number, 0).varint(value); }
-    ProtobufWriter& number(unsigned number, double value)
+    ProtobufWriter& integer(unsigned field, std::uint64_t value) { return tag(field, WireType::varint).varint(value); }
+    ProtobufWriter& number(unsigned field, double value)
     {
-        return tag(number, 1).raw(littleEndian(std::bit_cast<std::uint64_t>(value)));
+        return tag(field, WireType::fixed64).raw(littleEndian(std::bit_cast<std::uint64_t>(value)));
     }
-    ProtobufWriter& number(unsigned number, float value)
+    ProtobufWriter& number(unsigned field, float value)
     {
-        return tag(number, 5).raw(littleEndian(std::bit_cast<std::uint32_t>(value)));
+        return tag(field, WireType::fixed32).raw(littleEndian(std::bit_cast<std::uint32_t>(value)));
     }
-    ProtobufWriter& bytes(unsigned number, std::string_view value)
+    ProtobufWriter& bytes(unsigned field, std::string_view value)
     {
-        return tag(number, 2).varint(value.size()).raw(value);
+        return tag(field, WireType::lengthDelimited).varint(value.size()).raw(value);
     }
     [[nodiscard]] const std::string& text() const { return m_text; }
 
 private:
-    ProtobufWriter& tag(unsigned number, unsigned kind) { return varint(number << 3U | kind); }
+    enum class WireType : unsigned { varint = 0, fixed64 = 1, lengthDelimited = 2, fixed32 = 5 };
+
+    ProtobufWriter& tag(unsigned field, WireType type) { return varint(field << 3U | unsigned(type)); }
     ProtobufWriter& varint(std::uint64_t value)
     {
         for (; value > 0x7FU; value >>= 7U) {
@@ -100,19 +108,44 @@ private:
     std::string m_text;
 };
 
+// These are the field numbers of TensorFlow's messages. Each name consists of the message and the field.
+constexpr unsigned kEventWallTime = 1;
+constexpr unsigned kEventStep = 2;
+constexpr unsigned kEventFileVersion = 3;
+constexpr unsigned kEventSummary = 5;
+constexpr unsigned kSummaryValue = 1;
+constexpr unsigned kValueTag = 1;
+constexpr unsigned kValueSimpleValue = 2;
+constexpr unsigned kValueTensor = 8;
+constexpr unsigned kValueMetadata = 9;
+constexpr unsigned kMetadataPluginData = 1;
+constexpr unsigned kPluginDataName = 1;
+constexpr unsigned kTensorDtype = 1;
+constexpr unsigned kTensorShape = 2;
+constexpr unsigned kTensorStringValue = 8;
+
+/// Encodes a Summary.Value for TensorBoard's scalar dashboard.
+std::string scalarSummaryValue(std::string_view tag, float value)
+{
+    return ProtobufWriter().bytes(kValueTag, tag).number(kValueSimpleValue, value).text();
+}
+
 /// Encodes a Summary.Value for TensorBoard's text dashboard.
 std::string textSummaryValue(std::string_view tag, std::string_view text)
 {
     constexpr std::uint64_t kString = 7;  // DT_STRING
-    const std::string plugin = ProtobufWriter().bytes(1, "text").text();
-    const std::string metadata = ProtobufWriter().bytes(1, plugin).text();
-    const std::string tensor = ProtobufWriter().integer(1, kString).bytes(2, {}).bytes(8, text).text();
-    return ProtobufWriter().bytes(1, tag).bytes(8, tensor).bytes(9, metadata).text();
+    const std::string plugin = ProtobufWriter().bytes(kPluginDataName, "text").text();
+    const std::string metadata = ProtobufWriter().bytes(kMetadataPluginData, plugin).text();
+    const std::string tensor =
+        ProtobufWriter().integer(kTensorDtype, kString).bytes(kTensorShape, {}).bytes(kTensorStringValue, text).text();
+    return ProtobufWriter().bytes(kValueTag, tag).bytes(kValueTensor, tensor).bytes(kValueMetadata, metadata).text();
 }
 
 std::string tfEventRecord(double wallS, std::uint64_t step, const ProtobufWriter& summary)
 {
-    return tfRecord(ProtobufWriter().number(1, wallS).integer(2, step).bytes(5, summary.text()).text());
+    ProtobufWriter event;
+    event.number(kEventWallTime, wallS).integer(kEventStep, step).bytes(kEventSummary, summary.text());
+    return tfRecord(event.text());
 }
 
 /// Estimates the start of the run, in seconds since 1970, from the modification time of scenario.json.
@@ -120,8 +153,11 @@ double runStartTime(const std::string& folder)
 {
     std::error_code unknown;
     const auto written = std::filesystem::last_write_time(std::filesystem::path(folder) / "scenario.json", unknown);
+    if (unknown) {
+        return 0.0;
+    }
     const auto time = std::chrono::file_clock::to_sys(written).time_since_epoch();
-    return unknown ? 0.0 : std::chrono::duration<double>(time).count();
+    return std::chrono::duration<double>(time).count();
 }
 
 }  // namespace
@@ -135,23 +171,26 @@ Result<std::vector<LocalizedText>> writeTensorBoardEvents(const std::string& fol
     }
     const std::vector<std::string> names = reader.fields();
     const double startS = runStartTime(folder);
-    std::string bytes = tfRecord(ProtobufWriter().number(1, startS).bytes(3, "brain.Event:2").text());
+    std::string bytes =
+        tfRecord(ProtobufWriter().number(kEventWallTime, startS).bytes(kEventFileVersion, "brain.Event:2").text());
     const std::string provenance = provenanceJson(scenario, std::filesystem::path(path).parent_path().string());
-    bytes += tfEventRecord(startS, 0, ProtobufWriter().bytes(1, textSummaryValue(kProvenanceName, provenance)));
+    bytes +=
+        tfEventRecord(startS, 0, ProtobufWriter().bytes(kSummaryValue, textSummaryValue(kProvenanceName, provenance)));
     while (reader.next() && reader.fields().size() == names.size()) {
         const std::vector<std::string>& fields = reader.fields();
         ProtobufWriter summary;
         for (std::size_t i = 2; i < fields.size(); ++i) {  // Skip the time and steps columns.
             if (const auto value = parseCsvNumber(fields[i])) {
-                summary.bytes(1, ProtobufWriter().bytes(1, names[i]).number(2, float(*value)).text());
+                summary.bytes(kSummaryValue, scalarSummaryValue(names[i], float(*value)));
             }
         }
         const double timeS = parseCsvNumber(fields[0]).value_or(0.0);
         const double steps = parseCsvNumber(fields[1]).value_or(0.0);
-        bytes += tfEventRecord(startS + timeS, steps >= 0.0 && steps < 1e15 ? std::uint64_t(steps) : 0, summary);
+        const bool isValidStep = steps >= 0.0 && steps < 1e15;  // A damaged file may hold any number.
+        bytes += tfEventRecord(startS + timeS, isValidStep ? std::uint64_t(steps) : 0, summary);
     }
-    const Result<void> written = platform::writeFileAtomically(path, bytes);
-    return written ? Result<std::vector<LocalizedText>>(std::vector<LocalizedText>()) : written.error();
+    GOSSIP_TRY(platform::writeFileAtomically(path, bytes));
+    return std::vector<LocalizedText>();
 }
 
 }  // namespace gossip

@@ -53,8 +53,9 @@ std::vector<fs::path> listCsvFiles(const std::string& folder)
 {
     constexpr std::array<std::string_view, 7> kFirst{"metrics", "comparison", "runs",     "curves",
                                                      "workers", "events",     "exchanges"};
-    const auto rank = [&](const fs::path& path) {
-        return std::find(kFirst.begin(), kFirst.end(), path.stem().string()) - kFirst.begin();
+    const auto sortKey = [&](const fs::path& path) {
+        const auto rank = std::find(kFirst.begin(), kFirst.end(), path.stem().string()) - kFirst.begin();
+        return std::pair(rank, path);
     };
     std::vector<fs::path> tables;
     std::error_code unreadable;
@@ -63,11 +64,11 @@ std::vector<fs::path> listCsvFiles(const std::string& folder)
             tables.push_back(entry.path());
         }
     }
-    std::sort(tables.begin(), tables.end(),
-              [&](const fs::path& a, const fs::path& b) { return rank(a) != rank(b) ? rank(a) < rank(b) : a < b; });
+    std::ranges::sort(tables, {}, sortKey);
     return tables;
 }
 
+/// Writes \p text as a number if it is one. An empty text leaves the cell blank.
 void writeCell(lxw_worksheet* sheet, lxw_row_t row, lxw_col_t column, const std::string& text)
 {
     const std::optional<double> number = parseCsvNumber(text);
@@ -78,10 +79,11 @@ void writeCell(lxw_worksheet* sheet, lxw_row_t row, lxw_col_t column, const std:
     }
 }
 
+/// Copies the CSV file \p path to a new sheet of the same name.
 SheetInfo writeTable(lxw_workbook* book, const fs::path& path, lxw_format* heading)
 {
     constexpr double kWidth = 14.0;
-    SheetInfo written{truncateForDisplay(path.stem().string(), kMaxSheetNameLength - 1), {}, 0, false};
+    SheetInfo written{.name = truncateForDisplay(path.stem().string(), kMaxSheetNameLength - 1), .columns = {}};
     lxw_worksheet* sheet = workbook_add_worksheet(book, written.name.c_str());
     CsvReader reader(path.string());
     if (sheet == nullptr || !reader.next()) {
@@ -110,7 +112,10 @@ SheetInfo writeTable(lxw_workbook* book, const fs::path& path, lxw_format* headi
 std::optional<RunScore> readFinalScore(const fs::path& folder)
 {
     const Result<RunFiles> run = readRunFolder(folder.string());
-    return run && run->summary ? finalScore(run->scenario, *run->summary) : std::nullopt;
+    if (!run || !run->summary) {
+        return std::nullopt;
+    }
+    return finalScore(run->scenario, *run->summary);
 }
 
 /// Writes the run's result above the charts.
@@ -144,8 +149,9 @@ void writeClusterResult(lxw_workbook* book, const ClusterResult& result, lxw_for
     };
     for (const report::Block& block : report::sitesResult(result)) {
         if (const auto* paragraph = std::get_if<report::Paragraph>(&block)) {
+            const bool isPlain = paragraph->kind == report::Paragraph::Kind::plain;
             for (const LocalizedText& sentence : paragraph->sentences) {
-                addRow({sentence}, paragraph->kind == report::Paragraph::Kind::plain ? nullptr : heading);
+                addRow({sentence}, isPlain ? nullptr : heading);
             }
         } else if (const auto* table = std::get_if<report::Table>(&block)) {
             worksheet_set_column(sheet, 0, lxw_col_t(table->columns.size() - 1), kWidth, nullptr);
@@ -184,7 +190,7 @@ void addChart(lxw_workbook* book, lxw_worksheet* page, int position, const Sheet
     }
     chart_title_set_name(chart, title);
     chart_axis_set_name(chart->x_axis, "time_s");
-    chart_show_blanks_as(chart, LXW_CHART_BLANKS_AS_CONNECTED);  // most rows have no evaluation
+    chart_show_blanks_as(chart, LXW_CHART_BLANKS_AS_CONNECTED);  // Most rows have no evaluation.
     lxw_chart_options size{};
     size.x_scale = 1.6;
     size.y_scale = 1.4;
@@ -204,8 +210,9 @@ void writeSettings(lxw_workbook* book, const Scenario& scenario, lxw_format* hea
         if (!hasEffect(scenario, key)) {
             return;
         }
-        value.erase(std::remove(value.begin(), value.end(), '"'), value.end());
-        writeCell(sheet, ++row, 0, key);
+        std::erase(value, '"');
+        ++row;
+        writeCell(sheet, row, 0, key);
         writeCell(sheet, row, 1, value);
     };
     for (const FieldInfo& field : scenarioFields()) {
@@ -227,6 +234,16 @@ void writeRule(lxw_workbook* book, const std::string& script)
     }
 }
 
+/// Adds the sheet for the charts of the run in \p folder, with its result at the top.
+lxw_worksheet* addChartsSheet(lxw_workbook* book, const fs::path& folder, lxw_format* heading)
+{
+    lxw_worksheet* page = workbook_add_worksheet(book, "charts");
+    if (const std::optional<RunScore> score = readFinalScore(folder)) {
+        writeScore(book, page, *score, heading);
+    }
+    return page;
+}
+
 /// Writes the workbook to the temporary file \p path.
 /// \param scenario  Null if the directory has no single scenario.
 /// \param study  Null unless the directory holds a study.
@@ -245,14 +262,13 @@ Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>
     format_set_bold(heading);
     if (study != nullptr) {
         writeStudySheets(book, *study, translate);
-    }
-    if (const auto sites = study == nullptr ? readClusterResult(tables.front().parent_path().string()) : std::nullopt) {
+    } else if (const std::optional<ClusterResult> sites = readClusterResult(tables.front().parent_path().string())) {
         writeClusterResult(book, *sites, heading);
     }
     const bool isRun = study == nullptr && tables.front().stem() == "metrics";
-    lxw_worksheet* page = isRun ? workbook_add_worksheet(book, "charts") : nullptr;
-    if (const std::optional<RunScore> score = isRun ? readFinalScore(tables.front().parent_path()) : std::nullopt) {
-        writeScore(book, page, *score, heading);
+    lxw_worksheet* page = nullptr;
+    if (isRun) {
+        page = addChartsSheet(book, tables.front().parent_path(), heading);
     }
     std::vector<LocalizedText> notes;
     for (const fs::path& table : tables) {
@@ -274,9 +290,10 @@ Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>
         writeRule(book, scriptOf(scenario->protocol));
     }
     const lxw_error failure = workbook_close(book);
-    return failure == LXW_NO_ERROR
-               ? Result<std::vector<LocalizedText>>(notes)
-               : error(GOSSIP_TEXT("The Excel file cannot be written: %1"), {lxw_strerror(failure)});
+    if (failure != LXW_NO_ERROR) {
+        return error(GOSSIP_TEXT("The Excel file cannot be written: %1"), {lxw_strerror(failure)});
+    }
+    return notes;
 }
 
 }  // namespace
@@ -286,30 +303,36 @@ Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, cons
 {
     std::optional<Study> study;
     if (isStudyFolder(folder)) {
-        GOSSIP_TRY_ASSIGN(Study read, readStudy(folder));
-        study = std::move(read);
+        GOSSIP_TRY_ASSIGN(study, readStudy(folder));
     }
     const std::vector<fs::path> tables = listCsvFiles(folder);
     if (tables.empty() && !study) {
         return error(GOSSIP_TEXT("%1 holds no tables (CSV files)."), {folder});
     }
     const Result<Scenario> scenario = study ? study->scenario : readFolderScenario(folder);
-    const std::string provenance = scenario ? provenanceJson(*scenario, fs::path(path).parent_path().string()) : "";
+    std::string provenance;
+    if (scenario) {
+        provenance = provenanceJson(*scenario, fs::path(path).parent_path().string());
+    }
     const std::string temporaryPath = platform::temporaryPathFor(path);
     // Check this first, because the library would print the error itself.
     GOSSIP_TRY(platform::writeFileAtomically(temporaryPath, {}));
     // The arms of a study differ in their settings, so one sheet of settings would mislead.
-    auto written = writeWorkbookFile(tables, scenario && !study ? &*scenario : nullptr, study ? &*study : nullptr,
-                                     options.translate, provenance, temporaryPath);
-    std::error_code code;
+    const Scenario* settings = scenario && !study ? &*scenario : nullptr;
+    auto written =
+        writeWorkbookFile(tables, settings, study ? &*study : nullptr, options.translate, provenance, temporaryPath);
+    std::error_code renameError;
     if (written) {
-        fs::rename(temporaryPath, path, code);
+        fs::rename(temporaryPath, path, renameError);
     }
-    if (!written || code) {
+    if (!written || renameError) {
         std::error_code ignored;
         fs::remove(temporaryPath, ignored);
     }
-    return code ? error(GOSSIP_TEXT("%1 cannot be written: %2"), {path, code.message()}) : written;
+    if (renameError) {
+        return error(GOSSIP_TEXT("%1 cannot be written: %2"), {path, renameError.message()});
+    }
+    return written;
 }
 
 }  // namespace gossip

@@ -13,6 +13,7 @@ namespace gossip {
 namespace {
 
 constexpr std::uint64_t kAfterAll = std::uint64_t{1} << 63U;  // Order flag that sorts an event last within its instant.
+constexpr std::uint64_t kMaxStoredOrder = std::uint64_t{1} << 62U;  // Keeps a loaded counter far below kAfterAll.
 constexpr unsigned kTokenBits = 40;  // Low bits of a timer event's detail; the high bits hold the incarnation.
 constexpr double kLastTickS = 9e9;   // Largest time that fits into Ticks [s].
 
@@ -20,12 +21,16 @@ constexpr double kLastTickS = 9e9;   // Largest time that fits into Ticks [s].
 
 void EventCalendar::add(Ticks time, EventType kind, std::uint32_t subject, std::uint64_t detail)
 {
-    m_queue.push({std::max(time, m_now), m_order++, std::uint32_t(kind), subject, detail});
+    m_queue.push({.time = std::max(time, m_now),
+                  .order = m_order++,
+                  .kind = std::uint32_t(kind),
+                  .subject = subject,
+                  .detail = detail});
 }
 
 void EventCalendar::addLast(EventType kind, std::uint32_t subject)
 {
-    m_queue.push({m_now, kAfterAll | m_order++, std::uint32_t(kind), subject, 0});
+    m_queue.push({.time = m_now, .order = kAfterAll | m_order++, .kind = std::uint32_t(kind), .subject = subject});
 }
 
 void EventCalendar::add(Ticks time, const TimerTicket& ticket)
@@ -35,12 +40,15 @@ void EventCalendar::add(Ticks time, const TimerTicket& ticket)
 
 TimerTicket timerOf(const SimEvent& entry)
 {
-    return {int(entry.subject), entry.detail >> kTokenBits, std::uint32_t(entry.detail)};
+    return {
+        .replica = int(entry.subject), .incarnation = entry.detail >> kTokenBits, .token = std::uint32_t(entry.detail)};
 }
 
 void EventCalendar::addTimeLimit(double atS)
 {
-    m_queue.push({toTicks(atS), std::numeric_limits<std::uint64_t>::max(), std::uint32_t(EventType::timeLimit), 0, 0});
+    m_queue.push({.time = toTicks(atS),
+                  .order = std::numeric_limits<std::uint64_t>::max(),
+                  .kind = std::uint32_t(EventType::timeLimit)});
 }
 
 void EventCalendar::scheduleExpiries(const std::vector<std::uint64_t>& begun, Ticks now)
@@ -51,7 +59,10 @@ void EventCalendar::scheduleExpiries(const std::vector<std::uint64_t>& begun, Ti
     const std::shared_ptr<const ActiveFaults> active = m_group.activeFaults();
     for (const std::uint64_t id : begun) {
         if (const std::optional<double>& forS = active->find(id)->fault.forS) {
-            m_queue.push({now + toTicks(*forS), kFirstExpiryOrder + id, std::uint32_t(EventType::expiry), 0, id});
+            m_queue.push({.time = now + toTicks(*forS),
+                          .order = kFirstExpiryOrder + id,
+                          .kind = std::uint32_t(EventType::expiry),
+                          .detail = id});
         }
     }
 }
@@ -65,14 +76,14 @@ void EventCalendar::addTimeline(const std::vector<Fault>& faults)
 
 void EventCalendar::addTimelineEntry(Ticks time, const Fault& fault)
 {
-    m_queue.push({time, std::uint64_t(m_timeline.size()), std::uint32_t(EventType::timeline), 0, 0});
+    m_queue.push({.time = time, .order = std::uint64_t(m_timeline.size()), .kind = std::uint32_t(EventType::timeline)});
     m_timeline.emplace(time, fault);
 }
 
 std::vector<std::uint64_t> EventCalendar::popExpiries(const SimEvent& entry)
 {
     std::vector<std::uint64_t> ends{entry.detail};
-    while (nextTime() == entry.time && EventType(m_queue.top().kind) == EventType::expiry) {
+    while (nextTime() == entry.time && eventTypeOf(m_queue.top()) == EventType::expiry) {
         ends.push_back(pop().detail);
     }
     return ends;
@@ -82,7 +93,7 @@ std::vector<int> EventCalendar::takeStepsDue()
 {
     std::vector<int> workers;
     m_queue.remove([&](const SimEvent& entry) {
-        const bool isStep = EventType(entry.kind) == EventType::stepDue;
+        const bool isStep = eventTypeOf(entry) == EventType::stepDue;
         if (isStep) {
             workers.push_back(int(entry.subject));
         }
@@ -111,34 +122,44 @@ RoutedMessage EventCalendar::release(const SimEvent& entry)
 
 bool EventCalendar::hasPendingFaultEvents() const
 {
-    const std::shared_ptr<const ActiveFaults> now = m_group.activeFaults();
-    bool will = false;
-    m_queue.visit([&](const SimEvent& entry) {
-        // The expiry of a fault that was ended early has no effect.
-        const FaultInstance* ends = EventType(entry.kind) == EventType::expiry ? now->find(entry.detail) : nullptr;
-        will = will || EventType(entry.kind) == EventType::timeline || (ends != nullptr && ends->isActive());
+    const std::shared_ptr<const ActiveFaults> faults = m_group.activeFaults();
+    return m_queue.anyOf([&](const SimEvent& entry) {
+        if (eventTypeOf(entry) == EventType::expiry) {
+            // The expiry of a fault that was ended early has no effect.
+            const FaultInstance* expiring = faults->find(entry.detail);
+            return expiring != nullptr && expiring->isActive();
+        }
+        return eventTypeOf(entry) == EventType::timeline;
     });
-    return will;
 }
 
 bool EventCalendar::mayDeliverMessage() const
 {
-    bool may = false;
-    m_queue.visit([&](const SimEvent& entry) {
-        const EventType kind = EventType(entry.kind);
-        may = may || kind == EventType::firstBit || kind == EventType::arrival ||
-              (kind == EventType::timer && m_group.isAlive(int(entry.subject))) ||
-              (kind == EventType::rejoinTimeout && !m_group.isAlive(int(entry.subject))) ||
-              (kind == EventType::resend && m_group.router().couldArrive(m_flights[entry.subject].message));
-    });
-    return may;
+    return m_queue.anyOf([this](const SimEvent& entry) { return mayLeadToDelivery(entry); });
+}
+
+bool EventCalendar::mayLeadToDelivery(const SimEvent& entry) const
+{
+    switch (eventTypeOf(entry)) {
+    case EventType::firstBit:
+    case EventType::arrival:
+        return true;
+    case EventType::timer:
+        return m_group.isAlive(int(entry.subject));
+    case EventType::rejoinTimeout:
+        return !m_group.isAlive(int(entry.subject));
+    case EventType::resend:
+        return m_group.router().couldArrive(m_flights[entry.subject].message);
+    default:
+        return false;
+    }
 }
 
 void EventCalendar::serialize(Archive& archive)
 {
     std::vector<SimEvent> entries;
     m_queue.visit([&](const SimEvent& entry) {
-        const EventType kind = EventType(entry.kind);
+        const EventType kind = eventTypeOf(entry);
         if (kind != EventType::timeLimit && kind != EventType::timeline && kind != EventType::stepDue) {
             entries.push_back(entry);
         }
@@ -150,7 +171,7 @@ void EventCalendar::serialize(Archive& archive)
     const int replicas = m_group.workers() + (m_group.server() ? 1 : 0);
 
     archive.section("agenda");
-    archive.bounded(m_order, 0, std::uint64_t{1} << 62U);
+    archive.bounded(m_order, 0, kMaxStoredOrder);
     archive.sequence(entries, [&](SimEvent& entry) { serializeEntry(archive, entry, replicas); });
     archive.section("timeline");
     archive.sequence(timeline, [&](std::pair<Ticks, Fault>& timed) {
@@ -168,21 +189,31 @@ void EventCalendar::serialize(Archive& archive)
     }
 }
 
+/// Returns the number of valid values of SimEvent::subject for an event that carries no message.
+int EventCalendar::subjectCount(EventType type, int replicas) const
+{
+    if (type == EventType::expiry) {
+        return 1;  // An expiry has no subject, so the field is always 0.
+    }
+    if (type == EventType::stepStart || type == EventType::stepEnd) {
+        return m_group.workers();
+    }
+    return replicas;
+}
+
 void EventCalendar::serializeEntry(Archive& archive, SimEvent& entry, int replicas)
 {
     archive.bounded(entry.time, 0, kNever);
     archive(entry.order);
     archive.bounded(entry.kind, 0, std::uint32_t(EventType::timer));
     if (!carriesMessage(entry)) {
-        const EventType kind = EventType(entry.kind);
-        const bool ofStep = kind == EventType::stepStart || kind == EventType::stepEnd;
-        const int subjects = kind == EventType::expiry ? 1 : ofStep ? m_group.workers() : replicas;
+        const EventType kind = eventTypeOf(entry);
         archive.require(kind != EventType::timeline && kind != EventType::stepDue);
-        archive.bounded(entry.subject, 0, std::uint32_t(subjects - 1));
+        archive.bounded(entry.subject, 0, std::uint32_t(subjectCount(kind, replicas) - 1));
         archive(entry.detail);
         return;
     }
-    std::uint32_t noSubject = 0;  // For a message, the subject is only a slot index.
+    std::uint32_t noSubject = 0;  // A message's subject is an index into m_flights, which loading assigns anew.
     archive(noSubject, entry.detail);
     if (archive.isLoading()) {
         entry.subject = storeFlight({});

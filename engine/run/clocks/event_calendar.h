@@ -29,6 +29,18 @@ enum class EventType : std::uint32_t {
     timeLimit,      ///< The run's time limit is reached.
 };
 
+/// Returns the type of an event from an EventCalendar.
+inline EventType eventTypeOf(const SimEvent& entry)
+{
+    return EventType(entry.kind);
+}
+
+/// Returns true if the event starts or ends a fault.
+inline bool changesFaults(const SimEvent& entry)
+{
+    return eventTypeOf(entry) == EventType::timeline || eventTypeOf(entry) == EventType::expiry;
+}
+
 /// The future events of a worker group, ordered by (time, order): step starts and ends, messages in flight, timers, and
 /// the starts and ends of faults. Events at the same instant keep their insertion order, except that timeline entries
 /// and fault ends always come first and the time limit comes last.
@@ -43,9 +55,13 @@ public:
     /// Sets the current instant. Events added for this instant or earlier are queued at it. If it is never set, all
     /// events are ordered by their own time.
     void setNow(Ticks now) { m_now = now; }
+    /// Adds an event.
+    /// \param subject  The replica that it concerns or, for a message, the index of its flight.
+    /// \param detail  Depends on the type: a step number, an incarnation or a fault's ID.
     void add(Ticks time, EventType kind, std::uint32_t subject, std::uint64_t detail = 0);
     /// Adds an event at the current instant, after all other events of that instant.
     void addLast(EventType kind, std::uint32_t subject);
+    /// Adds an event that carries a message, which the calendar keeps until release().
     void add(Ticks time, EventType kind, Flight&& flight) { add(time, kind, storeFlight(std::move(flight))); }
     void add(Ticks time, const TimerTicket& ticket);
     void addTimeLimit(double atS);
@@ -57,11 +73,12 @@ public:
     /// Returns true if no event remains other than the time limit.
     [[nodiscard]] bool isIdle() const
     {
-        return m_queue.empty() || (m_queue.size() == 1 && EventType(m_queue.top().kind) == EventType::timeLimit);
+        return m_queue.empty() || (m_queue.size() == 1 && eventTypeOf(m_queue.top()) == EventType::timeLimit);
     }
     SimEvent pop() { return m_queue.take(); }
     /// Returns the message of a popped message event. It stays valid until release().
     [[nodiscard]] const Flight& flight(const SimEvent& entry) const { return m_flights[entry.subject]; }
+    /// Removes and returns the message of a popped message event.
     RoutedMessage release(const SimEvent& entry);
     /// Given a popped expiry event, pops all other expiries of the same instant and returns the IDs of all these
     /// faults.
@@ -83,7 +100,7 @@ public:
     {
         m_queue.visit([&](const SimEvent& entry) {
             if (carriesMessage(entry)) {
-                visit(EventType(entry.kind), m_flights[entry.subject].message);
+                visit(eventTypeOf(entry), m_flights[entry.subject].message);
             }
         });
     }
@@ -99,9 +116,11 @@ private:
 
     static bool carriesMessage(const SimEvent& entry)
     {
-        return EventType(entry.kind) == EventType::firstBit || EventType(entry.kind) == EventType::arrival ||
-               EventType(entry.kind) == EventType::resend;
+        const EventType type = eventTypeOf(entry);
+        return type == EventType::firstBit || type == EventType::arrival || type == EventType::resend;
     }
+    [[nodiscard]] bool mayLeadToDelivery(const SimEvent& entry) const;
+    [[nodiscard]] int subjectCount(EventType type, int replicas) const;
     std::uint32_t storeFlight(Flight&& flight);
     void addTimelineEntry(Ticks time, const Fault& fault);
     void serializeEntry(Archive& archive, SimEvent& entry, int replicas);
@@ -109,10 +128,10 @@ private:
     const WorkerGroup& m_group;
     EventQueue m_queue;
     Ticks m_now = -1;
-    std::uint64_t m_order = kFirstOrder;  ///< Order value of the next event.
-    std::vector<Flight> m_flights;        ///< Messages in flight, indexed by SimEvent::subject.
-    std::vector<std::uint32_t> m_freeFlights;
-    std::multimap<Ticks, Fault> m_timeline;  ///< Future faults; each has one event in the queue.
+    std::uint64_t m_order = kFirstOrder;       ///< Order value of the next event.
+    std::vector<Flight> m_flights;             ///< Messages in flight, indexed by SimEvent::subject.
+    std::vector<std::uint32_t> m_freeFlights;  ///< Indices of the unused entries of m_flights.
+    std::multimap<Ticks, Fault> m_timeline;    ///< Future faults; each has one event in the queue.
 };
 
 /// Decodes the timer from an EventType::timer event.
@@ -137,39 +156,48 @@ void apply(const PostedCommand& command, WorkerGroup& group, double nowS, Outbox
     withCalendar([&](EventCalendar& calendar) { calendar.scheduleExpiries(change.begun, toTicks(nowS)); });
 }
 
+/// Handles an EventType::firstBit event: the message occupies the receiver's downlink, and is delivered now or later.
+template <class With>
+void dispatchFirstBit(const SimEvent& entry, WorkerGroup& group, double nowS, Outbox& outbox, const With& withCalendar)
+{
+    const auto [from, to, departure] = withCalendar([&](EventCalendar& calendar) {
+        const Flight& flight = calendar.flight(entry);
+        return std::tuple(flight.message.from, flight.message.to, flight.departure);
+    });
+    const Ticks delivered = toTicks(group.network().arrive(from, to, departure));
+    if (delivered > toTicks(nowS)) {
+        withCalendar([&](EventCalendar& calendar) { calendar.add(delivered, EventType::arrival, entry.subject); });
+    } else {
+        group.deliver(withCalendar([&](EventCalendar& calendar) { return calendar.release(entry); }), nowS, outbox);
+    }
+}
+
 /// Handles an event. Steps and the time limit are ignored, because the scheduler handles them itself.
 template <class With>
 void dispatch(const SimEvent& entry, WorkerGroup& group, double nowS, Outbox& outbox, const With& withCalendar)
 {
-    const auto message = [&] { return withCalendar([&](EventCalendar& calendar) { return calendar.release(entry); }); };
-    switch (EventType(entry.kind)) {
-    case EventType::firstBit: {
-        const auto [from, to, departure] = withCalendar([&](EventCalendar& calendar) {
-            const Flight& flight = calendar.flight(entry);
-            return std::tuple(flight.message.from, flight.message.to, flight.departure);
-        });
-        const Ticks delivered = toTicks(group.network().arrive(from, to, departure));
-        if (delivered > toTicks(nowS)) {
-            withCalendar([&](EventCalendar& calendar) { calendar.add(delivered, EventType::arrival, entry.subject); });
-        } else {
-            group.deliver(message(), nowS, outbox);
-        }
+    const auto releaseMessage = [&](EventCalendar& calendar) { return calendar.release(entry); };
+    switch (eventTypeOf(entry)) {
+    case EventType::firstBit:
+        dispatchFirstBit(entry, group, nowS, outbox, withCalendar);
         break;
-    }
     case EventType::arrival:
-        group.deliver(message(), nowS, outbox);
+        group.deliver(withCalendar(releaseMessage), nowS, outbox);
         break;
     case EventType::resend:
-        outbox.push_back(message());
+        outbox.push_back(withCalendar(releaseMessage));
         break;
-    case EventType::timeline:
-        apply({withCalendar([](EventCalendar& calendar) { return calendar.takeTimelineFault(); })}, group, nowS, outbox,
-              withCalendar);
+    case EventType::timeline: {
+        Fault fault = withCalendar([](EventCalendar& calendar) { return calendar.takeTimelineFault(); });
+        apply({.action = std::move(fault)}, group, nowS, outbox, withCalendar);
         break;
-    case EventType::expiry:
-        group.lifecycle().expire(withCalendar([&](EventCalendar& calendar) { return calendar.popExpiries(entry); }),
-                                 nowS, outbox);
+    }
+    case EventType::expiry: {
+        const std::vector<std::uint64_t> faultIds =
+            withCalendar([&](EventCalendar& calendar) { return calendar.popExpiries(entry); });
+        group.lifecycle().expire(faultIds, nowS, outbox);
         break;
+    }
     case EventType::rejoinTimeout:
         group.lifecycle().retryRejoin({int(entry.subject), entry.detail}, nowS, outbox);
         break;

@@ -14,11 +14,12 @@ namespace gossip {
 using Ticks = std::int64_t;
 inline constexpr double kTicksPerSecond = 1e9;
 
+/// Rounds \p seconds to ticks. Times too large for Ticks, including infinity, become the same very late time.
 inline Ticks toTicks(double seconds)
 {
-    constexpr double kLast = 9e18;
+    constexpr double kMaxTicks = 9e18;
     const double ticks = std::rint(seconds * kTicksPerSecond);
-    return ticks < kLast ? Ticks(ticks) : Ticks(kLast);
+    return ticks < kMaxTicks ? Ticks(ticks) : Ticks(kMaxTicks);
 }
 inline double toSeconds(Ticks ticks)
 {
@@ -33,10 +34,16 @@ struct SimEvent {
     std::uint32_t subject = 0;
     std::uint64_t detail = 0;
 
-    bool operator>(const SimEvent& other) const { return time != other.time ? time > other.time : order > other.order; }
+    bool operator>(const SimEvent& other) const
+    {
+        if (time != other.time) {
+            return time > other.time;
+        }
+        return order > other.order;
+    }
 };
 
-/// A priority queue with the earliest event on top, whose other events can be seen too.
+/// A priority queue with the earliest event on top, which can also visit and remove its other events.
 class EventQueue : public std::priority_queue<SimEvent, std::vector<SimEvent>, std::greater<>> {
 public:
     /// Removes and returns the earliest event. The queue must not be empty.
@@ -54,6 +61,8 @@ public:
     }
     /// Calls \p visitor with every event, in no particular order.
     void visit(const auto& visitor) const { std::ranges::for_each(c, visitor); }
+    /// Returns true if \p predicate holds for any event.
+    [[nodiscard]] bool anyOf(const auto& predicate) const { return std::ranges::any_of(c, predicate); }
 };
 
 }  // namespace gossip

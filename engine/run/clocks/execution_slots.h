@@ -19,7 +19,7 @@ public:
           m_slots(std::size_t(lastIndex) + 1)
     {}
 
-    /// Also restricts oneDNN to the calling thread.
+    /// Returns the slot with \p index, from 0 to `lastIndex`. Also restricts oneDNN to the calling thread.
     nn::ExecutionSlot* at(int index)
     {
         nn::useOneThread();

@@ -10,7 +10,7 @@ namespace gossip {
 
 namespace {
 
-constexpr double kSmoothing = 0.1;  // weight of the newest interval in a worker's running mean
+constexpr double kSmoothing = 0.1;  // The weight of the newest interval in a worker's running mean.
 constexpr double kMaxWaitS = std::chrono::duration<double>(RunClock::kMaxPollInterval).count();
 
 }  // namespace
@@ -51,7 +51,7 @@ void LiveScheduler::attempt(const auto& action)
     }
 }
 
-// --- commands ---
+// --- Commands ---
 
 void LiveScheduler::start()
 {
@@ -82,7 +82,11 @@ void LiveScheduler::resume()
 /// so that they precede any step.
 void LiveScheduler::finishInstant()
 {
-    while (isClockStopped() && m_end == EndReason::none && (m_handlingEvent || m_calendar.nextTime() <= nowTicks())) {
+    while (isClockStopped() && m_end == EndReason::none) {
+        const bool hasEventsLeft = m_handlingEvent || m_calendar.nextTime() <= nowTicks();
+        if (!hasEventsLeft) {
+            return;
+        }
         m_wake.wait(m_mutex);
     }
 }
@@ -170,7 +174,11 @@ void LiveScheduler::catchUp(double nowS)
 void LiveScheduler::setClockStopped(bool stopped)
 {
     const Lock lock(m_mutex);
-    stopped || isClockStopped() ? m_clock.stop() : m_clock.start();
+    if (stopped || isClockStopped()) {
+        m_clock.stop();
+    } else {
+        m_clock.start();
+    }
 }
 
 void LiveScheduler::advance(double)
@@ -213,18 +221,31 @@ auto LiveScheduler::withCalendar(const Use& use)
     return use(m_calendar);
 }
 
+void LiveScheduler::runUnlocked(const auto& action)
+{
+    m_handlingEvent = true;
+    {
+        const ScopedUnlock meanwhile(m_mutex);
+        attempt(action);
+    }
+    m_handlingEvent = false;
+}
+
 void LiveScheduler::controlLoop(const std::stop_token& stop)
 {
     const Lock lock(m_mutex);
     while (!stop.stop_requested()) {
-        const bool happened = !m_frozen && processNext();
+        const bool didWork = !m_frozen && processNext();
         checkEnd();
         if (m_quiescing || isClockStopped()) {
             m_wake.notifyAll();
         }
-        if (!happened) {
-            const double waitS = isClockStopped() ? kMaxWaitS : toSeconds(m_calendar.nextTime() - nowTicks());
-            m_wake.waitFor(m_mutex, std::chrono::duration<double>(std::min(waitS, kMaxWaitS)));
+        if (!didWork) {
+            double waitS = kMaxWaitS;
+            if (!isClockStopped()) {
+                waitS = std::min(toSeconds(m_calendar.nextTime() - nowTicks()), kMaxWaitS);
+            }
+            m_wake.waitFor(m_mutex, std::chrono::duration<double>(waitS));
         }
     }
 }
@@ -234,61 +255,63 @@ void LiveScheduler::controlLoop(const std::stop_token& stop)
 /// \return False if there was nothing to do.
 bool LiveScheduler::processNext()
 {
-    const auto unlocked = [this](const auto& action) GOSSIP_REQUIRES(m_mutex) {
-        m_handlingEvent = true;
-        {
-            const ScopedUnlock meanwhile(m_mutex);
-            attempt(action);
-        }
-        m_handlingEvent = false;
-    };
     const bool hasFailed = m_end == EndReason::diverged;  // A worker revived now would never step.
     if (hasFailed) {
         m_commands.clear();
     }
-    const auto isNext = [this](const PostedCommand& command) GOSSIP_REQUIRES(m_mutex) {
-        return !command.atS || m_calendar.nextTime() > std::min(nowTicks(), toTicks(*command.atS));
-    };
-    if (!m_commands.empty() && isNext(m_commands.front())) {
+    if (!m_commands.empty() && isCommandDue(m_commands.front())) {
         const PostedCommand command = std::move(m_commands.front());
         m_commands.pop_front();
-        unlocked([&] {
-            Outbox outbox;
-            apply(command, m_group, command.atS.value_or(m_clock.now()), outbox,
-                  [this](const auto& use) { return withCalendar(use); });
-            flushOutbox(outbox);
-        });
+        runUnlocked([&] { applyCommand(command); });
         reschedulePacedWorkers();
         return true;
     }
-    if (m_calendar.nextTime() <= nowTicks()) {
-        const SimEvent entry = m_calendar.pop();
-        if (hasFailed && EventType(entry.kind) == EventType::timeline) {
-            return true;
-        }
-        unlocked([&] { handleEvent(entry); });
-        if (EventType(entry.kind) == EventType::timeline || EventType(entry.kind) == EventType::expiry) {
-            reschedulePacedWorkers();
-        }
+    if (m_calendar.nextTime() > nowTicks()) {
+        return false;
+    }
+    const SimEvent entry = m_calendar.pop();
+    if (hasFailed && eventTypeOf(entry) == EventType::timeline) {
         return true;
     }
-    return false;
+    runUnlocked([&] { handleEvent(entry); });
+    if (changesFaults(entry)) {
+        reschedulePacedWorkers();
+    }
+    return true;
+}
+
+/// A command with a time waits for the events that are due up to that time, so that all processes keep the same order.
+bool LiveScheduler::isCommandDue(const PostedCommand& command) const
+{
+    if (!command.atS) {
+        return true;
+    }
+    return m_calendar.nextTime() > std::min(nowTicks(), toTicks(*command.atS));
+}
+
+void LiveScheduler::applyCommand(const PostedCommand& command)
+{
+    Outbox outbox;
+    const double atS = command.atS.value_or(m_clock.now());
+    apply(command, m_group, atS, outbox, [this](const auto& use) { return withCalendar(use); });
+    flushOutbox(outbox);
 }
 
 void LiveScheduler::handleEvent(const SimEvent& entry)
 {
-    if (EventType(entry.kind) == EventType::stepDue) {
+    if (eventTypeOf(entry) == EventType::stepDue) {
         const Lock lock(m_mutex);
         makeReady(int(entry.subject));
-    } else if (EventType(entry.kind) == EventType::timeLimit) {
+    } else if (eventTypeOf(entry) == EventType::timeLimit) {
         const Lock lock(m_mutex);
-        m_end = m_end == EndReason::none ? EndReason::seconds : m_end;
+        if (m_end == EndReason::none) {
+            m_end = EndReason::seconds;
+        }
     } else {
         Outbox outbox;
-        const bool asPlanned = m_isDistributed && (EventType(entry.kind) == EventType::timeline ||
-                                                   EventType(entry.kind) == EventType::expiry);
-        gossip::dispatch(entry, m_group, asPlanned ? toSeconds(entry.time) : m_clock.now(), outbox,
-                         [this](const auto& use) { return withCalendar(use); });
+        const bool keepsPlannedTime = m_isDistributed && changesFaults(entry);
+        const double atS = keepsPlannedTime ? toSeconds(entry.time) : m_clock.now();
+        gossip::dispatch(entry, m_group, atS, outbox, [this](const auto& use) { return withCalendar(use); });
         flushOutbox(outbox);
     }
 }
@@ -349,17 +372,22 @@ bool LiveScheduler::isStalled() const
 
 // --- Pool threads: scheduling, steps and other jobs ---
 
+/// Queues the next step of an idle worker that can step: at once if it is due, and otherwise in the calendar.
 void LiveScheduler::schedule(int worker)
 {
     WorkerSchedule& entry = m_schedules[std::size_t(worker)];
-    if (entry.phase != WorkerPhase::idle || m_mode != Mode::running || m_quiescing || m_end != EndReason::none ||
-        !m_group.isRunnable(worker)) {
+    if (entry.phase != WorkerPhase::idle || !mayStartSteps() || !m_group.isRunnable(worker)) {
         return;
     }
     entry.phase = WorkerPhase::waiting;
-    // A paced step stands for work that cannot begin while the worker waits, so the two times add up.
-    entry.suspendedS = entry.suspendedS.value_or(m_clock.now() - entry.startedS - entry.computeS);
-    const double dueS = entry.startedS < 0.0 ? 0.0 : entry.startedS + *entry.suspendedS + minStepInterval(worker);
+    double dueS = 0.0;
+    if (entry.startedS) {
+        if (!entry.suspendedS) {
+            entry.suspendedS = m_clock.now() - *entry.startedS - entry.computeS;
+        }
+        // A paced step stands for work that cannot begin while the worker waits, so the two times add up.
+        dueS = *entry.startedS + *entry.suspendedS + minStepInterval(worker);
+    }
     if (dueS > m_clock.now()) {
         m_calendar.add(toTicks(dueS), EventType::stepDue, std::uint32_t(worker));
         m_wake.notifyAll();
@@ -391,6 +419,7 @@ void LiveScheduler::makeReady(int worker)
     m_executor.enqueue([this] { runNextJob(); });
 }
 
+/// Returns the shortest time between two step starts of the worker, given its speed and any slowdown [s].
 double LiveScheduler::minStepInterval(int worker) const
 {
     const double factor = m_group.slowFactor(worker);
@@ -402,15 +431,16 @@ double LiveScheduler::minStepInterval(int worker) const
     double sum = 0.0;
     int count = 0;
     for (int other = 0; other < m_group.workers(); ++other) {
-        const double intervalS = m_schedules[std::size_t(other)].intervalS;
-        if (intervalS > 0.0 && m_schedules[std::size_t(other)].phase != WorkerPhase::idle &&
-            m_group.slowFactor(other) <= 1.0) {
-            sum += intervalS;
+        const WorkerSchedule& entry = m_schedules[std::size_t(other)];
+        const bool isActive = entry.intervalS > 0.0 && entry.phase != WorkerPhase::idle;
+        if (isActive && m_group.slowFactor(other) <= 1.0) {
+            sum += entry.intervalS;
             ++count;
         }
     }
     const double ownS = m_schedules[std::size_t(worker)].computeS;
-    return factor * std::max(m_stepS, count > 0 ? sum / count : ownS);
+    const double fullSpeedS = count > 0 ? sum / count : ownS;
+    return factor * std::max(m_stepS, fullSpeedS);
 }
 
 void LiveScheduler::runNextJob()
@@ -422,7 +452,9 @@ void LiveScheduler::runNextJob()
     if (const int* worker = std::get_if<int>(&next)) {
         runStep(*worker);
     } else {
-        std::exchange(std::get<Job>(next), nullptr)(m_slots.at(Executor::threadIndex()));
+        // Taking the job out ensures that its captures are destroyed before the lock is acquired again.
+        const Job job = std::exchange(std::get<Job>(next), nullptr);
+        job(m_slots.at(Executor::threadIndex()));
     }
 }
 
@@ -430,17 +462,20 @@ bool LiveScheduler::tryStartStep(int worker)
 {
     const Lock lock(m_mutex);
     WorkerSchedule& entry = m_schedules[std::size_t(worker)];
-    if (m_mode != Mode::running || m_quiescing || m_end != EndReason::none) {
+    if (!mayStartSteps()) {
         entry.phase = WorkerPhase::idle;
         return false;
     }
     entry.phase = WorkerPhase::running;
     ++m_running;
     const double nowS = m_clock.now();
-    if (entry.startedS >= 0.0) {
-        const double intervalS = nowS - entry.startedS - *entry.suspendedS;
-        entry.intervalS =
-            entry.intervalS > 0.0 ? entry.intervalS + kSmoothing * (intervalS - entry.intervalS) : intervalS;
+    if (entry.startedS) {
+        const double intervalS = nowS - *entry.startedS - *entry.suspendedS;
+        if (entry.intervalS > 0.0) {
+            entry.intervalS += kSmoothing * (intervalS - entry.intervalS);
+        } else {
+            entry.intervalS = intervalS;
+        }
     }
     entry.startedS = nowS;
     entry.suspendedS.reset();
@@ -466,15 +501,15 @@ void LiveScheduler::runStep(int worker)
     });
     const Lock lock(m_mutex);
     WorkerSchedule& entry = m_schedules[std::size_t(worker)];
-    entry.computeS = m_clock.now() - entry.startedS;
+    entry.computeS = m_clock.now() - *entry.startedS;
     entry.phase = WorkerPhase::idle;
     --m_running;
     schedule(worker);
     if (ticket && !stepped) {
         scheduleAll();  // Any worker may now take over the dropped step.
     }
-    const bool last = m_running == 0 && (m_quiescing || m_group.reachedLimit() || !m_group.anyWorkerCanStep());
-    if (last || !stepped) {
+    const bool wasLastStep = m_running == 0 && (m_quiescing || m_group.reachedLimit() || !m_group.anyWorkerCanStep());
+    if (wasLastStep || !stepped) {
         checkEnd();
         m_wake.notifyAll();
     }
@@ -497,35 +532,40 @@ std::optional<float> LiveScheduler::compute(const StepTicket& ticket)
     return loss;
 }
 
+/// Sends the messages, and then the answers to those that were delivered at once.
 void LiveScheduler::flushOutbox(Outbox& outbox)
 {
     while (!outbox.empty()) {
         Outbox answers;
         for (RoutedMessage& message : outbox) {
             const double nowS = m_clock.now();
-            std::optional<Flight> flight = m_group.router().send(std::move(message), nowS);
-            if (!flight) {
-                continue;
+            if (std::optional<Flight> flight = m_group.router().send(std::move(message), nowS)) {
+                advanceFlight(std::move(*flight), nowS, answers);
             }
-            const double firstBitS = flight->departure.firstBitS;
-            const auto [from, to] = std::pair(flight->message.from, flight->message.to);
-            const double deliveredS =
-                firstBitS <= nowS ? m_group.network().arrive(from, to, flight->departure) : firstBitS;
-            if (deliveredS <= nowS) {
-                m_group.deliver(std::move(flight->message), nowS, answers);
-                continue;
-            }
-            const bool isThere = firstBitS <= nowS;
-            withCalendar([&](EventCalendar& calendar) {
-                calendar.add(toTicks(isThere ? deliveredS : firstBitS),
-                             isThere ? EventType::arrival : EventType::firstBit, std::move(*flight));
-            });
         }
         outbox = std::move(answers);
     }
 }
 
-// --- checkpoints ---
+/// Takes a message that has just departed as far as it gets by \p nowS, and leaves the rest to the calendar.
+void LiveScheduler::advanceFlight(Flight&& flight, double nowS, Outbox& answers)
+{
+    const auto postpone = [&](double atS, EventType type) {
+        withCalendar([&](EventCalendar& calendar) { calendar.add(toTicks(atS), type, std::move(flight)); });
+    };
+    if (flight.departure.firstBitS > nowS) {
+        postpone(flight.departure.firstBitS, EventType::firstBit);
+        return;
+    }
+    const double deliveredS = m_group.network().arrive(flight.message.from, flight.message.to, flight.departure);
+    if (deliveredS > nowS) {
+        postpone(deliveredS, EventType::arrival);
+        return;
+    }
+    m_group.deliver(std::move(flight.message), nowS, answers);
+}
+
+// --- Checkpoints ---
 
 void LiveScheduler::runQuiesced(const std::function<void()>& callback)
 {

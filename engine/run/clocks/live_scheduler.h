@@ -10,8 +10,10 @@
 
 #include <deque>
 #include <functional>
+#include <optional>
 #include <thread>
 #include <variant>
+#include <vector>
 
 namespace gossip {
 
@@ -64,7 +66,7 @@ private:
 
     struct WorkerSchedule {
         WorkerPhase phase = WorkerPhase::idle;
-        double startedS = -1.0;  ///< Start of the latest step; negative before the first.
+        std::optional<double> startedS;  ///< Start of the latest step. It is unset before the first.
         /// Time from the end of the latest step until the worker could continue. It is unset until then.
         std::optional<double> suspendedS;
         /// Running mean of the time between step starts. Suspension is excluded, so that waiting for a straggler does
@@ -85,6 +87,10 @@ private:
     }
     void controlLoop(const std::stop_token& stop);
     bool processNext() GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] bool isCommandDue(const PostedCommand& command) const GOSSIP_REQUIRES(m_mutex);
+    /// Runs \p action on the control thread with the lock released, and sets m_handlingEvent meanwhile.
+    void runUnlocked(const auto& action) GOSSIP_REQUIRES(m_mutex);
+    void applyCommand(const PostedCommand& command);
     void handleEvent(const SimEvent& entry);
     /// Calls \p use with the calendar under the lock, wakes the threads that wait for the next event, and returns the
     /// result of \p use.
@@ -96,6 +102,11 @@ private:
     void runStep(int worker);
     std::optional<float> compute(const StepTicket& ticket);
     void flushOutbox(Outbox& outbox);
+    void advanceFlight(Flight&& flight, double nowS, Outbox& answers);
+    [[nodiscard]] bool mayStartSteps() const GOSSIP_REQUIRES(m_mutex)
+    {
+        return m_mode == Mode::running && !m_quiescing && m_end == EndReason::none;
+    }
     void schedule(int worker) GOSSIP_REQUIRES(m_mutex);
     void reschedulePacedWorkers() GOSSIP_REQUIRES(m_mutex);
     void scheduleAll() GOSSIP_REQUIRES(m_mutex);
@@ -106,7 +117,7 @@ private:
     [[nodiscard]] Ticks nowTicks() const { return toTicks(m_clock.now()); }
     bool tryStartStep(int worker);
 
-    const double m_stepS;
+    const double m_stepS;        ///< The shortest time between two step starts of a worker.
     const bool m_isDistributed;  ///< If true, faults keep their planned times, however late they are applied here.
     const SchedulerOptions m_options;
     RunClock m_clock;
@@ -118,11 +129,12 @@ private:
     std::vector<WorkerSchedule> m_schedules GOSSIP_GUARDED_BY(m_mutex);
     EventCalendar m_calendar GOSSIP_GUARDED_BY(m_mutex);
     std::deque<PostedCommand> m_commands GOSSIP_GUARDED_BY(m_mutex);
+    /// The workers (by number) and the jobs that wait for a thread.
     std::deque<std::variant<int, Job>> m_ready GOSSIP_GUARDED_BY(m_mutex);
-    int m_running GOSSIP_GUARDED_BY(m_mutex) = 0;    ///< Number of steps in progress.
-    int m_computing GOSSIP_GUARDED_BY(m_mutex) = 0;  ///< Number of those that are computing their gradient.
-    bool m_frozen GOSSIP_GUARDED_BY(m_mutex) = false;
-    int m_externalActions GOSSIP_GUARDED_BY(m_mutex) = 0;
+    int m_running GOSSIP_GUARDED_BY(m_mutex) = 0;             ///< Number of steps in progress.
+    int m_computing GOSSIP_GUARDED_BY(m_mutex) = 0;           ///< Number of those that are computing their gradient.
+    bool m_frozen GOSSIP_GUARDED_BY(m_mutex) = false;         ///< While true, no event is handled and no step finishes.
+    int m_externalActions GOSSIP_GUARDED_BY(m_mutex) = 0;     ///< Number of calls of runOnGroup() in progress.
     bool m_quiescing GOSSIP_GUARDED_BY(m_mutex) = false;      ///< While true, no new step starts.
     bool m_handlingEvent GOSSIP_GUARDED_BY(m_mutex) = false;  ///< True while the control thread works outside the lock.
 

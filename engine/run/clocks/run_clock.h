@@ -26,13 +26,15 @@ public:
     void catchUp(double elapsedS)
     {
         const Lock lock(m_mutex);
-        m_elapsed = std::max(m_elapsed, elapsedS - (m_running ? secondsSinceStart() : 0.0));
+        const double sinceStartS = m_running ? secondsSinceStart() : 0.0;
+        m_elapsed = std::max(m_elapsed, elapsedS - sinceStartS);
     }
     void start()
     {
         const Lock lock(m_mutex);
         if (!m_running) {
-            m_since = m_lastRead = Steady::now();
+            m_since = Steady::now();
+            m_lastRead = m_since;
             m_running = true;
         }
     }
@@ -60,7 +62,7 @@ private:
     mutable Mutex m_mutex;
     mutable Steady::time_point m_since GOSSIP_GUARDED_BY(m_mutex);  ///< Start time, shifted by the excluded periods.
     mutable Steady::time_point m_lastRead GOSSIP_GUARDED_BY(m_mutex);
-    double m_elapsed GOSSIP_GUARDED_BY(m_mutex) = 0.0;
+    double m_elapsed GOSSIP_GUARDED_BY(m_mutex) = 0.0;  ///< The clock's time at the latest start or stop [s].
     bool m_running GOSSIP_GUARDED_BY(m_mutex) = false;
 };
 

@@ -10,10 +10,18 @@
 namespace gossip {
 
 /// Why a scheduler stopped stepping.
-enum class EndReason { none, limit, seconds, stalled, diverged, requested };
+enum class EndReason {
+    none,       ///< The run has not ended.
+    limit,      ///< All steps are done.
+    seconds,    ///< The time limit is reached.
+    stalled,    ///< No worker can step, and nothing will change that.
+    diverged,   ///< All workers have diverged.
+    requested,  ///< Scheduler::requestStop() was called.
+};
 
+/// The settings of a scheduler that are not part of the scenario.
 struct SchedulerOptions {
-    int threads = 1;
+    int threads = 1;               ///< Number of threads that compute steps and jobs.
     bool waitWhenStalled = false;  ///< Keeps a stalled run open, because a user may still revive workers.
     /// State written by Scheduler::serialize() to resume from; used only during construction.
     Archive* saved = nullptr;
@@ -42,6 +50,7 @@ public:
     virtual void resume() = 0;
     /// Prevents further steps from starting. Does not block; ended() becomes true shortly afterward.
     virtual void requestStop() = 0;
+    /// Queues a command, which the scheduler applies as soon as it can.
     virtual void post(PostedCommand command) = 0;
     /// Sets the number of virtual seconds per real second; 0 means as fast as possible. The live clock ignores it.
     virtual void setPace(double timesRealTime) = 0;
@@ -65,7 +74,7 @@ public:
     /// Returns true if time advances only inside advance(), as on the simulated clock.
     [[nodiscard]] virtual bool isCallerDriven() const = 0;
 
-    [[nodiscard]] virtual double now() const = 0;
+    [[nodiscard]] virtual double now() const = 0;  ///< The time on the run's clock [s].
     [[nodiscard]] virtual int threads() const = 0;
     [[nodiscard]] virtual bool isPaused() const = 0;
     [[nodiscard]] virtual EndReason endReason() const = 0;

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
-#include <limits>
+#include <iterator>
 #include <utility>
 
 namespace gossip {
@@ -36,17 +36,17 @@ SimulatedScheduler::SimulatedScheduler(const GroupSetup& setup, std::shared_ptr<
     } else {
         m_calendar.addTimeline(setup.scenario.faults);
     }
-    for (WorkerSchedule& slot : m_schedules) {
-        drawJitter(slot);
+    for (WorkerSchedule& entry : m_schedules) {
+        drawJitter(entry);
     }
-    if (setup.scenario.stop.seconds > 0.0) {
+    if (m_hasTimeLimit) {
         m_calendar.addTimeLimit(setup.scenario.stop.seconds);
     }
     m_calendar.setNow(m_now);
     updateSlowFactors();
 }
 
-// --- events ---
+// --- Events ---
 
 void SimulatedScheduler::advance(double untilS)
 {
@@ -54,7 +54,10 @@ void SimulatedScheduler::advance(double untilS)
     const auto deadline = Steady::now() + kTimeSlice;
     do {
         pollRequests();
-        for (int i = 0; i < kEventsPerClockCheck && !m_hasRequests.load(std::memory_order_relaxed); ++i) {
+        for (int i = 0; i < kEventsPerClockCheck; ++i) {
+            if (m_hasRequests.load(std::memory_order_relaxed)) {
+                break;
+            }
             if (!processNext(until)) {
                 return;
             }
@@ -62,7 +65,7 @@ void SimulatedScheduler::advance(double untilS)
     } while (isMidInstant() || Steady::now() < deadline);
     // Whether the caller learns that the run ends at this instant must not depend on where the time slice has ended.
     if (m_pendingCommands.empty()) {
-        endsNow();
+        checkEnd();
     }
 }
 
@@ -70,8 +73,13 @@ void SimulatedScheduler::advance(double untilS)
 /// \return False if there is nothing to do at the moment.
 bool SimulatedScheduler::processNext(Ticks until)
 {
-    if (const Ticks next = m_calendar.nextTime(); next > m_now.load(std::memory_order_relaxed)) {
-        if ((m_pendingCommands.empty() && endsNow()) || m_now.load(std::memory_order_relaxed) >= until) {
+    const Ticks next = m_calendar.nextTime();
+    const bool isInstantOver = next > m_now.load(std::memory_order_relaxed);
+    if (isInstantOver) {
+        if (m_pendingCommands.empty() && checkEnd()) {
+            return false;
+        }
+        if (m_now.load(std::memory_order_relaxed) >= until) {
             return false;
         }
         if (!m_inLastSteps && m_group.isInLastSteps()) {
@@ -79,9 +87,7 @@ bool SimulatedScheduler::processNext(Ticks until)
             return false;
         }
         if (!m_pendingCommands.empty()) {
-            setTime(m_now.load() + 1);
-            applyCommand(m_pendingCommands.front());
-            m_pendingCommands.pop_front();
+            applyNextCommand();
             return true;
         }
         if (!mayAdvanceTime(next, until)) {
@@ -96,8 +102,16 @@ bool SimulatedScheduler::processNext(Ticks until)
     return true;
 }
 
-/// Returns true if the run ends at the current instant, all of whose events have been handled.
-bool SimulatedScheduler::endsNow()
+/// Applies the oldest pending command at an instant of its own, one tick after the current one.
+void SimulatedScheduler::applyNextCommand()
+{
+    setTime(m_now.load() + 1);
+    applyCommand(m_pendingCommands.front());
+    m_pendingCommands.pop_front();
+}
+
+/// Records whether the run ends at the current instant, all of whose events have been handled, and returns true if so.
+bool SimulatedScheduler::checkEnd()
 {
     if (!m_mayHaveEnded && !m_calendar.isIdle()) {
         return false;
@@ -106,7 +120,9 @@ bool SimulatedScheduler::endsNow()
     m_stalled = cannotProgress();
     const EndReason end = currentEndReason();
     const Lock lock(m_mutex);
-    m_end = m_end == EndReason::none ? end : m_end;
+    if (m_end == EndReason::none) {
+        m_end = end;
+    }
     return m_end != EndReason::none;
 }
 
@@ -133,16 +149,16 @@ EndReason SimulatedScheduler::currentEndReason() const
     if (m_timeIsOver) {
         return EndReason::seconds;
     }
-    // The workers of a stalled run wait for the rest of its time, as they do while a user watches.
+    // A stalled run with a time limit goes on until that limit, just as it does when a user may still end the stall.
     const bool givesUp = m_stalled && !m_waitWhenStalled && !m_hasTimeLimit;
     return givesUp ? EndReason::stalled : EndReason::none;
 }
 
 bool SimulatedScheduler::cannotProgress() const
 {
-    const bool stuck = m_calendar.isIdle() && !m_clockStopped;
-    return (stuck || (!m_group.anyWorkerCanStep() && !m_calendar.mayDeliverMessage())) &&
-           !m_calendar.hasPendingFaultEvents();
+    const bool hasRunOutOfEvents = m_calendar.isIdle() && !m_clockStopped;
+    const bool isBlocked = hasRunOutOfEvents || (!m_group.anyWorkerCanStep() && !m_calendar.mayDeliverMessage());
+    return isBlocked && !m_calendar.hasPendingFaultEvents();
 }
 
 void SimulatedScheduler::setTime(Ticks instant)
@@ -153,13 +169,13 @@ void SimulatedScheduler::setTime(Ticks instant)
 
 void SimulatedScheduler::handleEvent(const SimEvent& entry)
 {
-    switch (EventType(entry.kind)) {
+    switch (eventTypeOf(entry)) {
     case EventType::stepStart:
         startStep(int(entry.subject));
         break;
     case EventType::stepEnd:
         if (entry.detail == m_schedules[entry.subject].stepNumber) {
-            endStep(int(entry.subject), false);
+            endStep(int(entry.subject));
         }
         break;
     case EventType::timeline:
@@ -173,7 +189,9 @@ void SimulatedScheduler::handleEvent(const SimEvent& entry)
     case EventType::resend:
     case EventType::timer:
         gossip::dispatch(entry, m_group, now(), m_outbox, m_withCalendar);
-        m_mayHaveEnded = m_mayHaveEnded || !m_group.anyWorkerCanStep();
+        if (!m_mayHaveEnded) {
+            m_mayHaveEnded = !m_group.anyWorkerCanStep();
+        }
         break;
     case EventType::timeLimit:
         m_timeIsOver = true;
@@ -187,36 +205,51 @@ void SimulatedScheduler::handleEvent(const SimEvent& entry)
 
 void SimulatedScheduler::startStep(int worker)
 {
-    WorkerSchedule& slot = m_schedules[std::size_t(worker)];
-    slot.phase = WorkerPhase::idle;
+    WorkerSchedule& entry = m_schedules[std::size_t(worker)];
+    entry.phase = WorkerPhase::idle;
     const std::optional<StepTicket> ticket = m_group.beginStep(worker, now(), m_outbox);
     if (!ticket) {
         return;
     }
-    slot.phase = WorkerPhase::stepping;
-    slot.ticket.incarnation = ticket->incarnation;
+    entry.phase = WorkerPhase::stepping;
+    entry.ticket.incarnation = ticket->incarnation;
     m_pool.add(*ticket);
-    const Ticks ticks = std::max<Ticks>(1, toTicks(m_stepS * slot.slowFactor * slot.jitterFactor));
-    m_calendar.add(m_now.load() + ticks, EventType::stepEnd, std::uint32_t(worker), ++slot.stepNumber);
-    drawJitter(slot);
+    ++entry.stepNumber;
+    const Ticks duration = std::max<Ticks>(1, toTicks(m_stepS * entry.slowFactor * entry.jitterFactor));
+    m_calendar.add(m_now.load() + duration, EventType::stepEnd, std::uint32_t(worker), entry.stepNumber);
+    drawJitter(entry);
 }
 
-void SimulatedScheduler::endStep(int worker, bool dropped)
+/// Ends a step whose duration has passed.
+void SimulatedScheduler::endStep(int worker)
 {
-    WorkerSchedule& slot = m_schedules[std::size_t(worker)];
-    float loss = 0.0F;
-    if (dropped) {
-        ++slot.stepNumber;
-        m_pool.drop(slot.ticket);
-    } else {
-        loss = m_pool.take(slot.ticket);
-    }
-    const bool stepped = m_group.finishStep(slot.ticket, loss, now(), m_outbox);
-    slot.phase = WorkerPhase::idle;
-    m_mayHaveEnded = m_mayHaveEnded || !stepped || m_group.reachedLimit() || !m_group.anyWorkerCanStep();
+    const float loss = m_pool.take(m_schedules[std::size_t(worker)].ticket);
+    finishStep(worker, loss);
+}
+
+/// Ends a step early, because its worker has crashed or restarted.
+void SimulatedScheduler::dropStep(int worker)
+{
+    WorkerSchedule& entry = m_schedules[std::size_t(worker)];
+    ++entry.stepNumber;  // The step's end event is still in the calendar, and no longer matches.
+    m_pool.drop(entry.ticket);
+    finishStep(worker, 0.0F);
+}
+
+/// Passes the result of a step to the worker group, and arranges the worker's next step.
+void SimulatedScheduler::finishStep(int worker, float loss)
+{
+    WorkerSchedule& entry = m_schedules[std::size_t(worker)];
+    const bool stepped = m_group.finishStep(entry.ticket, loss, now(), m_outbox);
+    entry.phase = WorkerPhase::idle;
     if (!stepped) {
+        m_mayHaveEnded = true;
         schedule(worker);
-        return scheduleAll();  // Any worker may now take over the dropped step.
+        scheduleAll();  // Any worker may now take over the dropped step.
+        return;
+    }
+    if (!m_mayHaveEnded) {
+        m_mayHaveEnded = m_group.reachedLimit() || !m_group.anyWorkerCanStep();
     }
     flushOutbox();
     if (isMidInstant()) {
@@ -238,9 +271,9 @@ void SimulatedScheduler::onFaultsChanged()
     updateSlowFactors();
     // A crash or a restart takes effect immediately, so drop invalidated steps without waiting for their end.
     for (int worker = 0; worker < m_group.workers(); ++worker) {
-        const WorkerSchedule& slot = m_schedules[std::size_t(worker)];
-        if (slot.phase == WorkerPhase::stepping && !m_group.isCurrent(slot.ticket)) {
-            endStep(worker, true);
+        const WorkerSchedule& entry = m_schedules[std::size_t(worker)];
+        if (entry.phase == WorkerPhase::stepping && !m_group.isCurrent(entry.ticket)) {
+            dropStep(worker);
         }
     }
     m_mayHaveEnded = true;
@@ -259,11 +292,12 @@ void SimulatedScheduler::flushOutbox()
     m_outbox.clear();
 }
 
+/// Lets an idle worker that can step start its next step at the end of the current instant.
 void SimulatedScheduler::schedule(int worker)
 {
-    WorkerSchedule& slot = m_schedules[std::size_t(worker)];
-    if (slot.phase == WorkerPhase::idle && m_group.isRunnable(worker)) {
-        slot.phase = WorkerPhase::starting;
+    WorkerSchedule& entry = m_schedules[std::size_t(worker)];
+    if (entry.phase == WorkerPhase::idle && m_group.isRunnable(worker)) {
+        entry.phase = WorkerPhase::starting;
         m_calendar.addLast(EventType::stepStart, std::uint32_t(worker));
     }
 }
@@ -283,10 +317,11 @@ void SimulatedScheduler::updateSlowFactors()
     }
 }
 
-void SimulatedScheduler::drawJitter(WorkerSchedule& slot) const
+/// Draws a log-normal factor with mean 1 for the duration of the next step.
+void SimulatedScheduler::drawJitter(WorkerSchedule& entry) const
 {
     if (m_jitterSigma > 0.0) {
-        slot.jitterFactor = std::exp(m_jitterSigma * slot.jitter.normal() - 0.5 * m_jitterSigma * m_jitterSigma);
+        entry.jitterFactor = std::exp(m_jitterSigma * entry.jitter.normal() - 0.5 * m_jitterSigma * m_jitterSigma);
     }
 }
 
@@ -329,8 +364,7 @@ void SimulatedScheduler::pause()
 {
     const Lock lock(m_mutex);
     m_mode = Mode::paused;
-    m_hasRequests = true;
-    m_wake.notifyAll();
+    announceRequest();
 }
 
 void SimulatedScheduler::resume()
@@ -338,32 +372,30 @@ void SimulatedScheduler::resume()
     const Lock lock(m_mutex);
     m_mode = Mode::running;
     m_stopAcknowledged = false;
-    m_hasRequests = true;
-    m_wake.notifyAll();
+    announceRequest();
 }
 
 void SimulatedScheduler::requestStop()
 {
     const Lock lock(m_mutex);
-    m_end = m_end == EndReason::none ? EndReason::requested : m_end;
-    m_hasRequests = true;
-    m_wake.notifyAll();
+    if (m_end == EndReason::none) {
+        m_end = EndReason::requested;
+    }
+    announceRequest();
 }
 
 void SimulatedScheduler::post(PostedCommand command)
 {
     const Lock lock(m_mutex);
     m_commands.push_back(std::move(command));
-    m_hasRequests = true;
-    m_wake.notifyAll();
+    announceRequest();
 }
 
 void SimulatedScheduler::setPace(double timesRealTime)
 {
     const Lock lock(m_mutex);
     m_pace = timesRealTime;
-    m_hasRequests = true;
-    m_wake.notifyAll();
+    announceRequest();
 }
 
 bool SimulatedScheduler::isPaused() const
@@ -378,12 +410,19 @@ EndReason SimulatedScheduler::endReason() const
     return m_end;
 }
 
+void SimulatedScheduler::announceRequest()
+{
+    m_hasRequests = true;
+    m_wake.notifyAll();
+}
+
+/// Takes over what other threads have requested since the last call.
 void SimulatedScheduler::pollRequests()
 {
     if (!m_hasRequests.exchange(false)) {
         return;
     }
-    const bool stoodStill = m_clockStopped;
+    const bool wasStopped = m_clockStopped;
     {
         const Lock lock(m_mutex);
         std::move(m_commands.begin(), m_commands.end(), std::back_inserter(m_pendingCommands));
@@ -391,10 +430,12 @@ void SimulatedScheduler::pollRequests()
         m_clockStopped = m_mode == Mode::paused || m_mode == Mode::fresh || m_end != EndReason::none;
         m_paceNow = m_pace;
     }
-    m_mayHaveEnded = m_mayHaveEnded || m_stalled;
+    if (m_stalled) {
+        m_mayHaveEnded = true;
+    }
     m_paceSince = Steady::now();
     m_paceFrom = m_now.load();
-    if (stoodStill && !m_clockStopped) {
+    if (wasStopped && !m_clockStopped) {
         scheduleAll();
     }
 }
@@ -402,22 +443,23 @@ void SimulatedScheduler::pollRequests()
 /// Returns true if real time has caught up with \p goal. Otherwise moves the visible clock toward it and waits briefly.
 bool SimulatedScheduler::keepsPace(Ticks goal)
 {
-    if (m_paceNow <= 0.0 || goal == std::numeric_limits<Ticks>::max()) {
+    if (m_paceNow <= 0.0 || goal == EventCalendar::kNever) {
         return true;
     }
     const std::chrono::duration<double> passed = Steady::now() - m_paceSince;
     const double dueS = toSeconds(goal - m_paceFrom) / m_paceNow;
     const double lateS = passed.count() - dueS;
-    if (lateS >= 0.0 && lateS < kMaxPaceLagS) {
-        return true;
-    }
-    if (lateS > 0.0) {
+    if (lateS >= kMaxPaceLagS) {
         m_paceSince = Steady::now();
         m_paceFrom = goal;
+    }
+    if (lateS >= 0.0) {
         return true;
     }
-    setTime(std::max(m_now.load(), std::min(goal - 1, m_paceFrom + toTicks(passed.count() * m_paceNow))));
-    waitForRequest(std::min<std::chrono::duration<double>>(kTimeSlice, std::chrono::duration<double>(-lateS)));
+    const Ticks pacedNow = m_paceFrom + toTicks(passed.count() * m_paceNow);
+    setTime(std::max(m_now.load(), std::min(goal - 1, pacedNow)));
+    const std::chrono::duration<double> untilDue(-lateS);
+    waitForRequest(std::min<std::chrono::duration<double>>(kTimeSlice, untilDue));
     return false;
 }
 
@@ -430,7 +472,7 @@ void SimulatedScheduler::waitForRequest(std::chrono::duration<double> timeout)
     }
 }
 
-// --- checkpoints ---
+// --- Checkpoints ---
 
 void SimulatedScheduler::runQuiesced(const std::function<void()>& callback)
 {
@@ -447,28 +489,37 @@ void SimulatedScheduler::serialize(Archive& archive)
     if (archive.isLoading()) {
         m_now = now;
     }
-    for (WorkerSchedule& slot : m_schedules) {
-        archive.enumeration(slot.phase, WorkerPhase::stepping);
-        archive(slot.stepNumber, slot.ticket.incarnation);
-        const bool isStepping = slot.phase == WorkerPhase::stepping;
-        float loss = isStepping && !archive.isLoading() ? m_pool.loss(slot.ticket) : 0.0F;
-        archive.anyNumber(loss);
-        if (isStepping && archive.isLoading()) {
-            m_pool.restore(slot.ticket, loss);
-        }
+    for (WorkerSchedule& entry : m_schedules) {
+        serializeStep(archive, entry);
     }
     if (m_jitterSigma > 0.0) {
-        for (WorkerSchedule& slot : m_schedules) {
+        for (WorkerSchedule& entry : m_schedules) {
             if (archive.isLoading()) {
-                archive(slot.jitter);
+                archive(entry.jitter);
             } else {
-                RandomStream before = slot.jitter;  // The pre-drawn jitter factor is drawn again after loading.
+                RandomStream before = entry.jitter;  // The pre-drawn jitter factor is drawn again after loading.
                 before.undoNormal();
                 archive(before);
             }
         }
     }
     archive(m_calendar);
+}
+
+/// Saves or loads a worker's phase and the loss of its step in progress.
+void SimulatedScheduler::serializeStep(Archive& archive, WorkerSchedule& entry)
+{
+    archive.enumeration(entry.phase, WorkerPhase::stepping);
+    archive(entry.stepNumber, entry.ticket.incarnation);
+    const bool isStepping = entry.phase == WorkerPhase::stepping;
+    float loss = 0.0F;
+    if (isStepping && !archive.isLoading()) {
+        loss = m_pool.loss(entry.ticket);
+    }
+    archive.anyNumber(loss);
+    if (isStepping && archive.isLoading()) {
+        m_pool.restore(entry.ticket, loss);
+    }
 }
 
 void SimulatedScheduler::visitMessages(const std::function<void(const RoutedMessage&)>& visit) const

@@ -50,6 +50,7 @@ public:
 
 private:
     enum class Mode { fresh, running, paused };
+    /// A worker is `starting` while its EventType::stepStart is in the calendar.
     enum class WorkerPhase : std::uint8_t { idle, starting, stepping };
     using Steady = std::chrono::steady_clock;
     static constexpr std::chrono::milliseconds kTimeSlice{10};  ///< advance() returns after this much real time.
@@ -72,18 +73,22 @@ private:
     void scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS) override;
 
     bool processNext(Ticks until);
-    bool endsNow();
+    void applyNextCommand();
+    bool checkEnd();
     bool mayAdvanceTime(Ticks next, Ticks until);
     void handleEvent(const SimEvent& entry);
     void startStep(int worker);
-    void endStep(int worker, bool dropped);
+    void endStep(int worker);
+    void dropStep(int worker);
+    void finishStep(int worker, float loss);
     void applyCommand(const PostedCommand& command);
     void flushOutbox();
     void schedule(int worker);
     void scheduleAll();
     void setTime(Ticks instant);
+    /// Returns true if events of the current instant remain to be handled.
     [[nodiscard]] bool isMidInstant() const { return m_calendar.nextTime() <= m_now.load(std::memory_order_relaxed); }
-    void drawJitter(WorkerSchedule& slot) const;
+    void drawJitter(WorkerSchedule& entry) const;
     void onFaultsChanged();
     void updateSlowFactors();
     [[nodiscard]] EndReason currentEndReason() const;
@@ -91,6 +96,8 @@ private:
     void pollRequests();
     bool keepsPace(Ticks goal);
     void waitForRequest(std::chrono::duration<double> timeout);
+    void announceRequest() GOSSIP_REQUIRES(m_mutex);
+    void serializeStep(Archive& archive, WorkerSchedule& entry);
 
     const double m_jitterSigma;
     const bool m_waitWhenStalled;
@@ -105,21 +112,21 @@ private:
     Outbox m_outbox;
     std::deque<PostedCommand> m_pendingCommands;  // Applied between this instant and the next.
     bool m_clockStopped = true;
-    bool m_mayHaveEnded = false;
+    bool m_mayHaveEnded = false;  // Set by whatever could end the run, so that checkEnd() is cheap otherwise.
     bool m_timeIsOver = false;
-    bool m_inLastSteps = false;  // Set when advance() has returned at the start of the last steps.
-    double m_paceNow = 0.0;
-    Steady::time_point m_paceSince;  // Reference point for pacing.
+    bool m_inLastSteps = false;      // Set when advance() has returned at the start of the last steps.
+    double m_paceNow = 0.0;          // This thread's copy of m_pace.
+    Steady::time_point m_paceSince;  // Pacing measures from this real time, at which the virtual time was m_paceFrom.
     Ticks m_paceFrom = 0;
-    std::atomic<bool> m_stalled{false};  // Result of the latest check.
+    std::atomic<bool> m_stalled{false};  // The result of cannotProgress() in the latest checkEnd().
     std::atomic<Ticks> m_now{0};         // Written only by the thread that calls advance().
 
     mutable Mutex m_mutex;
     ConditionVariable m_wake;
     Mode m_mode GOSSIP_GUARDED_BY(m_mutex) = Mode::fresh;
     EndReason m_end GOSSIP_GUARDED_BY(m_mutex) = EndReason::none;
-    bool m_stopAcknowledged GOSSIP_GUARDED_BY(m_mutex) =
-        false;  // The advancing thread has seen that the clock is stopped.
+    // True once the thread that calls advance() has seen that the clock is stopped.
+    bool m_stopAcknowledged GOSSIP_GUARDED_BY(m_mutex) = false;
     double m_pace GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     std::deque<PostedCommand> m_commands GOSSIP_GUARDED_BY(m_mutex);
     std::atomic<bool> m_hasRequests{true};  // Set whenever another thread changes a guarded field above.

@@ -44,6 +44,7 @@ float StepPool::take(const StepTicket& ticket)
     return step.loss;
 }
 
+/// Returns once \p step is computed. While another thread computes it, the owner does other work.
 void StepPool::finish(Step& step)
 {
     if (step.stage == Stage::queued) {
@@ -157,9 +158,11 @@ void StepPool::enqueueHelperTask()
     }
 }
 
+/// Returns the owning thread's slot. Since that thread is about to compute, the first call lowers its priority.
 nn::ExecutionSlot* StepPool::ownSlot()
 {
-    if (m_hasNet && !std::exchange(m_hasLowPriority, true)) {
+    if (m_hasNet && !m_hasLowPriority) {
+        m_hasLowPriority = true;
         platform::lowerThreadPriority();
     }
     return m_slots.at(m_threads);

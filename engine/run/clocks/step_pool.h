@@ -23,6 +23,7 @@ public:
     /// \param net  If null, steps are assumed to be cheap and are computed when they are taken.
     StepPool(WorkerGroup& group, std::shared_ptr<const nn::Net> net, int threads);
 
+    /// Queues the gradient computation of a step that has just started.
     void add(const StepTicket& ticket);
     /// Waits until the step's gradient is computed and returns its loss.
     float take(const StepTicket& ticket);
@@ -34,6 +35,7 @@ public:
     [[nodiscard]] float loss(const StepTicket& ticket) const;
     /// Discards a step. Blocks while it is being computed.
     void drop(const StepTicket& ticket);
+    /// Queues a job. Jobs run before queued steps.
     void enqueue(Scheduler::Job job);
     /// Runs one job or step, or waits briefly for the threads that are running them.
     void runPendingWork();
@@ -62,8 +64,8 @@ private:
     mutable Mutex m_mutex;
     ConditionVariable m_changed;
     std::vector<Step> m_steps GOSSIP_GUARDED_BY(m_mutex);  // One per worker.
-    std::deque<int>
-        m_queue GOSSIP_GUARDED_BY(m_mutex);  // Workers whose step was added; some may have been taken since.
+    // The workers whose step was added. Some of those steps may have been taken since.
+    std::deque<int> m_queue GOSSIP_GUARDED_BY(m_mutex);
     std::deque<Scheduler::Job> m_jobs GOSSIP_GUARDED_BY(m_mutex);
 
     bool m_hasLowPriority = false;

@@ -35,6 +35,7 @@ std::string printableName(const std::string& name)
     return truncateForDisplay(name, kMaxSitesNameLength);
 }
 
+/// Lists the keys of one site. The file has one list for each member of ClassCounts, with one entry per class.
 void siteFields(JsonArchive& json, SiteResult& site)
 {
     json.field("name", site.name);
@@ -92,6 +93,31 @@ std::string sitesJson(ClusterResult result)
     return json.output().dump(2) + "\n";
 }
 
+/// Appends the number of samples and the number of errors among them. The latter is empty if there are no samples.
+void appendErrorFields(CsvBuilder& csv, const std::optional<Proportion>& errors)
+{
+    if (errors) {
+        csv.field(errors->total).field(errors->count);
+    } else {
+        csv.field(0).field("");
+    }
+}
+
+/// Joins class names with semicolons. Spreadsheets in many countries split at these, so each name needs its own guard
+/// against formulas. The first one gets it from CsvBuilder.
+std::string classListField(const std::vector<std::string>& names)
+{
+    std::string list;
+    for (const std::string& name : names) {
+        if (list.empty()) {
+            list = printableName(name);
+        } else {
+            list += ';' + withoutFormula(printableName(name));
+        }
+    }
+    return list;
+}
+
 std::string sitesCsv(const ClusterResult& result)
 {
     std::vector<std::string> columns{"site", "contributed", "test_samples", "test_accuracy", "balanced_accuracy"};
@@ -104,16 +130,10 @@ std::string sitesCsv(const ClusterResult& result)
         csv.field(printableName(row.site));
         csv.field(int(row.contributed)).field(row.testSamples).field(row.accuracy).field(row.balancedAccuracy);
         if (result.goodClass) {
-            for (const std::optional<Proportion>& errors : {row.errors.misses, row.errors.falseAlarms}) {
-                csv.field(errors ? errors->total : 0).field(errors ? std::to_string(errors->count) : "");
-            }
+            appendErrorFields(csv, row.errors.misses);
+            appendErrorFields(csv, row.errors.falseAlarms);
         }
-        // Spreadsheets in many countries split at semicolons, so each name is guarded by itself.
-        std::string untested;
-        for (const std::string& name : row.untestedClasses) {
-            untested += untested.empty() ? printableName(name) : ';' + withoutFormula(printableName(name));
-        }
-        csv.field(untested).endLine();
+        csv.field(classListField(row.untestedClasses)).endLine();
     }
     return csvHeader(columns) + csv.text();
 }
@@ -127,11 +147,11 @@ SiteMetrics metricsOfSite(const SiteResult& site, const ClusterResult& result)
     std::uint64_t correct = 0;
     double recallSum = 0.0;
     for (std::size_t i = 0; i < result.classNames.size(); ++i) {
-        const ClassCounts counts = i < site.counts.size() ? site.counts[i] : ClassCounts();
-        if (counts.tested == 0) {
+        if (i >= site.counts.size() || site.counts[i].tested == 0) {
             row.untestedClasses.push_back(result.classNames[i]);
             continue;
         }
+        const ClassCounts& counts = site.counts[i];
         row.testSamples += counts.tested;
         correct += counts.correct;
         recallSum += double(counts.correct) / double(counts.tested);
@@ -149,10 +169,17 @@ bool arePossible(const std::vector<ClassCounts>& counts, std::optional<int> good
 {
     for (std::size_t label = 0; label < counts.size(); ++label) {
         const ClassCounts& own = counts[label];
+        if (own.tested > kMaxTestedPerClass || own.correct > own.tested) {
+            return false;
+        }
         // A good sample that was called good is correct, and a defect that was called good is not.
-        const std::uint64_t mayBeCalledGood = goodClass == int(label) ? own.correct : own.tested - own.correct;
-        if (own.tested > kMaxTestedPerClass || own.correct > own.tested ||
-            own.calledGood > (goodClass ? mayBeCalledGood : 0)) {
+        std::uint64_t maxCalledGood = 0;
+        if (goodClass == int(label)) {
+            maxCalledGood = own.correct;
+        } else if (goodClass) {
+            maxCalledGood = own.tested - own.correct;
+        }
+        if (own.calledGood > maxCalledGood) {
             return false;
         }
     }
@@ -178,9 +205,10 @@ std::vector<std::pair<std::string, std::string>> clusterResultFiles(const Cluste
 Result<ClusterResult> parseClusterResult(std::string_view json)
 {
     const auto opens = [](char c) { return c == '[' || c == '{'; };
-    const bool isSmall =
-        json.size() <= kMaxSitesFileBytes && std::count_if(json.begin(), json.end(), opens) <= kMaxSitesBrackets;
-    const nlohmann::json root = isSmall ? nlohmann::json::parse(json, nullptr, false) : nlohmann::json();
+    nlohmann::json root;  // An oversized file is not parsed, and then fails like an empty one.
+    if (json.size() <= kMaxSitesFileBytes && std::ranges::count_if(json, opens) <= kMaxSitesBrackets) {
+        root = nlohmann::json::parse(json, nullptr, false);
+    }
     JsonArchive archive(root);
     ClusterResult result;
     clusterResultFields(archive, result);
@@ -198,7 +226,10 @@ std::optional<ClusterResult> readClusterResult(const std::string& folder)
         return std::nullopt;
     }
     const Result<ClusterResult> result = parseClusterResult(*text);
-    return result ? std::optional(*result) : std::nullopt;
+    if (!result) {
+        return std::nullopt;
+    }
+    return *result;
 }
 
 std::vector<SiteMetrics> siteMetrics(const ClusterResult& result)

@@ -34,11 +34,11 @@ bool CsvReader::next()
         return false;  // End of file, or a truncated last line.
     }
     ++m_line;
-    if (m_file.fail() || m_file.gcount() < 1) {
+    if (m_file.fail() || m_file.gcount() < 1) {  // The line is too long or cannot be read.
         m_malformed = true;
         return false;
     }
-    std::string_view text(m_buffer.data(), std::size_t(m_file.gcount()) - 1);
+    std::string_view text(m_buffer.data(), std::size_t(m_file.gcount()) - 1);  // Without the line feed.
     if (m_line == 1 && text.starts_with(kByteOrderMark)) {
         text.remove_prefix(kByteOrderMark.size());
     }
@@ -71,8 +71,12 @@ bool parseCsvField(const std::string& field, double& value)
 
 bool parseCsvField(const std::string& field, std::optional<double>& value)
 {
-    value = field.empty() ? std::nullopt : parseCsvNumber(field);
-    return field.empty() || value;
+    if (field.empty()) {
+        value.reset();
+        return true;
+    }
+    value = parseCsvNumber(field);
+    return value.has_value();
 }
 
 bool parseCsvField(const std::string& field, std::uint64_t& value)
@@ -82,13 +86,14 @@ bool parseCsvField(const std::string& field, std::uint64_t& value)
 
 bool parseCsvField(const std::string& field, int& value)
 {
-    return parseWholeInteger(field, value) && value >= 0 && value <= 1'000'000;
+    constexpr int kMaxValue = 1'000'000;
+    return parseWholeInteger(field, value) && value >= 0 && value <= kMaxValue;
 }
 
 bool parseCsvField(const std::string& field, bool& value)
 {
     value = field == "1";
-    return value || field == "0";
+    return field == "1" || field == "0";
 }
 
 }  // namespace gossip

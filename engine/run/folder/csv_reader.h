@@ -38,7 +38,7 @@ private:
     bool m_malformed = false;
 };
 
-/// Parse one field into \p value. They return false if the field is not a valid value of that type.
+/// These parse one field into \p value. They return false if the field is not a valid value of that type.
 bool parseCsvField(const std::string& field, std::string& value);
 bool parseCsvField(const std::string& field, double& value);  ///< Requires a finite value.
 /// An empty field yields nullopt. "nan" and "inf" are valid values.

@@ -81,9 +81,11 @@ struct CsvSchema {
     /// Parses one untrusted line. Returns nullopt if a field or the number of fields is invalid.
     [[nodiscard]] std::optional<Row> parse(const std::vector<std::string>& fields) const
     {
+        if (fields.size() != columns.size()) {
+            return std::nullopt;
+        }
         Row row;
-        bool isValid = fields.size() == columns.size();
-        for (std::size_t i = 0; isValid && i < fields.size(); ++i) {
+        for (std::size_t i = 0; i < fields.size(); ++i) {
             const auto read = [&]<class Value>(const Value& value) {
                 if constexpr (std::is_member_pointer_v<Value>) {
                     return parseCsvField(fields[i], row.*value);
@@ -91,9 +93,11 @@ struct CsvSchema {
                     return value.read(fields[i], row);
                 }
             };
-            isValid = std::visit(read, columns[i].value);
+            if (!std::visit(read, columns[i].value)) {
+                return std::nullopt;
+            }
         }
-        return isValid ? std::optional(std::move(row)) : std::nullopt;
+        return row;
     }
 };
 

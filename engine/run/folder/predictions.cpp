@@ -29,7 +29,12 @@ void addPredictionRows(CsvBuilder& csv, int worker, std::string_view name, const
 {
     for (std::size_t i = 0; i < split.labels.size(); ++i) {
         csv.field(worker).field(name).field(i).field(split.labels[i]).field(split.predicted[i]);
-        csv.field(split.defectScores.empty() ? std::nullopt : std::optional(split.defectScores[i])).endLine();
+        if (split.defectScores.empty()) {
+            csv.field("");
+        } else {
+            csv.field(split.defectScores[i]);
+        }
+        csv.endLine();
     }
 }
 
@@ -43,38 +48,75 @@ bool parsePredictedClass(const std::string& field, std::vector<std::uint16_t>& c
     return true;
 }
 
-/// Returns false unless the row is valid and in order: workers ascend, and samples count up from 0 in each split.
-bool parsePredictionRow(const std::vector<std::string>& fields, std::vector<ModelPredictions>& models)
+/// Appends the sample of a row to \p split. Returns false unless it is valid and has the next index.
+bool parsePredictedSample(const std::vector<std::string>& fields, SplitPredictions& split)
 {
-    int worker = -1;
-    if (fields.size() != kPredictionColumns.size() || (fields[0] != "-1" && !parseCsvField(fields[0], worker))) {
-        return false;
-    }
-    if (models.empty() || (worker > models.back().worker && models.size() < kMaxPredictionModels)) {
-        models.emplace_back().worker = worker;
-    }
-    const bool isTest = fields[1] == kTestSplitName;
-    SplitPredictions& split = isTest ? models.back().test : models.back().validation;
+    const std::string& sampleField = fields[2];
+    const std::string& labelField = fields[3];
+    const std::string& predictedField = fields[4];
+    const std::string& scoreField = fields[5];
     std::uint64_t sample = 0;
-    if (worker != models.back().worker || (!isTest && fields[1] != kValidationSplitName) ||
-        !parseCsvField(fields[2], sample) || sample != split.labels.size() ||
-        !parsePredictedClass(fields[3], split.labels) || !parsePredictedClass(fields[4], split.predicted)) {
+    if (!parseCsvField(sampleField, sample) || sample != split.labels.size()) {
         return false;
     }
-    if (fields[5].empty()) {
+    if (!parsePredictedClass(labelField, split.labels) || !parsePredictedClass(predictedField, split.predicted)) {
+        return false;
+    }
+    if (scoreField.empty()) {
         return true;
     }
     double& score = split.defectScores.emplace_back();
-    return parseCsvField(fields[5], score) && score >= 0.0 && score <= 1.0;
+    return parseCsvField(scoreField, score) && score >= 0.0 && score <= 1.0;
+}
+
+/// Returns false unless the row is valid and in order: workers ascend, and samples count up from 0 in each split.
+bool parsePredictionRow(const std::vector<std::string>& fields, std::vector<ModelPredictions>& models)
+{
+    if (fields.size() != kPredictionColumns.size()) {
+        return false;
+    }
+    const std::string& workerField = fields[0];
+    const std::string& splitField = fields[1];
+    int worker = -1;  // The output model. parseCsvField() does not accept negative numbers.
+    if (workerField != "-1" && !parseCsvField(workerField, worker)) {
+        return false;
+    }
+    const bool beginsModel = models.empty() || worker > models.back().worker;
+    if (beginsModel && models.size() < kMaxPredictionModels) {
+        models.emplace_back().worker = worker;
+    }
+    ModelPredictions& model = models.back();
+    if (worker != model.worker) {
+        return false;
+    }
+    if (splitField == kTestSplitName) {
+        return parsePredictedSample(fields, model.test);
+    }
+    return splitField == kValidationSplitName && parsePredictedSample(fields, model.validation);
+}
+
+/// Reads the whole file into \p models. Returns false if the header or a row is invalid.
+bool parsePredictionFile(CsvReader& reader, std::vector<ModelPredictions>& models)
+{
+    if (!reader.next() || !std::ranges::equal(reader.fields(), kPredictionColumns)) {
+        return false;
+    }
+    while (reader.next()) {
+        if (reader.lineNumber() > kMaxPredictionRows || !parsePredictionRow(reader.fields(), models)) {
+            return false;
+        }
+    }
+    return !reader.isMalformed();
 }
 
 /// Returns true if all models have the same samples, and defect scores either for all of them or for none.
 bool shareTheirSamples(const std::vector<ModelPredictions>& models)
 {
     const ModelPredictions& first = models.front();
-    const auto matches = [&first](const SplitPredictions& split, const SplitPredictions& expected) {
-        return split.labels == expected.labels &&
-               split.defectScores.size() == (first.test.defectScores.empty() ? 0 : split.labels.size());
+    const bool hasScores = !first.test.defectScores.empty();
+    const auto matches = [hasScores](const SplitPredictions& split, const SplitPredictions& expected) {
+        const std::size_t expectedScores = hasScores ? split.labels.size() : 0;
+        return split.labels == expected.labels && split.defectScores.size() == expectedScores;
     };
     return std::ranges::all_of(models, [&](const ModelPredictions& model) {
         return matches(model.test, first.test) && matches(model.validation, first.validation);
@@ -98,12 +140,9 @@ Result<std::vector<ModelPredictions>> readPredictions(const std::string& folder)
     const std::string path = (std::filesystem::path(folder) / "predictions.csv").string();
     CsvReader reader(path);
     std::vector<ModelPredictions> models;
-    bool isValid = reader.next() && std::ranges::equal(reader.fields(), kPredictionColumns);
-    while (isValid && reader.next()) {
-        isValid = reader.lineNumber() <= kMaxPredictionRows && parsePredictionRow(reader.fields(), models);
-    }
-    if (!isValid || reader.isMalformed() || models.empty() || models.front().test.labels.empty() ||
-        !shareTheirSamples(models)) {
+    const bool isParsed = parsePredictionFile(reader, models);
+    const bool hasTestSamples = !models.empty() && !models.front().test.labels.empty();
+    if (!isParsed || !hasTestSamples || !shareTheirSamples(models)) {
         return error(GOSSIP_TEXT("The predictions in %1 are missing or damaged."), {path});
     }
     return models;

@@ -70,15 +70,24 @@ private:
         if (!reader.isOpen()) {
             return;  // The run has not written this file yet.
         }
-        bool valid = !reader.next() || table.isHeader(reader.fields());
-        while (valid && reader.next()) {
-            const std::optional<Row> row = table.parse(reader.fields());
-            valid = row && addRow(*row);
+        if (reader.next() && !table.isHeader(reader.fields())) {
+            reportMalformedLine(table.fileName, reader.lineNumber());
+            return;
         }
-        if (!valid || reader.isMalformed()) {
+        while (reader.next()) {
+            const std::optional<Row> row = table.parse(reader.fields());
+            if (!row || !addRow(*row)) {
+                reportMalformedLine(table.fileName, reader.lineNumber());
+                return;
+            }
+        }
+        if (reader.isMalformed()) {
             reportMalformedLine(table.fileName, reader.lineNumber());
         }
     }
+
+    // The following functions return false for a row that does not fit the scenario. They skip, without complaint, a
+    // row that exceeds a limit on memory or whose record was dropped by the downsampling.
 
     bool addWorkerRow(const WorkerRow& row)
     {
@@ -94,12 +103,17 @@ private:
 
     bool addGroupRow(const GroupRow& row)
     {
-        if (row.workers.empty() || int(row.workers.size()) > workers() || !std::ranges::is_sorted(row.workers) ||
-            std::ranges::any_of(row.workers, [this](int worker) { return worker >= workers(); })) {
+        const std::vector<int>& members = row.workers;
+        const bool hasValidSize = !members.empty() && int(members.size()) <= workers();
+        if (!hasValidSize || !std::ranges::is_sorted(members) || members.back() >= workers()) {
             return false;
         }
         Record* record = recordAt(row.timeS);
-        if (record != nullptr && ++m_groupRows < kMaxGroupRows && int(record->groups.size()) < workers()) {
+        if (record == nullptr) {
+            return true;
+        }
+        ++m_groupRows;
+        if (m_groupRows < kMaxGroupRows && int(record->groups.size()) < workers()) {
             record->groups.push_back(row);
             record->averagedModelAttainable = false;
         }
@@ -133,22 +147,32 @@ private:
             return error(GOSSIP_TEXT("%1 has no valid metrics.csv; choose a run folder."), {m_folder});
         }
         double lastS = -1.0;
-        bool valid = true;
+        bool hasInvalidRow = false;
         std::size_t lines = 0;
-        while (valid && lines < kMaxMetricsLines && reader.next()) {
-            const auto row = table.parse(reader.fields());
-            valid = row && row->timeS >= 0.0 && row->timeS > lastS;
-            if (valid) {
-                lastS = row->timeS;
-                ++lines;
-                addDownsampled(row->repeatsScores ? withScoresOf(*row, {}) : *row);
+        while (lines < kMaxMetricsLines && reader.next()) {
+            std::optional<MetricsRow> row = table.parse(reader.fields());
+            if (!row || row->timeS < 0.0 || row->timeS <= lastS) {
+                hasInvalidRow = true;
+                break;
             }
+            lastS = row->timeS;
+            ++lines;
+            if (row->repeatsScores) {  // These scores were not measured at this time.
+                row = withScoresOf(*row, {});
+            }
+            addDownsampled(*row);
         }
-        if (!valid || reader.isMalformed()) {
+        if (hasInvalidRow || reader.isMalformed()) {
             reportMalformedLine(table.fileName, reader.lineNumber());
         }
         m_files.droppedRecords = lines - m_files.records.size();
         return {};
+    }
+
+    /// Of two rows, the later one is kept, unless only the earlier one has an evaluation.
+    static bool replaces(const MetricsRow& later, const MetricsRow& earlier)
+    {
+        return later.testAccuracy || !earlier.testAccuracy;
     }
 
     /// Downsamples the rows: each bucket of m_stride rows yields one record, preferably one with an evaluation.
@@ -158,7 +182,7 @@ private:
         const bool newBucket = m_rowsInBucket == 0 || records.empty();
         if (newBucket) {
             records.emplace_back().metrics = row;
-        } else if (row.testAccuracy || !records.back().metrics.testAccuracy) {
+        } else if (replaces(row, records.back().metrics)) {
             records.back().metrics = row;
         }
         m_rowsInBucket = (m_rowsInBucket + 1) % m_stride;
@@ -174,13 +198,13 @@ private:
         for (std::size_t i = 0; i < records.size(); ++i) {
             if (i % 2 == 0) {
                 kept.push_back(std::move(records[i]));
-            } else if (records[i].metrics.testAccuracy || !kept.back().metrics.testAccuracy) {
+            } else if (replaces(records[i].metrics, kept.back().metrics)) {
                 kept.back() = std::move(records[i]);
             }
         }
         records = std::move(kept);
         m_stride *= 2;
-        m_rowsInBucket = 1 % m_stride;
+        m_rowsInBucket = 1;
     }
 
     Record* recordAt(double timeS)
@@ -188,7 +212,10 @@ private:
         auto& records = m_files.records;
         const auto found = std::lower_bound(records.begin(), records.end(), timeS,
                                             [](const Record& record, double t) { return record.metrics.timeS < t; });
-        return found != records.end() && found->metrics.timeS == timeS ? &*found : nullptr;
+        if (found == records.end() || found->metrics.timeS != timeS) {
+            return nullptr;
+        }
+        return &*found;
     }
 
     const std::string& m_folder;
@@ -258,11 +285,13 @@ bool clearForNewRun(const std::string& folder)
     const fs::path lockFile = fs::path(folder) / platform::FolderLock::kLockFileName;
     const bool wasKilled = fs::exists(lockFile, failure) || runFolderState(folder) == RunFolderState::unsaved;
     const Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder);
-    // Without checkpoints, the records may be those of many hours.
+    // A run that writes no checkpoints may have left the records of many hours.
     const Result<Scenario> earlier = readFolderScenario(folder);
-    if (!wasKilled || !lock || (earlier && earlier->checkpointEveryS == 0.0)) {
+    const bool ranWithoutCheckpoints = earlier && earlier->checkpointEveryS == 0.0;
+    if (!wasKilled || !lock || ranWithoutCheckpoints) {
         return false;
     }
+    // These are the files that a run writes before its first checkpoint.
     const std::set<fs::path> firstFiles{"scenario.json", "log.jsonl",  "metrics.csv",   "workers.csv",
                                         "events.csv",    "groups.csv", "exchanges.csv", "checkpoint"};
     std::vector<fs::path> leftovers;
@@ -302,8 +331,9 @@ Result<RunFiles> readRunFolder(const std::string& folder)
     if (const auto summary = readSummaryText(folder)) {
         addSummary(*summary, files);
     }
-    if (std::error_code unreadable;
-        std::filesystem::exists(folder + "/" + kClusterResultFile, unreadable) && !readClusterResult(folder)) {
+    std::error_code ignored;
+    const bool hasClusterResult = std::filesystem::exists(folder + "/" + kClusterResultFile, ignored);
+    if (hasClusterResult && !readClusterResult(folder)) {
         files.readWarnings.push_back(
             {GOSSIP_TEXT("%1 is damaged, so the results per site are unknown, and the model may be partial."),
              {kClusterResultFile}});

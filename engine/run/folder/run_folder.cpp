@@ -7,7 +7,7 @@
 #include "engine/run/folder/csv_builder.h"
 #include "engine/run/folder/run_log.h"
 #include "engine/run/folder/run_tables.h"
-#include "engine/run/folder/summary_writer.h"
+#include "engine/run/folder/summary_json.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -70,26 +70,33 @@ struct RunFolder::Impl {
     std::optional<RunLog> log;  // Created after the other files.
     std::optional<platform::AppendFile> metrics, workers, events, groups, ledger;
     bool hasLedger = false;
-    CsvBuilder csv;  // Reused to avoid an allocation per record.
-    std::optional<Error> failure;
-    bool isTakenOver = false;  // True once another process has written to one of the tables.
+    CsvBuilder csv;                // Reused to avoid an allocation per record.
+    std::optional<Error> failure;  // The first error.
+    bool isTakenOver = false;      // True once another process has written to one of the tables.
 
     std::string file(const std::string& name) const { return (fs::path(folder) / name).string(); }
 
-    Result<void> latchError(Result<void> result)
+    /// Keeps the error of \p result if it is the first one. Returns the first error, or success if there has been none.
+    Result<void> latchError(const Result<void>& result)
     {
         if (!result && !failure) {
             failure = result.error();
             detectTakeover();
         }
-        return failure ? Result<void>(*failure) : Result<void>();
+        if (failure) {
+            return *failure;
+        }
+        return {};
     }
 
     /// Without file locks, a second process can resume the run. Everything in the folder then belongs to that one.
     void detectTakeover()
     {
         for (const CsvFile& csvFile : files()) {
-            const Result<void> owned = *csvFile.file ? (*csvFile.file)->checkSoleWriter() : Result<void>();
+            if (!csvFile.file->has_value()) {
+                continue;
+            }
+            const Result<void> owned = (*csvFile.file)->checkSoleWriter();
             if (!owned) {
                 failure = owned.error();
                 isTakenOver = true;
@@ -120,35 +127,51 @@ struct RunFolder::Impl {
         return all;
     }
 
-    static Result<void> storeOpenedFile(Result<platform::AppendFile> opened,
-                                        std::optional<platform::AppendFile>& target)
-    {
-        GOSSIP_TRY(opened);
-        target.emplace(std::move(*opened));
-        return {};
-    }
-
     void configure(const Scenario& resolved) { hasLedger = resolved.clock == Clock::distributed; }
 
     Result<void> createFiles(const ScenarioDocument& document)
     {
         configure(document.scenario());
         const std::string scenario = document.fileText(folder);
-        Result<void> result = platform::writeFileAtomically(file("scenario.json"), scenario);
+        GOSSIP_TRY(platform::writeFileAtomically(file("scenario.json"), scenario));
         for (const CsvFile& csvFile : files()) {
-            if (result) {
-                result = storeOpenedFile(platform::AppendFile::create(file(csvFile.name)), *csvFile.file);
-            }
-            if (result) {
-                result = (*csvFile.file)->append(csvFile.header);
-            }
+            GOSSIP_TRY_ASSIGN(platform::AppendFile created, platform::AppendFile::create(file(csvFile.name)));
+            platform::AppendFile& target = csvFile.file->emplace(std::move(created));
+            GOSSIP_TRY(target.append(csvFile.header));
         }
-        if (result) {
-            log.emplace(folder, logLevel, scenario);
-        }
-        return result;
+        log.emplace(folder, logLevel, scenario);
+        return {};
     }
 
+    /// Opens the CSV files and truncates them at \p marks. All are verified first, so that a mismatch changes nothing.
+    Result<void> reopenFiles(Marks marks)
+    {
+        const std::vector<CsvFile> all = files();
+        marks.resize(all.size());  // The marks come from a checkpoint, which is untrusted.
+        for (std::size_t i = 0; i < all.size(); ++i) {
+            GOSSIP_TRY(platform::AppendFile::verify(file(all[i].name), marks[i]));
+        }
+        for (std::size_t i = 0; i < all.size(); ++i) {
+            GOSSIP_TRY_ASSIGN(platform::AppendFile opened, platform::AppendFile::resume(file(all[i].name), marks[i]));
+            all[i].file->emplace(std::move(opened));
+        }
+        return {};
+    }
+
+    /// Removes what a run with \p workerCount workers writes at its end.
+    void removeResults(int workerCount) const
+    {
+        std::error_code ignored;
+        for (const char* name : {"summary.json", "model.onnx", "model.onnx.json", "model.onnx.py", "best.onnx",
+                                 "best.onnx.json", "best.onnx.py", "predictions.csv"}) {
+            fs::remove(file(name), ignored);
+        }
+        for (int worker = 0; worker < workerCount; ++worker) {
+            fs::remove(file(localModelFile(worker)), ignored);
+        }
+    }
+
+    /// Undoes createFiles() after it has failed.
     void removeFiles(bool folderToo)
     {
         std::error_code ignored;
@@ -167,11 +190,25 @@ struct RunFolder::Impl {
     template <class Row>
     Result<void> appendLines(platform::AppendFile& target, const CsvSchema<Row>& table, const std::vector<Row>& rows)
     {
+        if (rows.empty()) {
+            return {};
+        }
         csv.clear();
         for (const Row& row : rows) {
             table.append(csv, row);
         }
-        return rows.empty() ? Result<void>() : target.append(csv.text());
+        return target.append(csv.text());
+    }
+
+    Result<void> appendRecord(const Record& record)
+    {
+        GOSSIP_TRY(appendLines(*workers, workersTable(), record.workers));
+        GOSSIP_TRY(appendLines(*groups, groupsTable(), record.groups));
+        if (record.weights && hasLedger) {
+            GOSSIP_TRY(appendLines(*ledger, ledgerTable(), {LedgerRow{*record.weights, record.metrics.timeS}}));
+        }
+        // Write metrics.csv last, so that every time it lists already has its rows in the other files.
+        return appendLines(*metrics, metricsTable(), {record.metrics});
     }
 };
 
@@ -221,8 +258,9 @@ RunFolder::Marks RunFolder::marks() const
 Result<void> RunFolder::sync()
 {
     for (const Impl::CsvFile& csvFile : m_impl->files()) {
-        if (Result<void> synced = (*csvFile.file)->sync(); !synced) {
-            return m_impl->latchError(std::move(synced));
+        const Result<void> synced = (*csvFile.file)->sync();
+        if (!synced) {
+            return m_impl->latchError(synced);
         }
     }
     return {};
@@ -231,28 +269,9 @@ Result<void> RunFolder::sync()
 Result<void> RunFolder::resume(Marks marks, const ScenarioDocument& document)
 {
     const Scenario& resolved = document.scenario();
-    Result<void> result;
     m_impl->configure(resolved);
-    const auto files = m_impl->files();
-    marks.resize(files.size());  // The marks come from a checkpoint, which is untrusted.
-    for (std::size_t i = 0; i < files.size() && result; ++i) {
-        result = platform::AppendFile::verify(m_impl->file(files[i].name), marks[i]);
-    }
-    for (std::size_t i = 0; i < files.size() && result; ++i) {
-        result =
-            Impl::storeOpenedFile(platform::AppendFile::resume(m_impl->file(files[i].name), marks[i]), *files[i].file);
-    }
-    if (!result) {
-        return result;
-    }
-    std::error_code ignored;
-    for (const char* name : {"summary.json", "model.onnx", "model.onnx.json", "model.onnx.py", "best.onnx",
-                             "best.onnx.json", "best.onnx.py", "predictions.csv"}) {
-        fs::remove(m_impl->file(name), ignored);
-    }
-    for (int worker = 0; worker < resolved.workers.count; ++worker) {
-        fs::remove(m_impl->file(localModelFile(worker)), ignored);
-    }
+    GOSSIP_TRY(m_impl->reopenFiles(std::move(marks)));
+    m_impl->removeResults(resolved.workers.count);
     removeTemporaryFiles(path());
     removeTemporaryFiles(m_impl->file("checkpoint"));
     m_impl->log.emplace(path(), m_impl->logLevel, document.fileText(path()));
@@ -272,19 +291,7 @@ Result<void> RunFolder::append(const Record& record)
     if (m_impl->failure) {
         return *m_impl->failure;
     }
-    // Write metrics.csv last, so that every time it lists already has its rows in the other files.
-    Result<void> result = m_impl->appendLines(*m_impl->workers, workersTable(), record.workers);
-    if (result) {
-        result = m_impl->appendLines(*m_impl->groups, groupsTable(), record.groups);
-    }
-    if (result && record.weights && m_impl->hasLedger) {
-        result =
-            m_impl->appendLines(*m_impl->ledger, ledgerTable(), {LedgerRow{*record.weights, record.metrics.timeS}});
-    }
-    if (result) {
-        result = m_impl->appendLines(*m_impl->metrics, metricsTable(), {record.metrics});
-    }
-    return m_impl->latchError(std::move(result));
+    return m_impl->latchError(m_impl->appendRecord(record));
 }
 
 Result<void> RunFolder::append(const Event& event)

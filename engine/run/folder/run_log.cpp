@@ -50,7 +50,32 @@ bool endsRun(EventKind kind)
 
 level_enum levelOf(const Event& event)
 {
-    return event.kind == EventKind::diverged || event.kind == EventKind::rejected ? level_enum::warn : level_enum::info;
+    const bool isWarning = event.kind == EventKind::diverged || event.kind == EventKind::rejected;
+    return isWarning ? level_enum::warn : level_enum::info;
+}
+
+level_enum levelOf(RunState outcome)
+{
+    switch (outcome) {
+    case RunState::failed:
+        return level_enum::err;
+    case RunState::stalled:
+        return level_enum::warn;
+    default:
+        return level_enum::info;
+    }
+}
+
+/// Returns the value of the key "what", such as "run.paused".
+std::string logEntryName(const Event& event)
+{
+    if (event.subject == "run") {
+        return "run." + eventKindName(event);
+    }
+    if (event.fault) {
+        return "fault." + eventKindName(event);
+    }
+    return "worker." + eventKindName(event);
 }
 
 }  // namespace
@@ -82,8 +107,8 @@ struct RunLog::Impl {
     {
         if (logger && logger->should_log(level)) {
             const std::string text = line.dump(-1, ' ', false, Json::error_handler_t::replace);
-            logger->log(level, spdlog::string_view_t(
-                                   text.data() + 1, text.size() - 1));  // The pattern already writes the opening brace.
+            // The pattern already writes the opening brace.
+            logger->log(level, spdlog::string_view_t(text.data() + 1, text.size() - 1));
         }
     }
 };
@@ -105,11 +130,7 @@ void RunLog::add(const Event& event)
     if (isOfRun && endsRun(event.kind)) {
         return;  // addSummary() logs the end in more detail.
     }
-    Json line{{"time_s", event.timeS},
-              {"what", (isOfRun       ? "run."
-                        : event.fault ? "fault."
-                                      : "worker.") +
-                           eventKindName(event)}};
+    Json line{{"time_s", event.timeS}, {"what", logEntryName(event)}};
     if (!isOfRun) {
         line["subject"] = event.subject;
     }
@@ -135,16 +156,13 @@ void RunLog::add(const MetricsRow& row)
 void RunLog::addSummary(const Summary& summary)
 {
     Json line{{"time_s", summary.final.metrics.timeS}, {"what", "run.ended"},
-              {"outcome", nameOf(summary.outcome)},    {"stopped_by", summary.stoppedBy},
+              {"outcome", nameOf(summary.outcome)},    {"stopped_by", nameOf(summary.stoppedBy)},
               {"reason", summary.reason.str()},        {"steps", summary.final.metrics.steps},
               {"wall_s", summary.wallSeconds}};
     if (summary.outcome == RunState::failed) {
         line["failure"] = nameOf(summary.failure);
     }
-    m_impl->write(summary.outcome == RunState::failed    ? level_enum::err
-                  : summary.outcome == RunState::stalled ? level_enum::warn
-                                                         : level_enum::info,
-                  line);
+    m_impl->write(levelOf(summary.outcome), line);
 }
 
 }  // namespace gossip

@@ -9,18 +9,37 @@ namespace gossip {
 
 namespace {
 
-/// Returns a column that holds a worker's index, "server" for kServerReplica, or nothing for kAllPeers.
+/// Returns a worker's index, "server" for kServerReplica, or nothing for kAllPeers.
+std::string replicaField(int replica)
+{
+    if (replica == kAllPeers) {
+        return "";
+    }
+    if (replica == kServerReplica) {
+        return "server";
+    }
+    return std::to_string(replica);
+}
+
+/// The inverse of replicaField(). Returns false if \p field is invalid.
+bool parseReplicaField(const std::string& field, int& replica)
+{
+    if (field.empty()) {
+        replica = kAllPeers;
+        return true;
+    }
+    if (field == "server") {
+        replica = kServerReplica;
+        return true;
+    }
+    return parseCsvField(field, replica);
+}
+
 template <class Row>
 CsvColumn<Row> replicaColumn(const char* name, int Row::*member)
 {
-    const auto write = [member](CsvBuilder& csv, const Row& row) {
-        const int replica = row.*member;
-        csv.field(replica == kAllPeers ? "" : replica == kServerReplica ? "server" : std::to_string(replica));
-    };
-    const auto read = [member](const std::string& field, Row& row) {
-        row.*member = field.empty() ? kAllPeers : kServerReplica;
-        return field.empty() || field == "server" || parseCsvField(field, row.*member);
-    };
+    const auto write = [member](CsvBuilder& csv, const Row& row) { csv.field(replicaField(row.*member)); };
+    const auto read = [member](const std::string& field, Row& row) { return parseReplicaField(field, row.*member); };
     return {name, CsvConversion<Row>{write, read}};
 }
 
@@ -30,12 +49,16 @@ CsvColumn<GroupRow> groupMembersColumn(const char* name)
     const auto write = [](CsvBuilder& csv, const GroupRow& row) {
         std::string workers;
         for (const int worker : row.workers) {
-            workers.append(workers.empty() ? "" : " ").append(std::to_string(worker));
+            if (!workers.empty()) {
+                workers += ' ';
+            }
+            workers += std::to_string(worker);
         }
         csv.field(workers);
     };
     const auto read = [](const std::string& field, GroupRow& row) {
-        for (std::size_t at = 0; at < field.size();) {
+        std::size_t at = 0;
+        while (at < field.size()) {
             const std::size_t end = std::min(field.find(' ', at), field.size());
             if (!parseCsvField(field.substr(at, end - at), row.workers.emplace_back())) {
                 return false;

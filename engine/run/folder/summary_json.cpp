@@ -9,7 +9,6 @@
 #include "engine/learning/nn/versions.h"
 #include "engine/learning/scores/class_scores.h"
 #include "engine/run/folder/run_tables.h"
-#include "engine/run/folder/summary_writer.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/learning_check.h"
 #include "engine/run/metrics/predicted_contraction.h"
@@ -78,20 +77,31 @@ void sumWeightFields(JsonArchive& json, WeightAccount& account)
     json.field("vanished", account.vanished);
 }
 
+/// Returns nullopt for a run without a result, such as a failed one.
+std::optional<RunScore> reportedScore(const Scenario& scenario, const Summary& summary)
+{
+    if (!summary.score) {
+        return std::nullopt;
+    }
+    return finalScore(scenario, summary);
+}
+
 Json scoreIntervalJson(const Scenario& scenario, const Summary& summary)
 {
-    const std::optional<RunScore> score = summary.score ? finalScore(scenario, summary) : std::nullopt;
-    return score && score->interval
-               ? Json{{"low", score->interval->low}, {"high", score->interval->high}, {"samples", score->samples}}
-               : Json();
+    const std::optional<RunScore> score = reportedScore(scenario, summary);
+    if (!score || !score->interval) {
+        return {};
+    }
+    return Json{{"low", score->interval->low}, {"high", score->interval->high}, {"samples", score->samples}};
 }
 
 Json worstClassJson(const Scenario& scenario, const Summary& summary)
 {
-    const std::optional<RunScore> score = summary.score ? finalScore(scenario, summary) : std::nullopt;
-    return score && score->worstClass
-               ? Json{{"name", score->worstClass->name}, {"recall", *score->worstClass->localRecall}}
-               : Json();
+    const std::optional<RunScore> score = reportedScore(scenario, summary);
+    if (!score || !score->worstClass) {
+        return {};
+    }
+    return Json{{"name", score->worstClass->name}, {"recall", *score->worstClass->localRecall}};
 }
 
 Json inspectionJson(const InspectionErrors& errors)
@@ -134,10 +144,15 @@ Json topologySummaryJson(const Scenario& scenario, const Summary& summary)
     JsonArchive json;
     json.derived("id", topology->id());
     json.derived("links", topology->linkCount());
-    json.derived("spectral_gap", gap ? Json(gap->gap) : Json());
-    json.derived("spectral_gap_converged", gap ? Json(gap->converged) : Json());
-    json.derived("predicted_contraction_per_round",
-                 gap ? metrics::predictedContraction(scenario, *topology, *gap) : std::nullopt);
+    if (gap) {
+        json.derived("spectral_gap", gap->gap);
+        json.derived("spectral_gap_converged", gap->converged);
+        json.derived("predicted_contraction_per_round", metrics::predictedContraction(scenario, *topology, *gap));
+    } else {
+        json.derived("spectral_gap", nullptr);
+        json.derived("spectral_gap_converged", nullptr);
+        json.derived("predicted_contraction_per_round", nullptr);
+    }
     json.derived("measured_contraction_per_round", summary.consensusContraction);
     return json.output();
 }
@@ -146,11 +161,36 @@ Json topologySummaryJson(const Scenario& scenario, const Summary& summary)
 /// nesting and the placeholders keep a hostile file from expanding without end.
 void templateFields(JsonArchive& json, TextArgument& text, int depth)
 {
+    constexpr int kMaxDepth = 3;
+    constexpr int kMaxPlaceholders = 4;
     json.field("text", text.text);
     json.field("translatable", text.isTranslatable);
-    if (depth < 3 && std::ranges::count(text.text, '%') <= 4) {
+    const auto placeholders = std::ranges::count(text.text, '%');
+    if (depth < kMaxDepth && placeholders <= kMaxPlaceholders) {
         json.optionalField("arguments", text.arguments,
                            [depth](JsonArchive& entry, TextArgument& each) { templateFields(entry, each, depth + 1); });
+    }
+}
+
+/// Lists why the run ended. The reason is stored as plain English, and that of a rule error also as a template.
+void reasonFields(JsonArchive& json, Summary& summary)
+{
+    TextArgument asTemplate = summary.reason;
+    summary.reason = {summary.reason.str(), {}};
+    json.field("reason", summary.reason.text);
+    if (summary.outcome == RunState::failed) {
+        json.field("failure", summary.failure);
+    } else {
+        json.derived("failure", nullptr);
+    }
+    if (summary.failure != FailureKind::rule) {
+        return;
+    }
+    json.field("rule_line", summary.ruleLine);
+    json.field("rule_error", asTemplate,
+               [](JsonArchive& entry, TextArgument& text) { templateFields(entry, text, 0); });
+    if (!asTemplate.text.empty()) {
+        summary.reason = {asTemplate.text, asTemplate.arguments};
     }
 }
 
@@ -166,20 +206,7 @@ void outcomeFields(JsonArchive& json, const Scenario& scenario, Summary& summary
     json.derived("seed", scenario.seed);
     json.field("outcome", summary.outcome);
     json.field("stopped_by", summary.stoppedBy);
-    TextArgument reason = summary.reason;
-    summary.reason = {summary.reason.str(), {}};
-    json.field("reason", summary.reason.text);
-    if (summary.outcome == RunState::failed) {
-        json.field("failure", summary.failure);
-    } else {
-        json.derived("failure", nullptr);
-    }
-    if (summary.failure == FailureKind::rule) {
-        json.field("rule_line", summary.ruleLine);
-        json.field("rule_error", reason,
-                   [](JsonArchive& entry, TextArgument& text) { templateFields(entry, text, 0); });
-        summary.reason = reason.text.empty() ? summary.reason : LocalizedText{reason.text, reason.arguments};
-    }
+    reasonFields(json, summary);
     json.field("warnings", summary.warnings, [&](JsonArchive& entry, RunWarning& warning) {
         entry.field("id", warning);
         entry.derived("message", [&] { return describeWarning(warning, scenario, summary).str(); });
@@ -285,14 +312,18 @@ void completeEvaluation(SummaryFile& file)
     }
     const auto fits = [&file](const auto& list) { return !list.empty() && list.size() == file.classNames.size(); };
     std::optional<Evaluation>& evaluation = file.summary.evaluation;
-    if (evaluation && fits(evaluation->confusion) && std::ranges::all_of(evaluation->confusion, fits)) {
-        const auto stored = std::exchange(file.summary.classes, classScores(evaluation->confusion, file.classNames));
-        for (std::size_t k = 0; fits(stored) && k < stored.size(); ++k) {
-            file.summary.classes[k].localRecall = stored[k].localRecall;
-        }
-    } else {
+    const bool isSquare = evaluation && fits(evaluation->confusion) && std::ranges::all_of(evaluation->confusion, fits);
+    if (!isSquare) {
         file.summary.classes.clear();
         evaluation.reset();
+        return;
+    }
+    // Only the recalls of the local models do not follow from the confusion matrix.
+    const auto stored = std::exchange(file.summary.classes, classScores(evaluation->confusion, file.classNames));
+    if (fits(stored)) {
+        for (std::size_t k = 0; k < stored.size(); ++k) {
+            file.summary.classes[k].localRecall = stored[k].localRecall;
+        }
     }
 }
 
@@ -311,25 +342,30 @@ std::optional<SummaryFile> readSummaryFile(const std::string& folder)
 std::optional<SummaryFile> parseSummary(const std::string& text)
 {
     using Input = JsonArchive::Input;
-    const Input input = text.size() <= kMaxSummaryBytes ? Input::parse(text, nullptr, false) : Input();
+    if (text.size() > kMaxSummaryBytes) {
+        return std::nullopt;
+    }
+    const Input input = Input::parse(text, nullptr, false);
     JsonArchive json(input);
     SummaryFile file;
-    file.summary.outcome = RunState::running;
+    file.summary.outcome = RunState::running;  // This remains if the text states no outcome.
     summaryFields(json, Scenario(), file);
     completeEvaluation(file);
     std::set<RunWarning> seen;
     std::erase_if(file.summary.warnings, [&seen](RunWarning warning) { return !seen.insert(warning).second; });
-    // The states of a run in progress precede `finished` in the enum.
-    return file.summary.outcome >= RunState::finished ? std::optional(std::move(file)) : std::nullopt;
+    if (file.summary.outcome < RunState::finished) {  // The states of a run in progress come first in the enum.
+        return std::nullopt;
+    }
+    return file;
 }
-
-}  // namespace gossip
-
-namespace gossip {
 
 std::string summaryJson(const Scenario& resolved, const Summary& summary, const std::vector<std::string>& classNames)
 {
-    SummaryFile file{summary, {}, classNames, versions(), platform::cpuDescription()};
+    SummaryFile file{.summary = summary,
+                     .meanWaitedS = {},
+                     .classNames = classNames,
+                     .versions = versions(),
+                     .machine = platform::cpuDescription()};
     JsonArchive json;
     summaryFields(json, resolved, file);
     // Class names come from file names, so invalid UTF-8 is replaced instead of rejected.

@@ -7,8 +7,12 @@
 #include <string>
 #include <vector>
 
-/// Reads summary.json. The list of its keys in summary_json.cpp serves both parseSummary() and summaryJson().
+/// Writes and reads summary.json. The list of its keys in summary_json.cpp serves both parseSummary() and
+/// summaryJson().
 namespace gossip {
+
+/// Returns the text of summary.json.
+std::string summaryJson(const Scenario& resolved, const Summary& summary, const std::vector<std::string>& classNames);
 
 /// What is read back from summary.json. A value that is missing or has the wrong type keeps its default.
 struct SummaryFile {

@@ -5,8 +5,6 @@
 #include "engine/core/text/format.h"
 #include "engine/run/metrics/run_state_names.h"
 
-#include <algorithm>
-#include <chrono>
 #include <cstddef>
 #include <filesystem>
 #include <string_view>
@@ -22,12 +20,21 @@ std::string sanitizedFileName(const std::string& name)
     constexpr std::size_t kMaxNameBytes = 100;
     std::string result;
     for (const char c : name) {
-        const bool isInvalid =
-            (c >= 0 && c < ' ') || std::string_view("/\\:*?\"<>| ").find(c) != std::string_view::npos;
-        result += isInvalid || (result.empty() && c == '.') ? '-' : c;
+        const bool isControl = c >= 0 && c < ' ';
+        const bool isReserved = std::string_view("/\\:*?\"<>| ").find(c) != std::string_view::npos;
+        const bool wouldHideFile = result.empty() && c == '.';
+        if (isControl || isReserved || wouldHideFile) {
+            result += '-';
+        } else {
+            result += c;
+        }
     }
-    std::size_t end = std::min(result.size(), kMaxNameBytes);
-    while (end > 0 && end < result.size() && (static_cast<unsigned char>(result[end]) & 0xC0U) == 0x80U) {
+    if (result.size() <= kMaxNameBytes) {
+        return result;
+    }
+    const auto continuesCharacter = [](char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U; };
+    std::size_t end = kMaxNameBytes;
+    while (end > 0 && continuesCharacter(result[end])) {
         --end;  // Never cut inside a UTF-8 sequence.
     }
     result.resize(end);

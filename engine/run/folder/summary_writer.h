@@ -8,11 +8,8 @@
 #include <string>
 #include <vector>
 
-/// Formats the summary of a run and the name of its directory, for the GUI and the command line.
+/// Names the outcome, the warnings and the directory of a run, for the GUI and the command line.
 namespace gossip {
-
-/// Returns the text of summary.json.
-std::string summaryJson(const Scenario& resolved, const Summary& summary, const std::vector<std::string>& classNames);
 
 /// Returns the name of a run's outcome in summary.json: "finished", "stopped", "stalled" or "failed".
 std::string outcomeName(RunState outcome);

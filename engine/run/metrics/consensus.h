@@ -6,6 +6,7 @@
 #include <span>
 #include <vector>
 
+/// Measures how far the models of the workers are from agreeing.
 namespace gossip::metrics {
 
 /// Returns the unweighted average of a subset of \p models, which must all have the same size. \p members holds the

@@ -23,7 +23,8 @@ public:
         }
         const Point now{double(row.steps) / workers, *row.consensusDistance};
         if (!m_first) {
-            m_first = m_last = now;
+            m_first = now;
+            m_last = now;
             return;
         }
         m_ended = !(now.distance > kRelativeCutoff * m_first->distance);  // NaN also ends the measurement.

@@ -27,9 +27,10 @@ double scoreOfHeldClasses(const std::set<int>& held, const LabeledSamples& test,
         return double(known) / double(labels.size());
     };
     const std::span labels(test.labels.data(), count);
-    return scenario.evaluation.metric == Metric::balancedAccuracy
-               ? heldShare(std::set<int>(labels.begin(), labels.end()))
-               : heldShare(labels);
+    if (scenario.evaluation.metric == Metric::balancedAccuracy) {  // Each class counts once.
+        return heldShare(std::set<int>(labels.begin(), labels.end()));
+    }
+    return heldShare(labels);
 }
 
 /// Returns the classes that each group of `workers.groups` holds when the data are partitioned by groups.
@@ -39,7 +40,10 @@ std::vector<std::set<int>> classesOfGroups(const Scenario& scenario)
     std::vector<std::set<int>> held;
     for (const auto& group : scenario.workers.groups) {
         const auto own = std::ranges::find(classes, group.first, &Groups::value_type::first);
-        held.push_back(own != classes.end() ? std::set<int>(own->second.begin(), own->second.end()) : std::set<int>());
+        std::set<int>& ofGroup = held.emplace_back();
+        if (own != classes.end()) {
+            ofGroup.insert(own->second.begin(), own->second.end());
+        }
     }
     return held;
 }
@@ -59,7 +63,30 @@ std::optional<double> accuracyLimitBySites(const Scenario& scenario, const Datas
     for (const auto& [name, members] : scenario.workers.groups) {
         best = std::max(best, scoreOfHeldClasses(own[name], dataset.test, scenario));
     }
-    return best < 1.0 ? std::optional(best) : std::nullopt;
+    if (best >= 1.0) {
+        return std::nullopt;
+    }
+    return best;
+}
+
+/// Computes singleSiteAccuracyLimit() for a partition by groups. Without \p dataset, all classes count equally.
+double accuracyLimitByGroups(const Scenario& scenario, const Dataset* dataset)
+{
+    const std::vector<std::set<int>> heldBy = classesOfGroups(scenario);
+    std::set<int> all;
+    for (const std::set<int>& held : heldBy) {
+        all.insert(held.begin(), held.end());
+    }
+    const auto classCount = double(std::max<std::size_t>(1, all.size()));
+    double best = 0.0;
+    for (const std::set<int>& held : heldBy) {
+        if (dataset != nullptr) {
+            best = std::max(best, scoreOfHeldClasses(held, dataset->test, scenario));
+        } else {
+            best = std::max(best, double(held.size()) / classCount);
+        }
+    }
+    return best;
 }
 
 }  // namespace
@@ -70,31 +97,24 @@ bool communicates(const ProtocolSpec& protocol)
     return (info == nullptr || info->exchanges) && initialExchangeProbability(protocol).value_or(1.0) > 0.0;
 }
 
-bool trainsAlone(const Scenario& scenario)
+bool isLocalOnly(const Scenario& scenario)
 {
     return !communicates(scenario.protocol) && effectiveWorkerCount(scenario) > 1;
 }
 
 std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const DatasetPtr& dataset)
 {
-    const PartitionSpec& partition = scenario.dataset.partition;
-    if (scenario.workload == Workload::training && partition.kind == PartitionKind::sites) {
-        return dataset ? accuracyLimitBySites(scenario, *dataset) : std::nullopt;
-    }
-    if (scenario.workload != Workload::training || partition.kind != PartitionKind::groups) {
+    if (scenario.workload != Workload::training) {
         return std::nullopt;
     }
-    const std::vector<std::set<int>> heldBy = classesOfGroups(scenario);
-    std::set<int> all;
-    for (const std::set<int>& held : heldBy) {
-        all.insert(held.begin(), held.end());
+    const PartitionKind partition = scenario.dataset.partition.kind;
+    if (partition == PartitionKind::sites && dataset) {
+        return accuracyLimitBySites(scenario, *dataset);
     }
-    double best = 0.0;
-    for (const std::set<int>& held : heldBy) {
-        best = std::max(best, dataset ? scoreOfHeldClasses(held, dataset->test, scenario)
-                                      : double(held.size()) / double(std::max<std::size_t>(1, all.size())));
+    if (partition == PartitionKind::groups) {
+        return accuracyLimitByGroups(scenario, dataset.get());
     }
-    return best;
+    return std::nullopt;
 }
 
 std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary)
@@ -137,15 +157,18 @@ TargetAccuracyMonitor::TargetAccuracyMonitor(const Scenario& scenario)
 
 void TargetAccuracyMonitor::add(const Record& record)
 {
-    const std::optional<double> accuracy =
-        record.metrics.validationScore ? record.metrics.validationScore : scoreOf(record.metrics, m_metric);
+    std::optional<double> accuracy = record.metrics.validationScore;
+    if (!accuracy) {
+        accuracy = scoreOf(record.metrics, m_metric);
+    }
     if (!accuracy) {
         return;
     }
     if (m_latest) {
-        const double both = std::min(m_latest->accuracy, *accuracy);
-        if (m_confirmed.empty() || both > m_confirmed.back().accuracy) {
-            m_confirmed.push_back({both, m_latest->row});
+        // This evaluation confirms the previous one up to the lower of their two scores.
+        const double confirmed = std::min(m_latest->accuracy, *accuracy);
+        if (m_confirmed.empty() || confirmed > m_confirmed.back().accuracy) {
+            m_confirmed.push_back({confirmed, m_latest->row});
         }
     }
     m_latest = {*accuracy, record.metrics};
@@ -155,31 +178,43 @@ std::optional<MetricsRow> TargetAccuracyMonitor::reached() const
 {
     const auto found = std::find_if(m_confirmed.begin(), m_confirmed.end(),
                                     [this](const Reached& each) { return each.accuracy >= m_target; });
-    return m_target > 0.0 && found != m_confirmed.end() ? std::optional(found->row) : std::nullopt;
+    if (m_target > 0.0 && found != m_confirmed.end()) {
+        return found->row;
+    }
+    return std::nullopt;
 }
 
 std::optional<double> waitedShare(const Record& record)
 {
+    if (record.metrics.timeS <= 0.0) {
+        return std::nullopt;
+    }
     double meanS = 0.0;
     for (const WorkerRow& worker : record.workers) {
         meanS += worker.waitedS / double(record.workers.size());
     }
-    return record.metrics.timeS > 0.0 ? std::optional(meanS / record.metrics.timeS) : std::nullopt;
+    return meanS / record.metrics.timeS;
 }
 
 bool isStarved(const Scenario& scenario, const Record& earlier, const Record& later)
 {
     constexpr double kLeastShareOfSteps = 0.6;
-    double workingS = 0.0;
-    for (std::size_t i = 0; i < std::min(earlier.workers.size(), later.workers.size()); ++i) {
-        const WorkerRow& was = earlier.workers[i];
-        const WorkerRow& is = later.workers[i];
-        const double freeS = later.metrics.timeS - earlier.metrics.timeS - (is.waitedS - was.waitedS);
-        workingS += was.alive && is.alive ? std::min(was.speed, is.speed) * freeS : 0.0;
+    if (scenario.clock != Clock::live || scenario.workers.stepMs <= 0.0) {
+        return false;
     }
+    double availableS = 0.0;  // The time that all workers together had for steps at full speed.
+    for (std::size_t i = 0; i < std::min(earlier.workers.size(), later.workers.size()); ++i) {
+        const WorkerRow& before = earlier.workers[i];
+        const WorkerRow& after = later.workers[i];
+        if (before.alive && after.alive) {
+            const double freeS = later.metrics.timeS - earlier.metrics.timeS - (after.waitedS - before.waitedS);
+            availableS += std::min(before.speed, after.speed) * freeS;
+        }
+    }
+    // Each worker may be in the middle of one more step.
     const auto steps = double(later.metrics.steps - earlier.metrics.steps + later.workers.size());
-    return scenario.clock == Clock::live && scenario.workers.stepMs > 0.0 &&
-           1e-3 * scenario.workers.stepMs * steps < kLeastShareOfSteps * workingS;
+    const double usedS = 1e-3 * scenario.workers.stepMs * steps;
+    return usedS < kLeastShareOfSteps * availableS;
 }
 
 bool isSetting(const Fault& fault)

@@ -19,7 +19,7 @@ namespace gossip {
 /// probability of 0.
 bool communicates(const ProtocolSpec& protocol);
 /// Returns true if there are several workers and they never communicate, so that each has a model of its own.
-bool trainsAlone(const Scenario& scenario);
+bool isLocalOnly(const Scenario& scenario);
 
 /// Returns the highest score in `evaluation.metric` that a group can reach without communication: that of recognizing
 /// exactly the classes that the group holds, maximized over the groups. Returns nullopt unless the data are partitioned
@@ -31,7 +31,7 @@ std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const Da
 std::optional<LocalizedText> evaluatedWorkerNote(const Scenario& scenario, const Summary& summary);
 
 /// Returns one sentence for each thing that \p scenario asked for and that did not happen: messages for which the links
-/// had no room, and scheduled faults and changes that the run did not live to see.
+/// had no room, and scheduled faults and changes that were due only after the end of the run.
 std::vector<LocalizedText> shortfallNotes(const Scenario& scenario, const Summary& summary);
 
 /// Returns the mean share of the time up to \p record that the workers have waited, or nullopt at time 0.
@@ -45,7 +45,7 @@ bool isStarved(const Scenario& scenario, const Record& earlier, const Record& la
 bool isSetting(const Fault& fault);
 
 /// Determines when the target accuracy was reached: at the first evaluation that reaches it and whose successor also
-/// does. It judges by the mean of the local models on the validation set or, if the records have none, on the test set.
+/// does. It uses the mean of the local models on the validation set or, if the records have none, on the test set.
 class TargetAccuracyMonitor {
 public:
     /// Creates a monitor without a target, for which reached() is always nullopt.

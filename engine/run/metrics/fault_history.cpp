@@ -55,7 +55,8 @@ FaultHistory::Entry& FaultHistory::entryForBegin(const Event& event)
         due.forS = event.fault->forS;  // The schedule of a past run already knows when the user ended the fault.
         return m_active.restrictedToExistingReplicas(due) == event.fault;
     };
-    if (const auto scheduled = std::ranges::find_if(m_entries, isBegunByEvent); scheduled != m_entries.end()) {
+    const auto scheduled = std::ranges::find_if(m_entries, isBegunByEvent);
+    if (scheduled != m_entries.end()) {
         return *scheduled;
     }
     ++m_manualChanges;
@@ -65,6 +66,7 @@ FaultHistory::Entry& FaultHistory::entryForBegin(const Event& event)
     return *m_entries.insert(next, {*event.fault});
 }
 
+/// Gives the fault \p id a duration if it has ended at \p timeS before its scheduled end.
 void FaultHistory::addEnd(std::uint64_t id, double timeS)
 {
     const auto entry = std::ranges::find(m_entries, id, &Entry::id);

@@ -51,9 +51,12 @@ struct ConfusionTotals {
     [[nodiscard]] std::optional<std::size_t> constantAnswer() const
     {
         const auto top = std::size_t(std::max_element(answers.begin(), answers.end()) - answers.begin());
-        const bool isConstant = answers[top] >= kNearlyAllShare * total &&
-                                answers[top] - correct[top] >= kNearlyAllShare * (total - samples[top]);
-        return isConstant ? std::optional(top) : std::nullopt;
+        const bool coversAllSamples = answers[top] >= kNearlyAllShare * total;
+        const bool coversOtherClasses = answers[top] - correct[top] >= kNearlyAllShare * (total - samples[top]);
+        if (coversAllSamples && coversOtherClasses) {
+            return top;
+        }
+        return std::nullopt;
     }
 
     /// Tests the sum of the recalls against a model that gives the same answers regardless of the input. Its recalls
@@ -84,7 +87,7 @@ struct ConfusionTotals {
 
 LocalizedText describeNotLearned(const Scenario& scenario, const Summary& summary)
 {
-    if (!summary.final.averagedModelAttainable) {  // The evaluation does not cover the models that were judged.
+    if (!summary.final.averagedModelAttainable) {  // The warning is about all local models, not the evaluated one.
         return {GOSSIP_TEXT("The models have not learned: no local model is clearly better than always predicting the "
                             "majority class."),
                 {}};
@@ -94,13 +97,15 @@ LocalizedText describeNotLearned(const Scenario& scenario, const Summary& summar
         return {GOSSIP_TEXT("The model has not learned."), {}};
     }
     const auto count = [](double samples) { return formatFixed(samples, 0); };
-    if (const auto answer = totals.constantAnswer(); answer && *answer < summary.classes.size()) {
+    const std::optional<std::size_t> answer = totals.constantAnswer();
+    if (answer && *answer < summary.classes.size()) {
         const std::string& name = summary.classes[*answer].name;
+        const bool isBuiltIn = scenario.dataset.path.empty();
+        const TextArgument shownName = isBuiltIn ? translatable(name) : TextArgument(name);
         return {
             GOSSIP_TEXT(
                 "The model has not learned: it predicts “%1” for %2 of %3 test samples, regardless of their class."),
-            {scenario.dataset.path.empty() ? translatable(name) : TextArgument(name), count(totals.answers[*answer]),
-             count(totals.total)}};
+            {shownName, count(totals.answers[*answer]), count(totals.total)}};
     }
     return {GOSSIP_TEXT("The model has not learned: on %1 test samples it is not clearly better than always predicting "
                         "the majority class (accuracy %2 vs. %3, balanced accuracy %4 vs. %5)."),

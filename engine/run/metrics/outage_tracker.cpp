@@ -7,26 +7,49 @@ namespace gossip {
 
 const FaultInstance* OutageTracker::update(const Event& event)
 {
-    const bool isPartitionEvent = event.kind == EventKind::pcCut || event.kind == EventKind::pcHealed;
-    const auto host = std::ranges::find(m_hosts, event.subject, &Groups::value_type::first);
-    if (!isPartitionEvent && host == m_hosts.end()) {
+    if (event.kind == EventKind::nodeCut) {
+        return beginOutage(kPartitionOutage, FaultKind::partition, {}, event.timeS);
+    }
+    if (event.kind == EventKind::nodeHealed) {
+        return endOutage(kPartitionOutage, event.timeS);
+    }
+    const auto node = std::ranges::find(m_workersByNode, event.subject, &Groups::value_type::first);
+    if (node == m_workersByNode.end()) {
         return nullptr;
     }
-    const std::string name = isPartitionEvent ? "" : event.subject;
-    if ((event.kind == EventKind::pcCut || event.kind == EventKind::pcSilent) &&
-        m_ongoing.try_emplace(name, m_all.size()).second) {
-        Fault& fault = m_all.emplace_back().fault;
-        fault.atS = event.timeS;
-        fault.kind = isPartitionEvent ? FaultKind::partition : FaultKind::crash;
-        fault.workers = isPartitionEvent ? std::vector<int>() : host->second;
-        return &m_all.back();
+    if (event.kind == EventKind::nodeSilent) {
+        return beginOutage(event.subject, FaultKind::crash, node->second, event.timeS);
     }
-    if ((event.kind == EventKind::pcHealed || event.kind == EventKind::pcUp) && m_ongoing.contains(name)) {
-        FaultInstance& ended = m_all[m_ongoing.extract(name).mapped()];
-        ended.endedS = event.timeS;
-        return &ended;
+    if (event.kind == EventKind::nodeUp) {
+        return endOutage(event.subject, event.timeS);
     }
     return nullptr;
+}
+
+const FaultInstance* OutageTracker::beginOutage(const std::string& name, FaultKind kind,
+                                                const std::vector<int>& workers, double timeS)
+{
+    if (m_ongoing.contains(name)) {
+        return nullptr;
+    }
+    m_ongoing[name] = m_all.size();
+    FaultInstance& outage = m_all.emplace_back();
+    outage.fault.atS = timeS;
+    outage.fault.kind = kind;
+    outage.fault.workers = workers;
+    return &outage;
+}
+
+const FaultInstance* OutageTracker::endOutage(const std::string& name, double timeS)
+{
+    const auto ongoing = m_ongoing.find(name);
+    if (ongoing == m_ongoing.end()) {
+        return nullptr;
+    }
+    FaultInstance& outage = m_all[ongoing->second];
+    outage.endedS = timeS;
+    m_ongoing.erase(ongoing);
+    return &outage;
 }
 
 std::vector<FaultInstance> OutageTracker::combinedWith(const ActiveFaults& injected) const

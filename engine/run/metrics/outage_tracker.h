@@ -10,12 +10,12 @@
 namespace gossip {
 
 /// Tracks the real failures of a distributed run from the time they were detected. An unresponsive PC is represented as
-/// a crash of its nodes, and PCs that cannot reach each other as a network partition. Unlike injected faults, outages
+/// a crash of its workers, and PCs that cannot reach each other as a network partition. Unlike injected faults, outages
 /// are not commanded and cannot be undone. This is a copyable value type.
 class OutageTracker {
 public:
     OutageTracker() = default;
-    explicit OutageTracker(const Scenario& scenario) : m_hosts(scenario.nodes.hosts) {}
+    explicit OutageTracker(const Scenario& scenario) : m_workersByNode(scenario.nodes.hosts) {}
 
     /// Processes the next event of the run.
     /// \return The outage that the event started or ended, valid until the next call, or nullptr.
@@ -24,9 +24,16 @@ public:
     [[nodiscard]] std::vector<FaultInstance> combinedWith(const ActiveFaults& injected) const;
 
 private:
-    Groups m_hosts;
+    static constexpr const char* kPartitionOutage = "";  ///< The name of a partition in m_ongoing.
+
+    /// These return nullptr if the outage \p name has already begun or ended.
+    const FaultInstance* beginOutage(const std::string& name, FaultKind kind, const std::vector<int>& workers,
+                                     double timeS);
+    const FaultInstance* endOutage(const std::string& name, double timeS);
+
+    Groups m_workersByNode;
     std::vector<FaultInstance> m_all;
-    /// Maps a PC's name to its index in m_all. A partition has the empty name.
+    /// Maps a PC's name to its index in m_all.
     std::map<std::string, std::size_t> m_ongoing;
 };
 

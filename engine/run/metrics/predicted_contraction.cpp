@@ -5,6 +5,25 @@
 
 #include <cmath>
 
+namespace gossip {
+
+std::optional<SpectralGap> spectralGap(const Topology& topology, const ProtocolSpec& protocol)
+{
+    switch (findProtocol(protocol.id)->mixing) {
+    case MixingModel::neighbors:
+    case MixingModel::neighborsInPart:
+        return spectralGap(topology);
+    case MixingModel::pushes:
+        return pushSpectralGap(topology);
+    case MixingModel::pushesInTurn:
+    case MixingModel::unpredicted:
+        break;
+    }
+    return std::nullopt;
+}
+
+}  // namespace gossip
+
 namespace gossip::metrics {
 
 std::optional<double> predictedContraction(const Scenario& scenario, const Topology& topology, const SpectralGap& gap)
@@ -28,18 +47,3 @@ std::optional<double> predictedContraction(const Scenario& scenario, const Topol
 }
 
 }  // namespace gossip::metrics
-
-std::optional<gossip::SpectralGap> gossip::spectralGap(const Topology& topology, const ProtocolSpec& protocol)
-{
-    switch (findProtocol(protocol.id)->mixing) {
-    case MixingModel::neighbors:
-    case MixingModel::neighborsInPart:
-        return spectralGap(topology);
-    case MixingModel::pushes:
-        return pushSpectralGap(topology);
-    case MixingModel::pushesInTurn:
-    case MixingModel::unpredicted:
-        break;
-    }
-    return std::nullopt;
-}

@@ -57,7 +57,7 @@ std::optional<RunScore> finalScore(const Scenario& scenario, const Summary& summ
     score.averaged = averagedScore(last, score.metric);
     score.otherValue = scoreOf(last, score.otherMetric());
     // A mean over models varies from sample to sample at most as much as one model with the same recalls does.
-    std::vector<std::pair<double, double>> counts;
+    std::vector<std::pair<double, double>> counts;  // Per class: the correct answers and the samples.
     for (const ClassScore& each : summary.classes) {
         if (!each.localRecall || each.samples == 0) {
             continue;
@@ -68,9 +68,13 @@ std::optional<RunScore> finalScore(const Scenario& scenario, const Summary& summ
             score.worstClass = each;
         }
     }
-    if (score.samples > 0) {
-        score.interval = score.metric == Metric::accuracy ? wilsonInterval(score.value, double(score.samples))
-                                                          : meanOfRatesInterval(counts);
+    if (score.samples == 0) {
+        return score;
+    }
+    if (score.metric == Metric::accuracy) {
+        score.interval = wilsonInterval(score.value, double(score.samples));
+    } else {
+        score.interval = meanOfRatesInterval(counts);
     }
     return score;
 }

@@ -10,23 +10,34 @@ namespace gossip {
 
 Quality qualityOf(Workload workload)
 {
-    if (workload == Workload::training) {
+    switch (workload) {
+    case Workload::training:
         return Quality::score;
+    case Workload::averaging:
+        return Quality::averagingError;
+    case Workload::randomWalk:
+        break;
     }
-    return workload == Workload::averaging ? Quality::averagingError : Quality::consensusDistance;
+    return Quality::consensusDistance;
 }
 
 std::optional<double> averagingError(const Record& record, std::optional<double> trueMean)
 {
+    if (!trueMean) {
+        return std::nullopt;
+    }
     double squares = 0.0;
     int living = 0;
     for (const WorkerRow& worker : record.workers) {
-        if (trueMean && worker.alive && worker.value) {
+        if (worker.alive && worker.value) {
             squares += std::pow(*worker.value - *trueMean, 2);
             ++living;
         }
     }
-    return living > 0 ? std::optional(std::sqrt(squares / living)) : std::nullopt;
+    if (living == 0) {
+        return std::nullopt;
+    }
+    return std::sqrt(squares / living);
 }
 
 std::optional<double> qualityAt(const Record& record, const Scenario& scenario, std::optional<double> trueMean)
@@ -53,7 +64,7 @@ TargetOutcome targetOutcomeOf(const Summary& summary)
     const bool hasDiverged = summary.failure == FailureKind::diverged;
     if (summary.timeToTargetS) {
         // A run that ends at the target has had no time to lose it. Its last test merely uses more samples.
-        const bool hasEndedAtTarget = summary.stoppedBy == "target_accuracy";
+        const bool hasEndedAtTarget = summary.stoppedBy == StoppedBy::targetAccuracy;
         const std::optional<double> score = summary.validationScore ? summary.validationScore : summary.score;
         const bool hasFallenBack = score && !hasEndedAtTarget && isClearlyBelowTarget(*score, summary.target);
         return hasDiverged || hasFallenBack ? TargetOutcome::lost : TargetOutcome::reached;
@@ -85,12 +96,15 @@ LocalizedText targetOutcomeText(TargetOutcome outcome)
 
 bool ranksBefore(const Standing& first, const Standing& second, Quality quality)
 {
-    const double sign = quality == Quality::score ? -1.0 : 1.0;
-    const auto lowerIsBetter = [sign](const Standing& standing) {
-        const double shortfall = standing.quality ? sign * *standing.quality : HUGE_VAL;
-        return std::tuple(standing.hasFailed, standing.timeToTargetS.value_or(HUGE_VAL), shortfall);
+    // In each element of this key, lower is better. What was not reached or measured ranks last.
+    const auto sortKey = [quality](const Standing& standing) {
+        double cost = HUGE_VAL;
+        if (standing.quality) {
+            cost = quality == Quality::score ? -*standing.quality : *standing.quality;
+        }
+        return std::tuple(standing.hasFailed, standing.timeToTargetS.value_or(HUGE_VAL), cost);
     };
-    return lowerIsBetter(first) < lowerIsBetter(second);
+    return sortKey(first) < sortKey(second);
 }
 
 }  // namespace gossip

@@ -23,8 +23,8 @@ namespace gossip {
 
 struct DecisionMap;
 
-/// One row of metrics.csv. An unset optional means that the value was not measured. The test loss and the scores are
-/// means over the local models, which the honest workers really hold, unless their names say otherwise.
+/// One row of metrics.csv. An unset optional means that the value was not measured. Unless their names say otherwise,
+/// the test loss and the scores are means over the local models of the honest workers.
 struct MetricsRow {
     double timeS = 0.0;
     std::uint64_t steps = 0;  ///< Summed over all workers.
@@ -51,7 +51,7 @@ struct MetricsRow {
     std::optional<double> valueMean;
     std::optional<double> workerBalancedAccuracyMin;
     std::optional<double> averagedBalancedAccuracy;
-    /// `evaluation.metric` on the validation set, if the data have one. Choices are made by it.
+    /// `evaluation.metric` on the validation set, if the data have one. Models and settings are selected by it.
     std::optional<double> validationScore;
     /// Only in metrics.csv, where a row without an evaluation repeats the latest one so that a plot has no gaps.
     bool repeatsScores = false;
@@ -124,6 +124,7 @@ bool hasValidationScores(const std::vector<Record>& records);
 /// The minimum severity of the entries written to a run's log.jsonl.
 enum class LogLevel { debug, info, warning, error, off };
 
+/// What a worker is doing. `slow` is a straggler, and `waiting` is blocked until a message arrives.
 enum class WorkerState { running, slow, crashed, rejoining, diverged, waiting };
 
 /// The latest known status of a worker.
@@ -144,7 +145,23 @@ struct ServerStatus {
     int waiting = 0;  ///< Number of received messages that it has not handled yet.
 };
 
+/// The first three states are those of a run in progress, and the others are outcomes. A run in progress can also be
+/// `stalled`, while none of its workers can continue.
 enum class RunState { running, paused, stopping, finished, stopped, stalled, failed };
+
+/// What has ended a run.
+enum class StoppedBy {
+    unknown,  ///< The run has not ended, or its summary.json does not say.
+    epochs,   ///< This and the next three are the limits of StopSpec.
+    seconds,
+    steps,
+    targetAccuracy,
+    user,
+    stall,       ///< No worker could continue.
+    divergence,  ///< The parameters overflowed.
+    rule,        ///< The user's rule failed. Like divergence, that is a result of the run.
+    error        ///< Any other failure, such as a full disk.
+};
 
 /// A reason not to trust the result of a run that did not fail. describeWarning() explains it.
 enum class RunWarning {
@@ -180,13 +197,13 @@ struct Transfer {
 /// The results of a finished or stopped run, as stored in summary.json.
 struct Summary {
     RunState outcome = RunState::finished;
-    LocalizedText reason;   ///< Why the run ended, for display.
-    std::string stoppedBy;  ///< "epochs", "seconds", "steps", "target_accuracy", "user", "error", "rule", …
+    LocalizedText reason;  ///< Why the run ended, for display.
+    StoppedBy stoppedBy = StoppedBy::unknown;
     FailureKind failure = FailureKind::other;  ///< Meaningful only if the run failed.
     int ruleLine = 0;  ///< For FailureKind::rule: the line of the rule that failed, from 1, or 0 if it is unknown.
     std::vector<RunWarning> warnings;         ///< Each at most once. Empty if the run failed.
-    std::size_t seenTestImages = 0;           ///< The number behind the warning of this name.
-    std::vector<std::string> droppedClasses;  ///< The names behind the warning of this name.
+    std::size_t seenTestImages = 0;           ///< The count that RunWarning::seenTestImages reports.
+    std::vector<std::string> droppedClasses;  ///< The names that RunWarning::droppedClasses reports.
     /// The classes that the outputs of `model.init` were taken for, if they were matched by position and not by name.
     std::vector<std::string> assumedClasses;
     Record final;
@@ -243,7 +260,7 @@ struct Summary {
     std::optional<double> score;
     std::optional<double> validationScore;  ///< Like `score`, on the validation set if there is one.
 
-    /// Return the time and the traffic of the run, including `dataUpload`.
+    /// These return the time and the traffic of the run, including `dataUpload`.
     [[nodiscard]] double totalSeconds() const { return final.metrics.timeS + dataUpload.seconds; }
     [[nodiscard]] std::uint64_t totalBytes() const { return final.metrics.bytesSent + dataUpload.bytes; }
 
@@ -253,7 +270,10 @@ struct Summary {
     }
 
     /// Returns true if an error has prevented the final evaluation, so that `final` is merely the latest record.
-    [[nodiscard]] bool isCutShort() const { return (stoppedBy == "error" || stoppedBy == "rule") && !evaluation; }
+    [[nodiscard]] bool isCutShort() const
+    {
+        return (stoppedBy == StoppedBy::error || stoppedBy == StoppedBy::rule) && !evaluation;
+    }
 };
 
 }  // namespace gossip

@@ -7,6 +7,7 @@
 #include <array>
 #include <utility>
 
+/// The words that stand for the enumerations of records.h in the files of a run folder.
 namespace gossip {
 
 template <>
@@ -18,6 +19,21 @@ struct EnumNames<RunState> {
                                                                            {RunState::stopped, "stopped"},
                                                                            {RunState::stalled, "stalled"},
                                                                            {RunState::failed, "failed"}}};
+};
+
+template <>
+struct EnumNames<StoppedBy> {
+    static constexpr std::array<std::pair<StoppedBy, const char*>, 10> kAll{
+        {{StoppedBy::unknown, ""},
+         {StoppedBy::epochs, "epochs"},
+         {StoppedBy::seconds, "seconds"},
+         {StoppedBy::steps, "steps"},
+         {StoppedBy::targetAccuracy, "target_accuracy"},
+         {StoppedBy::user, "user"},
+         {StoppedBy::stall, "stall"},
+         {StoppedBy::divergence, "divergence"},
+         {StoppedBy::rule, "rule"},
+         {StoppedBy::error, "error"}}};
 };
 
 template <>

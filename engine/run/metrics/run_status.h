@@ -9,6 +9,7 @@
 #include <optional>
 #include <vector>
 
+/// What an observer receives from a run while it executes; see Run::drain().
 namespace gossip {
 
 /// The status of a run at one instant. It is cheap to copy because it contains no history.
@@ -17,7 +18,7 @@ struct RunStatus {
     double timeS = 0.0;
     std::uint64_t steps = 0;
     double epochs = 0.0;
-    std::vector<WorkerStatus> workers;   ///< one per worker
+    std::vector<WorkerStatus> workers;   ///< One per worker.
     std::optional<ServerStatus> server;  ///< Set only for protocols that have a server.
     /// Groups of live workers that can reach each other; a single entry if all can.
     std::vector<std::vector<int>> islands;

@@ -20,7 +20,10 @@ namespace {
 /// Returns the time until \p bytes have arrived over one link.
 double linkSeconds(const NetworkSpec& network, double bytes)
 {
-    return network.latencyMs * 1e-3 + (network.bandwidthMbps > 0.0 ? bytes * 8e-6 / network.bandwidthMbps : 0.0);
+    constexpr double kMegabitsPerByte = 8e-6;
+    const bool isLimited = network.bandwidthMbps > 0.0;
+    const double sendingS = isLimited ? bytes * kMegabitsPerByte / network.bandwidthMbps : 0.0;
+    return network.latencyMs * 1e-3 + sendingS;
 }
 
 /// Returns the size of a model in the messages of \p scenario, relative to its size in f32.
@@ -41,10 +44,11 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
     }
     if (dataset) {
         const auto input = networkInputShape(scenario.training.augment, dataset->modelInputs().shape);
-        const auto layers =
-            input ? resolveModel(scenario.model, *input, int(dataset->classNames.size())) : input.error();
-        if (layers) {
-            return sizeof(float) * double(parameterCount(*layers, *input));
+        if (input) {
+            const auto layers = resolveModel(scenario.model, *input, int(dataset->classNames.size()));
+            if (layers) {
+                return sizeof(float) * double(parameterCount(*layers, *input));
+            }
         }
     }
     if (messagesSent == 0) {
@@ -79,8 +83,9 @@ Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t mod
     const double chunk = double(model) / workers + kHeaderBytes;
     const double ringS = double(others) * linkSeconds(network, chunk);
     const double attempts = 1.0 / (1.0 - std::min(network.loss, kMaxLoss));
-    return {2.0 * attempts * std::min(ringS, linkSeconds(network, double(oneWay))),
-            std::uint64_t(std::llround(2.0 * attempts * double(oneWay)))};
+    const double starS = linkSeconds(network, double(oneWay));
+    return {.seconds = 2.0 * attempts * std::min(ringS, starS),
+            .bytes = std::uint64_t(std::llround(2.0 * attempts * double(oneWay)))};
 }
 
 Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset)

@@ -16,7 +16,9 @@ class GroupListener {
 public:
     virtual ~GroupListener() = default;
     virtual void onEvent(const Event& event) = 0;
+    /// Called when a message is sent, and again when its final status is known.
     virtual void onMessage(const MessageTrace& trace) = 0;
+    /// Called when a worker completes a step, starts or stops waiting, or goes down.
     virtual void onActivity(const Activity&) {}
     virtual void onMix(const Mix&) {}  ///< Called only while wantsMixes().
     [[nodiscard]] virtual bool wantsMixes() const { return false; }

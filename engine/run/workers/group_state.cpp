@@ -16,15 +16,46 @@ namespace gossip {
 
 namespace {
 
+/// Returns the number of steps after which stop.steps or stop.epochs ends the run, or 0 if neither applies.
 std::uint64_t stepLimitOf(const StopSpec& stop, const WorkFactory& work)
 {
-    std::uint64_t limit = stop.steps;
-    if (stop.epochs > 0.0 && work.samplesPerStep() > 0) {
-        const std::uint64_t byEpochs =
-            ceilWithTolerance(stop.epochs * double(work.samplesPerEpoch()) / work.samplesPerStep());
-        limit = limit == 0 ? byEpochs : std::min(limit, byEpochs);
+    const bool hasEpochLimit = stop.epochs > 0.0 && work.hasData();
+    if (!hasEpochLimit) {
+        return stop.steps;
     }
-    return limit;
+    const std::uint64_t byEpochs =
+        ceilWithTolerance(stop.epochs * double(work.samplesPerEpoch()) / work.samplesPerStep());
+    if (stop.steps == 0) {
+        return byEpochs;
+    }
+    return std::min(stop.steps, byEpochs);
+}
+
+bool protocolHasServer(const Scenario& scenario)
+{
+    return findProtocol(scenario.protocol.id)->hasServer;
+}
+
+/// Returns the worst latency, jitter and bandwidth that any link has under the active faults.
+NetworkSpec slowestLinkOf(const ActiveFaults& faults)
+{
+    NetworkSpec slowest = faults.network();
+    for (const FaultInstance& instance : faults.active()) {
+        const Fault& fault = instance.fault;
+        if (fault.kind == FaultKind::network) {  // It overrides what earlier faults did to single links.
+            slowest.latencyMs = fault.latencyMs.value_or(slowest.latencyMs);
+            slowest.jitterMs = fault.jitterMs.value_or(slowest.jitterMs);
+            slowest.bandwidthMbps = fault.bandwidthMbps.value_or(slowest.bandwidthMbps);
+        }
+        slowest.latencyMs = std::max(slowest.latencyMs, fault.latencyMs.value_or(0.0));
+        slowest.jitterMs = std::max(slowest.jitterMs, fault.jitterMs.value_or(0.0));
+        const double limitMbps = fault.bandwidthMbps.value_or(0.0);  // A bandwidth of 0 is unlimited.
+        const bool isUnlimitedSoFar = slowest.bandwidthMbps <= 0.0;
+        if (limitMbps > 0.0 && (isUnlimitedSoFar || limitMbps < slowest.bandwidthMbps)) {
+            slowest.bandwidthMbps = limitMbps;
+        }
+    }
+    return slowest;
 }
 
 std::vector<Topology> topologiesOf(const Scenario& scenario)
@@ -48,21 +79,28 @@ private:
     Error m_why;
 };
 
+/// Creates a worker's protocol, or a FailedProtocol if that has failed for this or an earlier worker.
 /// \param failure  Keeps the first failure, which may have taken long, so that it is not repeated for every worker.
 std::unique_ptr<Protocol> makeProtocolUnlessFailed(const Scenario& scenario, std::optional<Error>& failure)
-try {
-    return failure ? std::make_unique<FailedProtocol>(*failure)
-                   : makeProtocol(scenario.protocol, scenario.workers.count);
-} catch (const ProtocolFailure& first) {
-    failure = first.error;
-    return std::make_unique<FailedProtocol>(first.error);
+{
+    if (!failure) {
+        try {
+            return makeProtocol(scenario.protocol, scenario.workers.count);
+        } catch (const ProtocolFailure& first) {
+            failure = first.error;
+        }
+    }
+    return std::make_unique<FailedProtocol>(*failure);
 }
 
 }  // namespace
 
 double maxWorkerSpeed(const WorkersSpec& workers)
 {
-    return workers.speed.empty() ? 1.0 : *std::max_element(workers.speed.begin(), workers.speed.end());
+    if (workers.speed.empty()) {
+        return 1.0;
+    }
+    return std::ranges::max(workers.speed);
 }
 
 GroupState::GroupState(const GroupSetup& setup, GroupDriver& owner)
@@ -75,38 +113,48 @@ GroupState::GroupState(const GroupSetup& setup, GroupDriver& owner)
       ledger(setup.ledger),
       placement(setup.placement),
       topologies(topologiesOf(scenario)),
-      network(scenario.network, scenario.workers.count, scenario.seed, findProtocol(scenario.protocol.id)->hasServer),
+      network(scenario.network, scenario.workers.count, scenario.seed, protocolHasServer(scenario)),
       arrays(work->flatSize()),
       steps(stepLimitOf(scenario.stop, *work), scenario.clock == Clock::simulated),
       exchanges(findProtocol(scenario.protocol.id)->exchanges),
-      stepsByReplica(std::size_t(workers()) + (findProtocol(scenario.protocol.id)->hasServer ? 1 : 0)),
+      stepsByReplica(std::size_t(workers()) + (protocolHasServer(scenario) ? 1 : 0)),
       m_maxSpeed(maxWorkerSpeed(scenario.workers)),
-      m_activeFaults(std::make_shared<const ActiveFaults>(scenario, findProtocol(scenario.protocol.id)->hasServer))
+      m_activeFaults(std::make_shared<const ActiveFaults>(scenario, protocolHasServer(scenario)))
 {
     updateTimeout(*m_activeFaults);
-    const Result<void> compiled = checkRuleOf(scenario.protocol);
-    std::optional<Error> failure = compiled ? std::nullopt : std::optional(compiled.error());
+    createReplicas();
+}
+
+void GroupState::createReplicas()
+{
+    std::optional<Error> failure;
+    if (const Result<void> compiled = checkRuleOf(scenario.protocol); !compiled) {
+        failure = compiled.error();
+    }
     for (int id = 0; id < int(stepsByReplica.size()); ++id) {
-        const auto add = [&](FlatArray x, std::unique_ptr<LocalWork> own, std::unique_ptr<Protocol> protocol) {
-            replicas.push_back(std::make_unique<Replica>(id, scenario, std::move(x), std::move(own),
-                                                         std::move(protocol), stepsByReplica[std::size_t(id)]));
-        };
         if (!placement.isLocal(id)) {
-            add({}, nullptr, std::make_unique<ProxyProtocol>());
-            replicas.back()->state = ReplicaState::crashed;  // Until its first report arrives.
+            addReplica({}, nullptr, std::make_unique<ProxyProtocol>());
+            replicas.back()->state = ReplicaState::crashed;  // A proxy counts as down until its first report arrives.
         } else if (id < workers()) {
-            add(initialParameters(id), work->makeLocal(id), makeProtocolUnlessFailed(scenario, failure));
+            addReplica(initialParameters(id), work->makeLocal(id), makeProtocolUnlessFailed(scenario, failure));
         } else {
-            add(meanInitialParameters(), nullptr, makeServer(scenario.protocol, workers()));
+            addReplica(meanInitialParameters(), nullptr, makeServer(scenario.protocol, workers()));
         }
     }
+}
+
+void GroupState::addReplica(FlatArray x, std::unique_ptr<LocalWork> localWork, std::unique_ptr<Protocol> protocol)
+{
+    const std::size_t id = replicas.size();
+    replicas.push_back(std::make_unique<Replica>(int(id), scenario, std::move(x), std::move(localWork),
+                                                 std::move(protocol), stepsByReplica[id]));
 }
 
 void GroupState::inform(Replica& replica, const Notice& notice, double nowS)
 {
     Outbox discarded;
-    ReplicaContext view(*this, replica, nowS, discarded);
-    replica.protocol->handle(view, notice);
+    ReplicaContext context(*this, replica, nowS, discarded);
+    replica.protocol->handle(context, notice);
 }
 
 bool GroupState::returnMessage(Replica& replica, RoutedMessage& message, double nowS)
@@ -121,7 +169,8 @@ bool GroupState::returnMessage(Replica& replica, RoutedMessage& message, double 
 bool GroupState::returnWeight(Replica& replica, const SumWeight& weight, double nowS)
 {
     RoutedMessage own;
-    own.from = own.to = replica.id;
+    own.from = replica.id;
+    own.to = replica.id;
     own.parameters = arrays.acquire();
     std::ranges::copy(replica.x, own.parameters->begin());
     own.count = replica.x.size();
@@ -154,7 +203,10 @@ FlatArray GroupState::meanInitialParameters() const
 double GroupState::epochsDone() const
 {
     const std::size_t perEpoch = work->samplesPerEpoch();
-    return perEpoch == 0 ? 0.0 : double(steps.done()) * work->samplesPerStep() / double(perEpoch);
+    if (perEpoch == 0) {
+        return 0.0;
+    }
+    return double(steps.done()) * work->samplesPerStep() / double(perEpoch);
 }
 
 std::shared_ptr<const ActiveFaults> GroupState::activeFaults() const
@@ -165,26 +217,20 @@ std::shared_ptr<const ActiveFaults> GroupState::activeFaults() const
 
 void GroupState::updateTimeout(const ActiveFaults& faults)
 {
-    NetworkSpec slowest = faults.network();
-    for (const FaultInstance& each : faults.active()) {
-        if (each.fault.kind == FaultKind::network) {  // It overrides what earlier faults did to single links.
-            slowest.latencyMs = each.fault.latencyMs.value_or(slowest.latencyMs);
-            slowest.jitterMs = each.fault.jitterMs.value_or(slowest.jitterMs);
-            slowest.bandwidthMbps = each.fault.bandwidthMbps.value_or(slowest.bandwidthMbps);
-        }
-        slowest.latencyMs = std::max(slowest.latencyMs, each.fault.latencyMs.value_or(0.0));
-        slowest.jitterMs = std::max(slowest.jitterMs, each.fault.jitterMs.value_or(0.0));
-        if (const double limit = each.fault.bandwidthMbps.value_or(0.0); limit > 0.0) {
-            slowest.bandwidthMbps = slowest.bandwidthMbps > 0.0 ? std::min(slowest.bandwidthMbps, limit) : limit;
-        }
-    }
+    const NetworkSpec slowest = slowestLinkOf(faults);
     // A question and its answer take two delays, and a retransmission two more. Both may queue behind all other models.
     const double delayS = 1e-3 * (slowest.latencyMs + 2.0 * slowest.jitterMs);
     const double perWorkerS =
         2.0 * serializationS(slowest, constants.modelBytes + kHeaderBytes) + 1e-3 * slowest.serverMs;
     answerS = 4.0 * delayS + workers() * perWorkerS;
     const double givenS = effectiveTimeout(scenario.protocol);
-    timeoutS = scenario.protocol.timeoutS || givenS == 0.0 ? givenS : std::max(givenS, answerS.load());
+    const bool isSetByScenario = scenario.protocol.timeoutS.has_value();
+    const bool waitsForever = givenS == 0.0;
+    if (isSetByScenario || waitsForever) {
+        timeoutS = givenS;
+    } else {
+        timeoutS = std::max(givenS, answerS.load());
+    }
 }
 
 void GroupState::setActiveFaults(std::shared_ptr<const ActiveFaults> now)

@@ -56,16 +56,16 @@ struct GroupState {
     {
         return topologies[scenario.topologyChangeCountAt(timeS)];
     }
-    /// Returns true if the process hosting \p replica receives from the process hosting \p other over the real network.
+    /// Returns true if the node of \p replica receives from the node of \p other over the real network.
     [[nodiscard]] bool receivesFrom(int replica, int other) const
     {
-        return (at(replica).unreachableHosts >> placement.host(other) & 1U) == 0;
+        return !isRankInMask(at(replica).unreachableRanks, placement.rank(other));
     }
     [[nodiscard]] double epochsDone() const;
     /// Returns false if \p rejoiner has discarded its model, and that of \p peer is just as outdated.
     [[nodiscard]] bool mayAdoptFrom(const Replica& rejoiner, int peer) const GOSSIP_REQUIRES(rejoiner.mutex)
     {
-        return !rejoiner.keptWeight || (outdatedHosts >> placement.host(peer) & 1U) == 0;
+        return !rejoiner.keptWeight || !isRankInMask(outdatedRanks, placement.rank(peer));
     }
     /// Passes the replica's protocol one of the notices that only inform, and discards what it sends in response.
     void inform(Replica& replica, const Notice& notice, double nowS) GOSSIP_REQUIRES(replica.mutex);
@@ -95,23 +95,26 @@ struct GroupState {
     std::vector<std::unique_ptr<Replica>> replicas;  ///< Indexed by replica number; the server, if any, is last.
     StepCounter steps;
     const bool exchanges;  ///< False if the protocol never sends.
-    std::vector<std::atomic<std::uint64_t>>
-        stepsByReplica;  ///< Stored contiguously, because other replicas read them often.
+    /// The step count of each replica. They are stored contiguously, because other replicas read them often.
+    std::vector<std::atomic<std::uint64_t>> stepsByReplica;
 
     /// The time that the slowest link now needs for an answer, even if one message has to be retransmitted.
     std::atomic<double> answerS{0.0};
     std::atomic<double> timeoutS{0.0};       ///< See Worker::timeoutS(). The protocol's default is raised to `answerS`.
     std::atomic<double> lastProgressS{0.0};  ///< Time of the latest step end or message arrival.
     std::atomic<std::uint64_t> rejected{0};  ///< Number of messages with non-finite values.
+    /// Number of pairwise exchanges whose reply was lost permanently.
     std::atomic<std::uint64_t> lostExchangeReplies{0};
     std::atomic<std::uint64_t> lostToPartitions{0};  ///< This and the next two count this process's lost messages.
     std::atomic<std::uint64_t> lostToCrashes{0};
     std::atomic<std::uint64_t> lostAtRandom{0};
-    std::atomic<std::uint64_t> outdatedHosts{0};  ///< Bit mask; see ReplicaLifecycle::discardModels().
+    std::atomic<std::uint64_t> outdatedRanks{0};  ///< Bit mask; see ReplicaLifecycle::discardModels().
     /// Held while the faults change and replicas are updated. Acquired before any other lock.
     mutable Mutex faultChangeMutex;
 
 private:
+    void createReplicas();
+    void addReplica(FlatArray x, std::unique_ptr<LocalWork> localWork, std::unique_ptr<Protocol> protocol);
     void updateTimeout(const ActiveFaults& faults);
     [[nodiscard]] FlatArray initialParameters(int worker) const;
     [[nodiscard]] FlatArray meanInitialParameters() const;

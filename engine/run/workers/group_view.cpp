@@ -16,7 +16,7 @@ namespace gossip {
 
 namespace {
 
-/// Sets WorkerRow::isScored.
+/// Clears WorkerRow::isScored for the Byzantine workers, unless no honest worker is alive.
 void excludeAttackers(const ActiveFaults& faults, std::vector<WorkerRow>& rows)
 {
     const auto isHonest = [&faults](const WorkerRow& row) { return row.alive && !faults.corruption(row.worker); };
@@ -28,17 +28,44 @@ void excludeAttackers(const ActiveFaults& faults, std::vector<WorkerRow>& rows)
     }
 }
 
+/// Removes the workers that are not alive according to \p rows, and the islands that this leaves empty.
+void removeDeadWorkers(std::vector<std::vector<int>>& islands, const std::vector<WorkerRow>& rows)
+{
+    for (std::vector<int>& island : islands) {
+        std::erase_if(island, [&](int worker) { return !rows[std::size_t(worker)].alive; });
+    }
+    std::erase_if(islands, [](const std::vector<int>& island) { return island.empty(); });
+}
+
+WorkerState displayedStateOf(const Replica& worker, double slowFactor)
+{
+    switch (worker.state.load()) {
+    case ReplicaState::crashed:
+        return WorkerState::crashed;
+    case ReplicaState::rejoining:
+        return WorkerState::rejoining;
+    case ReplicaState::diverged:
+        return WorkerState::diverged;
+    case ReplicaState::running:
+        break;
+    }
+    if (worker.suspended) {
+        return WorkerState::waiting;
+    }
+    return slowFactor > 1.0 ? WorkerState::slow : WorkerState::running;
+}
+
 }  // namespace
 
 bool GroupView::allDiverged() const
 {
-    return std::all_of(m_shared.workerReplicas().begin(), m_shared.workerReplicas().end(),
-                       [](const auto& worker) { return worker->state == ReplicaState::diverged; });
+    return std::ranges::all_of(m_shared.workerReplicas(),
+                               [](const auto& worker) { return worker->state == ReplicaState::diverged; });
 }
 
 bool GroupView::anyWorkerCanStep() const
 {
-    return std::any_of(m_shared.workerReplicas().begin(), m_shared.workerReplicas().end(), [](const auto& worker) {
+    return std::ranges::any_of(m_shared.workerReplicas(), [](const auto& worker) {
         return (worker->state == ReplicaState::running && !worker->suspended) ||
                worker->state == ReplicaState::rejoining;
     });
@@ -58,7 +85,9 @@ RunStatus GroupView::status(double nowS) const
     status.faults = activeFaults();
     status.network = status.faults->network();
     status.probability = status.faults->highestProbability();
-    status.standstillS = anyWorkerCanStep() ? 0.0 : std::max(0.0, nowS - m_shared.lastProgressS.load());
+    if (!anyWorkerCanStep()) {
+        status.standstillS = std::max(0.0, nowS - m_shared.lastProgressS.load());
+    }
     const Network::Totals totals = m_shared.network.totals();
     status.messagesSent = totals.sent;
     status.bytesSent = totals.bytes;
@@ -72,21 +101,19 @@ std::vector<WorkerStatus> GroupView::statuses() const
         const double slow = m_shared.slowFactor(worker->id);
         const Lock lock(worker->mutex);
         WorkerStatus status;
-        status.state = worker->state == ReplicaState::crashed     ? WorkerState::crashed
-                       : worker->state == ReplicaState::rejoining ? WorkerState::rejoining
-                       : worker->state == ReplicaState::diverged  ? WorkerState::diverged
-                       : worker->suspended                        ? WorkerState::waiting
-                       : slow > 1.0                               ? WorkerState::slow
-                                                                  : WorkerState::running;
+        status.state = displayedStateOf(*worker, slow);
         status.steps = worker->steps.load();
-        status.trainLoss = m_shared.work->samplesPerStep() > 0 ? double(worker->newestLoss) : status.trainLoss;
         status.speed = 1.0 / slow;
-        if (m_shared.work->samplesPerStep() == 0 && m_shared.scenario.clock == Clock::simulated) {
+        if (work().hasData()) {
+            status.trainLoss = double(worker->newestLoss);
+        } else if (m_shared.scenario.clock == Clock::simulated) {
             status.value = double(worker->x.front());
         }
         const ProtocolState shown = worker->protocol->state();
         status.inbox = shown.inbox;
-        status.probability = shown.probability.value_or(status.probability);
+        if (shown.probability) {
+            status.probability = *shown.probability;
+        }
         if (shown.weight && !shown.weight->isZero()) {
             status.log2SumWeight = shown.weight->log2();
         }
@@ -100,9 +127,9 @@ std::vector<std::vector<int>> GroupView::islands() const
     return islandsOf(m_shared);
 }
 
-bool GroupView::isTrainingAlone() const
+bool GroupView::isLocalOnlyTraining() const
 {
-    return trainsAlone(m_shared.scenario) &&
+    return isLocalOnly(m_shared.scenario) &&
            std::ranges::all_of(islands(), [](const std::vector<int>& island) { return island.size() == 1; });
 }
 
@@ -111,7 +138,7 @@ double GroupView::weightAwaitingResend() const
     SumWeight sum;
     for (const auto& worker : m_shared.replicas) {
         const Lock lock(worker->mutex);
-        for (const auto& [receiver, message] : worker->unsent) {
+        for (const auto& [key, message] : worker->unsent) {
             sum += message.weight;
         }
     }
@@ -123,9 +150,11 @@ std::uint64_t GroupView::incompleteExchanges() const
     std::uint64_t count = m_shared.lostExchangeReplies;
     for (const auto& worker : m_shared.replicas) {
         const Lock lock(worker->mutex);
-        count += std::uint64_t(std::count_if(worker->unsent.begin(), worker->unsent.end(), [](const auto& waiting) {
-            return waiting.second.mergePolicy == MergePolicy::bySum;
-        }));
+        for (const auto& [key, message] : worker->unsent) {
+            if (message.mergePolicy == MergePolicy::bySum) {
+                ++count;
+            }
+        }
     }
     return count;
 }
@@ -152,7 +181,10 @@ std::optional<DeliveryObstacle> GroupView::mainDeliveryObstacle() const
                                              Count(underWay, DeliveryObstacle::delay)});
     // The most frequent of four reasons explains at least a quarter, unless other processes have lost the messages.
     const bool isKnown = count > 0 && 4 * count >= totals.lost + underWay;
-    return isKnown ? std::optional(obstacle) : std::nullopt;
+    if (!isKnown) {
+        return std::nullopt;
+    }
+    return obstacle;
 }
 
 bool GroupView::isRuleWithoutEffect() const
@@ -164,7 +196,9 @@ bool GroupView::isRuleWithoutEffect() const
         if (shown.ruleChangedModel) {
             return false;
         }
-        gotMessages = gotMessages || shown.ruleGotMessages;
+        if (shown.ruleGotMessages) {
+            gotMessages = true;
+        }
     }
     return gotMessages;
 }
@@ -177,10 +211,11 @@ void GroupView::visitWeights(const WeightVisitor& visit) const
         if (shown.weight && m_shared.placement.isLocal(worker->id)) {
             visit(*shown.weight, worker->x);
         }
+        // In a protocol without sum-weights, the plain sum Σ x is conserved, so a message counts with weight 1.
         for (const Message* kept : shown.conserved) {
             visit(shown.weight ? kept->weight : SumWeight(1.0), kept->rawValues());
         }
-        for (const auto& [receiver, message] : worker->unsent) {
+        for (const auto& [key, message] : worker->unsent) {
             visit(message.mergePolicy == MergePolicy::bySum ? SumWeight(1.0) : message.weight, message.values());
         }
         if (worker->pendingRestore) {
@@ -192,17 +227,20 @@ void GroupView::visitWeights(const WeightVisitor& visit) const
 std::optional<double> GroupView::meanDrift() const
 {
     std::vector<double> sum(m_shared.work->flatSize(), 0.0);
-    std::uint64_t leftOut = 0;
+    std::uint64_t skippedCount = 0;
     for (const auto& worker : m_shared.workerReplicas()) {
         const Lock lock(worker->mutex);
-        if (const MixingBalance* account = worker->protocol->state().balance; account && !account->change.empty()) {
-            addTo(sum, account->change);
-            leftOut += account->skippedCount;
+        const MixingBalance* balance = worker->protocol->state().balance;
+        if (balance && !balance->change.empty()) {
+            addTo(sum, balance->change);
+            skippedCount += balance->skippedCount;
         }
     }
-    return leftOut == 0 ? std::nullopt
-                        : std::optional(std::sqrt(std::inner_product(sum.begin(), sum.end(), sum.begin(), 0.0)) /
-                                        double(workers()));
+    if (skippedCount == 0) {
+        return std::nullopt;
+    }
+    const double norm = std::sqrt(std::inner_product(sum.begin(), sum.end(), sum.begin(), 0.0));
+    return norm / double(workers());
 }
 
 GroupSnapshot GroupView::snapshot(double nowS)
@@ -213,40 +251,21 @@ GroupSnapshot GroupView::snapshot(double nowS)
         copyParameters(*server(), result.server.emplace());
     }
     result.islands = islands();
-    StepStatistics all;
+    StepStatistics total;
     std::optional<bool> hasLocalSteps;  // It is set if the protocol has rounds.
     for (const auto& owned : m_shared.workerReplicas()) {
         Replica& worker = *owned;
-        const double slow = m_shared.slowFactor(worker.id);
+        const double slowFactor = m_shared.slowFactor(worker.id);
         const Lock lock(worker.mutex);
-        WorkerRow row;
-        row.timeS = nowS;
-        row.worker = worker.id;
-        row.steps = worker.steps.load();
-        row.alive = worker.state == ReplicaState::running;
-        row.speed = 1.0 / slow;
         const ProtocolState shown = worker.protocol->state();
         if (shown.synchronized) {
             hasLocalSteps = shown.synchronized->hasLocalSteps;
         }
-        row.inbox = shown.inbox;
-        row.waitedS = worker.waitedUntil(nowS);
-        if (worker.tally.lossCount > 0 && m_shared.work->samplesPerStep() > 0) {
-            row.trainLoss = worker.tally.lossSum / double(worker.tally.lossCount);
-        }
-        if (worker.tally.stalenessShare > 0.0) {
-            row.staleness = worker.tally.stalenessSum / worker.tally.stalenessShare;
-        }
-        row.probability = shown.probability;
-        if (const auto weight = shown.weight; weight && row.alive) {
-            row.sumWeight = weight->value();
-            row.log2SumWeight = weight->log2();
-        }
-        all += worker.tally;
-        worker.earlierTally += std::exchange(worker.tally, {});
-        result.metrics.workersAlive += row.alive ? 1 : 0;
-        const bool isAtHand = m_shared.placement.isLocal(worker.id) || std::exchange(worker.hasFreshModel, false);
-        if (row.alive && isAtHand) {
+        const WorkerRow row = rowOf(worker, shown, slowFactor, nowS);
+        total += worker.statistics;
+        worker.earlierStatistics += std::exchange(worker.statistics, {});
+        const bool hasModel = m_shared.placement.isLocal(worker.id) || std::exchange(worker.hasFreshModel, false);
+        if (row.alive && hasModel) {
             result.living.push_back(worker.id);
             result.parameters.push_back(worker.x);
         }
@@ -254,34 +273,63 @@ GroupSnapshot GroupView::snapshot(double nowS)
     }
     excludeAttackers(*activeFaults(), result.rows);
     // On the live clock, a worker may have crashed since the islands were computed.
-    for (std::vector<int>& island : result.islands) {
-        std::erase_if(island, [&](int worker) { return !result.rows[std::size_t(worker)].alive; });
+    removeDeadWorkers(result.islands, result.rows);
+    if (hasLocalSteps.has_value()) {
+        addSynchronizedModels(result, *hasLocalSteps);
     }
-    std::erase_if(result.islands, [](const std::vector<int>& island) { return island.empty(); });
-    if (hasLocalSteps) {
-        std::vector<FlatArray>& models = *hasLocalSteps ? result.atLastRound = result.parameters : result.parameters;
-        for (const std::vector<int>& island : result.islands) {
-            useSynchronizedModels(island, result.living, models);
+    if (!work().hasData()) {
+        for (std::size_t i = 0; i < result.living.size(); ++i) {
+            result.rows[std::size_t(result.living[i])].value = double(result.parameters[i].front());
         }
     }
-    for (std::size_t i = 0; i < result.living.size() && m_shared.work->samplesPerStep() == 0; ++i) {
-        result.rows[std::size_t(result.living[i])].value = double(result.parameters[i].front());
+    result.metrics = closeInterval(total, nowS);
+    result.metrics.workersAlive = int(std::ranges::count(result.rows, true, &WorkerRow::alive));
+    const bool lacksServerModel = result.server && result.server->empty();
+    result.isComplete = result.metrics.workersAlive == int(result.living.size()) && !lacksServerModel;
+    return result;
+}
+
+WorkerRow GroupView::rowOf(const Replica& worker, const ProtocolState& shown, double slowFactor, double nowS) const
+{
+    WorkerRow row;
+    row.timeS = nowS;
+    row.worker = worker.id;
+    row.steps = worker.steps.load();
+    row.alive = worker.isAlive();
+    row.speed = 1.0 / slowFactor;
+    row.inbox = shown.inbox;
+    row.waitedS = worker.waitedUntil(nowS);
+    if (worker.statistics.lossCount > 0 && work().hasData()) {
+        row.trainLoss = worker.statistics.lossSum / double(worker.statistics.lossCount);
     }
-    MetricsRow& metrics = result.metrics;
+    if (worker.statistics.stalenessShare > 0.0) {
+        row.staleness = worker.statistics.stalenessSum / worker.statistics.stalenessShare;
+    }
+    row.probability = shown.probability;
+    if (shown.weight && row.alive) {
+        row.sumWeight = shown.weight->value();
+        row.log2SumWeight = shown.weight->log2();
+    }
+    return row;
+}
+
+/// Returns the metrics of the measurement interval that ends at \p nowS, and starts the next one.
+/// \param statistics  The sum over all workers in this interval.
+MetricsRow GroupView::closeInterval(const StepStatistics& statistics, double nowS)
+{
+    MetricsRow metrics;
     metrics.timeS = nowS;
     metrics.steps = stepsDone();
     metrics.epochs = m_shared.epochsDone();
-    result.isComplete = metrics.workersAlive == int(result.living.size()) && !(result.server && result.server->empty());
-    if (all.lossCount > 0 && m_shared.work->samplesPerStep() > 0) {
-        metrics.trainLoss = all.lossSum / double(all.lossCount);
+    if (statistics.lossCount > 0 && work().hasData()) {
+        metrics.trainLoss = statistics.lossSum / double(statistics.lossCount);
     }
-    if (all.stalenessShare > 0.0) {
-        metrics.stalenessMean = all.stalenessSum / all.stalenessShare;
+    if (statistics.stalenessShare > 0.0) {
+        metrics.stalenessMean = statistics.stalenessSum / statistics.stalenessShare;
     }
-    const double elapsed = nowS - m_lastSnapshotS;
-    if (elapsed > 0.0 && metrics.steps > m_stepsAtSnapshot && m_shared.work->samplesPerStep() > 0) {
-        metrics.samplesPerSecond =
-            double(metrics.steps - m_stepsAtSnapshot) * m_shared.work->samplesPerStep() / elapsed;
+    const double elapsedS = nowS - m_lastSnapshotS;
+    if (elapsedS > 0.0 && metrics.steps > m_stepsAtSnapshot && work().hasData()) {
+        metrics.samplesPerSecond = double(metrics.steps - m_stepsAtSnapshot) * work().samplesPerStep() / elapsedS;
     }
     const Network::Totals totals = m_shared.network.totals();
     metrics.messagesSent = totals.sent;
@@ -290,7 +338,20 @@ GroupSnapshot GroupView::snapshot(double nowS)
     metrics.bytesSent = totals.bytes;
     m_lastSnapshotS = nowS;
     m_stepsAtSnapshot = metrics.steps;
-    return result;
+    return metrics;
+}
+
+/// Puts the models of the last completed round into \p snapshot. Without local steps, the parameters between rounds
+/// are only intermediate results, so these models replace them.
+void GroupView::addSynchronizedModels(GroupSnapshot& snapshot, bool hasLocalSteps) const
+{
+    if (hasLocalSteps) {
+        snapshot.atLastRound = snapshot.parameters;
+    }
+    std::vector<FlatArray>& models = hasLocalSteps ? snapshot.atLastRound : snapshot.parameters;
+    for (const std::vector<int>& island : snapshot.islands) {
+        useSynchronizedModels(island, snapshot.living, models);
+    }
 }
 
 std::vector<int> GroupView::workersOfOutputModel() const
@@ -326,8 +387,11 @@ void GroupView::copyScoredModel(int id, FlatArray& out) const
 {
     const Replica& worker = m_shared.at(id);
     const Lock lock(worker.mutex);
-    const std::span<const float> latest = worker.protocol->state().synchronized.value_or(SynchronizedModels()).latest;
-    const std::span<const float> model = latest.empty() || work().samplesPerStep() == 0 ? worker.x : latest;
+    const std::optional<SynchronizedModels> synchronized = worker.protocol->state().synchronized;
+    std::span<const float> model = worker.x;
+    if (synchronized && !synchronized->latest.empty() && work().hasData()) {
+        model = synchronized->latest;
+    }
     out.assign(model.begin(), model.end());
 }
 
@@ -349,7 +413,7 @@ std::vector<FlatArray> GroupView::modelsOf(const std::vector<int>& workers) cons
 void GroupView::useSynchronizedModels(const std::vector<int>& island, const std::vector<int>& workers,
                                       std::vector<FlatArray>& models) const
 {
-    if (m_shared.scenario.clock == Clock::distributed) {  // The rounds of other PCs are unknown.
+    if (m_shared.scenario.clock == Clock::distributed) {  // The rounds of other nodes are unknown.
         for (std::size_t i = 0; i < workers.size(); ++i) {
             copyScoredModel(workers[i], models[i]);
         }
@@ -370,12 +434,14 @@ void GroupView::useSynchronizedModels(const std::vector<int>& island, const std:
             visit(worker, *other.protocol->state().synchronized);
         }
     };
-    std::uint32_t common = ofFirst->round;
-    visitAll([&](int, const SynchronizedModels& own) { common = std::min(common, own.round); });
+    std::uint32_t commonRound = ofFirst->round;
+    visitAll([&](int, const SynchronizedModels& own) { commonRound = std::min(commonRound, own.round); });
     visitAll([&](int worker, const SynchronizedModels& own) {
-        const auto model = own.round == common + 1 && !own.previous.empty() ? own.previous : own.latest;
+        const bool previousIsCommon = own.round == commonRound + 1 && !own.previous.empty();
+        const std::span<const float> model = previousIsCommon ? own.previous : own.latest;
         const auto place = std::ranges::lower_bound(workers, worker);
-        if (place != workers.end() && *place == worker && !model.empty()) {
+        const bool isRequested = place != workers.end() && *place == worker;
+        if (isRequested && !model.empty()) {
             models[std::size_t(place - workers.begin())].assign(model.begin(), model.end());
         }
     });

@@ -22,12 +22,13 @@ struct GroupSnapshot {
     std::vector<FlatArray> parameters;  ///< One array per entry of `living`.
     /// Like `parameters`, at the last completed round. Empty unless the workers train locally between rounds.
     std::vector<FlatArray> atLastRound;
-    std::optional<FlatArray> server;  ///< The server's parameters, if the protocol has a server.
-    std::vector<WorkerRow> rows;      ///< One row per worker; distance and accuracy are not filled in yet.
-    MetricsRow metrics;               ///< Counters, and the loss and staleness since the previous snapshot.
-    std::vector<std::vector<int>> islands;
+    std::optional<FlatArray> server;        ///< The server's parameters, if the protocol has a server.
+    std::vector<WorkerRow> rows;            ///< One row per worker; distance and accuracy are not filled in yet.
+    MetricsRow metrics;                     ///< Counters, and the loss and staleness since the previous snapshot.
+    std::vector<std::vector<int>> islands;  ///< See islandsOf().
     bool isComplete = true;  ///< False if the parameters of some live replicas are in another process and missing here.
 
+    /// Returns the models whose accuracy is reported, one per entry of `living`.
     [[nodiscard]] const std::vector<FlatArray>& scoredModels() const
     {
         return atLastRound.empty() ? parameters : atLastRound;
@@ -65,12 +66,14 @@ public:
     /// scheduler.
     [[nodiscard]] RunStatus status(double nowS) const;
     [[nodiscard]] std::vector<WorkerStatus> statuses() const;
-    [[nodiscard]] std::vector<std::vector<int>> islands() const;
+    [[nodiscard]] std::vector<std::vector<int>> islands() const;  ///< See islandsOf().
     /// Returns true if the protocol does not communicate and no command has raised its exchange probability.
-    [[nodiscard]] bool isTrainingAlone() const;
+    [[nodiscard]] bool isLocalOnlyTraining() const;
+    /// Returns the number of messages that were rejected for their non-finite values.
     [[nodiscard]] std::uint64_t rejectedCount() const { return m_shared.rejected.load(); }
     /// Returns how far skipped neighbors have shifted the global mean, or nullopt if no neighbor was skipped.
     [[nodiscard]] std::optional<double> meanDrift() const;
+    /// Returns the sum-weight of the mergeable messages that await retransmission at their senders.
     [[nodiscard]] double weightAwaitingResend() const;
     /// Returns the number of pairwise exchanges applied on one side only, because the reply was lost permanently or
     /// awaits retransmission.
@@ -87,8 +90,8 @@ public:
 
     /// Copies parameters and metrics, and starts a new measurement interval.
     GroupSnapshot snapshot(double nowS);
-    /// Of the workers whose parameters are available locally, returns those of the island that has the most, or all of
-    /// them if none is alive. The first of equally large islands is chosen.
+    /// Returns the workers whose models make up the run's output: the largest island (the first, in a tie), or all
+    /// workers if none is alive. Only workers whose parameters are in this process count.
     [[nodiscard]] std::vector<int> workersOfOutputModel() const;
     /// Copies one replica's parameters. For a remote replica these are the last ones received, or empty.
     void copyParameters(int replica, FlatArray& out) const;
@@ -106,6 +109,10 @@ protected:
     GroupState m_shared;
 
 private:
+    [[nodiscard]] WorkerRow rowOf(const Replica& worker, const ProtocolState& shown, double slowFactor,
+                                  double nowS) const GOSSIP_REQUIRES(worker.mutex);
+    [[nodiscard]] MetricsRow closeInterval(const StepStatistics& statistics, double nowS);
+    void addSynchronizedModels(GroupSnapshot& snapshot, bool hasLocalSteps) const;
     void useSynchronizedModels(const std::vector<int>& island, const std::vector<int>& workers,
                                std::vector<FlatArray>& models) const;
 

@@ -5,7 +5,6 @@
 #include <functional>
 #include <map>
 #include <memory>
-#include <utility>
 
 namespace gossip {
 
@@ -30,40 +29,45 @@ public:
     {
         for (int worker = 0; worker < shared.workers(); ++worker) {
             m_living[std::size_t(worker)] = shared.at(worker).isAlive();
-            m_aliveCountBySide[sideOf(worker)] += isAlive(worker) ? 1 : 0;
+            if (isAlive(worker)) {
+                ++m_aliveCountBySide[sideOf(worker)];
+            }
         }
     }
 
     [[nodiscard]] bool isAlive(int worker) const { return m_living[std::size_t(worker)]; }
     [[nodiscard]] bool anyWorkerExchanges() const
     {
-        const bool always = !initialExchangeProbability(m_shared.scenario.protocol);
-        return m_shared.exchanges && (always || m_faults->highestProbability() > 0.0);
+        const bool hasProbability = initialExchangeProbability(m_shared.scenario.protocol).has_value();
+        return m_shared.exchanges && (!hasProbability || m_faults->highestProbability() > 0.0);
     }
-    /// Returns, per worker, whether it both can be reached from \p start and can reach \p start.
+    /// Returns, per worker, whether it and the live worker \p start can reach each other.
     [[nodiscard]] std::vector<bool> mutuallyReachable(int start) const
     {
-        std::vector<bool> there = search(start, false);
+        std::vector<bool> there = search(start, Direction::forward);
         // Links may be directed, so an island is a strongly connected component.
         if (!m_shared.server() && (!m_topology.isSymmetric() || m_faults->hasLinkFaults())) {
-            const std::vector<bool> back = search(start, true);
+            const std::vector<bool> back = search(start, Direction::backward);
             std::transform(there.begin(), there.end(), back.begin(), there.begin(), std::logical_and<>());
         }
         return there;
     }
 
 private:
-    [[nodiscard]] std::vector<bool> search(int start, bool backwards) const
+    enum class Direction { forward, backward };
+
+    /// Returns, per worker, whether a breadth-first search from \p start finds it along or against the links.
+    [[nodiscard]] std::vector<bool> search(int start, Direction direction) const
     {
         std::vector<bool> seen(m_living.size(), false);
         std::vector<int> queue{start};
-        // Lets the search stop early in a complete graph.
+        // Stopping once the whole side of the partition is found saves much time in a complete graph.
         const std::size_t maxReachable = m_aliveCountBySide.at(sideOf(start));
         seen[std::size_t(start)] = true;
         for (std::size_t next = 0; next < queue.size() && queue.size() < maxReachable; ++next) {
-            for (const int peer : partners(queue[next], backwards)) {
-                const auto [sender, receiver] = backwards ? std::pair(peer, queue[next]) : std::pair(queue[next], peer);
-                if (isAlive(peer) && !seen[std::size_t(peer)] && passes(sender, receiver)) {
+            const int worker = queue[next];
+            for (const int peer : partners(worker, direction)) {
+                if (isAlive(peer) && !seen[std::size_t(peer)] && canTraverse(worker, peer, direction)) {
                     seen[std::size_t(peer)] = true;
                     queue.push_back(peer);
                 }
@@ -72,16 +76,29 @@ private:
         return seen;
     }
     [[nodiscard]] int sideOf(int worker) const { return m_faults->sides()[std::size_t(worker)]; }
-    [[nodiscard]] Neighbors partners(int worker, bool backwards) const
+    [[nodiscard]] Neighbors partners(int worker, Direction direction) const
+    {
+        if (!m_shared.server()) {
+            return direction == Direction::forward ? m_topology.out(worker) : m_topology.in(worker);
+        }
+        if (!isConnectedToServer(worker)) {
+            return {};
+        }
+        return Neighbors::allExcept(worker, m_shared.workers());  // The server connects all workers.
+    }
+    [[nodiscard]] bool canTraverse(int worker, int peer, Direction direction) const
+    {
+        if (direction == Direction::forward) {
+            return carriesModels(worker, peer);
+        }
+        return carriesModels(peer, worker);
+    }
+    [[nodiscard]] bool carriesModels(int sender, int receiver) const
     {
         if (m_shared.server()) {
-            return isConnectedToServer(worker) ? Neighbors::allExcept(worker, m_shared.workers()) : Neighbors();
+            return isConnectedToServer(receiver);
         }
-        return backwards ? m_topology.in(worker) : m_topology.out(worker);
-    }
-    [[nodiscard]] bool passes(int sender, int receiver) const
-    {
-        return m_shared.server() ? isConnectedToServer(receiver) : isLinkOpen(m_shared, *m_faults, sender, receiver);
+        return isLinkOpen(m_shared, *m_faults, sender, receiver);
     }
     [[nodiscard]] bool isConnectedToServer(int worker) const
     {

@@ -13,6 +13,16 @@ namespace gossip {
 namespace {
 
 constexpr double kMaxRetryDelayS = 2.0;  // Between two attempts to send a reliable message.
+constexpr std::uint32_t kMaxBackoffAttempts = 20;
+
+/// Returns the time from a lost attempt to the next. It doubles with every attempt (exponential backoff) up to
+/// kMaxRetryDelayS, but is never below the message's base delay.
+double backoffDelayS(const RoutedMessage& message)
+{
+    const int doublings = int(std::min(message.attempts, kMaxBackoffAttempts)) - 1;
+    const double doubledS = std::ldexp(message.retryS, doublings);
+    return std::max(message.retryS, std::min(doubledS, kMaxRetryDelayS));
+}
 
 }  // namespace
 
@@ -22,13 +32,14 @@ MessageRouter::MessageRouter(GroupState& shared)
       m_isTraining(shared.scenario.workload == Workload::training),
       m_ids(shared.scenario.clock == Clock::simulated)  // The simulated clock sends from a single thread.
 {
-    constexpr unsigned kCounterBits = 48;  // The high bits hold the host, so that IDs are unique across processes.
-    m_ids.set(std::uint64_t(shared.placement.localHost) << kCounterBits);
+    constexpr unsigned kCounterBits = 48;  // The high bits hold the rank, so that IDs are unique across processes.
+    m_ids.set(std::uint64_t(shared.placement.localRank) << kCounterBits);
 }
 
 std::optional<Flight> MessageRouter::send(RoutedMessage&& message, double nowS)
 {
-    if (message.attempts > 0) {
+    const bool isRetransmission = message.attempts > 0;
+    if (isRetransmission) {
         if (!takeParked(message) || !mayRetry(message, nowS)) {  // The sender has crashed meanwhile.
             drop(message);
             return std::nullopt;
@@ -37,8 +48,9 @@ std::optional<Flight> MessageRouter::send(RoutedMessage&& message, double nowS)
     ++message.attempts;
     message.id = m_ids.add(1) + 1;
     message.sentS = nowS;
-    const Network::Departure departure = m_shared.network.depart(
-        message.from, message.to, message.payloadBytes + kHeaderBytes, nowS, !m_shared.placement.isLocal(message.to));
+    const bool isRemote = !m_shared.placement.isLocal(message.to);
+    const Network::Departure departure =
+        m_shared.network.depart(message.from, message.to, message.payloadBytes + kHeaderBytes, nowS, isRemote);
     message.retryS = departure.retryS;
     trace(message, departure.lost ? MessageStatus::lost : MessageStatus::inFlight,
           departure.firstBitS + departure.durationS);
@@ -52,15 +64,16 @@ std::optional<Flight> MessageRouter::send(RoutedMessage&& message, double nowS)
 void MessageRouter::onLost(RoutedMessage&& message, double nowS)
 {
     countLost(message);
-    const double doubled = std::ldexp(message.retryS, int(std::min(message.attempts, 20U)) - 1);
-    const double atS = std::max(nowS, message.sentS + std::max(message.retryS, std::min(doubled, kMaxRetryDelayS)));
-    if (!message.weight.isZero() && message.deadlineS > 0.0 && atS > message.deadlineS) {
+    const double atS = std::max(nowS, message.sentS + backoffDelayS(message));
+    const bool missesDeadline = message.deadlineS > 0.0 && atS > message.deadlineS;
+    if (missesDeadline && !message.weight.isZero()) {
         message.deadlineS = 0.0;  // The receiver no longer waits for it, but weight is valid whenever it arrives.
         message.mergePolicy = MergePolicy::byWeight;
     }
     const bool isCutOff =
         !m_shared.at(message.to).isAlive() || !m_shared.activeFaults()->canDeliver(message.from, message.to);
-    if (m_reliable && isCutOff && isWeightPerishable(message, nowS) && reclaim(message, nowS)) {
+    const bool shouldReclaim = m_reliable && isCutOff && isWeightPerishable(message, nowS);
+    if (shouldReclaim && reclaim(message, nowS)) {
         return;
     }
     if (!m_reliable || !mayRetry(message, atS)) {
@@ -81,9 +94,10 @@ void MessageRouter::onUndeliverable(RoutedMessage&& message, double nowS)
 {
     trace(message, MessageStatus::lost, nowS);
     if (message.content == MessageContent::stateRequest) {
-        m_shared.at(message.from).mayGetNoState = true;
+        m_shared.at(message.from).mustRepeatStateRequest = true;
     }
-    if ((!m_reliable || isWeightPerishable(message, nowS)) && reclaim(message, nowS)) {
+    const bool shouldReclaim = !m_reliable || isWeightPerishable(message, nowS);
+    if (shouldReclaim && reclaim(message, nowS)) {
         countLost(message);
     } else {
         onLost(std::move(message), nowS);
@@ -104,15 +118,16 @@ bool MessageRouter::isOutdated(const RoutedMessage& message) const
 
 /// Gives the weight of a message back to its sender. In training it returns on the sender's current model. Otherwise
 /// nothing is learned meanwhile, and it returns with its own values, which keeps the weighted mean.
+/// \return False if the sender cannot take it back.
 bool MessageRouter::reclaim(RoutedMessage& message, double nowS)
 {
     Replica& sender = m_shared.at(message.from);
     const Lock lock(sender.mutex);
     if (!m_isTraining || message.weight.isZero()) {
-        return sender.isAlive() && sender.incarnation == message.senderIncarnation && !sender.corruption &&
-               m_shared.returnMessage(sender, message, nowS);
+        const bool isSameIncarnation = sender.isAlive() && sender.incarnation == message.senderIncarnation;
+        return isSameIncarnation && !sender.corruption && m_shared.returnMessage(sender, message, nowS);
     }
-    if (sender.keptWeight) {
+    if (sender.keptWeight) {  // The sender is replacing its model, and gets the weight when it has rejoined.
         m_shared.ledger.add(message.weight, message.values());
         *sender.keptWeight += message.weight.value();
         return true;
@@ -123,7 +138,8 @@ bool MessageRouter::reclaim(RoutedMessage& message, double nowS)
 void MessageRouter::onReceiverLost(RoutedMessage&& message, double nowS)
 {
     if (message.weight.isZero()) {
-        return onUndeliverable(std::move(message), nowS);
+        onUndeliverable(std::move(message), nowS);
+        return;
     }
     trace(message, MessageStatus::lost, nowS);
     countLost(message);
@@ -187,6 +203,7 @@ bool MessageRouter::takeParked(RoutedMessage& message)
     return true;
 }
 
+/// Gives up on a message. A placeholder has no parameters, so nothing is lost with it.
 void MessageRouter::drop(const RoutedMessage& message)
 {
     if (message.parameters) {
@@ -197,14 +214,19 @@ void MessageRouter::drop(const RoutedMessage& message)
 void MessageRouter::recordLoss(const RoutedMessage& message)
 {
     m_shared.ledger.add(message.weight, message.values());
-    m_shared.lostExchangeReplies += message.mergePolicy == MergePolicy::bySum ? 1 : 0;
+    if (message.mergePolicy == MergePolicy::bySum) {
+        ++m_shared.lostExchangeReplies;
+    }
 }
 
 bool MessageRouter::mayRetry(const RoutedMessage& message, double atS) const
 {
     const Replica& sender = m_shared.at(message.from);
-    return sender.incarnation == message.senderIncarnation &&
-           (message.deadlineS == 0.0 || atS <= message.deadlineS || !message.weight.isZero());
+    if (sender.incarnation != message.senderIncarnation) {
+        return false;
+    }
+    const bool meetsDeadline = message.deadlineS == 0.0 || atS <= message.deadlineS;
+    return meetsDeadline || !message.weight.isZero();  // Weight is valid whenever it arrives.
 }
 
 bool MessageRouter::couldArrive(const RoutedMessage& message) const
@@ -226,12 +248,12 @@ int MessageRouter::receiverOf(const RoutedMessage& message) const
     return waiting == sender.unsent.end() ? message.to : waiting->second.to;
 }
 
-void MessageRouter::trace(const RoutedMessage& message, MessageStatus fate, double arrivesS)
+void MessageRouter::trace(const RoutedMessage& message, MessageStatus status, double arrivesS)
 {
     m_shared.listener.onMessage({.id = message.id,
                                  .from = message.from,
                                  .to = message.to,
-                                 .status = fate,
+                                 .status = status,
                                  .sentS = message.sentS,
                                  .arrivesS = arrivesS,
                                  .resent = message.attempts > 1,

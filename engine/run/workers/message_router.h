@@ -43,7 +43,8 @@ public:
     [[nodiscard]] bool couldArrive(const RoutedMessage& message) const;
     /// Records the sum-weight, or the half of a pairwise exchange, that is lost with the message.
     void recordLoss(const RoutedMessage& message);
-    void trace(const RoutedMessage& message, MessageStatus fate, double arrivesS);
+    /// Reports the message's status and its expected or actual arrival time to the listener.
+    void trace(const RoutedMessage& message, MessageStatus status, double arrivesS);
 
     void serialize(Archive& archive) { archive(m_ids); }
 

@@ -30,6 +30,7 @@ void ModelProgress::creditSteps()
     }
 }
 
+/// Gives every replica of a connected \p group the group's highest count plus the new steps of all its replicas.
 void ModelProgress::creditGroup(const std::vector<int>& group, const std::vector<std::uint64_t>& newSteps)
 {
     std::uint64_t before = 0;

@@ -17,7 +17,7 @@ namespace gossip {
 /// as soon as it can reach a more trained one.
 ///
 /// The counts advance only when the faults change, which is when they are compared. They stay zero unless the workers
-/// both train and exchange models. On several PCs, each process counts for all replicas from the steps that it knows.
+/// both train and exchange models. On several nodes, each process counts for all replicas from the steps that it knows.
 ///
 /// Threading: thread-safe. No member takes a replica's lock.
 class ModelProgress {
@@ -31,6 +31,7 @@ public:
     /// Records that the model of \p replica is worthless, so that any other is preferred.
     void forget(int replica) { entryOf(replica).modelSteps = 0; }
 
+    /// Returns the number of training steps behind the replica's model.
     [[nodiscard]] std::uint64_t stepsOf(int replica) const { return entryOf(replica).modelSteps; }
     [[nodiscard]] bool isBehind(int replica) const { return entryOf(replica).isBehind; }
     /// Returns true if \p replica is behind, and the model of \p other has had more training.

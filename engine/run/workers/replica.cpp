@@ -8,6 +8,13 @@
 
 namespace gossip {
 
+namespace {
+
+/// Separates the random stream that corrupts a worker's messages from that of its random walk.
+constexpr std::uint32_t kCorruptionStreamFlag = 0x80000000U;
+
+}  // namespace
+
 StepStatistics& StepStatistics::operator+=(const StepStatistics& more)
 {
     lossSum += more.lossSum;
@@ -33,7 +40,7 @@ Replica::Replica(int number, const Scenario& scenario, FlatArray start, std::uni
       protocol(std::move(ownProtocol)),
       exchangeRandom(scenario.seed, RandomPurpose::exchange, std::uint32_t(number)),
       rejoinRandom(scenario.seed, RandomPurpose::scheduler, std::uint32_t(number)),
-      corruptNoise(scenario.seed, RandomPurpose::noise, std::uint32_t(number) | 0x80000000U)
+      corruptNoise(scenario.seed, RandomPurpose::noise, std::uint32_t(number) | kCorruptionStreamFlag)
 {}
 
 void Replica::serialize(Archive& archive)
@@ -54,7 +61,7 @@ void Replica::serialize(Archive& archive)
     archive.optional(pendingRestore, serializeMessage);
     archive.boundedSequence(rejectedFrom, 0, archive.replicaCount() - 1);
     archive.boundedSequence(askedPeers, 0, archive.replicaCount() - 1);
-    archive.map(unsent, [&](std::pair<int, std::uint64_t>& key, RoutedMessage& message) {
+    archive.map(unsent, [&](UnsentKey& key, RoutedMessage& message) {
         serializeMessage(message);
         key = unsentKey(message);  // The key is not stored.
     });
@@ -72,7 +79,7 @@ void Replica::serialize(Archive& archive)
     archive.paddedOptional(corruption, [&](CorruptMode& mode) { archive.enumeration(mode, CorruptMode::labelFlip); });
     archive(steps);
     archive.anyNumber(newestLoss);
-    archive(tally);
+    archive(statistics);
 }
 
 }  // namespace gossip

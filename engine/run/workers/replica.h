@@ -30,8 +30,8 @@ enum class ReplicaState : std::uint8_t { running, crashed, rejoining, diverged }
 struct StepStatistics {
     double lossSum = 0.0;
     std::uint64_t lossCount = 0;
-    double stalenessSum = 0.0;
-    double stalenessShare = 0.0;
+    double stalenessSum = 0.0;    ///< The age in steps of each model that was mixed in, weighted by its share.
+    double stalenessShare = 0.0;  ///< The sum of those shares.
 
     StepStatistics& operator+=(const StepStatistics& more);
     void serialize(Archive& archive);
@@ -45,6 +45,7 @@ struct alignas(64) Replica {
     void serialize(Archive& archive);
 
     [[nodiscard]] bool isAlive() const { return state == ReplicaState::running; }
+    /// Returns the total time for which the replica has been suspended up to \p nowS [s].
     [[nodiscard]] double waitedUntil(double nowS) const GOSSIP_REQUIRES(mutex)
     {
         return waitedS + (suspended ? nowS - suspendedSinceS : 0.0);
@@ -55,24 +56,26 @@ struct alignas(64) Replica {
         waitedS = waitedUntil(nowS);
         suspended = false;
     }
+    using UnsentKey = std::pair<int, std::uint64_t>;  ///< The receiver and the sender's incarnation.
     /// Returns the key in `unsent`; messages with equal keys are merged. Within one incarnation of the sender, all
     /// weighted messages share a key, and other messages share one per receiver.
-    static std::pair<int, std::uint64_t> unsentKey(const RoutedMessage& message)
+    static UnsentKey unsentKey(const RoutedMessage& message)
     {
         constexpr int kAnyReceiver = -1;
-        return {message.mergePolicy == MergePolicy::byWeight ? kAnyReceiver : message.to, message.senderIncarnation};
+        const int receiver = message.mergePolicy == MergePolicy::byWeight ? kAnyReceiver : message.to;
+        return {receiver, message.senderIncarnation};
     }
 
     const int id;
     /// Like `suspended` and `incarnation`, written under the lock but readable without it.
     std::atomic<ReplicaState> state{ReplicaState::running};
     std::atomic<bool> suspended{false};  ///< True while the worker waits for other replicas and starts no step.
-    bool stepping GOSSIP_GUARDED_BY(mutex) = false;
+    bool stepping GOSSIP_GUARDED_BY(mutex) = false;  ///< True from the start of a step to its end.
     mutable Mutex mutex;
     std::atomic<std::uint64_t> incarnation{0};  ///< Incremented at every crash, which invalidates the step in progress.
     std::atomic<std::uint64_t>& steps;          ///< An element of GroupState::stepsByReplica; read by receivers.
 
-    FlatArray x GOSSIP_GUARDED_BY(mutex);
+    FlatArray x GOSSIP_GUARDED_BY(mutex);   ///< The parameters.
     const std::unique_ptr<LocalWork> work;  ///< Its compute() runs without the lock; its other members need it.
     const std::unique_ptr<Protocol> protocol GOSSIP_PT_GUARDED_BY(mutex);
     /// The point at which the current step evaluates its gradient, usually x. The step reads it without the lock, so it
@@ -81,16 +84,16 @@ struct alignas(64) Replica {
     bool usesSeparatePoint GOSSIP_GUARDED_BY(mutex) = false;  ///< True if the next step is to use `separatePoint`.
     std::optional<CorruptMode> corruption GOSSIP_GUARDED_BY(mutex);
     float newestLoss GOSSIP_GUARDED_BY(mutex) = std::numeric_limits<float>::quiet_NaN();
-    StepStatistics tally GOSSIP_GUARDED_BY(mutex);  ///< Since the last snapshot.
+    StepStatistics statistics GOSSIP_GUARDED_BY(mutex);  ///< Since the last snapshot.
     RandomStream exchangeRandom GOSSIP_GUARDED_BY(mutex);
     SendAttempts sendAttempts GOSSIP_GUARDED_BY(mutex);
 
     // Rarely used fields follow, so that the fields above share few cache lines.
-    FlatArray separatePoint GOSSIP_GUARDED_BY(mutex);      ///< See Worker::setGradientPoint().
-    SumWeight weightAtCrash GOSSIP_GUARDED_BY(mutex);      ///< The replica gets it back if it restarts without a peer.
-    StepStatistics earlierTally GOSSIP_GUARDED_BY(mutex);  ///< Up to the last snapshot, in this process.
-    /// One bit for each host from which this replica's host receives nothing.
-    std::atomic<std::uint64_t> unreachableHosts{0};
+    FlatArray separatePoint GOSSIP_GUARDED_BY(mutex);  ///< See Worker::setGradientPoint().
+    SumWeight weightAtCrash GOSSIP_GUARDED_BY(mutex);  ///< The replica gets it back if it restarts without a peer.
+    StepStatistics earlierStatistics GOSSIP_GUARDED_BY(mutex);  ///< Up to the last snapshot, in this process.
+    /// One bit for each rank from which this replica's node receives nothing.
+    std::atomic<std::uint64_t> unreachableRanks{0};
     bool hasFreshModel GOSSIP_GUARDED_BY(mutex) = false;  ///< For a proxy: x was received since the last snapshot.
     double suspendedSinceS GOSSIP_GUARDED_BY(mutex) = 0.0;
     double waitedS GOSSIP_GUARDED_BY(mutex) = 0.0;  ///< Total duration of earlier suspensions.
@@ -102,12 +105,12 @@ struct alignas(64) Replica {
     std::optional<double> keptWeight GOSSIP_GUARDED_BY(mutex);
     std::vector<int> askedPeers GOSSIP_GUARDED_BY(mutex);  ///< Peers asked for their state during the current rejoin.
     /// The latest state request was refused, or its peer has been down since. It is repeated when a peer is available.
-    std::atomic<bool> mayGetNoState{false};
+    std::atomic<bool> mustRepeatStateRequest{false};
     RandomStream rejoinRandom GOSSIP_GUARDED_BY(mutex);  ///< Selects the peer to ask.
     RandomStream corruptNoise GOSSIP_GUARDED_BY(mutex);
     /// Mergeable messages awaiting retransmission, keyed by unsentKey(). For each, the scheduler holds a placeholder
     /// without parameters that triggers the retransmission.
-    std::map<std::pair<int, std::uint64_t>, RoutedMessage> unsent GOSSIP_GUARDED_BY(mutex);
+    std::map<UnsentKey, RoutedMessage> unsent GOSSIP_GUARDED_BY(mutex);
     std::set<int> rejectedFrom GOSSIP_GUARDED_BY(mutex);  ///< Senders whose first rejected message has been logged.
 };
 

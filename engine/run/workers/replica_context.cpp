@@ -9,6 +9,7 @@
 #include <cmath>
 #include <cstdio>
 #include <cstdlib>
+#include <limits>
 
 namespace gossip {
 
@@ -18,20 +19,29 @@ namespace {
 void corrupt(std::span<float> x, CorruptMode mode, RandomStream& noise)
 {
     constexpr float kScale = 10.0F;
-    const auto change = [x](const auto& each) { std::transform(x.begin(), x.end(), x.begin(), each); };
     switch (mode) {
     case CorruptMode::nan:
-        return change([](float) { return std::numeric_limits<float>::quiet_NaN(); });
-    case CorruptMode::noise:
-        return change([&noise, rms = std::sqrt(squaredNorm(x) / double(x.size()))](float value) {
-            return value + float(rms * noise.normal());
-        });
+        std::ranges::fill(x, std::numeric_limits<float>::quiet_NaN());
+        break;
+    case CorruptMode::noise: {
+        const double rms = std::sqrt(squaredNorm(x) / double(x.size()));
+        for (float& value : x) {
+            value += float(rms * noise.normal());
+        }
+        break;
+    }
     case CorruptMode::signFlip:
-        return change([](float value) { return -value; });
+        for (float& value : x) {
+            value = -value;
+        }
+        break;
     case CorruptMode::scale:
-        return change([](float value) { return kScale * value; });
+        for (float& value : x) {
+            value = kScale * value;
+        }
+        break;
     case CorruptMode::labelFlip:
-        return;  // The worker sends its model unchanged; its training labels are wrong.
+        break;  // The worker sends its model unchanged; its training labels are wrong.
     }
 }
 
@@ -58,12 +68,20 @@ Compression ReplicaContext::compressionOf(const OutgoingMessage& outgoing) const
 
 std::size_t ReplicaContext::payloadSize(const OutgoingMessage& outgoing) const
 {
+    if (outgoing.bytes) {
+        return *outgoing.bytes;
+    }
     // The padding in the flat array does not count as payload.
     const double share = double(outgoing.values.size()) / double(m_shared.work->flatSize());
     const auto count = std::size_t(std::llround(share * double(m_shared.work->parameterCount())));
-    return outgoing.bytes.value_or(wireBytes(count, compressionOf(outgoing)) +
-                                   (outgoing.code ? outgoing.code->size() : 0) +
-                                   (outgoing.weight.isZero() ? 0 : kWeightBytes));
+    std::size_t bytes = wireBytes(count, compressionOf(outgoing));
+    if (outgoing.code) {
+        bytes += outgoing.code->size();
+    }
+    if (!outgoing.weight.isZero()) {
+        bytes += kWeightBytes;
+    }
+    return bytes;
 }
 
 bool ReplicaContext::canReach(int replica) const
@@ -77,8 +95,8 @@ bool ReplicaContext::linkIsFree(std::size_t receivers) const
     constexpr std::size_t kMaxInFlight = 2;  // Per receiver: one message on the link and one queued behind it.
     const Transport* transport = m_shared.placement.transport;
     const int queued = transport ? transport->queuedCount(id()) : 0;
-    const bool isFree =
-        std::size_t(m_shared.network.messagesInFlight(id(), nowS()) + queued) < kMaxInFlight * receivers;
+    const int inFlight = m_shared.network.messagesInFlight(id(), nowS());
+    const bool isFree = std::size_t(inFlight + queued) < kMaxInFlight * receivers;
     m_replica.mutex.assertHeld();
     ++m_replica.sendAttempts.all;
     if (!isFree) {
@@ -87,20 +105,34 @@ bool ReplicaContext::linkIsFree(std::size_t receivers) const
     return isFree;
 }
 
-void ReplicaContext::send(const OutgoingMessage& outgoing)
+void ReplicaContext::requireValid(const OutgoingMessage& outgoing) const
 {
     m_replica.mutex.assertHeld();
     requireReplica(outgoing.to);
     const std::size_t size = m_replica.x.size();
     require(outgoing.offset <= size && outgoing.values.size() <= size - outgoing.offset,
             "sent values that reach beyond the parameter array");
-    require(outgoing.values.size() == size ||
-                (outgoing.content != MessageContent::model && outgoing.mergePolicy == MergePolicy::never),
+
+    const bool mayBePartial = outgoing.content != MessageContent::model && outgoing.mergePolicy == MergePolicy::never;
+    require(mayBePartial || outgoing.values.size() == size,
             "sent a model or a mergeable message that is not a whole parameter array");
-    require(outgoing.content == MessageContent::encoded ? outgoing.code && outgoing.values.empty() : !outgoing.code,
+
+    const bool isEncoded = outgoing.content == MessageContent::encoded;
+    const bool hasOnlyCode = outgoing.code && outgoing.values.empty();
+    require(isEncoded ? hasOnlyCode : !outgoing.code,
             "sent a code that does not agree with the content of its message");
-    require(outgoing.header.type() == nullptr || std::ranges::count(m_shared.headerTypes, outgoing.header.type()) > 0,
-            "sent a header whose type is not among its Headers");
+
+    const HeaderType* headerType = outgoing.header.type();
+    if (headerType != nullptr) {
+        const bool isDeclared = std::ranges::find(m_shared.headerTypes, headerType) != m_shared.headerTypes.end();
+        require(isDeclared, "sent a header whose type is not among its Headers");
+    }
+}
+
+void ReplicaContext::send(const OutgoingMessage& outgoing)
+{
+    m_replica.mutex.assertHeld();
+    requireValid(outgoing);
     RoutedMessage& message = m_outbox.emplace_back();
     message.from = m_replica.id;
     message.to = outgoing.to;
@@ -114,7 +146,9 @@ void ReplicaContext::send(const OutgoingMessage& outgoing)
     message.payloadBytes = payloadSize(outgoing);
     message.senderStep = m_replica.steps.load();
     message.senderIncarnation = m_replica.incarnation.load();
-    message.deadlineS = outgoing.deliveryTimeoutS > 0.0 ? nowS() + outgoing.deliveryTimeoutS : 0.0;
+    if (outgoing.deliveryTimeoutS > 0.0) {
+        message.deadlineS = nowS() + outgoing.deliveryTimeoutS;
+    }
     if (!outgoing.values.empty()) {
         message.offset = outgoing.offset;
         message.parameters = m_shared.arrays.acquire(message.count);
@@ -137,9 +171,10 @@ void ReplicaContext::recordMix(int from, std::uint64_t senderStep, double share)
 {
     m_replica.mutex.assertHeld();
     requireReplica(from);
-    const std::uint64_t now = m_shared.stepsByReplica[std::size_t(from)].load();
-    m_replica.tally.stalenessSum += share * double(now - std::min(now, senderStep));
-    m_replica.tally.stalenessShare += share;
+    const std::uint64_t currentStep = m_shared.stepsByReplica[std::size_t(from)].load();
+    const std::uint64_t staleness = currentStep - std::min(currentStep, senderStep);
+    m_replica.statistics.stalenessSum += share * double(staleness);
+    m_replica.statistics.stalenessShare += share;
     if (m_mix) {
         m_mix->senders.push_back(from);
         m_mix->share += share;
@@ -194,7 +229,7 @@ void ReplicaContext::print(const std::string& line)
     m_shared.listener.onEvent(makePrintEvent(nowS(), m_shared.scenarioId(id()), line));
 }
 
-void ReplicaContext::notifyHost()
+void ReplicaContext::notifyDriver()
 {
     for (const auto& [atS, ticket] : m_timers) {
         m_shared.driver.scheduleTimer(ticket, atS);

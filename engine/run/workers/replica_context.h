@@ -38,12 +38,14 @@ public:
     void startTimer(double delayS, std::uint32_t token) override;
     void print(const std::string& line) override;
 
-    /// Makes a call of the protocol, and tells the listener what it has mixed in. The replica's lock must be held.
+    /// Runs \p call, which calls a hook of the protocol, and tells the listener what that hook has mixed in. The
+    /// replica's lock must be held.
     template <class Call>
-    void reportingMix(const Call& call)
+    void callAndReportMix(const Call& call)
     {
         if (!m_shared.listener.wantsMixes()) {
-            return call();
+            call();
+            return;
         }
         m_mix = Mix{.worker = id(), .before = double(parameters().front())};
         call();
@@ -58,7 +60,7 @@ public:
     void flush()
     {
         if (m_runnable || !m_timers.empty()) {
-            notifyHost();
+            notifyDriver();
         }
     }
 
@@ -66,7 +68,8 @@ private:
     /// Aborts the process with a message if the protocol has broken the contract of Worker.
     void require(bool condition, const char* violation) const;
     void requireReplica(int replica) const;
-    void notifyHost();
+    void requireValid(const OutgoingMessage& outgoing) const;
+    void notifyDriver();
     [[nodiscard]] Compression compressionOf(const OutgoingMessage& outgoing) const;
     [[nodiscard]] std::size_t payloadSize(const OutgoingMessage& outgoing) const;
 

@@ -7,13 +7,17 @@ namespace gossip {
 
 namespace {
 
-StepStatistics tallyIncrement(const StepStatistics& before, const StepStatistics& now)
+/// Returns what has been added between two reports of cumulative statistics.
+StepStatistics statisticsIncrement(const StepStatistics& before, const StepStatistics& now)
 {
-    const bool beganAnew = now.lossCount < before.lossCount;
-    return beganAnew
-               ? now
-               : StepStatistics{now.lossSum - before.lossSum, now.lossCount - before.lossCount,
-                                now.stalenessSum - before.stalenessSum, now.stalenessShare - before.stalenessShare};
+    const bool processRestarted = now.lossCount < before.lossCount;
+    if (processRestarted) {
+        return now;
+    }
+    return {.lossSum = now.lossSum - before.lossSum,
+            .lossCount = now.lossCount - before.lossCount,
+            .stalenessSum = now.stalenessSum - before.stalenessSum,
+            .stalenessShare = now.stalenessShare - before.stalenessShare};
 }
 
 }  // namespace
@@ -25,12 +29,14 @@ std::vector<ReplicaReport> ReplicaDirectory::localReports(double nowS) const
         if (m_shared.placement.isLocal(replica->id)) {
             const Lock lock(replica->mutex);
             const ProtocolState shown = replica->protocol->state();
+            StepStatistics cumulative = replica->earlierStatistics;
+            cumulative += replica->statistics;
             reports.push_back({.replica = replica->id,
                                .state = replica->state,
                                .suspended = replica->suspended,
                                .waitedS = replica->waitedUntil(nowS),
                                .newestLoss = replica->newestLoss,
-                               .tally = StepStatistics(replica->earlierTally) += replica->tally,
+                               .statistics = cumulative,
                                .inbox = shown.inbox,
                                .weight = shown.weight,
                                .probability = shown.probability});
@@ -44,19 +50,19 @@ std::vector<std::uint64_t> ReplicaDirectory::steps() const
     return {m_shared.stepsByReplica.begin(), m_shared.stepsByReplica.end()};
 }
 
-void ReplicaDirectory::updateProxy(const ReplicaReport& report, std::uint64_t unreachableHosts, double nowS)
+void ReplicaDirectory::updateProxy(const ReplicaReport& report, std::uint64_t unreachableRanks, double nowS)
 {
     Replica& proxy = m_shared.at(report.replica);
     const Lock lock(proxy.mutex);
     ReplicaReport& newest = static_cast<ProxyProtocol&>(*proxy.protocol).newest;
-    proxy.tally += tallyIncrement(newest.tally, report.tally);
+    proxy.statistics += statisticsIncrement(newest.statistics, report.statistics);
     newest = report;
     proxy.state = report.state;
     proxy.suspended = report.suspended;
     proxy.suspendedSinceS = nowS;
     proxy.waitedS = report.waitedS;
     proxy.newestLoss = report.newestLoss;
-    proxy.unreachableHosts = unreachableHosts;
+    proxy.unreachableRanks = unreachableRanks;
 }
 
 void ReplicaDirectory::updateSteps(int id, std::uint64_t steps, double nowS)
@@ -66,16 +72,18 @@ void ReplicaDirectory::updateSteps(int id, std::uint64_t steps, double nowS)
         return;
     }
     const Lock lock(replica.mutex);
-    if (steps > replica.steps && (!m_shared.placement.isLocal(id) || replica.state == ReplicaState::crashed)) {
-        m_shared.steps.addRemote(steps - replica.steps.exchange(steps));
+    const bool countsItsOwnSteps = m_shared.placement.isLocal(id) && replica.state != ReplicaState::crashed;
+    if (steps > replica.steps && !countsItsOwnSteps) {
+        const std::uint64_t before = replica.steps.exchange(steps);
+        m_shared.steps.addRemote(steps - before);
         m_shared.lastProgressS = nowS;
     }
 }
 
-void ReplicaDirectory::markHostDown(int host)
+void ReplicaDirectory::markRankDown(int rank)
 {
     for (const auto& replica : m_shared.replicas) {
-        if (m_shared.placement.host(replica->id) == host) {
+        if (m_shared.placement.rank(replica->id) == rank) {
             const Lock lock(replica->mutex);
             if (replica->state != ReplicaState::diverged) {  // The outcome of the run still depends on it.
                 replica->state = ReplicaState::crashed;

@@ -9,14 +9,14 @@
 
 namespace gossip {
 
-/// The status of a replica, which the process that hosts it reports to the other processes.
+/// The status of a replica, which its own process reports to the other processes.
 struct ReplicaReport {
     int replica = 0;
     ReplicaState state = ReplicaState::running;
     bool suspended = false;
     double waitedS = 0.0;
     float newestLoss = 0.0F;
-    StepStatistics tally;  ///< Cumulative since the process started.
+    StepStatistics statistics;  ///< Cumulative since the process started.
     int inbox = 0;
     std::optional<SumWeight> weight;
     std::optional<double> probability;
@@ -25,13 +25,16 @@ struct ReplicaReport {
 /// The protocol of a proxy for a remote replica. It does nothing and answers queries from the latest ReplicaReport.
 class ProxyProtocol : public Protocol {
 public:
-    [[nodiscard]] ProtocolState state() const override { return {newest.inbox, newest.weight, newest.probability}; }
+    [[nodiscard]] ProtocolState state() const override
+    {
+        return {.inbox = newest.inbox, .weight = newest.weight, .probability = newest.probability};
+    }
     void serialize(Archive&) override {}
 
     ReplicaReport newest;
 };
 
-/// Maintains the proxies of replicas that other processes host. A proxy is a Replica that does no work and has a model
+/// Maintains the proxies of the replicas of other processes. A proxy is a Replica that does no work and has a model
 /// only if one was sent to an observer. Protocols and GroupView query it like any other replica and get the last
 /// reported values.
 /// Threading: one thread at a time, which must not hold a replica's lock.
@@ -45,13 +48,13 @@ public:
     [[nodiscard]] std::vector<std::uint64_t> steps() const;
 
     /// Updates the proxy of a remote replica.
-    /// \param unreachableHosts  See Replica::unreachableHosts.
-    void updateProxy(const ReplicaReport& report, std::uint64_t unreachableHosts, double nowS);
+    /// \param unreachableRanks  See Replica::unreachableRanks.
+    void updateProxy(const ReplicaReport& report, std::uint64_t unreachableRanks, double nowS);
     /// Records that a replica has done at least \p steps steps. A crashed local replica continues from the count of the
-    /// process that hosted it before.
+    /// process that ran it before.
     void updateSteps(int id, std::uint64_t steps, double nowS);
-    /// Marks all replicas of \p host as crashed until they are reported again.
-    void markHostDown(int host);
+    /// Marks all replicas of the node with \p rank as crashed until they are reported again.
+    void markRankDown(int rank);
     /// Sets the model of a remote replica for the next snapshot.
     void setRemoteModel(int replica, FlatArray x);
 

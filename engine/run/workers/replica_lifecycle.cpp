@@ -16,10 +16,16 @@ namespace gossip {
 namespace {
 
 constexpr double kRejoinTimeoutS = 1.0;  // Used if the protocol has no timeout.
-// Generous, because a new process has no useful state of its own.
+// This is generous, because a new process has no useful state of its own.
 constexpr double kMinDistributedRejoinTimeoutS = 10.0;
 
 }  // namespace
+
+ReplicaLifecycle::ReplicaLifecycle(GroupState& shared)
+    : m_shared(shared),
+      m_hasProbability(initialExchangeProbability(shared.scenario.protocol).has_value()),
+      m_progress(shared)
+{}
 
 ActiveFaults::Change ReplicaLifecycle::apply(const Command& command, double nowS, Outbox& outbox)
 {
@@ -31,8 +37,8 @@ ActiveFaults::Change ReplicaLifecycle::apply(const Command& command, double nowS
 
 /// Changes the active faults with \p mutate, which also logs the change, and then updates all replicas.
 /// \param revived  Replicas that rejoin even if they have diverged.
-template <class Act>
-ActiveFaults::Change ReplicaLifecycle::changeFaults(const Act& mutate, const std::vector<int>& revived, double nowS,
+template <class Mutate>
+ActiveFaults::Change ReplicaLifecycle::changeFaults(const Mutate& mutate, const std::vector<int>& revived, double nowS,
                                                     Outbox& outbox)
 {
     const Lock changing(m_shared.faultChangeMutex);
@@ -50,10 +56,15 @@ ActiveFaults::Change ReplicaLifecycle::injectFault(const Fault& fault, double no
 {
     const auto mutate = [&](ActiveFaults& all) {
         ActiveFaults::Change change = all.apply(fault, nowS);
-        m_shared.listener.onEvent(makeFaultBeginEvent(fault, nowS, change.begun.empty() ? 0 : change.begun.front()));
+        const std::uint64_t id = change.begun.empty() ? 0 : change.begun.front();
+        m_shared.listener.onEvent(makeFaultBeginEvent(fault, nowS, id));
         return change;
     };
-    return changeFaults(mutate, fault.kind == FaultKind::rejoin ? fault.workers : std::vector<int>(), nowS, outbox);
+    std::vector<int> revived;
+    if (fault.kind == FaultKind::rejoin) {
+        revived = fault.workers;
+    }
+    return changeFaults(mutate, revived, nowS, outbox);
 }
 
 ActiveFaults::Change ReplicaLifecycle::expire(const std::vector<std::uint64_t>& ids, double nowS, Outbox& outbox)
@@ -79,17 +90,18 @@ void ReplicaLifecycle::setAway(bool isAway, double nowS, Outbox& outbox)
     } else {
         m_progress.creditSteps();
     }
-    // Synchronous protocols must agree on a round.
-    m_skipStateRequests = !findProtocol(m_shared.scenario.protocol.id)->barrier &&
-                          std::ranges::none_of(m_shared.replicas, [](const auto& each) { return each->isAlive(); });
+    // If no replica is alive, each keeps its own state, except in synchronous protocols, which must agree on a round.
+    const bool isSynchronous = findProtocol(m_shared.scenario.protocol.id)->barrier;
+    const bool isAnyAlive = std::ranges::any_of(m_shared.replicas, [](const auto& each) { return each->isAlive(); });
+    m_skipStateRequests = !isSynchronous && !isAnyAlive;
     syncReplicasWithFaults({}, nowS, outbox);
     m_skipStateRequests = false;
 }
 
-void ReplicaLifecycle::discardModels(std::uint64_t outdatedHosts, double nowS)
+void ReplicaLifecycle::discardModels(std::uint64_t outdatedRanks, double nowS)
 {
     const Lock changing(m_shared.faultChangeMutex);
-    m_shared.outdatedHosts = outdatedHosts;
+    m_shared.outdatedRanks = outdatedRanks;
     for (const auto& replica : m_shared.replicas) {
         const Lock lock(replica->mutex);
         if (!m_shared.placement.isLocal(replica->id) || !replica->isAlive()) {
@@ -110,33 +122,39 @@ void ReplicaLifecycle::adoptModels(double nowS, Outbox& outbox)
 /// Crashes the live replicas that are now down, and rejoins those that no longer are or that can now catch up.
 void ReplicaLifecycle::syncReplicasWithFaults(const std::vector<int>& revived, double nowS, Outbox& outbox)
 {
-    const std::shared_ptr<const ActiveFaults> now = m_shared.activeFaults();
-    const bool hasProbability = initialExchangeProbability(m_shared.scenario.protocol).has_value();
+    const std::shared_ptr<const ActiveFaults> faults = m_shared.activeFaults();
     for (const auto& worker : m_shared.replicas) {
         if (!m_shared.placement.isLocal(worker->id)) {
             continue;
         }
-        const bool isDown = m_isAway || now->isDown(worker->id);
+        const bool isDown = m_isAway || faults->isDown(worker->id);
         {
             const Lock lock(worker->mutex);
-            if (std::exchange(worker->corruption, now->corruption(worker->id)) && !worker->corruption) {
-                m_shared.inform(*worker, {Notice::driftEnded}, nowS);
-            }
-            if (hasProbability) {
-                m_shared.inform(*worker, {.kind = Notice::probabilitySet, .probability = now->probability(worker->id)},
-                                nowS);
-            }
+            applyFaultsTo(*worker, *faults, nowS);
             if (isDown && worker->state != ReplicaState::crashed) {
                 takeDown(*worker, ReplicaState::crashed, nowS);
             }
             dropStaleModel(*worker, nowS);
         }
-        const bool isRevived =
-            std::find(revived.begin(), revived.end(), m_shared.scenarioId(worker->id)) != revived.end();
-        if (!isDown &&
-            (worker->state == ReplicaState::crashed || (worker->state == ReplicaState::diverged && isRevived))) {
+        const bool isRevived = std::ranges::find(revived, m_shared.scenarioId(worker->id)) != revived.end();
+        const bool wantsToRejoin =
+            worker->state == ReplicaState::crashed || (worker->state == ReplicaState::diverged && isRevived);
+        if (!isDown && wantsToRejoin) {
             rejoin(*worker, nowS, outbox);
         }
+    }
+}
+
+/// Updates the replica's corruption and exchange probability, and informs its protocol.
+void ReplicaLifecycle::applyFaultsTo(Replica& worker, const ActiveFaults& faults, double nowS)
+{
+    const bool wasCorrupt = worker.corruption.has_value();
+    worker.corruption = faults.corruption(worker.id);
+    if (wasCorrupt && !worker.corruption) {
+        m_shared.inform(worker, {Notice::driftEnded}, nowS);
+    }
+    if (m_hasProbability) {
+        m_shared.inform(worker, {.kind = Notice::probabilitySet, .probability = faults.probability(worker.id)}, nowS);
     }
 }
 
@@ -144,7 +162,8 @@ double ReplicaLifecycle::takeDown(Replica& worker, ReplicaState newState, double
 {
     double held = 0.0;
     if (worker.state == ReplicaState::running) {
-        if (const ProtocolState last = worker.protocol->state(); last.weight) {
+        const ProtocolState last = worker.protocol->state();
+        if (last.weight) {
             worker.weightAtCrash = *last.weight;
             held = last.weight->value();
             m_shared.ledger.add(*last.weight, worker.x);
@@ -211,6 +230,7 @@ void ReplicaLifecycle::diverge(Replica& worker, double nowS)
     m_shared.listener.onEvent(makeWorkerEvent(nowS, EventKind::diverged, m_shared.scenarioId(worker.id)));
 }
 
+/// Starts the rejoin of a replica that is down.
 void ReplicaLifecycle::rejoin(Replica& worker, double nowS, Outbox& outbox)
 {
     bool awaitsBetterPeer = false;
@@ -240,99 +260,139 @@ void ReplicaLifecycle::retryRejoin(const RejoinTicket& ticket, double nowS, Outb
     askNextPeer(rejoiner, nowS, outbox);
 }
 
-void ReplicaLifecycle::repeatStateRequests(std::uint64_t changedHosts, double nowS, Outbox& outbox)
+void ReplicaLifecycle::repeatStateRequests(std::uint64_t changedRanks, double nowS, Outbox& outbox)
 {
     for (const auto& replica : m_shared.replicas) {
-        {
-            const Lock lock(replica->mutex);
-            if (replica->state != ReplicaState::rejoining || replica->askedPeers.empty()) {
-                continue;
-            }
-            const int asked = replica->askedPeers.back();
-            if (!m_shared.at(asked).isAlive() || (changedHosts >> m_shared.placement.host(asked) & 1U) != 0) {
-                replica->mayGetNoState = true;
-            }
-            if (!replica->mayGetNoState) {
-                continue;
-            }
-            std::vector<int> earlier = std::exchange(replica->askedPeers, {});
-            if (!nextPeerToAsk(*replica)) {  // A peer may come back before the timeout.
-                replica->askedPeers = std::move(earlier);
-                continue;
-            }
+        if (prepareToAskAgain(*replica, changedRanks)) {
+            askNextPeer(*replica, nowS, outbox);
         }
-        askNextPeer(*replica, nowS, outbox);
     }
 }
 
+/// Returns true if the replica's latest state request may get no reply and a peer is available. In that case, it also
+/// forgets which peers have been asked.
+bool ReplicaLifecycle::prepareToAskAgain(Replica& replica, std::uint64_t changedRanks)
+{
+    const Lock lock(replica.mutex);
+    if (replica.state != ReplicaState::rejoining || replica.askedPeers.empty()) {
+        return false;
+    }
+    const int asked = replica.askedPeers.back();
+    if (!m_shared.at(asked).isAlive() || isRankInMask(changedRanks, m_shared.placement.rank(asked))) {
+        replica.mustRepeatStateRequest = true;
+    }
+    if (!replica.mustRepeatStateRequest) {
+        return false;
+    }
+    std::vector<int> earlier = std::exchange(replica.askedPeers, {});
+    if (!nextPeerToAsk(replica)) {  // A peer may come back before the timeout.
+        replica.askedPeers = std::move(earlier);
+        return false;
+    }
+    return true;
+}
+
+double ReplicaLifecycle::stateRequestTimeoutS() const
+{
+    double timeoutS = m_shared.timeoutS;
+    if (timeoutS <= 0.0) {
+        timeoutS = std::max(kRejoinTimeoutS, m_shared.answerS.load());
+    }
+    if (m_shared.scenario.clock == Clock::distributed) {
+        timeoutS = std::max(timeoutS, kMinDistributedRejoinTimeoutS);
+    }
+    return timeoutS;
+}
+
+/// Sends a state request to the next peer. If there is none, the replica continues from its own last state.
 void ReplicaLifecycle::askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox)
 {
     std::optional<int> peer;
-    const double protocolTimeoutS = m_shared.timeoutS;
-    const double timeoutS =
-        std::max(protocolTimeoutS > 0.0 ? protocolTimeoutS : std::max(kRejoinTimeoutS, m_shared.answerS.load()),
-                 m_shared.scenario.clock == Clock::distributed ? kMinDistributedRejoinTimeoutS : 0.0);
-    ReplicaContext view(m_shared, rejoiner, nowS, outbox);
+    const double timeoutS = stateRequestTimeoutS();
+    ReplicaContext context(m_shared, rejoiner, nowS, outbox);
     {
         const Lock lock(rejoiner.mutex);
         if (rejoiner.state != ReplicaState::rejoining || rejoiner.pendingRestore) {
             return;  // A model has arrived meanwhile.
         }
-        peer = m_shared.exchanges && !m_skipStateRequests ? nextPeerToAsk(rejoiner) : std::nullopt;
+        if (m_shared.exchanges && !m_skipStateRequests) {
+            peer = nextPeerToAsk(rejoiner);
+        }
         if (peer) {
             rejoiner.askedPeers.push_back(*peer);
-            rejoiner.mayGetNoState = false;
-            view.send({.to = *peer, .content = MessageContent::stateRequest, .deliveryTimeoutS = timeoutS});
-        } else {  // With no peer to ask, the replica continues from its own last state.
-            m_progress.onRestart(rejoiner.id, rejoiner.id);
-            rejoiner.state = ReplicaState::running;
-            m_shared.ledger.restore(rejoiner.weightAtCrash, rejoiner.x);
-            rejoiner.protocol->handle(view, {.kind = Notice::rejoined, .weight = rejoiner.weightAtCrash});
-            finishRejoin(rejoiner, view, std::nullopt);
+            rejoiner.mustRepeatStateRequest = false;
+            context.send({.to = *peer, .content = MessageContent::stateRequest, .deliveryTimeoutS = timeoutS});
+        } else {
+            restartFromOwnState(rejoiner, context);
         }
     }
-    view.flush();
+    context.flush();
     if (peer) {
         m_shared.driver.scheduleRejoinTimeout({rejoiner.id, rejoiner.incarnation}, nowS + timeoutS);
     }
 }
 
+void ReplicaLifecycle::restartFromOwnState(Replica& rejoiner, ReplicaContext& context)
+{
+    m_progress.onRestart(rejoiner.id, rejoiner.id);
+    rejoiner.state = ReplicaState::running;
+    m_shared.ledger.restore(rejoiner.weightAtCrash, rejoiner.x);
+    rejoiner.protocol->handle(context, {.kind = Notice::rejoined, .weight = rejoiner.weightAtCrash});
+    finishRejoin(rejoiner, context, std::nullopt);
+}
+
+/// Returns the replicas from which \p rejoiner normally receives models.
 std::vector<int> ReplicaLifecycle::peersToAsk(int rejoiner) const
 {
     const std::optional<int> server = m_shared.server();
     if (server && rejoiner != *server) {
         return {*server};
     }
-    const Neighbors peers = server ? Neighbors::allExcept(rejoiner, m_shared.workers())
-                                   : m_shared.topologyAt(m_shared.lastProgressS).in(rejoiner);  // Its in-neighbors.
-    return {peers.begin(), peers.end()};
+    if (server) {
+        const Neighbors others = Neighbors::allExcept(rejoiner, m_shared.workers());
+        return {others.begin(), others.end()};
+    }
+    const Neighbors inNeighbors = m_shared.topologyAt(m_shared.lastProgressS).in(rejoiner);
+    return {inNeighbors.begin(), inNeighbors.end()};
 }
 
+/// Returns true if \p peer has not been asked yet, has a good enough model, and could reply. A failed connection is
+/// detected immediately, so a peer that cannot reply is never asked.
+bool ReplicaLifecycle::isWorthAsking(const Replica& rejoiner, int peer, std::uint64_t wantedSteps) const
+{
+    if (!m_shared.at(peer).isAlive() || m_progress.stepsOf(peer) < wantedSteps) {
+        return false;
+    }
+    if (!m_shared.network.connected(rejoiner.id, peer) || !m_shared.mayAdoptFrom(rejoiner, peer)) {
+        return false;
+    }
+    if (rejoiner.keptWeight && !m_shared.receivesFrom(peer, rejoiner.id)) {
+        return false;
+    }
+    return std::ranges::find(rejoiner.askedPeers, peer) == rejoiner.askedPeers.end();
+}
+
+/// Draws a random peer among those worth asking, or returns nullopt if there is none.
 std::optional<int> ReplicaLifecycle::nextPeerToAsk(Replica& rejoiner)
 {
     const std::uint64_t wantedSteps = mostStepsInReach(rejoiner, Sources::live);
     const bool needsOtherModel = wantedSteps > m_progress.stepsOf(rejoiner.id);
-    // A failed connection is detected immediately, so only peers that could reply are asked.
-    const auto isIneligible = [&](int peer) {
+    const auto eligibleAmong = [&](const std::vector<int>& peers) {
         rejoiner.mutex.assertHeld();
-        return !m_shared.at(peer).isAlive() || m_progress.stepsOf(peer) < wantedSteps ||
-               !m_shared.network.connected(rejoiner.id, peer) || !m_shared.mayAdoptFrom(rejoiner, peer) ||
-               (rejoiner.keptWeight && !m_shared.receivesFrom(peer, rejoiner.id));
-    };
-    const auto eligibleAmong = [&](std::vector<int> peers) {
-        rejoiner.mutex.assertHeld();
-        std::erase_if(peers, isIneligible);
-        for (const int asked : rejoiner.askedPeers) {
-            std::erase(peers, asked);
+        std::vector<int> eligible;
+        for (const int peer : peers) {
+            if (isWorthAsking(rejoiner, peer, wantedSteps)) {
+                eligible.push_back(peer);
+            }
         }
-        return peers;
+        return eligible;
     };
     std::vector<int> candidates = eligibleAmong(peersToAsk(rejoiner.id));
-    // Its neighbors may be down too. On a real PC, its own state may also have been lost with its process.
+    // Its neighbors may be down too. On a real node, its own state may also have been lost with its process.
     if (candidates.empty() && (needsOtherModel || m_shared.placement.transport)) {
         std::vector<int> workers(std::size_t(m_shared.workers()));
         std::iota(workers.begin(), workers.end(), 0);
-        candidates = eligibleAmong(std::move(workers));
+        candidates = eligibleAmong(workers);
     }
     if (candidates.empty() && needsOtherModel && !rejoiner.askedPeers.empty()) {  // All requests or replies were lost.
         rejoiner.askedPeers.clear();
@@ -344,31 +404,31 @@ std::optional<int> ReplicaLifecycle::nextPeerToAsk(Replica& rejoiner)
     return candidates[rejoiner.rejoinRandom.below(std::uint32_t(candidates.size()))];
 }
 
-void ReplicaLifecycle::restoreState(Replica& worker, RoutedMessage& message, ReplicaContext& view)
+void ReplicaLifecycle::restoreState(Replica& worker, RoutedMessage& message, ReplicaContext& context)
 {
     m_progress.onRestart(worker.id, message.from);
     worker.state = ReplicaState::running;
     std::ranges::copy(message.values(), worker.x.begin());
-    worker.protocol->handle(view, {.kind = Notice::rejoined, .message = &message, .weight = message.weight});
-    finishRejoin(worker, view, m_shared.scenarioId(message.from));
+    worker.protocol->handle(context, {.kind = Notice::rejoined, .message = &message, .weight = message.weight});
+    finishRejoin(worker, context, m_shared.scenarioId(message.from));
 }
 
-void ReplicaLifecycle::finishRejoin(Replica& worker, ReplicaContext& view, std::optional<int> helper)
+void ReplicaLifecycle::finishRejoin(Replica& worker, ReplicaContext& context, std::optional<int> source)
 {
     if (worker.work) {
         worker.work->reset();
     }
     if (const std::optional<double> kept = std::exchange(worker.keptWeight, std::nullopt)) {
         // A replica that found no peer has already got the weight of its own model back.
-        const double regained = helper ? 0.0 : worker.weightAtCrash.value();
-        if (const SumWeight rest(std::max(0.0, *kept - regained));
-            !rest.isZero() && m_shared.returnWeight(worker, rest, view.nowS())) {
+        const double regained = source ? 0.0 : worker.weightAtCrash.value();
+        const SumWeight rest(std::max(0.0, *kept - regained));
+        if (!rest.isZero() && m_shared.returnWeight(worker, rest, context.nowS())) {
             m_shared.ledger.restore(rest, worker.x);
         }
     }
-    view.makeRunnable();
+    context.makeRunnable();
     m_shared.listener.onEvent(
-        makeWorkerEvent(view.nowS(), EventKind::rejoined, m_shared.scenarioId(worker.id), helper));
+        makeWorkerEvent(context.nowS(), EventKind::rejoined, m_shared.scenarioId(worker.id), source));
 }
 
 }  // namespace gossip

@@ -16,12 +16,12 @@ namespace gossip {
 ///
 /// A restarted replica copies the most trained model that it can reach, and continues from its own if none is better.
 /// As long as it is behind (see ModelProgress), it restarts again whenever a more trained model comes within reach. Its
-/// stale model is thus gone before any protocol could merge it, whatever weight or rank that would give it.
+/// stale model is thus gone before any protocol could merge it, however much that protocol would trust it.
 ///
 /// Threading: thread-safe. The caller must not hold a replica's lock, except where a function requires it.
 class ReplicaLifecycle {
 public:
-    explicit ReplicaLifecycle(GroupState& shared) : m_shared(shared), m_progress(shared) {}
+    explicit ReplicaLifecycle(GroupState& shared);
 
     /// Applies and logs a command.
     /// \return The faults that started and ended. The caller must later call expire() for those that started with a
@@ -30,11 +30,11 @@ public:
     /// Immediately ends those of the faults \p ids that are still active, and returns which ended.
     ActiveFaults::Change expire(const std::vector<std::uint64_t>& ids, double nowS, Outbox& outbox);
     /// Handles a timed-out state request: if the replica is still rejoining, asks the next peer.
-    void retryRejoin(const RejoinTicket& rejoiner, double nowS, Outbox& outbox);
+    void retryRejoin(const RejoinTicket& ticket, double nowS, Outbox& outbox);
 
     /// Repeats the state requests that were refused or may have been lost, without waiting for their timeouts.
-    /// \param changedHosts  Bit mask of the hosts whose connection has just been lost or established.
-    void repeatStateRequests(std::uint64_t changedHosts, double nowS, Outbox& outbox);
+    /// \param changedRanks  Bit mask of the nodes whose connection has just been lost or established.
+    void repeatStateRequests(std::uint64_t changedRanks, double nowS, Outbox& outbox);
 
     /// While a late-joining process is away, its replicas count as crashed. Afterward they rejoin as after a crash or,
     /// if no replica is alive, each continues from its own state.
@@ -42,9 +42,9 @@ public:
 
     /// Stops the live local replicas, because the others have trained much further during an outage and would be pulled
     /// back by these models. Unlike in a crash, the replicas keep their sum-weight. Call adoptModels() next.
-    /// \param outdatedHosts  Bit mask of the hosts that have fallen behind together, including this one.
-    void discardModels(std::uint64_t outdatedHosts, double nowS);
-    /// Makes the replicas that discardModels() has stopped rejoin with a model from a host that is not outdated.
+    /// \param outdatedRanks  Bit mask of the nodes that have fallen behind together, including this one.
+    void discardModels(std::uint64_t outdatedRanks, double nowS);
+    /// Makes the replicas that discardModels() has stopped rejoin with a model from a node that is not outdated.
     void adoptModels(double nowS, Outbox& outbox);
 
     /// Marks a replica whose parameters are no longer finite as diverged.
@@ -52,7 +52,7 @@ public:
     /// Returns true if a rejoining replica may continue from the model of \p peer.
     [[nodiscard]] bool mayAdopt(const Replica& rejoiner, int peer) const GOSSIP_REQUIRES(rejoiner.mutex);
     /// Completes a rejoin with the model that a peer has sent.
-    void restoreState(Replica& replica, RoutedMessage& message, ReplicaContext& view) GOSSIP_REQUIRES(replica.mutex);
+    void restoreState(Replica& replica, RoutedMessage& message, ReplicaContext& context) GOSSIP_REQUIRES(replica.mutex);
 
     [[nodiscard]] const ModelProgress& progress() const { return m_progress; }
     void serialize(Archive& archive) { archive(m_progress); }
@@ -61,10 +61,13 @@ private:
     /// Which replicas count as sources of a model.
     enum class Sources { live, liveOrReturning };
 
-    template <class Act>
-    ActiveFaults::Change changeFaults(const Act& mutate, const std::vector<int>& revived, double nowS, Outbox& outbox);
+    template <class Mutate>
+    ActiveFaults::Change changeFaults(const Mutate& mutate, const std::vector<int>& revived, double nowS,
+                                      Outbox& outbox);
     ActiveFaults::Change injectFault(const Fault& fault, double nowS, Outbox& outbox);
     void syncReplicasWithFaults(const std::vector<int>& revived, double nowS, Outbox& outbox);
+    void applyFaultsTo(Replica& replica, const ActiveFaults& faults, double nowS) GOSSIP_REQUIRES(replica.mutex);
+    /// Stops a replica, moves its sum-weight to the ledger, and invalidates its step in progress.
     /// \return The sum-weight that the replica held, with its inbox.
     double takeDown(Replica& replica, ReplicaState newState, double nowS) GOSSIP_REQUIRES(replica.mutex);
     void dropStaleModel(Replica& replica, double nowS) GOSSIP_REQUIRES(replica.mutex);
@@ -72,15 +75,23 @@ private:
     [[nodiscard]] std::uint64_t mostStepsInReach(const Replica& replica, Sources sources) const
         GOSSIP_REQUIRES(replica.mutex);
     void rejoin(Replica& replica, double nowS, Outbox& outbox);
+    [[nodiscard]] bool prepareToAskAgain(Replica& replica, std::uint64_t changedRanks);
+    [[nodiscard]] double stateRequestTimeoutS() const;
     void askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox);
     [[nodiscard]] std::optional<int> nextPeerToAsk(Replica& rejoiner) GOSSIP_REQUIRES(rejoiner.mutex);
     [[nodiscard]] std::vector<int> peersToAsk(int rejoiner) const;
-    void finishRejoin(Replica& replica, ReplicaContext& view, std::optional<int> helper) GOSSIP_REQUIRES(replica.mutex);
+    [[nodiscard]] bool isWorthAsking(const Replica& rejoiner, int peer, std::uint64_t wantedSteps) const
+        GOSSIP_REQUIRES(rejoiner.mutex);
+    void restartFromOwnState(Replica& rejoiner, ReplicaContext& context) GOSSIP_REQUIRES(rejoiner.mutex);
+    /// \param source  The peer that has sent the model, as scenarios number it, or nullopt if there was none.
+    void finishRejoin(Replica& replica, ReplicaContext& context, std::optional<int> source)
+        GOSSIP_REQUIRES(replica.mutex);
 
     GroupState& m_shared;
+    const bool m_hasProbability;  ///< True if the protocol has an exchange probability.
     ModelProgress m_progress;
-    std::atomic<bool> m_isAway{false};
-    std::atomic<bool> m_skipStateRequests{false};
+    std::atomic<bool> m_isAway{false};             ///< See setAway().
+    std::atomic<bool> m_skipStateRequests{false};  ///< While true, rejoining replicas keep their own state.
 };
 
 }  // namespace gossip

@@ -24,12 +24,14 @@ public:
     /// Takes a ticket. Returns false if none is left.
     bool start()
     {
-        if (m_started.add(1) >= m_limit && m_limit > 0) {
+        const std::uint64_t startedBefore = m_started.add(1);
+        if (m_limit > 0 && startedBefore >= m_limit) {
             m_started.subtract(1);
             return false;
         }
         return true;
     }
+    /// Counts a started step as done.
     void end() { m_done.add(1); }
     /// Adds steps done by other processes.
     void addRemote(std::uint64_t steps)
@@ -37,6 +39,7 @@ public:
         m_started.add(steps);
         m_done.add(steps);
     }
+    /// Returns the ticket of a step that will not be completed.
     void drop() { m_started.subtract(1); }
 
     [[nodiscard]] std::uint64_t done() const { return m_done.load(); }

@@ -8,7 +8,7 @@
 
 namespace gossip {
 
-/// Carries messages to replicas hosted by other processes. It reports the outcome of each message exactly once, through
+/// Carries messages to the replicas of other processes. It reports the outcome of each message exactly once, through
 /// MessageRouter::onDelivered(), MessageRouter::onUndeliverable() or MessageRouter::onReceiverLost().
 class Transport {
 public:
@@ -22,16 +22,23 @@ protected:
     ~Transport() = default;
 };
 
-/// The assignment of replicas to processes. By default, this process hosts all replicas.
+/// Returns true if the bit mask \p ranks contains \p rank.
+[[nodiscard]] inline bool isRankInMask(std::uint64_t ranks, int rank)
+{
+    return (ranks >> rank & 1U) != 0;
+}
+
+/// The assignment of replicas to processes. By default, all replicas are in this process.
 struct Placement {
     static constexpr int kObserver = -1;
 
-    std::vector<int> hostOf = {};  ///< Host of each replica; hosts are numbered from 0 to at most 63.
-    int localHost = 0;             ///< This process's host number, or kObserver.
+    std::vector<int> rankOf = {};  ///< The rank of each replica's node, from 0 to at most 63.
+    int localRank = 0;             ///< This process's rank, or kObserver.
     Transport* transport = nullptr;
 
-    [[nodiscard]] int host(int replica) const { return hostOf.empty() ? localHost : hostOf[std::size_t(replica)]; }
-    [[nodiscard]] bool isLocal(int replica) const { return host(replica) == localHost; }
+    /// Returns the rank of the node that runs \p replica.
+    [[nodiscard]] int rank(int replica) const { return rankOf.empty() ? localRank : rankOf[std::size_t(replica)]; }
+    [[nodiscard]] bool isLocal(int replica) const { return rank(replica) == localRank; }
 };
 
 }  // namespace gossip

@@ -25,6 +25,15 @@ namespace {
 
 using Sampler = std::variant<data::BatchSampler, data::BalancedSampler>;
 
+/// Returns the number of floats in the optimizer's state for a parameter array of length \p flatSize.
+std::size_t optimizerStateSize(const TrainingSpec& training, std::size_t flatSize)
+{
+    if (training.optimizer == Optimizer::adamw) {
+        return 2 * flatSize;
+    }
+    return training.momentum > 0.0 ? flatSize : 0;
+}
+
 /// Mini-batch training on one worker's shard of the data.
 class TrainingWork : public LocalWork, public WorkerOptimizer {
 public:
@@ -42,9 +51,7 @@ public:
           m_views(m_images.size()),
           m_labels(m_images.size()),
           m_gradient(net.flatSize()),
-          m_moments(m_training.optimizer == Optimizer::adamw ? 2 * net.flatSize()
-                    : m_training.momentum > 0.0              ? net.flatSize()
-                                                             : 0)
+          m_moments(optimizerStateSize(m_training, net.flatSize()))
     {
         if (scenario.model.id == kTableModel) {
             // This is the penalty of a logistic regression with C = 1.
@@ -59,26 +66,11 @@ public:
 
     void prepareStep(const StepInput& input) override
     {
-        if (auto* order = std::get_if<data::BatchSampler>(&m_sampler)) {
-            order->next(m_images);
-        } else {
-            std::get<data::BalancedSampler>(m_sampler).draw(input.step, m_images);
-        }
-        for (std::size_t i = 0; i < m_images.size(); ++i) {
-            const std::uint16_t label = m_data->labels[m_images[i]];
-            m_labels[i] = input.flipsLabels ? std::uint16_t(m_data->dataset->classNames.size() - 1 - label) : label;
-        }
+        drawBatch(input);
         m_isDeferred = std::exchange(m_defersNext, false);
         m_learningRate = scheduledRate(input);
         m_dropout = {m_seed, m_worker, input.step};
-        const AugmentSpec& augment = m_training.augment;
-        const ImageShape& images = m_data->dataset->shape;
-        const ImageShape& window = m_data->gather.window();
-        if (m_augmenter) {
-            data::drawAugmentations(augment, images, window, m_seed, m_worker, input.step, m_augmentations);
-        } else if (augment.crop > 0 || augment.flip) {
-            data::drawCrops(images, window, augment.flip, m_seed, m_worker, input.step, m_views);
-        }
+        drawAugmentations(input.step);
     }
 
     float compute(std::span<const float> x, nn::ExecutionSlot* slot) override
@@ -100,7 +92,8 @@ public:
 
     void apply(std::span<float> x) override
     {
-        if (!m_isDeferred || !allFinite(m_gradient)) {  // The engine recognizes a divergence by the parameters.
+        // A non-finite gradient is never deferred, because the engine recognizes a divergence by the parameters.
+        if (!m_isDeferred || !allFinite(m_gradient)) {
             update(x, m_learningRate);
         }
     }
@@ -122,8 +115,8 @@ public:
 
     void serialize(Archive& archive, bool computed) override
     {
-        if (auto* order = std::get_if<data::BatchSampler>(&m_sampler)) {
-            archive(*order);
+        if (auto* shuffled = std::get_if<data::BatchSampler>(&m_sampler)) {
+            archive(*shuffled);
         }
         archive.floats(m_moments);
         archive(m_updates, m_isDeferred);
@@ -134,15 +127,47 @@ public:
     }
 
 private:
+    /// Selects the samples of the mini-batch and their labels.
+    void drawBatch(const StepInput& input)
+    {
+        if (auto* shuffled = std::get_if<data::BatchSampler>(&m_sampler)) {
+            shuffled->next(m_images);
+        } else {
+            std::get<data::BalancedSampler>(m_sampler).draw(input.step, m_images);
+        }
+        for (std::size_t i = 0; i < m_images.size(); ++i) {
+            m_labels[i] = m_data->labels[m_images[i]];
+            if (input.flipsLabels) {
+                m_labels[i] = std::uint16_t(m_data->dataset->classNames.size() - 1 - m_labels[i]);
+            }
+        }
+    }
+
+    void drawAugmentations(std::uint64_t step)
+    {
+        const AugmentSpec& augment = m_training.augment;
+        const ImageShape& images = m_data->dataset->shape;
+        const ImageShape& window = m_data->gather.window();
+        if (m_augmenter) {
+            data::drawAugmentations(augment, images, window, m_seed, m_worker, step, m_augmentations);
+        } else if (augment.crop > 0 || augment.flip) {
+            data::drawCrops(images, window, augment.flip, m_seed, m_worker, step, m_views);
+        }
+    }
+
     [[nodiscard]] float scheduledRate(const StepInput& input) const
     {
         const double batchEpochs = double(m_images.size()) / double(m_data->samplesPerEpoch);
-        const double stepEpochs = m_isDeferred ? m_workers * batchEpochs : batchEpochs;
-        // Other workers may already have finished their part of a combined step.
-        const double epoch =
-            m_isDeferred ? stepEpochs * std::floor((input.epoch + batchEpochs / 2) / stepEpochs) : input.epoch;
-        return float(nn::learningRateAt(m_training, epoch, stepEpochs, m_stopEpochs,
-                                        m_stopS > 0.0 ? input.timeS / m_stopS : 0.0));
+        double stepEpochs = batchEpochs;
+        double epoch = input.epoch;
+        if (m_isDeferred) {
+            // The protocol combines one batch of every worker into one step. Other workers may already have finished
+            // their part of it, so the epoch is rounded down to the start of the combined step.
+            stepEpochs = m_workers * batchEpochs;
+            epoch = stepEpochs * std::floor((input.epoch + batchEpochs / 2) / stepEpochs);
+        }
+        const double elapsedShare = m_stopS > 0.0 ? input.timeS / m_stopS : 0.0;
+        return float(nn::learningRateAt(m_training, epoch, stepEpochs, m_stopEpochs, elapsedShare));
     }
 
     void clip()
@@ -155,8 +180,11 @@ private:
     void update(std::span<float> x, float rate)
     {
         if (m_training.optimizer == Optimizer::adamw) {
-            return nn::adamwUpdate(x, m_moments, m_gradient, rate, float(m_training.weightDecay), ++m_updates);
+            ++m_updates;
+            nn::adamwUpdate(x, m_moments, m_gradient, rate, float(m_training.weightDecay), m_updates);
+            return;
         }
+        // sgdUpdate() decays every parameter, so this cancels the decay in advance for those that are exempt.
         for (std::size_t i = m_undecayed.offset; i < m_undecayed.offset + m_undecayed.storage; ++i) {
             m_gradient[i] -= float(m_training.weightDecay) * x[i];
         }
@@ -183,10 +211,11 @@ private:
     float m_learningRate = 0.0F;
     bool m_defersNext = false;
     bool m_isDeferred = false;      ///< True if the protocol applies the gradient of the latest step.
-    nn::ParameterView m_undecayed;  ///< As in logistic regression, the biases of the tables' model do not decay.
+    nn::ParameterView m_undecayed;  ///< As in logistic regression, the biases of the table model do not decay.
     nn::DropoutKey m_dropout;
 };
 
+/// The workload that trains a neural network.
 class TrainingWorkFactory : public WorkFactory {
 public:
     TrainingWorkFactory(const Scenario& scenario, std::shared_ptr<const nn::Net> net,
@@ -225,11 +254,12 @@ private:
         // Workers that train one model balance the classes together. If each balanced its own shard, a class that all
         // sites hold would still outweigh those that only one site holds. Real sites, however, know only their own
         // samples.
-        const std::vector<double> sizes =
-            communicates(m_scenario.protocol) && m_scenario.dataset.partition.kind != PartitionKind::sites
-                ? m_classSizes
-                : data::classSizes(m_classSizes.size(), m_data->labels, std::span(&part, 1));
-        return data::BalancedSampler(part, m_data->labels, sizes, m_scenario.seed, std::uint32_t(worker));
+        const bool hasRealSites = m_scenario.dataset.partition.kind == PartitionKind::sites;
+        if (communicates(m_scenario.protocol) && !hasRealSites) {
+            return data::BalancedSampler(part, m_data->labels, m_classSizes, m_scenario.seed, std::uint32_t(worker));
+        }
+        const std::vector<double> ownSizes = data::classSizes(m_classSizes.size(), m_data->labels, std::span(&part, 1));
+        return data::BalancedSampler(part, m_data->labels, ownSizes, m_scenario.seed, std::uint32_t(worker));
     }
 
     Scenario m_scenario;
@@ -284,7 +314,10 @@ private:
 double epochsAtStop(const StopSpec& stop, const WorkFactory& work)
 {
     const double bySteps = double(stop.steps) * work.samplesPerStep() / double(work.samplesPerEpoch());
-    return stop.epochs > 0.0 && bySteps > 0.0 ? std::min(stop.epochs, bySteps) : std::max(stop.epochs, bySteps);
+    if (stop.epochs > 0.0 && bySteps > 0.0) {
+        return std::min(stop.epochs, bySteps);
+    }
+    return std::max(stop.epochs, bySteps);  // A limit that is not set is 0.
 }
 
 std::unique_ptr<WorkFactory> makeWorkFactory(const Scenario& scenario, std::shared_ptr<const nn::Net> net,

@@ -49,12 +49,16 @@ public:
     [[nodiscard]] virtual std::size_t parameterCount() const = 0;   ///< Number of values that an exchange carries.
     [[nodiscard]] virtual int samplesPerStep() const = 0;           ///< 0 for workloads without data.
     [[nodiscard]] virtual std::size_t samplesPerEpoch() const = 0;  ///< 0 for workloads without data.
+    /// Writes the worker's initial parameters to \p x, which has flatSize() elements.
     virtual void initialize(int worker, std::span<float> x) const = 0;
     [[nodiscard]] virtual std::unique_ptr<LocalWork> makeLocal(int worker) const = 0;
+
+    /// Returns true for training, and false for the workloads in which each worker holds a plain vector.
+    [[nodiscard]] bool hasData() const { return samplesPerStep() > 0; }
 };
 
 /// Returns the epoch at which the first of stop.epochs and stop.steps ends a training run, or 0 if neither is set.
-/// \param work  must be a workload with data
+/// \param work  Must be a workload with data.
 double epochsAtStop(const StopSpec& stop, const WorkFactory& work);
 
 /// The prepared training data, shared by all workers.
@@ -70,6 +74,7 @@ struct TrainingData {
     std::size_t samplesPerEpoch = labels.size();  ///< Includes the samples held by other processes.
 };
 
+/// Creates the factory for the scenario's workload.
 /// \param net, data  Null for workloads without data.
 /// \param initial  The parameters that every worker starts with, as Net::importPlain() takes them. If empty, they are
 /// random.

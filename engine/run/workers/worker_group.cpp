@@ -31,24 +31,31 @@ bool WorkerGroup::isCurrent(const StepTicket& ticket) const
 }
 
 // A step is beginStep(), computeStep() and finishStep(). They use these terms:
-// - ReplicaContext is the Worker that a protocol's hooks receive. reportingMix() calls a hook and reports any mix.
+// - ReplicaContext is the Worker that a protocol's hooks receive.
 // - A worker's incarnation counts its crashes, so a ticket from before a crash no longer matches.
 std::optional<StepTicket> WorkerGroup::beginStep(int id, double nowS, Outbox& outbox)
 {
     Replica& worker = m_shared.at(id);
-    ReplicaContext view(m_shared, worker, nowS, outbox);
+    ReplicaContext context(m_shared, worker, nowS, outbox);
     {
         const Lock lock(worker.mutex);
-        if (worker.state != ReplicaState::running || worker.suspended || !m_shared.steps.start()) {
+        if (!worker.isAlive() || worker.suspended) {
             return std::nullopt;
         }
-        view.reportingMix([&, &protocol = *worker.protocol] { protocol.beforeStep(view); });
-        worker.work->prepareStep(
-            {worker.steps.load(), m_shared.epochsDone(), worker.corruption == CorruptMode::labelFlip, nowS});
-        worker.gradientPoint = std::exchange(worker.usesSeparatePoint, false) ? worker.separatePoint : worker.x;
+        if (!m_shared.steps.start()) {
+            return std::nullopt;
+        }
+        Protocol& protocol = *worker.protocol;
+        context.callAndReportMix([&] { protocol.beforeStep(context); });
+        worker.work->prepareStep({.step = worker.steps.load(),
+                                  .epoch = m_shared.epochsDone(),
+                                  .flipsLabels = worker.corruption == CorruptMode::labelFlip,
+                                  .timeS = nowS});
+        worker.gradientPoint = worker.usesSeparatePoint ? worker.separatePoint : worker.x;
+        worker.usesSeparatePoint = false;
         worker.stepping = true;
     }
-    view.flush();
+    context.flush();
     return StepTicket{id, worker.incarnation.load()};
 }
 
@@ -61,42 +68,55 @@ float WorkerGroup::computeStep(const StepTicket& ticket, nn::ExecutionSlot* slot
 bool WorkerGroup::finishStep(const StepTicket& ticket, float loss, double nowS, Outbox& outbox)
 {
     Replica& worker = m_shared.at(ticket.worker);
-    ReplicaContext view(m_shared, worker, nowS, outbox);
+    ReplicaContext context(m_shared, worker, nowS, outbox);
     bool stepped = false;
     {
         const Lock lock(worker.mutex);
         worker.stepping = false;
-        const bool sameLife = worker.state == ReplicaState::running && worker.incarnation == ticket.incarnation;
-        stepped = sameLife && std::isfinite(loss);
+        const bool isSameIncarnation = worker.isAlive() && worker.incarnation == ticket.incarnation;
+        stepped = isSameIncarnation && applyUpdate(worker, loss);
         if (stepped) {
-            worker.work->apply(worker.x);
-            // A finite loss proves nothing about a network's parameters, because ReLU and max pooling swallow NaN.
-            stepped = m_shared.work->samplesPerStep() == 0 || allFinite(worker.x);
-        }
-        if (stepped) {
-            worker.newestLoss = loss;
-            worker.tally.lossSum += double(loss);
-            ++worker.tally.lossCount;
-            worker.steps.store(worker.steps.load() + 1, std::memory_order_release);  // This is the only writer.
-            m_shared.steps.end();
-            m_shared.lastProgressS.store(nowS, std::memory_order_relaxed);
-            view.reportingMix([&, &protocol = *worker.protocol] { protocol.afterStep(view); });
-            if (!worker.suspended) {
-                m_shared.listener.onActivity({worker.id, nowS, true});
-            }
+            completeStep(worker, loss, context);
         } else {
             m_shared.steps.drop();  // Another worker may make up for the dropped step.
-            if (sameLife) {
+            if (isSameIncarnation) {
                 worker.newestLoss = loss;
                 m_lifecycle.diverge(worker, nowS);
             } else if (worker.pendingRestore) {
-                m_lifecycle.restoreState(worker, *worker.pendingRestore, view);
+                m_lifecycle.restoreState(worker, *worker.pendingRestore, context);
                 worker.pendingRestore.reset();
             }
         }
     }
-    view.flush();
+    context.flush();
     return stepped;
+}
+
+/// Applies the computed update to the worker's parameters. Returns false if the worker has diverged.
+bool WorkerGroup::applyUpdate(Replica& worker, float loss)
+{
+    if (!std::isfinite(loss)) {
+        return false;
+    }
+    worker.work->apply(worker.x);
+    // A finite loss proves nothing about a network's parameters, because ReLU and max pooling swallow NaN.
+    return !m_shared.work->hasData() || allFinite(worker.x);
+}
+
+/// Counts a successful step and lets the protocol send.
+void WorkerGroup::completeStep(Replica& worker, float loss, ReplicaContext& context)
+{
+    worker.newestLoss = loss;
+    worker.statistics.lossSum += double(loss);
+    ++worker.statistics.lossCount;
+    worker.steps.store(worker.steps.load() + 1, std::memory_order_release);  // This is the only writer.
+    m_shared.steps.end();
+    m_shared.lastProgressS.store(context.nowS(), std::memory_order_relaxed);
+    Protocol& protocol = *worker.protocol;
+    context.callAndReportMix([&] { protocol.afterStep(context); });
+    if (!worker.suspended) {
+        m_shared.listener.onActivity({worker.id, context.nowS(), true});
+    }
 }
 
 void WorkerGroup::deliver(RoutedMessage&& message, double nowS, Outbox& outbox)
@@ -113,90 +133,111 @@ bool WorkerGroup::isValidMessage(const RoutedMessage& message) const
 {
     const Replica& receiver = m_shared.at(message.to);
     const Lock lock(receiver.mutex);
-    return m_shared.placement.isLocal(message.to) &&
-           (message.content == MessageContent::stateRequest
-                ? !message.parameters
-                : receiver.protocol->accepts(message, m_shared.work->flatSize()));
+    if (!m_shared.placement.isLocal(message.to)) {
+        return false;
+    }
+    if (message.content == MessageContent::stateRequest) {
+        return !message.parameters;
+    }
+    return receiver.protocol->accepts(message, m_shared.work->flatSize());
 }
 
 bool WorkerGroup::receive(RoutedMessage& message, double nowS, Outbox& outbox)
 {
     Replica& worker = m_shared.at(message.to);
-    ReplicaContext view(m_shared, worker, nowS, outbox);
+    ReplicaContext context(m_shared, worker, nowS, outbox);
     bool arrives = false;
     {
         const Lock lock(worker.mutex);
-        const bool adoptable = worker.state == ReplicaState::rejoining && message.content == MessageContent::model &&
-                               m_lifecycle.mayAdopt(worker, message.from);
-        const bool listens =
-            worker.isAlive() && (message.content != MessageContent::stateRequest || maySendState(worker, message.from));
-        // A message is counted in its sender's process.
-        arrives = (listens || adoptable) && !m_router.isOutdated(message) &&
-                  (m_shared.placement.isLocal(message.from)
-                       ? m_shared.network.deliver(message.from, message.to, message.payloadBytes + kHeaderBytes)
-                       : m_shared.network.connected(message.from, message.to));
+        arrives = canAccept(worker, message) && !m_router.isOutdated(message) && passNetwork(message);
         if (arrives) {
             m_shared.lastProgressS.store(nowS, std::memory_order_relaxed);
-            handleMessage(worker, std::move(message), view);
+            handleMessage(worker, std::move(message), context);
         }
     }
-    view.flush();
+    context.flush();
     return arrives;
 }
 
-/// Limits the replies to another PC, which might only be pretending to rejoin. Unlimited replies could fill the memory.
+/// Returns true if \p receiver can use \p message in its current state.
+bool WorkerGroup::canAccept(const Replica& receiver, const RoutedMessage& message) const
+{
+    if (receiver.state == ReplicaState::rejoining) {
+        return message.content == MessageContent::model && m_lifecycle.mayAdopt(receiver, message.from);
+    }
+    if (!receiver.isAlive()) {
+        return false;
+    }
+    return message.content != MessageContent::stateRequest || maySendState(receiver, message.from);
+}
+
+/// Returns false if a partition stops \p message. Otherwise counts it as delivered, if its sender is local: a message
+/// is counted only in its sender's process.
+bool WorkerGroup::passNetwork(const RoutedMessage& message)
+{
+    if (m_shared.placement.isLocal(message.from)) {
+        return m_shared.network.deliver(message.from, message.to, message.payloadBytes + kHeaderBytes);
+    }
+    return m_shared.network.connected(message.from, message.to);
+}
+
+/// Limits the replies to another node, which might only pretend to rejoin. Unlimited replies could fill the memory.
 bool WorkerGroup::maySendState(const Replica& worker, int rejoiner) const
 {
     const Placement& placement = m_shared.placement;
     return placement.isLocal(rejoiner) || placement.transport->queuedCount(worker.id) <= workers();
 }
 
-void WorkerGroup::handleMessage(Replica& worker, RoutedMessage&& message, ReplicaContext& view)
+void WorkerGroup::handleMessage(Replica& worker, RoutedMessage&& message, ReplicaContext& context)
 {
     const bool finite = allFinite(message.values());
-    m_router.trace(message, finite ? MessageStatus::delivered : MessageStatus::rejected, view.nowS());
+    m_router.trace(message, finite ? MessageStatus::delivered : MessageStatus::rejected, context.nowS());
     if (!finite) {
-        reject(worker, std::move(message), view);
+        reject(worker, std::move(message), context);
     } else if (message.content == MessageContent::stateRequest) {
-        worker.protocol->sendState(view, message.from);
+        worker.protocol->sendState(context, message.from);
     } else if (worker.state == ReplicaState::running) {
-        if (m_lifecycle.progress().isStaleFor(message.from, worker.id)) {  // The link may work in one direction only.
+        // A stale sender may be unable to catch up, because the link works in one direction only. Without its weight,
+        // its model does not pull the receiver back.
+        if (m_lifecycle.progress().isStaleFor(message.from, worker.id)) {
             m_shared.ledger.add(std::exchange(message.weight, SumWeight()), message.values());
         }
-        view.reportingMix([&, &protocol = *worker.protocol] { protocol.receive(view, std::move(message)); });
+        Protocol& protocol = *worker.protocol;
+        context.callAndReportMix([&] { protocol.receive(context, std::move(message)); });
     } else if (worker.pendingRestore) {  // Only the first reply is used; a second one is lost along with its weight.
         m_shared.ledger.add(message.weight, message.values());
     } else if (worker.stepping) {  // A dropped step is still reading x.
         worker.pendingRestore = std::move(message);
     } else {
-        m_lifecycle.restoreState(worker, message, view);
+        m_lifecycle.restoreState(worker, message, context);
     }
 }
 
-void WorkerGroup::reject(Replica& receiver, RoutedMessage&& message, ReplicaContext& view)
+void WorkerGroup::reject(Replica& receiver, RoutedMessage&& message, ReplicaContext& context)
 {
     m_router.recordLoss(message);
     ++m_shared.rejected;
-    if (receiver.rejectedFrom.insert(message.from).second) {  // Log only the first rejection per sender.
-        m_shared.listener.onEvent(makeWorkerEvent(view.nowS(), EventKind::rejected, m_shared.scenarioId(receiver.id),
+    const bool isFirstFromSender = receiver.rejectedFrom.insert(message.from).second;
+    if (isFirstFromSender) {
+        m_shared.listener.onEvent(makeWorkerEvent(context.nowS(), EventKind::rejected, m_shared.scenarioId(receiver.id),
                                                   m_shared.scenarioId(message.from)));
     }
     if (receiver.state == ReplicaState::running) {
-        receiver.protocol->handle(view, {Notice::rejected, &message});
+        receiver.protocol->handle(context, {Notice::rejected, &message});
     }
 }
 
 void WorkerGroup::fireTimer(const TimerTicket& ticket, double nowS, Outbox& outbox)
 {
     Replica& worker = m_shared.at(ticket.replica);
-    ReplicaContext view(m_shared, worker, nowS, outbox);
+    ReplicaContext context(m_shared, worker, nowS, outbox);
     {
         const Lock lock(worker.mutex);
         if (worker.state == ReplicaState::running && worker.incarnation == ticket.incarnation) {
-            worker.protocol->handle(view, {.kind = Notice::timer, .token = ticket.token});
+            worker.protocol->handle(context, {.kind = Notice::timer, .token = ticket.token});
         }
     }
-    view.flush();
+    context.flush();
 }
 
 void WorkerGroup::serialize(Archive& archive)
@@ -206,6 +247,7 @@ void WorkerGroup::serialize(Archive& archive)
     archive.setReplicaCount(replicas);
     archive.setHeaderTypes(m_shared.headerTypes);
     archive.section("cluster");
+    // Loading fails unless the checkpoint has the same number of replicas and of parameters.
     for (const std::size_t expected : {m_shared.replicas.size(), m_shared.work->flatSize()}) {
         std::size_t stored = expected;
         archive.bounded(stored, expected, expected);

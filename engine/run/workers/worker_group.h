@@ -50,10 +50,8 @@ public:
     [[nodiscard]] const MessageRouter& router() const { return m_router; }
     using GroupView::network;
     [[nodiscard]] Network& network() { return m_shared.network; }
-    [[nodiscard]] ArrayPool& arrays()
-    {
-        return m_shared.arrays;
-    }  ///< The pool from which messages borrow their arrays.
+    /// Returns the pool from which messages borrow their arrays.
+    [[nodiscard]] ArrayPool& arrays() { return m_shared.arrays; }
     /// Delivers a message: it is passed to the protocol, answered, used to restore state, rejected, or lost (because of
     /// a partition or a crashed receiver). A message for another process is passed to the Transport.
     void deliver(RoutedMessage&& message, double nowS, Outbox& outbox);
@@ -73,10 +71,15 @@ public:
     void serialize(Archive& archive);
 
 private:
-    [[nodiscard]] bool maySendState(const Replica& worker, int rejoiner) const GOSSIP_REQUIRES(worker.mutex);
-    void handleMessage(Replica& receiver, RoutedMessage&& message, ReplicaContext& view)
+    bool applyUpdate(Replica& worker, float loss) GOSSIP_REQUIRES(worker.mutex);
+    void completeStep(Replica& worker, float loss, ReplicaContext& context) GOSSIP_REQUIRES(worker.mutex);
+    [[nodiscard]] bool canAccept(const Replica& receiver, const RoutedMessage& message) const
         GOSSIP_REQUIRES(receiver.mutex);
-    void reject(Replica& receiver, RoutedMessage&& message, ReplicaContext& view) GOSSIP_REQUIRES(receiver.mutex);
+    bool passNetwork(const RoutedMessage& message);
+    [[nodiscard]] bool maySendState(const Replica& worker, int rejoiner) const GOSSIP_REQUIRES(worker.mutex);
+    void handleMessage(Replica& receiver, RoutedMessage&& message, ReplicaContext& context)
+        GOSSIP_REQUIRES(receiver.mutex);
+    void reject(Replica& receiver, RoutedMessage&& message, ReplicaContext& context) GOSSIP_REQUIRES(receiver.mutex);
 
     MessageRouter m_router;
     ReplicaLifecycle m_lifecycle;

@@ -27,8 +27,11 @@ Key& Key::texts(const char* label, const char* help, const char* unit)
 
 Key& Key::labels(ValueLabels byValue)
 {
-    labelOf = [all = std::move(byValue)](const std::string& value) {
-        return all.contains(value) ? std::optional<std::string>(all.at(value)) : std::nullopt;
+    labelOf = [all = std::move(byValue)](const std::string& value) -> std::optional<std::string> {
+        if (!all.contains(value)) {
+            return std::nullopt;
+        }
+        return all.at(value);
     };
     return *this;
 }
@@ -167,14 +170,14 @@ Requirement hasUserData()
 
 Requirement protocolUsesIt(Condition holds, const char* reason)
 {
-    return {std::move(holds), {reason, {}}, true};
+    return {.holds = std::move(holds), .reason = {reason, {}}, .isKept = true};
 }
 
 Requirement dividesData()
 {
     // Centralized training gets the same wrong labels as the workers would.
     return protocolUsesIt(
-        [](const Scenario& s) { return !isPooled(s.protocol) || !s.dataset.labelNoiseByWorker.empty(); },
+        [](const Scenario& s) { return !isCentralized(s.protocol) || !s.dataset.labelNoiseByWorker.empty(); },
         GOSSIP_TEXT("Centralized training has one worker with all the data."));
 }
 
@@ -237,12 +240,21 @@ std::string overridePath(const std::string& protocol, const Key& key)
 const ProtocolInfo* selectedProtocol(const Json& document)
 {
     const Json* id = findValue(document, "protocol.id");
-    return findProtocol(id == nullptr ? ProtocolSpec().id : id->is_string() ? id->get<std::string>() : "");
+    if (id == nullptr) {
+        return findProtocol(ProtocolSpec().id);
+    }
+    if (!id->is_string()) {
+        return nullptr;
+    }
+    return findProtocol(id->get<std::string>());
 }
 
 Result<double> readScalar(const Json& json, const std::string& path, const FieldInfo& field)
 {
-    const auto asNumber = [](const auto& value) { return value ? Result<double>(double(*value)) : value.error(); };
+    const auto asNumber = [](const auto& value) -> Result<double> {
+        GOSSIP_TRY(value);
+        return double(*value);
+    };
     switch (field.type) {
     case Type::choice:
         return asNumber(readChoice(json, path, field.choices));

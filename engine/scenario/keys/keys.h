@@ -49,11 +49,11 @@ struct Key {
     Key& takes(FieldInfo::Type type, double minimum = 0.0, double maximum = 0.0);
     Key& takes(std::vector<std::string> choices);
     Key& enteredAs(FieldInfo::Entry entry);
-    Key& percent();
+    Key& percent();  ///< See FieldInfo::isPercent.
     Key& reported(FieldInfo::Reported when);
-    Key& onlyIf(Requirement requirement);
-    Key& omittedIf(Condition condition);  ///< Leaves the key out of documents.
-    Key& perProtocol();                   ///< Allows the key in `protocol_overrides`.
+    Key& onlyIf(Requirement requirement);  ///< Says that the key has no effect unless \p requirement holds.
+    Key& omittedIf(Condition condition);   ///< Leaves the key out of documents.
+    Key& perProtocol();                    ///< Allows the key in `protocol_overrides`.
     /// Says that the default follows from other keys, so that a file must not spell it out.
     Key& variableDefault();
     /// Sets the function that adapts other keys if a new value of this one does not fit them.
@@ -105,6 +105,7 @@ const ProtocolInfo* selectedProtocol(const Json& document);
 
 /// Reads a value of \p field, which must not be a text. A choice yields its index, and a boolean 0 or 1.
 Result<double> readScalar(const Json& json, const std::string& path, const FieldInfo& field);
+/// The inverse of readScalar().
 Json writeScalar(double value, const FieldInfo& field);
 
 /// Returns the ids of a catalog's entries.

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// A part of the key table: the general keys, and those of the dataset and the model.
 #include "engine/core/text/utf8.h"
 #include "engine/learning/model_files/layers_format.h"
 #include "engine/learning/nn/model_catalog.h"
@@ -79,7 +80,10 @@ std::optional<int> parseIndexKey(const std::string& key)
     int number = -1;
     const auto [end, code] = std::from_chars(key.data(), key.data() + key.size(), number);
     const bool isNumber = code == std::errc() && number >= 0 && std::to_string(number) == key;
-    return isNumber ? std::optional(number) : std::nullopt;
+    if (!isNumber) {
+        return std::nullopt;
+    }
+    return number;
 }
 
 /// Label noise is one fraction for all samples, or an object with fractions per worker: {"3": 0.4, "others": 0.1}.
@@ -88,16 +92,21 @@ Result<void> readLabelNoise(const Json& json, const std::string& path, Scenario&
     DatasetSpec& dataset = s.dataset;
     dataset.labelNoise = 0.0;
     dataset.labelNoiseByWorker.clear();
-    const bool hasWorkers = json.is_object() && !json.empty();
-    const Json shares = hasWorkers ? json : Json{{kOtherWorkersKey, json}};
-    for (const auto& [key, value] : shares.items()) {
+    if (!json.is_object() || json.empty()) {
+        return store(readNumber(json, path, 0.0, 1.0), dataset.labelNoise);
+    }
+    for (const auto& [key, value] : json.items()) {
         const std::optional<int> worker = parseIndexKey(key);
         if (!worker && key != kOtherWorkersKey) {
             return error(GOSSIP_TEXT("%1: %2 is not a worker index; use a number starting from 0, or \"others\""),
                          {path, formatForError(Json(truncateForDisplay(key, 100)))});
         }
-        GOSSIP_TRY_ASSIGN(const double share, readNumber(value, hasWorkers ? pathTo(path, key) : path, 0.0, 1.0));
-        (worker ? dataset.labelNoiseByWorker[*worker] : dataset.labelNoise) = share;
+        GOSSIP_TRY_ASSIGN(const double share, readNumber(value, pathTo(path, key), 0.0, 1.0));
+        if (worker) {
+            dataset.labelNoiseByWorker[*worker] = share;
+        } else {
+            dataset.labelNoise = share;
+        }
     }
     return {};
 }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// A part of the key table: the keys of the protocol, the topology and the network.
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/exchange/topology/topology_catalog.h"
@@ -27,10 +28,12 @@ Result<ParameterValues> readParameters(const Json& json, const std::string& sect
     ParameterValues values;
     for (const ParameterInfo& parameter : owner.parameters) {
         allowed.push_back(parameter.key);
-        double& value = values[parameter.key] = parameter.defaultValue;
-        if (const std::string path = pathTo(section, parameter.key); json.contains(parameter.key)) {
-            GOSSIP_TRY(store(readScalar(json[parameter.key], path, findKey(path, owner.id)->info), value));
+        double value = parameter.defaultValue;
+        if (json.contains(parameter.key)) {
+            const std::string path = pathTo(section, parameter.key);
+            GOSSIP_TRY_ASSIGN(value, readScalar(json[parameter.key], path, findKey(path, owner.id)->info));
         }
+        values[parameter.key] = value;
     }
     GOSSIP_TRY(requireObject(json, section, allowed));
     return values;
@@ -42,7 +45,8 @@ Result<void> readProtocolSection(const Json& json, const std::string& path, Scen
     const ProtocolInfo& protocol = *findProtocol(s.protocol.id);
     for (const auto& item : json.items()) {
         const std::string where = pathTo(path, item.key());
-        if (const Key* other = findKey(where, ""); other != nullptr && findKey(where, protocol.id) == nullptr) {
+        const Key* other = findKey(where, "");
+        if (other != nullptr && findKey(where, protocol.id) == nullptr) {
             return error(GOSSIP_TEXT("%1 has no effect. %2 has no such parameter; it is for protocols such as "
                                      "%3."),
                          {where, translatable(protocol.label), other->owner});
@@ -64,7 +68,9 @@ Result<void> checkOverrides(const Json& json, const std::string& path, Scenario&
     for (const auto& [id, section] : json.items()) {
         std::vector<std::string> allowed;
         for (const Key* key : overridableKeys(id)) {
-            if (const std::string& name = allowed.emplace_back(key->name()); section.contains(name)) {
+            const std::string name = key->name();
+            allowed.push_back(name);
+            if (section.contains(name)) {
                 Scenario unused;
                 GOSSIP_TRY(key->read(section[name], overridePath(id, *key), unused));
             }
@@ -74,11 +80,13 @@ Result<void> checkOverrides(const Json& json, const std::string& path, Scenario&
     return {};
 }
 
-/// A protocol that waits for messages has them retransmitted by default, and so does one whose messages expire.
+/// Returns true if a worker can come to wait for a message, so that the timeout matters.
 bool anyWorkerWaits(const Scenario& s)
 {
-    return findProtocol(s.protocol.id)->reliable || isReliable(s.network.delivery, s.protocol) ||
-           s.clock == Clock::distributed || std::ranges::count(s.faults, FaultKind::crash, &Fault::kind) > 0;
+    // A protocol that waits for messages has them retransmitted by default, and so does one whose messages expire.
+    const bool retransmits = findProtocol(s.protocol.id)->reliable || isReliable(s.network.delivery, s.protocol);
+    const bool hasCrash = std::ranges::count(s.faults, FaultKind::crash, &Fault::kind) > 0;
+    return retransmits || hasCrash || s.clock == Clock::distributed;
 }
 
 Requirement exchangesModels()
@@ -100,7 +108,7 @@ Json writeProtocolSection(const Scenario& s)
     return json;
 }
 
-/// The protocol's default is stored as no choice.
+/// A timeout that equals the protocol's default is left unset, so that it does not count as the user's choice.
 Result<void> readTimeout(const Json& json, const std::string& path, Scenario& s)
 {
     GOSSIP_TRY_ASSIGN(const double seconds, readNumber(json, path, 0, kMaxTimeoutS));
@@ -116,7 +124,7 @@ std::vector<std::string> deliveryNames()
     return {"best-effort", "reliable"};
 }
 
-/// The protocol's default is stored as no choice.
+/// Like readTimeout(), this stores a value that equals the protocol's default as that default.
 Result<void> readDelivery(const Json& json, const std::string& path, Scenario& s)
 {
     GOSSIP_TRY(readChoice(json, path, deliveryNames()));
@@ -217,7 +225,7 @@ void addParameterKeys(const Rows& rows, const std::string& section, const Info& 
                                        {"ring", GOSSIP_TEXT("ring")},
                                        {"sharded", GOSSIP_TEXT("sharded exchange")},
                                        {"direct", GOSSIP_TEXT("direct exchange")}};
-    std::string choicePath;
+    std::string choicePath;  // The latest parameter with choices, to which ParameterInfo::onlyFor refers.
     for (const ParameterInfo& parameter : owner.parameters) {
         Key& key = rows.custom(pathTo(section, parameter.key), {}, {})
                        .takes(parameter.integer ? Type::integer : Type::number, parameter.minimum, parameter.maximum)
@@ -233,8 +241,8 @@ void addParameterKeys(const Rows& rows, const std::string& section, const Info& 
         };
         key.write = [&parameter, spec, field = key.info](const Scenario& s) {
             const ParameterValues& values = (s.*spec).parameters;
-            return writeScalar(values.contains(parameter.key) ? values.at(parameter.key) : parameter.defaultValue,
-                               field);
+            const double value = values.contains(parameter.key) ? values.at(parameter.key) : parameter.defaultValue;
+            return writeScalar(value, field);
         };
         if (!parameter.onlyFor.empty()) {
             key.onlyIf(keyIs(choicePath, parameter.onlyFor));
@@ -246,7 +254,9 @@ void addParameterKeys(const Rows& rows, const std::string& section, const Info& 
             key.onlyIf(
                 {isOff, {GOSSIP_TEXT("It applies only if %1 is %2."), {pathTo(section, parameter.replacedBy), "0"}}});
         }
-        choicePath = parameter.choices.empty() ? choicePath : key.info.path;
+        if (!parameter.choices.empty()) {
+            choicePath = key.info.path;
+        }
     }
 }
 

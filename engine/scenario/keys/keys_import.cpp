@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// A part of the key table: the keys that say how the user's data are imported and split.
 #include "engine/scenario/keys/compound_values.h"
 #include "engine/scenario/keys/rows.h"
 
@@ -85,8 +86,8 @@ Result<std::vector<double>> readPixelRange(const Json& json, const std::string& 
 {
     constexpr double kMaxLevel = 1e15;
     if (json.is_array() && (json.empty() || json.size() == 2)) {
-        Result<std::vector<double>> levels = listOf(numberIn<double>(-kMaxLevel, kMaxLevel), 2).read(json, path);
-        if (!levels || levels->empty() || levels->front() < levels->back()) {
+        GOSSIP_TRY_ASSIGN(const auto levels, listOf(numberIn<double>(-kMaxLevel, kMaxLevel), 2).read(json, path));
+        if (levels.empty() || levels.front() < levels.back()) {
             return levels;
         }
     }
@@ -96,9 +97,10 @@ Result<std::vector<double>> readPixelRange(const Json& json, const std::string& 
 
 Result<ImageArea> readCrop(const Json& json, const std::string& path)
 {
-    if (const Result<std::vector<double>> edges = listOf(numberIn<double>(0.0, 1.0), 4).read(json, path);
-        edges && edges->size() == 4) {
-        if (const ImageArea crop{(*edges)[0], (*edges)[1], (*edges)[2], (*edges)[3]}; crop.isValid()) {
+    const Result<std::vector<double>> edges = listOf(numberIn<double>(0.0, 1.0), 4).read(json, path);
+    if (edges && edges->size() == 4) {
+        const ImageArea crop{.left = (*edges)[0], .top = (*edges)[1], .right = (*edges)[2], .bottom = (*edges)[3]};
+        if (crop.isValid()) {
             return crop;
         }
     }
@@ -121,7 +123,8 @@ Result<void> requireSingleRoles(const std::vector<FolderRole>& roles, const std:
 {
     std::set<FolderRole> seen;
     for (std::size_t i = 0; i < roles.size(); ++i) {
-        if ((roles[i] == FolderRole::label || roles[i] == FolderRole::split) && !seen.insert(roles[i]).second) {
+        const bool mustBeUnique = roles[i] == FolderRole::label || roles[i] == FolderRole::split;
+        if (mustBeUnique && !seen.insert(roles[i]).second) {
             return listedTwice(pathTo(path, i), nameOf(roles[i]));
         }
     }

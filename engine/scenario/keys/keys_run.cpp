@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// A part of the key table: the keys of the workers, faults, clock, limits, evaluation and nodes.
 #include "engine/core/philox.h"
 #include "engine/scenario/keys/compound_values.h"
 #include "engine/scenario/keys/rows.h"
@@ -51,7 +52,9 @@ Result<void> readSpeeds(const Json& json, const std::string& path, Scenario& s)
     }
     if (!json.is_array()) {
         GOSSIP_TRY_ASSIGN(const double all, readNumber(json, path, kMinSpeed, kMaxSpeed));
-        s.workers.speed.assign(all == 1.0 ? 0 : workers, all);
+        if (all != 1.0) {  // An empty list stands for normal speed.
+            s.workers.speed.assign(workers, all);
+        }
         return {};
     }
     if (json.size() != workers) {
@@ -66,7 +69,10 @@ Result<void> readSpeeds(const Json& json, const std::string& path, Scenario& s)
 Result<void> readStepTime(const Json& json, const std::string& path, Scenario& s)
 {
     s.workers.measureStep = json == "measure";
-    return s.workers.measureStep ? Result<void>() : store(readNumber(json, path, 0, kMaxStepMs), s.workers.stepMs);
+    if (s.workers.measureStep) {
+        return {};
+    }
+    return store(readNumber(json, path, 0, kMaxStepMs), s.workers.stepMs);
 }
 
 Result<void> readSites(const Json& json, const std::string& path, Scenario& s)
@@ -101,7 +107,11 @@ void adaptClassesToSites(Scenario& scenario, const Scenario& before)
     for (const auto& [site, members] : scenario.workers.groups) {
         auto held = classesOf(site);
         for (const auto& [earlierSite, earlierMembers] : before.workers.groups) {
-            if (held == earlier.end() && std::ranges::count(earlierMembers, members.front()) > 0) {
+            if (held != earlier.end()) {
+                break;
+            }
+            const bool hadFirstWorker = std::ranges::count(earlierMembers, members.front()) > 0;
+            if (hadFirstWorker) {
                 held = classesOf(earlierSite);
             }
         }

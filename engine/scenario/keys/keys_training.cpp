@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// A part of the key table: the keys of the optimizer, the augmentation and the schedule.
 #include "engine/scenario/keys/rows.h"
 
 namespace gossip::scenario {

@@ -40,6 +40,7 @@ public:
 
     /// Returns an appender that applies Key::onlyIf() to each of its rows.
     [[nodiscard]] Rows onlyIf(Requirement requirement) const;
+    /// Returns an appender to the same table without this one's requirements.
     [[nodiscard]] Rows unconditional() const { return Rows(m_table); }
 
     /// Adds a key that does not map to a single member, or whose format depends on earlier keys.
@@ -92,13 +93,14 @@ private:
     std::vector<Requirement> m_requirements;
 };
 
-Requirement trainsModel();
-Requirement hasUserData();
+Requirement trainsModel();  ///< Rules out the workloads without data.
+Requirement hasUserData();  ///< Rules out the built-in datasets.
 /// Returns a requirement that depends on the protocol, for a key that the protocols of a comparison share.
 Requirement protocolUsesIt(Condition holds, const char* reason);
 Requirement dividesData();  ///< Rules out centralized training.
 
-/// Requires that the protocol does not set \p member itself, which shows in whether \p a and \p b stay different.
+/// Requires that the protocol does not overwrite \p member. To find out, this tries two different values, \p a and
+/// \p b, and checks that they still differ after adaptToProtocol().
 template <class T>
 Requirement protocolLeaves(Member<T> member, T a, T b, const char* reason)
 {

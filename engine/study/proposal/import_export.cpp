@@ -54,28 +54,28 @@ struct EnumNames<datasets::DataWarning::Kind> {
          {unusedData, "unused_data"}}};
 };
 
-}  // namespace gossip
-
-namespace gossip::datasets {
 namespace {
 
 using Json = nlohmann::ordered_json;
 
-const std::string& classNameOf(const Sample& sample, const ImportReport& report)
+const std::string& classNameOf(const datasets::Sample& sample, const datasets::ImportReport& report)
 {
-    return sample.label < 0 ? sample.foundClass : report.classes[std::size_t(sample.label)].name;
+    if (sample.label < 0) {
+        return sample.foundClass;
+    }
+    return report.classes[std::size_t(sample.label)].name;
 }
 
-void addLayout(Json& json, const Layout& layout)
+void addLayout(Json& json, const datasets::Layout& layout)
 {
-    for (const FolderLevel& level : layout.levels) {
+    for (const datasets::FolderLevel& level : layout.levels) {
         json["levels"].push_back(
             {{"role", nameOf(level.role)}, {"distinct", level.distinct}, {"examples", level.examples}});
     }
     if (!layout.classPattern.empty()) {
         json["class_pattern"] = layout.classPattern;
     }
-    for (const Column& column : layout.columns) {
+    for (const datasets::Column& column : layout.columns) {
         json["columns"].push_back(
             {{"name", column.name}, {"role", nameOf(column.role)}, {"reason", column.reason.str()}});
     }
@@ -88,19 +88,19 @@ void addLayout(Json& json, const Layout& layout)
     }
 }
 
-Json questionJson(const Question& question)
+Json questionJson(const datasets::Question& question)
 {
     Json json{{"kind", nameOf(question.kind)},
               {"safe", question.isSafe},
               {"text", question.text.str()},
               {"detail", question.detail.str()}};
-    for (const Question::Choice& choice : question.choices) {
+    for (const datasets::Question::Choice& choice : question.choices) {
         json["choices"].push_back({{"label", choice.label.str()}, {"settings", choice.settings}});
     }
     return json;
 }
 
-Json warningJson(const DataWarning& warning, const ImportReport& report)
+Json warningJson(const datasets::DataWarning& warning, const datasets::ImportReport& report)
 {
     Json json{{"kind", nameOf(warning.kind)},
               {"serious", warning.serious},
@@ -112,7 +112,7 @@ Json warningJson(const DataWarning& warning, const ImportReport& report)
     return json;
 }
 
-Json sampleJson(const Sample& sample, const ImportReport& report)
+Json sampleJson(const datasets::Sample& sample, const datasets::ImportReport& report)
 {
     Json json{{"name", sample.name},
               {"found_class", sample.foundClass},
@@ -128,10 +128,10 @@ Json sampleJson(const Sample& sample, const ImportReport& report)
 
 }  // namespace
 
-std::string splitAssignmentCsv(const ImportReport& report)
+std::string splitAssignmentCsv(const datasets::ImportReport& report)
 {
     std::string csv = csvHeader({"name", "class", "site", "part", "split", "reason"});
-    for (const Sample& sample : report.samples) {
+    for (const datasets::Sample& sample : report.samples) {
         for (const std::string& cell : {sample.name, classNameOf(sample, report), sample.site, sample.part}) {
             csv += csvField(cell) + ',';
         }
@@ -140,7 +140,7 @@ std::string splitAssignmentCsv(const ImportReport& report)
     return csv;
 }
 
-std::string toJson(const ImportReport& report)
+std::string importReportJson(const datasets::ImportReport& report)
 {
     Json json{{"kind", nameOf(report.layout.kind)},   {"source", report.source},
               {"summary", report.summary.str()},      {"good_class", report.goodClass},
@@ -149,27 +149,27 @@ std::string toJson(const ImportReport& report)
         json[list] = Json::array();
     }
     addLayout(json, report.layout);
-    for (const ClassReport& each : report.classes) {
+    for (const datasets::ClassReport& each : report.classes) {
         json["classes"].push_back({{"name", each.name},
                                    {"training", each.training},
                                    {"validation", each.validation},
                                    {"test", each.test},
                                    {"by_site", each.bySite}});
     }
-    for (const SizeReport& each : report.sizes) {
+    for (const datasets::SizeReport& each : report.sizes) {
         json["sizes"].push_back({{"height", each.height}, {"width", each.width}, {"count", each.count}});
     }
-    for (const Question& question : report.questions) {
+    for (const datasets::Question& question : report.questions) {
         json["questions"].push_back(questionJson(question));
     }
-    for (const DataWarning& warning : report.warnings) {
+    for (const datasets::DataWarning& warning : report.warnings) {
         json["warnings"].push_back(warningJson(warning, report));
     }
-    for (const Sample& sample : report.samples) {
+    for (const datasets::Sample& sample : report.samples) {
         json["samples"].push_back(sampleJson(sample, report));
     }
     json["proposal"] = Json::parse(toEffectiveJson(report.proposal));
     return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
-}  // namespace gossip::datasets
+}  // namespace gossip

@@ -6,6 +6,7 @@
 
 #include <string>
 
+/// Writes what an import has found in formats that other programs can read.
 namespace gossip {
 
 template <>
@@ -22,14 +23,10 @@ struct EnumNames<datasets::Column::Role> {
                                                                                          {unused, "unused"}}};
 };
 
-}  // namespace gossip
-
-namespace gossip::datasets {
-
 /// Returns the split assignment of every sample as CSV with the columns name, class, site, part, split and reason.
-std::string splitAssignmentCsv(const ImportReport& report);
+std::string splitAssignmentCsv(const datasets::ImportReport& report);
 
 /// Returns the whole report as JSON, including the split assignment.
-std::string toJson(const ImportReport& report);
+std::string importReportJson(const datasets::ImportReport& report);
 
-}  // namespace gossip::datasets
+}  // namespace gossip

@@ -12,51 +12,52 @@
 #include <memory>
 #include <utility>
 
-namespace gossip::datasets {
+namespace gossip {
 namespace {
 
 /// Fills in the report for a standard dataset, which has a predefined split.
-void describeStandardDataset(const Dataset& data, ImportReport& report)
+void describeStandardDataset(const Dataset& data, datasets::ImportReport& report)
 {
-    report.layout.kind = SourceKind::known;
+    report.layout.kind = datasets::SourceKind::known;
     report.summary = {GOSSIP_TEXT("A standard dataset with %1 classes."), {std::to_string(data.classNames.size())}};
     report.foundClasses = data.classNames;
     report.sites = data.groupNames;
     for (const std::string& name : data.classNames) {
         report.classes.push_back({.name = name, .bySite = std::vector<std::size_t>(report.sites.size())});
     }
-    const auto count = [&report](const LabeledSamples& samples, std::size_t ClassReport::*split) {
+    const auto count = [&report](const LabeledSamples& samples, std::size_t datasets::ClassReport::*split) {
         for (std::size_t i = 0; i < samples.count(); ++i) {
-            ClassReport& counts = report.classes[samples.labels[i]];
+            datasets::ClassReport& counts = report.classes[samples.labels[i]];
             ++(counts.*split);
             if (!samples.groups.empty()) {
                 ++counts.bySite[samples.groups[i]];
             }
         }
     };
-    count(data.train, &ClassReport::training);
-    count(data.validation, &ClassReport::validation);
-    count(data.test, &ClassReport::test);
+    count(data.train, &datasets::ClassReport::training);
+    count(data.validation, &datasets::ClassReport::validation);
+    count(data.test, &datasets::ClassReport::test);
     report.sizes = {
         {data.shape.height, data.shape.width, data.train.count() + data.validation.count() + data.test.count()}};
 }
 
 /// Settings below `dataset` that have no effect on some data.
-struct IdleSettings {
-    bool areIdle;
+struct ImportSettingGroup {
+    bool areUnused;  ///< True if they have no effect on the data at hand.
     const char* reason;
     std::vector<std::string> keys;
 };
 
-std::vector<IdleSettings> idleSettingsFor(const LoadedData& loaded, const UserSource& source)
+std::vector<ImportSettingGroup> importSettingGroupsFor(const datasets::LoadedData& loaded,
+                                                       const datasets::UserSource& source)
 {
-    const Layout& layout = loaded.report.layout;
+    const datasets::Layout& layout = loaded.report.layout;
     if (loaded.report.samples.empty()) {
         return {{true,
                  GOSSIP_TEXT("These data have a standard format, which is read as it is."),
                  {"import", "split.test_share", "split.keep_similar_together", "split.time_order"}}};
     }
-    const bool isTable = layout.kind == SourceKind::table;
+    const bool isTable = layout.kind == datasets::SourceKind::table;
     const bool hasOneFormat = !source.mixesTableFormats();
     return {{isTable,
              GOSSIP_TEXT("It applies only to images, and these data are a table."),
@@ -67,7 +68,7 @@ std::vector<IdleSettings> idleSettingsFor(const LoadedData& loaded, const UserSo
              GOSSIP_TEXT("It applies only to a table, and these data are images."),
              {"import.missing", "import.leave_out", "import.confirmed", "import.columns", "import.categories",
               "import.fill", "import.product_column", "import.decimal", "import.files_are_sites", "split.time_order"}},
-            {layout.kind == SourceKind::folders,
+            {layout.kind == datasets::SourceKind::folders,
              GOSSIP_TEXT("It applies only to a list or table, and none is read."),
              {"import.file_column", "import.label_column", "import.site_column", "import.part_column",
               "import.split_column", "import.encoding", "import.separator", "import.header_row", "import.sheet"}},
@@ -83,7 +84,8 @@ std::vector<IdleSettings> idleSettingsFor(const LoadedData& loaded, const UserSo
 }
 
 /// Refuses the settings that have no effect on what the user's data have turned out to be.
-Result<void> refuseIdleSettings(const DatasetSpec& spec, const LoadedData& loaded, const UserSource& source)
+Result<void> refuseUnusedImportSettings(const DatasetSpec& spec, const datasets::LoadedData& loaded,
+                                        const datasets::UserSource& source)
 {
     if (spec.path.empty()) {
         return {};
@@ -91,8 +93,8 @@ Result<void> refuseIdleSettings(const DatasetSpec& spec, const LoadedData& loade
     Scenario scenario;
     scenario.dataset = spec;
     scenario.dataset.import.goodClass.clear();  // It applies to all data.
-    for (IdleSettings& settings : idleSettingsFor(loaded, source)) {
-        if (!settings.areIdle) {
+    for (ImportSettingGroup& settings : importSettingGroupsFor(loaded, source)) {
+        if (!settings.areUnused) {
             continue;
         }
         for (std::string& key : settings.keys) {
@@ -114,60 +116,60 @@ Result<void> refuseIdleSettings(const DatasetSpec& spec, const LoadedData& loade
     return {};
 }
 
-ImportResult resultOf(LoadedData loaded)
+datasets::ImportResult resultOf(datasets::LoadedData loaded)
 {
     return {std::move(loaded.report), std::make_shared<const Dataset>(std::move(loaded.data)), loaded.files};
 }
 
 }  // namespace
 
-Result<ImportResult> Importer::inspect(const Scenario& scenario, const LoadProgress& progress, ValidationPolicy policy)
+Result<datasets::ImportResult> Importer::inspect(const Scenario& scenario, const datasets::LoadProgress& progress,
+                                                 datasets::ValidationPolicy policy)
 {
     if (!m_source) {
-        m_source = std::make_shared<UserSource>();
+        m_source = std::make_shared<datasets::UserSource>();
     }
-    Result<LoadedData> loaded = loadWithReport(scenario.dataset, *m_source, progress);
+    Result<datasets::LoadedData> loaded = datasets::loadWithReport(scenario.dataset, *m_source, progress);
     m_layout = m_source->takeLayout();
     GOSSIP_TRY(loaded);
-    GOSSIP_TRY(refuseIdleSettings(scenario.dataset, *loaded, *m_source));
-    if (const double share = proposedValidationShare(loaded->report);
-        policy == ValidationPolicy::proposed && share != scenario.dataset.split.validationShare) {
+    GOSSIP_TRY(refuseUnusedImportSettings(scenario.dataset, *loaded, *m_source));
+    const double share = datasets::proposedValidationShare(loaded->report);
+    if (policy == datasets::ValidationPolicy::proposed && share != scenario.dataset.split.validationShare) {
         *loaded = {};  // Free the first copy; two may not fit into memory.
         Scenario next = scenario;
         next.dataset.split.validationShare = share;
         return inspect(next, progress);
     }
-    ImportResult result = resultOf(std::move(*loaded));
-    ImportReport& report = result.report;
+    datasets::ImportResult result = resultOf(std::move(*loaded));
+    datasets::ImportReport& report = result.report;
     if (report.samples.empty()) {
         describeStandardDataset(*result.data, report);
         report.source = scenario.dataset.path;
         m_layout = report.layout;
     }
-    Scenario recipe = proposeScenario(scenario, report, *result.data);
-    const bool holdsTable = report.layout.kind == SourceKind::table;
-
+    Scenario recipe = datasets::proposeScenario(scenario, report, *result.data);
+    const bool holdsTable = report.layout.kind == datasets::SourceKind::table;
     if (!holdsTable && !scenario.model.backbone.empty()) {
-        recipe = proposeWithBackbone(std::move(recipe), report);
+        recipe = datasets::proposeWithBackbone(std::move(recipe), report);
         recipe.model.backbone = scenario.model.backbone;
         recipe.dataset.import = scenario.dataset.import;  // The report describes the images as they were read.
     }
-    GOSSIP_TRY_ASSIGN(const Scenario proposal, checkScenario(recipe));
-    report.proposal = proposal;
+    GOSSIP_TRY_ASSIGN(report.proposal, checkScenario(recipe));
     return result;
 }
 
-Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress& progress, ValidationPolicy policy)
+Result<datasets::ImportResult> inspectDataset(const Scenario& scenario, const datasets::LoadProgress& progress,
+                                              datasets::ValidationPolicy policy)
 {
     return Importer().inspect(scenario, progress, policy);
 }
 
-Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgress& progress)
+Result<datasets::ImportResult> loadWithWarnings(const DatasetSpec& spec, const datasets::LoadProgress& progress)
 {
-    UserSource source;
-    GOSSIP_TRY_ASSIGN(LoadedData loaded, loadWithReport(spec, source, progress));
-    GOSSIP_TRY(refuseIdleSettings(spec, loaded, source));
+    datasets::UserSource source;
+    GOSSIP_TRY_ASSIGN(datasets::LoadedData loaded, datasets::loadWithReport(spec, source, progress));
+    GOSSIP_TRY(refuseUnusedImportSettings(spec, loaded, source));
     return resultOf(std::move(loaded));
 }
 
-}  // namespace gossip::datasets
+}  // namespace gossip

@@ -9,9 +9,11 @@
 
 #include <memory>
 
-namespace gossip::datasets {
+namespace gossip {
 
+namespace datasets {
 class UserSource;
+}
 
 /// Imports a dataset again and again while the user changes its settings. It keeps the scan, the decoded images and the
 /// similar pairs while their settings are unchanged, so a changed role repeats only the manifest and the split. Use a
@@ -23,24 +25,26 @@ public:
     /// `dataset` gives the same data. It blocks, so do not call it on the GUI thread.
     /// \param scenario  Its `dataset` specifies what to read and how; the rest is the basis of the proposal. With
     ///                  `model.backbone`, the recipe for a backbone is proposed; see requestModel().
-    Result<ImportResult> inspect(const Scenario& scenario, const LoadProgress& progress = {},
-                                 ValidationPolicy policy = ValidationPolicy::fromScenario);
+    Result<datasets::ImportResult>
+    inspect(const Scenario& scenario, const datasets::LoadProgress& progress = {},
+            datasets::ValidationPolicy policy = datasets::ValidationPolicy::fromScenario);
 
     /// Returns the layout that the last inspect() found, even if it failed. It is empty if the source was unreadable.
-    [[nodiscard]] const Layout& layout() const { return m_layout; }
+    [[nodiscard]] const datasets::Layout& layout() const { return m_layout; }
 
 private:
-    std::shared_ptr<UserSource> m_source;
-    Layout m_layout;
+    std::shared_ptr<datasets::UserSource> m_source;
+    datasets::Layout m_layout;
 };
 
 /// Calls Importer::inspect() on a new Importer.
-Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress& progress = {},
-                                    ValidationPolicy policy = ValidationPolicy::fromScenario);
+Result<datasets::ImportResult>
+inspectDataset(const Scenario& scenario, const datasets::LoadProgress& progress = {},
+               datasets::ValidationPolicy policy = datasets::ValidationPolicy::fromScenario);
 
 /// Loads the same data as load(), with the warnings that inspectDataset() would give. The result has no proposal,
 /// and its report is empty unless the data is a user dataset.
 /// Threading: blocks, so do not call it on the GUI thread.
-Result<ImportResult> loadWithWarnings(const DatasetSpec& spec, const LoadProgress& progress = {});
+Result<datasets::ImportResult> loadWithWarnings(const DatasetSpec& spec, const datasets::LoadProgress& progress = {});
 
-}  // namespace gossip::datasets
+}  // namespace gossip

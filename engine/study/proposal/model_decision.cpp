@@ -12,33 +12,36 @@
 #include <system_error>
 #include <utility>
 
-namespace gossip::datasets {
+namespace gossip {
 namespace {
 
-bool holdsUserImages(const ImportReport& report)
+bool holdsUserImages(const datasets::ImportReport& report)
 {
-    return report.layout.kind != SourceKind::table && report.layout.kind != SourceKind::known;
+    return report.layout.kind != datasets::SourceKind::table && report.layout.kind != datasets::SourceKind::known;
 }
 
 }  // namespace
 
-ImportSpec suggestedImageSize(const ImportReport& report, const std::string& backbone)
+ImportSpec suggestedImageSize(const datasets::ImportReport& report, const std::string& backbone)
 {
     if (backbone.empty() || !holdsUserImages(report)) {
         return {};
     }
     Scenario open = report.proposal;
     open.dataset.import = {};
-    return proposeWithBackbone(std::move(open), report).dataset.import;
+    return datasets::proposeWithBackbone(std::move(open), report).dataset.import;
 }
 
-Scenario requestModel(Scenario asked, const ImportReport& report, const std::string& backbone)
+Scenario requestModel(Scenario asked, const datasets::ImportReport& report, const std::string& backbone)
 {
     ImportSpec& import = asked.dataset.import;
     const ImportSpec before = suggestedImageSize(report, asked.model.backbone);
     const ImportSpec after = suggestedImageSize(report, backbone);
-    import.fit = import.fit == before.fit ? after.fit : import.fit;
-    if (import.height == 0 || (import.height == before.height && import.width == before.width)) {
+    if (import.fit == before.fit) {
+        import.fit = after.fit;
+    }
+    const bool hasSuggestedSize = import.height == before.height && import.width == before.width;
+    if (import.height == 0 || hasSuggestedSize) {
         import.height = after.height;
         import.width = after.width;
     }
@@ -49,11 +52,12 @@ Scenario requestModel(Scenario asked, const ImportReport& report, const std::str
 bool isBackboneInstalled(const std::string& backbone)
 {
     const PretrainedBackbone* pretrained = findPretrainedBackbone(backbone);
+    const std::string path = pretrained != nullptr ? installedPath(*pretrained) : backbone;
     std::error_code unreadable;
-    return std::filesystem::exists(pretrained != nullptr ? installedPath(*pretrained) : backbone, unreadable);
+    return std::filesystem::exists(path, unreadable);
 }
 
-ModelDecision decideModel(const ImportReport& report, const std::string& backbone)
+ModelDecision decideModel(const datasets::ImportReport& report, const std::string& backbone)
 {
     if (!holdsUserImages(report)) {
         return {};
@@ -66,4 +70,4 @@ ModelDecision decideModel(const ImportReport& report, const std::string& backbon
             .offersBackbone = true};
 }
 
-}  // namespace gossip::datasets
+}  // namespace gossip

@@ -8,7 +8,7 @@
 
 /// Decides which model is proposed for a user's data. A backbone is named as in `model.backbone`, and an empty name
 /// stands for training from scratch.
-namespace gossip::datasets {
+namespace gossip {
 
 /// The outcome of decideModel().
 struct ModelDecision {
@@ -18,16 +18,16 @@ struct ModelDecision {
 };
 
 /// Returns the image size of the proposal with \p backbone, in `height` and `width`. They are 0 without a backbone.
-ImportSpec suggestedImageSize(const ImportReport& report, const std::string& backbone);
+ImportSpec suggestedImageSize(const datasets::ImportReport& report, const std::string& backbone);
 
 /// Returns the scenario for which inspectDataset() proposes the recipe with \p backbone. An image size that the user
 /// has chosen is kept.
 /// \param report  The result of inspecting \p asked.
-Scenario requestModel(Scenario asked, const ImportReport& report, const std::string& backbone);
+Scenario requestModel(Scenario asked, const datasets::ImportReport& report, const std::string& backbone);
 
 bool isBackboneInstalled(const std::string& backbone);
 
 /// Chooses \p backbone if it is installed and the data are a user's images. It trains nothing and returns at once.
-ModelDecision decideModel(const ImportReport& report, const std::string& backbone);
+ModelDecision decideModel(const datasets::ImportReport& report, const std::string& backbone);
 
-}  // namespace gossip::datasets
+}  // namespace gossip

@@ -20,7 +20,7 @@ namespace {
 using FoldersByDepth = std::map<std::ptrdiff_t, std::string, std::greater<>>;
 
 /// Returns the folders of \p image that may name its class. An archive counts as a folder.
-FoldersByDepth possibleClassFolders(const JudgedSample& image, const KnownLabels& known)
+FoldersByDepth possibleClassFolders(const PredictedSample& image, const KnownLabels& known)
 {
     namespace fs = std::filesystem;
     fs::path added(image.source);
@@ -35,7 +35,9 @@ FoldersByDepth possibleClassFolders(const JudgedSample& image, const KnownLabels
         folders[++depth] = datasets::cleanName(folder.string());
     }
     std::erase_if(folders, [&known](const auto& folder) {
-        return folder.second.empty() || std::ranges::count(known.sites, folder.second) > 0;
+        const std::string& name = folder.second;
+        const bool isSite = std::ranges::find(known.sites, name) != known.sites.end();
+        return name.empty() || isSite;
     });
     return folders;
 }
@@ -60,7 +62,10 @@ std::optional<std::string> labelStatedBy(const std::string& name, const KnownLab
     }
     // A general word for rejects says nothing about the kind, so it joins only a class that is as general.
     const auto general = std::ranges::find(known.classes, ClassMeaning::defect, meaningOfClassName);
-    return general == known.classes.end() ? name : *general;
+    if (general == known.classes.end()) {
+        return name;
+    }
+    return *general;
 }
 
 /// Returns the label of a folder that lies beside a class folder, or an empty one if it holds unsorted images.
@@ -73,7 +78,7 @@ std::string labelOfFurtherFolder(const std::string& name, const KnownLabels& kno
     return isGood ? known.goodClass : name;
 }
 
-void labelByFileNames(std::span<JudgedSample> images, datasets::ImagePaths paths, const KnownLabels& known)
+void labelByFileNames(std::span<PredictedSample> images, datasets::ImagePaths paths, const KnownLabels& known)
 {
     const std::string& pattern = known.import.classPattern;
     if (pattern.empty() || pattern == kNone) {
@@ -92,10 +97,11 @@ void labelByFileNames(std::span<JudgedSample> images, datasets::ImagePaths paths
 
 }  // namespace
 
-void labelByFolders(std::span<JudgedSample> images, const KnownLabels& known)
+void labelByFolders(std::span<PredictedSample> images, const KnownLabels& known)
 {
+    // The folders that state a label show on which levels the class folders lie. Their neighbors are classes, too.
     std::set<std::ptrdiff_t> classDepths;
-    for (JudgedSample& image : images) {
+    for (PredictedSample& image : images) {
         for (const auto& [depth, name] : possibleClassFolders(image, known)) {
             if (const std::optional<std::string> label = labelStatedBy(name, known)) {
                 image.label = *label;
@@ -104,7 +110,7 @@ void labelByFolders(std::span<JudgedSample> images, const KnownLabels& known)
             }
         }
     }
-    for (JudgedSample& image : images) {
+    for (PredictedSample& image : images) {
         for (const auto& [depth, name] : possibleClassFolders(image, known)) {
             if (image.label.empty() && classDepths.contains(depth)) {
                 image.label = labelOfFurtherFolder(name, known);
@@ -113,7 +119,7 @@ void labelByFolders(std::span<JudgedSample> images, const KnownLabels& known)
     }
 
     std::vector<std::string_view> paths;
-    for (const JudgedSample& image : images) {
+    for (const PredictedSample& image : images) {
         paths.emplace_back(image.name.empty() ? image.source : image.name);
     }
     labelByFileNames(images, paths, known);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/study/judged_samples.h"
+#include "engine/study/predicted_samples.h"
 
 namespace gossip {
 
@@ -18,6 +18,6 @@ struct KnownLabels {
 ///   the folder that the user has added and those in it count or, for a single file, the folder that holds it.
 /// - Any other folder on the same level as one of those is a new kind, unless its name is one such as "unsorted".
 /// - The study's pattern for file names takes precedence where it finds a known class.
-void labelByFolders(std::span<JudgedSample> images, const KnownLabels& known);
+void labelByFolders(std::span<PredictedSample> images, const KnownLabels& known);
 
 }  // namespace gossip

@@ -21,8 +21,11 @@ Result<datasets::Corrections> readCorrectionsIn(const std::string& folder)
 {
     const std::string path = folder + study::kCorrectionsFile;
     std::error_code unreadable;
-    return std::filesystem::exists(path, unreadable) || unreadable ? datasets::readCorrections(path)
-                                                                   : datasets::Corrections();
+    const bool exists = std::filesystem::exists(path, unreadable);
+    if (!exists && !unreadable) {
+        return datasets::Corrections();
+    }
+    return datasets::readCorrections(path);
 }
 
 /// Returns true if \p list holds the studied samples that have this \p outcome.
@@ -50,26 +53,35 @@ Review::Review(const Study& study, std::string folder)
     : m_data(study.data),
       m_dataset(study.scenario.dataset),
       m_folder(std::move(folder)),
-      m_judged(study::readJudgedSamples(m_folder + study::kJudgedFile)),
-      m_studied(m_judged.samples.size()),
-      m_outcomes(outcomesOf(m_judged.samples, goodClassOf(m_data)))
+      m_predictions(study::readPredictedSamples(m_folder + study::kPredictionsFile)),
+      m_studied(m_predictions.samples.size()),
+      m_outcomes(outcomesOf(m_predictions.samples, goodClassOf(m_data)))
 {
-    JudgedSamples added = study::readJudgedSamples(m_folder + study::kNewImagesFile);
-    m_judged.preprocessing = canRepeat() ? m_judged.preprocessing : added.preprocessing;
-    std::ranges::move(added.samples, std::back_inserter(m_judged.samples));
+    PredictedSamples added = study::readPredictedSamples(m_folder + study::kNewImagesFile);
+    if (!canRepeat()) {
+        m_predictions.preprocessing = added.preprocessing;
+    }
+    std::ranges::move(added.samples, std::back_inserter(m_predictions.samples));
     const Result<datasets::Corrections> read = readCorrectionsIn(m_folder);
     if (!read) {
         m_problem = read.error();
         return;
     }
     m_corrections = *read;
+    appendSamplesOfCorrections();
+}
+
+/// Appends the samples that only the corrections name, because they were left out of this study or their file is gone.
+void Review::appendSamplesOfCorrections()
+{
     std::set<const datasets::Correction*> shown;
-    for (std::size_t i = 0; i < m_judged.samples.size(); ++i) {
+    for (std::size_t i = 0; i < m_predictions.samples.size(); ++i) {
         shown.insert(correctionOf(i));
     }
     for (const auto& [key, each] : m_corrections) {
-        if (!shown.contains(&each)) {  // It was left out of this study, or its file is gone.
-            m_judged.samples.push_back({each.location.name, each.location.source, key.first, each.site});
+        if (!shown.contains(&each)) {
+            m_predictions.samples.push_back(
+                {.name = each.location.name, .source = each.location.source, .content = key.first, .site = each.site});
         }
     }
 }
@@ -82,31 +94,39 @@ datasets::FileLocation Review::locationOf(std::size_t index) const
     }
     // The import names an image that has joined the study by its path.
     const bool hasJoined = correction != nullptr && correction->location.path() == sample(index).name;
-    return hasJoined ? correction->location : datasets::FileLocation{m_dataset.path, sample(index).name};
+    if (hasJoined) {
+        return correction->location;
+    }
+    return {m_dataset.path, sample(index).name};
 }
 
 const datasets::Correction* Review::correctionOf(std::size_t index) const
 {
-    const auto* entry = datasets::findCorrection(m_corrections, sample(index).content,
-                                                 sample(index).source.empty() ? sample(index).name : "");
+    const PredictedSample& each = sample(index);
+    const std::string nameInStudy = each.source.empty() ? each.name : "";
+    const auto* entry = datasets::findCorrection(m_corrections, each.content, nameInStudy);
     return entry == nullptr ? nullptr : &entry->second;
 }
 
 const std::string& Review::labelOf(std::size_t index) const
 {
     const datasets::Correction* correction = correctionOf(index);
-    return correction == nullptr ? sample(index).label : correction->label;
+    if (correction == nullptr) {
+        return sample(index).label;
+    }
+    return correction->label;
 }
 
 std::vector<std::string> Review::classes() const
 {
     std::vector<std::string> names = m_data.classes;
-    std::ranges::stable_sort(names, {}, [this](const std::string& name) { return name != goodClassOf(m_data); });
+    std::stable_partition(names.begin(), names.end(),
+                          [this](const std::string& name) { return name == goodClassOf(m_data); });
     std::set<std::string> named;
     for (const auto& [key, each] : m_corrections) {
         named.insert({each.label, each.was});
     }
-    for (std::size_t i = m_studied; i < m_judged.samples.size(); ++i) {
+    for (std::size_t i = m_studied; i < m_predictions.samples.size(); ++i) {
         named.insert(sample(i).label);
     }
     std::erase_if(named, [&](const auto& name) { return name.empty() || name == kNone || findClassName(names, name); });
@@ -114,7 +134,7 @@ std::vector<std::string> Review::classes() const
     return names;
 }
 
-/// The last two levels suffice to tell them apart, as in "B/crack".
+/// Returns the last two levels of a sample's folder, such as "B/crack", which suffice to tell the folders apart.
 std::string Review::folderOf(std::size_t index) const
 {
     const std::filesystem::path folder = std::filesystem::path(locationOf(index).path()).parent_path();
@@ -124,7 +144,7 @@ std::string Review::folderOf(std::size_t index) const
 std::vector<std::string> Review::newFolders() const
 {
     std::set<std::string> folders;
-    for (std::size_t i = m_studied; i < m_judged.samples.size(); ++i) {
+    for (std::size_t i = m_studied; i < m_predictions.samples.size(); ++i) {
         if (isNew(i)) {
             folders.insert(folderOf(i));
         }
@@ -132,12 +152,27 @@ std::vector<std::string> Review::newFolders() const
     return {folders.begin(), folders.end()};
 }
 
+/// Returns the kind under which a sample is listed. A sample of the study stays under the label that was studied.
+const std::string& Review::listedKindOf(std::size_t index) const
+{
+    if (index < m_studied) {
+        return sample(index).label;
+    }
+    return labelOrAnswerOf(index);
+}
+
+const std::string& Review::labelOrAnswerOf(std::size_t index) const
+{
+    const std::string& label = labelOf(index);
+    return label.empty() ? sample(index).answer : label;
+}
+
 bool Review::matches(std::size_t index, const ReviewFilter& filter) const
 {
     using enum ReviewFilter::List;
-    const JudgedSample& each = sample(index);
-    const std::string& kind = index < m_studied ? each.label : labelOf(index).empty() ? each.answer : labelOf(index);
-    if ((!filter.site.empty() && each.site != filter.site) || (!filter.kind.empty() && kind != filter.kind)) {
+    const bool isOfSite = filter.site.empty() || sample(index).site == filter.site;
+    const bool isOfKind = filter.kind.empty() || listedKindOf(index) == filter.kind;
+    if (!isOfSite || !isOfKind) {
         return false;
     }
     if (filter.list == changed) {
@@ -154,22 +189,28 @@ bool Review::matches(std::size_t index, const ReviewFilter& filter) const
 std::vector<std::size_t> Review::list(const ReviewFilter& filter) const
 {
     std::vector<std::size_t> indices;
-    for (std::size_t i = 0; i < m_judged.samples.size(); ++i) {
-        indices.insert(indices.end(), matches(i, filter) ? 1 : 0, i);
+    for (std::size_t i = 0; i < m_predictions.samples.size(); ++i) {
+        if (matches(i, filter)) {
+            indices.push_back(i);
+        }
     }
     std::ranges::stable_sort(indices, std::greater(), [this](std::size_t i) {
-        return std::pair(i < m_studied ? m_outcomes[i].wrongness : sample(i).score - sample(i).threshold,
-                         sample(i).score);
+        const PredictedSample& each = sample(i);
+        const double priority = i < m_studied ? m_outcomes[i].wrongness : each.score - each.threshold;
+        return std::pair(priority, each.score);
     });
     return indices;
 }
 
 std::size_t Review::count(const ReviewFilter& filter) const
 {
+    using enum ReviewFilter::List;
+    const bool countsParts = filter.list == missed || filter.list == falseAlarms || filter.list == found;
     std::vector<std::uint64_t> units;
-    for (std::size_t i = 0; i < m_judged.samples.size(); ++i) {
-        units.insert(units.end(), matches(i, filter) ? 1 : 0,
-                     filter.list < ReviewFilter::List::all ? sample(i).part : i);
+    for (std::size_t i = 0; i < m_predictions.samples.size(); ++i) {
+        if (matches(i, filter)) {
+            units.push_back(countsParts ? sample(i).part : i);
+        }
     }
     std::ranges::sort(units);
     return std::size_t(std::unique(units.begin(), units.end()) - units.begin());
@@ -179,18 +220,29 @@ CorrectionCounts Review::correctionCounts() const
 {
     CorrectionCounts counts;
     for (const auto& [key, each] : m_corrections) {
-        counts.added += !each.location.source.empty() && each.label != kNone ? 1 : 0;
-        (each.label == kNone ? counts.leftOut : counts.changed) += each.isChange() ? 1 : 0;
+        const bool isLeftOut = each.label == kNone;
+        const bool isNewImage = !each.location.source.empty();
+        if (isNewImage && !isLeftOut) {
+            ++counts.added;
+        }
+        if (!each.isChange()) {
+            continue;
+        }
+        if (isLeftOut) {
+            ++counts.leftOut;
+        } else {
+            ++counts.changed;
+        }
     }
     return counts;
 }
 
 RepeatComparison::Counts Review::trial() const
 {
-    std::vector<JudgedSample> labeled;
-    for (std::size_t i = m_studied; i < m_judged.samples.size(); ++i) {
+    std::vector<PredictedSample> labeled;
+    for (std::size_t i = m_studied; i < m_predictions.samples.size(); ++i) {
         if (labelOf(i) != kNone) {
-            const JudgedSample& each = sample(i);
+            const PredictedSample& each = sample(i);
             labeled.push_back(
                 {.name = {}, .part = each.part, .label = labelOf(i), .answer = each.answer, .score = each.score});
         }
@@ -202,11 +254,17 @@ std::string Review::csv(std::span<const std::size_t> indices) const
 {
     std::string text = csvHeader({"sample", "site", "class", "model", "score", "threshold", "warning"});
     for (const std::size_t i : indices) {
-        const JudgedSample& each = sample(i);
-        for (const std::string& cell :
-             {each.source.empty() ? each.name : locationOf(i).path(), each.site, labelOf(i), each.answer,
-              each.answer.empty() ? "" : formatShortest(each.score),
-              each.answer.empty() || !m_data.goodClass ? "" : formatShortest(each.threshold)}) {
+        const PredictedSample& each = sample(i);
+        const std::string name = each.source.empty() ? each.name : locationOf(i).path();
+        std::string score;
+        std::string threshold;
+        if (!each.answer.empty()) {
+            score = formatShortest(each.score);
+            if (m_data.goodClass) {
+                threshold = formatShortest(each.threshold);
+            }
+        }
+        for (const std::string& cell : {name, each.site, labelOf(i), each.answer, score, threshold}) {
             text += csvField(cell) + ",";
         }
         text += csvField(each.warning.str()) + "\n";
@@ -214,7 +272,8 @@ std::string Review::csv(std::span<const std::size_t> indices) const
     return text;
 }
 
-/// Returns the edits that take \p edits back. The list is read again, because another program may have changed it.
+/// Applies \p edits to the file and to m_corrections, and returns the edits that take \p edits back. The list is read
+/// again, because another program may have changed it.
 Result<Review::Edits> Review::store(const Edits& edits)
 {
     GOSSIP_TRY_ASSIGN(datasets::Corrections list, readCorrectionsIn(m_folder));
@@ -233,30 +292,39 @@ Result<Review::Edits> Review::store(const Edits& edits)
     return inverse;
 }
 
+/// Appends the edits that give a sample \p label. There are none if it has that label already, unless it is a new image
+/// that is confirmed for the first time.
+void Review::appendRelabeling(std::size_t index, const std::string& label, Edits& edits) const
+{
+    const PredictedSample& each = sample(index);
+    const datasets::Correction* old = correctionOf(index);
+    const bool confirmsNewImage = old == nullptr && isNew(index);
+    if (!confirmsNewImage && label == labelOf(index)) {
+        return;
+    }
+    datasets::Correction next{.location = {each.source, each.name}, .label = {}, .was = {}, .site = each.site};
+    if (old != nullptr) {
+        next = *old;
+    }
+    next.label = label;
+    if (next.was.empty() && index < m_studied) {
+        next.was = each.label;
+    }
+    if (old != nullptr && each.source.empty()) {  // The row may have been written by hand, without the hash.
+        edits.emplace_back(datasets::CorrectionKey(0, each.name), std::nullopt);
+    }
+    const std::string nameInKey = each.content == 0 ? each.name : "";
+    edits.emplace_back(datasets::CorrectionKey(each.content, nameInKey), next);
+}
+
 Result<void> Review::correct(std::span<const std::size_t> indices, const std::string& label)
 {
     const std::vector<std::string> known = classes();
-    const std::optional<std::size_t> spelling = findClassName(known, label);
+    const std::optional<std::size_t> knownClass = findClassName(known, label);
+    const std::string& spelling = knownClass ? known[*knownClass] : label;
     Edits edits;
     for (const std::size_t i : indices) {
-        const JudgedSample& each = sample(i);
-        const datasets::Correction* old = correctionOf(i);
-        datasets::Correction next =
-            old != nullptr ? *old : datasets::Correction{{each.source, each.name}, {}, {}, each.site};
-        next.label = spelling             ? known[*spelling]
-                     : !label.empty()     ? label
-                     : labelOf(i).empty() ? each.answer
-                                          : labelOf(i);
-        if (next.was.empty() && i < m_studied) {
-            next.was = each.label;
-        }
-        const bool confirmsNewImage = old == nullptr && isNew(i);
-        if (confirmsNewImage || next.label != labelOf(i)) {
-            if (old != nullptr && each.source.empty()) {  // The row may have been written by hand, without the hash.
-                edits.emplace_back(datasets::CorrectionKey(0, each.name), std::nullopt);
-            }
-            edits.emplace_back(datasets::CorrectionKey(each.content, each.content == 0 ? each.name : ""), next);
-        }
+        appendRelabeling(i, spelling.empty() ? labelOrAnswerOf(i) : spelling, edits);
     }
     if (edits.empty()) {
         return {};
@@ -273,39 +341,45 @@ Result<void> Review::undo()
     return {};
 }
 
-Result<std::size_t> Review::addNew(JudgedSamples added)
+Result<std::size_t> Review::addNew(PredictedSamples added)
 {
     if (!m_data.isTable) {
         KnownLabels known{classes(), goodClassOf(m_data), {}, m_dataset.import};
         std::ranges::transform(m_data.sites, std::back_inserter(known.sites), &SiteCounts::name);
         labelByFolders(added.samples, known);
     }
-    std::map<std::uint64_t, std::size_t> places;
-    for (std::size_t i = 0; i < m_judged.samples.size(); ++i) {
+    std::map<std::uint64_t, std::size_t> places;  // The index of each sample, by its content.
+    for (std::size_t i = 0; i < m_predictions.samples.size(); ++i) {
         places.emplace(sample(i).content, i);
     }
     m_history.clear();  // A user would expect to undo the addition, and not a label that is out of sight.
     std::size_t studied = 0;
-    Edits moves;
-    for (JudgedSample& each : added.samples) {
-        const std::size_t place = places.try_emplace(each.content, m_judged.samples.size()).first->second;
-        m_judged.samples.resize(std::max(m_judged.samples.size(), place + 1), each);
+    Edits moves;  // The correction of an image that is added again follows it to its new location.
+    for (PredictedSample& each : added.samples) {
+        const std::size_t place = places.try_emplace(each.content, m_predictions.samples.size()).first->second;
+        if (place == m_predictions.samples.size()) {
+            m_predictions.samples.push_back(each);
+        }
         if (sample(place).source.empty() || place < m_studied) {
             ++studied;
             continue;
         }
         if (const datasets::Correction* old = correctionOf(place)) {
-            moves.push_back({{each.content, ""}, {{{each.source, each.name}, old->label, old->was, each.site}}});
+            const datasets::Correction moved{
+                .location = {each.source, each.name}, .label = old->label, .was = old->was, .site = each.site};
+            moves.emplace_back(datasets::CorrectionKey(each.content, ""), moved);
         }
-        m_judged.samples[place] = std::move(each);
+        m_predictions.samples[place] = std::move(each);
     }
-    m_judged.preprocessing = added.preprocessing;
+    m_predictions.preprocessing = added.preprocessing;
     added.samples.clear();
     for (const std::size_t i : list({ReviewFilter::List::newSamples})) {
         added.samples.push_back(sample(i));
     }
     GOSSIP_TRY(platform::writeFileAtomically(m_folder + study::kNewImagesFile, toBytes(added)));
-    GOSSIP_TRY(moves.empty() ? Edits() : store(moves));
+    if (!moves.empty()) {
+        GOSSIP_TRY(store(moves));
+    }
     return studied;
 }
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "datasets/import/corrections.h"
-#include "engine/study/judged_samples.h"
+#include "engine/study/predicted_samples.h"
 
 namespace gossip {
 
@@ -15,7 +15,7 @@ struct ReviewFilter {
     std::string folder = {};  ///< One of Review::newFolders(). It applies only to the new samples.
 };
 
-/// The samples of a complete study and the new images that its model has judged, with the user's corrections. An
+/// The samples of a complete study and the new images that its model has classified, with the user's corrections. An
 /// outcome is that of the study, so correcting a sample does not move it. A change is stored in the study's folder
 /// before it takes effect, so a failure changes nothing.
 /// Threading: use from one thread at a time. The members that return a Result block.
@@ -29,8 +29,8 @@ public:
     [[nodiscard]] bool canRepeat() const { return m_studied > 0; }
     [[nodiscard]] bool hasCorrections() const { return !m_corrections.empty() || m_problem; }
     /// The study's samples come first. After them come new ones, and those that only the corrections name.
-    [[nodiscard]] const JudgedSamples& judged() const { return m_judged; }
-    [[nodiscard]] const JudgedSample& sample(std::size_t index) const { return m_judged.samples[index]; }
+    [[nodiscard]] const PredictedSamples& predictions() const { return m_predictions; }
+    [[nodiscard]] const PredictedSample& sample(std::size_t index) const { return m_predictions.samples[index]; }
     [[nodiscard]] datasets::FileLocation locationOf(std::size_t index) const;
     [[nodiscard]] const datasets::Correction* correctionOf(std::size_t index) const;  ///< Null if there is none.
     /// Returns the corrected class, kNone if the sample is left out, or an empty string if it is new and neither its
@@ -55,15 +55,21 @@ public:
     Result<void> correct(std::span<const std::size_t> indices, const std::string& label);
     [[nodiscard]] bool canUndo() const { return !m_history.empty(); }
     Result<void> undo();  ///< Takes back the latest correct() since addNew(), of which there must be one.
-    /// Adds the result of judgeFiles(), except for the study's own images. An image that is known is judged anew.
-    /// Images get their labels from labelByFolders(), but join the next study only once correct() has confirmed them.
-    /// They are shown even if they cannot be stored, because nothing of the user's is lost with them.
-    /// \return The number of images that were left off.
-    Result<std::size_t> addNew(JudgedSamples added);
+    /// Adds the result of predictFiles(), except for the study's own images. An image that is known gets its new
+    /// answer. Images get their labels from labelByFolders(), but join the next study only once correct() has confirmed
+    /// them. They are shown even if they cannot be stored, because nothing of the user's is lost with them.
+    /// \return The number of images that were skipped, because the study has them already.
+    Result<std::size_t> addNew(PredictedSamples added);
 
 private:
+    /// Each entry replaces the correction with its key, or removes it.
     using Edits = std::vector<std::pair<datasets::CorrectionKey, std::optional<datasets::Correction>>>;
+
+    void appendSamplesOfCorrections();
+    void appendRelabeling(std::size_t index, const std::string& label, Edits& edits) const;
     Result<Edits> store(const Edits& edits);
+    [[nodiscard]] const std::string& listedKindOf(std::size_t index) const;
+    [[nodiscard]] const std::string& labelOrAnswerOf(std::size_t index) const;
     [[nodiscard]] bool isNew(std::size_t index) const { return index >= m_studied && !sample(index).answer.empty(); }
     [[nodiscard]] std::string folderOf(std::size_t index) const;
     [[nodiscard]] bool matches(std::size_t index, const ReviewFilter& filter) const;
@@ -71,11 +77,11 @@ private:
     StudyData m_data;
     DatasetSpec m_dataset;
     std::string m_folder;
-    JudgedSamples m_judged;
+    PredictedSamples m_predictions;
     std::size_t m_studied = 0;            ///< The number of the study's own samples.
     std::vector<PartOutcome> m_outcomes;  ///< One for each of those.
     datasets::Corrections m_corrections;
-    std::vector<Edits> m_history;
+    std::vector<Edits> m_history;  ///< For each correct(), the edits that undo it.
     std::optional<Error> m_problem;
 };
 

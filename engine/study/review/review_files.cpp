@@ -11,13 +11,19 @@ namespace gossip {
 
 namespace {
 
+/// Decodes an image in its own shape, with at most \p side pixels a side, if its hash still is \p content.
 /// \param preprocessing  Gives the value range of images of more than 8 bits.
 ReviewImages::Original decodeOriginal(std::span<const std::uint8_t> file, std::uint64_t content,
                                       datasets::ImagePreprocessing preprocessing, int side)
 {
     const auto header = datasets::ImageDecoder::open(file);
-    datasets::ImageSize size = header ? (*header)->size() : datasets::ImageSize{1, 1};
-    size = std::max(size.height, size.width) > side ? placementFor(size, {side, side}, ImportFit::pad).size : size;
+    datasets::ImageSize size{1, 1};
+    if (header) {
+        size = (*header)->size();
+    }
+    if (std::max(size.height, size.width) > side) {
+        size = placementFor(size, {side, side}, ImportFit::pad).size;
+    }
     const Result<datasets::ProcessedImage> image = processImage(file, size, ImportFit::stretch);
     if (!image || image->metadata.contentHash != content) {
         return {ReviewImages::Original::State::changed};
@@ -28,44 +34,76 @@ ReviewImages::Original decodeOriginal(std::span<const std::uint8_t> file, std::u
     return {ReviewImages::Original::State::present, preprocessing.shape, std::move(pixels)};
 }
 
-/// Appends the answers to \p result.
-Result<void> judgeBatch(const Study& study, const std::string& folder, const NewFiles& batch,
-                        const datasets::LoadProgress& progress, JudgedFiles& result)
+/// Returns a sample with only the members that hold the model's answer.
+PredictedSample sampleWithAnswer(const datasets::SamplePrediction& prediction, const ModelFile& model)
 {
-    Result<TrainedModel> loaded = loadStudyModel(study, folder, batch.model);
-    GOSSIP_TRY_ASSIGN(const ModelFilePtr compiled, loaded ? ModelFile::compile(std::move(*loaded)) : loaded.error());
+    const auto label = std::size_t(prediction.answer.label);
+    PredictedSample sample{
+        .name = {}, .answer = model.classNames()[label], .heat = prediction.answer.heat, .warning = prediction.warning};
+    if (prediction.verdict == datasets::Verdict::none) {
+        sample.score = double(prediction.answer.probabilities[label]);
+    } else {
+        sample.score = prediction.defectScore;
+        sample.threshold = prediction.threshold.value_or(0.0);
+    }
+    return sample;
+}
+
+/// Returns the path of a file within the folder or archive \p source, or nothing if the file itself is the source.
+std::string nameWithinSource(const std::string& path, const std::string& source)
+{
+    const std::string name = std::filesystem::path(path).lexically_relative(source).generic_string();
+    return name == "." ? "" : name;
+}
+
+/// Returns the entries of a folder, and none for a file.
+std::vector<std::filesystem::path> entriesOfFolder(const std::filesystem::path& path)
+{
+    namespace fs = std::filesystem;
+    std::vector<fs::path> entries;
+    std::error_code failure;
+    for (fs::directory_iterator next(path, failure); next != fs::directory_iterator(); next.increment(failure)) {
+        entries.push_back(next->path());
+    }
+    return entries;
+}
+
+/// Appends the answers to \p result.
+Result<void> predictBatch(const Study& study, const std::string& folder, const NewFiles& batch,
+                          const datasets::LoadProgress& progress, PredictedFiles& result)
+{
+    GOSSIP_TRY_ASSIGN(TrainedModel loaded, loadStudyModel(study, folder, batch.model));
+    GOSSIP_TRY_ASSIGN(const ModelFilePtr compiled, ModelFile::compile(std::move(loaded)));
     datasets::Predictor predictor(compiled, compiled->inspection());
-    std::vector<std::string> sources;
+    std::vector<std::string> sources;  // For each file, the one of the batch's paths that holds it.
     for (const std::string& path : batch.paths) {
         predictor.add(path, [&progress](double) { return progress(0.0); });
         sources.resize(predictor.fileCount(), path);
     }
     const std::vector<datasets::View> views = predictor.views();
-    result.judged.preprocessing = compiled->preprocessing();
+    result.predictions.preprocessing = compiled->preprocessing();
     const auto collect = [&](const datasets::SamplePrediction& each) {
         const std::string& path = predictor.fileName(each.file);
         std::ranges::copy(each.fileNotes, std::back_inserter(result.problems));
         if (!each.rejection.text.empty()) {
-            return result.problems.push_back({GOSSIP_TEXT("%1: %2"), {path, each.rejection}});
+            result.problems.push_back({GOSSIP_TEXT("%1: %2"), {path, each.rejection}});
+            return;
         }
-        const auto label = std::size_t(each.answer.label);
-        const bool isScored = each.verdict != datasets::Verdict::none;
-        const std::string name = std::filesystem::path(path).lexically_relative(sources[each.file]).generic_string();
-        const std::uint64_t content = each.row > 0 ? std::hash<std::string>()(path) + each.row : each.contentHash;
+        PredictedSample sample = sampleWithAnswer(each, *compiled);
+        const bool isTableRow = each.row > 0;
+        if (isTableRow) {  // It gets no site, because it may name another one than the batch has.
+            sample.name = "row " + std::to_string(each.row);
+            sample.source = path;
+            sample.content = std::hash<std::string>()(path) + each.row;
+        } else {
+            sample.name = nameWithinSource(path, sources[each.file]);
+            sample.source = sources[each.file];
+            sample.content = each.contentHash;
+            sample.site = study.data.sites[batch.model.site].name;
+        }
         const std::string& part = views[each.file].part;
-        result.judged.samples.push_back(
-            {.name = each.row > 0  ? "row " + std::to_string(each.row)
-                     : name == "." ? ""
-                                   : name,
-             .source = each.row > 0 ? path : sources[each.file],
-             .content = content,
-             .site = each.row > 0 ? "" : study.data.sites[batch.model.site].name,  // A row may name another site.
-             .part = part.empty() ? content : std::hash<std::string>()(part),
-             .answer = compiled->classNames()[label],
-             .score = isScored ? each.defectScore : double(each.answer.probabilities[label]),
-             .threshold = isScored ? each.threshold.value_or(0.0) : 0.0,
-             .heat = each.answer.heat,
-             .warning = each.warning});
+        sample.part = part.empty() ? sample.content : std::hash<std::string>()(part);
+        result.predictions.samples.push_back(std::move(sample));
     };
     predictor.runPerFile([&](const std::vector<datasets::SamplePrediction>& newest, std::size_t done) {
         std::ranges::for_each(newest, collect);
@@ -81,47 +119,47 @@ std::map<std::string, std::vector<std::string>> sortBySite(const std::vector<std
 {
     namespace fs = std::filesystem;
     const auto isSite = [&sites](const fs::path& path) {
-        return std::ranges::count(sites, path.filename().string()) > 0;
+        return std::ranges::find(sites, path.filename().string()) != sites.end();
     };
     std::map<std::string, std::vector<std::string>> sorted;
     for (const fs::path path : paths) {
-        std::vector<fs::path> entries;
-        std::error_code failure;
-        for (fs::directory_iterator next(path, failure); next != fs::directory_iterator(); next.increment(failure)) {
-            entries.push_back(next->path());
-        }
-        if (entries.empty() || !std::ranges::all_of(entries, isSite)) {
+        std::vector<fs::path> entries = entriesOfFolder(path);
+        const bool holdsOnlySites = !entries.empty() && std::ranges::all_of(entries, isSite);
+        if (!holdsOnlySites) {
             entries = {path};
         }
         for (const fs::path& entry : entries) {
             const std::array levels{entry, entry.parent_path(), entry.parent_path().parent_path()};
             const auto site = std::ranges::find_if(levels, isSite);
-            sorted[site == levels.end() ? "" : site->filename().string()].push_back(entry.generic_string());
+            const std::string siteName = site == levels.end() ? "" : site->filename().string();
+            sorted[siteName].push_back(entry.generic_string());
         }
     }
     return sorted;
 }
 
-Result<JudgedFiles> judgeFiles(const Study& study, const std::string& folder, const std::vector<NewFiles>& batches,
-                               const datasets::LoadProgress& progress)
+Result<PredictedFiles> predictFiles(const Study& study, const std::string& folder, const std::vector<NewFiles>& batches,
+                                    const datasets::LoadProgress& progress)
 {
-    JudgedFiles result;
+    PredictedFiles result;
     for (std::size_t i = 0; i < batches.size(); ++i) {
         const auto ofBatch = [&](double share) { return progress((double(i) + share) / double(batches.size())); };
-        GOSSIP_TRY(ofBatch(0.0) ? judgeBatch(study, folder, batches[i], ofBatch, result) : Result<void>());
+        if (ofBatch(0.0)) {
+            GOSSIP_TRY(predictBatch(study, folder, batches[i], ofBatch, result));
+        }
     }
-    if (result.judged.samples.empty() && result.problems.empty() && progress(1.0)) {
+    if (result.predictions.samples.empty() && result.problems.empty() && progress(1.0)) {
         return error(GOSSIP_TEXT("No files were found that this model can classify."));
     }
     return result;
 }
 
-ReviewImages::ReviewImages(const Review& review) : m_preprocessing(review.judged().preprocessing)
+ReviewImages::ReviewImages(const Review& review) : m_preprocessing(review.predictions().preprocessing)
 {
     std::vector<datasets::FileLocation> locations;
-    for (const JudgedSample& each : review.judged().samples) {
-        locations.push_back(review.locationOf(locations.size()));
-        m_contents.push_back(each.content);
+    for (std::size_t i = 0; i < review.predictions().samples.size(); ++i) {
+        locations.push_back(review.locationOf(i));
+        m_contents.push_back(review.sample(i).content);
     }
     m_files = std::async(std::launch::deferred, [locations] { return datasets::locateFiles(locations); });
 }
@@ -129,13 +167,16 @@ ReviewImages::ReviewImages(const Review& review) : m_preprocessing(review.judged
 void ReviewImages::read(std::vector<std::size_t> indices, int side,
                         const std::function<bool(std::size_t, Original)>& receive) const
 {
-    const Result<datasets::ImagePreprocessing> preprocessing = datasets::parseImagePreprocessing(m_preprocessing);
+    const Result<datasets::ImagePreprocessing> parsed = datasets::parseImagePreprocessing(m_preprocessing);
+    const datasets::ImagePreprocessing preprocessing = parsed ? *parsed : datasets::ImagePreprocessing();
+    const auto decode = [&](std::size_t i, const Result<std::vector<std::uint8_t>>& file) {
+        if (!file) {
+            return receive(i, {.state = Original::State::missing});
+        }
+        return receive(i, decodeOriginal(*file, m_contents[i], preprocessing, side));
+    };
     std::ranges::sort(indices);
-    static_cast<void>(m_files.get()->visit(indices, [&](std::size_t i, const Result<std::vector<std::uint8_t>>& file) {
-        return receive(i, file ? decodeOriginal(*file, m_contents[i],
-                                                preprocessing ? *preprocessing : datasets::ImagePreprocessing(), side)
-                               : Original());
-    }));
+    static_cast<void>(m_files.get()->visit(indices, decode));
 }
 
 }  // namespace gossip

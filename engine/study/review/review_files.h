@@ -11,13 +11,13 @@
 /// The parts of a review that read the user's files. They block, and any thread may call them.
 namespace gossip {
 
-struct JudgedFiles {
-    JudgedSamples judged;
-    std::vector<LocalizedText> problems;  ///< One for each file or row that cannot be judged, and for each note.
+struct PredictedFiles {
+    PredictedSamples predictions;
+    std::vector<LocalizedText> problems;  ///< One for each file or row that cannot be classified, and for each note.
 };
 
-/// Sorts \p paths by the site that a folder among their last three names, or each of their subfolders, is named after.
-/// The others are listed under an empty name.
+/// Groups \p paths by their site. A path belongs to a site if one of its last three components has that site's name,
+/// and is otherwise listed under an empty name. A folder that holds only folders of sites is replaced by these.
 std::map<std::string, std::vector<std::string>> sortBySite(const std::vector<std::string>& paths,
                                                            const std::vector<std::string>& sites);
 
@@ -27,9 +27,9 @@ struct NewFiles {
     std::vector<std::string> paths;
 };
 
-/// Judges the files exactly as the exported models do.
-Result<JudgedFiles> judgeFiles(const Study& study, const std::string& folder, const std::vector<NewFiles>& batches,
-                               const datasets::LoadProgress& progress);
+/// Classifies the files exactly as the exported models do.
+Result<PredictedFiles> predictFiles(const Study& study, const std::string& folder, const std::vector<NewFiles>& batches,
+                                    const datasets::LoadProgress& progress);
 
 /// The original images of the samples that a review had when this object was made. Copies share the list of files,
 /// which is made on the first read.
@@ -41,7 +41,7 @@ public:
         enum class State { present, missing, changed };
         State state = State::missing;
         ImageShape shape = {};
-        std::vector<std::uint8_t> pixels = {};  ///< Planar. Empty unless it is the image that was judged.
+        std::vector<std::uint8_t> pixels = {};  ///< Planar. Empty unless it is the image that the model saw.
     };
     /// Calls \p receive once for each of \p indices, in any order, until it returns false.
     /// \param side  Larger images are scaled down until their longer side has this many pixels.

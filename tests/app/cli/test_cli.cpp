@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads serial
 #include "engine/core/text/csv_splitter.h"
 #include "engine/core/text/format.h"
 #include "engine/scenario/parser.h"

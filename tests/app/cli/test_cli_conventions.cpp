@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads serial
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/model_files/initial_model.h"
 #include "engine/remote/node/node.h"

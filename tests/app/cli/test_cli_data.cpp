@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads serial
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/pretrained_weights.h"
 #include "tests/support/programs.h"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads serial
 #include "engine/run/folder/run_files.h"
 #include "engine/scenario/effective_settings.h"
 #include "engine/scenario/provenance.h"

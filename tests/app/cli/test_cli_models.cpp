@@ -118,7 +118,7 @@ void TestCliModels::ctrlCCancels()
 void TestCliModels::theRealWeightsAreDownloadedRepairedAndInstalled()
 {
     if (pretrainedWeights().empty()) {
-        QSKIP("The pretrained weights are missing (tests/run.sh downloads them)");
+        QSKIP("The pretrained weights are missing (tests/run.sh --all downloads them)");
     }
     const QByteArray weights = contentOf(QString::fromStdString(pretrainedWeights()));
     const ModelServer server(weights);

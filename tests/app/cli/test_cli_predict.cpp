@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads serial
 #include "datasets/catalog/catalog.h"
 #include "engine/learning/model_files/model_export.h"
 #include "engine/learning/model_files/model_file.h"
@@ -213,7 +214,7 @@ void TestCliPredict::verdictsFollowTheThreshold()
     QVERIFY(asStored < kImages);
     QCOMPARE(count({}, "OK  "), kImages - asStored);
     QCOMPARE(count({"--threshold", "-0.8"}, "NG  "), asStored);
-    QCOMPARE(count({}, ", rejects from -0.8 "), kImages);
+    QCOMPARE(count({}, ", threshold -0.8 "), kImages);
     QCOMPARE(cli({"predict", modelCopy, "pictures", "--threshold", "30%"}).code, 2);
     QCOMPARE(count({"--threshold", "-1000"}, "NG  "), kImages);
     const Ended json = cli({"predict", modelCopy, "pictures", "--json", "--threshold", "0.9"});

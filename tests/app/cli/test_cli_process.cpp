@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads serial
 #include "engine/core/text/csv_splitter.h"
 #include "engine/learning/nn/kernels/simd.h"
 #include "tests/datasets/support/idx_files.h"

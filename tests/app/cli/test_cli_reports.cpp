@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests that the command line writes reports without a display and in the requested language.
+// Labels: threads serial
 #include "tests/support/programs.h"
 
 #include <QStandardPaths>

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads serial
 #include "engine/run/folder/run_files.h"
 #include "tests/datasets/support/idx_files.h"
 #include "tests/support/programs.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Python script beside an exported model gives the answers of `predict`, with Pillow and onnxruntime alone.
+// Labels: threads serial
 #include "datasets/tables/csv_table.h"
 #include "engine/core/philox.h"
 #include "engine/learning/model_files/model_file.h"

@@ -19,7 +19,7 @@ try:
     import matplotlib  # noqa: F401 (pandas needs it to plot)
     import pandas as pd
 except ImportError:
-    print("SKIP: pandas and Matplotlib are not installed (tests/run.sh installs them)")
+    print("SKIP: pandas and Matplotlib are not installed (tests/run.sh --all installs them)")
     sys.exit("CI" in os.environ)
 
 SCENARIO = {"schema_version": 1, "dataset": {"id": "digits"}, "model": {"id": "softmax"}, "protocol": {"id": "gosgd"},

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Exported ONNX models compute the same outputs in onnxruntime and OpenCV, which share no code with ours.
+// Labels: threads serial
 #include "engine/core/aligned.h"
 #include "engine/core/philox.h"
 #include "engine/learning/model_files/onnx_writer.h"
@@ -263,7 +264,7 @@ void TestOnnxRuntime::backboneAndHeadAreOneGraph()
     const std::string weights =
         isPretrained ? test::pretrainedWeights() : test::writeRandomBackbone(folder.filePath("net").toStdString());
     if (weights.empty()) {
-        QSKIP("the pretrained weights are not installed (tests/run.sh downloads them)");
+        QSKIP("the pretrained weights are not installed (tests/run.sh --all downloads them)");
     }
     const ImageShape shape{channels, height, width};
     TrainedModel model = test::modelWithBackbone(weights, shape);

@@ -14,7 +14,7 @@ import unittest
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 VENV, WEIGHTS = ROOT / "build/venv", ROOT / "build/pretrained/gossiplab/models/dinov2-small.safetensors"
 if not VENV.exists():
-    print("SKIP: onnxruntime and Pillow are not installed (tests/run.sh installs them)")
+    print("SKIP: onnxruntime and Pillow are not installed (tests/run.sh --all installs them)")
     sys.exit("CI" in os.environ)
 if pathlib.Path(sys.prefix).resolve() != VENV.resolve():
     os.execv(VENV / "bin/python", [VENV / "bin/python", "-B", *sys.argv])

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: fuzz
 #include "tests/datasets/support/cifar_files.h"
 #include "tests/fuzz/fuzzed_set.h"
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "datasets/images/decode_pool.h"
 #include "datasets/images/image_cache.h"
 #include "datasets/images/image_store.h"

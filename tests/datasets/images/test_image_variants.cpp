@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: differential
 #include "datasets/images/image_decoder.h"
 #include "tests/datasets/support/images.h"
 #include "tests/support/onnx_runtime.h"
@@ -38,7 +39,8 @@ void TestImageVariants::initTestCase()
     const QString python = test::pythonWithOnnxRuntime();
     if (QProcess::execute(python, {"-c", "import imagecodecs, PIL, tifffile"}) != 0) {
         QVERIFY2(qEnvironmentVariableIsEmpty("CI"), "imagecodecs, Pillow and tifffile are required in CI");
-        QSKIP("imagecodecs, Pillow or tifffile is not installed (tests/run.sh installs them): nothing was compared");
+        QSKIP("imagecodecs, Pillow or tifffile is not installed (tests/run.sh --all installs them): nothing was "
+              "compared");
     }
     QCOMPARE(QProcess::execute(python, {GOSSIP_SOURCE_DIR "/tests/support/make_image_variants.py", m_folder.path()}),
              0);

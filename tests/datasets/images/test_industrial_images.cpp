@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "datasets/images/image_sample.h"
 #include "datasets/images/preprocessing.h"
 #include "engine/core/checksum.h"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: stress
 #include "datasets/images/image_source.h"
 #include "datasets/import/import.h"
 #include "engine/core/platform/system_info.h"
@@ -70,7 +71,7 @@ std::size_t TestManyImages::imported(std::size_t images) const
     for (const char* time : {"first", "second"}) {
         QElapsedTimer timer;
         timer.start();
-        const auto import = datasets::inspectDataset(*scenario);
+        const auto import = inspectDataset(*scenario);
         qInfo("%s opening: %.1f s", time, double(timer.elapsed()) / 1000.0);
         if (!import || import->data->train.count() + import->data->test.count() != images) {
             return std::numeric_limits<std::size_t>::max();

@@ -135,18 +135,18 @@ void TestDataWarnings::manyWarningsOfOneKindDisplaceNoOther()
         kinds.push_back(warning.kind);
     }
     QVERIFY(kinds == (std::vector{Kind::unusedSamples, Kind::shortcut, Kind::changedData}));
-    QCOMPARE(doubtsAbout(report, {}).warnings.size(), std::size_t(2));
-    QVERIFY(doubtsAbout(report, {}).toFix.empty());
+    QCOMPARE(warningsAbout(report, {}).warnings.size(), std::size_t(2));
+    QVERIFY(warningsAbout(report, {}).toFix.empty());
     report.questions.resize(2);
     report.questions.back().isSafe = true;
     report.questions.back().choices = {{{"Keep them together", {}}, {}}};
     DatasetSpec spec;
     spec.import.confirmed = {"torque"};
-    const DataDoubts doubts = doubtsAbout(report, spec);
-    QCOMPARE(doubts.toFix.size(), std::size_t(1));
-    QCOMPARE(doubts.shortcut.str(), std::string("The lamp."));
-    QVERIFY(doubts.assumptions.front().str().starts_with("The study takes “Keep them together”"));
-    QVERIFY(doubts.assumptions.back().str().find("torque") != std::string::npos);
+    const DataWarnings warnings = warningsAbout(report, spec);
+    QCOMPARE(warnings.toFix.size(), std::size_t(1));
+    QCOMPARE(warnings.shortcut.str(), std::string("The lamp."));
+    QVERIFY(warnings.assumptions.front().str().starts_with("The study takes “Keep them together”"));
+    QVERIFY(warnings.assumptions.back().str().find("torque") != std::string::npos);
 }
 
 void TestDataWarnings::unlabeledSamplesNeverBecomeAClassUnasked()

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the choice of the proposed model.
+// Labels: threads
 #include "datasets/catalog/catalog.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/study/proposal/inspect.h"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "datasets/catalog/catalog.h"
 #include "datasets/import/import.h"
 #include "datasets/import/shortcut_detection.h"
@@ -488,7 +489,7 @@ void TestUserImport::theReportIsCsvAndJson()
     QCOMPARE(lines.size(), 23);
     QCOMPARE(lines.first(), QStringLiteral("name,class,site,part,split,reason"));
     QVERIFY(lines[21].startsWith("\"b/=1,\"\"x\"\".pgm\",b,,,t"));
-    const QJsonObject json = QJsonDocument::fromJson(QByteArray::fromStdString(toJson(report))).object();
+    const QJsonObject json = QJsonDocument::fromJson(QByteArray::fromStdString(importReportJson(report))).object();
     QCOMPARE(json["samples"].toArray().size(), 21);
     QCOMPARE(json["classes"].toArray()[1].toObject()["name"].toString(), QStringLiteral("b"));
     QVERIFY(parseScenario(QJsonDocument(json["proposal"].toObject()).toJson().toStdString()));

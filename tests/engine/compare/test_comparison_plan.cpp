@@ -40,7 +40,7 @@ void TestComparisonPlan::variantsAreAllCombinationsThatDiffer()
     QCOMPARE(plan.runs[4].name, std::string("2-gosgd-2"));
     QCOMPARE(trialScenario(plan, plan.runs[4])->protocol.parameters.at("probability"), 1.0);
     QCOMPARE(trialScenario(plan, plan.runs[4])->seed, std::uint64_t(2));
-    QCOMPARE(planOf(experimentJson(plan, "/nowhere")).specification, plan.specification);
+    QCOMPARE(planOf(storedPlanJson(plan, "/nowhere")).specification, plan.specification);
 }
 
 void TestComparisonPlan::listedVariantsKeepTheirNames()

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: property threads long
 #include "engine/compare/comparison.h"
 #include "engine/compare/result/comparison_result.h"
 #include "engine/exchange/protocols/protocol_catalog.h"

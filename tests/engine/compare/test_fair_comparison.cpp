@@ -131,7 +131,7 @@ void TestFairComparison::anOverrideNamesOnlyTheVariantsOfItsProtocol()
     const ComparisonResult result = comparisonResult(outcome, "");
     QCOMPARE(result.variants[0].name.str(), "Update gossip");
     QCOMPARE(result.variants[2].name.str(), "EASGD, Learning rate 0.2");
-    for (const ComparisonPlan& each : {plan, planOf(experimentJson(plan, "."))}) {
+    for (const ComparisonPlan& each : {plan, planOf(storedPlanJson(plan, "."))}) {
         QCOMPARE(each.notes.size(), std::size_t(1));
         QCOMPARE(each.notes[0].str(), "Update gossip sends to all peers and relays nothing.");
     }

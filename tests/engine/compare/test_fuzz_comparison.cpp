@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: fuzz
 #include "engine/compare/comparison.h"
 #include "tests/support/comparisons.h"
 #include "tests/support/mutated_json.h"
@@ -28,7 +29,7 @@ std::string whatIsWrong(const Result<ComparisonPlan>& plan)
     if (plan->runs.empty() || plan->runs.size() > kMaxVariants * kMaxSeeds) {
         return "it has " + std::to_string(plan->runs.size()) + " runs";
     }
-    const Result<ComparisonPlan> again = readComparison(experimentJson(*plan, "/nowhere"), "/nowhere", {});
+    const Result<ComparisonPlan> again = readComparison(storedPlanJson(*plan, "/nowhere"), "/nowhere", {});
     if (!again) {
         return "what was accepted does not read back: " + again.error().str();
     }

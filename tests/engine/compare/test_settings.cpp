@@ -156,7 +156,7 @@ void TestSettings::aComparisonSaysWhichTuningItReplaces()
              std::string("Learning rate: 0.05 for GoSGD; 0.01 for EASGD.\n"));
     const ComparisonPlan set = *comparisonOf(tuned.json(), {"gosgd", "easgd"}, {"training.learning_rate=0.2"});
     QCOMPARE(notesOf(set), expected);
-    QCOMPARE(notesOf(planOf(experimentJson(set, "."))), expected);
+    QCOMPARE(notesOf(planOf(storedPlanJson(set, "."))), expected);
 
     const ScenarioDocument simulated = *tuned.with({"clock=simulated"});
     QCOMPARE(
@@ -175,7 +175,7 @@ void TestSettings::aComparisonSaysWhichVariantsIgnoreASetting()
         planOf(smallComparison(R"("protocols": ["gosgd", "allreduce"], "vary": {"topology.id": ["ring", "star"]})"));
     QCOMPARE(plan.variants.size(), std::size_t(3));
     QCOMPARE(notesOf(plan), std::string("All-reduce SGD does not use: Topology.\n"));
-    QCOMPARE(notesOf(planOf(experimentJson(plan, "."))), notesOf(plan));
+    QCOMPARE(notesOf(planOf(storedPlanJson(plan, "."))), notesOf(plan));
     QCOMPARE(notesOf(planOf(smallComparison(R"("protocols": ["gosgd", "easgd"], "set": ["protocol.tau=3"])"))),
              std::string("GoSGD does not use: Local steps τ.\n"));
     QCOMPARE(notesOf(planOf(smallComparison(
@@ -217,7 +217,7 @@ void TestSettings::aNewProbabilityReplacesTheTunedOnes()
 void TestSettings::aStoredPlanStillDescribesItsRuns()
 {
     const ComparisonPlan plan = planOf(smallComparison(R"("protocols": ["rule", "gosgd"])"));
-    const ComparisonPlan stored = planOf(experimentJson(plan, "."));
+    const ComparisonPlan stored = planOf(storedPlanJson(plan, "."));
     QCOMPARE(probabilityOf(plan.firstScenario), 0.2);
     QCOMPARE(probabilityOf(stored.firstScenario), 0.2);
     QCOMPARE(stored.specification, plan.specification);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: property threads
+#include "engine/compare/claims.h"
 #include "engine/compare/comparison.h"
 #include "engine/compare/comparison_folder.h"
-#include "engine/compare/result/claims.h"
 #include "engine/compare/trial_directory.h"
 #include "engine/run/folder/run_files.h"
 #include "tests/support/comparisons.h"
@@ -209,7 +210,7 @@ void TestTrials::otherRunsAndSpecificationsAreRefused()
     QVERIFY(compare::writePlan(alike, at("mixed")));
     std::filesystem::copy(at("whole/runs"), at("mixed/runs"), std::filesystem::copy_options::recursive);
     const std::string errorText = refusal(alike, {.folder = at("mixed"), .resume = true});
-    QVERIFY2(errorText.find("1-gosgd-1 holds a run of another experiment") != std::string::npos, errorText.c_str());
+    QVERIFY2(errorText.find("1-gosgd-1 holds a run of another comparison") != std::string::npos, errorText.c_str());
     QVERIFY(refusal(m_plan, {.folder = at("x"), .parallelRuns = 257}).find("jobs: 257 is out of range") !=
             std::string::npos);
     QVERIFY(!QDir(QString::fromStdString(at("x"))).exists());

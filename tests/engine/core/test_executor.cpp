@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "engine/core/executor.h"
 
 #include <QtTest>

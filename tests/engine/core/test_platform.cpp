@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "engine/core/platform/files.h"
 #include "engine/core/platform/folder_lock.h"
 #include "engine/core/platform/system_info.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Checks what the guided demo tells its audience, on the simulated clock.
+// Labels: long
 #include "datasets/catalog/catalog.h"
 #include "engine/compare/race.h"
 #include "engine/exchange/protocols/protocol_catalog.h"

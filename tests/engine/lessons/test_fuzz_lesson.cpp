@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: fuzz
 #include "datasets/import/import.h"
 #include "engine/lessons/lesson.h"
 #include "engine/scenario/parser.h"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: property slow long avx2
 #include "datasets/catalog/catalog.h"
 #include "engine/lessons/lesson.h"
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads serial
 #include "datasets/catalog/catalog.h"
 #include "engine/core/philox.h"
 #include "engine/remote/study/study_exchange.h"
@@ -115,7 +116,7 @@ private Q_SLOTS:
             leader.lead();
             leader.insider.sendPayload(StudyShares{1000, 0});
             const auto* told = leader.insider.latest<Heartbeat>();
-            return told && told->metrics.state == PcState::asked;
+            return told && told->metrics.state == NodeState::asked;
         }));
         QVERIFY(site.node.status().offer == leader.offer);
         QCOMPARE(leader.insider.newest.size(), 1U);
@@ -240,19 +241,19 @@ private Q_SLOTS:
         StudyExchange hub;
         hub.collectFrom({{"A", "a"}, {"B", "b"}});
         const std::uint64_t first = hub.attempt();
-        const auto handIn = [&](const std::string& key, std::uint64_t pass, std::uint32_t step) {
+        const auto contribute = [&](const std::string& key, std::uint64_t pass, std::uint32_t step) {
             return hub.handleShare(wire, {.process = 1, .key = key}, {first, pass, step},
                                    std::make_shared<const std::string>(key));
         };
-        QCOMPARE(handIn("c", 1, 0), kNotAllowed);
-        handIn("b", 1, 0);
-        handIn("b", 1, 0);
+        QCOMPARE(contribute("c", 1, 0), kNotAllowed);
+        contribute("b", 1, 0);
+        contribute("b", 1, 0);
         QVERIFY(wire.sent.empty());
-        handIn("a", 1, 0);
-        handIn("b", 1, 0);  // Its answer was lost.
+        contribute("a", 1, 0);
+        contribute("b", 1, 0);  // Its answer was lost.
         QCOMPARE(wire.sent, std::vector(3, toBytes(std::vector<std::string>{"a", "b"})));
         QCOMPARE(hub.attempt(), first);
-        handIn("b", 2, 0);
+        contribute("b", 2, 0);
         QVERIFY(hub.attempt() != first);
         QCOMPARE(wire.sent.size(), 3U);
     }

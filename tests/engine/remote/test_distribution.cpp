@@ -89,7 +89,7 @@ private Q_SLOTS:
     void aMissingLinkStopsOnlyTheProtocolsThatNeedIt()
     {
         // B and C reach A and D, but not each other.
-        std::vector<PcStatus> pcs{
+        std::vector<ClusterNodeStatus> pcs{
             {"A"}, {.name = "B", .unreachable = {"C"}}, {.name = "C", .unreachable = {"B"}}, {"D"}};
         const auto check = [&pcs](const std::vector<std::string>& settings) {
             return checkLinks(*makeDistributedScenario(withSettings(settings), {"A", "B", "C", "D"}), pcs);
@@ -115,7 +115,7 @@ private Q_SLOTS:
         for (int pc = 0; pc < 30; ++pc) {
             names.push_back("pc" + std::to_string(pc));
         }
-        std::vector<PcStatus> pcs;
+        std::vector<ClusterNodeStatus> pcs;
         for (const std::string& name : names) {
             pcs.push_back({.name = name, .unreachable = {names.begin() + (pcs.empty() ? 30 : 1), names.end()}});
             std::erase(pcs.back().unreachable, name);

@@ -14,53 +14,53 @@ using namespace gossip::remote;
 
 namespace {
 
-/// Hosts whose models are single numbers, joined by a network in which any host can be cut off.
-class Hosts {
+/// Nodes whose models are single numbers, joined by a network in which any node can be cut off.
+class Nodes {
 public:
     struct Part {
         Contribution contribution;
         float value = 0.0F;
     };
 
-    explicit Hosts(const std::vector<Part>& parts)
+    explicit Nodes(const std::vector<Part>& parts)
     {
         for (const Part& part : parts) {
-            Host& host = m_hosts.emplace_back(*this, int(m_hosts.size()));
-            host.averaging.setOwnContribution(part.contribution, FlatArray(1, part.value));
+            TestNode& node = m_nodes.emplace_back(*this, int(m_nodes.size()));
+            node.averaging.setOwnContribution(part.contribution, FlatArray(1, part.value));
         }
     }
 
     void rounds(int count)
     {
         for (; count > 0; --count) {
-            for (Host& host : m_hosts) {
+            for (TestNode& node : m_nodes) {
                 std::vector<FinalAveraging::Peer> peers;
-                for (const Host& other : m_hosts) {
-                    if (&other != &host && !cutOff.contains(host.index) && !cutOff.contains(other.index)) {
+                for (const TestNode& other : m_nodes) {
+                    if (&other != &node && !cutOff.contains(node.index) && !cutOff.contains(other.index)) {
                         peers.push_back({ProcessId(other.index + 1), other.index, other.averaging.status()});
                     }
                 }
-                if (!asleep.contains(host.index)) {
-                    host.averaging.advance(peers, false);
+                if (!asleep.contains(node.index)) {
+                    node.averaging.advance(peers, false);
                 }
             }
         }
     }
-    [[nodiscard]] FinalAveraging& at(int host) { return m_hosts[std::size_t(host)].averaging; }
-    /// Returns the common model of a host and the bit mask of its contributors.
-    [[nodiscard]] std::pair<float, int> resultOf(int host)
+    [[nodiscard]] FinalAveraging& at(int rank) { return m_nodes[std::size_t(rank)].averaging; }
+    /// Returns the common model of a node and the bit mask of its contributors.
+    [[nodiscard]] std::pair<float, int> resultOf(int rank)
     {
-        return {at(host).model().value_or(FlatArray(1, -1.0F)).front(),
-                int(at(host).status().contributors.value_or(0))};
+        return {at(rank).model().value_or(FlatArray(1, -1.0F)).front(),
+                int(at(rank).status().contributors.value_or(0))};
     }
 
     std::set<int> cutOff;
-    std::set<int> asleep;  ///< Hosts that are connected and receive, but send nothing.
+    std::set<int> asleep;  ///< Nodes that are connected and receive, but send nothing.
     const ModelCodec codec{oneNumber(), nullptr};
 
 private:
-    struct Host : transport::Wire {
-        Host(Hosts& owner, int number) : all(owner), index(number) {}
+    struct TestNode : transport::Wire {
+        TestNode(Nodes& owner, int number) : all(owner), index(number) {}
         void send(ProcessId to, transport::Lane, transport::WireMessage message) override
         {
             const Payload payload = decodeEnvelope(message.header)->payload;
@@ -71,7 +71,7 @@ private:
         }
         void wake() override {}
 
-        Hosts& all;
+        Nodes& all;
         const int index;
         MessageSender sender{*this};
         FinalAveraging averaging{sender, all.codec, index};
@@ -84,10 +84,10 @@ private:
         return scenario;
     }
 
-    std::deque<Host> m_hosts;
+    std::deque<TestNode> m_nodes;
 };
 
-const std::vector<Hosts::Part> kThreeParts{{{1}, 8.0F}, {{1}, 2.0F}, {{2}, 5.0F}};
+const std::vector<Nodes::Part> kThreeParts{{{1}, 8.0F}, {{1}, 2.0F}, {{2}, 5.0F}};
 
 }  // namespace
 
@@ -97,67 +97,67 @@ class TestFinalAveraging : public QObject {
 private Q_SLOTS:
     void everyWorkerCountsTheSame()
     {
-        Hosts hosts(kThreeParts);
-        hosts.rounds(5);
-        for (int host = 0; host < 3; ++host) {
-            QCOMPARE(hosts.resultOf(host), std::pair(5.0F, 0b111));
+        Nodes nodes(kThreeParts);
+        nodes.rounds(5);
+        for (int rank = 0; rank < 3; ++rank) {
+            QCOMPARE(nodes.resultOf(rank), std::pair(5.0F, 0b111));
         }
     }
 
     void theServersModelIsTheResult()
     {
-        Hosts hosts({{{1}, 8.0F}, {{1, true}, 2.0F}, {{2}, 5.0F}});
-        hosts.rounds(5);
-        QCOMPARE(hosts.resultOf(2), std::pair(2.0F, 0b111));
+        Nodes nodes({{{1}, 8.0F}, {{1, true}, 2.0F}, {{2}, 5.0F}});
+        nodes.rounds(5);
+        QCOMPARE(nodes.resultOf(2), std::pair(2.0F, 0b111));
     }
 
-    void anotherHostTakesOverFromACollectorThatDies()
+    void anotherNodeTakesOverFromACollectorThatDies()
     {
-        Hosts hosts(kThreeParts);
-        hosts.asleep = {0};
-        hosts.rounds(5);
-        QVERIFY(!hosts.at(1).isFinished());
-        hosts.cutOff = {0};
-        hosts.rounds(5);
-        QCOMPARE(hosts.resultOf(1), std::pair(4.0F, 0b110));
-        QCOMPARE(hosts.resultOf(2), hosts.resultOf(1));
+        Nodes nodes(kThreeParts);
+        nodes.asleep = {0};
+        nodes.rounds(5);
+        QVERIFY(!nodes.at(1).isFinished());
+        nodes.cutOff = {0};
+        nodes.rounds(5);
+        QCOMPARE(nodes.resultOf(1), std::pair(4.0F, 0b110));
+        QCOMPARE(nodes.resultOf(2), nodes.resultOf(1));
     }
 
-    void aHostThatReturnsLateGetsTheOthersModel()
+    void aNodeThatReturnsLateGetsTheOthersModel()
     {
-        Hosts hosts(kThreeParts);
-        hosts.asleep = hosts.cutOff = {0};
-        hosts.rounds(5);
-        hosts.asleep = hosts.cutOff = {};
-        hosts.rounds(5);
-        QCOMPARE(hosts.resultOf(0), std::pair(4.0F, 0b110));
+        Nodes nodes(kThreeParts);
+        nodes.asleep = nodes.cutOff = {0};
+        nodes.rounds(5);
+        nodes.asleep = nodes.cutOff = {};
+        nodes.rounds(5);
+        QCOMPARE(nodes.resultOf(0), std::pair(4.0F, 0b110));
     }
 
-    void theModelOfAHostThatEndedAloneIsNotAdopted()
+    void theModelOfANodeThatEndedAloneIsNotAdopted()
     {
-        Hosts hosts(kThreeParts);
-        hosts.at(0).finishAlone();
-        hosts.rounds(5);
-        QCOMPARE(hosts.resultOf(0), std::pair(8.0F, 0b001));
-        QCOMPARE(hosts.resultOf(2), std::pair(4.0F, 0b110));
+        Nodes nodes(kThreeParts);
+        nodes.at(0).finishLocally();
+        nodes.rounds(5);
+        QCOMPARE(nodes.resultOf(0), std::pair(8.0F, 0b001));
+        QCOMPARE(nodes.resultOf(2), std::pair(4.0F, 0b110));
     }
 
-    void aHostWithoutAUsableModelStillGetsTheResult()
+    void aNodeWithoutAUsableModelStillGetsTheResult()
     {
-        Hosts hosts({{{0}, 8.0F}, {{1}, std::numeric_limits<float>::infinity()}, {{2}, 5.0F}});
-        hosts.rounds(5);
-        QCOMPARE(hosts.resultOf(0), std::pair(5.0F, 0b100));
-        QCOMPARE(hosts.resultOf(1), hosts.resultOf(0));
+        Nodes nodes({{{0}, 8.0F}, {{1}, std::numeric_limits<float>::infinity()}, {{2}, 5.0F}});
+        nodes.rounds(5);
+        QCOMPARE(nodes.resultOf(0), std::pair(5.0F, 0b100));
+        QCOMPARE(nodes.resultOf(1), nodes.resultOf(0));
     }
 
     void malformedAndUnsolicitedModelsChangeNothing()
     {
-        Hosts hosts(kThreeParts);
-        const MessageBody poison = hosts.codec.encodeModel(FlatArray(1, std::numeric_limits<float>::quiet_NaN()));
-        QCOMPARE(hosts.at(0).handleMessage(1, Contribution{1}, poison), kMalformed);
-        QVERIFY(!hosts.at(2).handleMessage(1, CommonModel{0b111}, hosts.codec.encodeModel(FlatArray(1, 99.0F))));
-        hosts.rounds(5);
-        QCOMPARE(hosts.resultOf(2), std::pair(6.0F, 0b101));
+        Nodes nodes(kThreeParts);
+        const MessageBody poison = nodes.codec.encodeModel(FlatArray(1, std::numeric_limits<float>::quiet_NaN()));
+        QCOMPARE(nodes.at(0).handleMessage(1, Contribution{1}, poison), kMalformed);
+        QVERIFY(!nodes.at(2).handleMessage(1, CommonModel{0b111}, nodes.codec.encodeModel(FlatArray(1, 99.0F))));
+        nodes.rounds(5);
+        QCOMPARE(nodes.resultOf(2), std::pair(6.0F, 0b101));
     }
 };
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "tests/support/pc_rig.h"
 
 #include <filesystem>
@@ -22,7 +23,7 @@ struct Door {
         return invitation.admit(frame, randomBytes(kKeyBytes), ip, membership, nowS);
     }
 
-    PcMembership membership = PcMembership::create();
+    NodeMembership membership = NodeMembership::create();
     Invitation invitation{membership.ownKey(), 0.0};
     const std::uint32_t token = invitation.code().token;
 };
@@ -71,9 +72,9 @@ private Q_SLOTS:
     {
         Door door;
         QVERIFY(!door.knock(door.token, "10.0.0.2", 899.0));
-        QVERIFY(door.invitation.whyEnded(899.0).text.empty());
-        QVERIFY(door.knock(door.token, "10.0.0.3", 900.0) == JoinRefusal::codeEnded);
-        QVERIFY(says(door.invitation.whyEnded(900.0), "15 minutes"));
+        QVERIFY(door.invitation.whyExpired(899.0).text.empty());
+        QVERIFY(door.knock(door.token, "10.0.0.3", 900.0) == JoinRefusal::codeExpired);
+        QVERIFY(says(door.invitation.whyExpired(900.0), "15 minutes"));
         QCOMPARE(door.membership.members.size(), 2U);
     }
 
@@ -88,8 +89,8 @@ private Q_SLOTS:
                 QVERIFY(door.knock(door.token, ip) == JoinRefusal::addressBlocked);
             }
         }
-        QVERIFY(door.knock(door.token) == JoinRefusal::codeEnded);
-        QVERIFY(says(door.invitation.whyEnded(1.0), "20 times"));
+        QVERIFY(door.knock(door.token) == JoinRefusal::codeExpired);
+        QVERIFY(says(door.invitation.whyExpired(1.0), "20 times"));
         QCOMPARE(door.membership.members.size(), 1U);
     }
 
@@ -136,17 +137,17 @@ private Q_SLOTS:
         QVERIFY(rig.untilConnected(leader, 3));
         rig.nodes.erase("B");
         QVERIFY(rig.untilConnected(leader, 2));
-        QVERIFY(says(leader.status().pcs[1].detailText(), "Gossip Lab is open on B"));
+        QVERIFY(says(leader.status().nodes[1].detailText(), "Gossip Lab is open on B"));
         rig.nodes["B"] = std::move(*Node::join(rig.optionsOf("B"), ""));
         QVERIFY(rig.untilConnected(leader, 3));
         rig.join("C");  // Typing the code again does not make it a second PC.
-        QCOMPARE(rememberedPcs(rig.optionsOf("A").folder)->names, (std::vector<std::string>{"A", "B", "C"}));
+        QCOMPARE(rememberedNodes(rig.optionsOf("A").folder)->names, (std::vector<std::string>{"A", "B", "C"}));
         QVERIFY(!Node::join(rig.optionsOf("B"), ""));  // The folder is in use.
         QVERIFY(!Node::join(rig.optionsOf("D"), ""));
 #ifdef __linux__  // Windows has access lists instead, which tests/app/test_wine.sh checks.
         using std::filesystem::perms;
         for (const char* name : {"A", "B"}) {
-            const auto file = std::filesystem::status(PcMembership::pathIn(rig.optionsOf(name).folder));
+            const auto file = std::filesystem::status(NodeMembership::pathIn(rig.optionsOf(name).folder));
             QVERIFY(file.permissions() == (perms::owner_read | perms::owner_write));
         }
 #endif
@@ -157,8 +158,8 @@ private Q_SLOTS:
         PcRig rig;
         const Node& leader = rig.lead("A");
         QVERIFY(says(rig.join("B", withOtherDigit(rig.code, 18)).status().problem, "last four characters"));
-        QCOMPARE(leader.status().pcs.size(), 1U);
-        QVERIFY(!rememberedPcs(rig.optionsOf("B").folder));
+        QCOMPARE(leader.status().nodes.size(), 1U);
+        QVERIFY(!rememberedNodes(rig.optionsOf("B").folder));
         QVERIFY(rig.join("B").status().isConnected);
     }
 
@@ -181,7 +182,7 @@ private Q_SLOTS:
         Socket impostor(context, zmq::socket_type::router);
         impostor.configureForNetwork();
         impostor.set(zmq::sockopt::curve_server, 1);
-        impostor.set(zmq::sockopt::curve_secretkey, PcMembership::create().secret);
+        impostor.set(zmq::sockopt::curve_secretkey, NodeMembership::create().secret);
         QVERIFY(impostor.bind("tcp://127.0.0.1:*"));
         const int port = std::stoi(portOf(impostor.lastEndpoint()));
         const Responder responder(port);
@@ -204,13 +205,13 @@ private Q_SLOTS:
         const Node& removed = rig.join("B");
         const Insider& witness = rig.joinAsInsider("C");
         QVERIFY(rig.until([&] { return witness.connected() == 2; }));
-        QVERIFY(!removePc("A", rig.optionsOf("A").folder));
-        QVERIFY(!removePc("C", rig.optionsOf("B").folder));
-        QVERIFY(removePc("B", rig.optionsOf("A").folder));
+        QVERIFY(!removeNode("A", rig.optionsOf("A").folder));
+        QVERIFY(!removeNode("C", rig.optionsOf("B").folder));
+        QVERIFY(removeNode("B", rig.optionsOf("A").folder));
         QVERIFY(rig.until([&] { return removed.status().needsCode && witness.connected() == 1; }));
         QVERIFY(says(removed.status().problem, "A has removed this PC"));
-        QVERIFY(rig.until([&] { return says(leader.status().whyCodeEnded, "a PC was removed"); }));
-        QVERIFY(says(rig.join("B").status().problem, "This code has ended"));
+        QVERIFY(rig.until([&] { return says(leader.status().whyCodeExpired, "a PC was removed"); }));
+        QVERIFY(says(rig.join("B").status().problem, "This code has expired"));
     }
 
     void aRemovedPcThatKeepsDialingIsNotLetInByAMember()
@@ -219,13 +220,13 @@ private Q_SLOTS:
         rig.lead("A");
         const int port = rig.join("B").status().port;
         rig.join("C");
-        QVERIFY(rig.until([&] { return PcMembership::read(rig.optionsOf("C").folder)->members.size() == 3; }));
+        QVERIFY(rig.until([&] { return NodeMembership::read(rig.optionsOf("C").folder)->members.size() == 3; }));
         // B must have heard of C, or its two PCs below would not show that it has heard of the removal.
-        QVERIFY(rig.until([&] { return rig.nodes["B"]->status().pcs.size() == 3; }));
-        PcMembership stolen = *PcMembership::read(rig.optionsOf("C").folder);
-        QVERIFY(removePc("C", rig.optionsOf("A").folder));
+        QVERIFY(rig.until([&] { return rig.nodes["B"]->status().nodes.size() == 3; }));
+        NodeMembership stolen = *NodeMembership::read(rig.optionsOf("C").folder);
+        QVERIFY(removeNode("C", rig.optionsOf("A").folder));
         rig.nodes.erase("C");
-        QVERIFY(rig.until([&] { return rig.nodes["B"]->status().pcs.size() == 2; }));
+        QVERIFY(rig.until([&] { return rig.nodes["B"]->status().nodes.size() == 2; }));
         std::swap(stolen.members[0], stolen.members[1]);  // So it dials B instead of the leader.
         stolen.leaderAddress = loopback(port);
         const Insider& rogue = rig.insiders.emplace_back(MeshOptions{.folder = {}, .membership = stolen, .port = 0});
@@ -242,7 +243,7 @@ private Q_SLOTS:
             return encodeFrame(KeepAlive{.process = 1, .join = JoinRequest{told, std::string(nameBytes, 'x')}});
         };
         for (const std::string& first : {greeting(token ^ 1U, 1), greeting(token, 600), std::string("garbage")}) {
-            const PcMembership stranger = PcMembership::create();
+            const NodeMembership stranger = NodeMembership::create();
             zmq::context_t context = makeZmqContext();
             Socket socket(context, zmq::socket_type::dealer);
             socket.configureForNetwork();
@@ -268,7 +269,7 @@ private Q_SLOTS:
         const Node& original = rig.join("B");
         QVERIFY(rig.untilConnected(leader, 2));
         std::filesystem::create_directory(rig.optionsOf("copy").folder);
-        std::filesystem::copy(PcMembership::pathIn(rig.optionsOf("B").folder), rig.optionsOf("copy").folder);
+        std::filesystem::copy(NodeMembership::pathIn(rig.optionsOf("B").folder), rig.optionsOf("copy").folder);
         rig.nodes["copy"] = std::move(*Node::join(rig.optionsOf("copy"), ""));
         QVERIFY(rig.until([&] { return says(rig.nodes["copy"]->status().problem, "Another PC is connected as B"); }));
         QVERIFY(original.status().isConnected);

@@ -105,7 +105,7 @@ class Codes(unittest.TestCase):
             c.ends("B", 1)
             code = c.says("A", r"(?s)because a PC was removed.*Code: (\S+)\s")[1]
             self.refused(c, "B", "", "A has removed this PC")
-            self.refused(c, "B", c.code, "another code|has ended", "a code that a removal has ended is explained")
+            self.refused(c, "B", c.code, "another code|has expired", "a code that a removal has ended is explained")
             for name in "BC":
                 c.join(name, code=code)
             c.alive("A", 6)
@@ -119,7 +119,7 @@ class Codes(unittest.TestCase):
                 c.alive(name, 4)
             c.ends("C", 1)
             until(lambda: "C" not in c.call("B", "pcs").splitlines(), "B to forget C")
-            self.refused(c, "D", c.code, "has ended. Ask for a new one", "a code that has ended and was not replaced is explained")
+            self.refused(c, "D", c.code, "has expired. Ask for a new one", "a code that has ended and was not replaced is explained")
             c.finish()
 
     def test_the_start_of_a_study_ends_the_code(self):
@@ -128,7 +128,7 @@ class Codes(unittest.TestCase):
             begin_study(c)
             c.says("B", "Study began")
             c.kill("B")  # The leader waits for it.
-            self.refused(c, "C", c.code, "has ended. Ask for a new one", "a code that a study has ended is explained")
+            self.refused(c, "C", c.code, "has expired. Ask for a new one", "a code that a study has ended is explained")
             self.assertNotIn("C", c.call("A", "pcs").splitlines())
 
     def test_pcs_of_one_name_are_told_apart(self):

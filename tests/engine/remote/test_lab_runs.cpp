@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads serial
 #include "engine/core/checksum.h"
 #include "engine/exchange/network/compression.h"
 #include "engine/remote/session/command_log.h"
@@ -72,15 +73,15 @@ std::string mutated(std::string bytes, RandomStream& random)
 std::unique_ptr<Run> startOn(PcRig& rig, const Scenario& scenario, const RunOptions& options = {})
 {
     Node& leader = *rig.nodes.at("A");
-    const auto pretend = [&rig](PcState state) {
+    const auto pretend = [&rig](NodeState state) {
         for (const Insider& insider : rig.insiders) {
             insider.sendPayload(Heartbeat{.metrics = {state}, .reachable = {"A", "B"}});
         }
     };
-    rig.until([&] { return pretend(PcState::idle), leader.status().connectedNames().size() == 2; });
+    rig.until([&] { return pretend(NodeState::idle), leader.status().connectedNames().size() == 2; });
     auto started = std::async(std::launch::async, [&] { return leader.startRun(scenario, nullptr, options, always); });
     rig.until([&] {
-        pretend(PcState::prepared);
+        pretend(NodeState::prepared);
         for (const Insider& insider : rig.insiders) {
             insider.sendPayload(reportOfB());
         }
@@ -235,13 +236,13 @@ private Q_SLOTS:
     void outagesLastFromWhenTheyAreNoticed()
     {
         OutageTracker outages(*makeDistributedScenario(endless(), {"A", "network"}));
-        for (const Event& event : std::vector<Event>{{1, EventKind::pcUp, "A", ""},
-                                                     {2, EventKind::pcSilent, "network", ""},
-                                                     {3, EventKind::pcCut, "network", ""},
-                                                     {4, EventKind::pcSilent, "network", ""},
-                                                     {5, EventKind::pcDead, "network", ""},
-                                                     {6, EventKind::pcUp, "network", ""},
-                                                     {7, EventKind::pcSilent, "X", ""}}) {
+        for (const Event& event : std::vector<Event>{{1, EventKind::nodeUp, "A", ""},
+                                                     {2, EventKind::nodeSilent, "network", ""},
+                                                     {3, EventKind::nodeCut, "network", ""},
+                                                     {4, EventKind::nodeSilent, "network", ""},
+                                                     {5, EventKind::nodeDead, "network", ""},
+                                                     {6, EventKind::nodeUp, "network", ""},
+                                                     {7, EventKind::nodeSilent, "X", ""}}) {
             outages.update(event);
         }
         const std::vector<FaultInstance> all = outages.combinedWith({});
@@ -295,7 +296,7 @@ private Q_SLOTS:
             QVERIFY2(rig.until([&, &expected = words] {
                 leader.send({encodeEnvelope({id, manifest})});
                 const auto* told = leader.latest<Heartbeat>();
-                return told && told->metrics.state == PcState::refused &&
+                return told && told->metrics.state == NodeState::refused &&
                        told->metrics.problem.str().find(expected) != std::string::npos;
             }),
                      words.c_str());
@@ -376,7 +377,7 @@ private Q_SLOTS:
             fault.workers = {1};
             fault.forS = 0.1;
             const LeaderHeartbeat heartbeat{
-                {{"A", {}, {PcState::running, 0.5, {"%1", {"x"}}}, {"B"}}},
+                {{"A", {}, {NodeState::running, 0.5, {"%1", {"x"}}}, {"B"}}},
                 StudyOffer{1, leader.board.mesh().members(), StudyRecipe::pretrained, 0.05}};
             int rounds = 0;
             QVERIFY(rig.until([&] {
@@ -385,7 +386,7 @@ private Q_SLOTS:
                                           LogEntries{{random(), 0.0, fault}, {random(), 0.0, EndFaults{{1}}}}}) {
                     leader.send({mutated(encodeEnvelope({leader.run, payload}), random)}, rounds % 2 == 0);
                 }
-                for (const PcStatus& pc : member.status().pcs) {
+                for (const ClusterNodeStatus& pc : member.status().nodes) {
                     (void)(pc.stateText().str() + pc.detailText().str());
                 }
                 return ++rounds > 200;

@@ -46,16 +46,16 @@ private Q_SLOTS:
     void everyPcGetsAWorkerWithItsName()
     {
         using Names = std::vector<std::string>;
-        QCOMPARE(withWorkerPerPc(example("playground"), {"a", "b", "c", "d"})->workers.names,
+        QCOMPARE(withWorkerPerNode(example("playground"), {"a", "b", "c", "d"})->workers.names,
                  Names({"a #1", "a #2", "b", "c #1", "c #2", "d"}));
         Names pcs(30);
         std::ranges::generate(pcs, [i = 0]() mutable { return "pc" + std::to_string(i++); });
         for (const char* name :
              {"lab-factories", "playground", "lab-slow-pc", "lab-unreliable-network", "lab-averaging"}) {
-            const Result<Scenario> scenario = withWorkerPerPc(example(name), pcs);
+            const Result<Scenario> scenario = withWorkerPerNode(example(name), pcs);
             QVERIFY2(scenario && scenario->workers.names == pcs, name);
         }
-        QVERIFY(!withWorkerPerPc(example("playground", {"protocol.id=rule"}), pcs));
+        QVERIFY(!withWorkerPerNode(example("playground", {"protocol.id=rule"}), pcs));
     }
 
     void aLateJoinerSeesTheLatestScoresAndTheFaults()

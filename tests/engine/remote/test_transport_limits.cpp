@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads serial
 #include "engine/remote/transport/address.h"
 #include "engine/remote/transport/encrypted_mesh.h"
 
@@ -22,8 +23,8 @@ constexpr std::size_t kMiB = std::size_t{1} << 20U;
 struct Rig {
     Rig()
     {
-        PcMembership leader = PcMembership::create();
-        PcMembership other = PcMembership::create();
+        NodeMembership leader = NodeMembership::create();
+        NodeMembership other = NodeMembership::create();
         leader.members = {{"A", leader.ownKey()}, {"B", b.ownKey()}, {"honest", other.ownKey()}};
         node = std::move(*EncryptedMesh::open({.folder = folder, .membership = leader, .port = 0}));
         honest = std::move(*EncryptedMesh::open(
@@ -89,7 +90,7 @@ struct Rig {
     const std::string folder = temporary.filePath("missing").toStdString();  ///< So the meshes save nothing.
     std::unique_ptr<EncryptedMesh> node;
     std::unique_ptr<EncryptedMesh> honest;
-    const PcMembership b = PcMembership::create();
+    const NodeMembership b = NodeMembership::create();
     zmq::context_t context = makeZmqContext();
     std::list<Socket> sockets;
     std::size_t received = 0;
@@ -214,11 +215,11 @@ private Q_SLOTS:
         server.set(zmq::sockopt::curve_secretkey, rig.b.secret);
         server.configureForNetwork();
         QVERIFY(server.bind("tcp://127.0.0.1:*"));
-        const PcMembership own = PcMembership::create();
-        const PcMembership ofB{.secret = own.secret,
-                               .members = {{"B", rig.b.ownKey()}, {"A", own.ownKey()}},
-                               .leaderAddress = "127.0.0.1:" + portOf(server.lastEndpoint()),
-                               .isAddressGiven = true};
+        const NodeMembership own = NodeMembership::create();
+        const NodeMembership ofB{.secret = own.secret,
+                                 .members = {{"B", rig.b.ownKey()}, {"A", own.ownKey()}},
+                                 .leaderAddress = "127.0.0.1:" + portOf(server.lastEndpoint()),
+                                 .isAddressGiven = true};
         rig.node = std::move(*EncryptedMesh::open({.folder = rig.folder, .membership = ofB, .port = 0}));
         QVERIFY(rig.until([&] { return !server.receive().empty(); }));
         server.send(std::vector(200, std::string(kMiB, 'x')));

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "datasets/catalog/catalog.h"
 #include "engine/learning/model_files/model_file.h"
 #include "engine/run/clocks/simulated_scheduler.h"
@@ -312,7 +313,7 @@ void TestFailedTraining::localModelsCountIfNothingIsExchanged()
 void TestFailedTraining::remediesFitTheScenario()
 {
     Summary summary;
-    summary.stoppedBy = "steps";
+    summary.stoppedBy = StoppedBy::steps;
     summary.final.metrics.steps = 4000;
     const Settings even{"training.clip_norm=2", "training.learning_rate=0.01", "protocol.id=gosgd-rr",
                         "stop.steps=600"};
@@ -324,7 +325,7 @@ void TestFailedTraining::remediesFitTheScenario()
 
     summary.final.metrics.steps = 200;
     QCOMPARE(remedySettings(tuned, summary).front(), std::string("stop.steps=600"));
-    summary.stoppedBy = "user";
+    summary.stoppedBy = StoppedBy::user;
     QCOMPARE(remedySettings(tuned, summary), Settings{"training.learning_rate=0.01"});
 
     summary.classes.resize(2);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests that a run's folder repeats the run, whatever was done to it by hand.
+// Labels: property threads
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/metrics/fault_history.h"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "engine/learning/data/batches.h"
 #include "engine/learning/model_files/onnx_writer.h"
 #include "engine/run/decision_map.h"

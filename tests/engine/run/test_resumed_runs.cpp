@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: property threads
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/scenario/fields.h"
@@ -38,8 +39,8 @@ CsvFiles filesIn(const std::string& folder)
     files.erase("log.jsonl");
     if (QByteArray& summary = files["summary.json"]; !summary.isEmpty()) {
         auto json = nlohmann::json::parse(summary.toStdString());
-        for (const char* hostDependentKey : {"wall_seconds", "evaluation_share", "threads"}) {
-            json.erase(hostDependentKey);
+        for (const char* nodeDependentKey : {"wall_seconds", "evaluation_share", "threads"}) {
+            json.erase(nodeDependentKey);
         }
         summary = QByteArray::fromStdString(json.dump(1));
     }

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "datasets/import/import.h"
 #include "engine/run/folder/summary_json.h"
 #include "engine/scenario/parser.h"
@@ -96,7 +97,7 @@ void TestRun::stopsAtExactlyTheSetNumberOfSteps()
     const auto run = startRun(scenario, {.folder = {}, .threads = 2});
     const Summary& summary = run->wait();
     QCOMPARE(summary.outcome, RunState::finished);
-    QCOMPARE(summary.stoppedBy, std::string("steps"));
+    QCOMPARE(summary.stoppedBy, StoppedBy::steps);
     QCOMPARE(summary.final.metrics.steps, 1003U);
     QVERIFY(summary.final.metrics.messagesSent > 0);
     QCOMPARE(summary.final.metrics.messagesDelivered, summary.final.metrics.messagesSent);
@@ -253,7 +254,7 @@ void TestRun::pacedWorkersKeepTheirPace()
     scenario.stop.seconds = 0.6;
     const auto run = startRun(scenario);
     const Summary& summary = run->wait();
-    QCOMPARE(summary.stoppedBy, std::string("seconds"));
+    QCOMPARE(summary.stoppedBy, StoppedBy::seconds);
     for (const WorkerRow& row : summary.final.workers) {
         QVERIFY2(row.steps <= 61, qPrintable(QString::number(row.steps)));  // No worker exceeds its configured pace.
     }
@@ -418,7 +419,7 @@ void TestRun::endsWhenTheTargetIsConfirmed()
 {
     const auto run = startRun(training(R"(, "stop": {"target_accuracy": 0.6})"));
     const Summary& summary = run->wait();
-    QCOMPARE(summary.stoppedBy, std::string("target_accuracy"));
+    QCOMPARE(summary.stoppedBy, StoppedBy::targetAccuracy);
     QVERIFY(summary.timeToTargetS.has_value());
     QVERIFY(*summary.timeToTargetS < summary.final.metrics.timeS);
 }

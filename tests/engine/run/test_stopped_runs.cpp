@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "engine/run/folder/run_files.h"
 #include "tests/support/watched_run.h"
 
@@ -77,7 +78,7 @@ private Q_SLOTS:
                                                               "stop.target_accuracy=0.01", "evaluation.every_s=0.01"}));
         QVERIFY(reachesItsEnd(*run));
         run->leave();
-        QCOMPARE(run->wait().stoppedBy, "target_accuracy");
+        QCOMPARE(run->wait().stoppedBy, StoppedBy::targetAccuracy);
         QCOMPARE(run->wait().evaluation->sampleIndices.size(), stripes()->test.count());
     }
 };

@@ -81,7 +81,7 @@ private:
 void TestValidationSet::theRunStopsWhenTheValidationSetReachesTheTarget()
 {
     const auto run = finishedRun(validatedStripes(&Dataset::test), {"stop.target_accuracy=0.6"});
-    QCOMPARE(run->wait().stoppedBy, std::string("target_accuracy"));
+    QCOMPARE(run->wait().stoppedBy, StoppedBy::targetAccuracy);
     QVERIFY(run->wait().evaluation->accuracy < 0.25);
 
     const RunFiles files = *readRunFolder(path("run"));
@@ -98,7 +98,7 @@ void TestValidationSet::theTestSetNeitherStopsTheRunNorChoosesTheBestModel()
 {
     const auto run = finishedRun(validatedStripes(&Dataset::validation), {"stop.target_accuracy=0.6"});
     QVERIFY(run->wait().evaluation->accuracy > 0.7);
-    QCOMPARE(run->wait().stoppedBy, std::string("seconds"));
+    QCOMPARE(run->wait().stoppedBy, StoppedBy::seconds);
     QVERIFY(!run->wait().timeToTargetS);
 
     const ModelChoice best{ModelChoice::kBest};

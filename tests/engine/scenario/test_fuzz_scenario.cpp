@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: fuzz
 #include "datasets/import/import.h"
 #include "engine/core/spec/scenario.h"
 #include "engine/scenario/fields.h"

@@ -52,7 +52,7 @@ private Q_SLOTS:
         const Gaussians gaussians(sites);
         for (const StudyArm arm : {StudyArm::local, StudyArm::gossip}) {
             const nlohmann::json& expected = golden[nameOf(arm)];
-            const PatchFeatures& image = gaussians.judged(1, arm, kFold, sites[1][kFold].features);
+            const PatchFeatures& image = gaussians.withHeat(1, arm, kFold, sites[1][kFold].features);
             for (std::size_t i = 0; i < kPatches; ++i) {
                 QVERIFY(std::abs(image.heat[i] - expected["heat"][i].get<float>()) < 2e-3F);
                 QVERIFY(std::abs(image.gaussian->scaling.deviation[100 * i] - expected["deviation"][i].get<float>()) <
@@ -71,8 +71,8 @@ private Q_SLOTS:
         QCOMPARE(pooled.triangles.size() * sizeof(float), CovarianceSum::bytes(kFeatures));
         QVERIFY(pooled.add(node.sum(kFold)) && node.setPooled(kFold, pooled));
         const PatchFeatures& image = sites[1][kFold].features;
-        QCOMPARE(node.judged(0, StudyArm::gossip, kFold, image).heat,
-                 onePc.judged(1, StudyArm::gossip, kFold, image).heat);
+        QCOMPARE(node.withHeat(0, StudyArm::gossip, kFold, image).heat,
+                 onePc.withHeat(1, StudyArm::gossip, kFold, image).heat);
     }
 
     void aSumThatIsNoCovarianceIsRefused()
@@ -95,7 +95,7 @@ private Q_SLOTS:
         const Gaussians gaussians(sites);
         QCOMPARE(gaussians.sum(kFold).triangles, Gaussians({sites[0]}).sum(kFold).triangles);
         for (const StudyArm arm : kStudyArms) {
-            QVERIFY(std::isfinite(gaussians.judged(1, arm, kFold, sites[1][kFold].features).heat.front()));
+            QVERIFY(std::isfinite(gaussians.withHeat(1, arm, kFold, sites[1][kFold].features).heat.front()));
         }
     }
 
@@ -104,7 +104,7 @@ private Q_SLOTS:
         const std::vector sites{imagesOf(0), imagesOf(1)};
         const Gaussians shared(sites);
         const auto heatOf = [&sites](const Gaussians& gaussians, StudyArm arm) {
-            return gaussians.judged(1, arm, kFold, sites[1][kFold].features).heat;
+            return gaussians.withHeat(1, arm, kFold, sites[1][kFold].features).heat;
         };
         std::vector<std::future<std::vector<float>>> heat;
         for (const StudyArm arm : kStudyArms) {
@@ -124,8 +124,8 @@ private Q_SLOTS:
         for (int calls : {5, kImages + 5}) {
             const Gaussians stopped(sites);
             QVERIFY(!stopped.prepare(StudyArm::local, kFold, [&calls] { return --calls > 0; }));
-            QCOMPARE(stopped.judged(0, StudyArm::local, kFold, image).heat,
-                     whole.judged(0, StudyArm::local, kFold, image).heat);
+            QCOMPARE(stopped.withHeat(0, StudyArm::local, kFold, image).heat,
+                     whole.withHeat(0, StudyArm::local, kFold, image).heat);
         }
     }
 };

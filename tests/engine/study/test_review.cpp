@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests corrections from the review of a study to its repetition, on small images and tables.
+// Labels: threads
 #include "datasets/catalog/catalog.h"
+#include "engine/report/study/study_page.h"
 #include "engine/study/proposal/inspect.h"
 #include "engine/study/review/folder_labels.h"
 #include "engine/study/review/review_files.h"
 #include "engine/study/study_driver.h"
-#include "engine/study/study_page.h"
 #include "tests/datasets/support/user_files.h"
 
 #include <QTemporaryDir>
@@ -43,9 +44,9 @@ user_files::Files twoSites()
 
 std::size_t indexOf(const Review& review, const std::string& name)
 {
-    const auto& samples = review.judged().samples;
+    const auto& samples = review.predictions().samples;
     const auto found =
-        std::ranges::find_if(samples, [&](const JudgedSample& each) { return each.name.ends_with(name); });
+        std::ranges::find_if(samples, [&](const PredictedSample& each) { return each.name.ends_with(name); });
     if (found == samples.end()) {
         qFatal("There is no sample %s.", name.c_str());
     }
@@ -117,7 +118,7 @@ class TestReview : public QObject {
         if (!source.endsWith(".csv")) {
             requested.dataset.split.keepSimilarTogether = Answer::no;
         }
-        Scenario scenario = orAbort(datasets::inspectDataset(requested)).report.proposal;
+        Scenario scenario = orAbort(inspectDataset(requested)).report.proposal;
         if (!source.endsWith(".csv")) {
             scenario.dataset.import.height = scenario.dataset.import.width = 4;
             scenario.model.id = "softmax";
@@ -131,14 +132,14 @@ class TestReview : public QObject {
 
     std::size_t addNew(Review& review, const QString& name, std::size_t site)
     {
-        const StudyModel model{m_study.mainArm(), site, m_study.ownStop()};
-        const JudgedFiles files =
-            orAbort(judgeFiles(m_study, m_folder, {{model, {path(name)}}}, [](double) { return true; }));
-        return orAbort(review.addNew(files.judged));
+        const StudyModel model{m_study.mainArm(), site, m_study.defaultPoint()};
+        const PredictedFiles files =
+            orAbort(predictFiles(m_study, m_folder, {{model, {path(name)}}}, [](double) { return true; }));
+        return orAbort(review.addNew(files.predictions));
     }
 
     /// Imports the study's data with its corrections, and returns the class of each sample that is used.
-    std::map<std::string, std::string> importedLabels(DataDoubts* doubts = nullptr) const
+    std::map<std::string, std::string> importedLabels(DataWarnings* warnings = nullptr) const
     {
         const DatasetPtr data = orAbort(datasets::load(withCorrectionsOf(m_study.scenario, m_study, m_folder).dataset));
         std::map<std::string, std::string> labels;
@@ -147,8 +148,8 @@ class TestReview : public QObject {
                 labels[split->names[i]] = data->classNames[split->labels[i]];
             }
         }
-        if (doubts != nullptr) {
-            *doubts = data->doubts;
+        if (warnings != nullptr) {
+            *warnings = data->warnings;
         }
         return labels;
     }
@@ -172,9 +173,9 @@ private Q_SLOTS:
         }
     }
 
-    void aPartIsJudgedByItsWorstView()
+    void aPartIsPredictedFromItsWorstView()
     {
-        const std::vector<JudgedSample> views{
+        const std::vector<PredictedSample> views{
             {.name = "top", .part = 1, .label = "crack", .answer = "good", .score = -1.0},
             {.name = "side", .part = 1, .label = "good", .answer = "crack", .score = 2.0},
             {.name = "top", .part = 2, .label = "good", .answer = "good", .score = -3.0},
@@ -204,8 +205,8 @@ private Q_SLOTS:
         QVERIFY(relabel(second, "A/good/1.pgm", "good") && relabel(second, "B/crack/3.pgm", "=dent, deep"));
         const Review third = repeat();
         QVERIFY(keepsFolds(second, third));
-        QCOMPARE(m_study.data.doubts.corrections, (CorrectionCounts{3, 0, 0}));
-        QCOMPARE(third.correctionCounts(), m_study.data.doubts.corrections);
+        QCOMPARE(m_study.data.warnings.corrections, (CorrectionCounts{3, 0, 0}));
+        QCOMPARE(third.correctionCounts(), m_study.data.warnings.corrections);
         QCOMPARE(third.sample(indexOf(third, "B/crack/3.pgm")).label, "=dent, deep");
         QCOMPARE(third.sample(indexOf(third, "A/good/swapped.pgm")).label, "crack");
     }
@@ -222,12 +223,12 @@ private Q_SLOTS:
         QCOMPARE(stateOf(review, "A/good/1.pgm"), State::missing);
         QCOMPARE(stateOf(review, "A/good/2.pgm"), State::present);
         QCOMPARE(stateOf(review, "A/good/3.pgm"), State::changed);
-        DataDoubts doubts;
-        const auto labels = importedLabels(&doubts);
+        DataWarnings warnings;
+        const auto labels = importedLabels(&warnings);
         QCOMPARE(labels.at("B/good/moved.pgm"), "crack");
         QCOMPARE(labels.at("A/good/copy.pgm"), "crack");
         QCOMPARE(labels.at("A/good/3.pgm"), "good");
-        QVERIFY(std::ranges::any_of(doubts.warnings, [](const LocalizedText& each) {
+        QVERIFY(std::ranges::any_of(warnings.general, [](const LocalizedText& each) {
             return each.str().find("has changed: 1, such as A/good/3.pgm") != std::string::npos;
         }));
         QCOMPARE(repeat().count({List::changed}), std::size_t(4));  // The unused correction is kept for its image.
@@ -253,10 +254,10 @@ private Q_SLOTS:
         Review next = repeat();
         QVERIFY(relabel(next, "chip/0.pgm", "good") && relabel(next, "chip/1.pgm", kNone));
         QCOMPARE(next.count({List::changed}), std::size_t(2));
-        DataDoubts doubts;
-        importedLabels(&doubts);
-        QCOMPARE(doubts.corrections, (CorrectionCounts{1, 1, 4}));
-        QCOMPARE(next.correctionCounts(), doubts.corrections);
+        DataWarnings warnings;
+        importedLabels(&warnings);
+        QCOMPARE(warnings.corrections, (CorrectionCounts{1, 1, 4}));
+        QCOMPARE(next.correctionCounts(), warnings.corrections);
     }
 
     void foldersLabelNewImagesAndConfirmingKeepsThoseLabels()
@@ -299,7 +300,7 @@ private Q_SLOTS:
                                       {"/x/new/良品", "1.png", "good"},
                                       {"/x/new/crack/1.png", "", "crack"},
                                       {"/x/y/z/good/monday", "1.png", ""}};
-        std::vector<JudgedSample> images;
+        std::vector<PredictedSample> images;
         for (const Case& each : cases) {
             images.push_back({.name = each.name, .source = each.source});
         }
@@ -352,7 +353,7 @@ private Q_SLOTS:
         QCOMPARE(next.count({List::all, "", "B"}), std::size_t(43));
         QCOMPARE(next.sample(indexOf(next, "single.pgm")).label, "dent");
         QCOMPARE(stateOf(next, "x/1.pgm"), State::present);
-        QCOMPARE(m_study.data.doubts.corrections, (CorrectionCounts{0, 0, 3}));
+        QCOMPARE(m_study.data.warnings.corrections, (CorrectionCounts{0, 0, 3}));
 
         user_files::write(m_root->path(), {{"single.pgm", user_files::image(6, kGood)}});
         QVERIFY(!importedLabels().contains(path("single.pgm")));
@@ -385,9 +386,9 @@ private Q_SLOTS:
         QVERIFY(relabel(review, "A/good/1.pgm", kNone) && relabel(review, "A/good/2.pgm", kNone));
         fs::remove(path("data/A/good/1.pgm"));
         user_files::write(m_root->filePath("data"), {{"A/good/2.pgm", user_files::image(77, kGood)}});
-        DataDoubts doubts;
-        importedLabels(&doubts);
-        QVERIFY(std::ranges::any_of(doubts.warnings, [](const LocalizedText& each) {
+        DataWarnings warnings;
+        importedLabels(&warnings);
+        QVERIFY(std::ranges::any_of(warnings.general, [](const LocalizedText& each) {
             return each.str().find("has changed: 1, such as A/good/2.pgm") != std::string::npos;
         }));
     }

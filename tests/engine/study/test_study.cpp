@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "datasets/catalog/catalog.h"
 #include "engine/learning/backbone/backbone.h"
 #include "engine/learning/backbone/heat_map.h"
+#include "engine/report/study/study_page.h"
 #include "engine/scenario/parser.h"
 #include "engine/study/more_detail.h"
 #include "engine/study/study_driver.h"
-#include "engine/study/study_page.h"
 #include "tests/support/sample_studies.h"
 
 #include <QTemporaryDir>
@@ -33,7 +34,7 @@ private Q_SLOTS:
             const StudyPage page = studyPage(study);
             const StudyPage::Bar& bar =
                 *std::ranges::find(page.charts.front().bars, page.mainArm, &StudyPage::Bar::arm);
-            QCOMPARE(bar.value.mean, kind.expected == StudyVerdict::alone ? kind.alone : kind.together);
+            QCOMPARE(bar.value.mean, kind.expected == StudyVerdict::local ? kind.local : kind.together);
             QVERIFY(page.headline.str().find("misses " + bar.text.str()) != std::string::npos);
         }
     }
@@ -41,9 +42,9 @@ private Q_SLOTS:
     void aShortcutLeadsAndShrinkingOnlyIfDefectsAreMissed()
     {
         for (const double missed : {0.02, 0.4}) {
-            Study study = sampleStudy({.alone = missed, .together = missed});
-            study.data.doubts.shortcut.text = "The lamp.";
-            study.data.doubts.shrinking.text = "Shrunk.";
+            Study study = sampleStudy({.local = missed, .together = missed});
+            study.data.warnings.shortcut.text = "The lamp.";
+            study.data.warnings.shrinking.text = "Shrunk.";
             const StudyPage page = studyPage(study);
             QCOMPARE(page.warning.str(), std::string(missed > 0.1 ? "The lamp. Shrunk." : "The lamp."));
             QCOMPARE(page.nextStep.str().find("Crop") != std::string::npos, missed > 0.1);
@@ -64,11 +65,11 @@ private Q_SLOTS:
     void moreDetailIsOfferedOnlyWhereItMayHelp()
     {
         const auto offered = [](double missed, const char* shrinking, int height, int width) {
-            Study study = sampleStudy({.alone = missed, .together = missed});
+            Study study = sampleStudy({.local = missed, .together = missed});
             study.scenario.model.backbone = "dinov2-small";
             study.scenario.dataset.import.height = height;
             study.scenario.dataset.import.width = width;
-            study.data.doubts.shrinking.text = shrinking;
+            study.data.warnings.shrinking.text = shrinking;
             const ImportSpec size = inMoreDetail(study).value_or(Scenario()).dataset.import;
             return std::pair(size.height, size.width);
         };
@@ -98,7 +99,7 @@ private Q_SLOTS:
             study.prices = samplePrices();
             study.data.classes = {"good", "dent"};
             study.data.goodClass = 0;
-            std::vector<study::SiteTally> tallies;
+            std::vector<study::SiteStatistics> statistics;
             for (const std::uint32_t count : {defects, 0U}) {
                 const std::vector counts{99U, count};
                 study.data.sites.push_back({study.data.sites.empty() ? "A" : "B", {}, counts, counts, counts});
@@ -112,10 +113,10 @@ private Q_SLOTS:
                     outputs.gossip.push_back(i);
                 }
                 outputs.centralized = outputs.gossip;
-                outputs.alone.assign(2, outputs.gossip);
-                tallies.push_back(tallySite(study, site, outputs, site));
+                outputs.local.assign(2, outputs.gossip);
+                statistics.push_back(computeSiteStatistics(study, site, outputs, site));
             }
-            QVERIFY(conclude(study, tallies));
+            QVERIFY(conclude(study, statistics));
             const std::string json = studyJson(study);
             QCOMPARE(json.find("\"missed\"") != std::string::npos, defects > 0);
             QCOMPARE(study.costAt(StudyArm::gossip, 0).has_value(), defects > 0);
@@ -144,8 +145,9 @@ private Q_SLOTS:
             outputs.gossip.push_back(i < 99 ? i : i < 101 ? 50.5 : i < 105 ? 94.5 : 200.0);
         }
         outputs.centralized = outputs.gossip;
-        outputs.alone.assign(2, outputs.gossip);
-        QVERIFY(study::conclude(study, {tallySite(study, 0, outputs, 0), tallySite(study, 1, outputs, 1)}));
+        outputs.local.assign(2, outputs.gossip);
+        QVERIFY(study::conclude(
+            study, {computeSiteStatistics(study, 0, outputs, 0), computeSiteStatistics(study, 1, outputs, 1)}));
         QVERIFY(study.arm(StudyArm::gossip)->own.mean > 0.25);
 
         const StudyPage page = studyPage(study);
@@ -156,8 +158,8 @@ private Q_SLOTS:
         QVERIFY(page.explanation.str().find(share + " against " + share) != std::string::npos);
         QCOMPARE(page.sites.back().back().str(), share);
         const std::vector<OperatingPoint>& curve = study.arm(StudyArm::gossip)->bySite[0].curve;
-        QCOMPARE(curve[study.ownStop()].error, 2.0 / 13.0);
-        QCOMPARE(curve[study.ownStop() - 1].error, 6.0 / 13.0);
+        QCOMPARE(curve[study.defaultPoint()].error, 2.0 / 13.0);
+        QCOMPARE(curve[study.defaultPoint() - 1].error, 6.0 / 13.0);
     }
 
     void theMarkShowsOnAnyColorAndLeavesTheDefectUncovered()
@@ -176,7 +178,7 @@ private Q_SLOTS:
         }
     }
 
-    void impossibleTalliesAreRefused()
+    void impossibleStatisticsAreRefused()
     {
         QVERIFY(!sampleStudy({}, [](auto& site) { site.own.values.pop_back(); }).isComplete());
         QVERIFY(!sampleStudy({}, [](auto& site) { site.own.values[0] = 1e6; }).isComplete());

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "tests/support/model_server.h"
 #include "tests/ui/support/user.h"
 #include "tests/ui/support/waiting.h"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "engine/report/comparison_report.h"
 #include "engine/scenario/parser.h"
 #include "tests/support/python_csv.h"
@@ -204,13 +205,13 @@ void TestComparePage::theLabsRaceIsSelectedUntilTheUserChoosesOtherwise()
     rig.lab.load(*ScenarioDocument(tinyScenario()).with({"protocol.id=allreduce"}));
     QVERIFY(rig.session.form().protocols == std::vector<std::string>({"allreduce", "gosgd"}));
     rig.lab.load(ScenarioDocument(tinyScenario()));
-    rig.lab.setRivalProtocol(kRuleId);
+    rig.lab.settings().setRivalProtocol(kRuleId);
     QVERIFY(isSelected("Your rule") && isSelected("GoSGD") && !isSelected("All-reduce SGD"));
     QVERIFY(user::control<QAbstractButton>(*rig.page, "Repeat this race with 10 seeds").isEnabled());
     user::click(*rig.page, "GoSGD");
     QVERIFY(user::control<QAbstractButton>(*rig.page, "Start").isEnabled());
     rig.rebuild();
-    rig.lab.setRivalProtocol("isolated");
+    rig.lab.settings().setRivalProtocol("isolated");
     QVERIFY(isSelected("Your rule") && !isSelected("GoSGD") && !isSelected("Local only"));
 }
 
@@ -284,8 +285,8 @@ void TestComparePage::theFormAndTheResultSurviveARebuild()
     user::choose(*rig.page, "Setting", "Latency");
     rig.type("Values", "1, 5");
     user::control<QSpinBox>(*rig.page, "Number of seeds").setValue(2);
-    QCOMPARE(rig.lab.setField("network.loss", "0.5"), QString());
-    QCOMPARE(rig.lab.setField("network.latency_ms", "77"), QString());  // The variants replace this value.
+    QCOMPARE(rig.lab.settings().setField("network.loss", "0.5"), QString());
+    QCOMPARE(rig.lab.settings().setField("network.latency_ms", "77"), QString());  // The variants replace this value.
     QVERIFY(rig.compare());
     QVERIFY(user::visibleText(*rig.page).contains("GoSGD · loss 50 % · Simulated time"));
 
@@ -304,7 +305,7 @@ void TestComparePage::theFormAndTheResultSurviveARebuild()
 void TestComparePage::aComparisonCanBeStopped()
 {
     Rig rig;
-    QCOMPARE(rig.lab.setField("stop.steps", "100000000"), QString());
+    QCOMPARE(rig.lab.settings().setField("stop.steps", "100000000"), QString());
     user::click(*rig.page, "Start");
     QTRY_VERIFY_WITH_TIMEOUT(user::visibleText(*rig.page).contains("0 of 2 runs"), user::kPatienceMs);
     user::click(*rig.page, "Stop");

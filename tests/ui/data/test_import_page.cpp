@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the step "Check the data" with the real import, on small generated folders and tables.
+// Labels: threads
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/random_backbone.h"
 #include "tests/ui/support/cut_off.h"
@@ -81,7 +82,7 @@ private Q_SLOTS:
         QCOMPARE(countsOf("good"), QStringList({"12", "14"}));
         QCOMPARE(countsOf("dent"), QStringList({"none", "13"}));
         QTRY_VERIFY_WITH_TIMEOUT(!session().examples().image(0).isNull(), user::kPatienceMs);
-        QVERIFY(m_rig.lab().settings().dataset.path.empty());
+        QVERIFY(m_rig.lab().settings().scenario().dataset.path.empty());
     }
 
     void aChangedRoleSwapsTheLevelsAndCanBeUndone()

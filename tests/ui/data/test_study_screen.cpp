@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the steps "Result", "Review" and "Export" in the window, on a tiny dataset.
+// Labels: threads
 #include "datasets/inference/predictor.h"
+#include "engine/report/study/study_page.h"
 #include "engine/study/review/review.h"
-#include "engine/study/study_page.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/random_backbone.h"
 #include "tests/ui/support/cut_off.h"
@@ -561,12 +562,13 @@ void TestStudyScreen::keysCorrectLabelsAndAReopenedStudyIsRepeated()
 void TestStudyScreen::tenThousandImagesAreReadOnlyWhereTheyAreSeen()
 {
     const QString folder = copyOfStudy("large");
-    const std::string file = folder.toStdString() + study::kJudgedFile;
-    JudgedSamples judged = study::readJudgedSamples(file);
-    for (std::uint64_t i = 0; judged.samples.size() < 10'000; ++i) {
-        judged.samples.push_back({.name = "gone/" + std::to_string(i), .content = i + 1, .part = ~i, .label = "good"});
+    const std::string file = folder.toStdString() + study::kPredictionsFile;
+    PredictedSamples predictions = study::readPredictedSamples(file);
+    for (std::uint64_t i = 0; predictions.samples.size() < 10'000; ++i) {
+        predictions.samples.push_back(
+            {.name = "gone/" + std::to_string(i), .content = i + 1, .part = ~i, .label = "good"});
     }
-    user_files::write(folder, {{study::kJudgedFile, QByteArray::fromStdString(toBytes(judged))}});
+    user_files::write(folder, {{study::kPredictionsFile, QByteArray::fromStdString(toBytes(predictions))}});
     openStudy(folder);
     click("Review");
     auto* list = window().findChild<ReviewList*>();
@@ -590,8 +592,8 @@ void TestStudyScreen::watchingTrainsTheGossipArm()
     QCOMPARE(window().page(), MainWindow::Page::lab);
     const RunSession& run = m_rig.lab().control();
     QTRY_COMPARE_WITH_TIMEOUT(run.phase(), RunSession::Phase::ended, kPatienceMs);
-    QCOMPARE(run.scenario().protocol.id, session().study()->scenario.protocol.id);
-    QCOMPARE(run.summary()->outcome, RunState::finished);
+    QCOMPARE(run.mainRun().scenario.protocol.id, session().study()->scenario.protocol.id);
+    QCOMPARE(run.mainRun().summary->outcome, RunState::finished);
 }
 
 void TestStudyScreen::theOtherVerdictsAreShown_data()

@@ -48,10 +48,10 @@ private Q_SLOTS:
         demo.lab(DemoRun::broken).control().setPace(5.0);
         page.resize(1366, 768);
         page.show();
-        const auto score = [&lab] { return lab.selected()->curves().score.newest()->y(); };
+        const auto score = [&lab] { return lab.history().selected()->curves().score.newest()->y(); };
         const auto wrongTiles = [&lab] {
             std::ptrdiff_t count = 0;
-            for (const WorkerRow& worker : lab.selected()->latest().scored->workers) {
+            for (const WorkerRow& worker : lab.history().selected()->latest().scored->workers) {
                 count += std::ranges::count_if(worker.exampleAnswers, [&lab](const auto& answer) {
                     return answer.second != lab.shownDataset()->test.labels[answer.first];
                 });
@@ -75,7 +75,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(shows("All are back"), kSceneMs);
 
         const auto showsRaces = [&shows](const MeasuredRaces& measured) {
-            return shows(engineText(report::raceHeadline(measured))) && shows(engineText(report::raceTally(measured)));
+            return shows(engineText(report::raceHeadline(measured))) &&
+                   shows(engineText(report::raceWinCounts(measured)));
         };
         user::click(page, "Next (Space)");
         demo.shownLab().control().setPace(5.0);
@@ -83,11 +84,11 @@ private Q_SLOTS:
         user::click(page, "Without loss");
         QVERIFY(showsRaces(races.withoutLoss));
         user::click(page, "Run again");
-        QCOMPARE(demo.shownLab().settings().network.loss, 0.0);
-        QVERIFY(demo.shownLab().settings().seed != races.withoutLoss.typicalRace.scenario().seed);
+        QCOMPARE(demo.shownLab().settings().scenario().network.loss, 0.0);
+        QVERIFY(demo.shownLab().settings().scenario().seed != races.withoutLoss.typicalRace.scenario().seed);
         QTRY_VERIFY_WITH_TIMEOUT(shows("this race"), kSceneMs);
         const auto timeS = [&demo](std::size_t side) {
-            const std::optional<Transfer> spent = demo.shownLab().runs()[side]->toTarget();
+            const std::optional<Transfer> spent = demo.shownLab().history().runs()[side]->toTarget();
             return spent ? spent->seconds : HUGE_VAL;
         };
         QCOMPARE(shows("gossip lost this race"), timeS(0) > timeS(1));

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "engine/learning/model_files/model_file.h"
 #include "tests/support/cluster_results.h"
 #include "tests/support/python_csv.h"

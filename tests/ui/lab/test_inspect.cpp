@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "engine/report/run_result.h"
 #include "tests/ui/support/tiny_lab.h"
 #include "ui/common/model/mistakes_view.h"

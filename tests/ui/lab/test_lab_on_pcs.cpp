@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "tests/support/run_files.h"
 #include "tests/ui/support/user.h"
-#include "ui/common/cluster/pc_session.h"
+#include "ui/common/cluster/node_session.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/theme.h"
@@ -24,16 +25,19 @@ struct Pc {
     Pc(const std::string& name, const QTemporaryDir& root)
     {
         pcs.options() = {root.filePath(QString::fromStdString(name)).toStdString(), name, 0, 1};
-        lab.setPcs(pcs);
+        lab.pcs().attach(pcs);
         page.resize(1366, 700);
         page.show();
     }
     [[nodiscard]] bool shows(const QString& text) const { return user::visibleText(page).contains(text); }
-    [[nodiscard]] LabMoment now() const { return lab.selected() ? lab.selected()->latest() : LabMoment(); }
-    [[nodiscard]] bool hasEnded() const { return lab.selected() && lab.selected()->summary; }
+    [[nodiscard]] LabMoment now() const
+    {
+        return lab.history().selected() ? lab.history().selected()->latest() : LabMoment();
+    }
+    [[nodiscard]] bool hasEnded() const { return lab.history().selected() && lab.history().selected()->summary; }
 
     DatasetLoader loader;
-    PcSession pcs;
+    NodeSession pcs;
     LabSession lab{loader};
     LabPage page{lab};
 };
@@ -78,7 +82,7 @@ private Q_SLOTS:
     {
         load("playground", {"workers.count=1", "stop.seconds=600"});
         QVERIFY(m_leader->shows("Latency"));
-        const QSignalSpy began(&m_member->lab, &LabSession::leaderRunBegan);
+        const QSignalSpy began(&m_member->lab.pcs(), &LabPcs::leaderRunBegan);
         m_leader->lab.startOnPcs();
         QTRY_VERIFY_WITH_TIMEOUT(m_member->now().scored && m_member->now().scored->workers[0].decisionMap, kPatienceMs);
         QCOMPARE(began.size(), 1);
@@ -95,15 +99,15 @@ private Q_SLOTS:
         user::click(m_leader->page, "Stop");
         QTRY_VERIFY_WITH_TIMEOUT(m_leader->hasEnded() && m_member->hasEnded(), kPatienceMs);
         QCOMPARE(m_member->now().scored->metrics.timeS, m_leader->now().scored->metrics.timeS);
-        QCOMPARE(float(*m_member->lab.selected()->summary->final.metrics.testAccuracy),
-                 float(*m_leader->lab.selected()->summary->final.metrics.testAccuracy));
+        QCOMPARE(float(*m_member->lab.history().selected()->summary->final.metrics.testAccuracy),
+                 float(*m_leader->lab.history().selected()->summary->final.metrics.testAccuracy));
 
         load("lab-averaging", {"stop.seconds=600"});
         user::click(m_leader->page, "Start");
         QTRY_VERIFY_WITH_TIMEOUT(began.size() == 2 && m_member->lab.runInProgress() && m_member->now().measured,
                                  kPatienceMs);
         QVERIFY(m_member->now().measured->workers.front().value && m_member->now().measured->workers.back().value);
-        QCOMPARE(m_member->lab.runs().size(), 1U);
+        QCOMPARE(m_member->lab.history().runs().size(), 1U);
 
         user::click(m_leader->page, "Use this PC alone");
         QTRY_VERIFY_WITH_TIMEOUT(m_member->hasEnded() && m_leader->shows("Latency"), kPatienceMs);
@@ -124,7 +128,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(m_leader->shows("No other PC is connected"), kPatienceMs);
         user::click(m_leader->page, "Start");
         QCOMPARE(failed.size(), 2);
-        QVERIFY(!m_leader->lab.control().isActive() && m_leader->lab.runs().empty());
+        QVERIFY(!m_leader->lab.control().isActive() && m_leader->lab.history().runs().empty());
     }
 
     void aMemberKeepsItsModelWhenTheLeaderIsGone()
@@ -134,8 +138,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(m_member->now().scored, kPatienceMs);
         m_leader.reset();
         QTRY_VERIFY_WITH_TIMEOUT(m_member->hasEnded() && m_member->shows("Osaka does not answer"), kPatienceMs);
-        QCOMPARE(m_member->lab.selected()->summary->outcome, RunState::finished);
-        QVERIFY(QFile::exists(m_member->lab.selected()->folder + "/model.onnx"));
+        QCOMPARE(m_member->lab.history().selected()->summary->outcome, RunState::finished);
+        QVERIFY(QFile::exists(m_member->lab.history().selected()->folder + "/model.onnx"));
     }
 };
 

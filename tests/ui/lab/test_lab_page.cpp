@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/data/partition.h"
+#include "engine/run/folder/run_files.h"
 #include "engine/scenario/parser.h"
 #include "tests/support/random_settings.h"
 #include "tests/support/seeds.h"
@@ -44,7 +46,7 @@ constexpr const char* kEndless = R"({"name": "small", "dataset": {"id": "stripes
 class TestLabPage : public QObject {
     Q_OBJECT
 
-    [[nodiscard]] const RunStatus& status() const { return m_lab->runs().back()->latest().status; }
+    [[nodiscard]] const RunStatus& status() const { return m_lab->history().runs().back()->latest().status; }
     [[nodiscard]] const report::LineFigure& chart(const char* name) const
     {
         return user::control<TimeChart>(*m_page, name).figure();
@@ -56,7 +58,8 @@ class TestLabPage : public QObject {
     void startAndWaitForAScore()
     {
         user::click(*m_page, "Start");
-        QTRY_VERIFY_WITH_TIMEOUT(m_lab->runInProgress() && m_lab->selected()->curves().score.size() > 1, kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->runInProgress() && m_lab->history().selected()->curves().score.size() > 1,
+                                 kPatienceMs);
     }
     void stop()
     {
@@ -96,9 +99,9 @@ private Q_SLOTS:
         QCOMPARE(user::control<QComboBox>(*m_page, "Example").currentText(), "Three factories");
         QVERIFY(!m_lab->shownDataset() && map().shape() == MapLayout::Shape::imageCard);  // The data are still loading.
         startAndWaitForAScore();
-        QCOMPARE(m_lab->shownRuns().back()->scenario.protocol.id, "isolated");
+        QCOMPARE(m_lab->history().shownRuns().back()->scenario.protocol.id, "isolated");
         QVERIFY(user::findIn<Timeline>(*m_page, "Timeline") == nullptr);  // Neither of the two ever waits.
-        QCOMPARE(m_lab->selected()->latest().scored->workers[0].exampleAnswers.size(), std::size_t{5});
+        QCOMPARE(m_lab->history().selected()->latest().scored->workers[0].exampleAnswers.size(), std::size_t{5});
         for (const char* name : {"Accuracy", "Training loss", "Parameter divergence"}) {
             QTRY_VERIFY2_WITH_TIMEOUT(!chart(name).lines.empty(), name, kPatienceMs);
         }
@@ -115,17 +118,17 @@ private Q_SLOTS:
         QVERIFY(!user::control<QAbstractButton>(*m_page, "Restore all").isEnabled());  // A setting is not a fault.
         stop();
         startAndWaitForAScore();
-        QCOMPARE(m_lab->selected()->scenario.network.loss, 1.0);
+        QCOMPARE(m_lab->history().selected()->scenario.network.loss, 1.0);
         QTRY_COMPARE(runs().item(0, 0)->text(), "Gossip: GoSGD, loss 100 %");
     }
 
     void theGossipProbabilityCanBeAnyWholePercentage()
     {
-        QCOMPARE(m_lab->setField("protocol.probability", "0.2"), QString());
+        QCOMPARE(m_lab->settings().setField("protocol.probability", "0.2"), QString());
         auto& slider = user::control<QSlider>(*m_page, "Gossip probability");
         QTest::keyClick(&slider, Qt::Key_Left);
         QTest::keyClick(&slider, Qt::Key_Left);
-        QTRY_COMPARE(m_lab->settings().protocol.parameters.at("probability"), 0.18);
+        QTRY_COMPARE(m_lab->settings().scenario().protocol.parameters.at("probability"), 0.18);
     }
 
     void onlyLiveSlidersFollowTheirHeading()
@@ -196,7 +199,7 @@ private Q_SLOTS:
         QCOMPARE(runs().item(1, 0)->text(), "Gossip: GoSGD");
         QCOMPARE(chart("Accuracy").lines.front().colorRole, report::ColorRole::resting);
         runs().selectRow(1);
-        QCOMPARE(m_lab->selected()->number, 1);
+        QCOMPARE(m_lab->history().selected()->number, 1);
         QCOMPARE(chart("Accuracy").lines.front().name.str(), std::string("Local only"));
     }
 
@@ -217,15 +220,15 @@ private Q_SLOTS:
         user::click(*m_page, "Stop");
         user::choose(*m_page, "Example", "Averaging");
         user::click(*m_page, "Start");  // The earlier run may still be saving.
-        QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->hasStarted(), kPatienceMs);
-        QCOMPARE(m_lab->runs().front()->scenario.workload, Workload::averaging);
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && m_lab->history().selected()->hasStarted(), kPatienceMs);
+        QCOMPARE(m_lab->history().runs().front()->scenario.workload, Workload::averaging);
     }
 
     void theNextRunStartsWhileTheStoppedOnesAreSaved()
     {
         user::choose(*m_page, "Race against", "Synchronous: All-reduce SGD");
         startAndWaitForAScore();
-        const std::vector<LabRunPtr> race = m_lab->shownRuns();
+        const std::vector<LabRunPtr> race = m_lab->history().shownRuns();
         m_lab->control().stop();
         m_lab->start();
         QCOMPARE(m_lab->control().phase(), RunSession::Phase::loading);
@@ -234,13 +237,13 @@ private Q_SLOTS:
             QCOMPARE(readRunFolder(run->folder.toStdString())->summary->outcome, RunState::stopped);
             QCOMPARE(run->latest().scored->metrics.testAccuracy, run->summary->score);
         }
-        QTRY_VERIFY_WITH_TIMEOUT(m_lab->runs().size() == 4 && m_lab->runInProgress(), kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().runs().size() == 4 && m_lab->runInProgress(), kPatienceMs);
     }
 
     void aRunThatOutlivesItsLabIsSaved()
     {
         startAndWaitForAScore();
-        const std::string folder = m_lab->selected()->folder.toStdString();
+        const std::string folder = m_lab->history().selected()->folder.toStdString();
         m_page.reset();
         m_lab.reset();
         BackgroundJob::waitForPendingWork();
@@ -283,13 +286,13 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(hasFaults(status()), kPatienceMs);
         stop();
         const QString score = runs().item(0, 1)->text();
-        const QString folder = m_lab->selected()->folder;
+        const QString folder = m_lab->history().selected()->folder;
         m_lab->restoreSettings();
         m_lab->openFolder(folder);
-        QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->summary, kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && m_lab->history().selected()->summary, kPatienceMs);
         QCOMPARE(runs().item(0, 1)->text(), score);
         QCOMPARE(chart("Accuracy").faultSpans.size(), std::size_t{1});
-        QCOMPARE(m_lab->settings().name, "small");
+        QCOMPARE(m_lab->settings().scenario().name, "small");
     }
 
     void aThousandWorkersAllGetImagesOfTheFactories()
@@ -297,7 +300,7 @@ private Q_SLOTS:
         m_lab->restoreSettings();
         user::control<QSpinBox>(*m_page, "Workers").setValue(1000);
         QTRY_VERIFY_WITH_TIMEOUT(m_lab->shownDataset(), kPatienceMs);
-        QVERIFY(classCounts(m_lab->settings(), *m_lab->shownDataset()));
+        QVERIFY(classCounts(m_lab->settings().scenario(), *m_lab->shownDataset()));
     }
 
     void returningToANumberOfWorkersReturnsToItsExperiment()
@@ -307,7 +310,7 @@ private Q_SLOTS:
             for (const int count : {1, 100, example.scenario().workers.count}) {
                 user::control<QSpinBox>(*m_page, "Workers").setValue(count);
             }
-            QCOMPARE(toJson(m_lab->settings()), toJson(example.scenario()));
+            QCOMPARE(toJson(m_lab->settings().scenario()), toJson(example.scenario()));
         }
     }
 
@@ -316,18 +319,18 @@ private Q_SLOTS:
         for (const ScenarioDocument& example : labExamples()) {
             m_lab->load(example);
             user::choose(*m_page, "Protocol", "Local only");
-            QCOMPARE(m_lab->setField("protocol.id", '"' + example.scenario().protocol.id + '"'), QString());
-            QCOMPARE(toJson(m_lab->settings()), toJson(example.scenario()));
+            QCOMPARE(m_lab->settings().setField("protocol.id", '"' + example.scenario().protocol.id + '"'), QString());
+            QCOMPARE(toJson(m_lab->settings().scenario()), toJson(example.scenario()));
         }
     }
 
     void returningToAProtocolReturnsToTheUsersValue()
     {
         m_lab->restoreSettings();
-        QCOMPARE(m_lab->setField("protocol.probability", "0.37"), QString());
+        QCOMPARE(m_lab->settings().setField("protocol.probability", "0.37"), QString());
         user::choose(*m_page, "Protocol", "Local only");
-        QCOMPARE(m_lab->setField("protocol.id", "\"gosgd-rr\""), QString());
-        QCOMPARE(m_lab->settings().protocol.parameters.at("probability"), 0.37);
+        QCOMPARE(m_lab->settings().setField("protocol.id", "\"gosgd-rr\""), QString());
+        QCOMPARE(m_lab->settings().scenario().protocol.parameters.at("probability"), 0.37);
     }
 
     void editsGiveTheSameScenarioAsAFile()
@@ -336,12 +339,12 @@ private Q_SLOTS:
         for (int seed = 0; seed < 5 * test::seeds(20); ++seed) {
             const test::RandomSettings drawn(seed);
             lab.load(test::documentFrom(drawn.file));
-            QCOMPARE(lab.setField("protocol.id", '"' + drawn.protocol + '"'), QString());
+            QCOMPARE(lab.settings().setField("protocol.id", '"' + drawn.protocol + '"'), QString());
             for (const std::string& setting : drawn.values) {
                 const std::string key = keyOfSetting(setting);
-                QCOMPARE(lab.setField(key, setting.substr(key.size() + 1)), QString());
+                QCOMPARE(lab.settings().setField(key, setting.substr(key.size() + 1)), QString());
             }
-            QCOMPARE(toJson(lab.settings()), toJson(test::scenarioFrom(drawn.editedFile())));
+            QCOMPARE(toJson(lab.settings().scenario()), toJson(test::scenarioFrom(drawn.editedFile())));
         }
     }
 
@@ -356,16 +359,16 @@ private Q_SLOTS:
     void easgdCanBeFollowedByElasticGossip()
     {
         m_lab->load(*ScenarioDocument::parse(R"({"workload": "averaging", "protocol": {"id": "easgd"}})"));
-        QCOMPARE(m_lab->setField("protocol.id", "\"elastic-gossip\""), QString());
-        QCOMPARE(m_lab->settings().protocol.parameters.at("rho"), 0.5);
+        QCOMPARE(m_lab->settings().setField("protocol.id", "\"elastic-gossip\""), QString());
+        QCOMPARE(m_lab->settings().scenario().protocol.parameters.at("rho"), 0.5);
     }
 
     void aVisitToDownpourLeavesLocalSgdAsItWas()
     {
         m_lab->load(*ScenarioDocument::parse(R"({"workload": "averaging"})"));
-        QCOMPARE(m_lab->setField("protocol.id", "\"downpour\""), QString());
+        QCOMPARE(m_lab->settings().setField("protocol.id", "\"downpour\""), QString());
         user::choose(*m_page, "Protocol", "Synchronous: Local SGD");
-        QCOMPARE(toJson(m_lab->settings()),
+        QCOMPARE(toJson(m_lab->settings().scenario()),
                  toJson(*parseScenario(R"({"workload": "averaging", "protocol": {"id": "local-sgd"}})")));
     }
 
@@ -374,9 +377,9 @@ private Q_SLOTS:
         m_lab->restoreSettings();
         user::choose(*m_page, "Protocol", "Synchronous: Local SGD");
         const double untuned = parseScenario("{}", {"protocol.id=local-sgd"})->protocol.parameters.at("tau");
-        QVERIFY(m_lab->settings().protocol.parameters.at("tau") != untuned);
-        QCOMPARE(m_lab->setField("protocol.tau", std::to_string(int(untuned))), QString());
-        QCOMPARE(m_lab->settings().protocol.parameters.at("tau"), untuned);
+        QVERIFY(m_lab->settings().scenario().protocol.parameters.at("tau") != untuned);
+        QCOMPARE(m_lab->settings().setField("protocol.tau", std::to_string(int(untuned))), QString());
+        QCOMPARE(m_lab->settings().scenario().protocol.parameters.at("tau"), untuned);
     }
 
     void randomActionsNeitherCrashNorHang()
@@ -417,10 +420,10 @@ private Q_SLOTS:
     {
         user::choose(*m_page, "Race against", "Synchronous: All-reduce SGD");
         startAndWaitForAScore();
-        const std::vector<LabRunPtr> race = m_lab->shownRuns();
+        const std::vector<LabRunPtr> race = m_lab->history().shownRuns();
         QCOMPARE(race.size(), std::size_t{2});
-        QCOMPARE(m_lab->setField("protocol.probability", "0.3"), QString());
-        QCOMPARE(m_lab->setField("network.latency_ms", "7"), QString());
+        QCOMPARE(m_lab->settings().setField("protocol.probability", "0.3"), QString());
+        QCOMPARE(m_lab->settings().setField("network.latency_ms", "7"), QString());
         user::click(*m_page, "Crash");
         QTRY_VERIFY_WITH_TIMEOUT(shows("All-reduce SGD: every worker is waiting") && status().standstillS > 0.3,
                                  kPatienceMs);
@@ -436,11 +439,12 @@ private Q_SLOTS:
         QVERIFY(race[0]->shareWaited() == 0.0 && race[1]->shareWaited() > 0.1);
 
         user::click(*m_page, "Replay");
-        QTRY_VERIFY_WITH_TIMEOUT(m_lab->runs().size() == 4 && status().timeS > race[0]->latest().status.timeS + 0.3,
-                                 kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            m_lab->history().runs().size() == 4 && status().timeS > race[0]->latest().status.timeS + 0.3, kPatienceMs);
         for (std::size_t i = 0; i < race.size(); ++i) {
             const SeriesBuffer& losses = race[i]->curves().trainLoss;
-            QCOMPARE(m_lab->shownRuns()[i]->curves().trainLoss.at(losses.size() - 2), losses.at(losses.size() - 2));
+            QCOMPARE(m_lab->history().shownRuns()[i]->curves().trainLoss.at(losses.size() - 2),
+                     losses.at(losses.size() - 2));
         }
     }
 
@@ -451,10 +455,10 @@ private Q_SLOTS:
             user::choose(*m_page, "Example", scenarioTitle(example.scenario()));
             QVERIFY(shows(scenarioDescription(example.scenario())) && shows("?"));
             QVERIFY(example.scenario().stop.seconds >= 30.0 && example.scenario().stop.seconds <= 60.0);
-            m_lab->saveSettings();
+            m_lab->settings().save();
             LabSession next(m_loader);
             next.restoreSettings();
-            QVERIFY(findProtocol(next.rivalProtocol()) != nullptr);
+            QVERIFY(findProtocol(next.settings().rivalProtocol()) != nullptr);
         }
     }
 
@@ -462,7 +466,7 @@ private Q_SLOTS:
     {
         startAndWaitForAScore();
         QTRY_VERIFY_WITH_TIMEOUT(status().timeS > 1.0, kPatienceMs);
-        QCOMPARE(m_lab->setField("network.latency_ms", "30"), QString());
+        QCOMPARE(m_lab->settings().setField("network.latency_ms", "30"), QString());
         QTRY_COMPARE_WITH_TIMEOUT(status().network.latencyMs, 30.0, kPatienceMs);
         stop();
         user::click(*m_page, "Replay");
@@ -481,7 +485,7 @@ private Q_SLOTS:
              R"(faults=[{"at_s": 0.6, "kind": "network", "loss": 0.1}, {"at_s": 1, "kind": "crash", "workers": [1]},
                                   {"at_s": 1.5, "kind": "crash", "workers": [2]}])"}));
         user::click(*m_page, "Start");
-        QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->summary, kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && m_lab->history().selected()->summary, kPatienceMs);
         QCOMPARE(runs().item(0, 0)->text(), "Update gossip, loss 10 % and 2 more");
         QVERIFY(QRegularExpression(R"(^\d\.[05] s$)").match(runs().item(0, 2)->text()).hasMatch());
     }
@@ -492,8 +496,8 @@ private Q_SLOTS:
             kEndless, {"clock=simulated", "protocol.id=allreduce", "stop.seconds=2",
                        R"(faults=[{"at_s": 0, "kind": "slow", "workers": [1], "factor": 10, "for_s": 1}])"}));
         user::click(*m_page, "Start");
-        QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->summary, kPatienceMs);
-        QVERIFY(m_lab->selected()->shareWaited() > 0.2);
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && m_lab->history().selected()->summary, kPatienceMs);
+        QVERIFY(m_lab->history().selected()->shareWaited() > 0.2);
         QCOMPARE(user::control<Timeline>(*m_page, "Timeline").accessibleDescription().section(" in the last ", 0, 0),
                  "All-reduce SGD: 0 % waiting");
     }
@@ -525,17 +529,18 @@ private Q_SLOTS:
         const auto finishedFolder = [&] {
             m_lab->load(brief);
             m_lab->start();
-            const bool hasEnded =
-                QTest::qWaitFor([&] { return m_lab->selected() && m_lab->selected()->summary; }, kPatienceMs);
-            return hasEnded ? m_lab->selected()->folder : QString();
+            const bool hasEnded = QTest::qWaitFor(
+                [&] { return m_lab->history().selected() && m_lab->history().selected()->summary; }, kPatienceMs);
+            return hasEnded ? m_lab->history().selected()->folder : QString();
         };
         const QString ofCommandLine = runsFolder() + "/averaging-20260101T000000Z";
         (*Run::start(brief.scenario(), nullptr, {.folder = ofCommandLine.toStdString()}))->wait();
         const QString inUse = finishedFolder();
-        const LabRunPtr stillUsed = m_lab->selected();
+        const LabRunPtr stillUsed = m_lab->history().selected();
         const QString opened = finishedFolder();
         m_lab->openFolder(opened);
-        QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && !m_lab->selected()->engine && !m_lab->control().isActive(),
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && !m_lab->history().selected()->engine &&
+                                     !m_lab->control().isActive(),
                                  kPatienceMs);
         QFile notes(finishedFolder() + "/notes.txt");
         QVERIFY(notes.open(QIODevice::WriteOnly));
@@ -562,8 +567,8 @@ private Q_SLOTS:
         m_lab->load(*ScenarioDocument::parse(
             kEndless, {"clock=simulated", "protocol.id=allreduce", "network.latency_ms=15", "stop.seconds=1"}));
         user::click(*m_page, "Start");
-        QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->summary, kPatienceMs);
-        const std::deque<Activity>& row = m_lab->selected()->activities().at(2);
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && m_lab->history().selected()->summary, kPatienceMs);
+        const std::deque<Activity>& row = m_lab->history().selected()->activities().at(2);
         QVERIFY(row.size() > 90);
         for (std::size_t i = 1; i < row.size(); ++i) {
             QVERIFY(std::abs(row[i].timeS - row[i - 1].timeS - (row[i - 1].isWorking ? 0.005 : 0.015)) < 1e-6);
@@ -578,8 +583,8 @@ private Q_SLOTS:
                                              {"clock=simulated", "protocol.id=allreduce", "stop.seconds=3",
                                               "network.latency_ms=15", "network.loss=0.2", "protocol.timeout_s=0.05"}));
         user::click(*m_page, "Start");
-        QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->summary, kPatienceMs);
-        for (const auto& [worker, row] : m_lab->selected()->activities()) {
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && m_lab->history().selected()->summary, kPatienceMs);
+        for (const auto& [worker, row] : m_lab->history().selected()->activities()) {
             QVERIFY(row.size() > 20);
             for (std::size_t i = 1; i < row.size(); ++i) {
                 QVERIFY(!row[i - 1].isWorking || row[i].timeS - row[i - 1].timeS < 0.005 + 1e-6);
@@ -604,12 +609,12 @@ private Q_SLOTS:
         m_lab->restoreSettings();
         user::control<QSpinBox>(*m_page, "Workers").setValue(1);
         startAndWaitForAScore();
-        QCOMPARE(m_lab->selected()->scenario.dataset.partition.classes.at(0).second, std::vector({0, 1, 2}));
+        QCOMPARE(m_lab->history().selected()->scenario.dataset.partition.classes.at(0).second, std::vector({0, 1, 2}));
     }
 
     void starvedWorkersSayWhy()
     {
-        QCOMPARE(m_lab->setField("workers.step_ms", "0.001"), QString());
+        QCOMPARE(m_lab->settings().setField("workers.step_ms", "0.001"), QString());
         user::click(*m_page, "Start");
         QTRY_VERIFY_WITH_TIMEOUT(shows("processor is the limit"), kPatienceMs);
     }
@@ -639,11 +644,11 @@ private Q_SLOTS:
     void theSettingsAreRemembered()
     {
         user::control<QSpinBox>(*m_page, "Workers").setValue(9);
-        m_lab->saveSettings();
+        m_lab->settings().save();
         LabSession next(m_loader);
         next.restoreSettings();
-        QCOMPARE(next.settings().workers.count, 9);
-        QCOMPARE(next.experiment().scenario().workers.count, 3);
+        QCOMPARE(next.settings().scenario().workers.count, 9);
+        QCOMPARE(next.settings().experiment().scenario().workers.count, 3);
     }
 };
 

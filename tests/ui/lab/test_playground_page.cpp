@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "engine/run/decision_map.h"
 #include "tests/support/run_files.h"
 #include "tests/ui/support/user.h"
@@ -36,7 +37,7 @@ class TestPlaygroundPage : public QObject {
     void runToTheEnd()
     {
         user::click(*m_page, "Start");
-        QTRY_VERIFY_WITH_TIMEOUT(m_lab->selected() && m_lab->selected()->summary, kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_lab->history().selected() && m_lab->history().selected()->summary, kPatienceMs);
     }
 
     /// Returns the share of the confident cells of \p expected whose class has its color in the card of \p worker.
@@ -98,17 +99,17 @@ private Q_SLOTS:
     void theCardsShowTheSelectedRunAtThePickedTime()
     {
         load({"workers.step_ms=2", "stop.seconds=1.5", "evaluation.every_s=0.1", "network.latency_ms=0"});
-        m_lab->setRivalProtocol("isolated");
+        m_lab->settings().setRivalProtocol("isolated");
         runToTheEnd();
-        const std::vector<LabRunPtr> race = m_lab->shownRuns();
+        const std::vector<LabRunPtr> race = m_lab->history().shownRuns();
         const DecisionMap& together = *race[0]->latest().scored->workers[2].decisionMap;
         const DecisionMap& alone = *race[1]->latest().scored->workers[2].decisionMap;
         QVERIFY(agreement(2, together) > 0.9 && agreement(2, alone) < 0.75);
-        m_lab->select(race[1]);
+        m_lab->history().select(race[1]);
         QVERIFY(agreement(2, alone) > 0.9 && agreement(2, together) < 0.75);
         QVERIFY(shows("same learning rate"));
 
-        m_lab->select(race[0]);
+        m_lab->history().select(race[0]);
         Q_EMIT m_page->findChild<LabCharts*>()->timePicked(0.0);
         QVERIFY(agreement(2, together) < 0.75);
     }
@@ -119,14 +120,14 @@ private Q_SLOTS:
                                     "protocol.id=easgd", "protocol.id=pooled"}) {
             for (int workers = 1; workers <= DecisionMap::kMaxWorkers; workers += workers < 17 ? 1 : 47) {
                 const Result<ScenarioDocument> edited =
-                    m_lab->experiment().with({"workers.count=" + std::to_string(workers), setting});
+                    m_lab->settings().experiment().with({"workers.count=" + std::to_string(workers), setting});
                 if (!edited) {
                     continue;  // Not every number of workers forms a torus.
                 }
-                m_lab->setDocument(*edited);
+                m_lab->settings().setDocument(*edited);
                 QCOMPARE(map().shape(), MapLayout::Shape::boundaryCard);
-                const int replicas =
-                    effectiveWorkerCount(m_lab->settings()) + int(m_lab->settings().protocol.id == "easgd");
+                const int replicas = effectiveWorkerCount(m_lab->settings().scenario()) +
+                                     int(m_lab->settings().scenario().protocol.id == "easgd");
                 for (int a = 0; a < replicas; ++a) {
                     QVERIFY2(QRectF(map().rect()).contains(map().replicaRect(a)), setting);
                     QVERIFY2(map().replicaRect(a).width() > 20.0, setting);
@@ -154,7 +155,7 @@ private Q_SLOTS:
     void aNewRuleRacesTheProtocolThatItReplaces()
     {
         user::choose(*m_page, "Protocol", "Your rule");
-        QCOMPARE(m_lab->rivalProtocol(), std::string("gosgd"));
+        QCOMPARE(m_lab->settings().rivalProtocol(), std::string("gosgd"));
         QCOMPARE((RuleVersion{m_lab->rules().text(), 2}.name()), "Your rule, version 2");
         QCOMPARE((RuleVersion{"-- Token account (Danner 2018)\nn = 0", 3}.name()), "Token account, version 3");
     }
@@ -197,7 +198,7 @@ private Q_SLOTS:
         stroke(320);
         const std::vector<LabeledPoint> both = dialog.points();
         user::click(dialog, "Use these points");
-        QVERIFY(m_lab->settings().dataset.points.drawn == both);
+        QVERIFY(m_lab->settings().scenario().dataset.points.drawn == both);
         QVERIFY(user::control<QPushButton>(*m_page, "Draw…").isChecked());
     }
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/message_bar.h"
 #include "ui/lab/session/run_texts.h"
@@ -31,7 +32,7 @@ class TestRuleTab : public QObject {
     [[nodiscard]] QStringList runNames()
     {
         QStringList names;
-        for (const LabRunPtr& run : m_rig.lab().runs()) {
+        for (const LabRunPtr& run : m_rig.lab().history().runs()) {
             names << RunTexts::name(*run);
         }
         return names;
@@ -45,9 +46,10 @@ class TestRuleTab : public QObject {
     }
     void startWithTheKeyboard()
     {
-        const LabRunPtr before = m_rig.lab().selected();
+        const LabRunPtr before = m_rig.lab().history().selected();
         QTest::keyClick(&window(), Qt::Key_Return, Qt::ControlModifier);
-        QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().selected() != before && m_rig.lab().runInProgress(), kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().history().selected() != before && m_rig.lab().runInProgress(),
+                                 kPatienceMs);
     }
     void stop()
     {
@@ -98,7 +100,7 @@ private Q_SLOTS:
             QTest::keyClicks(&editor(), line);
             QTest::keyClick(&editor(), Qt::Key_Return);
         }
-        QCOMPARE(m_rig.lab().settings().protocol.script,
+        QCOMPARE(m_rig.lab().settings().scenario().protocol.script,
                  "function after_step()\n  if p > 0 then -- or not\n    n  = 1\n  end\nend\n");
         QVERIFY(editor().hasFocus());
         QTest::keyClick(&editor(), Qt::Key_Escape);
@@ -184,7 +186,7 @@ private Q_SLOTS:
     void studentsFilesAreShownNotRunAndCanBeToldApart()
     {
         const std::string copied = idleRule(1).toStdString();
-        const ScenarioDocument handedIn = *m_rig.lab().document().with({"protocol.script=" + copied});
+        const ScenarioDocument handedIn = *m_rig.lab().settings().document().with({"protocol.script=" + copied});
         for (const auto& [name, content] :
              {std::pair("ann.lua", copied), {"bo.json", handedIn.fileText()}, {"ann.lua", idleRule(3).toStdString()}}) {
             dropFiles(window(), {saved(name, content)});

@@ -55,7 +55,7 @@ private Q_SLOTS:
         QVERIFY(shows(u"there are 2 names for 4 workers"_s));
         type(u"Message loss"_s, u"120"_s);
         QVERIFY(shows(u"you entered 120"_s));
-        QCOMPARE(toJson(settings()), toJson(m_lab->experiment().scenario()));
+        QCOMPARE(toJson(settings()), toJson(m_lab->settings().experiment().scenario()));
         type(u"Worker names"_s, u"a, b, c, d"_s);
         QCOMPARE(settings().workerName(3), std::string("d"));
         QVERIFY(!shows(u"there are 2 names"_s));
@@ -65,14 +65,14 @@ private Q_SLOTS:
     {
         QVERIFY(!hasLine(u"Batch size"_s));
         QVERIFY(hasLine(u"Gossip probability"_s));
-        QVERIFY(m_lab->setField("protocol.id", "\"isolated\"").isEmpty());
+        QVERIFY(m_lab->settings().setField("protocol.id", "\"isolated\"").isEmpty());
         QVERIFY(!hasLine(u"Gossip probability"_s));
         for (const FieldEditor* row : m_sheet->findChildren<FieldEditor*>()) {
             QVERIFY(row->isHidden() || row->editor()->isEnabled() == hasEffect(settings(), row->field().path));
         }
         QVERIFY(shows(u"This protocol sends no messages."_s));
-        QVERIFY(!m_lab->setField("topology.id", "\"ring\"").isEmpty());
-        QVERIFY(m_lab->setField("protocol.id", "\"gosgd\"").isEmpty());
+        QVERIFY(!m_lab->settings().setField("topology.id", "\"ring\"").isEmpty());
+        QVERIFY(m_lab->settings().setField("protocol.id", "\"gosgd\"").isEmpty());
         QVERIFY(!hasLine(u"Links"_s));
         user::choose(*m_sheet, u"Topology"_s, u"custom edge list"_s);
         QCOMPARE(line(u"Links"_s).text(), u"[0,1], [1,2], [2,3], [3,0]"_s);
@@ -135,12 +135,12 @@ private Q_SLOTS:
         QVERIFY(!shows(u"next run"_s));
         m_lab->start();
         QTRY_VERIFY_WITH_TIMEOUT(shows(u"next run"_s), user::kPatienceMs);
-        m_lab->load(m_lab->experiment());
+        m_lab->load(m_lab->settings().experiment());
         QTRY_VERIFY_WITH_TIMEOUT(!shows(u"next run"_s), user::kPatienceMs);
     }
 
 private:
-    [[nodiscard]] const Scenario& settings() const { return m_lab->settings(); }
+    [[nodiscard]] const Scenario& settings() const { return m_lab->settings().scenario(); }
     [[nodiscard]] bool shows(const QString& text) const { return user::visibleText(*m_sheet).contains(text); }
     [[nodiscard]] bool hasLine(const QString& name) const { return user::findIn<QLineEdit>(*m_sheet, name) != nullptr; }
     [[nodiscard]] QLineEdit& line(const QString& name) const { return user::control<QLineEdit>(*m_sheet, name); }

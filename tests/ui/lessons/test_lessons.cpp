@@ -259,7 +259,7 @@ void TestLessons::theGapFollowsTheGraph()
     rig.session.goToStep(5);
     rig.clickWorkers({0, 4, 1, 5, 2, 6, 3, 7});
     QVERIFY(rig.shows("|λ₂| = 0.5"));  // The eigenvalues are now (1 + 2 cos πk/4 + (−1)ᵏ)/4.
-    QCOMPARE(rig.lab.settings().topology.edges.size(), std::size_t(24));
+    QCOMPARE(rig.lab.settings().scenario().topology.edges.size(), std::size_t(24));
     QVERIFY(rig.runToEnd());
     QVERIFY(*rig.session.measured() < 0.001);  // Each of more than ten steps at least halves the distance.
 }
@@ -290,7 +290,7 @@ void TestLessons::workersShowTheirWeights()
     QVERIFY(rig.map().describe(0).filter("Weight").isEmpty());
     rig.click("Next");
     QVERIFY(rig.runToEnd());
-    for (const WorkerRow& row : rig.lab.selected()->summary->final.workers) {
+    for (const WorkerRow& row : rig.lab.history().selected()->summary->final.workers) {
         const double shown = rig.map().describe(row.worker).filter("Weight w: ").value(0).section(": ", 1).toDouble();
         QVERIFY(std::abs(shown / *row.sumWeight - 1.0) < 0.05);
     }
@@ -311,7 +311,7 @@ void TestLessons::everyStepStaysOnTheChart()
         rig.session.setGuess(0);
         QVERIFY(rig.runToEnd());
         QVERIFY(!rig.chart(charts[step]).lines.empty());
-        colors.push_back(rig.lab.selected()->color);
+        colors.push_back(rig.lab.history().selected()->color);
     }
     QVERIFY(rig.runToEnd());  // Another attempt replaces the first.
 
@@ -433,14 +433,14 @@ void TestLessons::theStatusStaysInViewBelowALongList()
 void TestLessons::leavingRestoresTheLab()
 {
     LessonRig rig;
-    QCOMPARE(rig.lab.setField("workers.count", "5"), QString());
-    const std::string experiment = rig.lab.experiment().json();
+    QCOMPARE(rig.lab.settings().setField("workers.count", "5"), QString());
+    const std::string experiment = rig.lab.settings().experiment().json();
     rig.begin("graphs");
     rig.begin("training");
     rig.click("Leave lesson");
     QVERIFY(rig.strip->isHidden());
-    QCOMPARE(rig.lab.experiment().json(), experiment);
-    QCOMPARE(rig.lab.settings().workers.count, 5);
+    QCOMPARE(rig.lab.settings().experiment().json(), experiment);
+    QCOMPARE(rig.lab.settings().scenario().workers.count, 5);
     QVERIFY(user::findIn<QSlider>(*rig.page, "Latency"));
     QVERIFY(rig.isEnabled("Start"));
 }
@@ -451,7 +451,7 @@ void TestLessons::anotherExperimentEndsTheLesson()
     rig.begin("graphs");
     rig.lab.load(*ScenarioDocument::parse(R"({"name": "other", "workload": "averaging"})"));
     QVERIFY(!rig.session.isActive());
-    QCOMPARE(rig.lab.settings().name, std::string("other"));
+    QCOMPARE(rig.lab.settings().scenario().name, std::string("other"));
     QVERIFY(rig.isEnabled("Start"));
 }
 
@@ -467,7 +467,7 @@ void TestLessons::everyStepFitsTheStrip()
                 QCoreApplication::processEvents();
                 QVERIFY2(rig.strip->height() <= 150, folder.c_str());
                 // The Lab must run the experiment that the answers were measured with.
-                QCOMPARE(toJson(rig.lab.settings()), toJson(rig.session.step().scenario()));
+                QCOMPARE(toJson(rig.lab.settings().scenario()), toJson(rig.session.step().scenario()));
             }
         }
     }
@@ -505,7 +505,7 @@ void TestLessons::aStepCanRaceAnEarlierOne()
     rig.click("Start");
     QTRY_COMPARE_WITH_TIMEOUT(rig.labelsOf("Share of all possible steps [%]"),
                               QStringList({"Ring all-reduce", "Local SGD", "formula"}), user::kPatienceMs);
-    QVERIFY(rig.lab.selected()->color == report::ColorRole::localSgd);  // As in reports.
+    QVERIFY(rig.lab.history().selected()->color == report::ColorRole::localSgd);  // As in reports.
     rig.lab.control().setPace(0.0);
     QTRY_VERIFY_WITH_TIMEOUT(rig.session.measured(), user::kPatienceMs);
     rig.click("Back");  // The race has also measured the step that was skipped.
@@ -532,10 +532,10 @@ void TestLessons::anExerciseKeepsTheStudentsRule()
     rig.begin("08-rule");
     for (const std::size_t step : {0, 2}) {
         rig.session.goToStep(step);
-        QCOMPARE(rig.lab.setField("protocol.script", "\"mine = 1\""), QString());
+        QCOMPARE(rig.lab.settings().setField("protocol.script", "\"mine = 1\""), QString());
         rig.session.goToStep(1);
         rig.session.goToStep(step);
-        QCOMPARE(rig.lab.settings().protocol.script == "mine = 1", !rig.session.step().hasAnswer());
+        QCOMPARE(rig.lab.settings().scenario().protocol.script == "mine = 1", !rig.session.step().hasAnswer());
     }
 }
 
@@ -548,7 +548,7 @@ void TestLessons::anExerciseShowsWhatIsMarked()
     QVERIFY(rig.runToEnd());
     QVERIFY(rig.shows("(target: 90 %). Messages: ") && !rig.shows(even));
     const std::string solution = QByteArray::fromStdString(rig.session.step().solution).simplified().toStdString();
-    QCOMPARE(rig.lab.setField("protocol.script", '"' + solution + '"'), QString());
+    QCOMPARE(rig.lab.settings().setField("protocol.script", '"' + solution + '"'), QString());
     QVERIFY(rig.runToEnd());
     QVERIFY(rig.shows(even));
 }
@@ -560,7 +560,7 @@ void TestLessons::aScoreJustBelowTheTargetIsNotShownAsIt()
     rig.session.goToStep(1);
     QVERIFY(rig.runToEnd());
     const double score = rig.session.progress().metrics->at("accuracy_mean");
-    QCOMPARE(rig.lab.setField("evaluation.goal", QString::number(score + 0.003).toStdString()), QString());
+    QCOMPARE(rig.lab.settings().setField("evaluation.goal", QString::number(score + 0.003).toStdString()), QString());
     QVERIFY(rig.runToEnd());
     QTRY_VERIFY(rig.shows(percentText(score, 1).replace(QChar::Nbsp, u' ')));
 }

@@ -3,9 +3,9 @@
 #include "datasets/catalog/catalog.h"
 #include "engine/compare/comparison.h"
 #include "engine/core/text/string_utils.h"
-#include "engine/report/study_report.h"
+#include "engine/report/study/study_page.h"
+#include "engine/report/study/study_report.h"
 #include "engine/study/study_driver.h"
-#include "engine/study/study_page.h"
 #include "tests/datasets/support/user_files.h"
 #include "tests/support/programs.h"
 #include "tests/support/run_files.h"
@@ -72,8 +72,8 @@ QStringList textsOf(const StudyPage& page, const ReportLanguage& language)
 Study largeStudy(const std::string& name)
 {
     Study study = sampleStudy({.defects = 10, .sites = 50});
-    study.data.doubts.isSynthetic = true;
-    study.data.doubts.warnings.assign(
+    study.data.warnings.isSynthetic = true;
+    study.data.warnings.general.assign(
         30, {"A warning of the import that names %1 and %2, and then goes on to explain at some length what the "
              "consequences are and what the user should do about them.",
              {name, name}});
@@ -210,18 +210,18 @@ void TestStudyReport::thereAreNoScenarioKeysAndNoCutOffSentences()
     DatasetSpec dataset;
     dataset.path = m_dir.filePath("parts").toStdString();
     dataset.import.levels = {FolderRole::site, FolderRole::label};
-    std::vector<LocalizedText> warnings = (*datasets::load(dataset))->doubts.warnings;
+    std::vector<LocalizedText> warnings = (*datasets::load(dataset))->warnings.general;
     QVERIFY(warnings.front().str().find("dataset.import.classes") != std::string::npos);
     const std::vector<std::string> columns{"temperature of the mold", "pressure of the second stage", "repair code"};
     warnings.push_back({"These columns give the class away: %1.", {formatNameList(columns)}});
 
     for (const int imageSide : {0, 196}) {  // The advice is to crop the images, or to repeat the study in more detail.
-        Study study = sampleStudy({.alone = 0.4, .together = 0.4});
+        Study study = sampleStudy({.local = 0.4, .together = 0.4});
         study.prices.todaysMonthlyCost = 1e8;
         study.prices.todaysMissRate = 0.1;
         study.scenario.model.backbone = "dinov2-small";
         study.scenario.dataset.import.height = study.scenario.dataset.import.width = imageSide;
-        study.data.doubts = {.warnings = warnings, .shortcut = warnings.back(), .shrinking = {"Shrunk.", {}}};
+        study.data.warnings = {.general = warnings, .shortcut = warnings.back(), .shrinking = {"Shrunk.", {}}};
         const StudyPage page = studyPage(study);
         QVERIFY(page.nextStep.str().find("dataset.import.crop") != std::string::npos);
         for (const char* code : {"en", "ja"}) {

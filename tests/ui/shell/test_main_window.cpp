@@ -42,7 +42,7 @@ private Q_SLOTS:
     void theRunAndThePageSurviveAChangeOfLanguage()
     {
         startRun();
-        const LabRunPtr run = m_rig.lab().selected();
+        const LabRunPtr run = m_rig.lab().history().selected();
         user::click(window(), "Compare");
         chooseMenuItem(window(), {"View", "Language", "日本語"});
         QTRY_VERIFY(findMenuItem(window(), {"View"}) == nullptr);
@@ -56,10 +56,10 @@ private Q_SLOTS:
         chooseMenuItem(window(), {"View", "Theme", "Dark"});
         QVERIFY(theme().dark);
         window().open("averaging");
-        QCOMPARE(m_rig.lab().setField("seed", "99"), QString());
+        QCOMPARE(m_rig.lab().settings().setField("seed", "99"), QString());
         m_rig.restart();
-        QCOMPARE(m_rig.lab().settings().name, std::string("averaging"));
-        QVERIFY(m_rig.lab().settings().seed == 99);
+        QCOMPARE(m_rig.lab().settings().scenario().name, std::string("averaging"));
+        QVERIFY(m_rig.lab().settings().scenario().seed == 99);
         QVERIFY(findMenuItem(window(), {"View", "Theme", "Dark"})->isChecked());
         chooseMenuItem(window(), {"View", "Theme", "Light"});
     }
@@ -72,7 +72,7 @@ private Q_SLOTS:
         QCOMPARE(window().page(), Page::lab);
         dropFiles(window(), {bundledPath("scenarios/two-plants.json")});
         QVERIFY(!window().sessions().lessons.isActive());
-        QCOMPARE(m_rig.lab().settings().name, std::string("two-plants"));
+        QCOMPARE(m_rig.lab().settings().scenario().name, std::string("two-plants"));
     }
 
     void aLessonIsNotStoredAsTheSettings()
@@ -80,17 +80,17 @@ private Q_SLOTS:
         window().open("two-plants");
         window().beginLesson(*findLesson(lessonFolders().front().string()));
         m_rig.restart();
-        QCOMPARE(m_rig.lab().settings().name, std::string("two-plants"));
+        QCOMPARE(m_rig.lab().settings().scenario().name, std::string("two-plants"));
     }
 
     void whatCannotBeOpenedIsExplained()
     {
-        const std::string before = m_rig.lab().settings().name;
+        const std::string before = m_rig.lab().settings().scenario().name;
         window().open("/no/such/scenario.json");
         QVERIFY2(message().contains("cannot be read"), qPrintable(message()));
         dropFiles(window(), {QStringLiteral(GOSSIP_SOURCE_DIR "/README.md")});
         QVERIFY2(message().contains("cannot be opened"), qPrintable(message()));
-        QCOMPARE(m_rig.lab().settings().name, before);
+        QCOMPARE(m_rig.lab().settings().scenario().name, before);
     }
 
     void anErrorEndsWithTheNextSuccessOrPage()
@@ -134,10 +134,12 @@ private Q_SLOTS:
     void aRunReopensFromRecentAndFromItsFiles()
     {
         startRun();
-        const QString folder = control().folder();
+        const QString folder = control().mainRun().folder;
         user::click(window(), "Stop");
         QTRY_VERIFY_WITH_TIMEOUT(!control().isActive(), kPatienceMs);
-        const auto showsRun = [&] { return m_rig.lab().selected() && m_rig.lab().selected()->folder == folder; };
+        const auto showsRun = [&] {
+            return m_rig.lab().history().selected() && m_rig.lab().history().selected()->folder == folder;
+        };
         window().open("averaging");
         window().setPage(Page::compare);
         chooseMenuItem(window(), {"File", "Recent", recentFileLabel(folder)});
@@ -168,7 +170,7 @@ private Q_SLOTS:
         user::click(window(), "Lab");
         QVERIFY(findMenuItem(window(), {"File", "Export", "Model…"}) != nullptr);
         QVERIFY(m_rig.lab().runInProgress() != nullptr);
-        QCOMPARE(m_rig.lab().settings().name, endlessScenario().name);
+        QCOMPARE(m_rig.lab().settings().scenario().name, endlessScenario().name);
     }
 
     void aFailedRunIsExplained()
@@ -197,7 +199,7 @@ private Q_SLOTS:
     void quittingWaitsForTheFilesOfARun()
     {
         startRun();
-        const QString folder = control().folder();
+        const QString folder = control().mainRun().folder;
         chooseMenuItem(window(), {"File", "Quit"});
         QTRY_VERIFY_WITH_TIMEOUT(!window().isVisible(), kPatienceMs);
         QVERIFY(QFile::exists(folder + "/summary.json"));
@@ -238,7 +240,8 @@ private:
     {
         m_rig.lab().load(gossip::ScenarioDocument(endlessScenario()));
         user::click(window(), "Start");
-        QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().runInProgress() && control().latest().status.steps > 8, kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().runInProgress() && control().mainRun().latest.status.steps > 8,
+                                 kPatienceMs);
     }
 
     WindowRig m_rig;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the page "Other PCs" and a study on several PCs, with two windows whose nodes meet on the loopback interface.
+// Labels: threads
 #include "tests/datasets/support/user_files.h"
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/window_rig.h"
@@ -25,7 +26,7 @@ bool shows(const MainWindow& window, const QString& text)
     return user::visibleText(window).contains(text);
 }
 
-PcSession& pcsOf(MainWindow& window)
+NodeSession& pcsOf(MainWindow& window)
 {
     return window.sessions().pcs;
 }
@@ -160,7 +161,7 @@ private Q_SLOTS:
     {
         const auto returns = [this] {
             startMember();
-            QSignalSpy replaced(&pcsOf(nagoya()), &PcSession::nodeChanged);
+            QSignalSpy replaced(&pcsOf(nagoya()), &NodeSession::nodeChanged);
             pcsOf(nagoya()).returnToPcs();
             return !replaced.isEmpty();
         };

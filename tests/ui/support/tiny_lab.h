@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/run/folder/run_files.h"
 #include "engine/scenario/parser.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/runs_folder.h"
@@ -36,7 +37,7 @@ public:
     LabRunPtr finishedRun(const Scenario& scenario, const std::string& rival = {})
     {
         m_lab.load(gossip::ScenarioDocument(scenario));
-        m_lab.setRivalProtocol(rival);
+        m_lab.settings().setRivalProtocol(rival);
         m_lab.start();
         return waitFor([](const LabRun& run) { return run.summary.has_value(); });
     }
@@ -64,10 +65,11 @@ public:
 private:
     LabRunPtr waitFor(const std::function<bool(const LabRun&)>& isReady)
     {
-        if (!QTest::qWaitFor([&] { return m_lab.selected() && isReady(*m_lab.selected()); }, user::kPatienceMs)) {
+        if (!QTest::qWaitFor([&] { return m_lab.history().selected() && isReady(*m_lab.history().selected()); },
+                             user::kPatienceMs)) {
             qFatal("The run did not reach the expected state.");
         }
-        return m_lab.selected();
+        return m_lab.history().selected();
     }
 
     QTemporaryDir m_folder;

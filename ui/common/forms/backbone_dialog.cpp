@@ -65,19 +65,34 @@ BackboneDialog::BackboneDialog(gossip::PretrainedBackbone backbone, QWidget* par
         m_progress->setVisible(isBusy);
     });
 
+    layOut(cancel);
+    m_download->setFocus();
+}
+
+/// Returns a table of the backbone's size, source and license.
+QLayout* BackboneDialog::makeDetails()
+{
+    const std::pair<QString, QString> rows[] = {
+        {tr("Size"), byteCountText(m_backbone.bytes)},
+        {tr("Source URL"), QString::fromStdString(gossip::downloadUrl(m_backbone))},
+        {tr("License"), engineText(m_backbone.licenseNote)}};
     auto* details = new QGridLayout;
     details->setColumnStretch(1, 1);
-    for (const auto& [name, value] :
-         {std::pair(tr("Size"), byteCountText(m_backbone.bytes)),
-          std::pair(tr("Source URL"), QString::fromStdString(gossip::downloadUrl(m_backbone))),
-          std::pair(tr("License"), engineText(m_backbone.licenseNote))}) {
+    int row = 0;
+    for (const auto& [name, value] : rows) {
         QLabel* heading = makeRoleLabel(QStringLiteral("muted"), this);
         heading->setWordWrap(false);
         heading->setText(name);
-        const int row = details->count() / 2;
         details->addWidget(heading, row, 0, Qt::AlignTop);
         details->addWidget(makeSelectableLabel(value, this), row, 1);
+        ++row;
     }
+    return details;
+}
+
+void BackboneDialog::layOut(QPushButton* cancel)
+{
+    QLayout* details = makeDetails();
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(m_useFile);
     buttons->addStretch();
@@ -98,7 +113,6 @@ BackboneDialog::BackboneDialog(gossip::PretrainedBackbone backbone, QWidget* par
     column->addWidget(m_progress);
     column->addWidget(m_status);
     column->addLayout(buttons);
-    m_download->setFocus();
 }
 
 void BackboneDialog::reject()
@@ -109,19 +123,25 @@ void BackboneDialog::reject()
 
 void BackboneDialog::download()
 {
-    showStatus(tr("Connecting…"), false);
+    showStatus(tr("Connecting…"));
     start(
-        [this](const std::stop_token& stop) {
-            int shown = 0;
-            return gossip::downloadBackbone(m_backbone, [&](double share) {
-                if (const int percent = int(100.0 * share); std::exchange(shown, percent) != percent) {
-                    m_job.post([this, share] { showProgress(share); });
-                }
-                return !stop.stop_requested();
-            });
-        },
+        [this](const std::stop_token& stop) { return runDownload(stop); },
         tr("If this PC has no internet access, download the file from the source above on another PC, copy it here and "
            "click “Use a file…”."));
+}
+
+/// Runs on the background thread, and reports the progress whenever its percentage changes.
+gossip::Result<void> BackboneDialog::runDownload(const std::stop_token& stop)
+{
+    int shownPercent = 0;
+    return gossip::downloadBackbone(m_backbone, [&](double share) {
+        const int percent = int(100.0 * share);
+        if (percent != shownPercent) {
+            shownPercent = percent;
+            m_job.post([this, share] { showProgress(share); });
+        }
+        return !stop.stop_requested();
+    });
 }
 
 void BackboneDialog::chooseFile()
@@ -129,7 +149,7 @@ void BackboneDialog::chooseFile()
     const QString path = QFileDialog::getOpenFileName(this, tr("Choose the downloaded model"), QDir::homePath(),
                                                       tr("Model weights (*.safetensors);;All files (*)"));
     if (!path.isEmpty()) {
-        showStatus(tr("Checking the file…"), false);
+        showStatus(tr("Checking the file…"));
         start([this, file = path.toStdString()](const auto&) { return gossip::installBackbone(m_backbone, file); });
     }
 }
@@ -139,18 +159,19 @@ void BackboneDialog::start(Installer install, const QString& adviceOnFailure)
     m_progress->setRange(0, 0);
     const QString failure = m_job.startCancelable([this, install = std::move(install), adviceOnFailure](
                                                       const std::stop_token& stop) -> BackgroundJob::Completion {
-        return [this, stop, adviceOnFailure, result = install(stop)] {
+        const gossip::Result<void> result = install(stop);
+        return [this, stop, adviceOnFailure, result] {
             if (stop.stop_requested()) {
                 m_status->hide();
             } else if (result) {
                 accept();
             } else {
-                showStatus((engineText(result.error()) + QLatin1String("\n\n") + adviceOnFailure).trimmed(), true);
+                showStatus((engineText(result.error()) + QLatin1String("\n\n") + adviceOnFailure).trimmed(), "error");
             }
         };
     });
     if (!failure.isEmpty()) {
-        showStatus(failure, true);
+        showStatus(failure, "error");
     }
 }
 
@@ -161,14 +182,13 @@ void BackboneDialog::showProgress(double share)
     m_progress->setValue(int(100.0 * share));
     const auto received = std::uint64_t(share * double(m_backbone.bytes));
     showStatus(
-        tr("Downloaded %1 of %2").arg(byteCountText(received, m_backbone.bytes), byteCountText(m_backbone.bytes)),
-        false);
+        tr("Downloaded %1 of %2").arg(byteCountText(received, m_backbone.bytes), byteCountText(m_backbone.bytes)));
 }
 
-void BackboneDialog::showStatus(const QString& text, bool isError)
+void BackboneDialog::showStatus(const QString& text, const char* role)
 {
     m_status->setText(text);
-    setRole(m_status, isError ? "error" : "");
+    setRole(m_status, role);
     m_status->show();
 }
 

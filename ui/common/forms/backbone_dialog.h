@@ -31,11 +31,14 @@ Q_SIGNALS:
 private:
     using Installer = std::function<gossip::Result<void>(const std::stop_token&)>;
 
+    QLayout* makeDetails();
+    void layOut(QPushButton* cancel);
     void download();
+    gossip::Result<void> runDownload(const std::stop_token& stop);
     void chooseFile();
     void start(Installer install, const QString& adviceOnFailure = {});
     void showProgress(double share);
-    void showStatus(const QString& text, bool isError);
+    void showStatus(const QString& text, const char* role = "");
 
     const gossip::PretrainedBackbone m_backbone;
     QProgressBar* m_progress;

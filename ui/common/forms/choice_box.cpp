@@ -27,16 +27,22 @@ void ChoiceBox::paintEvent(QPaintEvent*)
     initStyleOption(&option);
     painter.drawComplexControl(QStyle::CC_ComboBox, option);
     const QRect field = style()->subControlRect(QStyle::CC_ComboBox, &option, QStyle::SC_ComboBoxEditField, this);
+    const int room = field.width() - 2;
     QString text = currentIndex() < 0 ? placeholderText() : option.currentText;
-    if (option.fontMetrics.horizontalAdvance(text) > field.width() - 2) {
-        // The remark in parentheses goes first, unless it is what tells two choices apart.
-        const QString name = text.section(u'(', 0, 0).section(u'\uFF08', 0, 0).trimmed();
-        if (model()->match(model()->index(0, 0), Qt::DisplayRole, name, 2, Qt::MatchStartsWith).size() == 1) {
-            text = name;
-        }
+    if (option.fontMetrics.horizontalAdvance(text) > room) {
+        text = withoutRemark(text);
     }
-    option.currentText = option.fontMetrics.elidedText(text, Qt::ElideRight, field.width() - 2);
+    option.currentText = option.fontMetrics.elidedText(text, Qt::ElideRight, room);
     painter.drawControl(QStyle::CE_ComboBoxLabel, option);
+}
+
+/// Drops a remark in parentheses from the text of a choice, unless the remark is what tells two choices apart.
+QString ChoiceBox::withoutRemark(const QString& text) const
+{
+    constexpr char16_t kFullWidthParenthesis = u'\uFF08';
+    const QString name = text.section(u'(', 0, 0).section(kFullWidthParenthesis, 0, 0).trimmed();
+    const QModelIndexList matches = model()->match(model()->index(0, 0), Qt::DisplayRole, name, 2, Qt::MatchStartsWith);
+    return matches.size() == 1 ? name : text;
 }
 
 void ChoiceBox::wheelEvent(QWheelEvent* event)

@@ -16,6 +16,9 @@ public:
 protected:
     void paintEvent(QPaintEvent* event) override;
     void wheelEvent(QWheelEvent* event) override;
+
+private:
+    [[nodiscard]] QString withoutRemark(const QString& text) const;
 };
 
 }  // namespace gossip::ui

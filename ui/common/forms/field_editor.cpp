@@ -26,19 +26,34 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kWideEntryWidth(260);
-constexpr Px kWideNumberEditWidth(130);
-constexpr Px kNarrowEntryWidth(152);
-constexpr Px kNarrowNumberEditWidth(66);
+/// The measures of a row that depend on its FieldLayout.
+struct FieldMetrics {
+    Px entryWidth;
+    Px numberEditWidth;
+    int verticalMargin;
+    int spacing;
+    Qt::Alignment entryAlignment;
+};
 
-bool isListField(const FieldInfo& field)
+FieldMetrics fieldMetricsOf(FieldLayout layout)
 {
-    return field.entry == FieldInfo::Entry::list || field.entry == FieldInfo::Entry::groups;
+    if (layout == FieldLayout::wide) {
+        return {.entryWidth = Px(260),
+                .numberEditWidth = Px(130),
+                .verticalMargin = 5,
+                .spacing = 20,
+                .entryAlignment = Qt::AlignTop};
+    }
+    return {.entryWidth = Px(152),
+            .numberEditWidth = Px(66),
+            .verticalMargin = 2,
+            .spacing = 4,
+            .entryAlignment = Qt::AlignVCenter};
 }
 
 bool isNumberField(const FieldInfo& field)
 {
-    return !isListField(field) && (field.type == FieldInfo::Type::number || field.type == FieldInfo::Type::integer);
+    return !field.isList() && (field.type == FieldInfo::Type::number || field.type == FieldInfo::Type::integer);
 }
 
 /// Returns the factor from the value in the scenario to the one that the user sees.
@@ -54,7 +69,7 @@ QString displayUnitOf(const FieldInfo& field)
 
 QString editableTextOf(const FieldInfo& field, const std::string& json)
 {
-    if (isListField(field)) {
+    if (field.isList()) {
         return listText(field, json);
     }
     const QJsonValue value = parseJsonValue(json);
@@ -139,14 +154,13 @@ QToolButton* FieldEditor::makeBrowseButton()
 
 void FieldEditor::makeLayout()
 {
-    const bool isWide = m_fieldLayout == FieldLayout::wide;
     auto* label = new QLabel(engineText(m_field.label));
     label->setWordWrap(true);
     label->setBuddy(editor());
     auto* texts = new QVBoxLayout;
     texts->setSpacing(1);
     texts->addWidget(label);
-    if (isWide) {
+    if (m_fieldLayout == FieldLayout::wide) {
         auto* help = new QLabel(engineText(m_field.help));
         setRole(help, "muted");
         help->setFont(uiFont(12));
@@ -156,20 +170,21 @@ void FieldEditor::makeLayout()
     texts->addWidget(m_reason);
     texts->addWidget(m_error);
 
+    const FieldMetrics metrics = fieldMetricsOf(m_fieldLayout);
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, isWide ? 5 : 2, 0, isWide ? 5 : 2);
-    row->setSpacing(isWide ? 20 : 4);
+    row->setContentsMargins(0, metrics.verticalMargin, 0, metrics.verticalMargin);
+    row->setSpacing(metrics.spacing);
     row->addLayout(texts, 1);
-    row->addWidget(m_entry, 0, isWide ? Qt::AlignTop : Qt::AlignVCenter);
+    row->addWidget(m_entry, 0, metrics.entryAlignment);
 }
 
 /// Updates the widths that depend on the text size.
 void FieldEditor::fitWidths()
 {
-    const bool isWide = m_fieldLayout == FieldLayout::wide;
-    m_entry->setFixedWidth((isWide ? kWideEntryWidth : kNarrowEntryWidth).rounded());
+    const FieldMetrics metrics = fieldMetricsOf(m_fieldLayout);
+    m_entry->setFixedWidth(metrics.entryWidth.rounded());
     if (isNumberField(m_field)) {
-        m_lineEdit->setFixedWidth((isWide ? kWideNumberEditWidth : kNarrowNumberEditWidth).rounded());
+        m_lineEdit->setFixedWidth(metrics.numberEditWidth.rounded());
     }
 }
 
@@ -178,7 +193,10 @@ QWidget* FieldEditor::editor() const
     if (m_choice != nullptr) {
         return m_choice;
     }
-    return m_check != nullptr ? static_cast<QWidget*>(m_check) : m_lineEdit;
+    if (m_check != nullptr) {
+        return m_check;
+    }
+    return m_lineEdit;
 }
 
 void FieldEditor::setValue(const std::string& json)
@@ -248,10 +266,13 @@ void FieldEditor::choose(int index)
 {
     const QVariant choice = m_choice->itemData(index);
     const QString id = choice.toString();
-    const PretrainedBackbone* pretrained =
-        m_field.path == kBackbonePath ? findPretrainedBackbone(id.toStdString()) : nullptr;
+    const PretrainedBackbone* pretrained = nullptr;
+    if (m_field.path == kBackbonePath) {
+        pretrained = findPretrainedBackbone(id.toStdString());
+    }
     const auto submit = [this, id] { Q_EMIT edited(m_field.path, toJsonString(id)); };
-    if (!choice.isValid()) {
+    const bool isOtherFile = !choice.isValid();
+    if (isOtherFile) {
         showChoices();  // The old value stays if the user cancels.
         submitPath(QFileDialog::getOpenFileName(this, tr("Choose the weights of a DINOv2-small"), QString(),
                                                 tr("Weights (*.safetensors);;All files (*)")));
@@ -282,16 +303,20 @@ void FieldEditor::commit()
     const QString text = m_enteredText.trimmed();
     if (isNumberField(m_field)) {
         commitNumber(text.normalized(QString::NormalizationForm_KC));
+    } else if (m_field.isList()) {
+        Q_EMIT edited(m_field.path, listFromText(m_field, text));
     } else {
-        Q_EMIT edited(m_field.path, isListField(m_field) ? listFromText(m_field, text) : toJsonString(text));
+        Q_EMIT edited(m_field.path, toJsonString(text));
     }
 }
 
 /// The range is checked here, because the engine's error would state a percentage as a fraction.
 void FieldEditor::commitNumber(const QString& text)
 {
-    if (text.startsWith(u'{')) {
-        return Q_EMIT edited(m_field.path, text.toStdString());
+    const bool isCompoundValue = text.startsWith(u'{');
+    if (isCompoundValue) {
+        Q_EMIT edited(m_field.path, text.toStdString());
+        return;
     }
     const std::optional<double> typed = parseTypedNumber(QString(text).remove(u'%'));
     const double number = typed.value_or(0.0) / displayScaleOf(m_field);
@@ -299,11 +324,15 @@ void FieldEditor::commitNumber(const QString& text)
     const bool isInRange = number >= m_field.minimum && number <= m_field.maximum;
     if (typed && isInRange && (!isInteger || number == std::floor(number))) {
         const QString json = isInteger ? QString::number(qlonglong(number)) : QString::number(number, 'g', 15);
-        return Q_EMIT edited(m_field.path, json.toStdString());
+        Q_EMIT edited(m_field.path, json.toStdString());
+        return;
     }
     const QString label = engineText(m_field.label);
-    showError(text.isEmpty() ? tr("%1 is empty. Enter %2.").arg(label, rangeText(m_field))
-                             : tr("%1 must be %2 (you entered %3).").arg(label, rangeText(m_field), text));
+    if (text.isEmpty()) {
+        showError(tr("%1 is empty. Enter %2.").arg(label, rangeText(m_field)));
+    } else {
+        showError(tr("%1 must be %2 (you entered %3).").arg(label, rangeText(m_field), text));
+    }
 }
 
 QString FieldEditor::rangeText(const FieldInfo& field)

@@ -61,7 +61,8 @@ private:
     QString m_enteredText;  ///< The last text that was processed, so that leaving the field does not submit it again.
     QWidget* m_entry;       ///< Holds the input widget and its unit or browse button.
     QLabel* m_error;
-    QLabel* m_reason;
+    QLabel* m_reason;  ///< Says why the field is unavailable.
+    // Exactly one of these three input widgets exists, depending on the type of the field.
     QLineEdit* m_lineEdit = nullptr;
     QComboBox* m_choice = nullptr;
     QCheckBox* m_check = nullptr;

@@ -27,27 +27,44 @@ int knownClassCount(const DatasetSpec& dataset)
     return 2;
 }
 
+/// Puts the first half of the workers into site A, and the rest into site B. A single worker gets only site A.
+Groups twoSitesOf(int workerCount)
+{
+    Groups sites = {{"A", {}}};
+    if (workerCount > 1) {
+        sites.push_back({"B", {}});
+    }
+    for (int worker = 0; worker < workerCount; ++worker) {
+        sites[std::size_t(2 * worker / workerCount)].second.push_back(worker);
+    }
+    return sites;
+}
+
+/// Returns the consecutive classes of a site. It gets at least one, even if there are more sites than classes.
+std::vector<int> evenShareOfClasses(int site, int siteCount, int classCount)
+{
+    const int first = site * classCount / siteCount;
+    const int end = (site + 1) * classCount / siteCount;
+    std::vector<int> classes{first};
+    for (int label = first + 1; label < end; ++label) {
+        classes.push_back(label);
+    }
+    return classes;
+}
+
 /// Divides the classes evenly among the sites. If there are no sites, the workers are first divided into two.
 Settings divideClassesAmongSites(Scenario scenario)
 {
     Groups& sites = scenario.workers.groups;
-    if (const int workers = scenario.workers.count; sites.empty()) {
-        sites = {{"A", {}}, {"B", {}}};
-        sites.resize(workers > 1 ? 2 : 1);
-        for (int worker = 0; worker < workers; ++worker) {
-            sites[std::size_t(2 * worker / workers)].second.push_back(worker);
-        }
+    if (sites.empty()) {
+        sites = twoSitesOf(scenario.workers.count);
     }
     const int classCount = knownClassCount(scenario.dataset);
     const int siteCount = int(sites.size());
     Groups& classes = scenario.dataset.partition.classes;
     classes.clear();
     for (int site = 0; site < siteCount; ++site) {
-        std::vector<int> held{site * classCount / siteCount};
-        while (held.back() + 1 < (site + 1) * classCount / siteCount) {
-            held.push_back(held.back() + 1);
-        }
-        classes.emplace_back(sites[std::size_t(site)].first, held);
+        classes.emplace_back(sites[std::size_t(site)].first, evenShareOfClasses(site, siteCount, classCount));
     }
     Settings settings;
     for (const std::string key : {"workers.groups", "dataset.partition.classes"}) {
@@ -61,12 +78,15 @@ Settings ringOfLinks(Scenario scenario)
 {
     const int workers = scenario.workers.count;
     scenario.topology = {"edges", {}, {}};
-    for (int worker = 0; workers > 1 && worker < workers; ++worker) {
-        scenario.topology.edges.emplace_back(worker, (worker + 1) % workers);
+    if (workers > 1) {
+        for (int worker = 0; worker < workers; ++worker) {
+            scenario.topology.edges.emplace_back(worker, (worker + 1) % workers);
+        }
     }
     return {"topology.edges=" + fieldValue(scenario, "topology.edges")};
 }
 
+/// Returns the settings that must change along with the backbone: no augmentation, and a head that fits.
 Settings adaptToBackbone(Scenario scenario, const std::string& backbone)
 {
     Settings settings;
@@ -76,7 +96,8 @@ Settings adaptToBackbone(Scenario scenario, const std::string& backbone)
         settings.emplace_back("training.augment={}");
     }
     if (!checkHeadCompatibility(scenario)) {
-        settings.insert(settings.end(), {std::string("model.id=") + kPatchHead, "model.init="});
+        settings.push_back(std::string("model.id=") + kPatchHead);
+        settings.emplace_back("model.init=");
     }
     return settings;
 }
@@ -94,7 +115,7 @@ std::vector<FieldInfo> formFields(const Scenario& scenario)
             }
         } else if (field.path == kBackbonePath) {
             field.type = FieldInfo::Type::choice;
-            field.choices.emplace_back();
+            field.choices.emplace_back();  // The empty choice means no backbone.
             for (const PretrainedBackbone& backbone : pretrainedBackbones()) {
                 field.choices.push_back(backbone.id);
             }

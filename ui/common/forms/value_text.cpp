@@ -14,6 +14,7 @@ namespace {
 /// The groups are read from the JSON text, because QJsonObject would sort them by name.
 QString namedGroupsText(const std::string& json)
 {
+    // A group is a quoted name, a colon and an array, as in "A":[0,1].
     static const QRegularExpression kGroup(QStringLiteral("(\"(?:[^\"\\\\]|\\\\.)*\"):(\\[[^\\]]*\\])"));
     QStringList groups;
     for (const QRegularExpressionMatch& group : kGroup.globalMatch(QString::fromStdString(json))) {
@@ -29,16 +30,31 @@ std::string namedGroupsFromText(const QString& text)
     std::string json;
     for (const QString& group : splitEntries(text, u";；")) {
         const QStringList parts = splitEntries(group, u":：");
-        json += json.empty() ? "" : ",";
-        json += toJsonString(parts.value(0)) + ":" + toJsonString(indicesFromText(parts.mid(1).join(u':')));
+        const QString name = parts.value(0);
+        const QJsonArray members = indicesFromText(parts.mid(1).join(u':'));
+        if (!json.empty()) {
+            json += ",";
+        }
+        json += toJsonString(name) + ":" + toJsonString(members);
     }
     return "{" + json + "}";
+}
+
+/// Returns the position of the last entry in the run of consecutive numbers that starts at position \p first.
+qsizetype lastOfConsecutive(const QJsonArray& indices, qsizetype first)
+{
+    qsizetype last = first;
+    while (indices.at(last).isDouble() && indices.at(last + 1).toInt(-1) == indices.at(last).toInt() + 1) {
+        ++last;
+    }
+    return last;
 }
 
 }  // namespace
 
 QJsonValue parseJsonValue(const std::string& json)
 {
+    // QJsonDocument holds only arrays and objects, so this function and the next wrap the value in an array.
     return QJsonDocument::fromJson(QByteArray::fromStdString("[" + json + "]")).array().at(0);
 }
 
@@ -69,7 +85,10 @@ std::optional<double> parseTypedNumber(const QString& typed)
     }
     bool isNumber = false;
     const double number = text.toDouble(&isNumber);
-    return isNumber && std::isfinite(number) ? std::optional(number) : std::nullopt;
+    if (!isNumber || !std::isfinite(number)) {
+        return std::nullopt;
+    }
+    return number;
 }
 
 QJsonValue numberOrWord(const QString& text)
@@ -81,13 +100,15 @@ QJsonValue numberOrWord(const QString& text)
 QString indicesText(const QJsonArray& indices)
 {
     QStringList ranges;
-    for (qsizetype first = 0; first < indices.size();) {
-        qsizetype last = first;
-        while (indices.at(last).isDouble() && indices.at(last + 1).toInt(-1) == indices.at(last).toInt() + 1) {
-            ++last;
-        }
+    qsizetype first = 0;
+    while (first < indices.size()) {
+        const qsizetype last = lastOfConsecutive(indices, first);
         const QString start = indices.at(first).toVariant().toString();
-        ranges << (last == first ? start : QStringLiteral("%1-%2").arg(start).arg(indices.at(last).toInt()));
+        if (last == first) {
+            ranges << start;
+        } else {
+            ranges << QStringLiteral("%1-%2").arg(start).arg(indices.at(last).toInt());
+        }
         first = last + 1;
     }
     return ranges.join(QStringLiteral(", "));

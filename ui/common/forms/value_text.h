@@ -15,6 +15,8 @@
 /// unreadable text is passed on, so that the engine reports the error.
 namespace gossip::ui {
 
+/// These convert any JSON value, even a bare number or string, from and to compact text. Invalid text gives an
+/// undefined value.
 QJsonValue parseJsonValue(const std::string& json);
 std::string toJsonString(const QJsonValue& value);
 

@@ -21,6 +21,7 @@ constexpr Px kMinClassColumnWidth(36);
 constexpr Px kRecallColumnWidth(64);
 constexpr int kMaxVisibleClasses = 12;
 
+/// Column 0 holds the recall, and column 1 + c the counts of the predicted class c.
 class ConfusionModel : public QAbstractTableModel {
 public:
     ConfusionModel(const Evaluation& evaluation, const std::vector<std::string>& classNames, QObject* parent)
@@ -51,7 +52,10 @@ public:
         if (cell.column() > 0) {
             return countData(cell.row(), cell.column() - 1, role);
         }
-        return role == Qt::DisplayRole ? percentText(m_scores[std::size_t(cell.row())].recall) : QVariant();
+        if (role == Qt::DisplayRole) {
+            return percentText(m_scores[std::size_t(cell.row())].recall);
+        }
+        return {};
     }
 
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override
@@ -62,7 +66,10 @@ public:
         if (orientation == Qt::Vertical) {
             return m_names.value(section);
         }
-        return section == 0 ? ClassResults::tr("Recall") : m_names.value(section - 1);
+        if (section == 0) {
+            return ClassResults::tr("Recall");
+        }
+        return m_names.value(section - 1);
     }
 
 private:

@@ -23,9 +23,14 @@ void addPrediction(const datasets::SamplePrediction& prediction, const std::stri
     } else {
         ++result.unreadable;
     }
-    result.goodCount += prediction.verdict == datasets::Verdict::good ? 1U : 0U;
-    result.defectCount += prediction.verdict == datasets::Verdict::defect ? 1U : 0U;
-    result.doubtful += prediction.warning.text.empty() ? 0U : 1U;
+    if (prediction.verdict == datasets::Verdict::good) {
+        ++result.goodCount;
+    } else if (prediction.verdict == datasets::Verdict::defect) {
+        ++result.defectCount;
+    }
+    if (!prediction.warning.text.empty()) {
+        ++result.withWarning;
+    }
     if (result.notes.size() < kMaxFileNotes) {
         result.notes.insert(result.notes.end(), prediction.fileNotes.begin(), prediction.fileNotes.end());
     }
@@ -55,8 +60,12 @@ Classification classifyFiles(const ModelFilePtr& model, const QStringList& paths
         }
         return progress(double(done) / double(predictor.fileCount()));
     });
+    if (model->isTabular()) {
+        return result;
+    }
     for (Classification::Sample& sample : result.firstSamples) {
-        if (model->isTabular() || !progress(1.0)) {
+        const bool isCanceled = !progress(1.0);
+        if (isCanceled) {
             break;
         }
         if (const Result<LabeledSamples> input = predictor.samplesOf(sample.prediction.file)) {

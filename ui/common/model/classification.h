@@ -26,7 +26,7 @@ struct Classification {
     std::size_t goodCount = 0;  ///< Without a good class, both counts are 0.
     std::size_t defectCount = 0;
     std::size_t unreadable = 0;
-    std::size_t doubtful = 0;          ///< Predictions with a warning.
+    std::size_t withWarning = 0;
     std::vector<LocalizedText> notes;  ///< About the model, and about what was skipped in the first tables.
 };
 

@@ -19,6 +19,17 @@ namespace {
 
 constexpr std::size_t kMaxShownMistakes = 30;
 
+/// Describes a test sample of a table by its row number, if it has one, and its cells.
+QString mistakeRowDetails(const Dataset& dataset, std::size_t sample)
+{
+    const QString row = rowText(dataset.test, sample);
+    QString cells = cellTexts(dataset, dataset.test, sample).join(QLatin1String(", "));
+    if (row.isEmpty()) {
+        return cells;  // The playground's points come from no file.
+    }
+    return QCoreApplication::translate("gossip::ui::MistakesView", "%1: %2").arg(row, cells);
+}
+
 SampleTile mistakeTile(const ConfidentMistake& entry, const Dataset& dataset)
 {
     const auto className = [&dataset](int label) {
@@ -31,12 +42,11 @@ SampleTile mistakeTile(const ConfidentMistake& entry, const Dataset& dataset)
     tile.caption = {className(entry.mistake.truth), QStringLiteral("→ ") + className(entry.mistake.predicted),
                     percentText(entry.probability, 0)};
     if (tile.image.isNull()) {
-        const QString row = rowText(test, sample);  // The playground's points come from no file.
-        const QString cells = cellTexts(dataset, test, sample).join(QLatin1String(", "));
-        tile.details =
-            row.isEmpty() ? cells : QCoreApplication::translate("gossip::ui::MistakesView", "%1: %2").arg(row, cells);
+        tile.details = mistakeRowDetails(dataset, sample);
+    } else if (test.names.empty()) {
+        tile.details = tile.caption.join(u' ');
     } else {
-        tile.details = test.names.empty() ? tile.caption.join(u' ') : QString::fromStdString(test.names[sample]);
+        tile.details = QString::fromStdString(test.names[sample]);
     }
     return tile;
 }

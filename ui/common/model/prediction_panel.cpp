@@ -26,36 +26,56 @@ namespace gossip::ui {
 
 namespace {
 
+/// Returns the file and row of a sample, followed by the reason why it is unreadable or by its warning.
+QString predictionDetails(const Classification::Sample& sample)
+{
+    const datasets::SamplePrediction& prediction = sample.prediction;
+    QString source = sample.file;
+    if (prediction.row != 0) {
+        source = PredictionPanel::tr("%1, row %2").arg(sample.file, QString::number(prediction.row));
+    }
+    const LocalizedText& problem = prediction.rejection.text.empty() ? prediction.warning : prediction.rejection;
+    if (problem.text.empty()) {
+        return source;
+    }
+    return PredictionPanel::tr("%1: %2").arg(source, engineText(problem));
+}
+
+/// Returns the verdict and the defect score or, for a model without a good class, the class and its probability.
+QStringList predictionCaption(const datasets::SamplePrediction& prediction, const std::vector<std::string>& classNames)
+{
+    if (!prediction.rejection.text.empty()) {
+        return {PredictionPanel::tr("unreadable")};
+    }
+    const auto label = std::size_t(prediction.answer.label);
+    QString name = classText(classNames[label], classNames);
+    if (prediction.verdict == datasets::Verdict::none) {
+        if (!prediction.warning.text.empty()) {
+            name += u'?';
+        }
+        return {name, percentText(prediction.answer.probabilities[label], 0)};
+    }
+    QStringList caption;
+    caption << QString::fromStdString(datasets::verdictText(prediction));
+    caption << PredictionPanel::tr("score %1").arg(QString::fromStdString(formatScore(prediction.defectScore)));
+    if (prediction.verdict == datasets::Verdict::defect) {
+        caption << name;
+    }
+    return caption;
+}
+
 SampleTile predictionTile(const Classification::Sample& sample, const Classification& result)
 {
     const datasets::SamplePrediction& prediction = sample.prediction;
-    const QString source = prediction.row == 0
-                               ? sample.file
-                               : PredictionPanel::tr("%1, row %2").arg(sample.file, QString::number(prediction.row));
-    const LocalizedText& problem = prediction.rejection.text.empty() ? prediction.warning : prediction.rejection;
-    SampleTile tile;
-    tile.image = sample.image;
-    tile.fileName = QFileInfo(sample.file).fileName();
-    tile.isRejected = prediction.verdict == datasets::Verdict::defect;
+    SampleTile tile{.image = sample.image,
+                    .caption = predictionCaption(prediction, result.classNames),
+                    .details = predictionDetails(sample),
+                    .fileName = QFileInfo(sample.file).fileName(),
+                    .isRejected = prediction.verdict == datasets::Verdict::defect};
     if (tile.isRejected && !prediction.heatMap.empty()) {
-        tile.image = sampleImage({prediction.heatMap, {0}}, {3, sample.image.height(), sample.image.width()}, 0);
-    }
-    tile.details = problem.text.empty() ? source : PredictionPanel::tr("%1: %2").arg(source, engineText(problem));
-    if (!prediction.rejection.text.empty()) {
-        tile.caption << PredictionPanel::tr("unreadable");
-        return tile;
-    }
-    const auto label = std::size_t(prediction.answer.label);
-    const QString name = classText(result.classNames[label], result.classNames);
-    if (prediction.verdict == datasets::Verdict::none) {
-        tile.caption << (prediction.warning.text.empty() ? name : name + u'?')
-                     << percentText(prediction.answer.probabilities[label], 0);
-        return tile;
-    }
-    tile.caption << QString::fromStdString(datasets::verdictText(prediction))
-                 << PredictionPanel::tr("score %1").arg(QString::fromStdString(formatScore(prediction.defectScore)));
-    if (prediction.verdict == datasets::Verdict::defect) {
-        tile.caption << name;
+        const LabeledSamples heatMap{.pixels = prediction.heatMap, .labels = {0}};
+        const ImageShape shape{.channels = 3, .height = sample.image.height(), .width = sample.image.width()};
+        tile.image = sampleImage(heatMap, shape, 0);
     }
     return tile;
 }
@@ -82,7 +102,7 @@ QString predictionCountsText(const Classification& result)
                << predictionCountText(QStringLiteral("NG"), result.defectCount);
     }
     add(PredictionPanel::tr("unreadable"), result.unreadable);
-    add(PredictionPanel::tr("with a warning"), result.doubtful);
+    add(PredictionPanel::tr("with a warning"), result.withWarning);
     return counts.join(PredictionPanel::tr(" · "));
 }
 
@@ -156,30 +176,37 @@ void PredictionPanel::classify(const QStringList& paths)
     m_result = {};
     m_grid->setTiles({});
     m_progress->setValue(0);
-    const QString failure = m_job.startCancelable(
-        [this, paths, load = m_loadModel](const std::stop_token& stop) -> BackgroundJob::Completion {
-            const Result<ModelFilePtr> model = load();
-            if (!model) {
-                return [this, why = model.error()] { showStatus(engineText(why), "error"); };
-            }
-            const Classification result = classifyFiles(*model, paths, [this, &stop](double share) {
-                m_job.post([this, share] { m_progress->setValue(int(100.0 * share)); });
-                return !stop.stop_requested();
-            });
-            return [this, result, stop] {
-                if (!stop.stop_requested()) {
-                    m_result = result;
-                    showClassification();
-                }
-            };
-        });
-    showStatus(failure, "error");
+    const QString threadError = m_job.startCancelable([this, paths, load = m_loadModel](const std::stop_token& stop) {
+        return runClassification(load, paths, stop);
+    });
+    showStatus(threadError, "error");  // Without an error, this hides the earlier status.
+}
+
+/// Runs on the background thread, and returns what the GUI thread has to do with the result.
+BackgroundJob::Completion PredictionPanel::runClassification(const ModelLoader& loadModel, const QStringList& paths,
+                                                             const std::stop_token& stop)
+{
+    const Result<ModelFilePtr> model = loadModel();
+    if (!model) {
+        return [this, failure = model.error()] { showStatus(engineText(failure), "error"); };
+    }
+    const Classification result = classifyFiles(*model, paths, [this, &stop](double share) {
+        m_job.post([this, share] { m_progress->setValue(int(100.0 * share)); });
+        return !stop.stop_requested();
+    });
+    return [this, result, stop] {
+        if (!stop.stop_requested()) {
+            m_result = result;
+            showClassification();
+        }
+    };
 }
 
 void PredictionPanel::showClassification()
 {
     if (m_result.total == 0) {
-        return showStatus(tr("No files were found that this model can classify."), "error");
+        showStatus(tr("No files were found that this model can classify."), "error");
+        return;
     }
     QStringList lines(predictionCountsText(m_result));
     for (const LocalizedText& note : m_result.notes) {

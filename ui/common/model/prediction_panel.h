@@ -19,6 +19,7 @@ namespace gossip::ui {
 
 class SampleGrid;
 
+/// Returns the files and folders of a drag-and-drop operation that are on this PC. Other URLs are left out.
 QStringList droppedLocalPaths(const QMimeData& dropped);
 
 /// A place to drop new images or tables. It shows the class that a model predicts for each, and the counts.
@@ -36,6 +37,8 @@ protected:
 
 private:
     void classify(const QStringList& paths);
+    BackgroundJob::Completion runClassification(const ModelLoader& loadModel, const QStringList& paths,
+                                                const std::stop_token& stop);
     void showClassification();
     void showStatus(const QString& text, const char* role);
 

@@ -31,6 +31,20 @@ QIcon tileIcon(const QImage& image)
         image.scaled(side, side, Qt::KeepAspectRatio, isEnlarged ? Qt::FastTransformation : Qt::SmoothTransformation));
 }
 
+/// Makes \p entry a captioned thumbnail. It keeps the full image under Qt::UserRole, to be enlarged on a click.
+void showAsThumbnail(QListWidgetItem& entry, const SampleTile& tile, const QSize& tileSize)
+{
+    entry.setIcon(tileIcon(tile.image));
+    entry.setData(Qt::UserRole, tile.image);
+    entry.setFont(uiFont(11, tile.isRejected));
+    const QString name = QFontMetrics(entry.font()).elidedText(tile.fileName, Qt::ElideMiddle, tileSize.width() - 12);
+    entry.setText((tile.caption.join(u'\n') + u'\n' + name).trimmed());
+    entry.setTextAlignment(Qt::AlignHCenter | Qt::AlignTop);
+    entry.setSizeHint(tileSize);
+    entry.setToolTip(Qt::convertFromPlainText(tile.details, Qt::WhiteSpaceNormal));
+    entry.setData(Qt::AccessibleDescriptionRole, tile.details);
+}
+
 }  // namespace
 
 SampleGrid::SampleGrid(QWidget* parent) : QListWidget(parent)
@@ -39,8 +53,9 @@ SampleGrid::SampleGrid(QWidget* parent) : QListWidget(parent)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setTabKeyNavigation(false);
     const auto enlarge = [this](const QListWidgetItem* entry) {
-        if (const auto image = entry->data(Qt::UserRole).value<QImage>();
-            !image.isNull() && QApplication::activePopupWidget() == nullptr) {
+        const auto image = entry->data(Qt::UserRole).value<QImage>();
+        const bool isPopupOpen = QApplication::activePopupWidget() != nullptr;
+        if (!image.isNull() && !isPopupOpen) {
             showEnlarged(image, this);
         }
     };
@@ -65,21 +80,13 @@ void SampleGrid::setTiles(const std::vector<SampleTile>& tiles)
             entry->setForeground(theme().failedText);
         }
         if (hasImages) {
-            entry->setIcon(tileIcon(tile.image));
-            entry->setData(Qt::UserRole, tile.image);
-            entry->setFont(uiFont(11, tile.isRejected));
-            const QString name =
-                QFontMetrics(entry->font()).elidedText(tile.fileName, Qt::ElideMiddle, tileSize.width() - 12);
-            entry->setText((tile.caption.join(u'\n') + u'\n' + name).trimmed());
-            entry->setTextAlignment(Qt::AlignHCenter | Qt::AlignTop);
-            entry->setSizeHint(tileSize);
-            entry->setToolTip(Qt::convertFromPlainText(tile.details, Qt::WhiteSpaceNormal));
-            entry->setData(Qt::AccessibleDescriptionRole, tile.details);
+            showAsThumbnail(*entry, tile, tileSize);
         } else {
             entry->setText(tile.caption.join(u' ') + u'\n' + tile.details);
         }
     }
-    setFixedHeight((tiles.size() > kTilesInOneRow ? 2 : 1) * tileSize.height() + 4);
+    const int rows = tiles.size() > kTilesInOneRow ? 2 : 1;
+    setFixedHeight(rows * tileSize.height() + 4);
     setVisible(!tiles.empty());
 }
 

@@ -22,20 +22,27 @@ QString cellText(const datasets::FeatureColumn& column, const float* values)
     if (column.categories.empty()) {
         return QLocale().toString(double(*values), 'g', kCellSignificantDigits);
     }
-    const auto place = std::size_t(std::find(values, values + column.width(), 1.0F) - values);
-    return place < column.categories.size() ? QString::fromStdString(column.categories[place]) : QStringLiteral("–");
+    const auto category = std::size_t(std::find(values, values + column.width(), 1.0F) - values);
+    if (category >= column.categories.size()) {
+        return QStringLiteral("–");
+    }
+    return QString::fromStdString(column.categories[category]);
 }
 
 }  // namespace
 
 QString rowText(const gossip::LabeledSamples& split, std::size_t number)
 {
-    const QString name =
-        split.pixels.empty() && number < split.names.size() ? QString::fromStdString(split.names[number]) : QString();
-    return name.startsWith(QLatin1String("row "))
-               //: A row of a table, by its number in the spreadsheet
-               ? QCoreApplication::translate("gossip::ui::TableRow", "Row %1").arg(name.mid(4))
-               : name;
+    if (!split.pixels.empty() || number >= split.names.size()) {
+        return {};
+    }
+    constexpr QLatin1String kRowPrefix("row ");
+    QString name = QString::fromStdString(split.names[number]);
+    if (!name.startsWith(kRowPrefix)) {
+        return name;
+    }
+    //: A row of a table, by its number in the spreadsheet
+    return QCoreApplication::translate("gossip::ui::TableRow", "Row %1").arg(name.mid(kRowPrefix.size()));
 }
 
 QStringList cellTexts(const gossip::Dataset& data, const gossip::LabeledSamples& split, std::size_t number)

@@ -24,30 +24,70 @@ namespace {
 constexpr double kPlotPixelsPerPoint = 1.6;  // Makes the labels 12 px high.
 constexpr double kPlotHoverReach = 18.0;     // In points.
 constexpr double kMinPlotHeight = 140.0;     // In points. Eight labels fit beside a line chart of this height.
+constexpr int kMinPlotWidth = 100;           // In pixels.
+constexpr Px kPreferredPlotWidth(260);
+constexpr int kPlotToolTipDigits = 3;
 
 QString figureText(const LocalizedText& text)
 {
     return text.text.empty() ? QString() : engineText(text);
 }
 
-/// Returns the ID of the topmost area that contains \p at, or -1.
-int areaAt(const std::vector<FigureLayout::Area>& areas, const QPointF& at)
+/// Returns the ID of the topmost area that contains \p at.
+std::optional<int> areaAt(const std::vector<FigureLayout::Area>& areas, const QPointF& at)
 {
     for (auto area = areas.rbegin(); area != areas.rend(); ++area) {
         if (area->rect.contains(at)) {
             return area->id;
         }
     }
-    return -1;
+    return std::nullopt;
+}
+
+/// Returns the name of a line and the coordinates of one of its points, with its confidence interval if it has one.
+QString pointToolTip(const report::LineFigure& chart, const FigureLayout::Sample& sample)
+{
+    const report::Line& line = chart.lines[sample.line];
+    const report::Point& point = line.points[sample.point];
+    const auto valueOn = [](const report::Axis& axis, double value) {
+        return axisValueText(axis, value, kPlotToolTipDigits, figureText);
+    };
+    QStringList rows{figureText(line.name)};
+    rows << PlotView::tr("%1: %2").arg(figureText(chart.y.title), valueOn(chart.y, point.y));
+    if (point.interval) {
+        rows << PlotView::tr("95 % confidence interval: %1 to %2")
+                    .arg(valueOn(chart.y, point.interval->low), valueOn(chart.y, point.interval->high));
+    }
+    rows << PlotView::tr("%1: %2").arg(figureText(chart.x.title), valueOn(chart.x, point.x));
+    return rows.join(QLatin1Char('\n'));
+}
+
+/// Returns the unit vector in which an arrow key points, or nothing for any other key.
+std::optional<QPointF> arrowKeyDirection(int key)
+{
+    switch (key) {
+    case Qt::Key_Left:
+        return QPointF(-1, 0);
+    case Qt::Key_Right:
+        return QPointF(1, 0);
+    case Qt::Key_Up:
+        return QPointF(0, -1);
+    case Qt::Key_Down:
+        return QPointF(0, 1);
+    default:
+        return std::nullopt;
+    }
 }
 
 }  // namespace
 
 PlotView::PlotView(QWidget* parent, Height height) : QWidget(parent), m_figure(report::HeatMap()), m_height(height)
 {
-    QSizePolicy policy(QSizePolicy::Expanding,
-                       height == Height::fitted ? QSizePolicy::Preferred : QSizePolicy::Expanding);
-    policy.setHeightForWidth(height == Height::fitted);
+    QSizePolicy policy(QSizePolicy::Expanding, QSizePolicy::Expanding);
+    if (height == Height::fitted) {
+        policy.setVerticalPolicy(QSizePolicy::Preferred);
+        policy.setHeightForWidth(true);
+    }
     setSizePolicy(policy);
     setMouseTracking(true);
     updateOnThemeChange(this);
@@ -85,15 +125,18 @@ double PlotView::pixelsPerPoint() const
 
 void PlotView::draw(Canvas& canvas) const
 {
-    const int item = m_hoveredItem >= 0 || !hasFocus() ? m_hoveredItem : m_currentItem;
+    // The item under the pointer takes precedence over the one that was chosen with the keyboard.
+    const bool showsCurrentItem = hasFocus() && m_hoveredItem < 0;
+    const int item = showsCurrentItem ? m_currentItem : m_hoveredItem;
     m_layoutSize = QSizeF(size()) / pixelsPerPoint();
     m_layout = drawFigure(m_figure, {QPointF(), *m_layoutSize}, {canvas, figureText, item, m_hoveredLine});
 }
 
 const FigureLayout& PlotView::figureLayout() const
 {
-    if (m_layoutSize != QSizeF(size()) / pixelsPerPoint()) {
-        m_layoutSize = QSizeF(size()) / pixelsPerPoint();
+    const QSizeF sizeInPoints = QSizeF(size()) / pixelsPerPoint();
+    if (m_layoutSize != sizeInPoints) {
+        m_layoutSize = sizeInPoints;
         m_layout = layoutFigure(m_figure, *m_layoutSize, figureText);
     }
     return m_layout;
@@ -118,18 +161,20 @@ int PlotView::heightForWidth(int width) const
 
 QSize PlotView::sizeHint() const
 {
-    const int wanted = Px(260).rounded();
-    return {wanted, m_height == Height::fitted ? heightForWidth(wanted) : minimumSizeHint().height()};
+    const int preferredWidth = kPreferredPlotWidth.rounded();
+    if (m_height == Height::fitted) {
+        return {preferredWidth, heightForWidth(preferredWidth)};
+    }
+    return {preferredWidth, minimumSizeHint().height()};
 }
 
 QSize PlotView::minimumSizeHint() const
 {
-    constexpr int kMinWidth = 100;
     if (m_height == Height::fitted) {
-        const int wanted = heightForWidth(Px(260).rounded());
-        return {kMinWidth, std::min(wanted, heightForWidth(kMinWidth))};
+        const int preferredHeight = heightForWidth(kPreferredPlotWidth.rounded());
+        return {kMinPlotWidth, std::min(preferredHeight, heightForWidth(kMinPlotWidth))};
     }
-    return {kMinWidth, int(kMinPlotHeight * pixelsPerPoint())};
+    return {kMinPlotWidth, int(kMinPlotHeight * pixelsPerPoint())};
 }
 
 QRectF PlotView::itemRect(int item) const
@@ -142,17 +187,25 @@ QRectF PlotView::itemRect(int item) const
     return {};
 }
 
-int PlotView::itemAt(const QPointF& position) const
+std::optional<int> PlotView::itemAt(const QPointF& position) const
 {
     return areaAt(figureLayout().items, position / pixelsPerPoint());
 }
 
+/// Returns the line whose label is at \p position.
+std::optional<int> PlotView::labelAt(const QPointF& position) const
+{
+    return areaAt(figureLayout().labels, position / pixelsPerPoint());
+}
+
+/// Returns the point of a line that is nearest to \p position, or null if none is within reach.
 const FigureLayout::Sample* PlotView::sampleAt(const QPointF& position) const
 {
     const FigureLayout::Sample* nearest = nullptr;
     double reach = kPlotHoverReach;
     for (const FigureLayout::Sample& sample : figureLayout().samples) {
-        if (const double distance = QLineF(sample.at, position / pixelsPerPoint()).length(); distance < reach) {
+        const double distance = QLineF(sample.at, position / pixelsPerPoint()).length();
+        if (distance < reach) {
             nearest = &sample;
             reach = distance;
         }
@@ -162,30 +215,18 @@ const FigureLayout::Sample* PlotView::sampleAt(const QPointF& position) const
 
 QString PlotView::toolTipAt(const QPointF& position) const
 {
-    if (const int item = itemAt(position); item >= 0) {
-        return m_itemText ? m_itemText(item) : QString();
+    if (const std::optional<int> item = itemAt(position)) {
+        return m_itemText ? m_itemText(*item) : QString();
     }
+    // Only line charts have labels and samples.
     const auto* chart = std::get_if<report::LineFigure>(&m_figure);
-    if (const int line = areaAt(figureLayout().labels, position / pixelsPerPoint()); line >= 0) {
-        return figureText(chart->lines[std::size_t(line)].name);  // The label may be shortened.
+    if (const std::optional<int> line = labelAt(position)) {
+        return figureText(chart->lines[std::size_t(*line)].name);  // The label may be shortened.
     }
-    const FigureLayout::Sample* sample = sampleAt(position);
-    if (sample == nullptr) {
-        return {};
+    if (const FigureLayout::Sample* sample = sampleAt(position)) {
+        return pointToolTip(*chart, *sample);
     }
-    const report::Line& line = chart->lines[sample->line];
-    const report::Point& point = line.points[sample->point];
-    const auto row = [](const report::Axis& axis, double value) {
-        return tr("%1: %2").arg(figureText(axis.title), axisValueText(axis, value, 3, figureText));
-    };
-    QStringList rows{figureText(line.name), row(chart->y, point.y)};
-    if (point.interval) {
-        rows << tr("95 % confidence interval: %1 to %2")
-                    .arg(axisValueText(chart->y, point.interval->low, 3, figureText),
-                         axisValueText(chart->y, point.interval->high, 3, figureText));
-    }
-    rows << row(chart->x, point.x);
-    return rows.join(QLatin1Char('\n'));
+    return {};
 }
 
 bool PlotView::event(QEvent* event)
@@ -202,17 +243,23 @@ bool PlotView::event(QEvent* event)
 
 void PlotView::hover(int item, int line)
 {
-    const bool isOtherItem = std::exchange(m_hoveredItem, item) != item;
-    if (std::exchange(m_hoveredLine, line) != line || isOtherItem) {
-        update();
+    if (item == m_hoveredItem && line == m_hoveredLine) {
+        return;
     }
+    m_hoveredItem = item;
+    m_hoveredLine = line;
+    update();
 }
 
 void PlotView::mouseMoveEvent(QMouseEvent* event)
 {
-    const int label = areaAt(figureLayout().labels, event->position() / pixelsPerPoint());
-    const FigureLayout::Sample* sample = sampleAt(event->position());
-    hover(itemAt(event->position()), label < 0 && sample != nullptr ? int(sample->line) : label);
+    std::optional<int> line = labelAt(event->position());
+    if (!line) {
+        if (const FigureLayout::Sample* sample = sampleAt(event->position())) {
+            line = int(sample->line);
+        }
+    }
+    hover(itemAt(event->position()).value_or(-1), line.value_or(-1));
 }
 
 void PlotView::leaveEvent(QEvent*)
@@ -229,8 +276,10 @@ void PlotView::moveCurrentItem(const QPointF& direction)
     for (const FigureLayout::Area& area : figureLayout().items) {
         const QPointF way = area.rect.center() * pixelsPerPoint() - from.center();
         const double along = QPointF::dotProduct(way, direction);
+        // A step to the side costs three times as much as a step in the direction.
         const double cost = 3.0 * way.manhattanLength() - 2.0 * along;
-        if ((from.isEmpty() || along > 0.01) && cost < least) {
+        const bool isAhead = along > 0.01;
+        if ((from.isEmpty() || isAhead) && cost < least) {
             next = area.id;
             least = cost;
         }
@@ -241,14 +290,12 @@ void PlotView::moveCurrentItem(const QPointF& direction)
 
 void PlotView::keyPressEvent(QKeyEvent* event)
 {
-    const std::pair<int, QPointF> arrows[] = {
-        {Qt::Key_Left, {-1, 0}}, {Qt::Key_Right, {1, 0}}, {Qt::Key_Up, {0, -1}}, {Qt::Key_Down, {0, 1}}};
-    for (const auto& [key, direction] : arrows) {
-        if (event->key() == key && !figureLayout().items.empty()) {
-            return moveCurrentItem(direction);
-        }
+    const std::optional<QPointF> direction = arrowKeyDirection(event->key());
+    if (direction && !figureLayout().items.empty()) {
+        moveCurrentItem(*direction);
+    } else {
+        QWidget::keyPressEvent(event);
     }
-    QWidget::keyPressEvent(event);
 }
 
 }  // namespace gossip::ui

@@ -28,6 +28,7 @@ public:
     /// Sets the function that describes an item in tooltips and for screen readers.
     void setItemText(std::function<QString(int item)> itemText);
 
+    /// Sets the item that is highlighted while the view has the focus, or none for -1.
     void setCurrentItem(int item);
 
     /// Returns where the parts of the figure are. Multiply by pixelsPerPoint() to get widget coordinates.
@@ -52,12 +53,14 @@ private:
     void draw(Canvas& canvas) const;
     void hover(int item, int line);
     void moveCurrentItem(const QPointF& direction);
-    [[nodiscard]] int itemAt(const QPointF& position) const;
+    [[nodiscard]] std::optional<int> itemAt(const QPointF& position) const;
+    [[nodiscard]] std::optional<int> labelAt(const QPointF& position) const;
     [[nodiscard]] const FigureLayout::Sample* sampleAt(const QPointF& position) const;
 
     report::Figure m_figure;
     Height m_height;
     std::function<QString(int)> m_itemText;
+    // As in FigureContext, -1 means none.
     int m_currentItem = -1;
     int m_hoveredItem = -1;
     int m_hoveredLine = -1;

@@ -56,23 +56,28 @@ using PriceValues = std::array<std::optional<double>, kPriceFields.size()>;
 PriceValues priceValuesOf(const ProductionAssumptions& prices)
 {
     const auto given = [](double value) { return value > 0.0 ? std::optional(value) : std::nullopt; };
-    return {given(prices.partsPerMonth),
-            given(prices.defectsPerThousand / 10.0),
-            given(prices.missPrice),
-            given(prices.falseAlarmPrice),
-            prices.todaysMonthlyCost,
-            prices.todaysMissRate ? std::optional(100.0 * *prices.todaysMissRate) : std::nullopt};
+    std::optional<double> todaysMissPercent;
+    if (prices.todaysMissRate) {
+        todaysMissPercent = 100.0 * *prices.todaysMissRate;
+    }
+    return {given(prices.partsPerMonth), given(prices.defectsPerThousand / 10.0),
+            given(prices.missPrice),     given(prices.falseAlarmPrice),
+            prices.todaysMonthlyCost,    todaysMissPercent};
 }
 
 ProductionAssumptions pricesOfValues(const PriceValues& values, const QString& currency)
 {
     const auto& [parts, defectPercent, miss, falseAlarm, todaysCost, todaysMissPercent] = values;
+    std::optional<double> todaysMissRate;
+    if (todaysMissPercent) {
+        todaysMissRate = *todaysMissPercent / 100.0;
+    }
     return {.defectsPerThousand = 10.0 * defectPercent.value_or(0.0),
             .missPrice = miss.value_or(0.0),
             .falseAlarmPrice = falseAlarm.value_or(0.0),
             .partsPerMonth = parts.value_or(0.0),
             .todaysMonthlyCost = todaysCost,
-            .todaysMissRate = todaysMissPercent ? std::optional(*todaysMissPercent / 100.0) : std::nullopt,
+            .todaysMissRate = todaysMissRate,
             .currency = currency.toStdString()};
 }
 
@@ -80,15 +85,53 @@ ProductionAssumptions pricesOfValues(const PriceValues& values, const QString& c
 std::optional<double> parsePriceNumber(const QString& typed)
 {
     // A Japanese input method types full-width digits, which the compatibility form turns into ASCII.
-    const QString text = typed.normalized(QString::NormalizationForm_KC);
-    const double factor = text.endsWith(u'万') ? 1e4 : text.endsWith(u'億') ? 1e8 : 1.0;
-    const std::optional<double> number = parseTypedNumber(factor > 1.0 ? text.chopped(1) : text);
-    return number ? std::optional(factor * *number) : std::nullopt;
+    QString text = typed.normalized(QString::NormalizationForm_KC);
+    double factor = 1.0;
+    if (text.endsWith(u'万')) {
+        factor = 1e4;
+        text.chop(1);
+    } else if (text.endsWith(u'億')) {
+        factor = 1e8;
+        text.chop(1);
+    }
+    const std::optional<double> number = parseTypedNumber(text);
+    if (!number) {
+        return std::nullopt;
+    }
+    return factor * *number;
 }
 
 QString usualCurrency()
 {
     return PriceDialog::tr("USD", "usual currency of this language's readers");
+}
+
+/// Returns the currency as it is stored, for the text in its field.
+QString currencyOfText(const QString& text)
+{
+    QString currency = text.simplified();
+    if (currency.isEmpty()) {
+        currency = usualCurrency();
+    }
+    if (currency == u"円") {
+        return QStringLiteral("JPY");
+    }
+    return currency;
+}
+
+/// Appends a row with a name, a field and a unit to \p grid, and returns the label of the unit, which is still empty.
+QLabel* addPriceRow(QGridLayout& grid, const QString& name, const QString& help, QLineEdit* edit)
+{
+    const int row = grid.rowCount();
+    auto* unit = new QLabel;
+    unit->setTextFormat(Qt::PlainText);
+    edit->setAccessibleName(name);
+    edit->setToolTip(help);
+    edit->setAlignment(Qt::AlignRight);
+    grid.addWidget(new QLabel(name), row, 0);
+    grid.addWidget(edit, row, 1);
+    grid.addWidget(unit, row, 2);
+    return unit;
 }
 
 }  // namespace
@@ -107,29 +150,19 @@ PriceDialog::PriceDialog(const ProductionAssumptions& initial, QWidget* parent)
             tr("The prices give the cost per year and the cheapest false-alarm rate. They are saved with this study."),
             "muted"),
         0, 0, 1, 3);
-    const auto addRow = [grid](const QString& name, const QString& help, QLineEdit* edit, const QString& unit) {
-        const int row = grid->rowCount();
-        auto* unitLabel = new QLabel(unit);
-        unitLabel->setTextFormat(Qt::PlainText);
-        edit->setAccessibleName(name);
-        edit->setToolTip(help);
-        edit->setAlignment(Qt::AlignRight);
-        grid->addWidget(new QLabel(name), row, 0);
-        grid->addWidget(edit, row, 1);
-        grid->addWidget(unitLabel, row, 2);
-        return unitLabel;
-    };
     const PriceValues values = priceValuesOf(initial);
     for (std::size_t i = 0; i < kPriceFields.size(); ++i) {
         const PriceField& field = kPriceFields[i];
-        m_numbers.push_back(new QLineEdit(values[i] ? QLocale().toString(*values[i], 'g', 14) : QString()));
-        QLabel* unit = addRow(tr(field.label), tr(field.help), m_numbers.back(),
-                              field.unit == PriceUnit::percent ? QStringLiteral("%") : QString());
-        if (field.unit == PriceUnit::money) {
+        const QString text = values[i] ? QLocale().toString(*values[i], 'g', 14) : QString();
+        m_numbers.push_back(new QLineEdit(text));
+        QLabel* unit = addPriceRow(*grid, tr(field.label), tr(field.help), m_numbers.back());
+        if (field.unit == PriceUnit::percent) {
+            unit->setText(QStringLiteral("%"));
+        } else if (field.unit == PriceUnit::money) {
             connect(m_currency, &QLineEdit::textChanged, unit, &QLabel::setText);
         }
     }
-    addRow(tr("Currency"), tr("The currency of all prices. Amounts are not converted."), m_currency, {});
+    addPriceRow(*grid, tr("Currency"), tr("The currency of all prices. Amounts are not converted."), m_currency);
     const QString currency = initial.isBlank() ? usualCurrency() : QString::fromStdString(initial.currency);
     m_currency->setMaxLength(int(kMaxCurrencyLength));
     m_currency->setText(currency == u"JPY" ? tr("JPY") : currency);
@@ -158,9 +191,7 @@ void PriceDialog::accept()
             return;
         }
     }
-    const QString typed = m_currency->text().simplified();
-    const QString currency = typed.isEmpty() ? usualCurrency() : typed;
-    const ProductionAssumptions prices = pricesOfValues(values, currency == u"円" ? QStringLiteral("JPY") : currency);
+    const ProductionAssumptions prices = pricesOfValues(values, currencyOfText(m_currency->text()));
     if (const Result<void> checked = checkStudyPrices(prices); !checked) {
         m_refusal->setText(engineText(checked.error()));
         return;

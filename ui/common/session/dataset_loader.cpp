@@ -13,40 +13,38 @@ bool loadsSameData(const gossip::DatasetSpec& a, const gossip::DatasetSpec& b)
 gossip::Result<gossip::DatasetPtr> DatasetLoader::load(const gossip::DatasetSpec& spec,
                                                        const gossip::datasets::LoadProgress& progress)
 {
-    gossip::DatasetPtr data = cached(spec);
-    if (!data) {
-        auto loaded = gossip::datasets::load(spec, progress);
-        if (!loaded) {
-            return loaded;
-        }
-        data = *loaded;
-        store(spec, data);
+    if (gossip::DatasetPtr known = cached(spec)) {
+        return known;
     }
+    GOSSIP_TRY_ASSIGN(gossip::DatasetPtr data, gossip::datasets::load(spec, progress));
+    store(spec, data);
     return data;
 }
 
 gossip::Result<gossip::DatasetPtr> DatasetLoader::load(const gossip::Scenario& scenario,
                                                        const gossip::datasets::LoadProgress& progress)
 {
-    gossip::Result<gossip::DatasetPtr> data = load(scenario.dataset, progress);
-    GOSSIP_TRY(data);
-    data = gossip::datasets::withFeatures(*data, scenario.model, progress);
-    GOSSIP_TRY(data);
-    store(scenario.dataset, *data);
+    GOSSIP_TRY_ASSIGN(gossip::DatasetPtr data, load(scenario.dataset, progress));
+    GOSSIP_TRY_ASSIGN(data, gossip::datasets::withFeatures(data, scenario.model, progress));
+    store(scenario.dataset, data);
     return data;
 }
 
 gossip::DatasetPtr DatasetLoader::cached(const gossip::DatasetSpec& spec)
 {
     const Lock lock(m_mutex);
-    return m_cached && loadsSameData(m_spec, spec) ? m_cached : nullptr;
+    if (m_cached && loadsSameData(m_spec, spec)) {
+        return m_cached;
+    }
+    return nullptr;
 }
 
 void DatasetLoader::store(const gossip::DatasetSpec& spec, const gossip::DatasetPtr& dataset)
 {
     const Lock lock(m_mutex);
     m_spec = spec;
-    m_cached = spec.path.empty() ? dataset : nullptr;
+    const bool isBuiltIn = spec.path.empty();
+    m_cached = isBuiltIn ? dataset : nullptr;
 }
 
 }  // namespace gossip::ui

@@ -19,6 +19,14 @@ struct ScenarioIoTr {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::ScenarioIoTr)
 };
 
+/// Parses a scenario, and refuses it if it sets a value that has no effect.
+Result<ScenarioDocument> parseUsableScenario(std::string_view json, const std::string& folder)
+{
+    GOSSIP_TRY_ASSIGN(ScenarioDocument document, ScenarioDocument::parse(json, {}, folder));
+    GOSSIP_TRY(refuseUnusedChoices(unusedSettings(document.scenario()), json, {}));
+    return document;
+}
+
 }  // namespace
 
 std::optional<ScenarioDocument> readScenario(const QString& path, QString* error)
@@ -45,11 +53,9 @@ std::optional<ScenarioDocument> readScenario(const QString& path, QString* error
     const QByteArray json = file.read(kMaxScenarioFileBytes + 1);
     const std::string folder = QFileInfo(file).absolutePath().toStdString();
     const std::string_view text(json.constData(), std::size_t(json.size()));
-    const Result<ScenarioDocument> parsed = ScenarioDocument::parse(text, {}, folder);
-    const Result<void> valid =
-        parsed ? refuseUnusedChoices(unusedSettings(parsed->scenario()), text, {}) : parsed.error();
-    if (!valid) {
-        *error = ScenarioIoTr::tr("%1 is not a valid scenario. %2").arg(shown, engineText(valid.error()));
+    const Result<ScenarioDocument> parsed = parseUsableScenario(text, folder);
+    if (!parsed) {
+        *error = ScenarioIoTr::tr("%1 is not a valid scenario. %2").arg(shown, engineText(parsed.error()));
         return std::nullopt;
     }
     return *parsed;

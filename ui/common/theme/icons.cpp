@@ -19,34 +19,34 @@ struct IconPaths {
 
 IconPaths iconPaths(IconShape shape)
 {
-    IconPaths d;
+    IconPaths paths;
     switch (shape) {
     case IconShape::play:
-        d.areas.addPolygon(QPolygonF({{4, 2.5}, {13, 8}, {4, 13.5}, {4, 2.5}}));
+        paths.areas.addPolygon(QPolygonF({{4, 2.5}, {13, 8}, {4, 13.5}, {4, 2.5}}));
         break;
     case IconShape::pause:
-        d.areas.addRect(3.5, 2.5, 3.2, 11);
-        d.areas.addRect(9.3, 2.5, 3.2, 11);
+        paths.areas.addRect(3.5, 2.5, 3.2, 11);
+        paths.areas.addRect(9.3, 2.5, 3.2, 11);
         break;
     case IconShape::close:
-        d.lines.moveTo(3.5, 3.5);
-        d.lines.lineTo(12.5, 12.5);
-        d.lines.moveTo(12.5, 3.5);
-        d.lines.lineTo(3.5, 12.5);
+        paths.lines.moveTo(3.5, 3.5);
+        paths.lines.lineTo(12.5, 12.5);
+        paths.lines.moveTo(12.5, 3.5);
+        paths.lines.lineTo(3.5, 12.5);
         break;
     }
-    return d;
+    return paths;
 }
 
 void drawIcon(QPainter& painter, IconShape shape, const QRectF& area, const QColor& color)
 {
-    const IconPaths d = iconPaths(shape);
+    const IconPaths paths = iconPaths(shape);
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.translate(area.topLeft());
     painter.scale(area.width() / 16.0, area.height() / 16.0);
-    painter.strokePath(d.lines, QPen(color, 1.6, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-    painter.fillPath(d.areas, color);
+    painter.strokePath(paths.lines, QPen(color, 1.6, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    painter.fillPath(paths.areas, color);
     painter.restore();
 }
 
@@ -56,12 +56,7 @@ public:
 
     void paint(QPainter* painter, const QRect& rect, QIcon::Mode mode, QIcon::State state) override
     {
-        const Theme& t = theme();
-        QColor color = m_onPrimary ? t.primaryText : state == QIcon::On ? t.primary : t.muted;
-        if (mode == QIcon::Disabled) {
-            color = t.resting;
-        }
-        drawIcon(*painter, m_shape, rect, color);
+        drawIcon(*painter, m_shape, rect, colorFor(mode, state));
     }
     QPixmap pixmap(const QSize& size, QIcon::Mode mode, QIcon::State state) override
     {
@@ -74,6 +69,17 @@ public:
     QIconEngine* clone() const override { return new ThemedIconEngine(*this); }
 
 private:
+    [[nodiscard]] QColor colorFor(QIcon::Mode mode, QIcon::State state) const
+    {
+        if (mode == QIcon::Disabled) {
+            return theme().resting;
+        }
+        if (m_onPrimary) {
+            return theme().primaryText;
+        }
+        return state == QIcon::On ? theme().primary : theme().muted;
+    }
+
     IconShape m_shape;
     bool m_onPrimary;
 };

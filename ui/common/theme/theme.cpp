@@ -50,66 +50,66 @@ Theme readTheme(const QString& variant)
         }
         return found;
     };
-    Theme t;
-    t.dark = variant == QLatin1String("dark");
-    const std::pair<const char*, QColor*> names[] = {{"background", &t.background},
-                                                     {"panel", &t.panel},
-                                                     {"ink", &t.ink},
-                                                     {"muted", &t.muted},
-                                                     {"grid", &t.grid},
-                                                     {"border", &t.border},
-                                                     {"primary", &t.primary},
-                                                     {"primaryText", &t.primaryText},
-                                                     {"running", &t.running},
-                                                     {"slow", &t.slow},
-                                                     {"slowText", &t.slowText},
-                                                     {"failed", &t.failed},
-                                                     {"failedText", &t.failedText},
-                                                     {"cut", &t.cut},
-                                                     {"resting", &t.resting},
-                                                     {"yellowPoint", &t.classPoint[0]},
-                                                     {"greenPoint", &t.classPoint[1]},
-                                                     {"yellowArea", &t.classArea[0]},
-                                                     {"greenArea", &t.classArea[1]},
-                                                     {"gauge", &t.gauge}};
+    Theme colors;
+    colors.dark = variant == QLatin1String("dark");
+    const std::pair<const char*, QColor*> names[] = {{"background", &colors.background},
+                                                     {"panel", &colors.panel},
+                                                     {"ink", &colors.ink},
+                                                     {"muted", &colors.muted},
+                                                     {"grid", &colors.grid},
+                                                     {"border", &colors.border},
+                                                     {"primary", &colors.primary},
+                                                     {"primaryText", &colors.primaryText},
+                                                     {"running", &colors.running},
+                                                     {"slow", &colors.slow},
+                                                     {"slowText", &colors.slowText},
+                                                     {"failed", &colors.failed},
+                                                     {"failedText", &colors.failedText},
+                                                     {"cut", &colors.cut},
+                                                     {"resting", &colors.resting},
+                                                     {"yellowPoint", &colors.classPoint[0]},
+                                                     {"greenPoint", &colors.classPoint[1]},
+                                                     {"yellowArea", &colors.classArea[0]},
+                                                     {"greenArea", &colors.classArea[1]},
+                                                     {"gauge", &colors.gauge}};
     for (const auto& [name, target] : names) {
         *target = color(name);
     }
     const QJsonArray heat = all.value(QLatin1String("heat")).toArray();
-    Q_ASSERT_X(heat.size() == qsizetype(t.heat.size()), "theme.json", "six colours of heat maps");
-    std::transform(heat.begin(), heat.end(), t.heat.begin(),
+    Q_ASSERT_X(heat.size() == qsizetype(colors.heat.size()), "theme.json", "six colors of heat maps");
+    std::transform(heat.begin(), heat.end(), colors.heat.begin(),
                    [](const QJsonValue& value) { return QColor(value.toString()); });
-    return t;
+    return colors;
 }
 
-QPalette paletteOf(const Theme& t)
+QPalette paletteOf(const Theme& colors)
 {
-    QPalette p;
-    p.setColor(QPalette::Window, t.background);
-    p.setColor(QPalette::WindowText, t.ink);
-    p.setColor(QPalette::Base, t.panel);
-    p.setColor(QPalette::AlternateBase, t.background);
-    p.setColor(QPalette::Text, t.ink);
-    p.setColor(QPalette::Button, t.background);
-    p.setColor(QPalette::ButtonText, t.ink);
-    p.setColor(QPalette::BrightText, t.failedText);
-    p.setColor(QPalette::ToolTipBase, t.panel);
-    p.setColor(QPalette::ToolTipText, t.ink);
-    p.setColor(QPalette::PlaceholderText, t.muted);
-    p.setColor(QPalette::Highlight, t.primary);
-    p.setColor(QPalette::HighlightedText, t.primaryText);
-    p.setColor(QPalette::Link, t.primary);
-    p.setColor(QPalette::Light, t.panel);
-    p.setColor(QPalette::Mid, t.grid);
-    p.setColor(QPalette::Dark, t.border);
+    QPalette palette;
+    palette.setColor(QPalette::Window, colors.background);
+    palette.setColor(QPalette::WindowText, colors.ink);
+    palette.setColor(QPalette::Base, colors.panel);
+    palette.setColor(QPalette::AlternateBase, colors.background);
+    palette.setColor(QPalette::Text, colors.ink);
+    palette.setColor(QPalette::Button, colors.background);
+    palette.setColor(QPalette::ButtonText, colors.ink);
+    palette.setColor(QPalette::BrightText, colors.failedText);
+    palette.setColor(QPalette::ToolTipBase, colors.panel);
+    palette.setColor(QPalette::ToolTipText, colors.ink);
+    palette.setColor(QPalette::PlaceholderText, colors.muted);
+    palette.setColor(QPalette::Highlight, colors.primary);
+    palette.setColor(QPalette::HighlightedText, colors.primaryText);
+    palette.setColor(QPalette::Link, colors.primary);
+    palette.setColor(QPalette::Light, colors.panel);
+    palette.setColor(QPalette::Mid, colors.grid);
+    palette.setColor(QPalette::Dark, colors.border);
     for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText}) {
-        p.setColor(QPalette::Disabled, role, blendColors(t.muted, t.panel, 0.4));
+        palette.setColor(QPalette::Disabled, role, blendColors(colors.muted, colors.panel, 0.4));
     }
-    return p;
+    return palette;
 }
 
 /// Returns window.css with its color placeholders replaced by the theme's colors.
-QString styleSheetOf(const Theme& t)
+QString styleSheetOf(const Theme& colors)
 {
     QFile file(QStringLiteral(":/themes/window.css"));
     if (!file.open(QIODevice::ReadOnly)) {
@@ -118,22 +118,22 @@ QString styleSheetOf(const Theme& t)
     QString css = QString::fromUtf8(file.readAll());
     // Replace longer names first, because "primary" is a prefix of "primaryText".
     const std::pair<const char*, QString> names[] = {
-        {"@primaryText", t.primaryText.name()},
-        {"@primaryHover", blendColors(t.primary, t.ink, 0.15).name()},
-        {"@primary", t.primary.name()},
-        {"@background", t.background.name()},
-        {"@panel", t.panel.name()},
-        {"@ink", t.ink.name()},
-        {"@muted", t.muted.name()},
-        {"@grid", t.grid.name()},
-        {"@border", t.border.name()},
-        {"@hover", blendColors(t.background, t.primary, t.dark ? 0.22 : 0.10).name()},
-        {"@question", blendColors(t.panel, t.slow, 0.12).name()},
-        {"@link", t.primary.name()},
-        {"@faint", blendColors(t.muted, t.panel, 0.4).name()},
-        {"@slowText", t.slowText.name()},
-        {"@failedText", t.failedText.name()},
-        {"@mode", QLatin1String(t.dark ? "dark" : "light")}};
+        {"@primaryText", colors.primaryText.name()},
+        {"@primaryHover", blendColors(colors.primary, colors.ink, 0.15).name()},
+        {"@primary", colors.primary.name()},
+        {"@background", colors.background.name()},
+        {"@panel", colors.panel.name()},
+        {"@ink", colors.ink.name()},
+        {"@muted", colors.muted.name()},
+        {"@grid", colors.grid.name()},
+        {"@border", colors.border.name()},
+        {"@hover", blendColors(colors.background, colors.primary, colors.dark ? 0.22 : 0.10).name()},
+        {"@question", blendColors(colors.panel, colors.slow, 0.12).name()},
+        {"@link", colors.primary.name()},
+        {"@faint", blendColors(colors.muted, colors.panel, 0.4).name()},
+        {"@slowText", colors.slowText.name()},
+        {"@failedText", colors.failedText.name()},
+        {"@mode", QLatin1String(colors.dark ? "dark" : "light")}};
     for (const auto& [name, value] : names) {
         css.replace(QLatin1String(name), value);
     }
@@ -146,7 +146,10 @@ ThemeChoice storedThemeChoice()
     if (stored == QLatin1String("light")) {
         return ThemeChoice::light;
     }
-    return stored == QLatin1String("dark") ? ThemeChoice::dark : ThemeChoice::system;
+    if (stored == QLatin1String("dark")) {
+        return ThemeChoice::dark;
+    }
+    return ThemeChoice::system;
 }
 
 QString themeChoiceName(ThemeChoice choice)
@@ -169,7 +172,7 @@ bool systemIsDark()
     return dark;
 }
 
-/// WCAG 2 relative luminance.
+/// Returns the relative luminance as WCAG 2 defines it.
 double luminance(const QColor& color)
 {
     const auto linear = [](double part) {
@@ -186,8 +189,10 @@ public:
     int styleHint(StyleHint hint, const QStyleOption* option, const QWidget* widget,
                   QStyleHintReturn* result) const override
     {
-        return hint == SH_Slider_AbsoluteSetButtons ? int(Qt::LeftButton)
-                                                    : QProxyStyle::styleHint(hint, option, widget, result);
+        if (hint == SH_Slider_AbsoluteSetButtons) {
+            return int(Qt::LeftButton);
+        }
+        return QProxyStyle::styleHint(hint, option, widget, result);
     }
 };
 
@@ -263,8 +268,8 @@ const Theme& theme()
 
 QColor blendColors(const QColor& a, const QColor& b, double shareOfB)
 {
-    const auto variant = [shareOfB](int x, int y) { return int(x + (y - x) * shareOfB + 0.5); };
-    return {variant(a.red(), b.red()), variant(a.green(), b.green()), variant(a.blue(), b.blue())};
+    const auto mix = [shareOfB](int x, int y) { return int(x + (y - x) * shareOfB + 0.5); };
+    return {mix(a.red(), b.red()), mix(a.green(), b.green()), mix(a.blue(), b.blue())};
 }
 
 QColor heatColor(double share)

@@ -13,13 +13,14 @@ class QWidget;
 
 namespace gossip::ui {
 
-/// The colors and fonts of the GUI. They are read from theme.json, the only place that defines them.
+/// The colors of the GUI. They are read from theme.json, the only place that defines them.
 struct Theme {
     bool dark = false;
-    QColor background, panel, ink, muted, grid, border;
-    QColor primary, primaryText;
-    QColor running, slow, slowText, failed, failedText, cut,
-        resting;                                  ///< Worker and link states. "resting" means rejoining or not started.
+    QColor background, panel, grid, border;
+    QColor ink, muted;            ///< Normal and secondary text.
+    QColor primary, primaryText;  ///< The accent color, and text on top of it.
+    /// The states of workers and links. "resting" means rejoining or not started.
+    QColor running, slow, slowText, failed, failedText, cut, resting;
     QColor gauge;                                 ///< The fill color of a node.
     std::array<QColor, 2> classPoint, classArea;  ///< The playground's two classes, and where a model answers them.
     std::array<QColor, 6> heat;                   ///< Heat map color stops, from lowest to highest.
@@ -34,7 +35,7 @@ class ThemeStore : public QObject {
 public:
     explicit ThemeStore(QObject* parent = nullptr);
     ~ThemeStore() override;
-    static ThemeStore& instance();  ///< Returns the first instance that was constructed.
+    static ThemeStore& instance();  ///< The instance must exist.
     [[nodiscard]] const Theme& theme() const { return m_theme; }
     [[nodiscard]] ThemeChoice choice() const { return m_choice; }
     void setChoice(ThemeChoice choice);  ///< Applies the palette and style sheet to the application.
@@ -54,6 +55,7 @@ private:
 /// Shorthand for ThemeStore::instance().theme().
 const Theme& theme();
 
+/// Interpolates in RGB from \p a, at a share of 0, to \p b, at a share of 1.
 QColor blendColors(const QColor& a, const QColor& b, double shareOfB);
 /// Returns the heat map color for a fraction from 0 to 1, interpolated between the theme's six color stops.
 QColor heatColor(double share);

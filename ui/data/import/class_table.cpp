@@ -29,7 +29,7 @@ constexpr Px kMinExamplesWidth(230);
 constexpr Px kMinCountWidth(90);
 constexpr Px kCellPadding(16);  // The style takes this from the width of a cell's widget.
 
-/// Returns samples of each class at even distances, so that they come from all sites.
+/// Returns evenly spaced samples of each class, so that they come from all sites.
 std::vector<std::vector<std::size_t>> examplesByClass(const datasets::ImportReport& report)
 {
     std::vector<std::vector<std::size_t>> members(report.classes.size());
@@ -103,7 +103,11 @@ void ClassTable::refresh()
             strip->setAccessibleName(tr("Examples of %1").arg(QString::fromStdString(each.name)));
             setCellWidget(row, kClassExamplesColumn, strip);
         }
-        fillCounts(row, report.sites.empty() ? std::vector{each.total()} : each.bySite);
+        if (report.sites.empty()) {
+            fillCounts(row, {each.total()});
+        } else {
+            fillCounts(row, each.bySite);
+        }
     }
     setColumnWidth(kClassNameColumn, nameWidth + kCellPadding.rounded());
     fitColumns();
@@ -112,9 +116,10 @@ void ClassTable::refresh()
 void ClassTable::fillHeader()
 {
     const std::vector<std::string>& sites = m_session.found()->report.sites;
-    const std::string& column = m_session.found()->data->labelColumn;
-    QStringList titles = {m_session.found()->files || column.empty() ? tr("Class") : QString::fromStdString(column),
-                          tr("Examples")};
+    const std::string& labelColumn = m_session.found()->data->labelColumn;
+    const bool isTableWithLabelColumn = !m_session.found()->files && !labelColumn.empty();
+    const QString classTitle = isTableWithLabelColumn ? QString::fromStdString(labelColumn) : tr("Class");
+    QStringList titles = {classTitle, tr("Examples")};
     for (const std::string& site : sites) {
         titles << siteText(site);
     }
@@ -129,8 +134,14 @@ void ClassTable::fillCounts(int row, const std::vector<std::size_t>& counts)
 {
     int column = kFirstCountColumn;
     for (const std::size_t count : counts) {
-        auto* cell = new QTableWidgetItem(count == 0 ? tr("none") : QLocale().toString(qulonglong(count)));
-        cell->setForeground(count == 0 ? theme().muted : theme().ink);
+        auto* cell = new QTableWidgetItem;
+        if (count == 0) {
+            cell->setText(tr("none"));
+            cell->setForeground(theme().muted);
+        } else {
+            cell->setText(QLocale().toString(qulonglong(count)));
+            cell->setForeground(theme().ink);
+        }
         setItem(row, column++, cell);
     }
 }

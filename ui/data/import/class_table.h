@@ -12,7 +12,7 @@ namespace gossip::ui {
 class ImportSession;
 
 /// One row per class: its name, whether it is the good class, example images, and its number of samples at each site.
-/// Without sites, the numbers are those of the splits.
+/// Without sites, one column shows the total.
 class ClassTable : public QTableWidget {
     Q_OBJECT
 public:

@@ -21,18 +21,41 @@ namespace {
 
 /// The rectangle is edited in whole steps of this fraction of the image, which keeps the setting short.
 constexpr int kCropSteps = 1000;
-constexpr int kCropKeyStep = 10;  // It is also the shortest side.
+constexpr int kCropKeyStep = 10;  // In steps.
+constexpr int kMinCropSide = 10;  // In steps.
 constexpr QRect kUncropped(0, 0, kCropSteps, kCropSteps);
 constexpr int kCropImageSide = 1024;  // In pixels.
 constexpr Px kCropDialogWidth(960);
 constexpr Px kCropDialogHeight(640);
 
+QRect cropInSteps(const ImageArea& crop)
+{
+    const QPointF topLeft = kCropSteps * QPointF(crop.left, crop.top);
+    const QPointF bottomRight = kCropSteps * QPointF(crop.right, crop.bottom);
+    return QRectF(topLeft, bottomRight).toRect();
+}
+
+/// Returns how far an arrow key moves the rectangle, or a null point for any other key.
+QPoint cropMoveOfKey(int key)
+{
+    switch (key) {
+    case Qt::Key_Left:
+        return {-kCropKeyStep, 0};
+    case Qt::Key_Right:
+        return {kCropKeyStep, 0};
+    case Qt::Key_Up:
+        return {0, -kCropKeyStep};
+    case Qt::Key_Down:
+        return {0, kCropKeyStep};
+    default:
+        return {};
+    }
+}
+
+/// Shows an example image with the crop rectangle, which the user drags with the mouse or moves with the arrow keys.
 class CropView : public QWidget {
 public:
-    CropView(ImportPtr import, const ImageArea& crop)
-        : m_import(std::move(import)),
-          m_crop(
-              QRectF(kCropSteps * QPointF(crop.left, crop.top), kCropSteps * QPointF(crop.right, crop.bottom)).toRect())
+    CropView(ImportPtr import, const ImageArea& crop) : m_import(std::move(import)), m_crop(cropInSteps(crop))
     {
         setFocusPolicy(Qt::StrongFocus);
         setCursor(Qt::CrossCursor);
@@ -42,28 +65,35 @@ public:
     [[nodiscard]] ImageArea crop() const
     {
         const QRectF area = m_crop;
-        return {area.left() / kCropSteps, area.top() / kCropSteps, area.right() / kCropSteps,
-                area.bottom() / kCropSteps};
+        return {.left = area.left() / kCropSteps,
+                .top = area.top() / kCropSteps,
+                .right = area.right() / kCropSteps,
+                .bottom = area.bottom() / kCropSteps};
     }
 
     /// Ignores a rectangle that is too small, so that a stray click changes nothing.
     void setCrop(const QRect& crop)
     {
-        if (const QRect inside = crop & kUncropped; std::min(inside.width(), inside.height()) >= kCropKeyStep) {
+        const QRect inside = crop & kUncropped;
+        if (std::min(inside.width(), inside.height()) >= kMinCropSide) {
             m_crop = inside;
             update();
         }
     }
 
+    /// Reads the next image that has a class, in the background. The first one follows the last.
     void showNextImage()
     {
         const std::vector<datasets::Sample>& samples = m_import->report.samples;
         while (samples[m_next % samples.size()].label < 0) {
             ++m_next;
         }
-        m_job.startCancelable([this, sample = m_next++ % samples.size()](const std::stop_token&) {
-            return [this, read = readExampleImage(*m_import, sample, kCropImageSide, {})] {
-                m_image = read;
+        const std::size_t sample = m_next % samples.size();
+        ++m_next;
+        m_job.startCancelable([this, sample](const std::stop_token&) {
+            const QImage image = readExampleImage(*m_import, sample, kCropImageSide, {});
+            return [this, image] {
+                m_image = image;
                 update();
             };
         });
@@ -96,17 +126,14 @@ protected:
 
     void keyPressEvent(QKeyEvent* event) override
     {
-        const auto along = [event](Qt::Key less, Qt::Key more) {
-            return event->key() == more ? kCropKeyStep : event->key() == less ? -kCropKeyStep : 0;
-        };
-        const QPoint step(along(Qt::Key_Left, Qt::Key_Right), along(Qt::Key_Up, Qt::Key_Down));
+        const QPoint step = cropMoveOfKey(event->key());
         event->setAccepted(!step.isNull());
         if (event->modifiers().testFlag(Qt::ShiftModifier)) {
             setCrop(m_crop.adjusted(0, 0, step.x(), step.y()));
         } else {
-            setCrop({QPoint(std::clamp(m_crop.x() + step.x(), 0, kCropSteps - m_crop.width()),
-                            std::clamp(m_crop.y() + step.y(), 0, kCropSteps - m_crop.height())),
-                     m_crop.size()});
+            const int left = std::clamp(m_crop.x() + step.x(), 0, kCropSteps - m_crop.width());
+            const int top = std::clamp(m_crop.y() + step.y(), 0, kCropSteps - m_crop.height());
+            setCrop(QRect(QPoint(left, top), m_crop.size()));
         }
     }
 
@@ -119,8 +146,8 @@ private:
     }
 
     ImportPtr m_import;
-    QRect m_crop;
-    QPointF m_anchor;
+    QRect m_crop;      ///< In steps.
+    QPointF m_anchor;  ///< Where the drag began, in steps.
     QImage m_image;
     std::size_t m_next = 0;
     BackgroundJob m_job;  // Declared last, so that its task ends before the other members are destroyed.
@@ -140,13 +167,13 @@ public:
         view->setAccessibleName(tr("Crop rectangle"));
         view->setAccessibleDescription(help);
         auto* buttons = new QDialogButtonBox;
-        connect(buttons->addButton(tr("Next image"), QDialogButtonBox::ResetRole), &QPushButton::clicked, view,
-                &CropView::showNextImage);
-        connect(buttons->addButton(tr("Whole image"), QDialogButtonBox::ResetRole), &QPushButton::clicked, view,
-                [view] { view->setCrop(kUncropped); });
-        connect(buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole), &QPushButton::clicked, this,
-                &QDialog::reject);
+        QPushButton* next = buttons->addButton(tr("Next image"), QDialogButtonBox::ResetRole);
+        QPushButton* whole = buttons->addButton(tr("Whole image"), QDialogButtonBox::ResetRole);
+        QPushButton* cancel = buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
         QPushButton* apply = buttons->addButton(tr("Apply"), QDialogButtonBox::AcceptRole);
+        connect(next, &QPushButton::clicked, view, &CropView::showNextImage);
+        connect(whole, &QPushButton::clicked, view, [view] { view->setCrop(kUncropped); });
+        connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
         connect(apply, &QPushButton::clicked, this, [this, view, &session] {
             session.setCrop(view->crop());
             accept();
@@ -166,7 +193,8 @@ public:
 
 void openCropDialog(ImportSession& session, QWidget* parent)
 {
-    (new CropDialog(session, parent))->open();
+    auto* dialog = new CropDialog(session, parent);
+    dialog->open();
 }
 
 }  // namespace gossip::ui

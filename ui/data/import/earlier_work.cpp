@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/data/import/earlier_work.h"
 
-#include "engine/study/judged_samples.h"
+#include "engine/study/predicted_samples.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/recent_files.h"
@@ -61,7 +61,7 @@ QString EarlierWork::correctionsNotice() const
         return tr("Your corrections from “%1” are ignored.").arg(study);
     }
     const CorrectionCounts counts =
-        m_session.isReady() ? m_session.found()->data->doubts.corrections : CorrectionCounts();
+        m_session.isReady() ? m_session.found()->data->warnings.corrections : CorrectionCounts();
     return tr("Your corrections from “%1” are applied. %2").arg(study, engineText(correctionsText(counts)));
 }
 

@@ -44,7 +44,8 @@ ExampleImages::ExampleImages(QObject* parent) : QObject(parent)
 
 void ExampleImages::setImport(ImportPtr import)
 {
-    if (m_import && (!import || cropOf(*import) != cropOf(*m_import))) {
+    const bool areImagesStale = m_import && (!import || cropOf(*import) != cropOf(*m_import));
+    if (areImagesStale) {
         m_job.requestStop();
         m_images.clear();
     }
@@ -57,7 +58,8 @@ QImage ExampleImages::image(std::size_t sample)
     if (!m_import || sample >= m_import->report.samples.size()) {
         return {};
     }
-    if (const auto known = m_images.find(m_import->report.samples[sample].name); known != m_images.end()) {
+    const auto known = m_images.find(m_import->report.samples[sample].name);
+    if (known != m_images.end()) {
         return known->second;
     }
     if (std::ranges::find(m_wanted, sample) == m_wanted.end()) {
@@ -74,22 +76,30 @@ void ExampleImages::readWanted()
     }
     std::erase_if(m_wanted,
                   [this](std::size_t sample) { return m_images.contains(m_import->report.samples[sample].name); });
-    m_job.startCancelable([this, import = m_import, samples = std::exchange(m_wanted, {})](
-                              const std::stop_token& stop) -> BackgroundJob::Completion {
-        for (const std::size_t sample : samples) {
-            if (stop.stop_requested()) {
-                break;
-            }
-            const std::string& name = import->report.samples[sample].name;
-            m_job.post([this, stop, name, read = readExampleImage(*import, sample, kExampleReadSide, cropOf(*import))] {
-                if (!stop.stop_requested()) {
-                    m_images[name] = read;
-                    Q_EMIT loaded();
-                }
-            });
-        }
-        return [this] { readWanted(); };
+    const std::vector<std::size_t> samples = std::exchange(m_wanted, {});
+    m_job.startCancelable([this, import = m_import, samples](const std::stop_token& stop) -> BackgroundJob::Completion {
+        readImages(*import, samples, stop);
+        return [this] { readWanted(); };  // More images may have been asked for meanwhile.
     });
+}
+
+/// Runs on the background thread, and hands each image to the GUI thread as soon as it is read.
+void ExampleImages::readImages(const datasets::ImportResult& import, const std::vector<std::size_t>& samples,
+                               const std::stop_token& stop)
+{
+    for (const std::size_t sample : samples) {
+        if (stop.stop_requested()) {
+            return;
+        }
+        const std::string& name = import.report.samples[sample].name;
+        const QImage example = readExampleImage(import, sample, kExampleReadSide, cropOf(import));
+        m_job.post([this, stop, name, example] {
+            if (!stop.stop_requested()) {
+                m_images[name] = example;
+                Q_EMIT loaded();
+            }
+        });
+    }
 }
 
 ExampleStrip::ExampleStrip(ExampleImages& images, std::vector<std::size_t> samples, int side)

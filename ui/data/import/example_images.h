@@ -39,11 +39,13 @@ Q_SIGNALS:
 
 private:
     void readWanted();
+    void readImages(const datasets::ImportResult& import, const std::vector<std::size_t>& samples,
+                    const std::stop_token& stop);
 
     ImportPtr m_import;
     std::map<std::string, QImage> m_images;  ///< By sample name.
-    std::vector<std::size_t> m_wanted;
-    QTimer m_timer;       ///< Collects the requests of one repaint.
+    std::vector<std::size_t> m_wanted;       ///< The samples that have been asked for but are not being read yet.
+    QTimer m_timer;                          ///< Collects the requests of one repaint.
     BackgroundJob m_job;  // Declared last, so that its task ends before the other members are destroyed.
 };
 

@@ -22,9 +22,23 @@ constexpr Px kLevelBoxWidth(300);
 constexpr Px kMinLevelBoxWidth(110);
 constexpr Px kLevelRoleGap(12);
 
+/// Returns the first few names of a level's folders, with an ellipsis if there are more.
+QStringList firstFolderNames(const datasets::FolderLevel& folders)
+{
+    QStringList names;
+    for (std::size_t i = 0; i < std::min(kShownFolderNames, folders.examples.size()); ++i) {
+        names << QString::fromStdString(folders.examples[i]);
+    }
+    if (folders.distinct > std::size_t(names.size())) {
+        names << QStringLiteral("…");
+    }
+    return names;
+}
+
 }  // namespace
 
-/// A choice of roles that shows some names of the level's folders before the chosen role.
+/// A choice of roles that shows some names of the level's folders before the chosen role. It takes those names from its
+/// accessible description.
 class LevelBox : public ChoiceBox {
 public:
     using ChoiceBox::ChoiceBox;
@@ -93,14 +107,7 @@ void FolderRoles::refresh()
             continue;
         }
         const datasets::FolderLevel& folders = source.levels[level];
-        QStringList names;
-        for (std::size_t i = 0; i < std::min(kShownFolderNames, folders.examples.size()); ++i) {
-            names << QString::fromStdString(folders.examples[i]);
-        }
-        if (folders.distinct > std::size_t(names.size())) {
-            names << QStringLiteral("…");
-        }
-        m_boxes[level]->setAccessibleDescription(names.join(tr(", ")));
+        m_boxes[level]->setAccessibleDescription(firstFolderNames(folders).join(tr(", ")));
         m_boxes[level]->setCurrentIndex(m_boxes[level]->findData(int(folders.role)));
         m_boxes[level]->update();
     }
@@ -125,14 +132,19 @@ void FolderRoles::addLevel()
     box->addItem(tr("parts or lots"), int(FolderRole::part));
     box->addItem(tr("no meaning"), int(FolderRole::ignore));
     connect(box, &QComboBox::activated, this, [this, level] { chooseRole(level); });
-    setTabOrder(m_boxes.empty() ? static_cast<QWidget*>(m_pattern) : m_boxes.back(), box);
+    if (m_boxes.empty()) {
+        setTabOrder(m_pattern, box);
+    } else {
+        setTabOrder(m_boxes.back(), box);
+    }
     m_levelRow->addWidget(slash);
     m_levelRow->addWidget(box);
     m_slashes.push_back(slash);
     m_boxes.push_back(box);
 }
 
-/// Only one level can give the sites, the classes or the split, so the level that did so gets the other's old role.
+/// Only one level can give the sites, the classes or the split. If another level has the chosen one of these roles,
+/// the two levels swap their roles.
 void FolderRoles::chooseRole(std::size_t level)
 {
     ImportSpec import = m_session.requested().dataset.import;
@@ -148,7 +160,8 @@ void FolderRoles::chooseRole(std::size_t level)
         std::ranges::replace(import.levels, chosen, before);
     }
     import.levels[level] = chosen;
-    if ((before == FolderRole::label) != (chosen == FolderRole::label)) {
+    const bool changesClasses = (before == FolderRole::label) != (chosen == FolderRole::label);
+    if (changesClasses) {
         import.classPattern.clear();
         import.classes.clear();
         import.goodClass.clear();

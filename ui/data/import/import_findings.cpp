@@ -58,25 +58,28 @@ void ImportFindings::refresh()
     if (!m_session.found()) {
         return;
     }
-    const auto add = [this](QWidget* finding) {
-        for (QLabel* label : finding->findChildren<QLabel*>()) {
-            label->setMinimumWidth(1);  // A name that is too long to wrap must not widen the page.
-        }
-        m_column->addWidget(finding);
-        finding->show();
-    };
     const datasets::ImportReport& report = m_session.found()->report;
     // More cards would push the classes out of sight, above all below the preview of a table.
-    const std::size_t cards = std::min<std::size_t>(report.layout.preview.empty() ? 2 : 1, report.questions.size());
+    const std::size_t maxCards = report.layout.preview.empty() ? 2 : 1;
+    const std::size_t cards = std::min(maxCards, report.questions.size());
     for (std::size_t i = 0; i < cards; ++i) {
-        add(makeCard(report.questions[i]));
+        addFinding(makeCard(report.questions[i]));
     }
     if (cards < report.questions.size()) {
-        add(makePlainLabel(tr("Questions still to come: %1").arg(report.questions.size() - cards), "muted"));
+        addFinding(makePlainLabel(tr("Questions still to come: %1").arg(report.questions.size() - cards), "muted"));
     }
     for (std::size_t i = 0; i < std::min(datasets::kMaxShownWarnings, report.warnings.size()); ++i) {
-        add(makeWarning(report.warnings[i]));
+        addFinding(makeWarning(report.warnings[i]));
     }
+}
+
+void ImportFindings::addFinding(QWidget* finding)
+{
+    for (QLabel* label : finding->findChildren<QLabel*>()) {
+        label->setMinimumWidth(1);  // A name that is too long to wrap must not widen the page.
+    }
+    m_column->addWidget(finding);
+    finding->show();
 }
 
 QWidget* ImportFindings::makeCard(const datasets::Question& question)
@@ -111,7 +114,10 @@ void ImportFindings::addChoices(QHBoxLayout& row, const datasets::Question& ques
         auto* button = new QPushButton;
         const QString text = answerText(choice);
         button->setText(fontMetrics().elidedText(text, Qt::ElideMiddle, kMaxAnswerWidth.rounded()));
-        button->setToolTip(button->text() == text ? QString() : Qt::convertFromPlainText(engineText(choice.label)));
+        const bool isElided = button->text() != text;
+        if (isElided) {
+            button->setToolTip(Qt::convertFromPlainText(engineText(choice.label)));
+        }
         button->setAccessibleDescription(engineText(question.text));
         button->setCheckable(question.isSafe && i == 0);  // A safe answer is shown as already chosen.
         button->setChecked(button->isCheckable());
@@ -137,8 +143,11 @@ QWidget* ImportFindings::makeWarning(const datasets::DataWarning& warning)
     auto* row = new QHBoxLayout(line);
     row->setContentsMargins({});
     const QString text = engineText(warning.text);
-    row->addWidget(
-        warning.serious ? makePlainLabel(tr("Warning: %1").arg(text), "error") : makePlainLabel(text, "warning"), 1);
+    if (warning.serious) {
+        row->addWidget(makePlainLabel(tr("Warning: %1").arg(text), "error"), 1);
+    } else {
+        row->addWidget(makePlainLabel(text, "warning"), 1);
+    }
     if (!warning.samples.empty()) {
         auto* which = new QPushButton(tr("Which ones?"));
         setRole(which, "link");
@@ -162,7 +171,11 @@ void ImportFindings::listSamples(const datasets::DataWarning& warning)
     for (const std::size_t index : warning.samples) {
         const datasets::Sample& sample = m_session.found()->report.samples[index];
         const QString name = QString::fromStdString(sample.name);
-        lines << (sample.isUsable() ? name : tr("%1: %2").arg(name, engineText(sample.reason)));
+        if (sample.isUsable()) {
+            lines << name;
+        } else {
+            lines << tr("%1: %2").arg(name, engineText(sample.reason));
+        }
     }
     auto* dialog = new QDialog(window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);

@@ -24,6 +24,7 @@ Q_SIGNALS:
 
 private:
     void refresh();
+    void addFinding(QWidget* finding);
     QWidget* makeCard(const datasets::Question& question);
     void addChoices(QHBoxLayout& row, const datasets::Question& question);
     QWidget* makeWarning(const datasets::DataWarning& warning);

@@ -22,6 +22,24 @@ namespace {
 
 constexpr Px kImportProgressWidth(160);
 
+QString proposedModelText(const Scenario& scenario)
+{
+    if (scenario.model.backbone.empty()) {
+        return engineText(modelLabel(scenario.model));
+    }
+    return ImportFooter::tr("pretrained %1").arg(QString::fromStdString(backboneLabel(scenario.model.backbone)));
+}
+
+QString testMethodText(const Dataset& dataset)
+{
+    if (!dataset.hasGivenTest) {
+        return ImportFooter::tr("5 folds");
+    }
+    // The share is counted, because a split that the source gives does not follow the setting.
+    const auto total = double(dataset.train.count() + dataset.validation.count() + dataset.test.count());
+    return ImportFooter::tr("%1 held out for testing").arg(percentText(double(dataset.test.count()) / total, 0));
+}
+
 }  // namespace
 
 ImportFooter::ImportFooter(ImportSession& session, QWidget* parent)
@@ -113,19 +131,11 @@ void ImportFooter::offerBackbone()
     dialog->open();
 }
 
+/// Sums up the model, the way of testing, the false-alarm rate and the crop in one line.
 QString ImportFooter::trainingText() const
 {
     const Scenario scenario = m_session.scenario();
-    const QString model = scenario.model.backbone.empty()
-                              ? engineText(modelLabel(scenario.model))
-                              : tr("pretrained %1").arg(QString::fromStdString(backboneLabel(scenario.model.backbone)));
-    // The share is counted, because a split that the source gives does not follow the setting.
-    const Dataset& dataset = *m_session.found()->data;
-    const auto total = double(dataset.train.count() + dataset.validation.count() + dataset.test.count());
-    QStringList parts = {tr("Model: %1").arg(model),
-                         !dataset.hasGivenTest
-                             ? tr("5 folds")
-                             : tr("%1 held out for testing").arg(percentText(double(dataset.test.count()) / total, 0))};
+    QStringList parts = {tr("Model: %1").arg(proposedModelText(scenario)), testMethodText(*m_session.found()->data)};
     if (!m_session.found()->report.goodClass.empty()) {
         parts << tr("%1 false alarms").arg(compactPercentText(m_session.falseAlarmRate()));
     }

@@ -57,6 +57,7 @@ ImportPage::ImportPage(ImportSession& session, QWidget* parent)
     refresh();
 }
 
+/// Returns what is shown in place of data: the expected layouts, and buttons to choose a source.
 QWidget* ImportPage::makeInvitation()
 {
     auto* folder = new QPushButton(tr("Choose a folder…"));
@@ -132,7 +133,10 @@ QString ImportPage::headlineText() const
     if (!m_session.failure().isEmpty()) {
         return tr("These data cannot be used yet.");
     }
-    return m_session.found() ? engineText(m_session.found()->report.summary) : tr("Reading the data…");
+    if (!m_session.found()) {
+        return tr("Reading the data…");
+    }
+    return engineText(m_session.found()->report.summary);
 }
 
 }  // namespace gossip::ui

@@ -2,7 +2,7 @@
 #include "ui/data/import/import_session.h"
 
 #include "engine/scenario/parser.h"
-#include "engine/study/judged_samples.h"
+#include "engine/study/predicted_samples.h"
 #include "engine/study/proposal/model_decision.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/scenario_form.h"
@@ -17,6 +17,56 @@
 
 namespace gossip::ui {
 
+namespace {
+
+/// All that an inspection needs. It is a copy, because the user may change the settings while the inspection runs.
+struct InspectionRequest {
+    std::shared_ptr<Importer> importer;
+    Scenario scenario;
+    std::string pendingBackbone;
+    std::optional<EarlierStudy> correctedStudy;  ///< The study whose corrections are applied, if any.
+};
+
+struct InspectionOutcome {
+    Result<datasets::ImportResult> result;
+    std::optional<Scenario> withBackbone;  ///< The new request, if the inspection has switched to the pending backbone.
+};
+
+Result<datasets::ImportResult> readWithCorrections(const InspectionRequest& request, Scenario scenario,
+                                                   const datasets::LoadProgress& progress)
+{
+    if (const std::optional<EarlierStudy>& corrected = request.correctedStudy) {
+        scenario = withCorrectionsOf(scenario, corrected->study, corrected->folder.toStdString());
+    }
+    return request.importer->inspect(scenario, progress, datasets::ValidationPolicy::proposed);
+}
+
+/// Reads the data, and blocks meanwhile. The image size for a backbone depends on the report, so images are read twice.
+/// The first result is then not shown, because its warnings are about a size that will not be used.
+InspectionOutcome runInspection(const InspectionRequest& request, const datasets::LoadProgress& progress)
+{
+    const bool mayReadTwice = isBackboneInstalled(request.pendingBackbone);
+    const double endOfFirstPass = mayReadTwice ? 0.5 : 1.0;
+    Result<datasets::ImportResult> first =
+        readWithCorrections(request, request.scenario, datasets::progressSubrange(progress, 0.0, endOfFirstPass));
+    if (!first || decideModel(first->report, request.pendingBackbone).backbone.empty()) {
+        return {std::move(first), std::nullopt};
+    }
+    const Scenario withBackbone = requestModel(request.scenario, first->report, request.pendingBackbone);
+    *first = {};  // Two copies may not fit into memory.
+    return {readWithCorrections(request, withBackbone, datasets::progressSubrange(progress, 0.5, 1.0)), withBackbone};
+}
+
+bool haveSameCorrections(const std::optional<EarlierStudy>& a, const std::optional<EarlierStudy>& b)
+{
+    if (!a || !b) {
+        return !a && !b;
+    }
+    return a->folder == b->folder && a->changed == b->changed;
+}
+
+}  // namespace
+
 ImportSession::ImportSession(std::string backbone, QObject* parent) : QObject(parent), m_backbone(std::move(backbone))
 {}
 
@@ -27,7 +77,8 @@ void ImportSession::openPath(const QString& path, const QStringList& folders)
     DatasetSpec& dataset = settings.requested.dataset;
     dataset.path = QDir::cleanPath(QFileInfo(path).absoluteFilePath()).toStdString();
     for (const QString& folder : folders) {
-        dataset.import.classes.push_back({folder.toStdString(), {folder.toStdString()}});
+        const std::string name = folder.toStdString();
+        dataset.import.classes.push_back({name, {name}});
     }
     if (const Result<Scenario> resolved = checkScenario(settings.requested)) {
         settings.requested = *resolved;
@@ -82,15 +133,12 @@ void ImportSession::setAppliesCorrections(bool applies)
 
 void ImportSession::refreshCorrections()
 {
-    const auto versionOf = [](const std::optional<EarlierStudy>& study) {
-        return study ? std::pair(study->folder, study->changed) : std::pair(QString(), QDateTime());
-    };
     std::optional<EarlierStudy> latest = findLatestCorrections(path());
-    if (versionOf(latest) == versionOf(m_correctedStudy)) {
+    if (haveSameCorrections(latest, m_correctedStudy)) {
         return;
     }
     m_correctedStudy = std::move(latest);
-    m_importer = std::make_shared<datasets::Importer>();  // The old one has kept the list that it read.
+    m_importer = std::make_shared<Importer>();  // The old one has kept the list that it read.
     requestInspection();
 }
 
@@ -101,8 +149,7 @@ bool ImportSession::canStart() const
 
 bool ImportSession::offersBackbone() const
 {
-    return m_found && requested().model.backbone.empty() &&
-           datasets::decideModel(m_found->report, m_backbone).offersBackbone;
+    return m_found && requested().model.backbone.empty() && decideModel(m_found->report, m_backbone).offersBackbone;
 }
 
 Scenario ImportSession::scenario() const
@@ -129,7 +176,7 @@ void ImportSession::setCrop(const ImageArea& crop)
     ImportSettings next = m_settings;
     if (!requested().model.backbone.empty()) {
         next.pendingBackbone = requested().model.backbone;
-        next.requested = datasets::requestModel(requested(), m_found->report, {});
+        next.requested = requestModel(requested(), m_found->report, {});
     }
     next.requested.dataset.import.crop = crop;
     change(std::move(next));
@@ -157,7 +204,7 @@ void ImportSession::setFalseAlarmRate(double rate)
 void ImportSession::setBackbone(const std::string& backbone)
 {
     ImportSettings next = m_settings;
-    next.requested = datasets::requestModel(requested(), m_found->report, backbone);
+    next.requested = requestModel(requested(), m_found->report, backbone);
     next.choices.erase("model.id");
     next.pendingBackbone.clear();
     change(std::move(next));
@@ -178,7 +225,7 @@ void ImportSession::reset(ImportSettings settings)
     m_settings = std::move(settings);
     m_history.clear();
     m_correctedStudy = findLatestCorrections(path());
-    m_importer = std::make_shared<datasets::Importer>();
+    m_importer = std::make_shared<Importer>();
     m_found.reset();
     m_layout = {};
     m_failure.clear();
@@ -191,7 +238,8 @@ void ImportSession::reset(ImportSettings settings)
 
 void ImportSession::change(ImportSettings next)
 {
-    m_history.push_back(std::exchange(m_settings, std::move(next)));
+    m_history.push_back(std::move(m_settings));
+    m_settings = std::move(next);
     noteEdit();
     requestInspection();
 }
@@ -219,57 +267,52 @@ void ImportSession::startInspection()
     if (isEmpty()) {
         return;
     }
-    const std::optional<EarlierStudy> corrected = appliesCorrections() ? m_correctedStudy : std::nullopt;
-    const auto inspect = [this, importer = m_importer, asked = requested(), pending = m_settings.pendingBackbone,
-                          corrected](const std::stop_token& stop) -> BackgroundJob::Completion {
-        std::atomic<int> reported = 0;
-        const datasets::LoadProgress reportProgress = [&](double share) {
-            if (const int percent = int(100.0 * share); reported.exchange(percent) != percent) {
-                m_job.post([this, percent] { Q_EMIT progressed(percent); });
-            }
-            return !stop.stop_requested();
-        };
-        const auto read = [&](Scenario scenario, double from, double to) {
-            if (corrected) {
-                scenario = withCorrectionsOf(scenario, corrected->study, corrected->folder.toStdString());
-            }
-            return importer->inspect(scenario, datasets::progressSubrange(reportProgress, from, to),
-                                     datasets::ValidationPolicy::proposed);
-        };
-        // The image size for a backbone depends on the report, so images are read twice. The first result is not shown,
-        // because its warnings are about a size that will not be used.
-        const bool maySwitch = datasets::isBackboneInstalled(pending);
-        const auto outcome = std::make_shared<Result<datasets::ImportResult>>(read(asked, 0.0, maySwitch ? 0.5 : 1.0));
-        std::optional<Scenario> switched;
-        if (*outcome && !datasets::decideModel((*outcome)->report, pending).backbone.empty()) {
-            switched = datasets::requestModel(asked, (*outcome)->report, pending);
-            **outcome = {};  // Two copies may not fit into memory.
-            *outcome = read(*switched, 0.5, 1.0);
-        }
-        return [this, stop, outcome, switched, shown = importer->layout()] {
+    const InspectionRequest request{.importer = m_importer,
+                                    .scenario = requested(),
+                                    .pendingBackbone = m_settings.pendingBackbone,
+                                    .correctedStudy = appliesCorrections() ? m_correctedStudy : std::nullopt};
+    const auto inspect = [this, request](const std::stop_token& stop) -> BackgroundJob::Completion {
+        // The outcome is shared, so that copying the completion does not copy the data.
+        const auto outcome = std::make_shared<InspectionOutcome>(runInspection(request, progressReporter(stop)));
+        return [this, stop, outcome, sourceLayout = request.importer->layout()] {
             if (stop.stop_requested()) {
-                startInspection();
+                startInspection();  // The settings have changed meanwhile.
                 return;
             }
-            if (switched) {
-                m_settings.requested = *switched;
+            if (outcome->withBackbone) {
+                m_settings.requested = *outcome->withBackbone;
                 m_settings.pendingBackbone.clear();
             }
-            finish(std::move(*outcome), shown);
+            finish(std::move(outcome->result), sourceLayout);
         };
     };
-    if (const QString threadError = m_job.startCancelable(inspect); !threadError.isEmpty()) {
+    const QString threadError = m_job.startCancelable(inspect);
+    if (!threadError.isEmpty()) {
         finish(error(threadError.toStdString()), {});
     }
 }
 
-void ImportSession::finish(Result<datasets::ImportResult> outcome, const datasets::Layout& shown)
+/// Returns a function for the running inspection that emits progressed() whenever the percentage changes. Several
+/// threads may call it.
+datasets::LoadProgress ImportSession::progressReporter(const std::stop_token& stop)
+{
+    const auto reportedPercent = std::make_shared<std::atomic<int>>(0);
+    return [this, stop, reportedPercent](double share) {
+        const int percent = int(100.0 * share);
+        if (reportedPercent->exchange(percent) != percent) {
+            m_job.post([this, percent] { Q_EMIT progressed(percent); });
+        }
+        return !stop.stop_requested();
+    };
+}
+
+void ImportSession::finish(Result<datasets::ImportResult> outcome, const datasets::Layout& sourceLayout)
 {
     m_isInspecting = false;
     m_failure = outcome ? QString() : engineText(outcome.error());
     // If a setting has made the file unreadable, the earlier preview stays, so that the setting can be corrected.
-    if (outcome || !shown.levels.empty() || !shown.preview.empty()) {
-        m_layout = shown;
+    if (outcome || !sourceLayout.levels.empty() || !sourceLayout.preview.empty()) {
+        m_layout = sourceLayout;
     }
     if (outcome) {
         m_found = std::make_shared<const datasets::ImportResult>(std::move(*outcome));

@@ -71,7 +71,8 @@ public:
     [[nodiscard]] double falseAlarmRate() const { return m_settings.falseAlarmRate; }
     void setFalseAlarmRate(double rate);
     void setImport(const ImportSpec& import);
-    /// An image size that was proposed is proposed anew. There must be a found().
+    /// Sets the area of the images that is used. If the image size was proposed for a backbone, it is proposed again
+    /// for that area. There must be a found().
     void setCrop(const ImageArea& crop);
     /// Applies assignments to keys of `dataset` as `--set` does. On error, nothing changes.
     Result<void> assign(const std::vector<std::string>& assignments);
@@ -92,15 +93,16 @@ private:
     void noteEdit();
     void requestInspection();
     void startInspection();
-    void finish(Result<datasets::ImportResult> outcome, const datasets::Layout& shown);
+    datasets::LoadProgress progressReporter(const std::stop_token& stop);
+    void finish(Result<datasets::ImportResult> outcome, const datasets::Layout& sourceLayout);
 
     std::string m_backbone;
-    ImportSettings m_proposed;
+    ImportSettings m_proposed;  ///< The settings that the source has without any change by the user.
     ImportSettings m_settings;
-    std::vector<ImportSettings> m_history;
+    std::vector<ImportSettings> m_history;  ///< The settings before each change, for undo().
     bool m_hasEarlierSettings = false;
     std::optional<EarlierStudy> m_correctedStudy;
-    std::shared_ptr<datasets::Importer> m_importer;  ///< Only the running task may call it.
+    std::shared_ptr<Importer> m_importer;  ///< Only the running task may call it.
     bool m_isInspecting = false;
     ImportPtr m_found;
     datasets::Layout m_layout;

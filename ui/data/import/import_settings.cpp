@@ -19,7 +19,8 @@ constexpr QLatin1String kStoredChoices("choices");
 constexpr QLatin1String kStoredFalseAlarmRate("false-alarm rate");
 constexpr QLatin1String kStoredDeclinedCorrections("declined corrections");
 
-/// A source is its path and, if several folders were dropped, those folders.
+/// Returns the key of a source in the program's settings. A source is identified by its path and, if several folders
+/// were dropped, by those folders.
 QString importSettingsKey(const ImportSettings& proposed)
 {
     const DatasetSpec& dataset = proposed.requested.dataset;
@@ -52,7 +53,8 @@ QVariantMap storedFormOf(const ImportSettings& settings)
 void rememberImportSettings(const ImportSettings& proposed, const ImportSettings& settings)
 {
     QSettings store;
-    if (const QVariantMap stored = storedFormOf(settings); stored == storedFormOf(proposed)) {
+    const QVariantMap stored = storedFormOf(settings);
+    if (stored == storedFormOf(proposed)) {
         store.remove(importSettingsKey(proposed));
     } else {
         store.setValue(importSettingsKey(proposed), stored);
@@ -65,7 +67,8 @@ std::optional<ImportSettings> rememberedImportSettings(const ImportSettings& pro
     const QVariantMap stored = QSettings().value(importSettingsKey(proposed)).toMap();
     const Result<Scenario> scenario = parseScenario(stored[kStoredDataset].toByteArray().toStdString());
     const double rate = stored[kStoredFalseAlarmRate].toDouble();
-    if (!scenario || std::ranges::count(kFalseAlarmStops, rate) == 0) {
+    const bool isOfferedRate = std::ranges::count(kFalseAlarmRates, rate) > 0;
+    if (!scenario || !isOfferedRate) {
         return std::nullopt;
     }
     ImportSettings settings = proposed;

@@ -21,8 +21,8 @@ struct ImportSettings {
     QString declinedCorrections;  ///< The folder of a study whose corrections are not to be applied.
 };
 
-// The program's settings keep the user's settings for each source, which is identified by the settings that are
-// proposed for it.
+// These two keep the import settings of each source between runs of the program. The argument `proposed` holds the
+// settings that the source has without any change by the user, and so identifies the source.
 
 /// Stores \p settings at once. If they are the \p proposed ones, nothing is kept.
 void rememberImportSettings(const ImportSettings& proposed, const ImportSettings& settings);

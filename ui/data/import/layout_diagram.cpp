@@ -49,12 +49,14 @@ void drawDiagramTree(QPainter& painter, const std::vector<DiagramEntry>& entries
 {
     int line = 0;
     for (const DiagramEntry& entry : entries) {
-        const QRect place = diagramLine(++line).adjusted(entry.depth * kDiagramIndent, 0, 0, 0);
+        ++line;
+        const QRect place = diagramLine(line).adjusted(entry.depth * kDiagramIndent, 0, 0, 0);
         const QRectF icon(place.left(), place.center().y() - 5, 17, 12);
+        const bool isFolder = !entry.role.isEmpty();
         painter.setPen(Qt::NoPen);
-        painter.setBrush(entry.role.isEmpty() ? theme().border : theme().slow);
+        painter.setBrush(isFolder ? theme().slow : theme().border);
         painter.drawRoundedRect(icon, 2, 2);
-        if (!entry.role.isEmpty()) {
+        if (isFolder) {
             painter.drawRoundedRect(QRectF(icon.left(), icon.top() - 2.5, 8, 6), 1.5, 1.5);  // The folder's tab.
         }
         painter.setPen(theme().ink);
@@ -115,7 +117,8 @@ void LayoutDiagram::drawTable(QPainter& painter)
     painter.setBrush(theme().panel);
     int line = 0;
     for (const QStringList& texts : rows) {
-        QRect cell = diagramLine(++line);
+        ++line;
+        QRect cell = diagramLine(line);
         cell.setWidth(kDiagramContentWidth / int(texts.size()));
         painter.setFont(unscaledFont(13, line == 1));
         for (const QString& text : texts) {

@@ -35,6 +35,16 @@ constexpr std::pair<ColumnRole, std::string ImportSpec::*> kSingleColumnRoles[] 
     {ColumnRole::site, &ImportSpec::siteColumn},       {ColumnRole::part, &ImportSpec::partColumn},
     {ColumnRole::product, &ImportSpec::productColumn}, {ColumnRole::split, &ImportSpec::splitColumn}};
 
+QTableWidgetItem* makePreviewCell(const std::string& text, bool isHeader, bool isUsed)
+{
+    auto* cell = new QTableWidgetItem(QString::fromStdString(text));
+    cell->setToolTip(cell->text().toHtmlEscaped());
+    cell->setFont(uiFont(12, isHeader));
+    cell->setForeground(isUsed ? theme().ink : theme().muted);
+    cell->setBackground(isUsed ? theme().panel : theme().background);
+    return cell;
+}
+
 }  // namespace
 
 TablePreview::TablePreview(ImportSession& session, QWidget* parent)
@@ -140,8 +150,10 @@ void TablePreview::showFormat()
         m_sheet.box->addItem(QString::fromStdString(sheet), QString::fromStdString(sheet));
     }
     for (const FormatChoice& choice : {m_sheet, m_separator, m_decimal, m_encoding}) {
-        const bool isProposed = asked.*choice.option == TextFormat().*choice.option;
-        const std::string& value = (isProposed ? source.text : asked).*choice.option;
+        // An option that the user has left at its default shows what the import has detected.
+        const bool isDefault = asked.*choice.option == TextFormat().*choice.option;
+        const TextFormat& shown = isDefault ? source.text : asked;
+        const std::string& value = shown.*choice.option;
         choice.box->setCurrentIndex(std::max(0, choice.box->findData(QString::fromStdString(value))));
     }
     const bool isWorkbook = !source.sheets.empty();
@@ -165,7 +177,7 @@ void TablePreview::showCells()
     for (const std::vector<std::string>& cells : source.preview) {
         widest = std::max(widest, cells.size());
     }
-    m_grid->setRowCount(1);
+    m_grid->setRowCount(1);  // This drops the old cells, but keeps the row of roles.
     m_grid->setRowCount(1 + count);
     m_grid->setColumnCount(int(widest));
     QStringList titles = {tr("Role")};
@@ -175,12 +187,7 @@ void TablePreview::showCells()
         for (std::size_t index = 0; index < cells.size(); ++index) {
             const bool isUsed =
                 row >= header && index < source.columns.size() && source.columns[index].role != ColumnRole::unused;
-            auto* cell = new QTableWidgetItem(QString::fromStdString(cells[index]));
-            cell->setToolTip(cell->text().toHtmlEscaped());
-            cell->setFont(uiFont(12, row == header));
-            cell->setForeground(isUsed ? theme().ink : theme().muted);
-            cell->setBackground(isUsed ? theme().panel : theme().background);
-            m_grid->setItem(1 + row - first, int(index), cell);
+            m_grid->setItem(1 + row - first, int(index), makePreviewCell(cells[index], row == header, isUsed));
         }
     }
     m_grid->setVerticalHeaderLabels(titles);
@@ -242,11 +249,14 @@ void TablePreview::setFormat(const TextFormat& format)
 void TablePreview::setColumnRole(const datasets::Column& column, ColumnRole role)
 {
     ImportSpec import = m_session.requested().dataset.import;
-    for (const auto& [single, setting] : kSingleColumnRoles) {
-        if (single == role) {
-            import.*setting = column.name;
-        } else if (import.*setting == column.name || (single == column.role && (import.*setting).empty())) {
-            import.*setting = kNone;  // An empty name would propose the same column again.
+    for (const auto& [singleRole, setting] : kSingleColumnRoles) {
+        std::string& columnName = import.*setting;
+        const bool wasChosen = columnName == column.name;
+        const bool wasProposed = columnName.empty() && singleRole == column.role;
+        if (singleRole == role) {
+            columnName = column.name;
+        } else if (wasChosen || wasProposed) {
+            columnName = kNone;  // An empty name would propose the same column again.
         }
     }
     std::erase(import.leaveOut, column.name);
@@ -257,7 +267,8 @@ void TablePreview::setColumnRole(const datasets::Column& column, ColumnRole role
     } else if (role == ColumnRole::number || role == ColumnRole::category) {
         import.confirmed.push_back(column.name);
     }
-    if ((role == ColumnRole::label) != (column.role == ColumnRole::label)) {
+    const bool changesClasses = (role == ColumnRole::label) != (column.role == ColumnRole::label);
+    if (changesClasses) {
         import.classes.clear();
         import.goodClass.clear();
     }

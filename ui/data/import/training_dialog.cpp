@@ -26,8 +26,10 @@ namespace {
 
 constexpr auto kTrainedModelKey = "model.id";
 constexpr int kOfferedImageSides[] = {32, 48, 64, 96, 128, 224, 320};  // In pixels.
+constexpr int kFoundClassColumn = 0;
+constexpr int kMergedClassColumn = 1;
 constexpr Px kTrainingDialogWidth(460);
-constexpr Px kImageSizeBoxWidth(152);  // That of the other rows.
+constexpr Px kImageSizeBoxWidth(152);  // The width of a narrow FieldEditor's input.
 
 /// Returns the class that \p found counts as, or an empty name if it is left out.
 std::string mergedNameOf(const std::string& found, const MergedClasses& merged)
@@ -65,14 +67,7 @@ TrainingDialog::TrainingDialog(ImportSession& session, QWidget* parent)
     column->addWidget(m_editors.at(kBackbonePath));
     column->addWidget(m_editors.at(kTrainedModelKey));
     column->addWidget(makeRow(tr("Image size"), m_size));
-    auto* rates = new ChoiceBox(this);
-    for (const double rate : kFalseAlarmStops) {
-        rates->addItem(compactPercentText(rate), rate);
-    }
-    rates->setCurrentIndex(rates->findData(session.falseAlarmRate()));
-    connect(rates, &QComboBox::activated, this,
-            [this](int stop) { m_session.setFalseAlarmRate(kFalseAlarmStops[std::size_t(stop)]); });
-    column->addWidget(makeRow(tr("False alarms"), rates));
+    column->addWidget(makeRow(tr("False alarms"), makeFalseAlarmBox()));
     column->addSpacing(8);
     column->addWidget(makePlainLabel(tr("Merge classes"), "title"));
     column->addWidget(
@@ -96,6 +91,18 @@ void TrainingDialog::makeEditors()
         m_editors[key] = new FieldEditor(field, FieldLayout::narrow, this);
         connect(m_editors[key], &FieldEditor::edited, this, &TrainingDialog::edit);
     }
+}
+
+QComboBox* TrainingDialog::makeFalseAlarmBox()
+{
+    auto* rates = new ChoiceBox(this);
+    for (const double rate : kFalseAlarmRates) {
+        rates->addItem(compactPercentText(rate), rate);
+    }
+    rates->setCurrentIndex(rates->findData(m_session.falseAlarmRate()));
+    connect(rates, &QComboBox::activated, this,
+            [this](int index) { m_session.setFalseAlarmRate(kFalseAlarmRates[std::size_t(index)]); });
+    return rates;
 }
 
 QWidget* TrainingDialog::makeRow(const QString& name, QWidget* box)
@@ -123,7 +130,8 @@ void TrainingDialog::refresh()
     shown.model.backbone = m_session.requested().model.backbone;
     for (const auto& [key, editor] : m_editors) {
         // An unchanged value is not set again, because the user may be typing in its field.
-        if (const std::string value = fieldValue(shown, key); value != editor->value()) {
+        const std::string value = fieldValue(shown, key);
+        if (value != editor->value()) {
             editor->setValue(value);
         }
     }
@@ -143,13 +151,16 @@ void TrainingDialog::showSizes()
         return QStringLiteral("%1 × %2").arg(pixels.width()).arg(pixels.height());
     };
     const Scenario& asked = m_session.requested();
-    const ImportSpec suggested = datasets::suggestedImageSize(m_session.found()->report, asked.model.backbone);
+    const ImportSpec suggested = suggestedImageSize(m_session.found()->report, asked.model.backbone);
     const QSize automatic(suggested.width, suggested.height);
     const QSize chosen(asked.dataset.import.width, asked.dataset.import.height);
     const ImageShape& shape = m_session.found()->data->shape;
     m_size->clear();
-    m_size->addItem(chosen == automatic ? tr("%1 (auto)").arg(textOf({shape.width, shape.height})) : tr("automatic"),
-                    automatic);
+    if (chosen == automatic) {
+        m_size->addItem(tr("%1 (auto)").arg(textOf({shape.width, shape.height})), automatic);
+    } else {
+        m_size->addItem(tr("automatic"), automatic);
+    }
     for (const int side : kOfferedImageSides) {
         m_size->addItem(textOf({side, side}), QSize(side, side));
     }
@@ -170,9 +181,9 @@ void TrainingDialog::showMerging()
         const int row = m_merging->rowCount();
         const std::string name = mergedNameOf(found, m_session.requested().dataset.import.classes);
         m_merging->insertRow(row);
-        m_merging->setItem(row, 0, new QTableWidgetItem(QString::fromStdString(found)));
-        m_merging->setItem(row, 1, new QTableWidgetItem(QString::fromStdString(name)));
-        m_merging->item(row, 0)->setFlags(Qt::ItemIsEnabled);
+        m_merging->setItem(row, kFoundClassColumn, new QTableWidgetItem(QString::fromStdString(found)));
+        m_merging->setItem(row, kMergedClassColumn, new QTableWidgetItem(QString::fromStdString(name)));
+        m_merging->item(row, kFoundClassColumn)->setFlags(Qt::ItemIsEnabled);
     }
 }
 
@@ -203,9 +214,11 @@ void TrainingDialog::mergeClasses()
     MergedClasses merged;
     bool isUnchanged = true;
     for (int row = 0; row < m_merging->rowCount(); ++row) {
-        const std::string found = m_merging->item(row, 0)->text().toStdString();
-        const std::string name = m_merging->item(row, 1)->text().trimmed().toStdString();
-        isUnchanged = isUnchanged && name == found;
+        const std::string found = m_merging->item(row, kFoundClassColumn)->text().toStdString();
+        const std::string name = m_merging->item(row, kMergedClassColumn)->text().trimmed().toStdString();
+        if (name != found) {
+            isUnchanged = false;
+        }
         const auto known = std::ranges::find(merged, name, &MergedClasses::value_type::first);
         if (known != merged.end()) {
             known->second.push_back(found);

@@ -24,6 +24,7 @@ public:
 
 private:
     void makeEditors();
+    QComboBox* makeFalseAlarmBox();
     QWidget* makeRow(const QString& name, QWidget* box);
     void refresh();
     void showSizes();

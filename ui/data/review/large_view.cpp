@@ -33,17 +33,23 @@ void LargeView::showSample(const Review& review, const std::shared_ptr<const Rev
     constexpr int kMaxSide = 2560;  // In pixels. Scaling an image takes 84 bytes for each.
     showText({});                   // A key must never label an image other than the one that is shown.
     m_reading.startCancelable([this, images, sample, heat = review.sample(sample).heat,
-                               preprocessing = review.judged().preprocessing](const std::stop_token& stop) {
+                               preprocessing = review.predictions().preprocessing](const std::stop_token& stop) {
         ReviewImages::Original read;
-        images->read(stop.stop_requested() ? std::vector<std::size_t>() : std::vector{sample}, kMaxSide,
-                     [&read](std::size_t, ReviewImages::Original original) {
-                         read = std::move(original);
-                         return true;
-                     });
+        if (!stop.stop_requested()) {
+            images->read({sample}, kMaxSide, [&read](std::size_t, ReviewImages::Original original) {
+                read = std::move(original);
+                return true;
+            });
+        }
         const QImage image = sampleImage({std::move(read.pixels), {}}, read.shape, 0);
         return [this, stop, image, heat, preprocessing, state = read.state] {
-            if (!stop.stop_requested()) {
-                image.isNull() ? showText(ReviewListModel::markOf(state)) : showImage(image, heat, preprocessing);
+            if (stop.stop_requested()) {
+                return;
+            }
+            if (image.isNull()) {
+                showText(ReviewListModel::markOf(state));
+            } else {
+                showImage(image, heat, preprocessing);
             }
         };
     });

@@ -35,50 +35,80 @@ void ReviewListModel::setSamples(std::vector<std::size_t> samples)
 
 QString ReviewListModel::nameOf(std::size_t sample) const
 {
-    const JudgedSample& judged = m_review->sample(sample);
-    return !m_images
-               ? rowText({.pixels = {}, .labels = {}, .names = {judged.name}}, 0)
-               : QString::fromStdString(judged.source.empty() ? judged.name : m_review->locationOf(sample).path());
+    const PredictedSample& predicted = m_review->sample(sample);
+    if (!m_images) {
+        return rowText({.pixels = {}, .labels = {}, .names = {predicted.name}}, 0);
+    }
+    if (predicted.source.empty()) {
+        return QString::fromStdString(predicted.name);
+    }
+    return QString::fromStdString(m_review->locationOf(sample).path());
 }
 
 QString ReviewListModel::markOf(ReviewImages::Original::State state)
 {
-    return state == ReviewImages::Original::State::changed ? tr("The file has changed") : tr("The file is missing");
+    if (state == ReviewImages::Original::State::changed) {
+        return tr("The file has changed");
+    }
+    return tr("The file is missing");
 }
 
 QString ReviewListModel::captionOf(std::size_t sample) const
 {
-    const JudgedSample& judged = m_review->sample(sample);
+    const PredictedSample& predicted = m_review->sample(sample);
     const datasets::Correction* correction = m_review->correctionOf(sample);
-    const QString label =
-        m_review->labelOf(sample) == kNone ? tr("left out") : QString::fromStdString(m_review->labelOf(sample));
+    const bool isLeftOut = m_review->labelOf(sample) == kNone;
+    const QString label = isLeftOut ? tr("left out") : QString::fromStdString(m_review->labelOf(sample));
     if (correction != nullptr && !correction->was.empty() && correction->was != correction->label) {
         return tr("%1 (was %2)").arg(label, QString::fromStdString(correction->was));
     }
-    return (label.isEmpty() ? QString::fromStdString(judged.answer) + u'?' : label) +
-           (judged.site.empty() ? QString() : QStringLiteral(" · ") + QString::fromStdString(judged.site));
+    QString caption = label;
+    if (label.isEmpty()) {
+        caption = QString::fromStdString(predicted.answer) + u'?';
+    }
+    if (!predicted.site.empty()) {
+        caption += QStringLiteral(" · ") + QString::fromStdString(predicted.site);
+    }
+    return caption;
+}
+
+/// Returns a blank icon, and asks for the thumbnail, if that has not been read yet.
+QIcon ReviewListModel::thumbnailOf(std::size_t sample) const
+{
+    if (const QIcon* thumbnail = m_thumbnails.object(sample)) {
+        return *thumbnail;
+    }
+    std::erase(m_wanted, sample);
+    m_wanted.push_back(sample);
+    QTimer::singleShot(0, this, [this] { const_cast<ReviewListModel*>(this)->readWanted(); });
+    QPixmap blank(kReviewThumbnailSide, kReviewThumbnailSide);
+    blank.fill(theme().background);
+    return QIcon(blank);
 }
 
 QVariant ReviewListModel::data(const QModelIndex& index, int role) const
 {
     const std::size_t sample = m_samples[std::size_t(index.row())];
     const datasets::Correction* correction = m_review->correctionOf(sample);
-    const bool isChanged = correction != nullptr && correction->was != correction->label;
-    if (role == Qt::DecorationRole && m_images) {
-        if (const QIcon* thumbnail = m_thumbnails.object(sample)) {
-            return *thumbnail;
+    const bool isChanged = correction != nullptr && correction->isChange();
+    switch (role) {
+    case Qt::DecorationRole:
+        if (m_images) {
+            return thumbnailOf(sample);
         }
-        std::erase(m_wanted, sample);
-        m_wanted.push_back(sample);
-        QTimer::singleShot(0, this, [this] { const_cast<ReviewListModel*>(this)->readWanted(); });
-        QPixmap blank(kReviewThumbnailSide, kReviewThumbnailSide);
-        blank.fill(theme().background);
-        return QIcon(blank);
+        return {};
+    case Qt::DisplayRole:
+        if (m_images) {
+            return captionOf(sample);
+        }
+        return QString(nameOf(sample) + QStringLiteral(" · ") + captionOf(sample));
+    case Qt::FontRole:
+        return uiFont(13, isChanged);
+    case Qt::ForegroundRole:
+        return isChanged ? theme().primary : theme().muted;
+    default:
+        return {};
     }
-    return role == Qt::DisplayRole ? (m_images ? QString() : nameOf(sample) + QStringLiteral(" · ")) + captionOf(sample)
-           : role == Qt::FontRole  ? uiFont(13, isChanged)
-           : role == Qt::ForegroundRole ? (isChanged ? theme().primary : theme().muted)
-                                        : QVariant();
 }
 
 /// Only the latest requests are read, because the user has scrolled past the others. A view asks again for what it
@@ -94,14 +124,18 @@ void ReviewListModel::readWanted()
     m_wanted.clear();
     m_reading.startCancelable([this, batch, images = m_images](const std::stop_token& stop) {
         images->read(batch, kReviewThumbnailSide, [&](std::size_t sample, const ReviewImages::Original& original) {
-            m_reading.post([this, stop, sample, original] { stop.stop_requested() ? void() : keep(sample, original); });
+            m_reading.post([this, stop, sample, original] {
+                if (!stop.stop_requested()) {
+                    storeThumbnail(sample, original);
+                }
+            });
             return !stop.stop_requested();
         });
         return [this] { Q_EMIT thumbnailRead(); };
     });
 }
 
-void ReviewListModel::keep(std::size_t sample, const ReviewImages::Original& original)
+void ReviewListModel::storeThumbnail(std::size_t sample, const ReviewImages::Original& original)
 {
     QPixmap tile(kReviewThumbnailSide, kReviewThumbnailSide);
     tile.fill(theme().background);
@@ -149,10 +183,13 @@ void ReviewList::resizeEvent(QResizeEvent* event)
 
 void ReviewList::fitTiles()
 {
+    constexpr Px kMinTileWidth(120);
+    constexpr Px kTileCaptionHeight(26);
     const int available = viewport()->width() - 2;
-    const int side = std::min(available / std::max(1, available / Px(120).rounded()), kReviewThumbnailSide);
+    const int columns = std::max(1, available / kMinTileWidth.rounded());
+    const int side = std::min(available / columns, kReviewThumbnailSide);
     setIconSize(QSize(side, side) - QSize(12, 12));
-    setGridSize(viewMode() == IconMode ? QSize(side, side + Px(26).rounded()) : QSize());
+    setGridSize(viewMode() == IconMode ? QSize(side, side + kTileCaptionHeight.rounded()) : QSize());
 }
 
 }  // namespace gossip::ui

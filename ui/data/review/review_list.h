@@ -21,7 +21,7 @@ public:
     /// Empties the list, and forgets the thumbnails.
     /// \param images  Null for a table.
     void setReview(std::shared_ptr<const Review> review, std::shared_ptr<const ReviewImages> images);
-    void setSamples(std::vector<std::size_t> samples);  ///< Indices into Review::judged().
+    void setSamples(std::vector<std::size_t> samples);  ///< Indices into Review::predictions().
     [[nodiscard]] const std::vector<std::size_t>& samples() const { return m_samples; }
 
     [[nodiscard]] int rowCount(const QModelIndex& = {}) const override { return int(m_samples.size()); }
@@ -29,6 +29,7 @@ public:
 
     /// Returns the path of an image or the name of a row.
     [[nodiscard]] QString nameOf(std::size_t sample) const;
+    /// Returns the text that is shown in place of an image that is missing or has changed.
     [[nodiscard]] static QString markOf(ReviewImages::Original::State state);
 
 Q_SIGNALS:
@@ -36,8 +37,9 @@ Q_SIGNALS:
 
 private:
     [[nodiscard]] QString captionOf(std::size_t sample) const;
+    [[nodiscard]] QIcon thumbnailOf(std::size_t sample) const;
     void readWanted();
-    void keep(std::size_t sample, const ReviewImages::Original& original);
+    void storeThumbnail(std::size_t sample, const ReviewImages::Original& original);
 
     std::shared_ptr<const Review> m_review;
     std::shared_ptr<const ReviewImages> m_images;

@@ -2,7 +2,6 @@
 #include "ui/data/review/review_screen.h"
 
 #include "engine/core/platform/files.h"
-#include "engine/study/study_page.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/model/prediction_panel.h"
@@ -30,7 +29,7 @@ namespace {
 using ReviewListKind = ReviewFilter::List;
 
 /// The samples of other PCs cannot be reviewed here, so their misses are left out.
-std::vector<KindResult> missesOnThisPc(Study study)
+std::vector<KindResult> missesOnThisNode(Study study)
 {
     const StudyArm arm = study.mainArm();
     if (const std::optional<int> own = study.data.ownSite) {
@@ -43,50 +42,63 @@ std::vector<KindResult> missesOnThisPc(Study study)
 
 QString reviewHeadline(const Study& study)
 {
-    const std::vector<KindResult> kinds = missesOnThisPc(study);
-    const auto worst = std::ranges::max_element(kinds, {}, &KindResult::missed);
-    const auto isAsBad = [&worst](const KindResult& each) { return each.missed == worst->missed; };
-    return kinds.empty() ? ReviewScreen::tr("Are there defects among the most unusual samples?")
-           : kinds.size() == 1 || worst != kinds.begin() || std::ranges::count_if(kinds, isAsBad) > 1
-               ? ReviewScreen::tr("Is the model wrong, or the label?")
-               : ReviewScreen::tr("“%1” is missed most often.").arg(QString::fromStdString(worst->name));
+    const std::vector<KindResult> kinds = missesOnThisNode(study);
+    if (kinds.empty()) {
+        return ReviewScreen::tr("Are there defects among the most unusual samples?");
+    }
+    // The first kind has the largest share of misses. It stands out if it also has more misses than any other.
+    const KindResult& first = kinds.front();
+    const auto hasFewerMisses = [&first](const KindResult& other) { return other.missed < first.missed; };
+    const bool standsOut = kinds.size() > 1 && std::all_of(kinds.begin() + 1, kinds.end(), hasFewerMisses);
+    if (standsOut) {
+        return ReviewScreen::tr("“%1” is missed most often.").arg(QString::fromStdString(first.name));
+    }
+    return ReviewScreen::tr("Is the model wrong, or the label?");
 }
 
 QString trialHeadline(const RepeatComparison::Counts& trial, const StudyData& data)
 {
     QStringList counts;
     if (trial.defects > 0) {
-        counts << (data.goodClass ? ReviewScreen::tr("%L1 of %L2 defects missed")
-                                  : ReviewScreen::tr("%L1 of %L2 wrong"))
-                      .arg(trial.missed)
-                      .arg(trial.defects);
+        const QString mistakes =
+            data.goodClass ? ReviewScreen::tr("%L1 of %L2 defects missed") : ReviewScreen::tr("%L1 of %L2 wrong");
+        counts << mistakes.arg(trial.missed).arg(trial.defects);
     }
     if (trial.good > 0) {
         counts << ReviewScreen::tr("%L1 of %L2 good ones rejected").arg(trial.falseAlarms).arg(trial.good);
     }
-    return counts.isEmpty() ? ReviewScreen::tr("Try the model on new samples.")
-                            : ReviewScreen::tr("Labeled new images: %1").arg(counts.join(QStringLiteral(" · ")));
+    if (counts.isEmpty()) {
+        return ReviewScreen::tr("Try the model on new samples.");
+    }
+    return ReviewScreen::tr("Labeled new images: %1").arg(counts.join(QStringLiteral(" · ")));
+}
+
+/// Returns a table cell that draws one piece of a horizontal bar.
+QString barSegmentHtml(int widthPercent, const QColor& color)
+{
+    if (widthPercent == 0) {
+        return {};
+    }
+    return QStringLiteral("<td width='%1%' bgcolor='%2'></td>").arg(QString::number(widthPercent), color.name());
 }
 
 QString missesByKindHtml(const Study& study)
 {
     constexpr std::size_t kMaxKinds = 6;
-    std::vector<KindResult> kinds = missesOnThisPc(study);
+    std::vector<KindResult> kinds = missesOnThisNode(study);
     kinds.resize(std::min(kinds.size(), kMaxKinds));
-    QString html = kinds.empty() ? QString() : QStringLiteral("<b>%1</b>").arg(ReviewScreen::tr("Missed, by kind"));
+    if (kinds.empty()) {
+        return {};
+    }
+    QString html = QStringLiteral("<b>%1</b>").arg(ReviewScreen::tr("Missed, by kind"));
     for (const KindResult& kind : kinds) {
         const int percent = int(std::ceil(100.0 * kind.missed / kind.tested));
-        const auto bar = [](int width, const QColor& color) {
-            return width == 0
-                       ? QString()
-                       : QStringLiteral("<td width='%1%' bgcolor='%2'></td>").arg(QString::number(width), color.name());
-        };
         html += QStringLiteral("<table width='100%' cellspacing='0' style='margin-top:6px'><tr><td>%1</td><td "
                                "align='right'>%2</td></tr></table>"
                                "<table width='100%' cellspacing='0' style='font-size:3px'><tr>%3</tr></table>")
                     .arg(QString::fromStdString(kind.name).toHtmlEscaped(),
                          ReviewScreen::tr("%L1 of %L2").arg(qulonglong(kind.missed)).arg(qulonglong(kind.tested)),
-                         bar(percent, theme().failed) + bar(100 - percent, theme().grid));
+                         barSegmentHtml(percent, theme().failed) + barSegmentHtml(100 - percent, theme().grid));
     }
     return html;
 }
@@ -132,6 +144,24 @@ QString reviewListTitle(ReviewListKind list, const StudyData& studied)
         return ReviewScreen::tr("Changed by you");
     }
     return {};
+}
+
+ReviewListKind initialListOf(const Review& review)
+{
+    if (!review.canRepeat()) {
+        return ReviewListKind::newSamples;
+    }
+    const bool hasMisses = review.count({ReviewListKind::missed}) > 0;
+    return hasMisses ? ReviewListKind::missed : ReviewListKind::all;
+}
+
+/// Writes a file, but refuses to replace one of the study's \p inputs.
+Result<void> writeUnlessInput(const std::string& path, const std::string& text, const std::vector<std::string>& inputs)
+{
+    for (const std::string& input : inputs) {
+        GOSSIP_TRY(platform::checkKeepsInput(path, input));
+    }
+    return platform::writeFileAtomically(path, text);
 }
 
 }  // namespace
@@ -234,8 +264,8 @@ void ReviewScreen::makeFooter(QBoxLayout* footer)
     auto* save = new QPushButton(tr("Save as CSV"));
     auto* menu = new QMenu(m_add);
     menu->addAction(tr("Choose a folder…"), this,
-                    [this] { judge({QFileDialog::getExistingDirectory(this, m_add->text())}); });
-    menu->addAction(tr("Choose files…"), this, [this] { judge(QFileDialog::getOpenFileNames(this, m_add->text())); });
+                    [this] { predict({QFileDialog::getExistingDirectory(this, m_add->text())}); });
+    menu->addAction(tr("Choose files…"), this, [this] { predict(QFileDialog::getOpenFileNames(this, m_add->text())); });
     m_add->setMenu(menu);
     m_add->setToolTip(tr("Lets the exported model judge them. You can also drop them on this page."));
     save->setToolTip(tr("Saves the list that is shown, with the model’s answers and your labels."));
@@ -247,15 +277,18 @@ void ReviewScreen::makeFooter(QBoxLayout* footer)
     m_changes->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_progress->setAccessibleName(tr("Progress"));
     m_progress->setTextVisible(false);
-    for (QWidget* each :
-         std::initializer_list<QWidget*>{m_add, save, m_progress, m_cancel, m_changes, m_undo, m_repeat}) {
-        footer->addWidget(each, each == m_changes ? 1 : 0);
-    }
+    footer->addWidget(m_add);
+    footer->addWidget(save);
+    footer->addWidget(m_progress);
+    footer->addWidget(m_cancel);
+    footer->addWidget(m_changes, 1);
+    footer->addWidget(m_undo);
+    footer->addWidget(m_repeat);
     connect(save, &QPushButton::clicked, this, &ReviewScreen::saveCsv);
-    connect(m_cancel, &QPushButton::clicked, &m_judging, &BackgroundJob::requestStop);
+    connect(m_cancel, &QPushButton::clicked, &m_predicting, &BackgroundJob::requestStop);
     connect(m_undo, &QPushButton::clicked, this, [this] { finishChange(m_review->undo()); });
     connect(m_repeat, &QPushButton::clicked, &m_session, &DataSession::repeatWithCorrections);
-    connect(&m_judging, &BackgroundJob::busyChanged, this, &ReviewScreen::refresh);
+    connect(&m_predicting, &BackgroundJob::busyChanged, this, &ReviewScreen::refresh);
 }
 
 const Study& ReviewScreen::study() const
@@ -265,31 +298,36 @@ const Study& ReviewScreen::study() const
 
 ReviewFilter ReviewScreen::filter() const
 {
-    return {ReviewListKind(m_lists->checkedId()), m_kind->currentData().toString().toStdString(),
-            m_site->currentData().toString().toStdString(), m_folder->currentData().toString().toStdString()};
+    const auto choiceOf = [](const QComboBox* box) { return box->currentData().toString().toStdString(); };
+    return {.list = ReviewListKind(m_lists->checkedId()),
+            .kind = choiceOf(m_kind),
+            .site = choiceOf(m_site),
+            .folder = choiceOf(m_folder)};
 }
 
 std::optional<std::size_t> ReviewScreen::currentSample() const
 {
     const int row = m_list->currentIndex().row();
-    return row < 0 ? std::nullopt : std::optional(m_samples->samples()[std::size_t(row)]);
+    if (row < 0) {
+        return std::nullopt;
+    }
+    return m_samples->samples()[std::size_t(row)];
 }
 
 void ReviewScreen::onStudyChanged()
 {
     if (m_review == m_session.study().review()) {
-        return refresh();
+        refresh();
+        return;
     }
-    m_judging.requestStop();
+    m_predicting.requestStop();
     m_review = m_session.study().review();
     m_samples->setReview({}, {});
     m_site->clear();
     m_kind->clear();
     m_folder->clear();
     if (m_review) {
-        const bool hasMisses = m_review->count({ReviewListKind::missed}) > 0;
-        using enum ReviewFilter::List;
-        m_lists->button(int(!m_review->canRepeat() ? newSamples : hasMisses ? missed : all))->setChecked(true);
+        m_lists->button(int(initialListOf(*m_review)))->setChecked(true);
         m_problem->setText(m_review->problem() ? engineText(*m_review->problem()) : QString());
         rereadFiles();
     }
@@ -306,7 +344,10 @@ void ReviewScreen::rereadFiles()
     if (!m_review || !isVisible()) {
         return;
     }
-    m_images = study().data.isTable ? nullptr : std::make_shared<const ReviewImages>(*m_review);
+    m_images.reset();
+    if (!study().data.isTable) {
+        m_images = std::make_shared<const ReviewImages>(*m_review);
+    }
     m_samples->setReview(m_review, m_images);
     m_list->setShowsImages(m_images != nullptr);
     showList();
@@ -333,7 +374,11 @@ void ReviewScreen::showLabels()
     if (const std::optional<std::size_t> sample = currentSample()) {
         // A new row cannot join a study, because the import reads its tables as a whole.
         const bool canLabel = m_images || m_review->sample(*sample).source.empty();
-        m_panel->setLabels(canLabel ? m_review->classes() : std::vector<std::string>(), m_review->labelOf(*sample));
+        std::vector<std::string> classes;
+        if (canLabel) {
+            classes = m_review->classes();
+        }
+        m_panel->setLabels(classes, m_review->labelOf(*sample));
     }
 }
 
@@ -342,15 +387,27 @@ QString ReviewScreen::caption() const
     const ReviewListKind list = filter().list;
     const bool isEmpty = m_samples->rowCount() == 0;
     if (list == ReviewListKind::newSamples) {
-        return isEmpty    ? tr("Drop new files here to let the exported model judge them.")
-               : m_images ? tr("Only the images that you confirm join the next study.")
-                          : tr("The exported model has judged these:");
+        if (isEmpty) {
+            return tr("Drop new files here to let the exported model judge them.");
+        }
+        if (m_images) {
+            return tr("Only the images that you confirm join the next study.");
+        }
+        return tr("The exported model has judged these:");
     }
-    return isEmpty                               ? tr("There are none.")
-           : list == ReviewListKind::changed     ? tr("These corrections apply to the next study:")
-           : list == ReviewListKind::found       ? tr("The model was least sure about these:")
-           : study().data.scoredDefects() == 0.0 ? tr("The most unusual come first:")
-                                                 : tr("The model was most wrong about these:");
+    if (isEmpty) {
+        return tr("There are none.");
+    }
+    if (list == ReviewListKind::changed) {
+        return tr("These corrections apply to the next study:");
+    }
+    if (list == ReviewListKind::found) {
+        return tr("The model was least sure about these:");
+    }
+    if (study().data.scoredDefects() == 0.0) {
+        return tr("The most unusual come first:");
+    }
+    return tr("The model was most wrong about these:");
 }
 
 void ReviewScreen::refresh()
@@ -358,40 +415,77 @@ void ReviewScreen::refresh()
     if (!m_review) {
         return;
     }
-    const StudyData& studied = study().data;
-    std::vector<std::string> sites;
-    std::ranges::transform(studied.sites, std::back_inserter(sites), &SiteCounts::name);
-    offerInFilter(m_site, tr("All sites"), studied.isOnSeveralPcs() ? std::vector<std::string>() : sites);
-    offerInFilter(m_kind, tr("All kinds"), m_review->classes());
-    offerInFilter(m_folder, tr("All folders"),
-                  filter().list == ReviewListKind::newSamples ? m_review->newFolders() : std::vector<std::string>());
-    for (ReviewFilter each = filter(); QAbstractButton * button : m_lists->buttons()) {
-        each.list = ReviewListKind(m_lists->id(button));
-        button->setText(reviewListTitle(each.list, studied));
-        button->setVisible(!button->text().isEmpty() &&
-                           (m_review->canRepeat() || each.list >= ReviewListKind::newSamples));
-        button->findChild<QLabel*>()->setText(QLocale().toString(qulonglong(m_review->count(each))));
-    }
+    refreshFilters();
+    refreshListButtons();
+    const bool showsNewSamples = filter().list == ReviewListKind::newSamples;
+    const bool hasSamples = m_samples->rowCount() > 0;
     m_headline->setFont(uiFont(26, true));
-    m_headline->setText(filter().list == ReviewListKind::newSamples ? trialHeadline(m_review->trial(), studied)
-                                                                    : reviewHeadline(study()));
+    if (showsNewSamples) {
+        m_headline->setText(trialHeadline(m_review->trial(), study().data));
+    } else {
+        m_headline->setText(reviewHeadline(study()));
+    }
     m_problem->setVisible(!m_problem->text().isEmpty());
     m_missesByKind->setText(missesByKindHtml(study()));
     m_caption->setText(caption());
-    m_panel->setVisible(m_samples->rowCount() > 0);
-    m_confirm->setVisible(m_images && m_samples->rowCount() > 0 && filter().list == ReviewListKind::newSamples);
+    m_panel->setVisible(hasSamples);
+    m_confirm->setVisible(m_images && hasSamples && showsNewSamples);
+    refreshFooter();
+}
+
+void ReviewScreen::refreshFilters()
+{
+    std::vector<std::string> sites;
+    if (!study().data.isOnSeveralNodes()) {
+        std::ranges::transform(study().data.sites, std::back_inserter(sites), &SiteCounts::name);
+    }
+    offerInFilter(m_site, tr("All sites"), sites);
+    offerInFilter(m_kind, tr("All kinds"), m_review->classes());
+    std::vector<std::string> folders;
+    if (filter().list == ReviewListKind::newSamples) {
+        folders = m_review->newFolders();
+    }
+    offerInFilter(m_folder, tr("All folders"), folders);
+}
+
+/// Each button shows how long its list is under the other filters.
+void ReviewScreen::refreshListButtons()
+{
+    ReviewFilter ofButton = filter();
+    for (QAbstractButton* button : m_lists->buttons()) {
+        ofButton.list = ReviewListKind(m_lists->id(button));
+        const QString title = reviewListTitle(ofButton.list, study().data);
+        const bool needsStudiedSamples =
+            ofButton.list != ReviewListKind::newSamples && ofButton.list != ReviewListKind::changed;
+        const bool isAvailable = !needsStudiedSamples || m_review->canRepeat();
+        button->setText(title);
+        button->setVisible(!title.isEmpty() && isAvailable);
+        button->findChild<QLabel*>()->setText(QLocale().toString(qulonglong(m_review->count(ofButton))));
+    }
+}
+
+void ReviewScreen::refreshFooter()
+{
+    const StudyData& studied = study().data;
     m_add->setText(studied.isTable ? tr("Add new rows…") : tr("Add new images…"));
-    m_add->setEnabled(!m_judging.isBusy());
-    m_progress->setVisible(m_judging.isBusy());
-    m_cancel->setVisible(m_judging.isBusy());
+    m_add->setEnabled(!m_predicting.isBusy());
+    m_progress->setVisible(m_predicting.isBusy());
+    m_cancel->setVisible(m_predicting.isBusy());
+
     const CorrectionCounts counts = m_review->correctionCounts();
-    const bool isOnPcs = study().data.isOnSeveralPcs();
-    m_changes->setText((counts == CorrectionCounts() ? QString() : engineText(correctionsText(counts)) + u' ') +
-                       (isOnPcs ? tr("Your files are not touched. Corrections count in the next study with other PCs.")
-                                : tr("Your files are not touched.")));
+    QStringList changes;
+    if (counts != CorrectionCounts()) {
+        changes << engineText(correctionsText(counts));
+    }
+    if (studied.isOnSeveralNodes()) {
+        changes << tr("Your files are not touched. Corrections count in the next study with other PCs.");
+    } else {
+        changes << tr("Your files are not touched.");
+    }
+    m_changes->setText(changes.join(u' '));
     m_undo->setVisible(m_review->canUndo());
-    m_repeat->setVisible(m_review->canRepeat() && !isOnPcs);
-    m_repeat->setEnabled(m_review->hasCorrections() && !m_judging.isBusy());
+    m_repeat->setVisible(m_review->canRepeat() && !studied.isOnSeveralNodes());
+    m_repeat->setEnabled(m_review->hasCorrections() && !m_predicting.isBusy());
 }
 
 void ReviewScreen::correct(const std::string& label)
@@ -416,80 +510,126 @@ void ReviewScreen::finishChange(const Result<void>& stored)
 
 void ReviewScreen::dragEnterEvent(QDragEnterEvent* event)
 {
-    event->setAccepted(!m_judging.isBusy() && !droppedLocalPaths(*event->mimeData()).isEmpty());
+    event->setAccepted(!m_predicting.isBusy() && !droppedLocalPaths(*event->mimeData()).isEmpty());
 }
 
 void ReviewScreen::dropEvent(QDropEvent* event)
 {
     event->setDropAction(Qt::CopyAction);  // After a move, the file manager would delete the files.
     event->accept();
-    // The file manager would wait for the answer to a question.
-    QTimer::singleShot(0, this, [this, paths = droppedLocalPaths(*event->mimeData())] { judge(paths); });
+    // The drop must end first, because the file manager would hang while the user is asked for the site.
+    QTimer::singleShot(0, this, [this, paths = droppedLocalPaths(*event->mimeData())] { predict(paths); });
 }
 
-void ReviewScreen::judge(const QStringList& paths)
+/// Returns nullopt if the user cancels. With a single site, there is nothing to ask.
+std::optional<std::string> ReviewScreen::askForSite(const std::vector<std::string>& sites)
+{
+    if (sites.size() == 1) {
+        return sites.front();
+    }
+    QStringList names;
+    std::ranges::transform(sites, std::back_inserter(names), QString::fromStdString);
+    const int filteredSite = std::max(0, int(names.indexOf(m_site->currentData().toString())));
+    bool isAccepted = false;
+    const QString name = QInputDialog::getItem(this, tr("Site"), tr("From which site are they?"), names, filteredSite,
+                                               false, &isAccepted);
+    if (!isAccepted) {
+        return std::nullopt;
+    }
+    return name.toStdString();
+}
+
+/// Gives each of \p paths the model of its site, as it would be exported. It asks for the site of the paths that name
+/// none, and returns nullopt if the user cancels.
+std::optional<std::vector<NewFiles>> ReviewScreen::assignModels(const QStringList& paths)
+{
+    const StudyModel chosen = *m_session.modelChoice().model();
+    std::map<std::string, StudyModel> modelsBySite;
+    std::vector<std::string> sites;
+    for (const StudyModel& each : m_session.study().models()) {
+        if (each.arm == chosen.arm) {
+            sites.push_back(study().data.sites[each.site].name);
+            modelsBySite[sites.back()] = {.arm = each.arm, .site = each.site, .point = chosen.point};
+        }
+    }
+    std::vector<std::string> files;
+    std::ranges::transform(paths, std::back_inserter(files), &QString::toStdString);
+    std::vector<NewFiles> batches;
+    for (const auto& [namedSite, pathsOfSite] : sortBySite(files, sites)) {
+        std::optional<std::string> site = namedSite;
+        if (namedSite.empty()) {
+            site = askForSite(sites);
+        }
+        if (!site) {
+            return std::nullopt;
+        }
+        batches.push_back({modelsBySite[*site], pathsOfSite});
+    }
+    return batches;
+}
+
+void ReviewScreen::predict(const QStringList& paths)
 {
     m_add->setAttribute(Qt::WA_UnderMouse, false);  // A dialog that its menu has opened takes the leave event.
     if (!m_review || paths.value(0).isEmpty()) {
         return;
     }
-    const StudyModel exported = *m_session.modelChoice().model();
-    std::map<std::string, StudyModel> models;
-    std::vector<std::string> sites;
-    QStringList names;
-    for (const StudyModel& each : m_session.study().models()) {
-        if (each.arm == exported.arm) {
-            sites.push_back(study().data.sites[each.site].name);
-            names << QString::fromStdString(sites.back());
-            models[sites.back()] = {each.arm, each.site, exported.stop};
-        }
+    if (const std::optional<std::vector<NewFiles>> batches = assignModels(paths)) {
+        startPredicting(*batches);
     }
-    std::vector<std::string> files;
-    std::ranges::transform(paths, std::back_inserter(files), &QString::toStdString);
-    const auto bySite = sortBySite(files, sites);
-    if (bySite.contains("")) {
-        bool isAccepted = true;
-        const int filtered = std::max(0, int(names.indexOf(m_site->currentData().toString())));
-        const QString site = names.size() == 1
-                                 ? names.front()
-                                 : QInputDialog::getItem(this, tr("Site"), tr("From which site are they?"), names,
-                                                         filtered, false, &isAccepted);
-        if (!isAccepted) {
-            return;
-        }
-        models[""] = models[site.toStdString()];
-    }
-    std::vector<NewFiles> batches;
-    for (const auto& [site, own] : bySite) {
-        batches.push_back({models[site], own});
-    }
+}
+
+void ReviewScreen::startPredicting(const std::vector<NewFiles>& batches)
+{
+    const std::string folder = m_session.study().folder().toStdString();
+    const auto task = [this, batches, folder, studied = study(), review = m_review](const std::stop_token& stop) {
+        const auto reportProgress = [this, &stop](double share) {
+            m_predicting.post([this, share] { m_progress->setValue(int(100.0 * share)); });
+            return !stop.stop_requested();
+        };
+        const Result<PredictedFiles> predicted = predictFiles(studied, folder, batches, reportProgress);
+        return [this, predicted, review] {
+            if (review == m_review) {  // Another study may have been opened meanwhile.
+                showPredictions(predicted);
+            }
+        };
+    };
     m_progress->setValue(0);
-    m_problem->setText(
-        m_judging.startCancelable([this, batches, studied = study(), review = m_review,
-                                   folder = m_session.study().folder().toStdString()](const std::stop_token& stop) {
-            const Result<JudgedFiles> judged = judgeFiles(studied, folder, batches, [this, &stop](double share) {
-                m_judging.post([this, share] { m_progress->setValue(int(100.0 * share)); });
-                return !stop.stop_requested();
-            });
-            return [this, judged, review] { review == m_review ? showJudged(judged) : void(); };
-        }));
+    const QString failure = m_predicting.startCancelable(task);
+    m_problem->setText(failure);
     refresh();
 }
 
-void ReviewScreen::showJudged(const Result<JudgedFiles>& files)
+/// Adds the files to the review, and returns what the user should be told about them.
+QStringList ReviewScreen::addToReview(const PredictedFiles& files)
 {
-    constexpr qsizetype kMaxProblems = 3;
-    const Result<std::size_t> known = files ? m_review->addNew(files->judged) : files.error();
     QStringList problems;
-    if (!known || *known > 0) {
-        problems << (known ? tr("Images that the study has already: %L1.").arg(*known) : engineText(known.error()));
+    const Result<std::size_t> known = m_review->addNew(files.predictions);
+    if (!known) {
+        problems << engineText(known.error());
+    } else if (*known > 0) {
+        problems << tr("Images that the study has already: %L1.").arg(*known);
     }
-    for (const LocalizedText& problem : files ? files->problems : std::vector<LocalizedText>()) {
+    for (const LocalizedText& problem : files.problems) {
         problems << engineText(problem);
     }
-    const QString rest =
-        problems.size() > kMaxProblems ? tr(" (and %L1 more)").arg(problems.size() - kMaxProblems) : QString();
-    m_problem->setText(problems.mid(0, kMaxProblems).join(u'\n') + rest);
+    return problems;
+}
+
+void ReviewScreen::showPredictions(const Result<PredictedFiles>& files)
+{
+    constexpr qsizetype kMaxProblems = 3;
+    QStringList problems;
+    if (files) {
+        problems = addToReview(*files);
+    } else {
+        problems << engineText(files.error());
+    }
+    QString text = problems.mid(0, kMaxProblems).join(u'\n');
+    if (problems.size() > kMaxProblems) {
+        text += tr(" (and %L1 more)").arg(problems.size() - kMaxProblems);
+    }
+    m_problem->setText(text);
     m_lists->button(int(ReviewListKind::newSamples))->setChecked(true);
     m_site->setCurrentIndex(0);
     m_kind->setCurrentIndex(0);
@@ -506,13 +646,17 @@ void ReviewScreen::saveCsv()
     if (path.isEmpty()) {
         return;
     }
-    m_saving.start([this, path, text = m_review->csv(m_samples->samples()),
-                    kept = std::array{study().scenario.dataset.path, folder.toStdString() + study::kCorrectionsFile}] {
-        const std::string file = path.toStdString();
-        Result<void> written = platform::checkKeepsInput(file, kept[0]);
-        written = written ? platform::checkKeepsInput(file, kept[1]) : written;
-        written = written ? platform::writeFileAtomically(file, text) : written;
-        return [this, path, written] { written ? Q_EMIT exported(path) : Q_EMIT failed(engineText(written.error())); };
+    const std::vector<std::string> inputs{study().scenario.dataset.path,
+                                          folder.toStdString() + study::kCorrectionsFile};
+    m_saving.start([this, path, inputs, text = m_review->csv(m_samples->samples())] {
+        const Result<void> written = writeUnlessInput(path.toStdString(), text, inputs);
+        return [this, path, written] {
+            if (written) {
+                Q_EMIT exported(path);
+            } else {
+                Q_EMIT failed(engineText(written.error()));
+            }
+        };
     });
 }
 

@@ -50,11 +50,18 @@ private:
     void showCurrent();
     void showLabels();
     void refresh();
+    void refreshFilters();
+    void refreshListButtons();
+    void refreshFooter();
 
     void correct(const std::string& label);
     void finishChange(const Result<void>& stored);
-    void judge(const QStringList& paths);
-    void showJudged(const Result<JudgedFiles>& files);
+    void predict(const QStringList& paths);
+    std::optional<std::string> askForSite(const std::vector<std::string>& sites);
+    std::optional<std::vector<NewFiles>> assignModels(const QStringList& paths);
+    void startPredicting(const std::vector<NewFiles>& batches);
+    QStringList addToReview(const PredictedFiles& files);
+    void showPredictions(const Result<PredictedFiles>& files);
     void saveCsv();
 
     DataSession& m_session;
@@ -79,7 +86,7 @@ private:
     QPushButton* m_undo;
     QPushButton* m_repeat;
     BackgroundJob m_saving;
-    BackgroundJob m_judging;
+    BackgroundJob m_predicting;
 };
 
 }  // namespace gossip::ui

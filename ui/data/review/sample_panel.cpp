@@ -52,7 +52,7 @@ SamplePanel::SamplePanel()
 void SamplePanel::showSample(const Study& study, const Review& review,
                              const std::shared_ptr<const ReviewImages>& images, std::size_t sample, const QString& name)
 {
-    const JudgedSample& judged = review.sample(sample);
+    const PredictedSample& predicted = review.sample(sample);
     m_name->setText(
         m_name->fontMetrics().elidedText(name, Qt::ElideLeft, std::max(m_name->width(), Px(240).rounded())));
     m_name->setToolTip(name.toHtmlEscaped());
@@ -61,46 +61,62 @@ void SamplePanel::showSample(const Study& study, const Review& review,
         m_view->showSample(review, images, sample);
     } else {
         Dataset table;
-        table.preprocessing = review.judged().preprocessing;
-        table.train.values = judged.values;
+        table.preprocessing = review.predictions().preprocessing;
+        table.train.values = predicted.values;
         m_view->showText(cellTexts(table, table.train, 0).join(u'\n'));
     }
-    const QString kind = QString::fromStdString(judged.answer).toHtmlEscaped();
-    const QString answer = judged.answer.empty()                      ? tr("Not tested")
-                           : !study.data.goodClass                    ? tr("Model: %1").arg(kind)
-                           : judged.answer == goodClassOf(study.data) ? tr("Model: %1").arg(u"OK")
-                                                                      : tr("Model: %1").arg(u"NG");
-    const QString score =
-        !study.data.goodClass
-            ? percentText(judged.score, 0)
-            : tr("score %1, rejects from %2").arg(fixedText(judged.score, 1), fixedText(judged.threshold, 1));
-    m_answer->setText(QStringLiteral("<b style='font-size:%1px'>%2</b> &nbsp;%3")
-                          .arg(QString::number(Px(17).rounded()), answer, judged.answer.empty() ? QString() : score));
-    m_warning->setText(engineText(judged.warning));
-    m_warning->setVisible(!judged.warning.text.empty());
+    m_answer->setText(answerHtml(predicted, study.data));
+    m_warning->setText(engineText(predicted.warning));
+    m_warning->setVisible(!predicted.warning.text.empty());
+}
+
+QString SamplePanel::answerHtml(const PredictedSample& sample, const StudyData& studied)
+{
+    QString answer;
+    QString score;
+    if (sample.answer.empty()) {
+        answer = tr("Not tested");
+    } else if (studied.goodClass) {
+        const bool isGood = sample.answer == goodClassOf(studied);
+        answer = tr("Model: %1").arg(isGood ? u"OK" : u"NG");
+        score = tr("score %1, threshold %2").arg(fixedText(sample.score, 1), fixedText(sample.threshold, 1));
+    } else {
+        answer = tr("Model: %1").arg(QString::fromStdString(sample.answer).toHtmlEscaped());
+        score = percentText(sample.score, 0);
+    }
+    return QStringLiteral("<b style='font-size:%1px'>%2</b> &nbsp;%3")
+        .arg(QString::number(Px(17).rounded()), answer, score);
+}
+
+void SamplePanel::rebuildButtons()
+{
+    constexpr std::size_t kDigitKeys = 9;
+    for (QPushButton* old : m_labels->findChildren<QPushButton*>()) {
+        m_grid->removeWidget(old);
+        old->hide();
+        old->deleteLater();  // One of them may have caused this call.
+    }
+    for (std::size_t i = 0; i < std::min(m_classes.size(), kDigitKeys); ++i) {
+        addLabelButton(QString::fromStdString(m_classes[i]), m_classes[i], Qt::Key_1 + int(i));
+    }
+    connect(addButton(tr("Other kind…"), Qt::Key_N), &QPushButton::clicked, this, &SamplePanel::askForKind);
+    addLabelButton(tr("Leave out"), kNone, Qt::Key_0);
+}
+
+void SamplePanel::addLabelButton(const QString& text, const std::string& label, const QKeySequence& key)
+{
+    QPushButton* button = addButton(text, key);
+    button->setCheckable(true);
+    button->setProperty("label", QString::fromStdString(label));
+    connect(button, &QPushButton::clicked, this, [this, label] { Q_EMIT labelChosen(label); });
 }
 
 void SamplePanel::setLabels(const std::vector<std::string>& classes, const std::string& label)
 {
-    constexpr std::size_t kKeys = 9;
     m_labels->setVisible(!classes.empty());
-    if (!classes.empty() && std::exchange(m_classes, classes) != classes) {
-        for (QPushButton* old : m_labels->findChildren<QPushButton*>()) {
-            m_grid->removeWidget(old);
-            old->hide();
-            old->deleteLater();  // One of them may have caused this call.
-        }
-        const auto offer = [this](const QString& text, const std::string& chosen, const QKeySequence& key) {
-            QPushButton* button = addButton(text, key);
-            button->setCheckable(true);
-            button->setProperty("label", QString::fromStdString(chosen));
-            connect(button, &QPushButton::clicked, this, [this, chosen] { Q_EMIT labelChosen(chosen); });
-        };
-        for (std::size_t i = 0; i < std::min(classes.size(), kKeys); ++i) {
-            offer(QString::fromStdString(classes[i]), classes[i], Qt::Key_1 + int(i));
-        }
-        connect(addButton(tr("Other kind…"), Qt::Key_N), &QPushButton::clicked, this, &SamplePanel::askForKind);
-        offer(tr("Leave out"), kNone, Qt::Key_0);
+    if (!classes.empty() && classes != m_classes) {
+        m_classes = classes;
+        rebuildButtons();
     }
     for (QPushButton* button : m_labels->findChildren<QPushButton*>()) {
         button->setChecked(button->property("label") == QString::fromStdString(label));
@@ -120,7 +136,7 @@ QPushButton* SamplePanel::addButton(const QString& text, const QKeySequence& key
     QAction* press = button->addAction(text, key);
     press->setAutoRepeat(false);
     connect(press, &QAction::triggered, button, &QPushButton::click);
-    const int place = m_grid->count() - 1;
+    const int place = m_grid->count() - 1;  // The first row holds the title.
     m_grid->addWidget(button, 1 + place / kColumns, place % kColumns);
     return button;
 }
@@ -132,7 +148,8 @@ void SamplePanel::askForKind()
     bool isAccepted = false;
     const QString typed = QInputDialog::getItem(this, tr("Other kind"), tr("Choose a kind, or name a new one:"), names,
                                                 0, true, &isAccepted);
-    if (const std::string name = datasets::cleanName(typed.toStdString()); isAccepted && !name.empty()) {
+    const std::string name = datasets::cleanName(typed.toStdString());
+    if (isAccepted && !name.empty()) {
         Q_EMIT labelChosen(name);
     }
 }

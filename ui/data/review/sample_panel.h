@@ -30,6 +30,9 @@ Q_SIGNALS:
     void labelChosen(const std::string& label);  ///< As for Review::correct().
 
 private:
+    static QString answerHtml(const PredictedSample& sample, const StudyData& studied);
+    void rebuildButtons();
+    void addLabelButton(const QString& text, const std::string& label, const QKeySequence& key);
     QPushButton* addButton(const QString& text, const QKeySequence& key);
     void askForKind();
 

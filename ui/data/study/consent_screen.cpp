@@ -20,6 +20,16 @@ constexpr std::size_t kConsentImages = 9;
 constexpr int kStrayClickMs = 700;
 constexpr Px kConsentImageSide(112);
 
+QString consentTermsHtml(const ConsentText& text)
+{
+    QString html;
+    for (const ConsentText::Section& section : text.sections) {
+        html += QStringLiteral("<p><b>%1</b><br>%2</p>")
+                    .arg(engineText(section.heading).toHtmlEscaped(), engineText(section.text).toHtmlEscaped());
+    }
+    return html;
+}
+
 }  // namespace
 
 ConsentScreen::ConsentScreen(DataSession& session, ImportPage& importPage)
@@ -40,7 +50,7 @@ ConsentScreen::ConsentScreen(DataSession& session, ImportPage& importPage)
     setRole(m_check, "link");
     setRole(m_accept, "primary");
     m_terms->setTextFormat(Qt::RichText);
-    m_secondTest->setChecked(Consent().sharesLoneModel);
+    m_secondTest->setChecked(Consent().sharesLocalModel);
     auto* summaryRow = new QHBoxLayout;
     summaryRow->addWidget(m_summary, 1);
     summaryRow->addWidget(m_check);
@@ -99,23 +109,51 @@ QString ConsentScreen::obstacle() const
         return tr("A study is running. Wait for it to finish, or cancel it.");
     }
     if (import.isEmpty()) {
-        return !offer                ? tr("Drop this site’s folder of images or its table here.")
-               : offer->isOfTables() ? tr("Drop this site’s table here.")
-                                     : tr("Drop this site’s folder of images here.");
+        if (!offer) {
+            return tr("Drop this site’s folder of images or its table here.");
+        }
+        if (offer->isOfTables()) {
+            return tr("Drop this site’s table here.");
+        }
+        return tr("Drop this site’s folder of images here.");
     }
     if (!import.isReady()) {
-        return import.isInspecting() ? tr("Reading the data…") : import.failure();
+        if (import.isInspecting()) {
+            return tr("Reading the data…");
+        }
+        return import.failure();
     }
-    if (offer && offer->isOfTables() != (import.layout().kind == datasets::SourceKind::table)) {
-        return offer->isOfTables() ? tr("This study is on tables, but these are images. Drop this site’s table here.")
-                                   : tr("This study is on images, but this is a table. Drop this site’s images here.");
+    const bool hasTable = import.layout().kind == datasets::SourceKind::table;
+    if (offer && offer->isOfTables() && !hasTable) {
+        return tr("This study is on tables, but these are images. Drop this site’s table here.");
+    }
+    if (offer && !offer->isOfTables() && hasTable) {
+        return tr("This study is on images, but this is a table. Drop this site’s images here.");
     }
     if (!import.canStart()) {
         return tr("There is a question about these data. Click “Check the data” to answer it.");
     }
-    return !offer                      ? engineText(offer.error())
-           : m_session.lacksBackbone() ? tr("This study needs the pretrained model, which this PC does not have yet.")
-                                       : QString();
+    if (!offer) {
+        return engineText(offer.error());
+    }
+    if (m_session.lacksBackbone()) {
+        return tr("This study needs the pretrained model, which this PC does not have yet.");
+    }
+    return {};
+}
+
+/// Lists the classes of the imported data with their numbers of samples.
+QString ConsentScreen::classCountsText() const
+{
+    const ImportSession& import = m_session.importSession();
+    if (!import.isReady()) {
+        return {};
+    }
+    QStringList classes;
+    for (const datasets::ClassReport& each : import.found()->report.classes) {
+        classes << tr("%1: %2").arg(QString::fromStdString(each.name), QLocale().toString(qulonglong(each.total())));
+    }
+    return classes.join(tr(" · "));
 }
 
 void ConsentScreen::refresh()
@@ -125,25 +163,23 @@ void ConsentScreen::refresh()
     }
     const ImportSession& import = m_session.importSession();
     const NodeStatus& status = m_session.pcs().status();
-    const ConsentText text = m_session.offer() ? describeConsent(*m_session.offer(), status.self) : ConsentText();
-    QString terms;
-    for (const ConsentText::Section& section : text.sections) {
-        terms += QStringLiteral("<p><b>%1</b><br>%2</p>")
-                     .arg(engineText(section.heading).toHtmlEscaped(), engineText(section.text).toHtmlEscaped());
+    ConsentText text;
+    if (m_session.offer()) {
+        text = describeConsent(*m_session.offer(), status.self);
     }
     m_headline->setFont(uiFont(26, true));
-    m_headline->setText(status.isLeader       ? tr("The study begins with this PC’s data and consent")
-                        : m_session.isAsked() ? engineText(text.title)
-                                              : tr("Study with other PCs"));
-    for (QWidget* part : std::initializer_list<QWidget*>{m_summary, m_obstacle, m_terms, m_secondTest}) {
-        part->setFont(uiFont(15, part == m_obstacle));
+    if (status.isLeader) {
+        m_headline->setText(tr("The study begins with this PC’s data and consent"));
+    } else if (m_session.isAsked()) {
+        m_headline->setText(engineText(text.title));
+    } else {
+        m_headline->setText(tr("Study with other PCs"));
     }
-    QStringList classes;
-    for (std::size_t i = 0; import.isReady() && i < import.found()->report.classes.size(); ++i) {
-        const datasets::ClassReport& each = import.found()->report.classes[i];
-        classes << tr("%1: %2").arg(QString::fromStdString(each.name), QLocale().toString(qulonglong(each.total())));
-    }
-    m_summary->setText(tr("This PC is %1.").arg(QString::fromStdString(status.self)) + u' ' + classes.join(tr(" · ")));
+    m_summary->setFont(uiFont(15));
+    m_obstacle->setFont(uiFont(15, true));
+    m_terms->setFont(uiFont(15));
+    m_secondTest->setFont(uiFont(15));
+    m_summary->setText(tr("This PC is %1.").arg(QString::fromStdString(status.self)) + u' ' + classCountsText());
     m_check->setVisible(!import.isEmpty());
     const QString missing = obstacle();
     const bool suggestsBackbone = status.isLeader && import.isReady() && import.offersBackbone();
@@ -152,7 +188,7 @@ void ConsentScreen::refresh()
     m_folder->setVisible(import.isEmpty() && m_session.isAsked() && !m_session.study().isActive());
     m_file->setHidden(m_folder->isHidden());
     m_download->setVisible(m_session.lacksBackbone() || suggestsBackbone);
-    m_terms->setText(terms);
+    m_terms->setText(consentTermsHtml(text));
     m_secondTest->setText(engineText(text.secondTest));
     m_secondTest->setVisible(bool(m_session.offer()));
     m_decline->setText(status.isLeader || !m_session.isAsked() ? tr("Cancel") : tr("Decline"));
@@ -163,7 +199,8 @@ void ConsentScreen::refresh()
 void ConsentScreen::refreshImages()
 {
     delete std::exchange(m_images, nullptr);
-    if (const ImportPtr& found = m_session.importSession().found(); found && found->files) {
+    const ImportPtr& found = m_session.importSession().found();
+    if (found && found->files) {
         std::vector<std::size_t> samples;
         const std::size_t count = std::min(kConsentImages, found->report.samples.size());
         for (std::size_t i = 0; i < count; ++i) {
@@ -178,11 +215,12 @@ void ConsentScreen::offerBackbone()
 {
     auto* dialog = new BackboneDialog(this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &BackboneDialog::progressed, &m_session.pcs(), &PcSession::setProgress);
+    connect(dialog, &BackboneDialog::progressed, &m_session.pcs(), &NodeSession::setProgress);
     connect(dialog, &QDialog::finished, this, [this](int result) {
         m_session.pcs().setProgress({});
         ImportSession& import = m_session.importSession();
-        if (result == QDialog::Accepted && import.found() && import.found()->files && !m_session.study().isActive()) {
+        const bool hasImages = import.found() && import.found()->files;
+        if (result == QDialog::Accepted && hasImages && !m_session.study().isActive()) {
             import.setBackbone(kDefaultBackbone);
         }
         refresh();

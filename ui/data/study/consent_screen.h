@@ -14,7 +14,7 @@ namespace gossip::ui {
 class DataSession;
 class ImportPage;
 
-/// Asks whether this PC's data may be used in a study on several PCs. The leader is asked like everybody else.
+/// Asks whether this PC's data may be used in a study on several PCs. The leader is asked like every member.
 class ConsentScreen : public QWidget {
     Q_OBJECT
 public:
@@ -29,6 +29,7 @@ private:
     void refreshImages();
     void offerBackbone();
     [[nodiscard]] QString obstacle() const;
+    [[nodiscard]] QString classCountsText() const;
 
     DataSession& m_session;
     QLabel* m_headline;

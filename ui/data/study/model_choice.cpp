@@ -11,7 +11,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr QLatin1String kChosenModelKey("model");
-constexpr QLatin1String kChosenStopKey("stop");
+constexpr QLatin1String kChosenPointKey("stop");
 
 }  // namespace
 
@@ -26,7 +26,7 @@ void ModelChoice::onStudyChanged()
         m_folder = m_session.folder();
         const QSettings stored(filePath(), QSettings::IniFormat);
         m_index = stored.value(kChosenModelKey, -1).toInt();
-        m_stop = stored.value(kChosenStopKey, -1).toInt();
+        m_point = stored.value(kChosenPointKey, -1).toInt();
     }
     Q_EMIT changed();
 }
@@ -39,7 +39,11 @@ QString ModelChoice::filePath() const
 int ModelChoice::index() const
 {
     const std::size_t count = m_session.models().size();
-    return count == 0 ? -1 : std::size_t(m_index) < count ? m_index : 0;
+    if (count == 0) {
+        return -1;
+    }
+    const bool isValid = m_index >= 0 && std::size_t(m_index) < count;
+    return isValid ? m_index : 0;
 }
 
 std::optional<StudyModel> ModelChoice::model() const
@@ -48,7 +52,10 @@ std::optional<StudyModel> ModelChoice::model() const
         return std::nullopt;
     }
     StudyModel chosen = m_session.models()[std::size_t(index())];
-    chosen.stop = std::size_t(m_stop) < m_session.study()->stops().size() ? std::size_t(m_stop) : chosen.stop;
+    const std::size_t points = m_session.study()->falseAlarmRates().size();
+    if (m_point >= 0 && std::size_t(m_point) < points) {
+        chosen.point = std::size_t(m_point);
+    }
     return chosen;
 }
 
@@ -58,10 +65,10 @@ void ModelChoice::choose(int index)
     store(kChosenModelKey, index);
 }
 
-void ModelChoice::setStop(int stop)
+void ModelChoice::setPoint(int point)
 {
-    m_stop = stop;
-    store(kChosenStopKey, stop);
+    m_point = point;
+    store(kChosenPointKey, point);
 }
 
 void ModelChoice::store(QLatin1String key, int value)
@@ -69,7 +76,7 @@ void ModelChoice::store(QLatin1String key, int value)
     QSettings stored(filePath(), QSettings::IniFormat);
     stored.setValue(key, value);
     stored.sync();
-    if (key == kChosenStopKey && stored.status() != QSettings::NoError) {
+    if (key == kChosenPointKey && stored.status() != QSettings::NoError) {
         Q_EMIT failed(tr("The threshold holds only until the study is closed, because %1 cannot be written.")
                           .arg(QDir::toNativeSeparators(filePath())));
     }

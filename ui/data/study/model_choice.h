@@ -21,12 +21,12 @@ public:
     /// \param session  Must outlive this object.
     explicit ModelChoice(const StudySession& session);
 
-    /// Returns one of StudySession::models(), at any stop. It is the first until the user chooses, and unset if there
-    /// is none.
+    /// Returns one of StudySession::models(), at any operating point. It is the first until the user chooses, and unset
+    /// if there is none.
     [[nodiscard]] std::optional<StudyModel> model() const;
     [[nodiscard]] int index() const;  ///< Of model() in StudySession::models(), or -1.
     void choose(int index);
-    void setStop(int stop);
+    void setPoint(int point);  ///< See StudyModel::point.
 
 Q_SIGNALS:
     void changed();
@@ -39,8 +39,9 @@ private:
 
     const StudySession& m_session;
     QString m_folder;  ///< The study that the choice belongs to.
+    // These two are -1 until the user chooses. They come from an untrusted file, and may be out of range.
     int m_index = -1;
-    int m_stop = -1;
+    int m_point = -1;
 };
 
 }  // namespace gossip::ui

@@ -21,6 +21,31 @@
 
 namespace gossip::ui {
 
+namespace {
+
+/// Names the file after the study's \p folder and the site, without the characters that Windows forbids.
+QString suggestedModelFileName(const QString& folder, const Study& study, const StudyModel& model)
+{
+    QString name = QFileInfo(folder).fileName();
+    if (study.hasSites()) {
+        QString site = QString::fromStdString(study.data.sites[model.site].name);
+        site.replace(QRegularExpression(QStringLiteral("[/\\\\:*?\"<>|]")), QStringLiteral("_"));
+        name += u'-' + site;
+    }
+    return name + QLatin1String(".onnx");
+}
+
+/// Blocks.
+Result<void> writeChosenModel(const Study& study, const std::string& folder, const StudyModel& model, bool hasHeatMap,
+                              const QString& path)
+{
+    GOSSIP_TRY_ASSIGN(TrainedModel loaded, loadStudyModel(study, folder, model));
+    loaded.outputsHeatMap = hasHeatMap;
+    return writeModel(loaded, QDir::toNativeSeparators(path).toStdString());
+}
+
+}  // namespace
+
 ModelScreen::ModelScreen(StudySession& session, ModelChoice& choice, QWidget* parent)
     : QWidget(parent),
       m_session(session),
@@ -124,22 +149,16 @@ void ModelScreen::askForPathAndExport()
 {
     const Study study = *m_session.study();
     const StudyModel model = *m_choice.model();
-    QString site = study.hasSites() ? u'-' + QString::fromStdString(study.data.sites[model.site].name) : QString();
-    site.replace(QRegularExpression(QStringLiteral("[/\\\\:*?\"<>|]")), QStringLiteral("_"));
-    const QString name = QFileInfo(m_session.folder()).fileName() + site + QLatin1String(".onnx");
+    const QString name = suggestedModelFileName(m_session.folder(), study, model);
     const QString path =
         askWhereToSave(this, tr("Export the model"), QDir::home().filePath(name), tr("ONNX model (*.onnx)"));
     if (path.isEmpty()) {
         return;
     }
-    m_exporting.start([this, study, model, path, folder = m_session.folder().toStdString(),
-                       hasHeatMap = study.hasHeatMaps() && m_heatMap->isChecked()]() -> BackgroundJob::Completion {
-        Result<TrainedModel> loaded = loadStudyModel(study, folder, model);
-        if (loaded) {
-            loaded->outputsHeatMap = hasHeatMap;
-        }
-        const Result<void> written =
-            loaded ? writeModel(*loaded, QDir::toNativeSeparators(path).toStdString()) : loaded.error();
+    const std::string folder = m_session.folder().toStdString();
+    const bool hasHeatMap = study.hasHeatMaps() && m_heatMap->isChecked();
+    m_exporting.start([this, study, model, path, folder, hasHeatMap]() -> BackgroundJob::Completion {
+        const Result<void> written = writeChosenModel(study, folder, model, hasHeatMap, path);
         if (!written) {
             return [this, written] { Q_EMIT failed(engineText(written.error())); };
         }

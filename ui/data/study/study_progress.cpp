@@ -23,7 +23,7 @@ constexpr Px kStudyProgressWidth(160);
 
 }  // namespace
 
-StudyProgress::StudyProgress(StudySession& session, PcSession& pcs)
+StudyProgress::StudyProgress(StudySession& session, NodeSession& pcs)
     : m_session(session),
       m_pcs(pcs),
       m_activity(makePlainLabel({}, "muted")),
@@ -50,7 +50,7 @@ StudyProgress::StudyProgress(StudySession& session, PcSession& pcs)
         }
         m_session.cancel();
     });
-    connect(&pcs, &PcSession::changed, this, &StudyProgress::refresh);
+    connect(&pcs, &NodeSession::changed, this, &StudyProgress::refresh);
     connect(m_resume, &QPushButton::clicked, &session, &StudySession::resume);
     connect(&session, &StudySession::changed, this, &StudyProgress::refresh);
     connect(&session, &StudySession::progressed, this, &StudyProgress::refresh);
@@ -65,16 +65,19 @@ bool StudyProgress::isMemberOfStudy() const
 
 bool StudyProgress::isWaiting() const
 {
+    if (!m_session.isActiveOnPcs() || m_session.progress().stage == StudyStage::stopping) {
+        return false;
+    }
     const NodeStatus& status = m_pcs.status();
-    return m_session.isActiveOnPcs() && m_session.progress().stage != StudyStage::stopping &&
-           (!status.isConnected || pcNamed(status.pcs, status.self).metrics.state == PcState::prepared);
+    return !status.isConnected || nodeNamed(status.nodes, status.self).metrics.state == NodeState::prepared;
 }
 
 /// Whole minutes keep the text from fluctuating with the estimate.
 QString StudyProgress::activityText() const
 {
     if (!m_session.isActive()) {
-        return m_session.study() && !m_session.hasResults() ? tr("The study is unfinished.") : QString();
+        const bool isUnfinished = m_session.study() && !m_session.hasResults();
+        return isUnfinished ? tr("The study is unfinished.") : QString();
     }
     const auto& [stage, share, seconds] = m_session.progress();
     if (isWaiting()) {
@@ -82,20 +85,24 @@ QString StudyProgress::activityText() const
     }
     QString activity;
     switch (stage) {
-    case StudySession::Progress::Stage::reading:
+    case StudyStage::reading:
         activity = tr("Reading the data…");
         break;
-    case StudySession::Progress::Stage::training:
+    case StudyStage::training:
         activity = tr("Training…");
         break;
-    case StudySession::Progress::Stage::stopping:
+    case StudyStage::stopping:
         activity = tr("Saving what has been trained so far…");
         break;
     }
-    return activity + u' ' +
-           (!seconds          ? QString()
-            : *seconds < 60.0 ? tr("Less than a minute left")
-                              : tr("About %1 min left").arg(std::lround(*seconds / 60.0)));
+    activity += u' ';
+    if (!seconds) {
+        return activity;
+    }
+    if (*seconds < 60.0) {
+        return activity + tr("Less than a minute left");
+    }
+    return activity + tr("About %1 min left").arg(std::lround(*seconds / 60.0));
 }
 
 void StudyProgress::refresh()
@@ -105,10 +112,13 @@ void StudyProgress::refresh()
     m_bar->setValue(hasNotBegun ? 0 : int(m_session.progress().share * kStudyProgressSteps));
     m_bar->setFixedWidth(kStudyProgressWidth.rounded());
     m_bar->setVisible(m_session.isActive());
-    m_cancel->setText(isMemberOfStudy() ? tr("Withdraw") : tr("Cancel"));
-    m_cancel->setToolTip(isMemberOfStudy()
-                             ? tr("Takes back this site’s consent. The study ends for all sites.")
-                             : tr("Stops the study. What has been trained is kept, and you can resume later."));
+    if (isMemberOfStudy()) {
+        m_cancel->setText(tr("Withdraw"));
+        m_cancel->setToolTip(tr("Takes back this site’s consent. The study ends for all sites."));
+    } else {
+        m_cancel->setText(tr("Cancel"));
+        m_cancel->setToolTip(tr("Stops the study. What has been trained is kept, and you can resume later."));
+    }
     m_cancel->setVisible(m_session.isActive());
     m_cancel->setEnabled(m_session.progress().stage != StudyStage::stopping);
     m_resume->setVisible(m_session.canResume());

@@ -9,7 +9,7 @@ class QPushButton;
 
 namespace gossip::ui {
 
-class PcSession;
+class NodeSession;
 class StudySession;
 
 /// A row that says how far a study is and how long it will take, with Cancel, or that offers to resume an unfinished
@@ -18,7 +18,7 @@ class StudyProgress : public QWidget {
     Q_OBJECT
 public:
     /// Both arguments must outlive the row.
-    StudyProgress(StudySession& session, PcSession& pcs);
+    StudyProgress(StudySession& session, NodeSession& pcs);
 
 private:
     void refresh();
@@ -27,7 +27,7 @@ private:
     [[nodiscard]] QString activityText() const;
 
     StudySession& m_session;
-    PcSession& m_pcs;
+    NodeSession& m_pcs;
     QLabel* m_activity;
     QProgressBar* m_bar;
     QPushButton* m_cancel;

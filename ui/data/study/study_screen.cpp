@@ -3,7 +3,7 @@
 
 #include "engine/report/report.h"
 #include "engine/study/more_detail.h"
-#include "ui/common/cluster/pc_list.h"
+#include "ui/common/cluster/node_list.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/report_dialog.h"
@@ -27,11 +27,15 @@ StudyImages imagesToWaitWith(const Dataset& dataset)
     constexpr std::size_t kCount = 8;
     const LabeledSamples& all = dataset.train;
     StudyImages images;
-    for (std::size_t i = 0; i < kCount && !all.pixels.empty(); ++i) {
+    if (all.pixels.empty()) {
+        return images;
+    }
+    for (std::size_t i = 0; i < kCount; ++i) {
         const std::size_t sample = i * all.count() / kCount;
         const std::uint8_t* pixels = &all.pixels[sample * dataset.shape.size()];
-        images.push_back(
-            {{}, dataset.classNames[all.labels[sample]], dataset.shape, {pixels, pixels + dataset.shape.size()}});
+        images.push_back({.caption = dataset.classNames[all.labels[sample]],
+                          .shape = dataset.shape,
+                          .pixels = {pixels, pixels + dataset.shape.size()}});
     }
     return images;
 }
@@ -43,7 +47,7 @@ StudyScreen::StudyScreen(DataSession& session, QWidget* parent)
       m_session(session),
       m_failure(makePlainLabel({}, "error")),
       m_view(new StudyView),
-      m_pcs(new PcList(session.pcs(), false)),
+      m_pcs(new NodeList(session.pcs(), false)),
       m_askAgain(new QPushButton(tr("Ask the other PCs again"))),
       m_watch(new QPushButton(tr("Watch it train"))),
       m_repeat(new QPushButton(tr("Repeat with a neural network"))),
@@ -75,7 +79,7 @@ StudyScreen::StudyScreen(DataSession& session, QWidget* parent)
     parts.footer->addWidget(m_report);
 
     connect(m_askAgain, &QPushButton::clicked, &session, &DataSession::askOtherPcs);
-    connect(&session.pcs(), &PcSession::changed, this, &StudyScreen::refreshPcs);
+    connect(&session.pcs(), &NodeSession::changed, this, &StudyScreen::refreshPcs);
     connect(m_watch, &QPushButton::clicked, this, &StudyScreen::trainingRequested);
     connect(m_repeat, &QPushButton::clicked, &session, &DataSession::repeatWithNetwork);
     connect(m_detail, &QPushButton::clicked, &session, &DataSession::repeatInMoreDetail);
@@ -88,12 +92,12 @@ StudyScreen::StudyScreen(DataSession& session, QWidget* parent)
 void StudyScreen::refresh()
 {
     const StudySession& shown = m_session.study();
+    const ImportPtr& found = m_session.importSession().found();
     const bool hasResults = shown.hasResults();
-    const bool isOnPcs = shown.isActiveOnPcs() || (shown.study() && shown.study()->data.isOnSeveralPcs());
+    const bool isOnPcs = shown.isActiveOnPcs() || (shown.study() && shown.study()->data.isOnSeveralNodes());
     if (hasResults) {
         m_view->setPage(studyPage(*shown.study()), shown.images());
     } else if (shown.isActive() || shown.study()) {
-        const ImportPtr& found = m_session.importSession().found();
         m_view->setQuestion(engineText(report::studyQuestion()),
                             tr("Every model is tested on parts that it has not seen."),
                             found ? imagesToWaitWith(*found->data) : StudyImages());
@@ -106,11 +110,13 @@ void StudyScreen::refresh()
     m_watch->setVisible(!isOnPcs);  // The Lab has the data of one site only.
     m_watch->setEnabled(hasResults && !shown.isActive());
     m_repeat->setVisible(m_session.canRepeatWithNetwork());
-    const std::optional<Scenario> detailed =
-        hasResults && !shown.isActive() ? inMoreDetail(*shown.study()) : std::nullopt;
+    std::optional<Scenario> detailed;
+    if (hasResults && !shown.isActive()) {
+        detailed = inMoreDetail(*shown.study());
+    }
     m_detail->setVisible(detailed.has_value());
     m_detail->setText(tr("Repeat in more detail"));
-    if (const ImportPtr& found = m_session.importSession().found(); detailed && found) {
+    if (detailed && found) {
         m_detail->setText(m_detail->text() + tr(" · ") +
                           engineText(datasets::studyDurationText(*detailed, *found->data)));
     }

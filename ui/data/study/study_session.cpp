@@ -15,11 +15,12 @@
 
 namespace gossip::ui {
 
-StudySession::StudySession(DatasetLoader& loader, PcSession& pcs) : m_loader(loader), m_pcs(pcs) {}
+StudySession::StudySession(DatasetLoader& loader, NodeSession& pcs) : m_loader(loader), m_pcs(pcs) {}
 
 void StudySession::start(const Scenario& scenario, double falseAlarmRate, const std::optional<Consent>& consent)
 {
-    begin({{}, scenario, falseAlarmRate, findLatestPrices(QString::fromStdString(scenario.dataset.path))}, consent);
+    const ProductionAssumptions prices = findLatestPrices(QString::fromStdString(scenario.dataset.path));
+    begin({.folder = {}, .scenario = scenario, .falseAlarmRate = falseAlarmRate, .prices = prices}, consent);
 }
 
 void StudySession::repeat(Scenario scenario)
@@ -27,7 +28,8 @@ void StudySession::repeat(Scenario scenario)
     if (review() && review()->canRepeat() && review()->hasCorrections()) {
         scenario = withCorrectionsOf(scenario, *study(), m_folder.toStdString());
     }
-    begin({{}, scenario, study()->falseAlarmRate, study()->prices}, std::nullopt);
+    begin({.folder = {}, .scenario = scenario, .falseAlarmRate = study()->falseAlarmRate, .prices = study()->prices},
+          std::nullopt);
 }
 
 void StudySession::begin(const StudyOptions& options, const std::optional<Consent>& consent)
@@ -43,29 +45,50 @@ void StudySession::run(StudyOptions options, bool usesPcs, const std::optional<C
     options.folder = QDir::toNativeSeparators(m_folder).toStdString();
     m_progress = {};
     m_stageClock.invalidate();
-    m_failure = m_running.startCancelable([this, options, consent, node = usesPcs ? m_pcs.node() : nullptr,
-                                           path = m_folder](const std::stop_token& stop) mutable {
-        const auto report = [this, stop](Progress::Stage stage, double share) {
-            m_running.post([this, stage, share] { setProgress(stage, share); });
-            return !stop.stop_requested();
-        };
-        options.load = [&](const Scenario& scenario) {
-            const auto tellOthers = [&node](std::optional<double> share) { node ? node->setProgress(share) : void(); };
-            Result<DatasetPtr> loaded = m_loader.load(scenario, [&](double share) {
-                tellOthers(share);
-                return report(Progress::Stage::reading, share);
-            });
-            tellOthers({});
-            return loaded;
-        };
-        options.onProgress = std::bind_front(report, Progress::Stage::training);
-        options.shouldContinue = [stop] { return !stop.stop_requested(); };
-        const Result<Study> outcome = consent ? node->takePart(*consent, options)
-                                      : node  ? node->resumeStudy(options)
-                                              : runStudy(options);
-        return readFolder(path, !outcome && stop.stop_requested() ? Error() : outcome);
+    const std::shared_ptr<Node> node = usesPcs ? m_pcs.node() : nullptr;
+    m_failure = m_running.startCancelable([this, options, consent, node, path = m_folder](const std::stop_token& stop) {
+        const Result<Study> outcome = runInBackground(options, node.get(), consent, stop);
+        const bool isCanceled = !outcome && stop.stop_requested();
+        if (isCanceled) {
+            return readFolder(path, Error());  // The empty message shows no failure.
+        }
+        return readFolder(path, outcome);
     });
     Q_EMIT changed();
+}
+
+/// Runs the study on the job's thread, and blocks until it ends.
+/// \param node  Null for a study on this PC alone.
+/// \param consent  Set if a study on several PCs begins, and unset if it resumes.
+Result<Study> StudySession::runInBackground(StudyOptions options, Node* node, const std::optional<Consent>& consent,
+                                            const std::stop_token& stop)
+{
+    const auto reportProgress = [this, stop](Progress::Stage stage, double share) {
+        m_running.post([this, stage, share] { setProgress(stage, share); });
+        return !stop.stop_requested();
+    };
+    const auto shareProgress = [node](std::optional<double> share) {
+        if (node != nullptr) {
+            node->setProgress(share);
+        }
+    };
+    options.load = [&](const Scenario& scenario) {
+        Result<DatasetPtr> loaded = m_loader.load(scenario, [&](double share) {
+            shareProgress(share);
+            return reportProgress(Progress::Stage::reading, share);
+        });
+        shareProgress(std::nullopt);
+        return loaded;
+    };
+    options.onProgress = std::bind_front(reportProgress, Progress::Stage::training);
+    options.shouldContinue = [stop] { return !stop.stop_requested(); };
+    if (node == nullptr) {
+        return runStudy(options);
+    }
+    if (consent) {
+        return node->takePart(*consent, options);
+    }
+    return node->resumeStudy(options);
 }
 
 void StudySession::setProgress(Progress::Stage stage, double share)
@@ -88,32 +111,46 @@ void StudySession::setProgress(Progress::Stage stage, double share)
     Q_EMIT progressed();
 }
 
-/// Blocks. After a failure, it shows what the folder still has.
+/// Reads the folder on a job's thread, and returns the function that shows it. After a failure, that is what the folder
+/// still has.
 BackgroundJob::Completion StudySession::readFolder(const QString& path, const Result<Study>& outcome)
 {
+    const std::string folder = path.toStdString();
+    const Result<Study> read = outcome ? outcome : readStudy(folder);
     Contents contents;
-    if (const Result<Study> read = outcome ? outcome : readStudy(path.toStdString())) {
-        contents = {*read, readStudyImages(path.toStdString()), studyModels(*read, path.toStdString())};
+    if (read) {
+        contents = {.study = *read, .images = readStudyImages(folder), .models = studyModels(*read, folder)};
     }
     if (!contents.models.empty()) {
-        contents.review = std::make_shared<Review>(*contents.study, path.toStdString());
+        contents.review = std::make_shared<Review>(*contents.study, folder);
     }
-    return [this, path, contents, outcome]() mutable {
-        if (path == m_folder) {
-            m_reservation.release();
-            contents.review = review() && contents.review ? review() : contents.review;  // New prices do not end it.
-            m_contents = contents;
-            m_folder = contents.study ? path : QString();
-            m_failure = outcome ? QString() : engineText(outcome.error());
-            Q_EMIT changed();
+    return [this, path, contents, outcome] {
+        if (path == m_folder) {  // Another study may have been opened meanwhile.
+            showContents(contents, outcome);
         }
     };
+}
+
+void StudySession::showContents(Contents contents, const Result<Study>& outcome)
+{
+    m_reservation.release();
+    if (review() && contents.review) {
+        contents.review = review();  // New prices do not end the review.
+    }
+    m_contents = std::move(contents);
+    if (!study()) {
+        m_folder.clear();
+    }
+    m_failure = outcome ? QString() : engineText(outcome.error());
+    Q_EMIT changed();
 }
 
 void StudySession::open(const QString& folder)
 {
     close();
-    m_usesPcs = m_usesPcs && isActive();
+    if (!isActive()) {
+        m_usesPcs = false;
+    }
     m_folder = QDir::cleanPath(QFileInfo(folder).absoluteFilePath());
     m_failure = m_reading.startCancelable(
         [this, path = m_folder](const std::stop_token&) { return readFolder(path, readStudy(path.toStdString())); });
@@ -144,13 +181,17 @@ bool StudySession::isApproved() const
 
 bool StudySession::canResume() const
 {
-    return !isActive() && study() && !hasResults() && (!study()->data.isOnSeveralPcs() || isApproved());
+    const bool isUnfinished = study() && !hasResults();
+    if (isActive() || !isUnfinished) {
+        return false;
+    }
+    return !study()->data.isOnSeveralNodes() || isApproved();
 }
 
 void StudySession::resume()
 {
     if (canResume()) {
-        run({}, study()->data.isOnSeveralPcs());
+        run({}, study()->data.isOnSeveralNodes());
     }
 }
 

@@ -6,7 +6,7 @@
 #include "engine/study/study_driver.h"
 #include "engine/study/study_model.h"
 #include "ui/common/background_job.h"
-#include "ui/common/cluster/pc_session.h"
+#include "ui/common/cluster/node_session.h"
 
 #include <QElapsedTimer>
 #include <QObject>
@@ -39,7 +39,7 @@ public:
     };
 
     /// Both arguments must outlive this object.
-    StudySession(DatasetLoader& loader, PcSession& pcs);
+    StudySession(DatasetLoader& loader, NodeSession& pcs);
 
     /// Returns the results so far. Unset until the folder has been read for the first time.
     [[nodiscard]] const std::optional<Study>& study() const { return m_contents.study; }
@@ -60,7 +60,8 @@ public:
     [[nodiscard]] const Progress& progress() const { return m_progress; }
     [[nodiscard]] bool canResume() const;
 
-    /// The next four replace the study, which must not be active.
+    // The next four functions replace the study, which must not be active.
+
     /// A study starts with the prices that were entered for the previous study of the same data.
     /// \param consent  For a study on several PCs, which needs a node.
     void start(const Scenario& scenario, double falseAlarmRate, const std::optional<Consent>& consent = {});
@@ -89,11 +90,14 @@ private:
     };
     void begin(const StudyOptions& options, const std::optional<Consent>& consent);
     void run(StudyOptions options, bool usesPcs, const std::optional<Consent>& consent = {});
+    Result<Study> runInBackground(StudyOptions options, Node* node, const std::optional<Consent>& consent,
+                                  const std::stop_token& stop);
+    void showContents(Contents contents, const Result<Study>& outcome);
     void setProgress(Progress::Stage stage, double share);
     BackgroundJob::Completion readFolder(const QString& path, const Result<Study>& outcome);
 
     DatasetLoader& m_loader;
-    PcSession& m_pcs;
+    NodeSession& m_pcs;
     bool m_usesPcs = false;
     QString m_folder;
     QString m_failure;

@@ -62,9 +62,12 @@ public:
     [[nodiscard]] bool hasHeightForWidth() const override { return true; }
     [[nodiscard]] int heightForWidth(int available) const override
     {
-        return m_images.empty() ? 0
-                                : int(studyImagePlaces(m_images, available, kStudyChartTextSize).front().bottom() +
-                                      2.5 * kStudyChartTextSize);
+        constexpr double kCaptionLines = 2.5;
+        if (m_images.empty()) {
+            return 0;
+        }
+        const double imageBottom = studyImagePlaces(m_images, available, kStudyChartTextSize).front().bottom();
+        return int(imageBottom + kCaptionLines * kStudyChartTextSize);
     }
 
 private:
@@ -88,29 +91,45 @@ QString studyBarsText(const StudyPage::Chart& chart)
 
 QString studyTopicHtml(const StudyPage::Topic& topic)
 {
-    return topic.text.text.empty()
-               ? QString()
-               : QStringLiteral("<p style='margin:4px 0'><b>%1</b> %2</p>")
-                     .arg(engineText(topic.title).toHtmlEscaped(), engineText(topic.text).toHtmlEscaped());
+    if (topic.text.text.empty()) {
+        return {};
+    }
+    return QStringLiteral("<p style='margin:4px 0'><b>%1</b> %2</p>")
+        .arg(engineText(topic.title).toHtmlEscaped(), engineText(topic.text).toHtmlEscaped());
+}
+
+QString studyNextStepHtml(const StudyPage& page)
+{
+    const QString next = engineText(page.nextStep).toHtmlEscaped();
+    if (next.isEmpty()) {
+        return {};
+    }
+    return QStringLiteral("<b>%1</b> %2").arg(StudyView::tr("Next step."), next);
 }
 
 QString studySitesHtml(const StudyPage& page)
 {
+    if (page.sites.empty()) {
+        return {};
+    }
     QString rows;
     for (const std::vector<LocalizedText>& row : page.sites) {
-        rows += QStringLiteral("<tr style='color:%1'>").arg((rows.isEmpty() ? theme().muted : theme().ink).name());
+        const bool isHeader = rows.isEmpty();
+        const QColor color = isHeader ? theme().muted : theme().ink;
+        rows += QStringLiteral("<tr style='color:%1'>").arg(color.name());
         for (const LocalizedText& cell : row) {
             rows += QStringLiteral("<td style='padding:0 24px 4px 0'>%1</td>").arg(engineText(cell).toHtmlEscaped());
         }
         rows += QStringLiteral("</tr>");
     }
-    return rows.isEmpty()
-               ? rows
-               : QStringLiteral("<b>%1</b><table>%2</table>").arg(engineText(page.charts.front().title), rows);
+    return QStringLiteral("<b>%1</b><table>%2</table>").arg(engineText(page.charts.front().title), rows);
 }
 
 QString studyFactsHtml(const StudyPage& page)
 {
+    if (page.facts.empty()) {
+        return {};
+    }
     QString rows;
     for (const StudyPage::Fact& fact : page.facts) {
         rows += QStringLiteral("<tr><td style='padding-right:14px; white-space:nowrap; font-size:%1px; "
@@ -118,7 +137,7 @@ QString studyFactsHtml(const StudyPage& page)
                     .arg(QString::number(Px(22).rounded()), theme().primary.name(),
                          engineText(fact.value).toHtmlEscaped(), engineText(fact.meaning).toHtmlEscaped());
     }
-    return rows.isEmpty() ? rows : QStringLiteral("<table>%1</table>").arg(rows);
+    return QStringLiteral("<table>%1</table>").arg(rows);
 }
 
 }  // namespace
@@ -133,11 +152,11 @@ StudyView::StudyView()
       m_kinds(makePlainLabel({})),
       m_imageRow(new StudyImageRow(m_images, m_page)),
       m_nextStep(makePlainLabel({})),
-      m_fold(new QPushButton),
+      m_evidenceToggle(new QPushButton),
       m_evidence(makePlainLabel({}))
 {
-    setRole(m_fold, "link");
-    m_fold->setStyleSheet(QStringLiteral("padding-left: 0"));
+    setRole(m_evidenceToggle, "link");
+    m_evidenceToggle->setStyleSheet(QStringLiteral("padding-left: 0"));
     for (QLabel* label : {m_facts, m_kinds, m_nextStep, m_evidence}) {
         label->setTextFormat(Qt::RichText);
     }
@@ -151,7 +170,7 @@ StudyView::StudyView()
     column->addWidget(m_kinds);
     column->addWidget(m_imageRow);
     column->addWidget(m_nextStep);
-    column->addWidget(m_fold, 0, Qt::AlignLeft);
+    column->addWidget(m_evidenceToggle, 0, Qt::AlignLeft);
     column->addWidget(m_evidence);
     m_grid->setContentsMargins(0, 18, 0, 10);
     m_grid->setHorizontalSpacing(24);
@@ -166,7 +185,7 @@ StudyView::StudyView()
     m_grid->addLayout(facts, 0, 2, kBarsRow + 2, 1);
     m_grid->setRowStretch(kBarsRow + 1, 1);
     m_grid->setColumnStretch(2, 1);
-    connect(m_fold, &QPushButton::clicked, this, [this] {
+    connect(m_evidenceToggle, &QPushButton::clicked, this, [this] {
         m_showsEvidence = !m_showsEvidence;
         refreshEvidence();
     });
@@ -219,9 +238,8 @@ void StudyView::refresh()
     m_imageRow->setAccessibleName(engineText(m_page.imageTitles.front()));
     m_imageRow->setVisible(!m_images.empty());
     m_imageRow->updateGeometry();
-    const QString next = engineText(m_page.nextStep).toHtmlEscaped();
     m_nextStep->setFont(uiFont(14));
-    showStudyText(m_nextStep, next.isEmpty() ? next : QStringLiteral("<b>%1</b> %2").arg(tr("Next step."), next));
+    showStudyText(m_nextStep, studyNextStepHtml(m_page));
     refreshEvidence();
     update();
 }
@@ -245,14 +263,15 @@ void StudyView::refreshCharts()
 
 void StudyView::refreshEvidence()
 {
-    m_fold->setAccessibleName(m_page.sites.empty() ? tr("Evidence and assumptions")
-                                                   : tr("Results per site, evidence and assumptions"));
+    m_evidenceToggle->setAccessibleName(m_page.sites.empty() ? tr("Evidence and assumptions")
+                                                             : tr("Results per site, evidence and assumptions"));
     QString html = studySitesHtml(m_page);
     for (const StudyPage::Topic& topic : m_page.evidence) {
         html += studyTopicHtml(topic);
     }
-    m_fold->setText((m_showsEvidence ? QStringLiteral("▾ ") : QStringLiteral("▸ ")) + m_fold->accessibleName());
-    m_fold->setVisible(!html.isEmpty());
+    const QString arrow = m_showsEvidence ? QStringLiteral("▾ ") : QStringLiteral("▸ ");
+    m_evidenceToggle->setText(arrow + m_evidenceToggle->accessibleName());
+    m_evidenceToggle->setVisible(!html.isEmpty());
     showStudyText(m_evidence, m_showsEvidence ? html : QString());
 }
 

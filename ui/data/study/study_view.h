@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/report/study/study_page.h"
 #include "engine/study/study_folder.h"
-#include "engine/study/study_page.h"
 
 #include <QWidget>
 
@@ -49,7 +49,7 @@ private:
     QLabel* m_kinds;
     QWidget* m_imageRow;
     QLabel* m_nextStep;
-    QPushButton* m_fold;
+    QPushButton* m_evidenceToggle;
     QLabel* m_evidence;
 };
 

@@ -2,7 +2,7 @@
 #include "ui/data/study/threshold_panel.h"
 
 #include "engine/core/text/format.h"
-#include "engine/study/study_page.h"
+#include "engine/report/study/study_page.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/model/plain_label.h"
@@ -51,11 +51,26 @@ ThresholdPanel::ThresholdPanel(const StudySession& session, ModelChoice& choice)
         row->addLayout(column, 1);
     }
 
-    connect(m_slider, &QSlider::valueChanged, &choice, &ModelChoice::setStop);
-    connect(m_reset, &QPushButton::clicked, this, [this] { m_choice.setStop(int(m_session.study()->ownStop())); });
+    connect(m_slider, &QSlider::valueChanged, &choice, &ModelChoice::setPoint);
+    connect(m_reset, &QPushButton::clicked, this,
+            [this] { m_choice.setPoint(int(m_session.study()->defaultPoint())); });
     connect(&choice, &ModelChoice::changed, this, &ThresholdPanel::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ThresholdPanel::refresh);
     refresh();
+}
+
+/// Returns the missed defects of the model's site or, without a good class, its balanced accuracy.
+QString ThresholdPanel::errorText(const Study& study, const StudyModel& model)
+{
+    if (!study.data.isScored(model.site)) {
+        return QStringLiteral("–");
+    }
+    const double wrong = study.arm(model.arm)->bySite[model.site].curve[model.point].error;
+    if (!study.data.goodClass) {
+        return percentText(1.0 - wrong, 0);
+    }
+    const double defects = study.data.defects(model.site);
+    return tr("%L1 of %L2 (%3)").arg(qRound64(wrong * defects)).arg(qRound64(defects)).arg(percentText(wrong, 0));
 }
 
 void ThresholdPanel::refresh()
@@ -66,20 +81,15 @@ void ThresholdPanel::refresh()
     QStringList titles;
     QStringList values;
     if (model) {
-        const double wrong = study->arm(model->arm)->bySite[model->site].curve[model->stop].error;
-        const double defects = study->data.defects(model->site);
-        const QString missed = tr("%L1 of %L2 (%3)").arg(qRound64(wrong * defects)).arg(qRound64(defects));
         titles << (hasThreshold ? tr("Missed defects") : tr("Balanced accuracy"));
-        values << (!study->data.isScored(model->site) ? QStringLiteral("–")
-                   : hasThreshold                     ? missed.arg(percentText(wrong, 0))
-                                                      : percentText(1.0 - wrong, 0));
+        values << errorText(*study, *model);
     }
     if (hasThreshold) {
         refreshSlider();
         const auto [low, high] = expectedFalseAlarms(*study, *model);
         titles << tr("False alarms to expect");
         values << tr("%1 to %2").arg(percentText(low), percentText(high));
-        if (const std::optional<double> cost = study->costAt(model->arm, model->stop)) {
+        if (const std::optional<double> cost = study->costAt(model->arm, model->point)) {
             titles << (study->hasSites() ? tr("Cost per year, all sites") : tr("Cost of errors per year"));
             values << engineText(roundedAmount(*cost, study->prices.currency));
         }
@@ -101,13 +111,13 @@ void ThresholdPanel::refreshSlider()
     const QString rate = compactPercentText(falseAlarmRateOf(study, model));
     const QSignalBlocker blocker(m_slider);
     m_slider->setRange(0, int(curve.size()) - 1);
-    m_slider->setValue(int(model.stop));
+    m_slider->setValue(int(model.point));
     m_slider->setAccessibleDescription(rate);
     m_threshold->setFont(uiFont(14, true));
     m_threshold->setText(tr("Reject %1 of the good parts (score from %2)")
                              .arg(rate, QString::fromStdString(formatScore(thresholdOf(study, model)))));
     m_cheapest->setText(engineText(cheapestRateText(study, model.arm)));
-    m_reset->setEnabled(model.stop != study.ownStop());
+    m_reset->setEnabled(model.point != study.defaultPoint());
 }
 
 }  // namespace gossip::ui

@@ -9,6 +9,11 @@ class QLabel;
 class QPushButton;
 class QSlider;
 
+namespace gossip {
+struct Study;
+struct StudyModel;
+}  // namespace gossip
+
 namespace gossip::ui {
 
 class ModelChoice;
@@ -26,6 +31,7 @@ private:
         QLabel* title;
         QLabel* value;
     };
+    static QString errorText(const Study& study, const StudyModel& model);
     void refresh();
     void refreshSlider();
 

@@ -39,26 +39,85 @@ void addWorkerRange(const LabCurves& curves, report::Line& meanScore)
     }
 }
 
+/// Returns a solid line without points, as a style for ChartContents::addCurve().
+report::Line solidCurveStyle(report::ColorRole color, double width, const QString& name = {})
+{
+    return {.name = literalText(name), .colorRole = color, .points = {}, .width = width};
+}
+
+/// Returns a thin dashed line without points and without a name.
+report::Line dashedCurveStyle(report::ColorRole color)
+{
+    return {.name = {}, .colorRole = color, .points = {}, .dashes = {3, 1.5}, .width = kMinorCurveWidth};
+}
+
+/// Returns the style of a line that the runs are compared with.
+report::Line referenceCurveStyle(const QString& name)
+{
+    report::Line style = dashedCurveStyle(report::ColorRole::ink);
+    style.name = literalText(name);
+    return style;
+}
+
+/// Returns the style of the selected run or its rival in a large chart.
+report::Line mainCurveStyle(const LabRun& run)
+{
+    return solidCurveStyle(run.color, kMainCurveWidth, RunTexts::shortName(run));
+}
+
+report::Line smallChartCurveStyle(const LabRun& run)
+{
+    return solidCurveStyle(run.color, kSmallChartCurveWidth);
+}
+
+/// Returns the style of a run that is neither selected nor the rival of the selected run.
+report::Line earlierRunStyle(const LabRun& run, bool isLabeled, bool isLesson)
+{
+    report::Line style = solidCurveStyle(report::ColorRole::resting, kMinorCurveWidth);
+    if (isLesson) {
+        style = report::lessonStepLine(std::size_t(run.number - 1), run.color);
+    }
+    style.name = {};
+    if (isLabeled) {
+        style.name = literalText(RunTexts::shortName(run));
+    }
+    style.isBackground = !(isLabeled && isLesson);
+    return style;
+}
+
 /// Returns the duration of a run that is limited only by time, and otherwise 0.
 double plannedSeconds(const Scenario& scenario)
 {
-    return scenario.stop.epochs == 0.0 && scenario.stop.steps == 0 ? scenario.stop.seconds : 0.0;
+    const bool hasOtherLimit = scenario.stop.epochs != 0.0 || scenario.stop.steps != 0;
+    return hasOtherLimit ? 0.0 : scenario.stop.seconds;
+}
+
+/// Returns the end of a time axis that has room for all runs of \p lab.
+double sharedAxisEndS(const LabSession& lab)
+{
+    constexpr double kMaxPlannedAxisS = 120.0;  // On a longer axis, the start of a run would be too small to see.
+    constexpr double kAllowedOverrun = 1.01;    // A run that ends a little late does not extend the axis.
+    constexpr double kDefaultAxisS = 10.0;
+    const double plannedS = plannedSeconds(lab.shownScenario());
+    double endS = plannedS <= kMaxPlannedAxisS ? plannedS : 0.0;
+    for (const LabRunPtr& run : lab.history().runs()) {
+        const double timeS = run->latest().status.timeS;
+        if (timeS > kAllowedOverrun * endS) {
+            endS = ChartContents::axisEndAfter(timeS);
+        }
+    }
+    return endS > 0.0 ? endS : kDefaultAxisS;
 }
 
 }  // namespace
 
-ChartContents::ChartContents(const LabSession& lab) : m_lab(lab), m_selected(lab.selected())
+ChartContents::ChartContents(const LabSession& lab) : m_lab(lab), m_selected(lab.history().selected())
 {
-    constexpr double kLongestPlannedAxisS = 120.0;  // On a longer axis, the start of a run would be too small to see.
-    const double plannedS = plannedSeconds(lab.shownScenario());
-    double endS = plannedS <= kLongestPlannedAxisS ? plannedS : 0.0;
-    for (const LabRunPtr& run : lab.runs()) {
-        const double timeS = run->latest().status.timeS;
-        if (timeS > 1.01 * endS) {
-            endS = axisEndAfter(timeS);
-        }
+    std::vector<RunMark> marks;
+    if (m_selected) {
+        marks = RunTexts::marks(*m_selected);
     }
-    m_common = timeFigure(endS > 0.0 ? endS : 10.0, m_selected ? RunTexts::marks(*m_selected) : std::vector<RunMark>());
+    m_common = timeFigure(sharedAxisEndS(lab), marks);
 }
 
 report::LineFigure ChartContents::timeFigure(double endS, const std::vector<RunMark>& marks)
@@ -66,8 +125,10 @@ report::LineFigure ChartContents::timeFigure(double endS, const std::vector<RunM
     report::LineFigure figure;
     figure.x = {.maximum = endS, .lastTick = QT_TRANSLATE_NOOP("engine", "%1 s")};
     for (const RunMark& mark : marks) {
-        figure.faultSpans.push_back(
-            {literalText(mark.label), report::ColorRole::cut, mark.fromS, mark.untilS.value_or(mark.fromS)});
+        figure.faultSpans.push_back({.name = literalText(mark.label),
+                                     .colorRole = report::ColorRole::cut,
+                                     .from = mark.fromS,
+                                     .to = mark.untilS.value_or(mark.fromS)});
     }
     return figure;
 }
@@ -80,80 +141,76 @@ double ChartContents::axisEndAfter(double timeS)
 
 void ChartContents::addCurve(report::LineFigure& figure, const SeriesBuffer& curve, const report::Line& style)
 {
-    const std::vector<QList<QPointF>> stretches = curve.window(0.0, *figure.x.maximum, kMaxCurvePoints);
-    for (const QList<QPointF>& points : stretches) {
+    const std::vector<QList<QPointF>> segments = curve.window(0.0, *figure.x.maximum, kMaxCurvePoints);
+    for (const QList<QPointF>& points : segments) {
         report::Line& line = figure.lines.emplace_back(style);
-        line.name = &points == &stretches.back() ? style.name : LocalizedText();
+        const bool isLast = &points == &segments.back();
+        if (!isLast) {
+            line.name = {};
+        }
         for (const QPointF& point : points) {
             line.points.push_back({point.x(), point.y()});
         }
     }
 }
 
-report::Line ChartContents::lineOf(const LabRun& run, double width, const QString& name)
+report::LineFigure ChartContents::withOtherRuns(report::Axis::Scale scale, const CurveSelector& curve,
+                                                ChartSize size) const
 {
-    return {literalText(name), run.color, {}, {}, width};
-}
-
-report::LineFigure ChartContents::withOtherRuns(report::Axis::Scale scale,
-                                                const std::function<const SeriesBuffer&(const LabCurves&)>& curve,
-                                                bool isLabeled) const
-{
+    const bool isLabeled = size == ChartSize::large;
     report::LineFigure figure = m_common;
     figure.y.scale = scale;
-    for (const LabRunPtr& run : m_lab.runs()) {
-        if (m_selected && run == m_selected->opponent.lock()) {
-            addCurve(figure, curve(run->curves()),
-                     isLabeled ? lineOf(*run, kMainCurveWidth, RunTexts::shortName(*run))
-                               : lineOf(*run, kSmallChartCurveWidth));
+    for (const LabRunPtr& run : m_lab.history().runs()) {
+        const bool isRival = m_selected && run == m_selected->opponent.lock();
+        if (isRival) {
+            addCurve(figure, curve(run->curves()), isLabeled ? mainCurveStyle(*run) : smallChartCurveStyle(*run));
         } else if (run != m_selected) {
-            report::Line style = m_lab.isInLesson()
-                                     ? report::lessonStepLine(std::size_t(run->number - 1), run->color)
-                                     : report::Line{{}, report::ColorRole::resting, {}, {}, kMinorCurveWidth};
-            style.name = literalText(isLabeled ? RunTexts::shortName(*run) : QString());
-            style.isBackground = !(isLabeled && m_lab.isInLesson());
-            addCurve(figure, curve(run->curves()), style);
+            addCurve(figure, curve(run->curves()), earlierRunStyle(*run, isLabeled, m_lab.lesson().isActive()));
         }
     }
     return figure;
 }
 
-report::LineFigure ChartContents::course(report::Axis::Scale scale, const std::string& metric) const
+report::LineFigure ChartContents::timeSeries(report::Axis::Scale scale, const std::string& metric) const
 {
     const auto curve = [&metric](const LabCurves& curves) -> const SeriesBuffer& {
         static const SeriesBuffer none;
         return curves.measured.contains(metric) ? curves.measured.at(metric) : none;
     };
-    report::LineFigure figure = withOtherRuns(scale, curve, true);
-    if (m_selected) {
-        addCurve(figure, curve(m_selected->curves()),
-                 lineOf(*m_selected, kMainCurveWidth, RunTexts::shortName(*m_selected)));
+    report::LineFigure figure = withOtherRuns(scale, curve, ChartSize::large);
+    if (!m_selected) {
+        return figure;
     }
-    if (m_selected && m_selected->curves().predicted.contains(metric)) {
-        addCurve(figure, m_selected->curves().predicted.at(metric),
-                 {literalText(tr("formula")), report::ColorRole::ink, {}, {3, 1.5}, kMinorCurveWidth});
+    const LabCurves& curves = m_selected->curves();
+    addCurve(figure, curve(curves), mainCurveStyle(*m_selected));
+    if (curves.predicted.contains(metric)) {
+        addCurve(figure, curves.predicted.at(metric), referenceCurveStyle(tr("formula")));
     }
     return figure;
 }
 
 report::LineFigure ChartContents::scores() const
 {
-    report::LineFigure figure = withOtherRuns(report::Axis::Scale::linear, &LabCurves::score, true);
+    report::LineFigure figure = withOtherRuns(report::Axis::Scale::linear, &LabCurves::score, ChartSize::large);
     figure.y.maximum = 100.0;
-    if (const double target = m_lab.shownScenario().effectiveTargetAccuracy(); target > 0.0 && m_selected) {
-        figure.targetLine = {{}, 100.0 * target};
-    }
     if (!m_selected) {
         return figure;
     }
-    const LabCurves& curves = m_selected->curves();
-    if (effectiveWorkerCount(m_selected->scenario) > 1 && m_selected->opponent.expired()) {
-        const bool hasServer = m_selected->latest().status.server.has_value();
-        const QString label = hasServer ? tr("server’s model") : tr("averaged model");
-        addCurve(figure, curves.averagedScore,
-                 lineOf(*m_selected, kHairlineWidth, curves.averagedScore.newest() ? label : QString()));
+    const double target = m_lab.shownScenario().effectiveTargetAccuracy();
+    if (target > 0.0) {
+        figure.targetLine = {{}, 100.0 * target};
     }
-    addCurve(figure, curves.score, lineOf(*m_selected, kMainCurveWidth, RunTexts::shortName(*m_selected)));
+    const LabCurves& curves = m_selected->curves();
+    const bool isRace = !m_selected->opponent.expired();
+    if (effectiveWorkerCount(m_selected->scenario) > 1 && !isRace) {
+        QString name;
+        if (curves.averagedScore.newest()) {
+            const bool hasServer = m_selected->latest().status.server.has_value();
+            name = hasServer ? tr("server’s model") : tr("averaged model");
+        }
+        addCurve(figure, curves.averagedScore, solidCurveStyle(m_selected->color, kHairlineWidth, name));
+    }
+    addCurve(figure, curves.score, mainCurveStyle(*m_selected));
     if (curves.score.newest()) {
         addWorkerRange(curves, figure.lines.back());
     }
@@ -163,37 +220,40 @@ report::LineFigure ChartContents::scores() const
 report::LineFigure ChartContents::values() const
 {
     report::LineFigure figure = m_common;
-    for (const LabRunPtr& run : m_lab.shownRuns()) {
+    for (const LabRunPtr& run : m_lab.history().shownRuns()) {
         for (const SeriesBuffer& curve : run->curves().values) {
-            const bool isNamed = !run->opponent.expired() && &curve == &run->curves().values.back();
-            addCurve(figure, curve, lineOf(*run, kHairlineWidth, isNamed ? RunTexts::shortName(*run) : QString()));
+            // In a race, one curve of each run carries its name.
+            QString name;
+            if (!run->opponent.expired() && &curve == &run->curves().values.back()) {
+                name = RunTexts::shortName(*run);
+            }
+            addCurve(figure, curve, solidCurveStyle(run->color, kHairlineWidth, name));
         }
     }
-    if (m_selected) {
-        if (const std::optional<double> mean = m_selected->curves().trueMean) {
-            const std::vector<report::Point> ends = {{0.0, *mean}, {*figure.x.maximum, *mean}};
-            figure.lines.push_back(
-                {literalText(tr("true mean")), report::ColorRole::ink, ends, {3, 1.5}, kMinorCurveWidth});
-        }
+    if (m_selected && m_selected->curves().trueMean) {
+        const double mean = *m_selected->curves().trueMean;
+        report::Line& line = figure.lines.emplace_back(referenceCurveStyle(tr("true mean")));
+        line.points = {{0.0, mean}, {*figure.x.maximum, mean}};
     }
     return figure;
 }
 
 report::LineFigure ChartContents::losses() const
 {
-    report::LineFigure figure = withOtherRuns(report::Axis::Scale::linear, &LabCurves::trainLoss, false);
+    report::LineFigure figure = withOtherRuns(report::Axis::Scale::linear, &LabCurves::trainLoss, ChartSize::compact);
     if (m_selected) {
-        addCurve(figure, m_selected->curves().testLoss, {{}, m_selected->color, {}, {3, 1.5}, kMinorCurveWidth});
-        addCurve(figure, m_selected->curves().trainLoss, lineOf(*m_selected, kSmallChartCurveWidth));
+        addCurve(figure, m_selected->curves().testLoss, dashedCurveStyle(m_selected->color));
+        addCurve(figure, m_selected->curves().trainLoss, smallChartCurveStyle(*m_selected));
     }
     return figure;
 }
 
 report::LineFigure ChartContents::divergences() const
 {
-    report::LineFigure figure = withOtherRuns(report::Axis::Scale::logarithmic, &LabCurves::divergence, false);
+    report::LineFigure figure =
+        withOtherRuns(report::Axis::Scale::logarithmic, &LabCurves::divergence, ChartSize::compact);
     if (m_selected) {
-        addCurve(figure, m_selected->curves().divergence, lineOf(*m_selected, kSmallChartCurveWidth));
+        addCurve(figure, m_selected->curves().divergence, smallChartCurveStyle(*m_selected));
     }
     return figure;
 }

@@ -23,21 +23,23 @@ public:
     [[nodiscard]] report::LineFigure values() const;  ///< Takes the place of the scores for workloads without data.
     [[nodiscard]] report::LineFigure losses() const;
     [[nodiscard]] report::LineFigure divergences() const;
-    /// Returns one labeled line per run for a metric of lessonCourse(), and the formula for the selected run.
-    [[nodiscard]] report::LineFigure course(report::Axis::Scale scale, const std::string& metric) const;
+    /// Returns one labeled line per run for a metric of lessonTimeSeriesAt(), and the formula for the selected run.
+    [[nodiscard]] report::LineFigure timeSeries(report::Axis::Scale scale, const std::string& metric) const;
 
     /// Returns a figure without lines, with a time axis up to \p endS and a fault span for each mark.
     static report::LineFigure timeFigure(double endS, const std::vector<RunMark>& marks);
-    /// Appends a line like \p style for each unbroken stretch of \p curve. Only the last keeps the name.
+    /// Appends a line like \p style for each unbroken segment of \p curve. Only the last keeps the name.
     static void addCurve(report::LineFigure& figure, const SeriesBuffer& curve, const report::Line& style);
     /// Returns a round time that is a little later than \p timeS.
     static double axisEndAfter(double timeS);
 
 private:
-    [[nodiscard]] static report::Line lineOf(const LabRun& run, double width, const QString& name = {});
-    [[nodiscard]] report::LineFigure withOtherRuns(report::Axis::Scale scale,
-                                                   const std::function<const SeriesBuffer&(const LabCurves&)>& curve,
-                                                   bool isLabeled) const;
+    enum class ChartSize { compact, large };  ///< Only a large chart has room for the names of its lines.
+    using CurveSelector = std::function<const SeriesBuffer&(const LabCurves&)>;
+
+    /// Returns a figure with one curve of each run but the selected one, which the caller adds in front of them.
+    [[nodiscard]] report::LineFigure withOtherRuns(report::Axis::Scale scale, const CurveSelector& curve,
+                                                   ChartSize size) const;
 
     const LabSession& m_lab;
     LabRunPtr m_selected;

@@ -32,8 +32,43 @@ QString runColorName(const LabRunPtr& run)
 
 QString titleHtml(const TimeChart& chart, std::optional<double> value, const LabRunPtr& run)
 {
+    const QString number = value ? numberText(value, 2) : QString();
     return QStringLiteral("<b>%1&nbsp; <span style='color:%2'>%3</span></b>&nbsp; ")
-        .arg(chart.accessibleName(), runColorName(run), value ? numberText(value, 2) : QString());
+        .arg(chart.accessibleName(), runColorName(run), number);
+}
+
+/// Returns the state of \p run at \p momentS or, without one, at present.
+LabMoment chartedMoment(const LabRunPtr& run, std::optional<double> momentS)
+{
+    if (!run) {
+        return {};
+    }
+    return momentS ? run->momentAt(*momentS) : run->latest();
+}
+
+/// Returns a 0 in the rival's color if all its workers hold the same model, which a logarithmic chart cannot show.
+QString rivalAtZeroHtml(const LabRunPtr& run)
+{
+    if (!run) {
+        return {};
+    }
+    const LabRunPtr rival = run->opponent.lock();
+    const bool isAtZero =
+        rival && rival->latest().measured && rival->latest().measured->metrics.consensusDistance == 0.0;
+    if (!isAtZero) {
+        return {};
+    }
+    return QStringLiteral("<b style='color:%1'>0</b>").arg(runColorName(rival));
+}
+
+/// Formats \p score in whole percent. Just below \p target, it gets a decimal, so that it is not rounded up to it.
+QString headlineScoreText(std::optional<double> score, double target)
+{
+    const bool isJustBelow = score && *score < target - 1e-9 && *score >= target - 0.005;
+    if (isJustBelow) {
+        return percentText(std::min(*score, target - 0.001), 1);
+    }
+    return percentText(score, 0);
 }
 
 QLabel* makeChartTitle(const QString& text, const QString& help)
@@ -93,22 +128,14 @@ void LabCharts::refresh(std::optional<double> momentS)
 {
     const ChartContents contents(m_lab);
     const bool isTraining = m_lab.shownScenario().workload == Workload::training;
-    const LabRunPtr& run = m_lab.selected();
-    const LabMoment moment = !run ? LabMoment() : momentS ? run->momentAt(*momentS) : run->latest();
+    const LabRunPtr& run = m_lab.history().selected();
+    const LabMoment moment = chartedMoment(run, momentS);
     const MetricsRow row = moment.measured ? moment.measured->metrics : MetricsRow();
     m_headline->setText(headline(moment.scored.get()));
     m_lossTitle->setText(titleHtml(*m_loss, row.trainLoss, run) + mutedHtml(tr("- - test loss")));
-    // A logarithmic chart has no place for a rival whose workers all hold the same model.
-    const LabRunPtr rival = run ? run->opponent.lock() : nullptr;
-    const bool isRivalAtZero =
-        rival && rival->latest().measured && rival->latest().measured->metrics.consensusDistance == 0.0;
-    m_divergenceTitle->setText(
-        titleHtml(*m_divergence, row.consensusDistance, run) +
-        (isRivalAtZero ? QStringLiteral("<b style='color:%1'>0</b>").arg(runColorName(rival)) : QString()));
+    m_divergenceTitle->setText(titleHtml(*m_divergence, row.consensusDistance, run) + rivalAtZeroHtml(run));
     m_lossPanel->setVisible(isTraining);
-    report::LineFigure upper = isTraining ? contents.scores() : contents.values();
-    const QString invitation = isTraining ? tr("Press Start to train.") : tr("Press Start to run.");
-    m_main->setFigure(std::move(upper), run || m_lab.isInLesson() ? QString() : invitation);
+    m_main->setFigure(isTraining ? contents.scores() : contents.values(), invitation());
     m_loss->setFigure(contents.losses());
     const bool isMeasured = run && run->curves().divergence.size() > 1;
     m_divergence->setFigure(contents.divergences(), isMeasured ? tr("All workers hold the same model.") : QString());
@@ -118,9 +145,21 @@ void LabCharts::refresh(std::optional<double> momentS)
     }
 }
 
+/// Returns the text for the main chart while it has no lines.
+QString LabCharts::invitation() const
+{
+    if (m_lab.history().selected() || m_lab.lesson().isActive()) {
+        return {};
+    }
+    if (m_lab.shownScenario().workload == Workload::training) {
+        return tr("Press Start to train.");
+    }
+    return tr("Press Start to run.");
+}
+
 void LabCharts::refreshObserved(const ChartContents& contents)
 {
-    const std::optional<report::Axis> axis = report::lessonCourseAxis(m_observedMetric);
+    const std::optional<report::Axis> axis = report::lessonTimeSeriesAxis(m_observedMetric);
     const bool isShown = axis.has_value();
     m_lowerRow->setVisible(!isShown);
     m_observedTitle->setVisible(isShown);
@@ -128,7 +167,7 @@ void LabCharts::refreshObserved(const ChartContents& contents)
     if (isShown) {
         m_observed->setAccessibleName(engineText(axis->title));
         m_observedTitle->setText(titleHtml(*m_observed, std::nullopt, {}));
-        m_observed->setFigure(contents.course(axis->scale, m_observedMetric));
+        m_observed->setFigure(contents.timeSeries(axis->scale, m_observedMetric));
     }
 }
 
@@ -139,18 +178,18 @@ QString LabCharts::headline(const Record* record) const
         return QStringLiteral("<b>%1</b>").arg(tr("The workers’ values"));
     }
     const Metric metric = scenario.evaluation.metric;
-    const MetricsRow row = record != nullptr ? record->metrics : MetricsRow();
-    const QString note = record == nullptr || effectiveWorkerCount(scenario) == 1
-                             ? QString()
-                             : tr("mean of the workers · lowest %1").arg(percentText(lowestLocalScore(row, metric), 0));
-    // A score that misses the target must not be rounded up to it.
-    const std::optional<double> score = scoreOf(row, metric);
-    const double target = scenario.effectiveTargetAccuracy();
-    const bool isJustBelow = score && *score < target - 1e-9 && *score >= target - 0.005;
-    const QString value = isJustBelow ? percentText(std::min(*score, target - 0.001), 1) : percentText(score, 0);
+    QString value = QStringLiteral("&nbsp;");  // This keeps the height of the line before the first evaluation.
+    QString note;
+    if (record != nullptr) {
+        value = headlineScoreText(scoreOf(record->metrics, metric), scenario.effectiveTargetAccuracy());
+        if (effectiveWorkerCount(scenario) != 1) {
+            const QString lowest = percentText(lowestLocalScore(record->metrics, metric), 0);
+            note = tr("mean of the workers · lowest %1").arg(lowest);
+        }
+    }
     return QStringLiteral("<b>%1</b>&nbsp; <b style='font-size:%2px; color:%3'>%4</b>&nbsp; %5")
-        .arg(metricTitleText(metric), QString::number(Px(26).rounded()), runColorName(m_lab.selected()),
-             record != nullptr ? value : QStringLiteral("&nbsp;"), mutedHtml(note));
+        .arg(metricTitleText(metric), QString::number(Px(26).rounded()), runColorName(m_lab.history().selected()),
+             value, mutedHtml(note));
 }
 
 }  // namespace gossip::ui

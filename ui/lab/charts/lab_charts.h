@@ -16,7 +16,7 @@ class ChartContents;
 class LabSession;
 class TimeChart;
 
-/// The Lab's large number and its three charts: accuracy, loss and parameter divergence.
+/// The Lab's headline with the current score, and its three charts: accuracy, loss and parameter divergence.
 class LabCharts : public QWidget {
     Q_OBJECT
 public:
@@ -26,7 +26,7 @@ public:
     /// \param momentS  The time that the user points at, or nullopt for the present.
     void refresh(std::optional<double> momentS);
     /// Names the metric that a lesson asks about; see LessonStep::observed. Unless it is empty or can be read from the
-    /// accuracy, one chart of its course in all runs replaces the two lower charts at the next refresh().
+    /// accuracy, one chart of its time series in all runs replaces the two lower charts at the next refresh().
     void setObservedMetric(const std::string& metric) { m_observedMetric = metric; }
 
 Q_SIGNALS:
@@ -34,6 +34,7 @@ Q_SIGNALS:
 
 private:
     void refreshObserved(const ChartContents& contents);
+    [[nodiscard]] QString invitation() const;
     [[nodiscard]] QString headline(const Record* record) const;
 
     const LabSession& m_lab;

@@ -21,6 +21,7 @@ namespace {
 
 constexpr int kChartTextSize = 11;
 constexpr double kChartRowHeight = 17.0;
+constexpr double kLineLabelHeight = kChartRowHeight - 3.0;
 constexpr double kValueLabelWidth = 38.0;
 constexpr double kHeadroom = 2.0;  // In pixels, for a line at the very top.
 
@@ -77,10 +78,12 @@ void TimeChart::setCursorTime(std::optional<double> timeS)
 void TimeChart::placeAxes()
 {
     const double tickWidth = widestTick(m_figure.y, m_axes.y, kWindowText) * pixelsPerPoint() + scaled(6.0);
-    const QMarginsF margins(
-        std::max(scaled(kValueLabelWidth), tickWidth),
-        std::max(scaled(m_labelWidth > 0 ? kChartRowHeight : 7.0), faultLabels().height() * pixelsPerPoint()),
-        scaled(m_labelWidth + 14.0), scaled(kChartRowHeight + 3.0));
+    const double minTop = scaled(hasLabels() ? kChartRowHeight : 7.0);
+    const double left = std::max(scaled(kValueLabelWidth), tickWidth);
+    const double top = std::max(minTop, faultLabels().height() * pixelsPerPoint());
+    const double right = scaled(m_labelWidth + 14.0);
+    const double bottom = scaled(kChartRowHeight + 3.0);
+    const QMarginsF margins(left, top, right, bottom);
     m_axes.place(QRectF(QPointF(), QSizeF(viewport()->size()) / pixelsPerPoint()) - margins / pixelsPerPoint());
     m_axes.x.maxTicks = std::clamp(int(plotRect().width() / scaled(50.0)), 2, 6);
     m_axes.y.maxTicks = std::clamp(int(plotRect().height() / scaled(2.0 * kChartRowHeight)), 3, 5);
@@ -104,15 +107,23 @@ void TimeChart::updateSeries()
             QPen pen = penOf(strokeOf(m_figure.lines[i]), pixelsPerPoint(), theme().dark);
             pen.setJoinStyle(Qt::BevelJoin);  // Round joins are slower.
             m_series[i]->setPen(pen);
-            for (const report::Point& point : m_figure.lines[i].points) {
-                constexpr double kFarAbove = 2.0;
-                points.append({point.x, std::min(m_axes.y.share(point.y), kFarAbove)});
-            }
+            points = seriesPoints(m_figure.lines[i]);
         }
         if (points != m_series[i]->points()) {  // Replacing the points is expensive, and most lines do not change.
             m_series[i]->replace(points);
         }
     }
+}
+
+/// Returns the points of \p line with each value as a fraction of the plot's height, whatever the scale of the axis.
+QList<QPointF> TimeChart::seriesPoints(const report::Line& line) const
+{
+    constexpr double kFarAbove = 2.0;
+    QList<QPointF> points;
+    for (const report::Point& point : line.points) {
+        points.append({point.x, std::min(m_axes.y.share(point.y), kFarAbove)});
+    }
+    return points;
 }
 
 double TimeChart::scaled(double pixels) const
@@ -162,13 +173,15 @@ void TimeChart::drawBackground(QPainter* painter, const QRectF& exposed)
 FaultLabels TimeChart::faultLabels() const
 {
     static const report::LineFigure withoutFaults;  // The small charts share the labels of the large one.
-    return {m_labelWidth > 0 ? m_figure : withoutFaults,
-            (viewport()->width() - scaled(kValueLabelWidth)) / pixelsPerPoint(), kWindowText};
+    const report::LineFigure& labeled = hasLabels() ? m_figure : withoutFaults;
+    const double widthInPoints = (viewport()->width() - scaled(kValueLabelWidth)) / pixelsPerPoint();
+    return {labeled, widthInPoints, kWindowText};
 }
 
 void TimeChart::drawForeground(QPainter* painter, const QRectF&)
 {
-    if (m_labelWidth > 0) {
+    if (hasLabels()) {
+        drawTargetLabel(*painter);
         drawLineLabels(*painter);
     }
     if (m_cursorS) {
@@ -183,49 +196,62 @@ void TimeChart::drawForeground(QPainter* painter, const QRectF&)
     }
 }
 
+/// The label stands at the left, where the curves are still far below the target and have no names.
+void TimeChart::drawTargetLabel(QPainter& painter) const
+{
+    if (!m_figure.targetLine) {
+        return;
+    }
+    const double rowHeight = scaled(kLineLabelHeight);
+    const double y = m_axes.y.position(m_figure.targetLine->at) * pixelsPerPoint();
+    painter.setPen(theme().muted);
+    painter.drawText(QRectF(plotRect().left() + scaled(4.0), y - rowHeight, plotRect().width(), rowHeight),
+                     Qt::AlignBottom | Qt::TextDontClip,
+                     tr("target %1").arg(compactPercentText(m_figure.targetLine->at / 100.0)));
+}
+
 void TimeChart::drawLineLabels(QPainter& painter) const
 {
     std::vector<const report::Line*> labeled;
-    std::vector<double> wanted;
+    std::vector<double> wantedCenters;
     for (const report::Line& line : m_figure.lines) {
         if (!line.name.text.empty() && !line.points.empty()) {
             labeled.push_back(&line);
-            wanted.push_back(m_axes.y.position(line.points.back().y) * pixelsPerPoint());
+            wantedCenters.push_back(m_axes.y.position(line.points.back().y) * pixelsPerPoint());
         }
     }
-    const double row = scaled(kChartRowHeight - 3.0);
-    if (m_figure.targetLine) {
-        const double y = m_axes.y.position(m_figure.targetLine->at) * pixelsPerPoint();
-        painter.setPen(theme().muted);
-        // Curves begin far below the target, and their names are at their ends.
-        painter.drawText(QRectF(plotRect().left() + scaled(4.0), y - row, plotRect().width(), row),
-                         Qt::AlignBottom | Qt::TextDontClip,
-                         tr("target %1").arg(compactPercentText(m_figure.targetLine->at / 100.0)));
-    }
-    const std::vector<double> centers = placeLabels(wanted, row, plotRect().top() + row / 3.0, plotRect().bottom());
+    const double rowHeight = scaled(kLineLabelHeight);
+    const std::vector<double> centers =
+        placeLabels(wantedCenters, rowHeight, plotRect().top() + rowHeight / 3.0, plotRect().bottom());
     for (std::size_t i = 0; i < centers.size(); ++i) {
-        const report::Line& line = *labeled[i];
-        const QPen pen = penOf(strokeOf(line), pixelsPerPoint(), theme().dark);
-        const bool isSolid = line.dashes.empty() && line.colorRole != report::ColorRole::resting;
-        const double end = m_hasLabelsBeside ? m_axes.plot.right() : m_axes.x.position(line.points.back().x);
-        double left = end * pixelsPerPoint() + scaled(6.0);
-        // A name that does not have the color of its line needs a sample of the line.
-        if (!isSolid && line.colorRole != report::ColorRole::resting) {
-            painter.setPen(pen);
-            painter.drawLine(QLineF(left, centers[i], left + scaled(20.0), centers[i]));
-            left += scaled(23.0);
-        }
-        const QRectF place(left, centers[i] - row, viewport()->width() - left, 2.0 * row);
-        painter.setFont(uiFont(int(kChartTextSize * m_magnification), pen.widthF() > scaled(1.0)));
-        painter.setPen(isSolid ? pen.color() : theme().muted);
-        const QString name =
-            painter.fontMetrics().elidedText(engineText(line.name), Qt::ElideRight, int(place.width()));
-        QColor veil = theme().panel;  // It keeps the target line from striking the name through.
-        veil.setAlphaF(0.85F);
-        painter.fillRect(QRectF(left, centers[i] - row / 2.0, painter.fontMetrics().horizontalAdvance(name), row),
-                         veil);
-        painter.drawText(place, Qt::AlignVCenter, name);
+        drawLineLabel(painter, *labeled[i], centers[i]);
     }
+}
+
+void TimeChart::drawLineLabel(QPainter& painter, const report::Line& line, double centerY) const
+{
+    const QPen pen = penOf(strokeOf(line), pixelsPerPoint(), theme().dark);
+    const bool isGray = line.colorRole == report::ColorRole::resting;
+    const bool isDashed = !line.dashes.empty();
+    const double end = m_hasLabelsBeside ? m_axes.plot.right() : m_axes.x.position(line.points.back().x);
+    double left = end * pixelsPerPoint() + scaled(6.0);
+    // The name of a dashed line is gray, so it needs a sample of the line unless that is gray too.
+    if (isDashed && !isGray) {
+        painter.setPen(pen);
+        painter.drawLine(QLineF(left, centerY, left + scaled(20.0), centerY));
+        left += scaled(23.0);
+    }
+    const double rowHeight = scaled(kLineLabelHeight);
+    const QRectF place(left, centerY - rowHeight, viewport()->width() - left, 2.0 * rowHeight);
+    const bool isBold = pen.widthF() > scaled(1.0);
+    painter.setFont(uiFont(int(kChartTextSize * m_magnification), isBold));
+    painter.setPen(isDashed || isGray ? theme().muted : pen.color());
+    const QString name = painter.fontMetrics().elidedText(engineText(line.name), Qt::ElideRight, int(place.width()));
+    QColor backdrop = theme().panel;  // It keeps the target line from striking the name through.
+    backdrop.setAlphaF(0.85F);
+    const int nameWidth = painter.fontMetrics().horizontalAdvance(name);
+    painter.fillRect(QRectF(left, centerY - rowHeight / 2.0, nameWidth, rowHeight), backdrop);
+    painter.drawText(place, Qt::AlignVCenter, name);
 }
 
 void TimeChart::mousePressEvent(QMouseEvent* event)
@@ -250,7 +276,8 @@ void TimeChart::keyPressEvent(QKeyEvent* event)
 {
     constexpr double kKeyStepsPerAxis = 40.0;
     if (event->key() == Qt::Key_Left || event->key() == Qt::Key_Right) {
-        const double stepS = m_axes.x.high / kKeyStepsPerAxis * (event->key() == Qt::Key_Left ? -1.0 : 1.0);
+        const double direction = event->key() == Qt::Key_Left ? -1.0 : 1.0;
+        const double stepS = m_axes.x.high / kKeyStepsPerAxis * direction;
         Q_EMIT timePicked(std::clamp(m_cursorS.value_or(m_axes.x.high) + stepS, 0.0, m_axes.x.high));
     } else if (event->key() == Qt::Key_Escape && m_cursorS) {
         Q_EMIT timePicked(std::nullopt);

@@ -13,7 +13,8 @@ class QValueAxis;
 
 namespace gossip::ui {
 
-QColor curveColor(report::ColorRole role);  ///< In the current theme.
+/// Returns the color of \p role in the current theme.
+QColor curveColor(report::ColorRole role);
 
 /// A live chart of values over time. Qt Charts draws the lines, which must have no gaps, in front of the axes that all
 /// charts share. The names of the lines follow their ends. If names collide, those of later lines and faults stay.
@@ -30,6 +31,7 @@ public:
     /// Puts the names beside the plot instead of at the ends of their lines, where they could cover longer lines.
     void setLabelsBeside(bool isBeside) { m_hasLabelsBeside = isBeside; }
     [[nodiscard]] const report::LineFigure& figure() const { return m_figure; }
+    /// Draws a vertical line at \p timeS, or removes it.
     void setCursorTime(std::optional<double> timeS);
 
 Q_SIGNALS:
@@ -50,7 +52,11 @@ private:
     void placeAxes();
     void updateSeries();
     [[nodiscard]] FaultLabels faultLabels() const;
+    [[nodiscard]] QList<QPointF> seriesPoints(const report::Line& line) const;
+    [[nodiscard]] bool hasLabels() const { return m_labelWidth > 0; }
+    void drawTargetLabel(QPainter& painter) const;
     void drawLineLabels(QPainter& painter) const;
+    void drawLineLabel(QPainter& painter, const report::Line& line, double centerY) const;
     [[nodiscard]] double scaled(double pixels) const;
     [[nodiscard]] double pixelsPerPoint() const;
     [[nodiscard]] QRectF plotRect() const;  ///< In pixels.

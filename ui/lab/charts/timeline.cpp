@@ -18,27 +18,48 @@ namespace {
 
 constexpr Px kTimelineTitleHeight(22);
 constexpr Px kTimelineRowsHeight(48);
+constexpr Px kLargeTimelineHeight(93);
+constexpr Px kLargeTimelineNameWidth(80);
 
-/// Calls \p visit with each step and wait of \p worker since \p fromS: whether it is a step, its start and its end.
+/// A time during which a worker makes one step, or waits.
+struct ActivitySpan {
+    bool isWorking = false;
+    double startS = 0.0;
+    double endS = 0.0;
+};
+
+/// Calls \p visit with each ActivitySpan of \p worker since \p fromS.
 void forEachActivity(const LabRun& run, int worker, double fromS, const auto& visit)
 {
-    const auto row = run.activities().find(worker);
-    for (std::size_t i = 0; row != run.activities().end() && i < row->second.size(); ++i) {
-        const double endS = i + 1 < row->second.size() ? row->second[i + 1].timeS : run.latest().status.timeS;
+    const auto found = run.activities().find(worker);
+    if (found == run.activities().end()) {
+        return;
+    }
+    const std::deque<Activity>& activities = found->second;
+    for (std::size_t i = 0; i < activities.size(); ++i) {
+        const bool isLatest = i + 1 == activities.size();
+        const double endS = isLatest ? run.latest().status.timeS : activities[i + 1].timeS;
         if (endS > fromS) {
-            visit(row->second[i].isWorking, std::max(fromS, row->second[i].timeS), endS);
+            const double startS = std::max(fromS, activities[i].timeS);
+            visit(ActivitySpan{.isWorking = activities[i].isWorking, .startS = startS, .endS = endS});
         }
     }
 }
 
-void paintSteps(QPainter& painter, const QRectF& row, const LabRun& run, int worker, double fromS, double spanS)
+/// Draws the last \p spanS seconds of \p worker into \p row.
+void paintSteps(QPainter& painter, const QRectF& row, const LabRun& run, int worker, double spanS)
 {
+    constexpr double kMinLengthForGap = 3.0;
+    const double fromS = std::max(0.0, run.latest().status.timeS - spanS);
     const QColor stepColor = curveColor(run.color);
-    forEachActivity(run, worker, fromS, [&](bool isWorking, double startS, double endS) {
-        const double left = row.left() + row.width() * (startS - fromS) / spanS;
-        const double length = row.width() * (endS - startS) / spanS;
-        painter.fillRect(QRectF(left, row.top(), isWorking && length > 3.0 ? length - 1.0 : length, row.height()),
-                         isWorking ? stepColor : theme().grid);
+    forEachActivity(run, worker, fromS, [&](const ActivitySpan& activity) {
+        const double left = row.left() + row.width() * (activity.startS - fromS) / spanS;
+        double length = row.width() * (activity.endS - activity.startS) / spanS;
+        if (activity.isWorking && length > kMinLengthForGap) {
+            length -= 1.0;  // A gap of one pixel separates the steps.
+        }
+        const QColor& color = activity.isWorking ? stepColor : theme().grid;
+        painter.fillRect(QRectF(left, row.top(), length, row.height()), color);
     });
 }
 
@@ -60,8 +81,11 @@ void Timeline::setRuns(std::vector<LabRunPtr> runs)
         titles << titleOf(*run);
     }
     setAccessibleDescription(titles.join(u'\n'));
-    setFixedHeight(m_isLarge ? Px(93).rounded()
-                             : std::max(1, int(m_runs.size())) * int(kTimelineTitleHeight + kTimelineRowsHeight));
+    if (m_isLarge) {
+        setFixedHeight(kLargeTimelineHeight.rounded());
+    } else {
+        setFixedHeight(std::max(1, int(m_runs.size())) * int(kTimelineTitleHeight + kTimelineRowsHeight));
+    }
     update();
 }
 
@@ -71,30 +95,36 @@ bool Timeline::canWait(const LabRunPtr& run)
     return run->engine && run->scenario.clock != Clock::distributed && (hasBarrier || run->shareWaited() > 0.0);
 }
 
-/// The number is about the blocks that are drawn. The share of the whole run would contradict them after a fault.
+/// The title gives the idle time of the blocks that are drawn. That of the whole run would contradict them after a
+/// fault.
 QString Timeline::titleOf(const LabRun& run) const
 {
     const RunStatus& status = run.latest().status;
     double waitedS = 0.0;
     double shownS = 0.0;
     for (const int worker : timelineWorkers(run.scenario)) {
-        forEachActivity(run, worker, status.timeS - spanS(), [&](bool isWorking, double startS, double endS) {
-            waitedS += isWorking || status.faults->isDown(worker) ? 0.0 : endS - startS;
-            shownS += endS - startS;
+        forEachActivity(run, worker, status.timeS - spanS(), [&](const ActivitySpan& activity) {
+            const double durationS = activity.endS - activity.startS;
+            if (!activity.isWorking && !status.faults->isDown(worker)) {
+                waitedS += durationS;
+            }
+            shownS += durationS;
         });
     }
-    return tr("%1: %2 waiting in the last %3 s")
-        .arg(run.stepName.empty() ? protocolText(run.scenario.protocol.id) : RunTexts::shortName(run),
-             percentText(shownS > 0.0 ? waitedS / shownS : 0.0, 0), numberText(spanS(), 2));
+    const QString name = run.stepName.empty() ? protocolText(run.scenario.protocol.id) : RunTexts::shortName(run);
+    const double idleShare = shownS > 0.0 ? waitedS / shownS : 0.0;
+    return tr("%1: %2 waiting in the last %3 s").arg(name, percentText(idleShare, 0), numberText(spanS(), 2));
 }
 
+/// Returns the length of the time axis, which has room for a fixed number of steps.
 double Timeline::spanS() const
 {
     constexpr double kStepsShown = 40.0;
     const WorkersSpec& workers = m_runs.front()->scenario.workers;
     const RunStatus& status = m_runs.front()->latest().status;
-    const double achievedS = status.timeS * workers.count / double(status.steps + 1);
-    return kStepsShown * std::max(1e-6, workers.stepMs > 0.0 ? 1e-3 * workers.stepMs : achievedS);
+    const double measuredStepS = status.timeS * workers.count / double(status.steps + 1);
+    const double stepS = workers.stepMs > 0.0 ? 1e-3 * workers.stepMs : measuredStepS;
+    return kStepsShown * std::max(1e-6, stepS);
 }
 
 void Timeline::paintEvent(QPaintEvent*)
@@ -105,20 +135,40 @@ void Timeline::paintEvent(QPaintEvent*)
         painter.setFont(uiFont(13, true));
         painter.setPen(curveColor(run->color));
         painter.drawText(title, Qt::AlignVCenter, titleOf(*run));
-        const std::vector<int> workers = timelineWorkers(run->scenario);
-        const int pitch = (m_isLarge ? height() : kTimelineRowsHeight.rounded()) / int(workers.size());
-        const double nameWidth = Px(m_isLarge ? 80 : 0);
-        QRectF row(nameWidth, title.bottom(), width() - nameWidth, pitch - (m_isLarge ? 7 : 1));
-        painter.setFont(uiFont(15));
-        for (const int worker : workers) {
-            if (m_isLarge) {
-                painter.drawText(row.translated(-nameWidth, 0.0), Qt::AlignVCenter,
-                                 RunTexts::replicaTitle(run->scenario, worker));
-            }
-            paintSteps(painter, row, *run, worker, std::max(0.0, run->latest().status.timeS - spanS()), spanS());
-            row.translate(0.0, pitch);
+        if (m_isLarge) {
+            paintNamedRows(painter, *run, title.bottom());
+        } else {
+            paintCompactRows(painter, *run, title.bottom());
         }
         title.translate(0.0, kTimelineTitleHeight + kTimelineRowsHeight);
+    }
+}
+
+void Timeline::paintCompactRows(QPainter& painter, const LabRun& run, double top) const
+{
+    constexpr int kRowGap = 1;
+    const std::vector<int> workers = timelineWorkers(run.scenario);
+    const int pitch = kTimelineRowsHeight.rounded() / int(workers.size());
+    QRectF row(0.0, top, width(), pitch - kRowGap);
+    for (const int worker : workers) {
+        paintSteps(painter, row, run, worker, spanS());
+        row.translate(0.0, pitch);
+    }
+}
+
+void Timeline::paintNamedRows(QPainter& painter, const LabRun& run, double top) const
+{
+    constexpr int kRowGap = 7;
+    const std::vector<int> workers = timelineWorkers(run.scenario);
+    const int pitch = height() / int(workers.size());
+    const double nameWidth = kLargeTimelineNameWidth;
+    QRectF row(nameWidth, top, width() - nameWidth, pitch - kRowGap);
+    painter.setFont(uiFont(15));
+    for (const int worker : workers) {
+        painter.drawText(row.translated(-nameWidth, 0.0), Qt::AlignVCenter,
+                         RunTexts::replicaTitle(run.scenario, worker));
+        paintSteps(painter, row, run, worker, spanS());
+        row.translate(0.0, pitch);
     }
 }
 

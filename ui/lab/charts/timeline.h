@@ -5,6 +5,8 @@
 
 #include <QWidget>
 
+class QPainter;
+
 namespace gossip::ui {
 
 /// Shows the latest steps of each worker of some runs as blocks on a common time axis. The gaps are waits.
@@ -26,6 +28,8 @@ protected:
 private:
     [[nodiscard]] QString titleOf(const LabRun& run) const;
     [[nodiscard]] double spanS() const;
+    void paintCompactRows(QPainter& painter, const LabRun& run, double top) const;
+    void paintNamedRows(QPainter& painter, const LabRun& run, double top) const;
 
     bool m_isLarge;
     std::vector<LabRunPtr> m_runs;

@@ -38,13 +38,32 @@ constexpr double kDemoMagnification = 1.5;
 constexpr int kDemoLabelWidth = 125;
 constexpr double kDemoLineWidth = 1.8;
 
+/// The pages of DemoPage::m_views, in the order in which they are added.
+enum DemoView { kProblemView, kRunView, kResultView };
+
+DemoView viewOfScene(DemoScene scene)
+{
+    switch (scene) {
+    case DemoScene::problem:
+        return kProblemView;
+    case DemoScene::result:
+        return kResultView;
+    default:
+        return kRunView;
+    }
+}
+
 /// Returns a figure without lines, with room for the time and the faults of \p run, which may be null.
 report::LineFigure liveFigure(const LabRunPtr& run)
 {
-    constexpr double kShortestAxisS = 30.0;
-    report::LineFigure figure = ChartContents::timeFigure(
-        std::max(kShortestAxisS, run ? ChartContents::axisEndAfter(run->latest().status.timeS) : 0.0),
-        run ? RunTexts::marks(*run) : std::vector<RunMark>());
+    constexpr double kMinAxisS = 30.0;
+    double endS = kMinAxisS;
+    std::vector<RunMark> marks;
+    if (run) {
+        endS = std::max(kMinAxisS, ChartContents::axisEndAfter(run->latest().status.timeS));
+        marks = RunTexts::marks(*run);
+    }
+    report::LineFigure figure = ChartContents::timeFigure(endS, marks);
     figure.y.maximum = 100.0;
     return figure;
 }
@@ -52,9 +71,21 @@ report::LineFigure liveFigure(const LabRunPtr& run)
 /// Adds \p curve, named with its latest value. A curve that has ended in a gap gets no name.
 void addNamedCurve(report::LineFigure& figure, const SeriesBuffer& curve, const QString& name, report::ColorRole color)
 {
-    const std::optional<QPointF> now = curve.newest();
-    const LocalizedText label = now ? literalText(name + u' ' + percentText(now->y() / 100.0, 0)) : LocalizedText();
-    ChartContents::addCurve(figure, curve, {label, color, {}, {}, kDemoLineWidth});
+    report::Line style{.name = {}, .colorRole = color, .points = {}, .width = kDemoLineWidth};
+    if (const std::optional<QPointF> newest = curve.newest()) {
+        style.name = literalText(name + u' ' + percentText(newest->y() / 100.0, 0));
+    }
+    ChartContents::addCurve(figure, curve, style);
+}
+
+/// Returns NaN if \p record has no accuracy for \p worker.
+double accuracyPercentOf(const Record& record, int worker)
+{
+    const auto row = std::ranges::find(record.workers, worker, &WorkerRow::worker);
+    if (row == record.workers.end()) {
+        return NAN;
+    }
+    return 100.0 * row->testAccuracy.value_or(NAN);
 }
 
 /// Returns the accuracy of one worker in percent, with a gap while its PC is off.
@@ -62,15 +93,38 @@ SeriesBuffer workerCurve(const LabRun& run, int worker)
 {
     constexpr int kPoints = 240;
     SeriesBuffer curve;
-    for (int i = 0; run.hasStarted() && i <= kPoints; ++i) {
+    if (!run.hasStarted()) {
+        return curve;
+    }
+    for (int i = 0; i <= kPoints; ++i) {
         const LabMoment& moment = i < kPoints ? run.momentAt(run.latest().status.timeS * i / kPoints) : run.latest();
-        if (moment.scored && (curve.isEmpty() || moment.scored->metrics.timeS > curve.at(curve.size() - 1).x())) {
-            const auto row = std::ranges::find(moment.scored->workers, worker, &WorkerRow::worker);
-            curve.append(moment.scored->metrics.timeS,
-                         row == moment.scored->workers.end() ? NAN : 100.0 * row->testAccuracy.value_or(NAN));
+        if (!moment.scored) {
+            continue;
+        }
+        const Record& record = *moment.scored;
+        const bool isNewEvaluation = curve.isEmpty() || record.metrics.timeS > curve.at(curve.size() - 1).x();
+        if (isNewEvaluation) {
+            curve.append(record.metrics.timeS, accuracyPercentOf(record, worker));
         }
     }
     return curve;
+}
+
+/// Adds one curve per factory, because their mean would hide what a partition does to each.
+void addFactoryCurves(report::LineFigure& figure, const LabRun& run)
+{
+    constexpr std::array kColors{report::ColorRole::gossip, report::ColorRole::cut, report::ColorRole::running};
+    for (int worker = 0; worker < run.scenario.workers.count; ++worker) {
+        addNamedCurve(figure, workerCurve(run, worker), RunTexts::replicaTitle(run.scenario, worker),
+                      kColors[std::size_t(worker) % kColors.size()]);
+    }
+}
+
+/// Returns the time that \p run needed to reach the target accuracy, or infinity.
+double raceFinishS(const LabRun& run)
+{
+    const std::optional<Transfer> needed = run.toTarget();
+    return needed ? needed->seconds : HUGE_VAL;
 }
 
 }  // namespace
@@ -82,7 +136,7 @@ DemoPage::DemoPage(DatasetLoader& loader, const ScenarioDocument& scenario, cons
       m_explanation(new QLabel),
       m_liveTitle(new QLabel),
       m_chartTitle(new QLabel),
-      m_tally(new QLabel),
+      m_raceCounts(new QLabel),
       m_conditions(new QLabel),
       m_scenes(new QButtonGroup(this)),
       m_views(new QStackedWidget),
@@ -97,39 +151,23 @@ DemoPage::DemoPage(DatasetLoader& loader, const ScenarioDocument& scenario, cons
     setRole(this, "sheet");
     setRole(m_explanation, "muted");
     setRole(m_conditions, "muted");
-    m_tally->setWordWrap(true);
+    m_raceCounts->setWordWrap(true);
     m_conditions->setWordWrap(true);
-    auto* synthetic = new QLabel(tr("Synthetic images"));
-    setRole(synthetic, "badge");
     for (QLabel* text : {m_headline, m_explanation, m_liveTitle, m_chartTitle}) {
         text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     }
-    auto* heading = new QGridLayout;
-    heading->setContentsMargins(0, 0, 0, 14);
-    heading->setSpacing(0);
-    heading->setColumnStretch(0, 1);
-    heading->addWidget(m_headline, 0, 0);
-    heading->addWidget(synthetic, 0, 1, Qt::AlignVCenter);
-    heading->addWidget(m_explanation, 1, 0, 1, 2);
     m_views->addWidget(new ProblemView(m_demo.lab(DemoRun::alone)));
     m_views->addWidget(makeRunView());
     m_views->addWidget(m_result);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(44, 22, 44, 14);
     column->setSpacing(0);
-    column->addLayout(heading);
+    column->addLayout(makeHeading());
     column->addWidget(m_views, 1);
     column->addSpacing(14);
     column->addLayout(makeFooter());
 
-    // Presentation remotes send the page keys or the arrows.
-    for (const Qt::Key key : {Qt::Key_Space, Qt::Key_PageDown, Qt::Key_Right, Qt::Key_PageUp, Qt::Key_Left}) {
-        auto* shortcut = new QShortcut(key, this);
-        shortcut->setAutoRepeat(false);
-        connect(shortcut, &QShortcut::activated, this,
-                [this, key] { turn(key == Qt::Key_PageUp || key == Qt::Key_Left ? -1 : 1); });
-    }
-    connect(new QShortcut(Qt::Key_Escape, this), &QShortcut::activated, this, &DemoPage::left);
+    addShortcuts();
     connect(m_result, &DemoResultView::ownDataRequested, this, &DemoPage::ownDataRequested);
     connect(m_result, &DemoResultView::otherPcsRequested, this, &DemoPage::otherPcsRequested);
     connect(&m_demo, &DemoSession::changed, this, &DemoPage::refresh);
@@ -145,13 +183,46 @@ DemoPage::~DemoPage()
     delete m_views;  // The views refer to the session, which the base class would outlive.
 }
 
+void DemoPage::addShortcuts()
+{
+    const auto addSceneKey = [this](Qt::Key key, int scenes) {
+        auto* shortcut = new QShortcut(key, this);
+        shortcut->setAutoRepeat(false);
+        connect(shortcut, &QShortcut::activated, this, [this, scenes] { advance(scenes); });
+    };
+    // Presentation remotes send the page keys or the arrows.
+    for (const Qt::Key key : {Qt::Key_Space, Qt::Key_PageDown, Qt::Key_Right}) {
+        addSceneKey(key, 1);
+    }
+    for (const Qt::Key key : {Qt::Key_PageUp, Qt::Key_Left}) {
+        addSceneKey(key, -1);
+    }
+    connect(new QShortcut(Qt::Key_Escape, this), &QShortcut::activated, this, &DemoPage::left);
+}
+
+QLayout* DemoPage::makeHeading()
+{
+    auto* synthetic = new QLabel(tr("Synthetic images"));
+    setRole(synthetic, "badge");
+    auto* heading = new QGridLayout;
+    heading->setContentsMargins(0, 0, 0, 14);
+    heading->setSpacing(0);
+    heading->setColumnStretch(0, 1);
+    heading->addWidget(m_headline, 0, 0);
+    heading->addWidget(synthetic, 0, 1, Qt::AlignVCenter);
+    heading->addWidget(m_explanation, 1, 0, 1, 2);
+    return heading;
+}
+
 QWidget* DemoPage::makeRunView()
 {
     for (WorkerMap* map : m_maps) {
         map->setFocusPolicy(Qt::NoFocus);
         m_subjects->addWidget(map);
     }
-    auto* cards = new QVBoxLayout(m_subjects->widget(m_subjects->addWidget(new QWidget)));
+    auto* race = new QWidget;
+    m_subjects->addWidget(race);
+    auto* cards = new QVBoxLayout(race);
     cards->setContentsMargins({});
     cards->setSpacing(8);
     cards->addWidget(m_liveTitle);
@@ -176,7 +247,7 @@ QWidget* DemoPage::makeRunView()
     auto* right = new QVBoxLayout;
     right->addWidget(m_chartTitle);
     right->addWidget(m_chart, 1);
-    right->addWidget(m_tally);
+    right->addWidget(m_raceCounts);
     right->addWidget(m_conditions);
     right->addWidget(m_timeline);
     right->addLayout(buttons);
@@ -192,18 +263,25 @@ QWidget* DemoPage::makeRunView()
 QPushButton* DemoPage::makeFaultButton(LabFault fault, int worker)
 {
     auto* button = new QPushButton;
-    const auto toggle = [this, fault, worker] {
-        const LabRunPtr run = m_demo.shownLab().runInProgress();
-        if (run && isAffected(run->latest().status, fault, worker)) {
-            endFault(m_demo.shownLab().control(), fault, worker);
-        } else if (run) {
-            injectFault(m_demo.shownLab().control(), fault, {worker});
-        }
-    };
+    const auto toggle = [this, fault, worker] { toggleFault(fault, worker); };
     connect(button, &QPushButton::clicked, this, toggle);
     // Space belongs to the scenes, so the keyboard reaches the button with the factory's letter.
     connect(new QShortcut(Qt::Key(Qt::Key_A + worker), button), &QShortcut::activated, this, toggle);
     return button;
+}
+
+void DemoPage::toggleFault(LabFault fault, int worker)
+{
+    LabSession& lab = m_demo.shownLab();
+    const LabRunPtr run = lab.runInProgress();
+    if (!run) {
+        return;
+    }
+    if (isAffected(run->latest().status, fault, worker)) {
+        endFault(lab.control(), fault, worker);
+    } else {
+        injectFault(lab.control(), fault, {worker});
+    }
 }
 
 QLayout* DemoPage::makeFooter()
@@ -215,8 +293,8 @@ QLayout* DemoPage::makeFooter()
     connect(leave, &QPushButton::clicked, this, &DemoPage::left);
     m_back = new QPushButton(tr("Back"));
     m_back->setSizePolicy(leave->sizePolicy());
-    connect(m_back, &QPushButton::clicked, this, [this] { turn(-1); });
-    connect(m_next, &QPushButton::clicked, this, [this] { turn(1); });
+    connect(m_back, &QPushButton::clicked, this, [this] { advance(-1); });
+    connect(m_next, &QPushButton::clicked, this, [this] { advance(1); });
     connect(m_scenes, &QButtonGroup::idClicked, this, [this](int scene) { m_demo.goTo(DemoScene(scene)); });
     auto* row = new QHBoxLayout;
     row->setSpacing(10);
@@ -238,7 +316,8 @@ QLayout* DemoPage::makeFooter()
     return row;
 }
 
-void DemoPage::turn(int scenes)
+/// Goes forward by a number of scenes, or back if it is negative.
+void DemoPage::advance(int scenes)
 {
     m_demo.goTo(DemoScene(std::clamp(int(m_demo.scene()) + scenes, 0, int(DemoScene::result))));
 }
@@ -246,18 +325,21 @@ void DemoPage::turn(int scenes)
 void DemoPage::refresh()
 {
     const DemoScene scene = m_demo.scene();
-    m_views->setCurrentIndex(scene == DemoScene::problem ? 0 : scene == DemoScene::result ? 2 : 1);
+    m_views->setCurrentIndex(viewOfScene(scene));
+    // The pages of m_subjects are in the order of their scenes.
     m_subjects->setCurrentIndex(int(scene) - int(DemoScene::alone));
     for (WorkerMap* map : m_maps) {
         map->refresh();
     }
-    const std::vector<LabRunPtr> runs = m_demo.shownLab().shownRuns();
-    for (std::size_t i = 0; scene == DemoScene::race && i < runs.size(); ++i) {
-        m_cards[i]->showRun(runs[i]);
+    const std::vector<LabRunPtr> runs = m_demo.shownLab().history().shownRuns();
+    if (scene == DemoScene::race) {
+        for (std::size_t i = 0; i < runs.size(); ++i) {
+            m_cards[i]->showRun(runs[i]);
+        }
     }
     m_timeline->setRuns(runs);
     m_timeline->setVisible(scene == DemoScene::breakIt);
-    m_tally->setVisible(scene == DemoScene::race);
+    m_raceCounts->setVisible(scene == DemoScene::race);
     m_conditions->setVisible(scene == DemoScene::race);
     m_result->refresh();
     refreshTexts();
@@ -273,11 +355,14 @@ void DemoPage::refreshButtons()
     const auto name = [&lab](int worker) { return RunTexts::replicaTitle(lab.shownScenario(), worker); };
     const bool isCut = run && isAffected(run->latest().status, LabFault::disconnect, kDemoCutWorker);
     const bool isDown = run && isAffected(run->latest().status, LabFault::crash, kStoppedFactory);
-    m_disconnect->setText((isCut ? tr("Reconnect %1") : tr("Cut the link to %1")).arg(name(kDemoCutWorker)));
-    m_crash->setText((isDown ? tr("Restart the PC of %1") : tr("Stop the PC of %1")).arg(name(kStoppedFactory)));
+    const QString linkAction = isCut ? tr("Reconnect %1") : tr("Cut the link to %1");
+    const QString pcAction = isDown ? tr("Restart the PC of %1") : tr("Stop the PC of %1");
+    m_disconnect->setText(linkAction.arg(name(kDemoCutWorker)));
+    m_crash->setText(pcAction.arg(name(kStoppedFactory)));
     m_network->setText(m_demo.hasLoss() ? tr("Without loss") : tr("With loss"));
     for (QPushButton* button : m_views->findChildren<QPushButton*>()) {
-        button->setFocusPolicy(Qt::TabFocus);  // After a click, it would pass the focus on to Close when it is hidden.
+        // A click must not give the button the focus, which would move on to Leave when the button is hidden.
+        button->setFocusPolicy(Qt::TabFocus);
         button->setFont(uiFont(16, true));
         button->setMinimumHeight(Px(46).rounded());
     }
@@ -294,85 +379,121 @@ void DemoPage::refreshButtons()
 
 QString DemoPage::faultSentence()
 {
-    const LabRunPtr& run = m_demo.lab(DemoRun::broken).selected();
+    const LabRunPtr& run = m_demo.lab(DemoRun::broken).history().selected();
     if (!run || run->faults().empty()) {
         return tr("One of them is about to lose its link.");
     }
-    return hasFaults(run->latest().status)
-               ? tr("No factory waits: each block below is one step. But they cannot share what the missing one knows.")
-               : tr("All are back, and catch up on what the others have learned.");
+    if (hasFaults(run->latest().status)) {
+        return tr("No factory waits: each block below is one step. But they cannot share what the missing one knows.");
+    }
+    return tr("All are back, and catch up on what the others have learned.");
 }
 
 QString DemoPage::liveRaceSentence()
 {
-    const std::vector<LabRunPtr>& runs = m_demo.shownLab().runs();
+    const std::vector<LabRunPtr>& runs = m_demo.shownLab().history().runs();
     if (runs.size() < 2) {
         return {};
     }
-    if (!runs[0]->faults().empty()) {
+    const LabRun& gossipRun = *runs[0];
+    const LabRun& rivalRun = *runs[1];
+    if (!gossipRun.faults().empty()) {
         return tr("Live: during a cut, Factory B works alone on both sides.");
     }
-    if (!std::ranges::all_of(runs, [](const LabRunPtr& run) { return run->toTarget() || run->summary; })) {
-        return runs[0]->scenario.seed == m_demo.races().typicalRace.scenario().seed
-                   ? tr("Live: a typical one of the measured races.")
-                   : tr("Live: a race with a fresh seed, which gossip may lose.");
+    const auto hasFinished = [](const LabRunPtr& run) { return run->toTarget() || run->summary; };
+    if (!std::ranges::all_of(runs, hasFinished)) {
+        if (gossipRun.scenario.seed == m_demo.races().typicalRace.scenario().seed) {
+            return tr("Live: a typical one of the measured races.");
+        }
+        return tr("Live: a race with a fresh seed, which gossip may lose.");
     }
-    const auto timeS = [&runs](std::size_t i) { return runs[i]->toTarget() ? runs[i]->toTarget()->seconds : HUGE_VAL; };
-    return timeS(0) < timeS(1)   ? tr("Live: gossip won this race. Another may go the other way.")
-           : timeS(0) > timeS(1) ? tr("Live: gossip lost this race. Another may go the other way.")
-                                 : tr("Live: this race was a tie.");
+    if (raceFinishS(gossipRun) < raceFinishS(rivalRun)) {
+        return tr("Live: gossip won this race. Another may go the other way.");
+    }
+    if (raceFinishS(gossipRun) > raceFinishS(rivalRun)) {
+        return tr("Live: gossip lost this race. Another may go the other way.");
+    }
+    return tr("Live: this race was a tie.");
+}
+
+QString DemoPage::localTrainingSentence() const
+{
+    if (m_demo.errors(DemoRun::alone)) {
+        return tr("More training would not help. The scores count many images; the cards show five examples.");
+    }
+    return tr("Three models are training on this PC right now. A red cross is a wrong answer.");
+}
+
+DemoPage::SceneTexts DemoPage::sceneTexts()
+{
+    switch (m_demo.scene()) {
+    case DemoScene::problem:
+        return {tr("Each factory has seen only its own kinds of defect."),
+                tr("Next month, any kind may turn up anywhere. The images may not leave their factory.")};
+    case DemoScene::alone:
+        return {tr("Alone, each factory misses the defects that it has never seen."), localTrainingSentence()};
+    case DemoScene::together:
+        return {tr("Together, each factory recognizes defects that it has never seen."),
+                tr("They start again with update gossip: each tells all others what it has just learned. There is no "
+                   "server.")};
+    case DemoScene::breakIt:
+        return {tr("A new start: a broken link sets them back, but they go on and catch up."), faultSentence()};
+    case DemoScene::race:
+        return {engineText(report::raceHeadline(m_demo.races())), engineText(report::raceCause(m_demo.races()))};
+    case DemoScene::result:
+        break;
+    }
+    const report::DemoSummary summary = m_demo.summary();
+    return {engineText(summary.headline), engineText(summary.explanation)};
 }
 
 void DemoPage::refreshTexts()
 {
-    const report::DemoSummary summary = m_demo.summary();
-    const std::pair<QString, QString> all[] = {
-        {tr("Each factory has seen only its own kinds of defect."),
-         tr("Next month, any kind may turn up anywhere. The images may not leave their factory.")},
-        {tr("Alone, each factory misses the defects that it has never seen."),
-         m_demo.errors(DemoRun::alone)
-             ? tr("More training would not help. The scores count many images; the cards show five examples.")
-             : tr("Three models are training on this PC right now. A red cross is a wrong answer.")},
-        {tr("Together, each factory recognizes defects that it has never seen."),
-         tr("They start again with update gossip: each tells all others what it has just learned. There is no "
-            "server.")},
-        {tr("A new start: a broken link sets them back, but they go on and catch up."), faultSentence()},
-        {engineText(report::raceHeadline(m_demo.races())), engineText(report::raceCause(m_demo.races()))},
-        {engineText(summary.headline), engineText(summary.explanation)}};
-    m_headline->setText(all[std::size_t(m_demo.scene())].first);
-    m_explanation->setText(all[std::size_t(m_demo.scene())].second);
+    const SceneTexts texts = sceneTexts();
+    m_headline->setText(texts.headline);
+    m_explanation->setText(texts.explanation);
     m_liveTitle->setText(liveRaceSentence());
-    m_tally->setText(engineText(report::raceTally(m_demo.races())));
+    m_raceCounts->setText(engineText(report::raceWinCounts(m_demo.races())));
     m_conditions->setText(engineText(report::raceConditions(m_demo.races())));
     m_headline->setFont(uiFont(32, true));
     m_explanation->setFont(uiFont(19));
     m_liveTitle->setFont(uiFont(18, true));
     m_chartTitle->setFont(uiFont(18, true));
-    m_tally->setFont(uiFont(16));
+    m_raceCounts->setFont(uiFont(16));
     m_conditions->setFont(uiFont(14));
 }
 
-void DemoPage::refreshChart()
+/// Returns the accuracy over time of the runs that the current scene is about.
+report::LineFigure DemoPage::trainingFigure()
 {
     const DemoScene scene = m_demo.scene();
-    const LabRunPtr& shown = m_demo.shownLab().selected();
-    report::LineFigure figure =
-        scene >= DemoScene::race ? report::measuredRacesFigure(m_demo.races()) : liveFigure(shown);
-    if (const LabRunPtr& alone = m_demo.lab(DemoRun::alone).selected(); alone && scene < DemoScene::breakIt) {
-        addNamedCurve(figure, alone->curves().score, tr("Alone"), report::ColorRole::resting);
+    const LabRunPtr& shown = m_demo.shownLab().history().selected();
+    const LabRunPtr& local = m_demo.lab(DemoRun::alone).history().selected();
+    report::LineFigure figure = liveFigure(shown);
+    if (local && scene < DemoScene::breakIt) {
+        addNamedCurve(figure, local->curves().score, tr("Alone"), report::ColorRole::resting);
     }
     if (shown && scene == DemoScene::together) {
         addNamedCurve(figure, shown->curves().score, tr("Gossip"), report::ColorRole::gossip);
     }
-    // The mean would hide what a cut does to each factory.
-    constexpr std::array kColors{report::ColorRole::gossip, report::ColorRole::cut, report::ColorRole::running};
-    for (int worker = 0; shown && scene == DemoScene::breakIt && worker < shown->scenario.workers.count; ++worker) {
-        addNamedCurve(figure, workerCurve(*shown, worker), RunTexts::replicaTitle(shown->scenario, worker),
-                      kColors[std::size_t(worker) % kColors.size()]);
+    if (shown && scene == DemoScene::breakIt) {
+        addFactoryCurves(figure, *shown);
     }
-    m_chartTitle->setText(scene >= DemoScene::race ? engineText(figure.title) : tr("Correct answers [%]"));
-    m_chart->setLabelsBeside(scene >= DemoScene::race);
-    m_chart->setFigure(std::move(figure));
+    return figure;
+}
+
+void DemoPage::refreshChart()
+{
+    const bool showsRaces = m_demo.scene() >= DemoScene::race;
+    m_chart->setLabelsBeside(showsRaces);
+    if (showsRaces) {
+        report::LineFigure figure = report::measuredRacesFigure(m_demo.races());
+        m_chartTitle->setText(engineText(figure.title));
+        m_chart->setFigure(std::move(figure));
+    } else {
+        m_chartTitle->setText(tr("Correct answers [%]"));
+        m_chart->setFigure(trainingFigure());
+    }
 }
 
 }  // namespace gossip::ui

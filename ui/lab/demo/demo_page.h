@@ -42,12 +42,23 @@ Q_SIGNALS:
     void failed(const QString& message);
 
 private:
+    struct SceneTexts {
+        QString headline;
+        QString explanation;
+    };
+
+    void addShortcuts();
+    QLayout* makeHeading();
     QWidget* makeRunView();
     QLayout* makeFooter();
     QPushButton* makeFaultButton(LabFault fault, int worker);
+    void toggleFault(LabFault fault, int worker);
+    [[nodiscard]] SceneTexts sceneTexts();
+    [[nodiscard]] QString localTrainingSentence() const;
     [[nodiscard]] QString faultSentence();
     [[nodiscard]] QString liveRaceSentence();
-    void turn(int scenes);
+    [[nodiscard]] report::LineFigure trainingFigure();
+    void advance(int scenes);
     void refresh();
     void refreshButtons();
     void refreshTexts();
@@ -58,7 +69,7 @@ private:
     QLabel* m_explanation;
     QLabel* m_liveTitle;
     QLabel* m_chartTitle;
-    QLabel* m_tally;
+    QLabel* m_raceCounts;  ///< How many of the measured races each protocol has won.
     QLabel* m_conditions;
     QButtonGroup* m_scenes;
     QStackedWidget* m_views;

@@ -20,9 +20,11 @@ DemoSession::DemoSession(DatasetLoader& loader, ScenarioDocument threeFactories,
 {
     std::vector<LabSession*> sessions = {&m_race};
     for (const DemoRun run : {DemoRun::alone, DemoRun::together, DemoRun::broken}) {
-        sessions.push_back(&m_parts.try_emplace(run, loader).first->second.lab);
-        connect(sessions.back(), &LabSession::updated, this, [this, run] { watch(run); });
-        connect(sessions.back(), &LabSession::runEnded, this, [this, run] { watch(run); });
+        m_sceneRuns.try_emplace(run, loader);
+        LabSession* session = &lab(run);
+        sessions.push_back(session);
+        connect(session, &LabSession::updated, this, [this, run] { onProgress(run); });
+        connect(session, &LabSession::runEnded, this, [this, run] { onProgress(run); });
     }
     for (LabSession* session : sessions) {
         session->control().setRunsTemporary(true);
@@ -33,16 +35,18 @@ DemoSession::DemoSession(DatasetLoader& loader, ScenarioDocument threeFactories,
 
 void DemoSession::goTo(Scene wanted)
 {
-    const Scene left = std::exchange(m_scene, wanted);
+    const Scene previous = std::exchange(m_scene, wanted);
     // The last scene reports the errors of the first two runs, even if the presenter has skipped their scenes.
-    for (const auto& [run, isNeeded] : {std::pair(DemoRun::alone, wanted >= Scene::alone),
-                                        {DemoRun::together, wanted >= Scene::together},
-                                        {DemoRun::broken, wanted == Scene::breakIt}}) {
-        if (isNeeded && !std::exchange(m_parts.at(run).hasStarted, true)) {
-            start(lab(run), demoScenario(m_scenario, run));
-        }
+    if (wanted >= Scene::alone) {
+        startOnce(DemoRun::alone);
     }
-    if (wanted == Scene::race && left != wanted) {
+    if (wanted >= Scene::together) {
+        startOnce(DemoRun::together);
+    }
+    if (wanted == Scene::breakIt) {
+        startOnce(DemoRun::broken);
+    }
+    if (wanted == Scene::race && previous != wanted) {
         setLoss(true);
     }
     Q_EMIT changed();
@@ -50,16 +54,25 @@ void DemoSession::goTo(Scene wanted)
 
 LabSession& DemoSession::shownLab()
 {
-    return m_scene >= Scene::race ? m_race
-                                  : lab(m_scene == Scene::breakIt    ? DemoRun::broken
-                                        : m_scene == Scene::together ? DemoRun::together
-                                                                     : DemoRun::alone);
+    switch (m_scene) {
+    case Scene::problem:
+    case Scene::alone:
+        return lab(DemoRun::alone);
+    case Scene::together:
+        return lab(DemoRun::together);
+    case Scene::breakIt:
+        return lab(DemoRun::broken);
+    case Scene::race:
+    case Scene::result:
+        break;
+    }
+    return m_race;
 }
 
 void DemoSession::runAgain()
 {
     const std::string seed = "seed=" + std::to_string(QRandomGenerator::global()->generate());
-    start(shownLab(), shownLab().experiment().with({seed}));
+    start(shownLab(), shownLab().settings().experiment().with({seed}));
 }
 
 void DemoSession::setLoss(bool hasLoss)
@@ -78,39 +91,68 @@ void DemoSession::saveHandout(const QString& path)
     m_saving.start([this, path, handout = report::demoHandout(summary(), m_races.withLoss),
                     language = Language::current().toStdString()]() -> BackgroundJob::Completion {
         return [this, path, written = writeReport(handout, path.toStdString(), language)] {
-            Q_EMIT handoutFinished(written ? tr("Saved %1").arg(QDir::toNativeSeparators(path))
-                                           : engineText(written.error()));
+            if (written) {
+                Q_EMIT handoutFinished(tr("Saved %1").arg(QDir::toNativeSeparators(path)));
+            } else {
+                Q_EMIT handoutFinished(engineText(written.error()));
+            }
         };
     });
+}
+
+void DemoSession::startOnce(DemoRun run)
+{
+    SceneRun& sceneRun = m_sceneRuns.at(run);
+    if (!sceneRun.hasStarted) {
+        sceneRun.hasStarted = true;
+        start(sceneRun.lab, demoScenario(m_scenario, run));
+    }
 }
 
 void DemoSession::start(LabSession& session, const Result<ScenarioDocument>& scenario)
 {
     if (!scenario) {
-        return Q_EMIT failed(engineText(scenario.error()));
+        Q_EMIT failed(engineText(scenario.error()));
+        return;
     }
     session.load(*scenario);
-    session.setRivalProtocol(&session == &m_race ? races().allReduce.protocol : "");
+    const bool isRace = &session == &m_race;
+    session.settings().setRivalProtocol(isRace ? races().allReduce.protocol : "");
     session.start();
     Q_EMIT changed();
 }
 
-void DemoSession::watch(DemoRun run)
+void DemoSession::onProgress(DemoRun run)
 {
-    Part& part = m_parts.at(run);
-    const LabRunPtr own = part.lab.selected();
-    if (part.errors || run == DemoRun::broken) {  // With nothing left to measure, they train only while watched.
-        &part.lab == &shownLab() ? part.lab.control().resume() : part.lab.control().pause();
-    } else if (own->latest().status.steps >= kDemoSteps && !part.testing.isBusy()) {
-        part.testing.start([this, &part, engine = own->engine]() -> BackgroundJob::Completion {
-            return [this, &part, tested = demoErrors(*engine)] {
-                if (!tested) {
-                    return Q_EMIT failed(engineText(tested.error()));
-                }
-                part.errors = *tested;
-            };
-        });
+    SceneRun& sceneRun = m_sceneRuns.at(run);
+    const bool needsErrors = !sceneRun.errors && run != DemoRun::broken;
+    if (needsErrors) {
+        measureErrorsWhenDue(sceneRun);
+        return;
     }
+    // With nothing left to measure, a run trains only while it is shown.
+    if (&sceneRun.lab == &shownLab()) {
+        sceneRun.lab.control().resume();
+    } else {
+        sceneRun.lab.control().pause();
+    }
+}
+
+void DemoSession::measureErrorsWhenDue(SceneRun& sceneRun)
+{
+    const LabRunPtr run = sceneRun.lab.history().selected();
+    if (run->latest().status.steps < kDemoSteps || sceneRun.testing.isBusy()) {
+        return;
+    }
+    sceneRun.testing.start([this, &sceneRun, engine = run->engine]() -> BackgroundJob::Completion {
+        return [this, &sceneRun, tested = demoErrors(*engine)] {
+            if (tested) {
+                sceneRun.errors = *tested;
+            } else {
+                Q_EMIT failed(engineText(tested.error()));
+            }
+        };
+    });
 }
 
 }  // namespace gossip::ui

@@ -10,8 +10,9 @@
 
 namespace gossip::ui {
 
-/// The course of the guided demo. Nothing in it is staged: every number comes from a run that it makes, or from the
-/// races that were measured beforehand. The scenes can be visited in any order, and each starts the runs that it needs.
+/// The scenes and runs of the guided demo. Nothing in it is staged: every number comes from a run that it makes, or
+/// from the races that were measured beforehand. The scenes can be visited in any order, and each starts the runs that
+/// it needs.
 ///
 /// Threading: GUI thread only.
 class DemoSession : public QObject {
@@ -23,17 +24,17 @@ public:
 
     [[nodiscard]] Scene scene() const { return m_scene; }
     void goTo(Scene wanted);
-    [[nodiscard]] LabSession& lab(DemoRun run) { return m_parts.at(run).lab; }
+    [[nodiscard]] LabSession& lab(DemoRun run) { return m_sceneRuns.at(run).lab; }
     [[nodiscard]] LabSession& shownLab();  ///< Returns the session of the scene's run or race.
-    /// Returns the errors alone or together after kDemoSteps, once they are known.
-    [[nodiscard]] std::optional<DemoErrors> errors(DemoRun run) const { return m_parts.at(run).errors; }
+    /// Returns the error rates of \p run after kDemoSteps, once they are known. The broken run has none.
+    [[nodiscard]] std::optional<DemoErrors> errors(DemoRun run) const { return m_sceneRuns.at(run).errors; }
     /// Starts the broken run or the race again with a fresh seed, so that the audience sees how much chance matters.
     void runAgain();
 
-    /// Returns the races on the network that the live race has.
+    /// Returns the races that were measured on the same network as the live race.
     [[nodiscard]] const MeasuredRaces& races() const { return m_hasLoss ? m_races.withLoss : m_races.withoutLoss; }
     [[nodiscard]] bool hasLoss() const { return m_hasLoss; }
-    void setLoss(bool hasLoss);  ///< Starts the typical race of that network.
+    void setLoss(bool hasLoss);  ///< Chooses the network, and starts its typical race.
 
     [[nodiscard]] report::DemoSummary summary() const;
     /// Saves summary() as a PDF, in the background.
@@ -45,19 +46,22 @@ Q_SIGNALS:
     void handoutFinished(const QString& message);  ///< Says where the handout is, or why it could not be saved.
 
 private:
-    struct Part {
-        explicit Part(DatasetLoader& loader) : lab(loader) {}
+    /// One of the three runs before the race.
+    struct SceneRun {
+        explicit SceneRun(DatasetLoader& loader) : lab(loader) {}
         LabSession lab;
         bool hasStarted = false;
         std::optional<DemoErrors> errors;
         BackgroundJob testing;
     };
     void start(LabSession& session, const Result<ScenarioDocument>& scenario);
-    void watch(DemoRun run);
+    void startOnce(DemoRun run);
+    void onProgress(DemoRun run);
+    void measureErrorsWhenDue(SceneRun& sceneRun);
 
     ScenarioDocument m_scenario;
     DemoRaces m_races;
-    std::map<DemoRun, Part> m_parts;
+    std::map<DemoRun, SceneRun> m_sceneRuns;
     LabSession m_race;
     Scene m_scene = Scene::problem;
     bool m_hasLoss = true;

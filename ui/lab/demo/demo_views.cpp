@@ -36,12 +36,23 @@ QLabel* makeDemoLabel()
 /// Returns one paragraph. Muted text is regular, and all other text is bold.
 QString demoLine(const QString& text, double size, const QColor& color = theme().muted)
 {
+    const int weight = color == theme().muted ? QFont::Normal : QFont::Bold;
     return QStringLiteral("<div style='font-size:%1px; color:%2; font-weight:%3'>%4</div>")
-        .arg(QString::number(Px(size).rounded()), color.name(), QString::number(color == theme().muted ? 400 : 700),
-             text);
+        .arg(QString::number(Px(size).rounded()), color.name(), QString::number(weight), text);
 }
 
-/// Shows the drawing of the reports, as large as it fits.
+/// Returns one of the two lists of the last scene as rich text.
+QString demoListHtml(const report::DemoSummary::List& list, const QColor& titleColor)
+{
+    const QString spacer = demoLine(QStringLiteral("&nbsp;"), 6);
+    QString text = demoLine(engineText(list.title), 24, titleColor);
+    for (const report::DemoSummary::Item& item : list.items) {
+        text += spacer + demoLine(engineText(item.heading), 19, theme().ink) + demoLine(engineText(item.text), 16);
+    }
+    return text;
+}
+
+/// Shows the reports' drawing of how gossip works, as large as it fits.
 class GossipDrawingView : public QWidget {
 public:
     explicit GossipDrawingView(report::GossipDrawing drawing) : m_drawing(std::move(drawing)) {}
@@ -69,7 +80,10 @@ private:
 RaceCard::RaceCard(QWidget* parent)
     : QFrame(parent),
       m_title(makeDemoLabel()),
-      m_timeline(new Timeline(Timeline::Size::large))
+      m_timeline(new Timeline(Timeline::Size::large)),
+      m_time(makeDemoLabel()),
+      m_idleTime(makeDemoLabel()),
+      m_accuracy(makeDemoLabel())
 {
     setRole(this, "panel");
     auto* grid = new QGridLayout(this);
@@ -77,9 +91,11 @@ RaceCard::RaceCard(QWidget* parent)
     grid->setVerticalSpacing(0);
     grid->addWidget(m_title, 0, 0, 1, 3);
     grid->addWidget(m_timeline, 1, 0, 1, 3);
-    for (std::size_t i = 0; i < m_numbers.size(); ++i) {
-        grid->addWidget(m_numbers[i] = makeDemoLabel(), 2, int(i));
-        grid->setColumnStretch(int(i), 1);
+    grid->addWidget(m_time, 2, 0);
+    grid->addWidget(m_idleTime, 2, 1);
+    grid->addWidget(m_accuracy, 2, 2);
+    for (int column = 0; column < grid->columnCount(); ++column) {
+        grid->setColumnStretch(column, 1);
     }
 }
 
@@ -90,21 +106,29 @@ void RaceCard::showRun(const LabRunPtr& run)
     const auto number = [&color](const QString& value, const QString& caption) {
         return demoLine(value, 30, color) + demoLine(caption, 15);
     };
-    const std::optional<Transfer> spent = run->toTarget();
-    const std::optional<QPointF> score = run->curves().score.newest();
-    const ProtocolSpec& protocol = run->scenario.protocol;
-    m_title->setText(demoLine(RunTexts::protocolName(protocol.id), 21, color) +
-                     demoLine(isGossip(protocol.id) ? tr("Never waits. Each block is one step of training.")
-                                                    : tr("Waits for the others (gray), until a timeout ends the wait."),
-                              15));
+    const std::string& protocol = run->scenario.protocol.id;
+    QString explanation = tr("Waits for the others (gray), until a timeout ends the wait.");
+    if (isGossip(protocol)) {
+        explanation = tr("Never waits. Each block is one step of training.");
+    }
+    m_title->setText(demoLine(RunTexts::protocolName(protocol), 21, color) + demoLine(explanation, 15));
     m_timeline->setRuns({run});
-    const QString elapsed = tr("%1 s").arg(fixedText(run->latest().status.timeS, 1));
-    m_numbers[0]->setText(spent ? number(RunTexts::evaluationTime(*run, spent->seconds), tr("to reach %1").arg(target))
-                                : number(elapsed, tr("and not yet at %1").arg(target)));
-    m_numbers[1]->setText(number(percentText(run->shareWaited(), 0), tr("of the time waiting")));
-    // The race is about the time. Only after a cut, when the target is out of reach, does the accuracy matter.
-    m_numbers[2]->setText(
-        score && !run->faults().empty() ? number(percentText(score->y() / 100.0, 0), tr("correct now")) : QString());
+
+    if (const std::optional<Transfer> needed = run->toTarget()) {
+        m_time->setText(number(RunTexts::evaluationTime(*run, needed->seconds), tr("to reach %1").arg(target)));
+    } else {
+        const QString elapsed = tr("%1 s").arg(fixedText(run->latest().status.timeS, 1));
+        m_time->setText(number(elapsed, tr("and not yet at %1").arg(target)));
+    }
+    m_idleTime->setText(number(percentText(run->shareWaited(), 0), tr("of the time waiting")));
+
+    // The race is about the time. Only after a partition, when the target is out of reach, does the accuracy matter.
+    const std::optional<QPointF> score = run->curves().score.newest();
+    if (score && !run->faults().empty()) {
+        m_accuracy->setText(number(percentText(score->y() / 100.0, 0), tr("correct now")));
+    } else {
+        m_accuracy->setText({});
+    }
 }
 
 DemoResultView::DemoResultView(DemoSession& demo, QWidget* parent)
@@ -137,8 +161,9 @@ DemoResultView::DemoResultView(DemoSession& demo, QWidget* parent)
         setRole(card, "panel");
         list = makeDemoLabel();
         list->setAlignment(Qt::AlignVCenter);
-        (new QGridLayout(card))->addWidget(list);
-        card->layout()->setContentsMargins(24, 8, 24, 8);
+        auto* cardLayout = new QGridLayout(card);
+        cardLayout->addWidget(list);
+        cardLayout->setContentsMargins(24, 8, 24, 8);
         right->addWidget(card);
     }
     auto* row = new QHBoxLayout(this);
@@ -151,22 +176,16 @@ DemoResultView::DemoResultView(DemoSession& demo, QWidget* parent)
 void DemoResultView::refresh()
 {
     const report::DemoSummary summary = m_demo.summary();
-    for (std::size_t i = 0; i < m_lists.size(); ++i) {
-        QString text = demoLine(engineText(summary.lists[i].title), 24, i == 0 ? theme().primary : theme().slowText);
-        for (const report::DemoSummary::Item& item : summary.lists[i].items) {
-            text += demoLine(QStringLiteral("&nbsp;"), 6) + demoLine(engineText(item.heading), 19, theme().ink) +
-                    demoLine(engineText(item.text), 16);
-        }
-        m_lists[i]->setText(text);
-    }
+    m_lists[0]->setText(demoListHtml(summary.lists[0], theme().primary));
+    m_lists[1]->setText(demoListHtml(summary.lists[1], theme().slowText));
     m_save->setEnabled(m_demo.errors(DemoRun::alone) && m_demo.errors(DemoRun::together));
 }
 
 void DemoResultView::saveHandout()
 {
     const QString suggested = QDir::home().filePath(QStringLiteral("gossip-lab-demo"));
-    if (const QString path = askWhereToSave(window(), m_save->text(), suggested, tr("Handout (*.pdf)"));
-        !path.isEmpty()) {
+    const QString path = askWhereToSave(window(), m_save->text(), suggested, tr("Handout (*.pdf)"));
+    if (!path.isEmpty()) {
         m_demo.saveHandout(path);
     }
 }

@@ -25,7 +25,9 @@ public:
 private:
     QLabel* m_title;
     Timeline* m_timeline;
-    std::array<QLabel*, 3> m_numbers = {};
+    QLabel* m_time;
+    QLabel* m_idleTime;
+    QLabel* m_accuracy;
 };
 
 /// The demo's last scene: three PCs, what gossip is and is not for, and what to do next.
@@ -45,7 +47,7 @@ private:
     void saveHandout();
 
     DemoSession& m_demo;
-    std::array<QLabel*, 2> m_lists = {};
+    std::array<QLabel*, 2> m_lists = {};  ///< What gossip is for, and what it is not for.
     QPushButton* m_save;
 };
 

@@ -21,11 +21,23 @@ QImage trainingImage(const Dataset& dataset, std::size_t label, std::size_t work
 {
     std::size_t skipped = 0;
     for (std::size_t sample = 0; sample < dataset.train.count(); ++sample) {
-        if (dataset.train.labels[sample] == label && skipped++ == worker) {
+        if (dataset.train.labels[sample] != label) {
+            continue;
+        }
+        if (skipped == worker) {
             return sampleImage(dataset.train, dataset.shape, sample);
         }
+        ++skipped;
     }
     return {};
+}
+
+void paintUnseenClass(QPainter& painter, const QRectF& place)
+{
+    painter.setPen(QPen(theme().border, 1.0, Qt::DashLine));
+    painter.drawRect(place);
+    painter.setPen(theme().muted);
+    painter.drawText(place, Qt::AlignCenter | Qt::TextWordWrap, ProblemView::tr("Never seen"));
 }
 
 }  // namespace
@@ -72,10 +84,7 @@ void ProblemView::paintEvent(QPaintEvent*)
             if ((*counts)[worker][label] > 0) {
                 painter.drawImage(place, trainingImage(*dataset, label, worker));
             } else {
-                painter.setPen(QPen(theme().border, 1.0, Qt::DashLine));
-                painter.drawRect(place);
-                painter.setPen(theme().muted);
-                painter.drawText(place, Qt::AlignCenter | Qt::TextWordWrap, tr("Never seen"));
+                paintUnseenClass(painter, place);
             }
         }
     }

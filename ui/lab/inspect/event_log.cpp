@@ -17,6 +17,8 @@ constexpr Px kEventLogHeight(240);
 constexpr Px kEventTimeWidth(70);
 constexpr Px kEventSourceWidth(110);
 
+enum EventLogColumn { kEventTimeColumn, kEventSourceColumn, kEventTextColumn };
+
 QString loggedEventKindText(const Event& event)
 {
     switch (event.kind) {
@@ -30,15 +32,15 @@ QString loggedEventKindText(const Event& event)
         return EventLog::tr("Rejected a corrupt model");
     case EventKind::printed:
         return QString::fromStdString(event.text);
-    case EventKind::pcUp:
+    case EventKind::nodeUp:
         return EventLog::tr("PC connected");
-    case EventKind::pcSilent:
+    case EventKind::nodeSilent:
         return EventLog::tr("PC not responding");
-    case EventKind::pcDead:
+    case EventKind::nodeDead:
         return EventLog::tr("PC unreachable for a long time; it can still rejoin");
-    case EventKind::pcCut:
+    case EventKind::nodeCut:
         return EventLog::tr("A direct link between PCs was lost");
-    case EventKind::pcHealed:
+    case EventKind::nodeHealed:
         return EventLog::tr("The lost links between PCs work again");
     case EventKind::paused:
         return EventLog::tr("Paused");
@@ -61,7 +63,10 @@ QString loggedEventKindText(const Event& event)
 
 QString loggedEventText(const Event& event)
 {
-    return event.fault ? engineText(report::describeFault(*event.fault, event.phase)) : loggedEventKindText(event);
+    if (event.fault) {
+        return engineText(report::describeFault(*event.fault, event.phase));
+    }
+    return loggedEventKindText(event);
 }
 
 QString loggedEventSubject(const Event& event, const Scenario& scenario)
@@ -78,7 +83,8 @@ QString loggedEventSubject(const Event& event, const Scenario& scenario)
     }
     bool isNumber = false;
     const int worker = subject.toInt(&isNumber);
-    return isNumber && !isPcEvent(event) ? workerText(scenario, worker) : subject;
+    const bool isWorker = isNumber && !isNodeEvent(event);  // The name of a PC may be a number too.
+    return isWorker ? workerText(scenario, worker) : subject;
 }
 
 }  // namespace
@@ -90,16 +96,16 @@ EventLog::EventLog(const std::vector<Event>& events, const Scenario& scenario, Q
     setRootIsDecorated(false);
     setUniformRowHeights(true);
     setMinimumHeight(kEventLogHeight.rounded());
-    header()->resizeSection(0, kEventTimeWidth.rounded());
-    header()->resizeSection(1, kEventSourceWidth.rounded());
+    header()->resizeSection(kEventTimeColumn, kEventTimeWidth.rounded());
+    header()->resizeSection(kEventSourceColumn, kEventSourceWidth.rounded());
     QList<QTreeWidgetItem*> rows;
     for (const Event& logged : events) {
         const QString what = loggedEventText(logged);
         auto* row =
             new QTreeWidgetItem(QStringList{secondsText(logged.timeS), loggedEventSubject(logged, scenario), what});
-        row->setToolTip(2, what);
+        row->setToolTip(kEventTextColumn, what);
         if (logged.kind == EventKind::diverged || logged.kind == EventKind::failed) {
-            row->setForeground(2, theme().failedText);
+            row->setForeground(kEventTextColumn, theme().failedText);
         }
         rows << row;
     }

@@ -15,9 +15,18 @@ QStringList workerRangeNames(const Scenario& scenario, int workersPerRange)
     QStringList names;
     for (int first = 0; first < scenario.workers.count; first += workersPerRange) {
         const int last = std::min(first + workersPerRange, scenario.workers.count) - 1;
-        names << workerText(scenario, first) + (last > first ? u'–' + workerText(scenario, last) : QString());
+        QString name = workerText(scenario, first);
+        if (last > first) {
+            name += u'–' + workerText(scenario, last);
+        }
+        names << name;
     }
     return names;
+}
+
+bool involvesServer(const ExchangeRow& exchange)
+{
+    return exchange.from == kServerReplica || exchange.to == kServerReplica;
 }
 
 }  // namespace
@@ -27,18 +36,19 @@ ExchangeMatrix::ExchangeMatrix(const std::vector<ExchangeRow>& exchanges, const 
 {
     const int workersPerRow = (scenario.workers.count + kMaxWorkerRows - 1) / kMaxWorkerRows;
     m_rows = workerRangeNames(scenario, workersPerRow);
-    if (std::ranges::any_of(
-            exchanges, [](const ExchangeRow& row) { return row.from == kServerReplica || row.to == kServerReplica; })) {
+    if (std::ranges::any_of(exchanges, involvesServer)) {
         m_rows << tr("Server");
     }
     // For very many workers, the engine counts only the total of each sender.
     const bool hasOnlyTotals = std::ranges::find(exchanges, kAllPeers, &ExchangeRow::to) != exchanges.end();
     m_columns = hasOnlyTotals ? QStringList{tr("all receivers")} : m_rows;
     m_counts.resize(std::size_t(m_rows.size() * m_columns.size()));
-    const auto placeOf = [&](int replica) { return replica < 0 ? m_rows.size() - 1 : replica / workersPerRow; };
-    for (const ExchangeRow& row : exchanges) {
-        const qsizetype cell = placeOf(row.from) * m_columns.size() + (hasOnlyTotals ? 0 : placeOf(row.to));
-        m_counts[std::size_t(cell)] += double(row.sent);
+    // The server has a negative number, and comes last.
+    const auto indexOf = [&](int replica) { return replica < 0 ? m_rows.size() - 1 : replica / workersPerRow; };
+    for (const ExchangeRow& exchange : exchanges) {
+        const qsizetype row = indexOf(exchange.from);
+        const qsizetype column = hasOnlyTotals ? 0 : indexOf(exchange.to);
+        m_counts[std::size_t(row * m_columns.size() + column)] += double(exchange.sent);
     }
 
     setAccessibleName(tr("Exchange matrix"));
@@ -64,9 +74,11 @@ report::HeatMap ExchangeMatrix::heatMap() const
     int item = 0;
     for (const QString& name : m_rows) {
         map.rowNames.push_back(literalText(name));
-        for (report::HeatMap::Cell& cell : map.cells.emplace_back(map.columnNames.size())) {
+        auto& row = map.cells.emplace_back(map.columnNames.size());
+        for (report::HeatMap::Cell& cell : row) {
             cell.score = m_counts[std::size_t(item)] / std::max(1.0, largest);
-            cell.item = item++;
+            cell.item = item;
+            ++item;
         }
     }
     return map;

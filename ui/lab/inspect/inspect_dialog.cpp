@@ -66,6 +66,17 @@ std::vector<std::string> classNamesOfRun(const LabRun& run)
     return names;
 }
 
+QWidget* makeExchangeSection(const std::vector<ExchangeRow>& exchanges, const Scenario& scenario)
+{
+    const QString title = InspectDialog::tr("Exchange matrix");
+    if (exchanges.empty()) {
+        return makeInspectSection(title,
+                                  {makePlainLabel(InspectDialog::tr("No messages have been recorded."), "muted")});
+    }
+    const QString axes = InspectDialog::tr("Messages sent. Rows: sender. Columns: receiver.");
+    return makeInspectSection(title, {makePlainLabel(axes, "muted"), new ExchangeMatrix(exchanges, scenario)});
+}
+
 }  // namespace
 
 /// What is known about a run without evaluating its model.
@@ -78,7 +89,10 @@ struct InspectDialog::Findings {
         if (summary && !summary->final.workers.empty() && !summary->isCutShort()) {
             describe(scenario, *summary);
             exchanges = summary->exchanges;
-        } else if (Result<RunFiles> files = readRunFolder(folder); files && !files->records.empty()) {
+            return;
+        }
+        Result<RunFiles> files = readRunFolder(folder);
+        if (files && !files->records.empty()) {
             exchanges = files->exchanges;
             describe(files->scenario, report::summarySoFar(*files));
         }
@@ -143,9 +157,11 @@ InspectDialog::InspectDialog(std::shared_ptr<const LabRun> run, QWidget* parent)
 void InspectDialog::startInspecting()
 {
     const bool needsEvaluation = m_wasInProgress && m_run->scenario.workload == Workload::training;
-    const auto inspect =
-        [this, scenario = m_run->scenario, summary = m_run->summary, folder = m_run->folder.toStdString(),
-         engine = needsEvaluation ? m_run->engine : nullptr](const std::stop_token& stop) -> BackgroundJob::Completion {
+    const std::shared_ptr<Run> engine = needsEvaluation ? m_run->engine : nullptr;
+    // This runs on a background thread, so it works on copies of what it needs from the run.
+    const auto inspect = [this, engine, scenario = m_run->scenario, summary = m_run->summary,
+                          folder =
+                              m_run->folder.toStdString()](const std::stop_token& stop) -> BackgroundJob::Completion {
         m_job.post([this, findings = Findings(scenario, summary, folder)] { showFindings(findings); });
         if (!engine) {
             return {};
@@ -167,15 +183,24 @@ void InspectDialog::startInspecting()
     }
 }
 
+QString InspectDialog::headlineOf(const Findings& findings) const
+{
+    if (m_wasInProgress) {
+        return tr("The run is in progress. These are the results of the workers’ own models so far.");
+    }
+    if (m_run->summary->outcome != RunState::failed) {
+        return engineText(findings.headline);
+    }
+    const LocalizedText& reason = m_run->summary->reason;
+    if (reason.text.empty()) {
+        return tr("This run ended before its final evaluation.");
+    }
+    return engineText(reason);
+}
+
 void InspectDialog::showFindings(const Findings& findings)
 {
-    QString headline = engineText(findings.headline);
-    if (m_wasInProgress) {
-        headline = tr("The run is in progress. These are the results of the workers’ own models so far.");
-    } else if (m_run->summary->outcome == RunState::failed) {
-        const LocalizedText& reason = m_run->summary->reason;
-        headline = reason.text.empty() ? tr("This run ended before its final evaluation.") : engineText(reason);
-    }
+    const QString headline = headlineOf(findings);
     report::Blocks blocks = findings.blocks;
     blocks.insert(blocks.begin(), report::Paragraph{report::Paragraph::Kind::headline, {literalText(headline)}});
     m_grid->addWidget(new BlockView(BlockView::Style::plain, std::move(blocks)), kRunResultRow, 0, 1, 2);
@@ -190,14 +215,7 @@ void InspectDialog::showFindings(const Findings& findings)
         auto* panel = new PredictionPanel([model] { return model.load(); });
         m_grid->addWidget(makeInspectSection(tr("Try the model on new data"), {panel}), kNewDataRow, 0, 1, 2);
     }
-    QWidget* exchanges =
-        findings.exchanges.empty()
-            ? makeInspectSection(tr("Exchange matrix"),
-                                 {makePlainLabel(tr("No messages have been recorded."), "muted")})
-            : makeInspectSection(tr("Exchange matrix"),
-                                 {makePlainLabel(tr("Messages sent. Rows: sender. Columns: receiver."), "muted"),
-                                  new ExchangeMatrix(findings.exchanges, m_run->scenario)});
-    m_grid->addWidget(exchanges, kNetworkRow, 0);
+    m_grid->addWidget(makeExchangeSection(findings.exchanges, m_run->scenario), kNetworkRow, 0);
     m_grid->addWidget(makeInspectSection(tr("Event log"), {new EventLog(m_run->events(), m_run->scenario)}),
                       kNetworkRow, 1);
 }
@@ -228,7 +246,7 @@ void InspectDialog::showEvaluation(const Evaluation& evaluation)
 QString InspectDialog::modelName() const
 {
     if (m_wasInProgress) {
-        return trainsAlone(m_run->scenario) ? tr("First worker's model") : tr("Averaged model");
+        return isLocalOnly(m_run->scenario) ? tr("First worker's model") : tr("Averaged model");
     }
     if (const std::optional<int> worker = m_run->summary->evaluatedWorker) {
         return tr("Model of worker %1").arg(workerText(m_run->scenario, *worker));

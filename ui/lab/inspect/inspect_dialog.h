@@ -30,6 +30,7 @@ private:
     void startInspecting();
     void showFindings(const Findings& findings);
     void showEvaluation(const Evaluation& evaluation);
+    [[nodiscard]] QString headlineOf(const Findings& findings) const;
     [[nodiscard]] QString modelName() const;
 
     std::shared_ptr<const LabRun> m_run;

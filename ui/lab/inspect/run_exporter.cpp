@@ -23,7 +23,7 @@ namespace gossip::ui {
 
 namespace {
 
-using ExportResult = Result<std::vector<LocalizedText>>;
+using ExportResult = Result<std::vector<LocalizedText>>;  // The value holds the warnings.
 using ExportTask = std::function<ExportResult()>;
 
 QString exportPathWithoutExtension(const LabRun& run)
@@ -35,6 +35,40 @@ QString exportPathWithoutExtension(const LabRun& run)
     return QDir::home().filePath(QStringLiteral("%1-run-%2").arg(name).arg(run.number));
 }
 
+/// Writes the curves and the events of all \p runs as two CSV files.
+Result<void> writeRaceTables(const std::vector<LabeledRun>& runs, const std::string& curvesPath,
+                             const std::string& eventsPath)
+{
+    const auto write = [&runs](const std::string& path, const auto& table) {
+        return writeLongTable(path, {"run", "variant", "protocol"}, table.columnNames(), table.fileName, runs);
+    };
+    GOSSIP_TRY(write(curvesPath, metricsTable()));
+    GOSSIP_TRY(write(eventsPath, eventsTable()));
+    return {};
+}
+
+/// Writes a workbook, or a CSV file of the curves with one of the events beside it.
+ExportResult exportRaceTables(const std::vector<LabeledRun>& runs, const std::string& path)
+{
+    for (const LabeledRun& run : runs) {
+        GOSSIP_TRY(checkKeepsSources(path, run.folder));
+    }
+    if (lowercaseExtension(path) == "csv") {
+        const std::string eventsPath = std::filesystem::path(path).replace_extension("events.csv").string();
+        GOSSIP_TRY(writeRaceTables(runs, path, eventsPath));
+        return std::vector<LocalizedText>();
+    }
+    // A workbook is made from a folder, and gets one sheet per table.
+    const QTemporaryDir tables;
+    if (!tables.isValid()) {
+        return error(QT_TRANSLATE_NOOP("engine", "%1 cannot be written: %2"),
+                     {path, tables.errorString().toStdString()});
+    }
+    const std::string folder = tables.path().toStdString();
+    GOSSIP_TRY(writeRaceTables(runs, folder + "/curves.csv", folder + "/events.csv"));
+    return exportFolder(folder, path);
+}
+
 /// Like the export of the tables of one run, with the rows of both runs of a race.
 ExportTask makeRaceTablesTask(const LabRun& first, const LabRun& second, const std::string& path)
 {
@@ -44,27 +78,7 @@ ExportTask makeRaceTablesTask(const LabRun& first, const LabRun& second, const s
         labels.field(run->number).field(RunTexts::shortName(*run).toStdString()).field(run->scenario.protocol.id);
         runs.push_back({run->folder.toStdString(), labels.text()});
     }
-    return [runs, path]() -> ExportResult {
-        for (const LabeledRun& run : runs) {
-            GOSSIP_TRY(checkKeepsSources(path, run.folder));
-        }
-        const auto write = [&runs](const std::string& to, const auto& table) {
-            return writeLongTable(to, {"run", "variant", "protocol"}, table.columnNames(), table.fileName, runs);
-        };
-        // A workbook is made from a folder, and gets one sheet per table.
-        const QTemporaryDir tables;
-        const bool isCsv = lowercaseExtension(path) == "csv";
-        if (!isCsv && !tables.isValid()) {
-            return error(QT_TRANSLATE_NOOP("engine", "%1 cannot be written: %2"),
-                         {path, tables.errorString().toStdString()});
-        }
-        const std::string folder = tables.path().toStdString();
-        GOSSIP_TRY(write(isCsv ? path : folder + "/curves.csv", metricsTable()));
-        GOSSIP_TRY(
-            write(isCsv ? std::filesystem::path(path).replace_extension("events.csv").string() : folder + "/events.csv",
-                  eventsTable()));
-        return isCsv ? std::vector<LocalizedText>() : exportFolder(folder, path);
-    };
+    return [runs, path] { return exportRaceTables(runs, path); };
 }
 
 ExportTask makeExportTask(RunExporter::Kind kind, const LabRun& run, const std::string& path)
@@ -73,10 +87,13 @@ ExportTask makeExportTask(RunExporter::Kind kind, const LabRun& run, const std::
     if (kind == RunExporter::Kind::model) {
         return [model = RunModel(run), path] { return model.save(path); };
     }
-    if (const LabRunPtr rival = run.opponent.lock();
-        rival && (lowercaseExtension(path) == "csv" || lowercaseExtension(path) == "xlsx")) {
-        return run.number < rival->number ? makeRaceTablesTask(run, *rival, path)
-                                          : makeRaceTablesTask(*rival, run, path);
+    const LabRunPtr rival = run.opponent.lock();
+    const bool isTable = lowercaseExtension(path) == "csv" || lowercaseExtension(path) == "xlsx";
+    if (rival && isTable) {
+        if (run.number < rival->number) {
+            return makeRaceTablesTask(run, *rival, path);
+        }
+        return makeRaceTablesTask(*rival, run, path);
     }
     if (kind == RunExporter::Kind::csv) {
         return [folder, path] { return exportFolder(folder, path); };
@@ -103,26 +120,30 @@ void RunExporter::exportAs(Kind kind, std::shared_ptr<const LabRun> run)
     if (path.isEmpty()) {
         return;
     }
-    const LabRunPtr rival = run->opponent.lock();
-    keepRunFolder(run->folder);
-    if (rival) {
-        keepRunFolder(rival->folder);
-    }
     // The task holds the engines, because a temporary folder is deleted with its engine.
-    m_job.start([this, path, task = makeExportTask(kind, *run, path.toStdString()),
-                 engines = std::array{run->engine, rival ? rival->engine : nullptr}]() -> BackgroundJob::Completion {
-        return [this, path, written = task()] {
-            if (!written) {
-                Q_EMIT failed(engineText(written.error()));
-                return;
-            }
-            QStringList warnings;
-            for (const LocalizedText& note : *written) {
-                warnings << engineText(note);
-            }
-            Q_EMIT exported(path, warnings);
-        };
+    std::vector<std::shared_ptr<Run>> engines = {run->engine};
+    keepRunFolder(run->folder);
+    if (const LabRunPtr rival = run->opponent.lock()) {
+        keepRunFolder(rival->folder);
+        engines.push_back(rival->engine);
+    }
+    const ExportTask task = makeExportTask(kind, *run, path.toStdString());
+    m_job.start([this, path, task, engines]() -> BackgroundJob::Completion {
+        return [this, path, written = task()] { reportOutcome(path, written); };
     });
+}
+
+void RunExporter::reportOutcome(const QString& path, const Result<std::vector<LocalizedText>>& written)
+{
+    if (!written) {
+        Q_EMIT failed(engineText(written.error()));
+        return;
+    }
+    QStringList warnings;
+    for (const LocalizedText& note : *written) {
+        warnings << engineText(note);
+    }
+    Q_EMIT exported(path, warnings);
 }
 
 QString RunExporter::askForPath(Kind kind, const LabRun& run) const

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/core/result.h"
 #include "ui/common/background_job.h"
 
 #include <QObject>
 #include <QString>
 
 #include <memory>
+#include <vector>
 
 class QWidget;
 
@@ -35,6 +37,7 @@ Q_SIGNALS:
 
 private:
     [[nodiscard]] QString askForPath(Kind kind, const LabRun& run) const;
+    void reportOutcome(const QString& path, const Result<std::vector<LocalizedText>>& written);
 
     QWidget* m_window;
     BackgroundJob m_job;

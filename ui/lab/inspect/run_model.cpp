@@ -9,10 +9,15 @@ namespace gossip::ui {
 
 RunModel::RunModel(const LabRun& run)
     : m_isTraining(run.scenario.workload == Workload::training),
-      m_folder(run.folder.toStdString()),
-      m_file(run.summary ? modelFileIn(m_folder, {}) : std::string()),
-      m_engine(m_file.empty() ? run.engine : nullptr)
-{}
+      m_folder(run.folder.toStdString())
+{
+    if (run.summary) {
+        m_file = modelFileIn(m_folder, {});
+    }
+    if (m_file.empty()) {
+        m_engine = run.engine;
+    }
+}
 
 Result<std::vector<LocalizedText>> RunModel::save(const std::string& path) const
 {

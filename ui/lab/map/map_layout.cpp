@@ -17,30 +17,85 @@ namespace gossip::ui {
 namespace {
 
 constexpr int kMaxRingWorkers = 24;
+constexpr int kMaxNamedRingWorkers = 12;  // In a larger ring, the names below the circles would overlap.
 constexpr int kMaxBoundaryCardsInRing = 12;
+
+/// The topologies that have an arrangement of their own. The hub of a star is worker 0.
+enum class MapGraph { other, star, torus };
+
+MapGraph mapGraphOf(const Scenario& scenario, bool hasServer, MapLayout::Shape shape)
+{
+    const bool showsTopology =
+        !hasServer && effectiveWorkerCount(scenario) >= 3 && shape != MapLayout::Shape::imageCard;
+    if (showsTopology && scenario.topology.id == "star") {
+        return MapGraph::star;
+    }
+    if (showsTopology && scenario.topology.id == "torus") {
+        return MapGraph::torus;
+    }
+    return MapGraph::other;
+}
 
 QRectF centeredAt(const QPointF& center, const QSizeF& size)
 {
     return {center - QPointF(size.width(), size.height()) / 2.0, size};
 }
 
-std::vector<QRectF> cardPlaces(int workers, const QRectF& bounds)
+int gridRowCount(int count, int columns)
 {
-    // The centers of the cards, as fractions of the area in which a center can lie.
-    const std::vector<QPointF> centers[MapLayout::kMaxCards] = {
+    return (count + columns - 1) / columns;
+}
+
+/// Returns one of \p count evenly spaced coordinates from -1 to 1. A single one lies in the middle.
+double spreadEvenly(int index, int count)
+{
+    if (count <= 1) {
+        return 0.0;
+    }
+    return 2.0 * index / (count - 1) - 1.0;
+}
+
+/// Returns one of \p count evenly spaced points on the unit circle, counted clockwise from the top.
+QPointF unitCirclePoint(int index, int count)
+{
+    const double angle = 2.0 * std::numbers::pi * index / count;
+    return {std::sin(angle), -std::cos(angle)};
+}
+
+// --- Cards with test images ---
+
+/// Returns the size that the image cards of \p workers need together with their gaps, measured in cards.
+QSizeF imageCardsExtent(int workers)
+{
+    if (workers == 1) {
+        return {1.5, 1.5};
+    }
+    if (workers == 2) {
+        return {2.5, 1.5};
+    }
+    if (workers <= 4) {
+        return {2.5, 2.35};
+    }
+    return {2.5, 3.15};
+}
+
+std::vector<QRectF> imageCardPlaces(int workers, const QRectF& bounds)
+{
+    // For each number of workers, the centers of the cards, as fractions of the area in which a center can lie.
+    const std::vector<QPointF> centers[MapLayout::kMaxImageCards] = {
         {{0.5, 0.5}},
         {{0.0, 0.5}, {1.0, 0.5}},
         {{0.5, 0.0}, {0.0, 1.0}, {1.0, 1.0}},
         {{0.0, 0.0}, {1.0, 0.0}, {1.0, 1.0}, {0.0, 1.0}},
         {{0.5, 0.0}, {1.0, 0.5}, {0.9, 1.0}, {0.1, 1.0}, {0.0, 0.5}},
         {{0.1, 0.0}, {0.9, 0.0}, {1.0, 0.5}, {0.9, 1.0}, {0.1, 1.0}, {0.0, 0.5}}};
-    const double heightInCards = workers <= 2 ? 1.5 : workers <= 4 ? 2.35 : 3.15;
-    const double widthInCards = workers == 1 ? 1.5 : 2.5;
-    const QSizeF& unit = MapLayout::kCardSize;
-    const QSizeF card =
-        unit * std::min(bounds.width() / widthInCards / unit.width(), bounds.height() / heightInCards / unit.height());
+    const QSizeF extent = imageCardsExtent(workers);
+    const QSizeF& unit = MapLayout::kImageCardSize;
+    const double scale =
+        std::min(bounds.width() / extent.width() / unit.width(), bounds.height() / extent.height() / unit.height());
+    const QSizeF card = unit * scale;
     const QSizeF used(std::min(bounds.width(), 3.0 * card.width()),
-                      std::min(bounds.height(), 1.1 * heightInCards * card.height()));
+                      std::min(bounds.height(), 1.1 * extent.height() * card.height()));
     const QRectF area = centeredAt(bounds.center(), used - card);
     std::vector<QRectF> places;
     for (const QPointF& at : centers[workers - 1]) {
@@ -49,11 +104,65 @@ std::vector<QRectF> cardPlaces(int workers, const QRectF& bounds)
     return places;
 }
 
+// --- Cards with classes ---
+
+bool hasTwoEqualSites(int workers, const Groups& sites)
+{
+    const auto hasHalfOfTheWorkers = [workers](const auto& site) { return 2 * int(site.second.size()) == workers; };
+    return sites.size() == 2 && std::ranges::all_of(sites, hasHalfOfTheWorkers);
+}
+
+/// Returns centers in the square from -1 to 1: a column on the left for the first site, and one for the second.
+std::vector<QPointF> twoSiteCenters(int workers, const Groups& sites)
+{
+    constexpr std::array kColumnX = {-0.8, 0.8};
+    const auto& secondSite = sites.back().second;
+    std::array<int, 2> placedInColumn = {};
+    std::vector<QPointF> centers;
+    for (int worker = 0; worker < workers; ++worker) {
+        const bool isInSecondSite = std::ranges::find(secondSite, worker) != secondSite.end();
+        const std::size_t column = isInSecondSite ? 1 : 0;
+        centers.emplace_back(kColumnX[column], spreadEvenly(placedInColumn[column], workers / 2));
+        ++placedInColumn[column];
+    }
+    return centers;
+}
+
+/// Two sites of equal size stand in two columns, and other workers on an ellipse.
+std::vector<QRectF> classCardPlaces(int workers, const Groups& sites, const QRectF& bounds, double nameHeight)
+{
+    std::vector<QPointF> centers;
+    if (hasTwoEqualSites(workers, sites)) {
+        centers = twoSiteCenters(workers, sites);
+    } else {
+        for (int worker = 0; worker < workers; ++worker) {
+            centers.push_back(unitCirclePoint(worker, workers));
+        }
+    }
+    const QSizeF extent = workers > 8 ? QSizeF(5.5, 5.0) : QSizeF(4.8, 4.1);  // Measured in cards.
+    const QSizeF& unit = MapLayout::kClassCardSize;
+    const double scale = std::min(bounds.width() / extent.width() / unit.width(),
+                                  (bounds.height() / extent.height() - nameHeight) / unit.height());
+    const QSizeF card = unit * scale;
+    const QSizeF radii = (bounds.size() - card - QSizeF(0.0, nameHeight)) / 2.0;
+    std::vector<QRectF> places;
+    for (const QPointF& at : centers) {
+        const QPointF offset(at.x() * radii.width(), at.y() * radii.height() - nameHeight / 2.0);
+        places.push_back(centeredAt(bounds.center() + offset, card));
+    }
+    return places;
+}
+
+// --- Circles ---
+
 std::vector<QRectF> ringPlaces(int workers, const QRectF& bounds, double nameHeight)
 {
     const double side = std::min(bounds.width(), bounds.height() - nameHeight);
     const double diameter = std::clamp(1.7 * side / workers, 4.0, std::max(4.0, side / 6.5));
-    const double radius = workers == 1 ? 0.0 : (side - diameter) / 2.0 - 4.0;
+    double radius = 0.0;  // A single worker stands in the middle.
+    if (workers != 1) {
+        radius = (side - diameter) / 2.0 - 4.0;
+    }
     const QPointF center = bounds.center() - QPointF(0.0, nameHeight / 2.0);
     std::vector<QRectF> places;
     for (int worker = 0; worker < workers; ++worker) {
@@ -64,65 +173,81 @@ std::vector<QRectF> ringPlaces(int workers, const QRectF& bounds, double nameHei
     return places;
 }
 
-/// Two sites stand in two columns, and other workers on an ellipse.
-std::vector<QRectF> classCardPlaces(int workers, const Groups& sites, const QRectF& bounds, double nameHeight)
-{
-    const QSizeF& unit = MapLayout::kClassCardSize;
-    const bool hasTwoSites = sites.size() == 2 && std::ranges::all_of(sites, [workers](const auto& site) {
-                                 return 2 * int(site.second.size()) == workers;
-                             });
-    const double across = workers > 8 ? 5.5 : 4.8;
-    const double down = workers > 8 ? 5.0 : 4.1;
-    const QSizeF card =
-        unit * std::min(bounds.width() / across / unit.width(), (bounds.height() / down - nameHeight) / unit.height());
-    const QSizeF radii = (bounds.size() - card - QSizeF(0.0, nameHeight)) / 2.0;
-    std::vector<QRectF> places;
-    std::array<int, 2> placed = {};
-    for (int worker = 0; worker < workers; ++worker) {
-        const double angle = 2.0 * std::numbers::pi * worker / workers;
-        QPointF at(std::sin(angle), -std::cos(angle));
-        if (hasTwoSites) {
-            const auto site = std::size_t(std::ranges::count(sites.back().second, worker));
-            at = {site == 0 ? -0.8 : 0.8, workers == 2 ? 0.0 : 4.0 * placed[site]++ / (workers - 2) - 1.0};
-        }
-        places.push_back(centeredAt(
-            bounds.center() + QPointF(at.x() * radii.width(), at.y() * radii.height() - nameHeight / 2.0), card));
-    }
-    return places;
-}
-
-std::vector<QRectF> gridPlaces(int replicas, const QRectF& bounds, bool isTorus, bool hasNames = false)
+/// A torus and a square number keep their own shape. Other grids take the shape of \p bounds.
+int gridColumnCount(int replicas, const QRectF& bounds, bool isTorus)
 {
     const bool isSquare = std::pow(std::round(std::sqrt(replicas)), 2) == replicas;
-    const int columns = isTorus || isSquare
-                            ? replicas / topology::torusRows(replicas)
-                            : std::max(1, int(std::ceil(std::sqrt(replicas * bounds.width() / bounds.height()))));
-    const int rows = (replicas + columns - 1) / columns;
+    if (isTorus || isSquare) {
+        return replicas / topology::torusRows(replicas);
+    }
+    return std::max(1, int(std::ceil(std::sqrt(replicas * bounds.width() / bounds.height()))));
+}
+
+std::vector<QRectF> gridPlaces(int replicas, const QRectF& bounds, bool isTorus, bool hasNames)
+{
+    const int columns = gridColumnCount(replicas, bounds, isTorus);
+    const int rows = gridRowCount(replicas, columns);
     const double cell = std::min(bounds.width() / columns, bounds.height() / rows);
+    // The links of a torus and the names need room between the circles.
+    const double filledShare = isTorus || hasNames ? 0.55 : 0.76;
     const QPointF first = bounds.center() - cell * QPointF(columns - 1, rows - 1) / 2.0;
     std::vector<QRectF> places;
     for (int replica = 0; replica < replicas; ++replica) {
         const int row = replica / columns;
-        places.push_back(centeredAt(first + cell * QPointF(replica % columns, row),
-                                    (isTorus || hasNames ? 0.55 : 0.76) * QSizeF(cell, cell)));
+        places.push_back(centeredAt(first + cell * QPointF(replica % columns, row), filledShare * QSizeF(cell, cell)));
     }
     return places;
 }
 
-/// Returns the centers of \p count cards around the edge of the square from -1 to 1, clockwise from the top.
+/// The server stands in the middle, unless a single worker does.
+QRectF serverPlace(int workers, const QRectF& bounds)
+{
+    const double diameter = std::min(bounds.width(), bounds.height()) / 9.0;
+    QPointF center = bounds.center();
+    if (workers == 1) {
+        center.setX(bounds.left() + diameter / 2.0);
+    }
+    return centeredAt(center, {diameter, diameter});
+}
+
+// --- The playground's cards. Their centers are first placed in the square from -1 to 1. ---
+
+/// Returns the centers of \p count cards around the edge of the square, clockwise from the top.
 std::vector<QPointF> ringCenters(int count)
 {
-    std::vector<QPointF> centers;
     QPolygonF ring;
     for (int card = 0; card < count; ++card) {
-        const double angle = 2.0 * std::numbers::pi * card / count;
-        ring << QPointF(std::sin(angle), -std::cos(angle));
+        ring << unitCirclePoint(card, count);
     }
     const QRectF extent = ring.boundingRect();
+    std::vector<QPointF> centers;
     for (const QPointF& place : ring) {
         const QPointF at = 2.0 * (place - extent.center());
-        centers.emplace_back(count > 2 ? QPointF(at.x() / extent.width(), at.y() / extent.height())
-                                       : QPointF(at.y() / 2.0, 0.0));
+        if (count > 2) {
+            centers.emplace_back(at.x() / extent.width(), at.y() / extent.height());
+        } else {
+            centers.emplace_back(at.y() / 2.0, 0.0);  // Two cards stand side by side.
+        }
+    }
+    return centers;
+}
+
+/// Returns the centers of a ring of cards, and of the server or the hub of a star in its middle.
+std::vector<QPointF> boundaryRingCenters(int workers, bool hasServer, MapGraph graph, const QRectF& bounds)
+{
+    const bool isStar = graph == MapGraph::star;
+    std::vector<QPointF> centers = ringCenters(isStar ? workers - 1 : workers);
+    if (bounds.width() > 1.3 * bounds.height()) {  // A low map, as in a lesson, needs its corners too.
+        for (QPointF& at : centers) {
+            at.setY(std::clamp(1.4 * at.y(), -1.0, 1.0));
+        }
+    }
+    const QPointF middle(0.0, 0.0);
+    const QPointF leftEdge(-1.0, 0.0);
+    if (isStar) {
+        centers.insert(centers.begin(), middle);
+    } else if (hasServer) {
+        centers.push_back(workers == 1 ? leftEdge : middle);
     }
     return centers;
 }
@@ -131,68 +256,72 @@ std::vector<QPointF> ringCenters(int count)
 int roomiestColumns(int count, const QSizeF& room)
 {
     const auto sideWith = [&](int columns) {
-        const int rows = (count + columns - 1) / columns;
-        return std::min(room.width() / columns, room.height() / rows);
+        return std::min(room.width() / columns, room.height() / gridRowCount(count, columns));
     };
     int best = 1;
     for (int columns = 2; columns <= count; ++columns) {
-        best = sideWith(columns) > sideWith(best) ? columns : best;
+        if (sideWith(columns) > sideWith(best)) {
+            best = columns;
+        }
     }
     return best;
 }
 
 std::vector<QPointF> gridCenters(int count, int columns)
 {
-    const int rows = (count + columns - 1) / columns;
-    const auto spread = [](int index, int of) { return of > 1 ? 2.0 * index / (of - 1) - 1.0 : 0.0; };
+    const int rows = gridRowCount(count, columns);
     std::vector<QPointF> centers;
     for (int card = 0; card < count; ++card) {
-        centers.emplace_back(spread(card % columns, columns), spread(card / columns, rows));
+        centers.emplace_back(spreadEvenly(card % columns, columns), spreadEvenly(card / columns, rows));
     }
     return centers;
 }
 
-/// Makes the playground's cards as large as they can be, with room for the messages between them.
-std::vector<QRectF> boundaryCardPlaces(int workers, bool hasServer, const std::string& graph, const QRectF& bounds)
+/// Returns the largest side of squares at \p centers that fit into \p room.
+/// \param pitch  The least distance of two centers, horizontally or vertically, as a multiple of the side.
+double largestCardSide(const std::vector<QPointF>& centers, const QSizeF& room, double pitch)
 {
-    const int replicas = workers + (hasServer ? 1 : 0);
-    const bool isGrid = workers > kMaxBoundaryCardsInRing || graph == "torus";
-    const QSizeF room(bounds.width(), bounds.height() / BoundaryCards::kAspect);  // In it, the cards are square.
-    std::vector<QPointF> centers;
-    if (isGrid) {
-        centers = gridCenters(replicas, graph == "torus" ? workers / topology::torusRows(workers)
-                                                         : roomiestColumns(replicas, room));
-    } else {
-        centers = ringCenters(graph == "star" ? workers - 1 : workers);
-        if (bounds.width() > 1.3 * bounds.height()) {  // A low map, as in a lesson, needs its corners too.
-            for (QPointF& at : centers) {
-                at.setY(std::clamp(1.4 * at.y(), -1.0, 1.0));
-            }
-        }
-        if (graph == "star") {
-            centers.insert(centers.begin(), QPointF());
-        } else if (hasServer) {
-            centers.push_back(workers == 1 ? QPointF(-1.0, 0.0) : QPointF());
-        }
-    }
-    const double pitch = isGrid ? 1.1 : 1.15;  // The least distance of two centers, in cards.
-    double width = std::min(room.width(), room.height());
+    // Two centers are distance · (length − side) / 2 pixels apart, which must be at least pitch · side.
+    const auto fittingSide = [pitch](double length, double distance) {
+        return length * distance / (distance + 2.0 * pitch);
+    };
+    double side = std::min(room.width(), room.height());
     for (auto a = centers.begin(); a != centers.end(); ++a) {
         for (auto b = centers.begin(); b != a; ++b) {
-            const auto fitting = [pitch](double length, double apart) {
-                return length * apart / (apart + 2.0 * pitch);
-            };
-            width = std::min(width, std::max(fitting(room.width(), std::abs(a->x() - b->x())),
-                                             fitting(room.height(), std::abs(a->y() - b->y()))));
+            const double sideBySide = fittingSide(room.width(), std::abs(a->x() - b->x()));
+            const double stacked = fittingSide(room.height(), std::abs(a->y() - b->y()));
+            side = std::min(side, std::max(sideBySide, stacked));
         }
     }
+    return side;
+}
+
+/// Makes the playground's cards as large as they can be, with room for the messages between them.
+std::vector<QRectF> boundaryCardPlaces(int workers, bool hasServer, MapGraph graph, const QRectF& bounds)
+{
+    constexpr double kGridPitch = 1.1;
+    constexpr double kRingPitch = 1.15;
+    const int replicas = hasServer ? workers + 1 : workers;
+    const QSizeF room(bounds.width(), bounds.height() / BoundaryCards::kAspect);  // In it, the cards are square.
+    std::vector<QPointF> centers;
+    double pitch = kGridPitch;
+    if (graph == MapGraph::torus) {
+        centers = gridCenters(replicas, workers / topology::torusRows(workers));
+    } else if (workers > kMaxBoundaryCardsInRing) {
+        centers = gridCenters(replicas, roomiestColumns(replicas, room));
+    } else {
+        centers = boundaryRingCenters(workers, hasServer, graph, bounds);
+        pitch = kRingPitch;
+    }
+    const double width = largestCardSide(centers, room, pitch);
     const QSizeF card(std::floor(width), std::floor(width * BoundaryCards::kAspect));
+    const double serverSide = std::min(width, bounds.width() / 9.0);
     const QSizeF reach = (bounds.size() - card) / 2.0;
     std::vector<QRectF> places;
     for (const QPointF& at : centers) {
         const bool isServer = std::ssize(places) == workers;
-        places.push_back(centeredAt(bounds.center() + QPointF(at.x() * reach.width(), at.y() * reach.height()),
-                                    isServer ? QSizeF(1.0, 1.0) * std::min(width, bounds.width() / 9.0) : card));
+        const QPointF offset(at.x() * reach.width(), at.y() * reach.height());
+        places.push_back(centeredAt(bounds.center() + offset, isServer ? QSizeF(serverSide, serverSide) : card));
     }
     return places;
 }
@@ -204,29 +333,42 @@ MapLayout layOutMap(const Scenario& scenario, MapLayout::Shape shape, const QRec
     using Shape = MapLayout::Shape;
     const int workers = effectiveWorkerCount(scenario);
     const bool hasServer = findProtocol(scenario.protocol.id)->hasServer;
-    const std::string graph = hasServer || workers < 3 || shape == Shape::imageCard ? "" : scenario.topology.id;
+    const MapGraph graph = mapGraphOf(scenario, hasServer, shape);
     if (shape == Shape::boundaryCard) {
-        return {shape, boundaryCardPlaces(workers, hasServer, graph, bounds), 0.0};
+        return {.shape = shape, .replicas = boundaryCardPlaces(workers, hasServer, graph, bounds)};
     }
-    // Each student of a class looks for the name of their own PC.
-    const bool isClass = !scenario.nodes.hosts.empty() && workers > kMaxRingWorkers / 2 && workers <= kMaxMembers;
-    if (workers > kMaxRingWorkers || graph == "torus" || isClass) {
-        return {Shape::circle, gridPlaces(workers + (hasServer ? 1 : 0), bounds, graph == "torus", isClass),
-                isClass ? nameHeight : 0.0};
+
+    // In a classroom, each student looks for the name of their own PC. A grid has room for more names than a ring.
+    const bool isClassroom = !scenario.nodes.hosts.empty() && workers > kMaxNamedRingWorkers && workers <= kMaxMembers;
+    const bool isTorus = graph == MapGraph::torus;
+    if (workers > kMaxRingWorkers || isTorus || isClassroom) {
+        const int replicas = hasServer ? workers + 1 : workers;
+        MapLayout grid{.shape = Shape::circle, .replicas = gridPlaces(replicas, bounds, isTorus, isClassroom)};
+        if (isClassroom) {
+            grid.nameHeight = nameHeight;
+        }
+        return grid;
     }
-    MapLayout layout{shape, {}, workers <= kMaxRingWorkers / 2 ? nameHeight : 0.0};
-    const int around = graph == "star" ? workers - 1 : workers;
-    layout.replicas = shape == Shape::imageCard   ? cardPlaces(workers, bounds)
-                      : shape == Shape::classCard ? classCardPlaces(around, scenario.workers.groups, bounds, nameHeight)
-                                                  : ringPlaces(around, bounds, layout.nameHeight);
-    if (around < workers) {
-        layout.replicas.insert(layout.replicas.begin(), centeredAt(bounds.center(), layout.replicas.front().size()));
+
+    MapLayout layout{.shape = shape, .replicas = {}};
+    if (workers <= kMaxNamedRingWorkers) {
+        layout.nameHeight = nameHeight;
+    }
+    const bool isStar = graph == MapGraph::star;
+    const int outerWorkers = isStar ? workers - 1 : workers;
+    if (shape == Shape::imageCard) {
+        layout.replicas = imageCardPlaces(workers, bounds);
+    } else if (shape == Shape::classCard) {
+        layout.replicas = classCardPlaces(outerWorkers, scenario.workers.groups, bounds, nameHeight);
+    } else {
+        layout.replicas = ringPlaces(outerWorkers, bounds, layout.nameHeight);
+    }
+    if (isStar) {
+        const QRectF hub = centeredAt(bounds.center(), layout.replicas.front().size());
+        layout.replicas.insert(layout.replicas.begin(), hub);
     }
     if (hasServer) {
-        const double diameter = std::min(bounds.width(), bounds.height()) / 9.0;
-        const QPointF center =
-            workers == 1 ? QPointF(bounds.left() + diameter / 2.0, bounds.center().y()) : bounds.center();
-        layout.replicas.push_back(centeredAt(center, {diameter, diameter}));
+        layout.replicas.push_back(serverPlace(workers, bounds));
     }
     return layout;
 }

@@ -11,12 +11,18 @@ namespace gossip::ui {
 
 /// Where the map draws the replicas. It depends only on the scenario and the available area, so replicas never move.
 struct MapLayout {
-    static constexpr int kMaxCards = 6;
-    static constexpr QSizeF kCardSize{168.0, 182.0};  ///< Before scaling.
+    static constexpr int kMaxImageCards = 6;
+    static constexpr QSizeF kImageCardSize{168.0, 182.0};  ///< Before scaling.
 
     static constexpr int kMaxClassCards = 10;
     static constexpr QSizeF kClassCardSize{92.0, 62.0};
-    enum class Shape { circle, classCard, imageCard, boundaryCard };
+
+    enum class Shape {
+        circle,
+        classCard,    ///< Shows which classes the worker has.
+        imageCard,    ///< Shows the worker's predictions for a few test images.
+        boundaryCard  ///< Shows the worker's points and decision map, in the playground.
+    };
 
     Shape shape = Shape::circle;   ///< Of the workers.
     std::vector<QRectF> replicas;  ///< The workers, followed by the server.

@@ -23,7 +23,8 @@ namespace gossip::ui {
 
 namespace {
 
-/// An open menu swallows the next click. This one takes a click on a button of the window for its item of that name.
+/// An open menu normally swallows a click outside it. If such a click hits a button of the window, this menu triggers
+/// its own item with the same text instead.
 class ReplicaMenu : public QMenu {
 public:
     using QMenu::QMenu;
@@ -34,15 +35,35 @@ protected:
         const QWidget* behind = parentWidget()->window();
         const auto* button =
             qobject_cast<QPushButton*>(behind->childAt(behind->mapFromGlobal(press->globalPosition().toPoint())));
+        if (button != nullptr && !rect().contains(press->pos())) {
+            triggerItemsLike(*button);
+        }
+        QMenu::mousePressEvent(press);
+    }
+
+private:
+    void triggerItemsLike(const QPushButton& button)
+    {
         for (QAction* item : actions()) {
-            if (button != nullptr && button->text() == item->text() && !rect().contains(press->pos())) {
+            if (item->text() == button.text()) {
                 setAttribute(Qt::WA_NoMouseReplay);  // Some platforms would press the button as well.
                 item->trigger();
             }
         }
-        QMenu::mousePressEvent(press);
     }
 };
+
+/// Returns a topology with both directions of each of \p links.
+TopologySpec topologyOfLinks(const std::set<std::pair<int, int>>& links)
+{
+    TopologySpec spec;
+    spec.id = "edges";
+    for (const auto& [a, b] : links) {
+        spec.edges.emplace_back(a, b);
+        spec.edges.emplace_back(b, a);
+    }
+    return spec;
+}
 
 }  // namespace
 
@@ -86,9 +107,10 @@ void MapPanel::refresh(std::optional<double> momentS)
     m_gap->setText(tr("Spectral gap 1 − |λ₂| = %1").arg(numberText(m_map->gap(), 3)));
     m_gap->setVisible(m_map->gap().has_value());
     m_caption->setText(caption(momentS));
-    m_timeline->setVisible(m_allowsTimeline && m_lab.shownScenario().workload == Workload::training &&
-                           std::ranges::any_of(m_lab.shownRuns(), Timeline::canWait));
-    m_timeline->setRuns(m_lab.shownRuns());
+    const std::vector<LabRunPtr> runs = m_lab.history().shownRuns();
+    const bool isTraining = m_lab.shownScenario().workload == Workload::training;
+    m_timeline->setVisible(m_allowsTimeline && isTraining && std::ranges::any_of(runs, Timeline::canWait));
+    m_timeline->setRuns(runs);
 }
 
 void MapPanel::setLinksEditable(bool isEditable)
@@ -118,7 +140,8 @@ QString MapPanel::caption(std::optional<double> momentS) const
     if (m_map->shape() == MapLayout::Shape::boundaryCard) {
         return playgroundCaption();
     }
-    if (const LabRunPtr& run = m_lab.selected(); run && run->latest().scored) {
+    const LabRunPtr& run = m_lab.history().selected();
+    if (run && run->latest().scored) {
         const Record& record = *run->latest().scored;
         const auto tested =
             std::ranges::count_if(record.workers, [](const WorkerRow& row) { return row.testAccuracy.has_value(); });
@@ -132,13 +155,15 @@ QString MapPanel::caption(std::optional<double> momentS) const
     if (m_map->shape() == MapLayout::Shape::classCard) {
         return tr("Each card shows which classes the worker has.");
     }
-    return m_map->hasCards() ? tr("Each worker’s own model, on the same test images.")
-                             : tr("Dots are messages. Click a worker for its numbers.");
+    if (m_map->hasCards()) {
+        return tr("Each worker’s own model, on the same test images.");
+    }
+    return tr("Dots are messages. Click a worker for its numbers.");
 }
 
 QString MapPanel::playgroundCaption() const
 {
-    const LabRunPtr& run = m_lab.selected();
+    const LabRunPtr& run = m_lab.history().selected();
     if (!m_map->problem().isEmpty()) {
         return m_map->problem();
     }
@@ -146,13 +171,16 @@ QString MapPanel::playgroundCaption() const
         return tr("A saved run has no pictures of its models. Replay draws them again.");
     }
     if (m_map->enlargedWorker()) {
-        return m_lab.place() == LabPlace::following
-                   ? QString()
-                   : tr("The fault buttons act on this worker. Click it for its numbers.");
+        if (m_lab.pcs().place() == LabPlace::following) {
+            return {};
+        }
+        return tr("The fault buttons act on this worker. Click it for its numbers.");
     }
-    return run ? tr("%1: colors are each model’s answers. Drag across a chart to look back.")
-                     .arg(RunTexts::shortName(*run))
-               : tr("Each card shows a worker’s points. After Start, the colors are its answers everywhere.");
+    if (run) {
+        return tr("%1: colors are each model’s answers. Drag across a chart to look back.")
+            .arg(RunTexts::shortName(*run));
+    }
+    return tr("Each card shows a worker’s points. After Start, the colors are its answers everywhere.");
 }
 
 void MapPanel::activate(int replica)
@@ -174,41 +202,58 @@ void MapPanel::showReplicaMenu(int replica)
     menu->setAttribute(Qt::WA_DeleteOnClose);
     addMenuHeading(*menu, m_map->describe(replica).join(u'\n'));
     menu->addSeparator();
-    const LabRunPtr run = m_lab.place() == LabPlace::following ? nullptr : m_lab.runInProgress();
-    for (const auto& [kind, begin, end] : {std::tuple(LabFault::crash, tr("Crash"), tr("Restart")),
-                                           std::tuple(LabFault::slowDown, tr("Slow down"), tr("Restore the speed")),
-                                           std::tuple(LabFault::disconnect, tr("Disconnect"), tr("Reconnect"))}) {
-        const bool isActive = run && isAffected(run->latest().status, kind, replica);
-        QAction* action = menu->addAction(isActive ? end : begin, this, [this, fault = kind, replica, isActive] {
-            isActive ? endFault(m_lab.control(), fault, replica) : injectFault(m_lab.control(), fault, {replica});
-        });
-        action->setEnabled(run != nullptr);
-    }
+    addFaultAction(*menu, replica, LabFault::crash, tr("Crash"), tr("Restart"));
+    addFaultAction(*menu, replica, LabFault::slowDown, tr("Slow down"), tr("Restore the speed"));
+    addFaultAction(*menu, replica, LabFault::disconnect, tr("Disconnect"), tr("Reconnect"));
     menu->popup(m_map->mapToGlobal(m_map->replicaRect(replica).center().toPoint()));
 }
 
-void MapPanel::pickLinkEnd(int worker)
+/// Adds an item that injects \p fault or, if it already affects \p replica, ends it.
+void MapPanel::addFaultAction(QMenu& menu, int replica, LabFault fault, const QString& injectText,
+                              const QString& endText)
 {
-    const std::optional<int> first =
-        std::exchange(m_firstLinkEnd, m_firstLinkEnd ? std::nullopt : std::optional(worker));
-    m_map->setMarkedReplica(m_firstLinkEnd);
-    if (!first || *first == worker) {
+    const LabRunPtr run = m_lab.runInProgress();
+    const bool canControl = run && m_lab.pcs().place() != LabPlace::following;
+    if (canControl && isAffected(run->latest().status, fault, replica)) {
+        menu.addAction(endText, this, [this, fault, replica] { endFault(m_lab.control(), fault, replica); });
         return;
     }
+    QAction* action =
+        menu.addAction(injectText, this, [this, fault, replica] { injectFault(m_lab.control(), fault, {replica}); });
+    action->setEnabled(canControl);
+}
+
+/// The first click marks a worker, and the second toggles its link to another one.
+void MapPanel::pickLinkEnd(int worker)
+{
+    if (!m_firstLinkEnd) {
+        m_firstLinkEnd = worker;
+        m_map->setMarkedReplica(worker);
+        return;
+    }
+    const int first = *m_firstLinkEnd;
+    m_firstLinkEnd.reset();
+    m_map->setMarkedReplica(std::nullopt);
+    if (first != worker) {
+        toggleLink(std::minmax(first, worker));
+    }
+}
+
+void MapPanel::toggleLink(std::pair<int, int> link)
+{
     std::set<std::pair<int, int>> links = m_map->links();
-    const std::pair<int, int> link = std::minmax(*first, worker);
-    const bool isRemoved = links.erase(link) > 0;
-    if (!isRemoved) {
+    const bool isRemoved = links.contains(link);
+    if (isRemoved) {
+        links.erase(link);
+    } else {
         links.insert(link);
     }
-    Scenario edited = m_lab.settings();
-    edited.topology = {"edges", {}, {}};
-    for (const auto& [a, b] : links) {
-        edited.topology.edges.insert(edited.topology.edges.end(), {{a, b}, {b, a}});
-    }
-    if (const Result<ScenarioDocument> checked =
-            m_lab.document().with({"topology=" + fieldValue(edited, "topology")})) {
-        m_lab.setDocument(*checked);
+    Scenario edited = m_lab.settings().scenario();
+    edited.topology = topologyOfLinks(links);
+    const Result<ScenarioDocument> checked =
+        m_lab.settings().document().with({"topology=" + fieldValue(edited, "topology")});
+    if (checked) {
+        m_lab.settings().setDocument(*checked);
     } else if (isRemoved) {
         Q_EMIT failed(
             tr("This link stays: without it the graph is disconnected, its spectral gap is 0, and the workers "

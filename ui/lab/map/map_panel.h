@@ -4,8 +4,10 @@
 #include <QWidget>
 
 #include <optional>
+#include <utility>
 
 class QLabel;
+class QMenu;
 class QPushButton;
 
 namespace gossip::ui {
@@ -13,6 +15,7 @@ namespace gossip::ui {
 class WorkerMap;
 class LabSession;
 class Timeline;
+enum class LabFault;
 
 /// The map with its caption and timeline, and what a click on a replica does: it enlarges a card of the playground,
 /// opens the replica's menu or, in a lesson, edits links.
@@ -21,11 +24,12 @@ class MapPanel : public QWidget {
 public:
     explicit MapPanel(LabSession& lab, QWidget* parent = nullptr);
 
+    /// \param momentS  The time of the selected run to show, or nullopt for the present.
     void refresh(std::optional<double> momentS);
     /// If true, clicking two workers between runs adds or removes their link in the settings.
     void setLinksEditable(bool isEditable);
     [[nodiscard]] std::optional<int> enlargedWorker() const;
-    /// Unless it is allowed, the timeline leaves its room to the map from the next refresh() on.
+    /// If \p isAllowed is false, the timeline is hidden from the next refresh() on, and the map gets its room.
     void allowTimeline(bool isAllowed) { m_allowsTimeline = isAllowed; }
 
 Q_SIGNALS:
@@ -38,7 +42,9 @@ private:
     [[nodiscard]] QString playgroundCaption() const;
     void activate(int replica);
     void showReplicaMenu(int replica);
+    void addFaultAction(QMenu& menu, int replica, LabFault fault, const QString& injectText, const QString& endText);
     void pickLinkEnd(int worker);
+    void toggleLink(std::pair<int, int> link);
 
     LabSession& m_lab;
     WorkerMap* m_map;

@@ -22,9 +22,11 @@ void MessageAnimator::add(const std::vector<MessageTrace>& traces, double nowS)
         const auto known = std::ranges::find(m_dots, trace.id, [](const Dot& dot) { return dot.trace.id; });
         if (known != m_dots.end()) {
             known->trace = trace;
-        } else if (trace.status != MessageStatus::delivered && i % stride == 0 && m_dots.size() < limit &&
-                   hasRoomFor(trace, nowS)) {
-            m_dots.push_back({trace, nowS, 0.0});
+            continue;
+        }
+        const bool isCandidate = i % stride == 0 && trace.status != MessageStatus::delivered;
+        if (isCandidate && m_dots.size() < limit && hasRoomFor(trace, nowS)) {
+            m_dots.push_back({.trace = trace, .startS = nowS});
         }
     }
 }

@@ -23,7 +23,7 @@ public:
         [[nodiscard]] bool isLost() const { return trace.status == MessageStatus::lost && progress >= kLostAt; }
     };
 
-    /// Adds new messages and updates the fate of known ones.
+    /// Adds new messages and updates the status of known ones.
     void add(const std::vector<MessageTrace>& traces, double nowS);
     /// Moves the dots, and removes those whose flight is over.
     void advance(double nowS);

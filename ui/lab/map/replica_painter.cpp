@@ -23,7 +23,7 @@ namespace gossip::ui {
 
 namespace {
 
-// A card is drawn at MapLayout::kCardSize and scaled as a whole.
+// A card is drawn at MapLayout::kImageCardSize and scaled as a whole.
 constexpr double kCardPadding = 10.0;
 constexpr double kTileSide = 46.0;
 constexpr double kTileGap = 5.0;
@@ -31,8 +31,10 @@ constexpr double kTileNameHeight = 14.0;
 constexpr double kTilesTop = 52.0;
 constexpr std::size_t kTilesPerRow = 3;
 
+constexpr double kDownCardOpacity = 0.25;  // For the contents of the card of a worker that is down.
+
 /// Draws a check or a cross on a disk. The shapes differ so that the marks do not depend on color vision.
-void paintVerdict(QPainter& painter, const QPointF& center, bool isRight)
+void paintCheckOrCross(QPainter& painter, const QPointF& center, bool isRight)
 {
     painter.setPen(Qt::NoPen);
     painter.setBrush(isRight ? theme().running : theme().failed);
@@ -52,6 +54,128 @@ void drawElided(QPainter& painter, const QRectF& place, int alignment, const QSt
     painter.drawText(place, alignment, painter.fontMetrics().elidedText(text, mode, int(place.width())));
 }
 
+/// Returns true if one image per class says more about a worker's data than bars do.
+bool suitsClassImages(const Scenario& scenario, const Dataset& dataset)
+{
+    constexpr std::size_t kMaxClassImages = 10;
+    const PartitionKind kind = scenario.dataset.partition.kind;
+    const bool isDividedByClass = kind == PartitionKind::groups || kind == PartitionKind::labels;
+    const bool isIidDigits = kind == PartitionKind::iid && scenario.dataset.id == "digits";
+    return (isDividedByClass || isIidDigits) && dataset.classNames.size() <= kMaxClassImages;
+}
+
+/// Returns the first test image of each class, by label.
+std::map<std::size_t, QImage> firstImagePerClass(const Dataset& dataset)
+{
+    std::map<std::size_t, QImage> images;
+    for (std::size_t sample = 0; sample < dataset.test.count(); ++sample) {
+        QImage& image = images[dataset.test.labels[sample]];
+        if (image.isNull()) {
+            image = sampleImage(dataset.test, dataset.shape, sample);
+        }
+    }
+    return images;
+}
+
+/// Says which classes a worker has, apart from the good one.
+/// \param counts  The worker's number of samples of each class.
+QString heldClassesText(const std::vector<std::uint32_t>& counts, const std::vector<std::string>& classes,
+                        std::optional<int> goodClass)
+{
+    if (std::ranges::count(counts, 0U) == 0) {
+        return ReplicaPainter::tr("Has all classes");
+    }
+    QStringList held;
+    for (std::size_t label = 0; label < classes.size(); ++label) {
+        if (counts[label] > 0 && int(label) != goodClass) {
+            held << classText(classes[label], classes);
+        }
+    }
+    if (held.isEmpty()) {
+        return ReplicaPainter::tr("Has no defects");
+    }
+    const QString separator = ReplicaPainter::tr(", ", "between the names of classes");
+    return ReplicaPainter::tr("Has seen: %1").arg(held.join(separator));
+}
+
+/// Returns the speed of a worker, where 1 is full speed.
+double relativeSpeedOf(const Scenario& scenario, std::size_t worker, const LabMoment* moment)
+{
+    if (moment != nullptr && worker < moment->status.workers.size()) {
+        return moment->status.workers[worker].speed;
+    }
+    const std::vector<double>& speeds = scenario.workers.speed;
+    if (worker < speeds.size()) {
+        return speeds[worker] / std::ranges::max(speeds);
+    }
+    return 1.0;
+}
+
+/// Returns the row of \p worker in \p record, or null if there is no such record or row.
+const WorkerRow* workerRowIn(const std::shared_ptr<const Record>& record, std::size_t worker)
+{
+    if (!record || worker >= record->workers.size()) {
+        return nullptr;
+    }
+    return &record->workers[worker];
+}
+
+QString outputModelTitle(const Scenario& scenario, const Record& record)
+{
+    if (findProtocol(scenario.protocol.id)->hasServer) {
+        return ReplicaPainter::tr("Server’s model");
+    }
+    if (record.averagedModelAttainable) {
+        return ReplicaPainter::tr("Averaged model");
+    }
+    return ReplicaPainter::tr("Largest group");
+}
+
+/// Draws one bar per class. Its height is the square root of the class's share, which keeps a rare class visible.
+void paintClassBars(QPainter& painter, const QRectF& area, const std::vector<std::uint32_t>& counts)
+{
+    const double pitch = area.width() / double(counts.size());
+    const double total = std::max(1.0, std::accumulate(counts.begin(), counts.end(), 0.0));
+    for (std::size_t label = 0; label < counts.size(); ++label) {
+        const double bar = std::max(0.5, area.height() * std::sqrt(counts[label] / total));
+        painter.fillRect(QRectF(area.left() + double(label) * pitch, area.bottom() - bar, 0.8 * pitch, bar),
+                         theme().resting);
+    }
+}
+
+/// Draws the image of each class of which \p counts has samples, in one or two rows.
+void paintClassImages(QPainter& painter, const QRectF& area, const std::vector<std::uint32_t>& counts,
+                      const std::map<std::size_t, QImage>& images)
+{
+    constexpr double kMaxImagesInOneRow = 5.0;
+    const auto held = double(std::ssize(counts) - std::ranges::count(counts, 0U));
+    const double rows = held > kMaxImagesInOneRow ? 2.0 : 1.0;
+    const double columns = std::max(1.0, std::ceil(held / rows));
+    const double side = std::min(area.height() / rows, area.width() / columns);
+    int drawn = 0;
+    QRectF tile(area.center() - side * QPointF(columns, rows) / 2.0, QSizeF(side - 1.0, side - 1.0));
+    for (std::size_t label = 0; label < counts.size(); ++label) {
+        if (counts[label] == 0 || !images.contains(label)) {
+            continue;
+        }
+        painter.drawImage(tile, images.at(label));
+        ++drawn;
+        if (drawn == int(columns)) {
+            tile.translate(side * QPointF(1.0 - columns, 1.0));  // This is the start of the second row.
+        } else {
+            tile.translate(side, 0.0);
+        }
+    }
+}
+
+/// Makes a card of \p unscaledSize that is drawn at the origin fill \p place.
+void scaleCardTo(QPainter& painter, const QRectF& place, const QSizeF& unscaledSize)
+{
+    const double scale = place.width() / unscaledSize.width();
+    painter.translate(place.topLeft());
+    painter.scale(scale, scale);
+}
+
 }  // namespace
 
 ReplicaPainter::ReplicaPainter(const Scenario& scenario, const DatasetPtr& dataset, bool isLoading)
@@ -59,7 +183,6 @@ ReplicaPainter::ReplicaPainter(const Scenario& scenario, const DatasetPtr& datas
       m_isLoading(isLoading),
       m_initialValues(initialValues(scenario))
 {
-    constexpr std::size_t kMaxClassImages = 10;
     if (!m_initialValues.empty()) {
         m_valueRange = std::ranges::minmax(m_initialValues);
     }
@@ -67,45 +190,37 @@ ReplicaPainter::ReplicaPainter(const Scenario& scenario, const DatasetPtr& datas
         m_boundaries.emplace(scenario, dataset);
         return;
     }
-    if (!dataset || effectiveWorkerCount(scenario) > MapLayout::kMaxClassCards) {
+    const int workers = effectiveWorkerCount(scenario);
+    if (!dataset || workers > MapLayout::kMaxClassCards) {
         return;
     }
-    if (const Result<ClassMatrix> counts = classCounts(scenario, *dataset); counts && !isPooled(scenario.protocol)) {
+    const Result<ClassMatrix> counts = classCounts(scenario, *dataset);
+    if (counts && !isCentralized(scenario.protocol)) {
         m_counts = *counts;
     }
     if (dataset->test.pixels.empty()) {
         return;
     }
-    if (effectiveWorkerCount(scenario) > MapLayout::kMaxCards) {
-        const PartitionKind kind = scenario.dataset.partition.kind;
-        const bool showsImages = (kind == PartitionKind::groups || kind == PartitionKind::labels ||
-                                  (kind == PartitionKind::iid && scenario.dataset.id == "digits")) &&
-                                 dataset->classNames.size() <= kMaxClassImages;
-        for (std::size_t sample = 0; showsImages && sample < dataset->test.count(); ++sample) {
-            if (QImage& image = m_classImages[dataset->test.labels[sample]]; image.isNull()) {
-                image = sampleImage(dataset->test, dataset->shape, sample);
-            }
-        }
-        return;
+    if (workers <= MapLayout::kMaxImageCards) {
+        prepareImageCards(*dataset);
+    } else if (suitsClassImages(scenario, *dataset)) {
+        m_classImages = firstImagePerClass(*dataset);
     }
-    const std::vector<std::string>& classes = dataset->classNames;
-    for (const std::uint32_t sample : exampleSamples(*dataset)) {
-        const int label = dataset->test.labels[sample];
-        m_tiles.push_back({sample, label, sampleImage(dataset->test, dataset->shape, sample),
-                           classText(classes[std::size_t(label)], classes)});
+}
+
+void ReplicaPainter::prepareImageCards(const Dataset& dataset)
+{
+    const std::vector<std::string>& classes = dataset.classNames;
+    for (const std::uint32_t sample : exampleSamples(dataset)) {
+        const int label = dataset.test.labels[sample];
+        m_tiles.push_back({.sample = sample,
+                           .label = label,
+                           .image = sampleImage(dataset.test, dataset.shape, sample),
+                           .name = classText(classes[std::size_t(label)], classes)});
     }
-    const std::optional<int> goodClass = findGoodClass(classes, scenario.dataset.import.goodClass);
-    for (const std::vector<std::uint32_t>& ofWorker : m_counts) {
-        QStringList held;
-        for (std::size_t label = 0; label < classes.size(); ++label) {
-            if (ofWorker[label] > 0 && int(label) != goodClass) {
-                held << classText(classes[label], classes);
-            }
-        }
-        const bool hasAll = std::ranges::count(ofWorker, 0U) == 0;
-        m_holdings << (hasAll           ? tr("Has all classes")
-                       : held.isEmpty() ? tr("Has no defects")
-                                        : tr("Has seen: %1").arg(held.join(tr(", ", "between the names of classes"))));
+    const std::optional<int> goodClass = findGoodClass(classes, m_scenario.dataset.import.goodClass);
+    for (const std::vector<std::uint32_t>& counts : m_counts) {
+        m_heldClasses << heldClassesText(counts, classes, goodClass);
     }
 }
 
@@ -115,161 +230,185 @@ MapLayout::Shape ReplicaPainter::shape() const
     if (m_boundaries) {
         return Shape::boundaryCard;
     }
-    if (const int workers = effectiveWorkerCount(m_scenario); m_isLoading && workers <= MapLayout::kMaxClassCards) {
-        return workers <= MapLayout::kMaxCards ? Shape::imageCard : Shape::classCard;
+    const int workers = effectiveWorkerCount(m_scenario);
+    if (m_isLoading && workers <= MapLayout::kMaxClassCards) {
+        return workers <= MapLayout::kMaxImageCards ? Shape::imageCard : Shape::classCard;
     }
-    return !m_tiles.empty() ? Shape::imageCard : m_counts.empty() ? Shape::circle : Shape::classCard;
+    if (!m_tiles.empty()) {
+        return Shape::imageCard;
+    }
+    if (!m_counts.empty()) {
+        return Shape::classCard;
+    }
+    return Shape::circle;
 }
 
-void ReplicaPainter::showValue(double value, Look& look) const
+QColor ReplicaPainter::Appearance::captionColor() const
 {
-    look.number = numberText(value, 3);
-    if (const auto [low, high] = m_valueRange; high > low && std::isfinite(value)) {
-        look.fill = heatColor(std::clamp((value - low) / (high - low), 0.0, 1.0));
+    return isHealthy() ? theme().muted : faultColor;
+}
+
+void ReplicaPainter::showValue(double value, Appearance& appearance) const
+{
+    appearance.number = numberText(value, 3);
+    const auto [low, high] = m_valueRange;
+    if (high > low && std::isfinite(value)) {
+        appearance.fill = heatColor(std::clamp((value - low) / (high - low), 0.0, 1.0));
     }
 }
 
-ReplicaPainter::Look ReplicaPainter::lookOf(int replica, const LabMoment* moment) const
+void ReplicaPainter::showInitialValue(std::size_t worker, Appearance& appearance) const
 {
-    Look look;
+    if (worker < m_initialValues.size()) {
+        showValue(m_initialValues[worker], appearance);
+    }
+}
+
+/// Gives \p appearance the worker's score or, in a workload without data, its value and sum-weight.
+void ReplicaPainter::showMeasurement(std::size_t worker, const LabMoment& moment, Appearance& appearance) const
+{
+    const WorkerRow* scored = workerRowIn(moment.scored, worker);
+    const WorkerRow* measured = workerRowIn(moment.measured, worker);
+    if (scored != nullptr && scored->testAccuracy) {
+        appearance.scored = scored;
+        appearance.number = percentText(scoreOf(*scored, m_scenario.evaluation.metric), 0);
+    } else if (measured != nullptr && measured->value) {
+        const WorkerStatus& now = moment.status.workers[worker];  // Single stepping needs this newer state.
+        showValue(now.value.value_or(*measured->value), appearance);
+        const double weight = std::exp2(now.log2SumWeight);
+        if (std::isfinite(weight)) {
+            const int digits = weight < 0.01 ? 2 : 3;  // Leading zeros take room.
+            appearance.weight = numberText(weight, digits);
+        }
+    } else if (!moment.measured) {
+        showInitialValue(worker, appearance);
+    }
+}
+
+ReplicaPainter::Appearance ReplicaPainter::appearanceOf(int replica, const LabMoment* moment) const
+{
+    Appearance appearance;
     const auto index = std::size_t(replica);
-    const std::vector<double>& speeds = m_scenario.workers.speed;
-    const double speed = moment != nullptr && index < moment->status.workers.size()
-                             ? moment->status.workers[index].speed
-                         : index < speeds.size() ? speeds[index] / std::ranges::max(speeds)
-                                                 : 1.0;
+    const double speed = relativeSpeedOf(m_scenario, index, moment);
     if (speed < 1.0) {
-        look.trouble = tr("slow (1/%1)").arg(numberText(1.0 / speed, 2));
-        look.color = theme().slowText;
+        appearance.fault = tr("slow (1/%1)").arg(numberText(1.0 / speed, 2));
+        appearance.faultColor = theme().slowText;
     }
     if (moment == nullptr) {
-        if (index < m_initialValues.size()) {
-            showValue(m_initialValues[index], look);
-        }
-        return look;
+        showInitialValue(index, appearance);
+        return appearance;
     }
     const RunStatus& status = moment->status;
-    const WorkerState state = index < status.workers.size() ? status.workers[index].state : WorkerState::running;
-    look.isDown = isAffected(status, LabFault::crash, replica);
-    if (look.isDown) {
-        look.trouble = workerStateText(state == WorkerState::diverged ? state : WorkerState::crashed);
-        look.color = theme().failedText;
-        return look;
+    appearance.isDown = isAffected(status, LabFault::crash, replica);
+    if (appearance.isDown) {
+        const bool hasDiverged = index < status.workers.size() && status.workers[index].state == WorkerState::diverged;
+        appearance.fault = workerStateText(hasDiverged ? WorkerState::diverged : WorkerState::crashed);
+        appearance.faultColor = theme().failedText;
+        return appearance;
     }
     if (isAffected(status, LabFault::disconnect, replica)) {
-        look.trouble = tr("disconnected");
-        look.color = theme().cut;
+        appearance.fault = tr("disconnected");
+        appearance.faultColor = theme().cut;
     }
-    if (moment->scored && index < moment->scored->workers.size() && moment->scored->workers[index].testAccuracy) {
-        look.scored = &moment->scored->workers[index];
-        look.number = percentText(scoreOf(*look.scored, m_scenario.evaluation.metric), 0);
-    } else if (moment->measured && index < moment->measured->workers.size() && moment->measured->workers[index].value) {
-        const WorkerRow& row = moment->measured->workers[index];
-        const WorkerStatus& now = status.workers[index];  // It is newer than the record, which single stepping needs.
-        showValue(now.value.value_or(*row.value), look);
-        if (const double weight = std::exp2(now.log2SumWeight); std::isfinite(weight)) {
-            look.weight = numberText(weight, weight < 0.01 ? 2 : 3);  // Leading zeros take room.
-        }
-    } else if (!moment->measured && index < m_initialValues.size()) {
-        showValue(m_initialValues[index], look);
-    }
-    return look;
+    showMeasurement(index, *moment, appearance);
+    return appearance;
 }
 
 void ReplicaPainter::paint(QPainter& painter, const MapLayout& layout, int replica, const LabMoment* moment) const
 {
     const QRectF& place = layout.replicas[std::size_t(replica)];
-    const Look look = lookOf(replica, moment);
+    const Appearance appearance = appearanceOf(replica, moment);
+    const bool isWorker = replica < effectiveWorkerCount(m_scenario);
     painter.save();
-    if (m_boundaries && replica < effectiveWorkerCount(m_scenario)) {
-        m_boundaries->paintWorker(painter, place.toRect(), replica, boundaryCard(replica, look));
-    } else if (layout.shape != MapLayout::Shape::circle && replica < effectiveWorkerCount(m_scenario)) {
-        const bool hasTiles = layout.shape == MapLayout::Shape::imageCard;
-        const double scale = place.width() / (hasTiles ? MapLayout::kCardSize : MapLayout::kClassCardSize).width();
-        painter.translate(place.topLeft());
-        painter.scale(scale, scale);
-        hasTiles ? paintCard(painter, replica, look) : paintClassCard(painter, replica, look);
+    if (isWorker && m_boundaries) {
+        m_boundaries->paintWorker(painter, place.toRect(), replica, boundaryCard(replica, appearance));
+    } else if (!isWorker || layout.shape == MapLayout::Shape::circle) {
+        paintCircle(painter, place, layout.nameHeight, replica, appearance);
+    } else if (layout.shape == MapLayout::Shape::imageCard) {
+        scaleCardTo(painter, place, MapLayout::kImageCardSize);
+        paintImageCard(painter, replica, appearance);
     } else {
-        paintCircle(painter, place, layout.nameHeight, replica, look);
+        scaleCardTo(painter, place, MapLayout::kClassCardSize);
+        paintClassCard(painter, replica, appearance);
     }
     painter.restore();
 }
 
-BoundaryCards::Card ReplicaPainter::boundaryCard(int worker, const Look& look) const
+BoundaryCards::Card ReplicaPainter::boundaryCard(int worker, const Appearance& appearance) const
 {
     return {.title = RunTexts::replicaTitle(m_scenario, worker),
             .shortTitle = workerText(m_scenario, worker),
-            .trouble = look.trouble,
-            .troubleColor = look.color,
-            .score = look.number,
-            .map = look.scored != nullptr ? look.scored->decisionMap : nullptr,
-            .isDown = look.isDown};
+            .fault = appearance.fault,
+            .faultColor = appearance.faultColor,
+            .score = appearance.number,
+            .map = appearance.scored != nullptr ? appearance.scored->decisionMap : nullptr,
+            .isDown = appearance.isDown};
 }
 
 void ReplicaPainter::paintEnlarged(QPainter& painter, const std::array<QRect, 2>& places, int worker,
                                    const LabMoment* moment) const
 {
-    m_boundaries->paintWorker(painter, places[0], worker, boundaryCard(worker, lookOf(worker, moment)));
+    m_boundaries->paintWorker(painter, places[0], worker, boundaryCard(worker, appearanceOf(worker, moment)));
     BoundaryCards::Card output;
     output.title = tr("Test points");
-    if (const Record* record = moment != nullptr ? moment->scored.get() : nullptr;
-        record && record->averagedDecisionMap) {
-        output.title = findProtocol(m_scenario.protocol.id)->hasServer ? tr("Server’s model")
-                       : record->averagedModelAttainable               ? tr("Averaged model")
-                                                                       : tr("Largest group");
-        output.score = percentText(averagedScore(record->metrics, m_scenario.evaluation.metric), 0);
-        output.map = record->averagedDecisionMap;
+    if (moment != nullptr && moment->scored && moment->scored->averagedDecisionMap) {
+        const Record& record = *moment->scored;
+        output.title = outputModelTitle(m_scenario, record);
+        output.score = percentText(averagedScore(record.metrics, m_scenario.evaluation.metric), 0);
+        output.map = record.averagedDecisionMap;
     }
     output.shortTitle = output.title;
     m_boundaries->paintWithTestPoints(painter, places[1], output);
 }
 
-void ReplicaPainter::paintCard(QPainter& painter, int worker, const Look& look) const
+void ReplicaPainter::paintImageCard(QPainter& painter, int worker, const Appearance& appearance) const
 {
-    const double width = MapLayout::kCardSize.width();
-    const bool isHealthy = look.trouble.isEmpty();
-    painter.setPen(isHealthy ? QPen(theme().grid.darker(theme().dark ? 70 : 108), 1.0) : QPen(look.color, 1.8));
+    const double width = MapLayout::kImageCardSize.width();
+    const QColor healthyOutline = theme().grid.darker(theme().dark ? 70 : 108);
+    painter.setPen(appearance.isHealthy() ? QPen(healthyOutline, 1.0) : QPen(appearance.faultColor, 1.8));
     painter.setBrush(theme().panel);
-    painter.drawRoundedRect(QRectF({}, MapLayout::kCardSize), 10.0, 10.0);
+    painter.drawRoundedRect(QRectF({}, MapLayout::kImageCardSize), 10.0, 10.0);
 
     const QRectF heading(kCardPadding, 7.0, width - 2.0 * kCardPadding, 26.0);
     painter.setFont(unscaledFont(18, true));
     painter.setPen(theme().primary);
-    painter.drawText(heading, Qt::AlignRight | Qt::AlignVCenter, look.number);
-    const double numberWidth = painter.fontMetrics().horizontalAdvance(look.number) + 4.0;
+    painter.drawText(heading, Qt::AlignRight | Qt::AlignVCenter, appearance.number);
+    const double numberWidth = painter.fontMetrics().horizontalAdvance(appearance.number) + 4.0;
     painter.setFont(unscaledFont(13, true));
     painter.setPen(theme().ink);
     drawElided(painter, heading.adjusted(0.0, 2.0, -numberWidth, 0.0), Qt::AlignVCenter,
                RunTexts::replicaTitle(m_scenario, worker));
-    painter.setFont(unscaledFont(11, !isHealthy));
-    painter.setPen(isHealthy ? theme().muted : look.color);
-    drawElided(painter, QRectF(kCardPadding, 31.0, heading.width(), 17.0), Qt::AlignVCenter,
-               isHealthy ? m_holdings.value(worker) : look.trouble);
+    const QString subtitle = appearance.isHealthy() ? m_heldClasses.value(worker) : appearance.fault;
+    painter.setFont(unscaledFont(11, !appearance.isHealthy()));
+    painter.setPen(appearance.captionColor());
+    drawElided(painter, QRectF(kCardPadding, 31.0, heading.width(), 17.0), Qt::AlignVCenter, subtitle);
 
-    painter.setOpacity(look.isDown ? 0.25 : 1.0);
+    if (appearance.isDown) {
+        painter.setOpacity(kDownCardOpacity);
+    }
     for (std::size_t i = 0; i < m_tiles.size(); ++i) {
         const std::size_t row = i / kTilesPerRow;
-        const auto inRow = double(std::min(kTilesPerRow, m_tiles.size() - row * kTilesPerRow));
-        const double left = (width - inRow * (kTileSide + kTileGap) + kTileGap) / 2.0;
+        const auto tilesInRow = double(std::min(kTilesPerRow, m_tiles.size() - row * kTilesPerRow));
+        const double left = (width - tilesInRow * (kTileSide + kTileGap) + kTileGap) / 2.0;
         const QPointF corner(left + double(i % kTilesPerRow) * (kTileSide + kTileGap),
                              kTilesTop + double(row) * (kTileSide + kTileNameHeight + 3.0));
-        paintTile(painter, {corner, QSizeF(kTileSide, kTileSide)}, m_tiles[i], look.scored);
+        paintTile(painter, {corner, QSizeF(kTileSide, kTileSide)}, m_tiles[i], appearance.scored);
     }
 }
 
-void ReplicaPainter::paintClassCard(QPainter& painter, int worker, const Look& look) const
+void ReplicaPainter::paintClassCard(QPainter& painter, int worker, const Appearance& appearance) const
 {
     const QRectF card({}, MapLayout::kClassCardSize);
-    painter.setPen(look.trouble.isEmpty() ? QPen(theme().border, 0.7) : QPen(look.color, 2.0));
+    painter.setPen(appearance.isHealthy() ? QPen(theme().border, 0.7) : QPen(appearance.faultColor, 2.0));
     painter.setBrush(theme().panel);
     painter.drawRoundedRect(card, 7.0, 7.0);
     painter.setFont(unscaledFont(12, true));
-    painter.drawText(card.translated(0.0, card.height()), Qt::AlignHCenter | Qt::TextDontClip, look.trouble);
+    painter.drawText(card.translated(0.0, card.height()), Qt::AlignHCenter | Qt::TextDontClip, appearance.fault);
     const QRectF heading(6.0, 3.0, card.width() - 12.0, 22.0);
     painter.setFont(unscaledFont(15, true));
     painter.setPen(theme().primary);
-    painter.drawText(heading, Qt::AlignRight | Qt::AlignVCenter, look.number);
-    const double numberWidth = painter.fontMetrics().horizontalAdvance(look.number);
+    painter.drawText(heading, Qt::AlignRight | Qt::AlignVCenter, appearance.number);
+    const double numberWidth = painter.fontMetrics().horizontalAdvance(appearance.number);
     painter.setFont(unscaledFont(12));
     painter.setPen(theme().muted);
     drawElided(painter, heading.adjusted(0.0, 0.0, -numberWidth, 0.0), Qt::AlignVCenter,
@@ -278,26 +417,15 @@ void ReplicaPainter::paintClassCard(QPainter& painter, int worker, const Look& l
         return;
     }
 
-    painter.setOpacity(look.isDown ? 0.25 : 1.0);
+    if (appearance.isDown) {
+        painter.setOpacity(kDownCardOpacity);
+    }
     const std::vector<std::uint32_t>& counts = m_counts[std::size_t(worker)];
     const QRectF area = card.adjusted(5.0, 27.0, -5.0, -5.0);
-    const double pitch = area.width() / double(counts.size());
-    const double total = std::max(1.0, std::accumulate(counts.begin(), counts.end(), 0.0));
-    const auto held = double(std::ssize(counts) - std::ranges::count(counts, 0U));
-    const double rows = held > 5.0 ? 2.0 : 1.0;
-    const double columns = std::max(1.0, std::ceil(held / rows));
-    const double side = std::min(area.height() / rows, area.width() / columns);
-    int drawn = 0;
-    QRectF tile(area.center() - side * QPointF(columns, rows) / 2.0, QSizeF(side - 1.0, side - 1.0));
-    for (std::size_t label = 0; label < counts.size(); ++label) {
-        if (m_classImages.empty()) {  // The root keeps a rare class visible.
-            const double bar = std::max(0.5, area.height() * std::sqrt(counts[label] / total));
-            painter.fillRect(QRectF(area.left() + double(label) * pitch, area.bottom() - bar, 0.8 * pitch, bar),
-                             theme().resting);
-        } else if (counts[label] > 0 && m_classImages.contains(label)) {
-            painter.drawImage(tile, m_classImages.at(label));
-            tile.translate(++drawn == int(columns) ? side * QPointF(1.0 - columns, 1.0) : QPointF(side, 0.0));
-        }
+    if (m_classImages.empty()) {
+        paintClassBars(painter, area, counts);
+    } else {
+        paintClassImages(painter, area, counts, m_classImages);
     }
 }
 
@@ -312,7 +440,7 @@ void ReplicaPainter::paintTile(QPainter& painter, const QRectF& place, const Til
     painter.setPen(isWrong ? QPen(theme().failed, 2.2) : QPen(Qt::NoPen));
     painter.drawRoundedRect(place, 4.0, 4.0);
     if (isAnswered) {
-        paintVerdict(painter, place.bottomRight() - QPointF(6.5, 6.5), !isWrong);
+        paintCheckOrCross(painter, place.bottomRight() - QPointF(6.5, 6.5), !isWrong);
     }
     painter.setFont(unscaledFont(10));
     painter.setPen(isWrong ? theme().failedText : theme().muted);
@@ -320,85 +448,130 @@ void ReplicaPainter::paintTile(QPainter& painter, const QRectF& place, const Til
                Qt::AlignCenter, tile.name);
 }
 
-void ReplicaPainter::paintCircle(QPainter& painter, const QRectF& place, double nameHeight, int replica,
-                                 const Look& look) const
+/// A circle has the color of the worker's value, or fills like a gauge as the worker's score rises.
+QBrush ReplicaPainter::circleBrush(const QRectF& place, const Appearance& appearance) const
 {
-    constexpr double kMinDiameterForName = 18.0;
-    constexpr double kMinDiameterForText = 30.0;
-    constexpr double kMinDiameterForWeight = 50.0;
-    const bool isHealthy = look.trouble.isEmpty();
-    const bool isServer = replica == effectiveWorkerCount(m_scenario);
-    // The circle fills like a gauge as the worker's score rises.
+    if (appearance.fill.isValid()) {
+        return appearance.fill;
+    }
+    double level = 0.0;
+    if (appearance.scored != nullptr) {
+        level = scoreOf(*appearance.scored, m_scenario.evaluation.metric).value_or(0.0);
+    }
+    const QColor empty = appearance.isDown ? theme().grid : theme().background;
+    const QColor filled = level > 0.0 ? theme().gauge : empty;
+    // Two stops that are close together make a sharp edge.
     QLinearGradient gauge(place.bottomLeft(), place.topLeft());
-    const double level =
-        look.scored != nullptr ? scoreOf(*look.scored, m_scenario.evaluation.metric).value_or(0.0) : 0.0;
-    const QColor empty = look.isDown ? theme().grid : theme().background;
-    gauge.setStops({{0.999 * level, level > 0.0 ? theme().gauge : empty}, {0.999 * level + 0.001, empty}});
-    painter.setBrush(look.fill.isValid() ? QBrush(look.fill) : QBrush(gauge));
-    painter.setPen(QPen(isHealthy ? theme().border : look.color, isHealthy ? 1.0 : std::min(2.5, place.width() / 5.0)));
-    if (m_scenario.workload == Workload::training && isHealthy && !isServer && look.scored == nullptr) {
+    gauge.setStops({{0.999 * level, filled}, {0.999 * level + 0.001, empty}});
+    return gauge;
+}
+
+/// Draws a worker as a circle, or the server as a rounded square.
+void ReplicaPainter::paintCircle(QPainter& painter, const QRectF& place, double nameHeight, int replica,
+                                 const Appearance& appearance) const
+{
+    constexpr double kMinDiameterForText = 30.0;
+    const bool isServer = replica == effectiveWorkerCount(m_scenario);
+    const bool isUntestedWorker =
+        m_scenario.workload == Workload::training && !isServer && appearance.scored == nullptr;
+    if (!appearance.isHealthy()) {
+        painter.setPen(QPen(appearance.faultColor, std::min(2.5, place.width() / 5.0)));
+        painter.setBrush(circleBrush(place, appearance));
+    } else if (isUntestedWorker) {
         painter.setPen(Qt::NoPen);  // An untested worker must not look like an empty gauge.
         painter.setBrush(theme().grid);
+    } else {
+        painter.setPen(QPen(theme().border, 1.0));
+        painter.setBrush(circleBrush(place, appearance));
     }
     const double rounding = isServer ? place.width() / 6.0 : place.width() / 2.0;
     painter.drawRoundedRect(place, rounding, rounding);
-    if (look.isDown) {
+    if (appearance.isDown) {
         const double inset = place.width() * 0.33;
         const QRectF cross = place.adjusted(inset, inset, -inset, -inset);
         painter.drawLine(cross.topLeft(), cross.bottomRight());
         painter.drawLine(cross.bottomLeft(), cross.topRight());
     } else if (place.width() >= kMinDiameterForText) {
-        painter.setFont(unscaledFont(int(place.width() / (isServer ? 4.4 : 3.7)), true));
-        painter.setPen(look.fill.isValid() ? heatTextColor(look.fill) : theme().ink);
-        const bool hasWeight = !look.weight.isEmpty() && place.width() >= kMinDiameterForWeight;
-        const double shift = hasWeight ? place.height() / 7.0 : 0.0;
-        painter.drawText(place.translated(0.0, -shift), Qt::AlignCenter,
-                         isServer ? RunTexts::replicaTitle(m_scenario, m_scenario.workers.count) : look.number);
-        if (hasWeight) {
-            painter.setFont(unscaledFont(int(place.width() / 5.5)));
-            painter.drawText(place.translated(0.0, shift), Qt::AlignCenter, QStringLiteral("w %1").arg(look.weight));
-        }
+        paintCircleText(painter, place, isServer, appearance);
     }
-    if (nameHeight > 0.0 && !isServer) {
-        const QString name = workerText(m_scenario, replica);
+    if (!isServer) {
+        paintCircleName(painter, place, nameHeight, replica, appearance);
+    }
+}
+
+void ReplicaPainter::paintCircleText(QPainter& painter, const QRectF& place, bool isServer,
+                                     const Appearance& appearance) const
+{
+    constexpr double kMinDiameterForWeight = 50.0;
+    QString text = appearance.number;
+    double fontSize = place.width() / 3.7;
+    if (isServer) {
+        text = RunTexts::replicaTitle(m_scenario, m_scenario.workers.count);
+        fontSize = place.width() / 4.4;
+    }
+    painter.setFont(unscaledFont(int(fontSize), true));
+    painter.setPen(appearance.fill.isValid() ? heatTextColor(appearance.fill) : theme().ink);
+    const bool showsWeight = !appearance.weight.isEmpty() && place.width() >= kMinDiameterForWeight;
+    if (!showsWeight) {
+        painter.drawText(place, Qt::AlignCenter, text);
+        return;
+    }
+    const double shift = place.height() / 7.0;
+    painter.drawText(place.translated(0.0, -shift), Qt::AlignCenter, text);
+    painter.setFont(unscaledFont(int(place.width() / 5.5)));
+    painter.drawText(place.translated(0.0, shift), Qt::AlignCenter, QStringLiteral("w %1").arg(appearance.weight));
+}
+
+void ReplicaPainter::paintCircleName(QPainter& painter, const QRectF& place, double nameHeight, int worker,
+                                     const Appearance& appearance) const
+{
+    constexpr double kMinDiameterForName = 18.0;
+    if (nameHeight > 0.0) {
+        QString caption = workerText(m_scenario, worker);
+        if (!appearance.isHealthy()) {
+            caption += u' ' + appearance.fault;
+        }
+        const QRectF below(place.left() - place.width() / 3.0, place.bottom(), place.width() * 5.0 / 3.0, nameHeight);
         painter.setFont(uiFont(11));
-        painter.setPen(isHealthy ? theme().muted : look.color);
-        drawElided(painter,
-                   QRectF(place.left() - place.width() / 3.0, place.bottom(), place.width() * 5.0 / 3.0, nameHeight),
-                   Qt::AlignCenter, isHealthy ? name : name + u' ' + look.trouble, Qt::ElideMiddle);
-    } else if (!isServer && (place.width() >= kMinDiameterForName || !isHealthy)) {
-        // Sentences name workers, so each needs its name. Only the corner between the circles has room for it.
+        painter.setPen(appearance.captionColor());
+        drawElided(painter, below, Qt::AlignCenter, caption, Qt::ElideMiddle);
+    } else if (place.width() >= kMinDiameterForName || !appearance.isHealthy()) {
+        // The Lab's messages refer to workers by name. Only the corner between the circles has room for it.
         painter.setFont(unscaledFont(9));
-        painter.setPen(isHealthy ? theme().muted : look.color);
+        painter.setPen(appearance.captionColor());
         painter.drawText(QRectF(place.topLeft(), QSizeF()), Qt::AlignCenter | Qt::TextDontClip,
-                         workerText(m_scenario, replica));
+                         workerText(m_scenario, worker));
     }
 }
 
 QStringList ReplicaPainter::describe(int replica, const LabMoment* moment) const
 {
-    const Look look = lookOf(replica, moment);
+    const Appearance appearance = appearanceOf(replica, moment);
     const QString title = RunTexts::replicaTitle(m_scenario, replica);
-    QStringList lines{look.trouble.isEmpty() ? title : tr("%1: %2").arg(title, look.trouble)};
+    QStringList lines;
+    if (appearance.isHealthy()) {
+        lines << title;
+    } else {
+        lines << tr("%1: %2").arg(title, appearance.fault);
+    }
     if (moment == nullptr || std::size_t(replica) >= moment->status.workers.size()) {
         return lines;
     }
     const WorkerStatus& worker = moment->status.workers[std::size_t(replica)];
     const bool isTraining = m_scenario.workload == Workload::training;
-    if (!look.number.isEmpty()) {
-        lines << tr("%1: %2").arg(isTraining ? metricTitleText(m_scenario.evaluation.metric) : tr("Value"),
-                                  look.number);
+    if (!appearance.number.isEmpty()) {
+        const QString quantity = isTraining ? metricTitleText(m_scenario.evaluation.metric) : tr("Value");
+        lines << tr("%1: %2").arg(quantity, appearance.number);
     }
-    if (!look.weight.isEmpty()) {
-        lines << tr("Weight w: %1").arg(look.weight);
+    if (!appearance.weight.isEmpty()) {
+        lines << tr("Weight w: %1").arg(appearance.weight);
     }
     if (isTraining) {
         lines << tr("Training loss: %1").arg(numberText(worker.trainLoss));
     }
     lines << tr("Steps: %1").arg(fixedText(double(worker.steps), 0));
-    if (moment->measured && std::size_t(replica) < moment->measured->workers.size()) {
-        lines << tr("Distance from the mean: %1")
-                     .arg(numberText(moment->measured->workers[std::size_t(replica)].distanceToMean));
+    if (const WorkerRow* measured = workerRowIn(moment->measured, std::size_t(replica))) {
+        lines << tr("Distance from the mean: %1").arg(numberText(measured->distanceToMean));
     }
     return lines;
 }

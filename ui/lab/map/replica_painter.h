@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <map>
 
+#include <QBrush>
 #include <QCoreApplication>
 #include <QImage>
 #include <QStringList>
@@ -38,6 +39,7 @@ public:
     [[nodiscard]] QStringList describe(int replica, const LabMoment* moment) const;
 
 private:
+    /// One of the test images that every image card shows.
     struct Tile {
         std::uint32_t sample = 0;
         int label = 0;
@@ -45,22 +47,37 @@ private:
         QString name;
     };
     /// What a card and a circle both show of a replica.
-    struct Look {
+    struct Appearance {
         const WorkerRow* scored = nullptr;  ///< Null if the replica has no current score.
-        QString number;
-        QString weight;   ///< The sum-weight that goes with a plain number. Empty if the protocol has none.
-        QString trouble;  ///< Empty if the replica is healthy.
-        QColor color;     ///< Of the outline.
+        QString number;                     ///< The score or, in a workload without data, the value.
+        QString weight;     ///< The sum-weight that goes with a plain number. Empty if the protocol has none.
+        QString fault;      ///< Empty if the replica is healthy.
+        QColor faultColor;  ///< For the fault's text and the outline.
         bool isDown = false;
         QColor fill;  ///< Stands for the value in averaging, and is invalid otherwise.
+
+        [[nodiscard]] bool isHealthy() const { return fault.isEmpty(); }
+        [[nodiscard]] QColor captionColor() const;
     };
-    [[nodiscard]] Look lookOf(int replica, const LabMoment* moment) const;
-    [[nodiscard]] BoundaryCards::Card boundaryCard(int worker, const Look& look) const;
-    void paintCard(QPainter& painter, int worker, const Look& look) const;
-    void showValue(double value, Look& look) const;
-    void paintClassCard(QPainter& painter, int worker, const Look& look) const;
+
+    void prepareImageCards(const Dataset& dataset);
+
+    [[nodiscard]] Appearance appearanceOf(int replica, const LabMoment* moment) const;
+    void showValue(double value, Appearance& appearance) const;
+    void showInitialValue(std::size_t worker, Appearance& appearance) const;
+    void showMeasurement(std::size_t worker, const LabMoment& moment, Appearance& appearance) const;
+
+    [[nodiscard]] BoundaryCards::Card boundaryCard(int worker, const Appearance& appearance) const;
+    void paintImageCard(QPainter& painter, int worker, const Appearance& appearance) const;
+    void paintClassCard(QPainter& painter, int worker, const Appearance& appearance) const;
     void paintTile(QPainter& painter, const QRectF& place, const Tile& tile, const WorkerRow* scored) const;
-    void paintCircle(QPainter& painter, const QRectF& place, double nameHeight, int replica, const Look& look) const;
+
+    [[nodiscard]] QBrush circleBrush(const QRectF& place, const Appearance& appearance) const;
+    void paintCircle(QPainter& painter, const QRectF& place, double nameHeight, int replica,
+                     const Appearance& appearance) const;
+    void paintCircleText(QPainter& painter, const QRectF& place, bool isServer, const Appearance& appearance) const;
+    void paintCircleName(QPainter& painter, const QRectF& place, double nameHeight, int worker,
+                         const Appearance& appearance) const;
 
     Scenario m_scenario;
     bool m_isLoading;
@@ -70,7 +87,7 @@ private:
     std::map<std::size_t, QImage> m_classImages;  ///< Empty if bars say more about the classes than images.
     std::vector<Tile> m_tiles;
     std::optional<BoundaryCards> m_boundaries;  ///< Set in the playground.
-    QStringList m_holdings;                     ///< For each card: which classes the worker has.
+    QStringList m_heldClasses;                  ///< For each card: which classes the worker has.
 };
 
 }  // namespace gossip::ui

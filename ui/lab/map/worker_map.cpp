@@ -3,7 +3,7 @@
 
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/metrics/traffic.h"
-#include "ui/common/cluster/pc_session.h"
+#include "ui/common/cluster/node_session.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/charts/time_chart.h"
 #include "ui/lab/session/lab_session.h"
@@ -23,7 +23,36 @@ namespace {
 constexpr int kMapFrameMs = 33;
 constexpr std::uint64_t kMaxDrawnLinks = 260;      // Directed links; all those of 16 workers.
 constexpr std::size_t kMaxLinksBetweenCards = 66;  // Of more, only fragments would show in the gaps.
+constexpr std::size_t kMaxThickLinks = 24;
 constexpr int kMaxWorkersForGap = 128;
+
+/// Returns the topology along which the protocol sends, after a number of the scenario's topology changes.
+TopologySpec drawnTopology(const Scenario& scenario, std::size_t changeCount)
+{
+    if (findProtocol(scenario.protocol.id)->followsTopology) {
+        if (changeCount == 0) {
+            return scenario.topology;
+        }
+        return scenario.topologyChanges[changeCount - 1].topology;
+    }
+    // A protocol without a topology sends to all workers, unless it averages around a ring.
+    TopologySpec spec;
+    if (averagesAroundRing(scenario)) {
+        spec.id = "ring";
+    }
+    return spec;
+}
+
+QColor mapLinkColor(bool isCut, bool isSlow)
+{
+    if (isCut) {
+        return theme().cut;
+    }
+    if (isSlow) {
+        return theme().slow;
+    }
+    return theme().dark ? theme().muted : theme().border;
+}
 
 }  // namespace
 
@@ -59,10 +88,11 @@ void WorkerMap::rebuild()
     m_layout = layOutMap(scenario, m_replicas.shape(), QRectF(rect()).adjusted(4.0, 4.0, -4.0, -4.0), Px(17));
     m_animator.clear();
     m_marked.reset();
-    if (shape() != MapLayout::Shape::boundaryCard || m_enlarged >= effectiveWorkerCount(scenario)) {
+    const bool isEnlargedWorkerGone = m_enlarged && *m_enlarged >= effectiveWorkerCount(scenario);
+    if (shape() != MapLayout::Shape::boundaryCard || isEnlargedWorkerGone) {
         m_enlarged.reset();
     }
-    m_keyboardReplica = std::min(m_keyboardReplica, int(m_layout.replicas.size()) - 1);
+    m_keyboardReplica = std::min(m_keyboardReplica, replicaCount() - 1);
     findLinks(0.0);
     refresh();
 }
@@ -74,23 +104,27 @@ void WorkerMap::findLinks(double timeS)
     m_links.clear();
     m_gap.reset();
     m_topologyChanges = scenario.topologyChangeCountAt(timeS);
-    if (int(m_layout.replicas.size()) > workers) {
-        for (int worker = 0; worker < workers && std::uint64_t(workers) <= kMaxDrawnLinks / 2; ++worker) {
-            m_links.emplace(worker, workers);
+    const bool hasServer = replicaCount() > workers;
+    if (hasServer) {
+        if (std::uint64_t(workers) <= kMaxDrawnLinks / 2) {
+            const int server = workers;
+            for (int worker = 0; worker < workers; ++worker) {
+                m_links.emplace(worker, server);
+            }
         }
         return;
     }
     const ProtocolInfo& protocol = *findProtocol(scenario.protocol.id);
-    const TopologySpec& current =
-        m_topologyChanges == 0 ? scenario.topology : scenario.topologyChanges[m_topologyChanges - 1].topology;
-    // A protocol without a topology sends to all workers, unless it averages around a ring.
-    const TopologySpec own = averagesAroundRing(scenario) ? TopologySpec{"ring", {}, {}} : TopologySpec();
-    const Result<Topology> topology = Topology::make(protocol.followsTopology ? current : own, workers, scenario.seed);
+    const Result<Topology> topology =
+        Topology::make(drawnTopology(scenario, m_topologyChanges), workers, scenario.seed);
+    if (!topology) {
+        return;
+    }
     const bool onlyMixes = scenario.workload == Workload::averaging && protocol.mixing == MixingModel::neighbors;
-    if (onlyMixes && topology && topology->period() == 1 && workers <= kMaxWorkersForGap) {
+    if (onlyMixes && topology->period() == 1 && workers <= kMaxWorkersForGap) {
         m_gap = spectralGap(*topology).gap;
     }
-    if (topology && topology->linkCount() <= kMaxDrawnLinks && protocol.exchanges) {
+    if (topology->linkCount() <= kMaxDrawnLinks && protocol.exchanges) {
         for (int worker = 0; worker < workers; ++worker) {
             for (const int peer : topology->out(worker)) {
                 m_links.insert(std::minmax(worker, peer));
@@ -124,6 +158,7 @@ void WorkerMap::setEnlargedWorker(std::optional<int> worker)
     Q_EMIT enlargedWorkerChanged();
 }
 
+/// Returns the places of the enlarged worker's card and of the output model's card beside it.
 std::array<QRect, 2> WorkerMap::enlargedPlaces() const
 {
     constexpr int kMargin = 6;
@@ -136,16 +171,17 @@ std::array<QRect, 2> WorkerMap::enlargedPlaces() const
 void WorkerMap::addMessages()
 {
     if (isVisible() && !m_enlarged && m_lab.runInProgress()) {
-        m_animator.add(m_lab.selected()->newMessages(), animationS());
+        m_animator.add(m_lab.history().selected()->newMessages(), animationS());
         if (!m_frameTimer.isActive() && !m_animator.dots().empty()) {
             m_frameTimer.start();
         }
     }
 }
 
+/// Returns the state that the map shows, or null before a run.
 const LabMoment* WorkerMap::moment() const
 {
-    const LabRunPtr& run = m_lab.selected();
+    const LabRunPtr& run = m_lab.history().selected();
     if (!run || !run->hasStarted()) {
         return nullptr;
     }
@@ -160,7 +196,8 @@ void WorkerMap::paintEvent(QPaintEvent*)
     QPainter painter(this);
     painter.fillRect(rect(), theme().panel);
     if (m_enlarged) {
-        return painter.drawPixmap(0, 0, m_replicaLayer);
+        painter.drawPixmap(0, 0, m_replicaLayer);
+        return;
     }
     painter.setRenderHint(QPainter::Antialiasing);
     paintLinks(painter);
@@ -168,34 +205,46 @@ void WorkerMap::paintEvent(QPaintEvent*)
         paintDots(painter);
     }
     const Mix* mix = m_lab.shownMix();
-    painter.setPen(QPen(theme().slow, 4.0));
-    for (const int sender : mix != nullptr ? mix->senders : std::vector<int>()) {
-        painter.drawLine(replicaRect(sender).center(), replicaRect(mix->worker).center());
+    if (mix != nullptr) {
+        painter.setPen(QPen(theme().slow, 4.0));
+        for (const int sender : mix->senders) {
+            painter.drawLine(replicaRect(sender).center(), replicaRect(mix->worker).center());
+        }
     }
     painter.drawPixmap(0, 0, m_replicaLayer);
+    paintHighlights(painter, mix != nullptr ? mix->worker : m_marked);
+}
+
+/// Draws a ring around \p marked, the replica with the keyboard focus, and the replicas on this PC.
+void WorkerMap::paintHighlights(QPainter& painter, std::optional<int> marked) const
+{
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(theme().primary, 2.0));
-    const std::optional<int> marked = mix != nullptr ? mix->worker : m_marked;
-    for (int replica = 0; replica < int(m_layout.replicas.size()); ++replica) {
-        const PcStatus* pc = pcOf(replica);
-        if (replica == marked || (hasFocus() && replica == m_keyboardReplica) ||
-            (pc != nullptr && pc->name == m_lab.pcs().self)) {
+    for (int replica = 0; replica < replicaCount(); ++replica) {
+        const ClusterNodeStatus* node = nodeOf(replica);
+        const bool isOnThisPc = node != nullptr && node->name == m_lab.pcs().status().self;
+        const bool isFocused = hasFocus() && replica == m_keyboardReplica;
+        if (replica == marked || isFocused || isOnThisPc) {
             const QRectF ring = replicaRect(replica).adjusted(-3.0, -3.0, 3.0, 3.0);
-            const double rounding = ring.width() / (hasCards() ? 14.0 : 2.0);
+            const double rounding = hasCards() ? ring.width() / 14.0 : ring.width() / 2.0;
             painter.drawRoundedRect(ring, rounding, rounding);
         }
     }
 }
 
 /// Returns the real PC that holds \p replica, or null.
-const PcStatus* WorkerMap::pcOf(int replica) const
+const ClusterNodeStatus* WorkerMap::nodeOf(int replica) const
 {
+    if (m_lab.pcs().place() == LabPlace::thisPc) {
+        return nullptr;
+    }
     const Scenario& scenario = m_lab.shownScenario();
+    const int engineReplica = replica == scenario.workers.count ? kServerReplica : replica;
+    const auto& nodes = m_lab.pcs().status().nodes;
     for (const auto& [name, held] : scenario.nodes.hosts) {
-        if (m_lab.place() != LabPlace::thisPc &&
-            std::ranges::count(held, replica == scenario.workers.count ? kServerReplica : replica) > 0) {
-            const auto found = std::ranges::find(m_lab.pcs().pcs, name, &PcStatus::name);
-            return found == m_lab.pcs().pcs.end() ? nullptr : &*found;
+        if (std::ranges::find(held, engineReplica) != held.end()) {
+            const auto found = std::ranges::find(nodes, name, &ClusterNodeStatus::name);
+            return found == nodes.end() ? nullptr : &*found;
         }
     }
     return nullptr;
@@ -209,44 +258,74 @@ void WorkerMap::paintReplicas()
     QPainter painter(&m_replicaLayer);
     painter.setRenderHints(QPainter::Antialiasing | QPainter::SmoothPixmapTransform);
     if (m_enlarged) {
-        return m_replicas.paintEnlarged(painter, enlargedPlaces(), *m_enlarged, moment());
+        m_replicas.paintEnlarged(painter, enlargedPlaces(), *m_enlarged, moment());
+        return;
     }
-    for (int replica = 0; replica < int(m_layout.replicas.size()); ++replica) {
+    for (int replica = 0; replica < replicaCount(); ++replica) {
         m_replicas.paint(painter, m_layout, replica, moment());
     }
 }
 
+/// Returns true if the protocol exchanges with a probability, and that is 0 at the moment shown.
+bool WorkerMap::isGossipOff() const
+{
+    const std::optional<double> initial = initialExchangeProbability(m_lab.shownScenario().protocol);
+    if (!initial) {
+        return false;
+    }
+    const LabMoment* shown = moment();
+    const double probability = shown != nullptr ? shown->status.probability : *initial;
+    return probability == 0.0;
+}
+
+/// Returns true if a fault separates two replicas, or their real PCs cannot reach each other.
+bool WorkerMap::isLinkCut(int a, int b, const LabMoment* shown) const
+{
+    if (shown != nullptr && !shown->status.faults->canDeliver(a, b)) {
+        return true;
+    }
+    const ClusterNodeStatus* first = nodeOf(a);
+    const ClusterNodeStatus* second = nodeOf(b);
+    if (first == nullptr || second == nullptr) {
+        return false;
+    }
+    return std::ranges::find(first->unreachable, second->name) != first->unreachable.end();
+}
+
+/// A link that wraps around a torus bends, or it would hide behind the others of its row.
+QPainterPath WorkerMap::linkPath(int a, int b) const
+{
+    const QLineF link(replicaRect(a).center(), replicaRect(b).center());
+    const double replicaWidth = replicaRect(a).width();
+    const bool wrapsAround = m_lab.shownScenario().topology.id == "torus" && link.length() > 2.0 * replicaWidth;
+    double bend = 0.0;
+    if (wrapsAround) {
+        bend = 1.6 * replicaWidth / link.length();
+    }
+    QPainterPath path(link.p1());
+    path.quadTo(link.center() + bend * QPointF(link.dy(), -link.dx()), link.p2());
+    return path;
+}
+
 void WorkerMap::paintLinks(QPainter& painter) const
 {
-    const LabMoment* shown = moment();
-    const std::optional<double> probability = initialExchangeProbability(m_lab.shownScenario().protocol);
-    if (probability && (shown != nullptr ? shown->status.probability : *probability) == 0.0) {
-        return;  // The workers train alone.
-    }
-    if (hasCards() && m_links.size() > kMaxLinksBetweenCards) {
+    const bool hasTooManyLinks = hasCards() && m_links.size() > kMaxLinksBetweenCards;
+    if (isGossipOff() || hasTooManyLinks) {
         return;
     }
-    const double width = m_links.size() > 24 || shape() == MapLayout::Shape::boundaryCard ? 1.0 : 2.0;
+    const bool isThin = m_links.size() > kMaxThickLinks || shape() == MapLayout::Shape::boundaryCard;
+    const double lineWidth = isThin ? 1.0 : 2.0;
+    const LabMoment* shown = moment();
     const Scenario& scenario = m_lab.shownScenario();
-    const double latencyMs = (shown != nullptr ? shown->status.network : scenario.network).latencyMs;
+    const double latencyMs = shown != nullptr ? shown->status.network.latencyMs : scenario.network.latencyMs;
     const bool isSlow = scenario.workers.stepMs > 0.0 && latencyMs > scenario.workers.stepMs;
     for (const auto& [a, b] : m_links) {
-        const PcStatus* first = pcOf(a);
-        const PcStatus* second = pcOf(b);
-        const bool isCut = (shown != nullptr && !shown->status.faults->canDeliver(a, b)) ||
-                           (first && second && std::ranges::count(first->unreachable, second->name) > 0);
+        const bool isCut = isLinkCut(a, b, shown);
         const bool isIdle = shown != nullptr && (shown->status.faults->isDown(a) || shown->status.faults->isDown(b));
-        QColor color = isCut ? theme().cut : isSlow ? theme().slow : theme().dark ? theme().muted : theme().border;
+        QColor color = mapLinkColor(isCut, isSlow);
         color.setAlphaF(isIdle ? 0.15F : 0.5F);
-        painter.setPen(QPen(color, width, isCut ? Qt::DotLine : Qt::SolidLine));
-        const QLineF link(replicaRect(a).center(), replicaRect(b).center());
-        // A link that wraps around a torus bends, or it would hide behind the others of its row.
-        const double size = replicaRect(a).width();
-        const double bend =
-            scenario.topology.id == "torus" && link.length() > 2.0 * size ? 1.6 * size / link.length() : 0.0;
-        QPainterPath path(link.p1());
-        path.quadTo(link.center() + bend * QPointF(link.dy(), -link.dx()), link.p2());
-        painter.drawPath(path);
+        painter.setPen(QPen(color, lineWidth, isCut ? Qt::DotLine : Qt::SolidLine));
+        painter.drawPath(linkPath(a, b));
     }
     if (isSlow && !m_links.empty()) {
         painter.setFont(uiFont(13, true));
@@ -259,19 +338,22 @@ void WorkerMap::paintLinks(QPainter& painter) const
 QLineF WorkerMap::visiblePath(int from, int to) const
 {
     const QLineF whole(replicaRect(from).center(), replicaRect(to).center());
-    const auto covered = [&](int replica) {
+    const auto coveredShare = [&](int replica) {
         const QSizeF half = replicaRect(replica).size() / 2.0;
-        return hasCards() ? std::min(half.width() / std::abs(whole.dx()), half.height() / std::abs(whole.dy()))
-                          : half.width() / whole.length();
+        if (hasCards()) {
+            return std::min(half.width() / std::abs(whole.dx()), half.height() / std::abs(whole.dy()));
+        }
+        return half.width() / whole.length();
     };
-    return {whole.pointAt(covered(from)), whole.pointAt(1.0 - covered(to))};
+    return {whole.pointAt(coveredShare(from)), whole.pointAt(1.0 - coveredShare(to))};
 }
 
 void WorkerMap::paintDots(QPainter& painter) const
 {
-    const double radius = std::clamp(replicaRect(0).width() / (hasCards() ? 24.0 : 12.0), 2.5, 10.0);
+    const double radiiPerReplica = hasCards() ? 24.0 : 12.0;
+    const double radius = std::clamp(replicaRect(0).width() / radiiPerReplica, 2.5, 10.0);
     for (const MessageAnimator::Dot& dot : m_animator.dots()) {
-        if (dot.trace.from == dot.trace.to || std::max(dot.trace.from, dot.trace.to) >= int(m_layout.replicas.size())) {
+        if (dot.trace.from == dot.trace.to || std::max(dot.trace.from, dot.trace.to) >= replicaCount()) {
             continue;
         }
         const QLineF path = visiblePath(dot.trace.from, dot.trace.to);
@@ -282,7 +364,7 @@ void WorkerMap::paintDots(QPainter& painter) const
             painter.drawLine(at - 0.8 * QPointF(radius, -radius), at + 0.8 * QPointF(radius, -radius));
         } else {
             painter.setPen(Qt::NoPen);
-            painter.setBrush(curveColor(m_lab.selected()->color));
+            painter.setBrush(curveColor(m_lab.history().selected()->color));
             painter.drawEllipse(path.pointAt(dot.progress), radius, radius);
         }
     }
@@ -296,9 +378,10 @@ void WorkerMap::resizeEvent(QResizeEvent*)
 std::optional<int> WorkerMap::replicaAt(const QPointF& position) const
 {
     if (m_enlarged) {
-        return enlargedPlaces()[0].contains(position.toPoint()) ? m_enlarged : std::nullopt;
+        const bool isOnCard = enlargedPlaces()[0].contains(position.toPoint());
+        return isOnCard ? m_enlarged : std::nullopt;
     }
-    for (int replica = int(m_layout.replicas.size()) - 1; replica >= 0; --replica) {
+    for (int replica = replicaCount() - 1; replica >= 0; --replica) {
         if (replicaRect(replica).contains(position)) {
             return replica;
         }
@@ -317,12 +400,14 @@ void WorkerMap::mousePressEvent(QMouseEvent* event)
 
 void WorkerMap::mouseMoveEvent(QMouseEvent* event)
 {
-    setCursor(replicaAt(event->position()) && focusPolicy() != Qt::NoFocus ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    const bool isInteractive = focusPolicy() != Qt::NoFocus;  // The maps of the demo are not.
+    const bool isClickable = isInteractive && replicaAt(event->position());
+    setCursor(isClickable ? Qt::PointingHandCursor : Qt::ArrowCursor);
 }
 
 void WorkerMap::keyPressEvent(QKeyEvent* event)
 {
-    const int count = m_enlarged ? effectiveWorkerCount(m_lab.shownScenario()) : int(m_layout.replicas.size());
+    const int count = m_enlarged ? effectiveWorkerCount(m_lab.shownScenario()) : replicaCount();
     switch (event->key()) {
     case Qt::Key_Right:
     case Qt::Key_Down:
@@ -338,9 +423,15 @@ void WorkerMap::keyPressEvent(QKeyEvent* event)
         Q_EMIT replicaActivated(m_keyboardReplica);
         break;
     case Qt::Key_Escape:
-        return m_enlarged ? setEnlargedWorker({}) : event->ignore();
+        if (m_enlarged) {
+            setEnlargedWorker({});
+        } else {
+            event->ignore();
+        }
+        return;
     default:
-        return event->ignore();
+        event->ignore();
+        return;
     }
     if (m_enlarged) {
         setEnlargedWorker(m_keyboardReplica);

@@ -2,11 +2,12 @@
 #pragma once
 
 #include "engine/exchange/topology/topology.h"
-#include "engine/remote/session/pc_status.h"
+#include "engine/remote/session/cluster_node_status.h"
 #include "ui/lab/map/message_animator.h"
 #include "ui/lab/map/replica_painter.h"
 
 #include <QElapsedTimer>
+#include <QPainterPath>
 #include <QPixmap>
 #include <QTimer>
 #include <QWidget>
@@ -33,7 +34,7 @@ public:
     /// In the playground, shows only the card of \p worker, beside the averaged model; or all cards again.
     void setEnlargedWorker(std::optional<int> worker);
     [[nodiscard]] std::optional<int> enlargedWorker() const { return m_enlarged; }
-    [[nodiscard]] QString problem() const { return m_replicas.problem(); }
+    [[nodiscard]] QString problem() const { return m_replicas.problem(); }  ///< See ReplicaPainter::problem().
 
     [[nodiscard]] MapLayout::Shape shape() const { return m_layout.shape; }
     [[nodiscard]] bool hasCards() const { return shape() != MapLayout::Shape::circle; }
@@ -66,7 +67,12 @@ private:
     void paintLinks(QPainter& painter) const;
     void paintDots(QPainter& painter) const;
     void paintReplicas();
-    [[nodiscard]] const PcStatus* pcOf(int replica) const;
+    void paintHighlights(QPainter& painter, std::optional<int> marked) const;
+    [[nodiscard]] int replicaCount() const { return int(m_layout.replicas.size()); }
+    [[nodiscard]] bool isGossipOff() const;
+    [[nodiscard]] bool isLinkCut(int a, int b, const LabMoment* shown) const;
+    [[nodiscard]] QPainterPath linkPath(int a, int b) const;
+    [[nodiscard]] const ClusterNodeStatus* nodeOf(int replica) const;
     [[nodiscard]] std::array<QRect, 2> enlargedPlaces() const;
     [[nodiscard]] const LabMoment* moment() const;
     [[nodiscard]] std::optional<int> replicaAt(const QPointF& position) const;

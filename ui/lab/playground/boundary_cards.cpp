@@ -16,25 +16,37 @@ namespace gossip::ui {
 
 namespace {
 
-PlanePicture pictureOf(std::span<const float> values, std::span<const std::uint16_t> labels,
-                       std::vector<std::uint32_t> samples)
+/// \param values  The x and y of each point of a dataset, from which \p samples selects.
+PlaneImage planeImageOf(std::span<const float> values, std::span<const std::uint16_t> labels,
+                        std::vector<std::uint32_t> samples)
 {
     std::ranges::shuffle(samples, std::minstd_rand());
     std::vector<LabeledPoint> points;
     for (const std::size_t sample : samples) {
         points.push_back({values[2 * sample], values[2 * sample + 1], labels[sample]});
     }
-    return PlanePicture(std::move(points));
+    return PlaneImage(std::move(points));
 }
 
-void paintBoundaryCard(QPainter& painter, const QRect& place, const PlanePicture& picture,
-                       const BoundaryCards::Card& card)
+/// Returns the most informative heading of \p card that fits into \p room pixels.
+QString fittingCardTitle(const BoundaryCards::Card& card, const QFontMetrics& metrics, int room)
+{
+    for (const QString& name : {card.title, card.shortTitle}) {
+        QString withFault = (name + u' ' + card.fault).trimmed();
+        if (metrics.horizontalAdvance(withFault) <= room) {
+            return withFault;
+        }
+    }
+    return metrics.elidedText(card.shortTitle, Qt::ElideMiddle, room);
+}
+
+void paintBoundaryCard(QPainter& painter, const QRect& place, const PlaneImage& image, const BoundaryCards::Card& card)
 {
     const int padding = std::clamp(place.width() / 20, 2, 10);
     const int headingHeight = std::clamp(place.width() / 6, 14, Px(30).rounded());
-    const bool isHealthy = card.trouble.isEmpty();
+    const bool isHealthy = card.fault.isEmpty();
     painter.save();
-    painter.setPen(isHealthy ? QPen(theme().border, 0.6) : QPen(card.troubleColor, 2.0));
+    painter.setPen(isHealthy ? QPen(theme().border, 0.6) : QPen(card.faultColor, 2.0));
     painter.setBrush(theme().panel);
     painter.drawRoundedRect(place, padding, padding);
 
@@ -43,18 +55,14 @@ void paintBoundaryCard(QPainter& painter, const QRect& place, const PlanePicture
     painter.setPen(theme().primary);
     painter.drawText(heading, Qt::AlignRight | Qt::AlignVCenter, card.score);
     const int room = heading.width() - painter.fontMetrics().horizontalAdvance(card.score) - 2;
-    const QFontMetrics metrics = painter.fontMetrics();
-    QString title = metrics.elidedText(card.shortTitle, Qt::ElideMiddle, room);
-    for (const QString& name : {card.shortTitle, card.title}) {  // The longest text that fits is shown.
-        const QString whole = (name + u' ' + card.trouble).trimmed();
-        title = metrics.horizontalAdvance(whole) <= room ? whole : title;
-    }
-    painter.setPen(isHealthy ? theme().ink : card.troubleColor);
+    const QString title = fittingCardTitle(card, painter.fontMetrics(), room);
+    painter.setPen(isHealthy ? theme().ink : card.faultColor);
     painter.drawText(heading, Qt::AlignVCenter, title);
 
     const int side = std::min(heading.width(), place.height() - headingHeight - padding);
     painter.setOpacity(card.isDown ? 0.35 : 1.0);
-    picture.paint(painter, {place.left() + (place.width() - side) / 2, heading.bottom() + 1, side, side}, card.map);
+    const QRect square(place.left() + (place.width() - side) / 2, heading.bottom() + 1, side, side);
+    image.paint(painter, square, card.map);
     painter.restore();
 }
 
@@ -72,16 +80,19 @@ Result<void> BoundaryCards::dividePoints(const Scenario& scenario, const Dataset
 {
     if (!dataset) {
         const PointsSpec& points = scenario.dataset.points;
-        return points.shape == PointsShape::drawn ? datasets::checkDrawing(points.drawn) : Result<void>();
+        if (points.shape == PointsShape::drawn) {
+            return datasets::checkDrawing(points.drawn);
+        }
+        return {};
     }
     GOSSIP_TRY_ASSIGN(const data::WorkerParts parts, data::partition(scenario, *dataset, int(m_workers.size())));
     GOSSIP_TRY_ASSIGN(const std::vector<std::uint16_t> labels, data::trainingLabels(scenario, *dataset));
     for (std::size_t worker = 0; worker < m_workers.size(); ++worker) {
-        m_workers[worker] = pictureOf(dataset->train.values, labels, parts[worker]);
+        m_workers[worker] = planeImageOf(dataset->train.values, labels, parts[worker]);
     }
     std::vector<std::uint32_t> all(dataset->test.count());
     std::iota(all.begin(), all.end(), 0U);
-    m_test = pictureOf(dataset->test.values, dataset->test.labels, all);
+    m_test = planeImageOf(dataset->test.values, dataset->test.labels, all);
     return {};
 }
 

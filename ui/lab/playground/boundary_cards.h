@@ -3,7 +3,7 @@
 
 #include "engine/core/spec/scenario.h"
 #include "engine/learning/data/dataset.h"
-#include "ui/lab/playground/plane_picture.h"
+#include "ui/lab/playground/plane_image.h"
 
 #include <QColor>
 #include <QString>
@@ -17,9 +17,9 @@ public:
 
     struct Card {
         QString title;
-        QString shortTitle;  ///< For a card that is too narrow for the title and the trouble.
-        QString trouble;     ///< Empty if the worker is healthy.
-        QColor troubleColor;
+        QString shortTitle;  ///< For a card that is too narrow for the title and the fault.
+        QString fault;       ///< Empty if the worker is healthy.
+        QColor faultColor;
         QString score;
         std::shared_ptr<const DecisionMap> map;  ///< Null if the model has not been evaluated.
         bool isDown = false;
@@ -36,8 +36,8 @@ public:
 private:
     Result<void> dividePoints(const Scenario& scenario, const DatasetPtr& dataset);
 
-    std::vector<PlanePicture> m_workers;
-    PlanePicture m_test;
+    std::vector<PlaneImage> m_workers;
+    PlaneImage m_test;
     QString m_problem;
 };
 

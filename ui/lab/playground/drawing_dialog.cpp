@@ -6,7 +6,7 @@
 #include "ui/common/label_and_panel.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/lab/playground/plane_picture.h"
+#include "ui/lab/playground/plane_image.h"
 
 #include <QBoxLayout>
 #include <QButtonGroup>
@@ -37,6 +37,32 @@ QIcon classIcon(int label)
     return icon;
 }
 
+/// Returns the direction of an arrow key in the plane, whose y axis points up, or nullopt for another key.
+std::optional<QPointF> arrowDirection(int key)
+{
+    switch (key) {
+    case Qt::Key_Left:
+        return QPointF(-1.0, 0.0);
+    case Qt::Key_Right:
+        return QPointF(1.0, 0.0);
+    case Qt::Key_Up:
+        return QPointF(0.0, 1.0);
+    case Qt::Key_Down:
+        return QPointF(0.0, -1.0);
+    default:
+        return std::nullopt;
+    }
+}
+
+QPushButton* addDrawingTool(QHBoxLayout* tools, const QString& text, const char* role)
+{
+    auto* tool = new QPushButton(text);
+    tool->setAutoDefault(false);
+    setRole(tool, role);
+    tools->addWidget(tool);
+    return tool;
+}
+
 }  // namespace
 
 PointCanvas::PointCanvas(std::vector<LabeledPoint> points, QWidget* parent)
@@ -53,9 +79,9 @@ PointCanvas::PointCanvas(std::vector<LabeledPoint> points, QWidget* parent)
 void PointCanvas::beginStroke()
 {
     constexpr std::size_t kMaxUndos = 100;
-    m_earlier.push_back(m_points);
-    if (m_earlier.size() > kMaxUndos) {
-        m_earlier.erase(m_earlier.begin());
+    m_undoStack.push_back(m_points);
+    if (m_undoStack.size() > kMaxUndos) {
+        m_undoStack.erase(m_undoStack.begin());
     }
 }
 
@@ -68,29 +94,37 @@ void PointCanvas::clear()
 
 void PointCanvas::undo()
 {
-    if (!m_earlier.empty()) {
-        m_points = std::move(m_earlier.back());
-        m_earlier.pop_back();
+    if (!m_undoStack.empty()) {
+        m_points = std::move(m_undoStack.back());
+        m_undoStack.pop_back();
         Q_EMIT changed();
     }
 }
 
+/// Applies the brush once, where it is now.
 void PointCanvas::dab()
 {
-    const auto rounded = [](double value) { return std::round(1000.0 * value) / 1000.0; };  // Keeps the file short.
-    if (!m_label) {
+    if (m_label) {
+        spray(*m_label);
+    } else {
         std::erase_if(m_points, [this](const LabeledPoint& point) {
             return QLineF(m_brush, {point.x, point.y}).length() < kBrushRadius;
         });
     }
-    for (int i = 0; m_label && i < kPointsPerDab && m_points.size() < kMaxDrawnPoints; ++i) {
+    Q_EMIT changed();
+}
+
+/// Adds a few points, which are uniformly distributed over the disk of the brush.
+void PointCanvas::spray(int label)
+{
+    const auto rounded = [](double value) { return std::round(1000.0 * value) / 1000.0; };  // Keeps the file short.
+    for (int i = 0; i < kPointsPerDab && m_points.size() < kMaxDrawnPoints; ++i) {
         const double distance = kBrushRadius * std::sqrt(m_random.generateDouble());
         const QPointF at = m_brush + QLineF::fromPolar(distance, m_random.bounded(360.0)).p2();
         if (std::abs(at.x()) <= 1.0 && std::abs(at.y()) <= 1.0) {
-            m_points.push_back({rounded(at.x()), rounded(at.y()), *m_label});
+            m_points.push_back({rounded(at.x()), rounded(at.y()), label});
         }
     }
-    Q_EMIT changed();
 }
 
 QPointF PointCanvas::placeInPlane(const QPointF& pixel) const
@@ -127,22 +161,21 @@ void PointCanvas::mousePressEvent(QMouseEvent* event)
 void PointCanvas::mouseMoveEvent(QMouseEvent* event)
 {
     const QPointF target = placeInPlane(event->position());
-    for (QLineF way(m_brush, target); way.length() >= kDabDistance; way.setP1(m_brush)) {
-        m_brush = way.pointAt(kDabDistance / way.length());
+    QLineF remaining(m_brush, target);
+    while (remaining.length() >= kDabDistance) {
+        m_brush = remaining.pointAt(kDabDistance / remaining.length());
         dab();
+        remaining.setP1(m_brush);
     }
 }
 
 void PointCanvas::keyPressEvent(QKeyEvent* event)
 {
-    const int key = event->key();
-    const QPointF step(int(key == Qt::Key_Right) - int(key == Qt::Key_Left),
-                       int(key == Qt::Key_Up) - int(key == Qt::Key_Down));
-    if (key == Qt::Key_Space) {
+    if (event->key() == Qt::Key_Space) {
         beginStroke();
         dab();
-    } else if (!step.isNull()) {
-        const QPointF moved = m_brush + kBrushRadius * step;
+    } else if (const std::optional<QPointF> direction = arrowDirection(event->key())) {
+        const QPointF moved = m_brush + kBrushRadius * *direction;
         m_brush = {std::clamp(moved.x(), -1.0, 1.0), std::clamp(moved.y(), -1.0, 1.0)};
         update();
     } else {
@@ -159,56 +192,63 @@ DrawingDialog::DrawingDialog(std::vector<LabeledPoint> points, QWidget* parent)
     column->setSizeConstraint(QLayout::SetFixedSize);
     auto* tools = new QHBoxLayout;
     column->addLayout(tools);
-    const auto addTool = [tools](const QString& text, const char* role) {
-        auto* tool = new QPushButton(text);
-        tool->setAutoDefault(false);
-        setRole(tool, role);
-        tools->addWidget(tool);
-        return tool;
-    };
-    auto* brushes = new QButtonGroup(this);
-    using Brush = std::pair<QString, std::optional<int>>;
-    for (const auto& [text, label] : {Brush(tr("Yellow"), 0), Brush(tr("Green"), 1), Brush(tr("Erase"), {})}) {
-        QPushButton* brush = addTool(text, "chip");
-        brush->setIcon(label ? classIcon(*label) : QIcon());
-        brush->setCheckable(true);
-        brush->setChecked(label == 0);
-        brushes->addButton(brush);
-        connect(brush, &QPushButton::clicked, m_canvas, [this, label = label] { m_canvas->setBrush(label); });
-    }
-    tools->addStretch();
-    QPushButton* undo = addTool(tr("Undo"), "link");
-    undo->setShortcut(QKeySequence::Undo);
-    connect(undo, &QPushButton::clicked, m_canvas, &PointCanvas::undo);
-    connect(addTool(tr("Clear"), "link"), &QPushButton::clicked, m_canvas, &PointCanvas::clear);
+    addTools(tools);
 
     column->addWidget(m_canvas, 0, Qt::AlignHCenter);
-    QLabel* hint = makeRoleLabel(QStringLiteral("muted"), this);
-    hint->setFixedSize(m_canvas->width(), Px(42).rounded());
-    column->addWidget(hint);
+    m_hint = makeRoleLabel(QStringLiteral("muted"), this);
+    m_hint->setFixedSize(m_canvas->width(), Px(42).rounded());
+    column->addWidget(m_hint);
     auto* buttons = new QDialogButtonBox(this);
-    QPushButton* use = buttons->addButton(tr("Use these points"), QDialogButtonBox::AcceptRole);
+    m_accept = buttons->addButton(tr("Use these points"), QDialogButtonBox::AcceptRole);
     buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
-    setRole(use, "primary");
+    setRole(m_accept, "primary");
     column->addWidget(buttons);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &DrawingDialog::canceled);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_canvas, &PointCanvas::changed, this, &DrawingDialog::changed);
-
-    const auto refresh = [this, hint, use] {
-        const std::size_t count = m_canvas->points().size();
-        const Result<void> isEnough = datasets::checkDrawing(m_canvas->points());
-        hint->setText(
-            count == 0 ? tr("Drag the mouse to draw points, first in one color and then in the other.")
-            : !isEnough
-                ? engineText(isEnough.error())
-                : tr("%1 of at most %2 points. Every fifth is kept back for testing.").arg(count).arg(kMaxDrawnPoints));
-        use->setEnabled(bool(isEnough));
-        m_canvas->update();
-    };
-    connect(m_canvas, &PointCanvas::changed, this, refresh);
+    connect(m_canvas, &PointCanvas::changed, this, &DrawingDialog::refresh);
     refresh();
+}
+
+void DrawingDialog::addTools(QHBoxLayout* tools)
+{
+    auto* brushes = new QButtonGroup(this);
+    const auto addBrush = [&](const QString& text, std::optional<int> label) {
+        QPushButton* brush = addDrawingTool(tools, text, "chip");
+        if (label) {
+            brush->setIcon(classIcon(*label));
+        }
+        brush->setCheckable(true);
+        brush->setChecked(label == 0);
+        brushes->addButton(brush);
+        connect(brush, &QPushButton::clicked, m_canvas, [this, label] { m_canvas->setBrush(label); });
+    };
+    addBrush(tr("Yellow"), 0);
+    addBrush(tr("Green"), 1);
+    addBrush(tr("Erase"), std::nullopt);
+    tools->addStretch();
+    QPushButton* undo = addDrawingTool(tools, tr("Undo"), "link");
+    undo->setShortcut(QKeySequence::Undo);
+    connect(undo, &QPushButton::clicked, m_canvas, &PointCanvas::undo);
+    QPushButton* clear = addDrawingTool(tools, tr("Clear"), "link");
+    connect(clear, &QPushButton::clicked, m_canvas, &PointCanvas::clear);
+}
+
+void DrawingDialog::refresh()
+{
+    const std::size_t count = m_canvas->points().size();
+    const Result<void> checked = datasets::checkDrawing(m_canvas->points());
+    if (count == 0) {
+        m_hint->setText(tr("Drag the mouse to draw points, first in one color and then in the other."));
+    } else if (!checked) {
+        m_hint->setText(engineText(checked.error()));
+    } else {
+        m_hint->setText(
+            tr("%1 of at most %2 points. Every fifth is kept back for testing.").arg(count).arg(kMaxDrawnPoints));
+    }
+    m_accept->setEnabled(bool(checked));
+    m_canvas->update();
 }
 
 }  // namespace gossip::ui

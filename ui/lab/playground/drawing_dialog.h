@@ -9,6 +9,10 @@
 #include <optional>
 #include <vector>
 
+class QHBoxLayout;
+class QLabel;
+class QPushButton;
+
 namespace gossip::ui {
 
 /// A square on which the mouse, or the arrow keys and the space bar, spray and erase points.
@@ -35,9 +39,10 @@ private:
     [[nodiscard]] QPointF placeInPlane(const QPointF& pixel) const;
     void beginStroke();
     void dab();
+    void spray(int label);
 
     std::vector<LabeledPoint> m_points;
-    std::vector<std::vector<LabeledPoint>> m_earlier;
+    std::vector<std::vector<LabeledPoint>> m_undoStack;
     std::optional<int> m_label = 0;
     QPointF m_brush;  ///< In the coordinates of the plane.
     QRandomGenerator m_random;
@@ -56,7 +61,12 @@ Q_SIGNALS:
     void canceled();  ///< The user has clicked Cancel. Closing the dialog in another way keeps the strokes for later.
 
 private:
+    void addTools(QHBoxLayout* tools);
+    void refresh();
+
     PointCanvas* m_canvas;
+    QLabel* m_hint = nullptr;
+    QPushButton* m_accept = nullptr;
 };
 
 }  // namespace gossip::ui

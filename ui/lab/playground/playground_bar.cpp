@@ -30,17 +30,8 @@ PlaygroundBar::PlaygroundBar(LabSession& lab, QWidget* parent) : QWidget(parent)
                                               {int(PartitionKind::iid), tr("Mix")}});
     row->addStretch();
 
-    connect(m_shapes, &QButtonGroup::idClicked, this, [this](int id) {
-        const auto shape = PointsShape(id);
-        shape == PointsShape::drawn ? draw() : apply({"dataset.points.shape=" + nameOf(shape)});
-    });
-    connect(m_partitions, &QButtonGroup::idClicked, this, [this](int id) {
-        Settings settings{"dataset.partition.kind=" + nameOf(PartitionKind(id))};
-        if (PartitionKind(id) == PartitionKind::labels) {
-            settings.emplace_back("dataset.partition.labels_per_worker=1");
-        }
-        apply(settings);
-    });
+    connect(m_shapes, &QButtonGroup::idClicked, this, [this](int id) { chooseShape(PointsShape(id)); });
+    connect(m_partitions, &QButtonGroup::idClicked, this, [this](int id) { choosePartition(PartitionKind(id)); });
     connect(&lab, &LabSession::settingsChanged, this, &PlaygroundBar::refresh);
     connect(&lab, &LabSession::runsChanged, this, &PlaygroundBar::refresh);  // A lesson begins or ends.
     refresh();
@@ -66,24 +57,43 @@ QButtonGroup* PlaygroundBar::addChips(const QString& title, const std::vector<st
 
 void PlaygroundBar::refresh()
 {
-    const DatasetSpec& dataset = m_lab.settings().dataset;
+    const DatasetSpec& dataset = m_lab.settings().scenario().dataset;
     for (QAbstractButton* chip : m_shapes->buttons()) {
         chip->setChecked(m_shapes->id(chip) == int(dataset.points.shape));
     }
-    const QString whyNot = m_lab.whyNoEffect("dataset.partition.kind");
+    const QString whyNot = m_lab.settings().whyNoEffect("dataset.partition.kind");
     for (QAbstractButton* chip : m_partitions->buttons()) {
         chip->setChecked(m_partitions->id(chip) == int(dataset.partition.kind));
         chip->setEnabled(whyNot.isEmpty());
         chip->setToolTip(whyNot);
     }
-    setVisible(m_lab.settings().workload == Workload::training && dataset.isPoints() && !m_lab.isInLesson() &&
-               m_lab.place() != LabPlace::following);
+    const bool isPlayground = m_lab.settings().scenario().workload == Workload::training && dataset.isPoints();
+    const bool mayChoose = !m_lab.lesson().isActive() && m_lab.pcs().place() != LabPlace::following;
+    setVisible(isPlayground && mayChoose);
 }
 
-void PlaygroundBar::draw()
+void PlaygroundBar::chooseShape(PointsShape shape)
+{
+    if (shape == PointsShape::drawn) {
+        openDrawingDialog();
+    } else {
+        apply({"dataset.points.shape=" + nameOf(shape)});
+    }
+}
+
+void PlaygroundBar::choosePartition(PartitionKind kind)
+{
+    Settings settings{"dataset.partition.kind=" + nameOf(kind)};
+    if (kind == PartitionKind::labels) {
+        settings.emplace_back("dataset.partition.labels_per_worker=1");
+    }
+    apply(settings);
+}
+
+void PlaygroundBar::openDrawingDialog()
 {
     refresh();  // The chip is checked only once there is a drawing.
-    const Drawing ofScenario = m_lab.settings().dataset.points.drawn;
+    const Drawing ofScenario = m_lab.settings().scenario().dataset.points.drawn;
     const Drawing before = drawingToContinue(ofScenario);
     auto* dialog = new DrawingDialog(before, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -103,13 +113,13 @@ void PlaygroundBar::draw()
 
 void PlaygroundBar::apply(const Settings& settings)
 {
-    const Result<ScenarioDocument> edited = m_lab.document().with(settings);
+    const Result<ScenarioDocument> edited = m_lab.settings().document().with(settings);
     if (!edited) {
         refresh();
         Q_EMIT failed(engineText(edited.error()));
         return;
     }
-    m_lab.setDocument(*edited);
+    m_lab.settings().setDocument(*edited);
     if (m_lab.control().isInProgress() || m_lab.control().phase() == RunSession::Phase::loading) {
         m_lab.restart();
     }

@@ -23,7 +23,9 @@ Q_SIGNALS:
 private:
     QButtonGroup* addChips(const QString& title, const std::vector<std::pair<int, QString>>& chips);
     void refresh();
-    void draw();
+    void chooseShape(PointsShape shape);
+    void choosePartition(PartitionKind kind);
+    void openDrawingDialog();
     void apply(const Settings& settings);
 
     LabSession& m_lab;

@@ -16,7 +16,8 @@ using Drawing = std::vector<LabeledPoint>;
 /// Returns the setting (KEY=VALUE) that gives a scenario the points of \p drawing.
 std::string drawingSetting(const Drawing& drawing);
 
-/// \param ofScenario  The points that the Lab's scenario has meanwhile.
+/// \param ofScenario  The points that the Lab's scenario has now. They are stored too, so that drawingToContinue() can
+/// tell when another scenario has brought its own.
 void storeDrawing(const Drawing& drawing, const Drawing& ofScenario);
 
 /// Returns the drawing that the user continues. That is the stored one, unless the scenario has brought its own.

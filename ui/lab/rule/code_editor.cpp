@@ -20,23 +20,31 @@ public:
     using QSyntaxHighlighter::QSyntaxHighlighter;
 
 protected:
-    /// The state of a block is 1 if it ends inside a comment of several lines.
     void highlightBlock(const QString& line) override
     {
+        // The four groups match a comment, a string, a number and a keyword. Each has its color in the same order.
         static const QRegularExpression token(QStringLiteral(
             R"((--\[\[.*?(?:\]\]|$)|--.*)|("(?:\\.|[^"\\])*"?|'(?:\\.|[^'\\])*'?)|(\b\d[\d.]*(?:[eE][-+]?\d+)?)|)"
             R"(\b(and|break|do|else|elseif|end|false|for|function|goto|if|in|local|nil|not|or|repeat|return|then|)"
             R"(true|until|while)\b)"));
         const std::array colors = {theme().running, theme().cut, theme().slowText, theme().primary};
-        const QString opening = QLatin1String(previousBlockState() == 1 ? "--[[" : "");
-        setCurrentBlockState(0);
-        for (const QRegularExpressionMatch& found : token.globalMatch(opening + line)) {
-            const qsizetype start = std::max<qsizetype>(0, found.capturedStart() - opening.size());
-            setFormat(int(start), int(found.capturedEnd() - opening.size() - start),
-                      colors[std::size_t(found.lastCapturedIndex() - 1)]);
-            setCurrentBlockState(int(found.captured().startsWith(u"--[[") && !found.captured().endsWith(u"]]")));
+        // A line that continues a comment is matched as if it began one.
+        QString prefix;
+        if (previousBlockState() == endsInLongComment) {
+            prefix = QStringLiteral("--[[");
+        }
+        setCurrentBlockState(endsInCode);
+        for (const QRegularExpressionMatch& found : token.globalMatch(prefix + line)) {
+            const qsizetype start = std::max<qsizetype>(0, found.capturedStart() - prefix.size());
+            const qsizetype end = found.capturedEnd() - prefix.size();
+            setFormat(int(start), int(end - start), colors[std::size_t(found.lastCapturedIndex() - 1)]);
+            const bool isOpenComment = found.captured().startsWith(u"--[[") && !found.captured().endsWith(u"]]");
+            setCurrentBlockState(isOpenComment ? endsInLongComment : endsInCode);
         }
     }
+
+private:
+    enum BlockState { endsInCode, endsInLongComment };
 };
 
 /// Returns the indentation of the line that follows \p line.
@@ -45,7 +53,11 @@ QString indentAfter(const QString& line)
     static const QRegularExpression leading(QStringLiteral("^[ \t]*"));
     static const QRegularExpression opener(QStringLiteral(R"((\b(then|do|else|repeat|function\b[^)]*\))|\{)\s*$)"));
     const QString indent = leading.match(line).captured();
-    return line.section(QLatin1String("--"), 0, 0).contains(opener) ? indent + kCodeIndent : indent;
+    const QString withoutComment = line.section(QLatin1String("--"), 0, 0);
+    if (withoutComment.contains(opener)) {
+        return indent + kCodeIndent;
+    }
+    return indent;
 }
 
 }  // namespace
@@ -64,7 +76,8 @@ CodeEditor::CodeEditor(QWidget* parent) : QPlainTextEdit(parent), m_numbers(new 
     setLineWrapMode(NoWrap);
     setAcceptDrops(false);  // The window opens a file that is dropped.
     m_numbers->installEventFilter(this);
-    const auto applyTheme = [this, highlighter = new LuaHighlighter(document())] {
+    auto* highlighter = new LuaHighlighter(document());
+    const auto applyTheme = [this, highlighter] {
         setFont(codeFont());
         setTabStopDistance(fontMetrics().horizontalAdvance(kCodeIndent));
         highlighter->rehighlight();
@@ -89,9 +102,11 @@ void CodeEditor::replaceText(const QString& text)
 void CodeEditor::markLine(int line)
 {
     if (line <= 0) {
-        return setExtraSelections({});
+        setExtraSelections({});
+        return;
     }
-    QTextEdit::ExtraSelection mark{QTextCursor(document()->findBlockByNumber(std::min(line, blockCount()) - 1)), {}};
+    QTextEdit::ExtraSelection mark;
+    mark.cursor = QTextCursor(document()->findBlockByNumber(std::min(line, blockCount()) - 1));
     QColor tint = theme().failedText;
     tint.setAlphaF(0.14F);
     mark.format.setBackground(tint);
@@ -144,14 +159,19 @@ void CodeEditor::resizeEvent(QResizeEvent* event)
 
 bool CodeEditor::focusNextPrevChild(bool isNext)
 {
+    if (isNext && m_tabIndents) {
+        return false;
+    }
     // QPlainTextEdit would keep the focus in both directions.
     // NOLINTNEXTLINE(bugprone-parent-virtual-call)
-    return !(isNext && m_tabIndents) && QWidget::focusNextPrevChild(isNext);
+    return QWidget::focusNextPrevChild(isNext);
 }
 
 void CodeEditor::focusInEvent(QFocusEvent* event)
 {
-    m_tabIndents = m_tabIndents && event->reason() != Qt::TabFocusReason && event->reason() != Qt::BacktabFocusReason;
+    if (event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason) {
+        m_tabIndents = false;
+    }
     QPlainTextEdit::focusInEvent(event);
 }
 
@@ -163,29 +183,51 @@ void CodeEditor::mousePressEvent(QMouseEvent* event)
 
 void CodeEditor::keyPressEvent(QKeyEvent* event)
 {
-    static const QRegularExpression closer(QStringLiteral(R"(^(\s*  )(end|else|until)$)"));
-    QTextCursor cursor = textCursor();
     m_tabIndents = event->key() != Qt::Key_Escape;
     if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
-        insertPlainText(u'\n' + indentAfter(cursor.block().text().left(cursor.positionInBlock())));
-    } else if (event->key() == Qt::Key_Tab) {  // It indents the selected lines rather than replacing them.
-        const QTextBlock last = document()->findBlock(std::max(cursor.selectionStart(), cursor.selectionEnd() - 1));
-        cursor.beginEditBlock();
-        for (QTextBlock block = document()->findBlock(cursor.selectionStart()); block != last.next();
-             block = block.next()) {
-            (cursor.hasSelection() ? QTextCursor(block) : cursor).insertText(kCodeIndent);
-        }
-        cursor.endEditBlock();
+        const QTextCursor cursor = textCursor();
+        const QString beforeCursor = cursor.block().text().left(cursor.positionInBlock());
+        insertPlainText(u'\n' + indentAfter(beforeCursor));
+    } else if (event->key() == Qt::Key_Tab) {
+        insertIndent();
     } else {
         QPlainTextEdit::keyPressEvent(event);
-        const QTextBlock block = textCursor().block();
-        const QRegularExpressionMatch closed = closer.match(block.text());
-        if (closed.hasMatch() && closed.captured(2).right(1) == event->text() &&
-            closed.captured(1) == indentAfter(block.previous().text())) {
-            QTextCursor surplus(block);
-            surplus.movePosition(QTextCursor::Right, QTextCursor::KeepAnchor, int(kCodeIndent.size()));
-            surplus.removeSelectedText();
+        unindentClosingKeyword(event->text());
+    }
+}
+
+/// Indents the selected lines rather than replacing them. Without a selection, it inserts spaces at the cursor.
+void CodeEditor::insertIndent()
+{
+    QTextCursor cursor = textCursor();
+    cursor.beginEditBlock();
+    if (cursor.hasSelection()) {
+        const QTextBlock first = document()->findBlock(cursor.selectionStart());
+        const QTextBlock last = document()->findBlock(cursor.selectionEnd() - 1);
+        for (QTextBlock block = first; block != last.next(); block = block.next()) {
+            QTextCursor(block).insertText(kCodeIndent);
         }
+    } else {
+        cursor.insertText(kCodeIndent);
+    }
+    cursor.endEditBlock();
+}
+
+/// Removes one level of indentation if \p typed has just completed a line that holds only "end", "else" or "until".
+void CodeEditor::unindentClosingKeyword(const QString& typed)
+{
+    static const QRegularExpression closer(QStringLiteral(R"(^(\s*  )(end|else|until)$)"));
+    const QTextBlock block = textCursor().block();
+    const QRegularExpressionMatch match = closer.match(block.text());
+    if (!match.hasMatch()) {
+        return;
+    }
+    const bool isJustCompleted = match.captured(2).right(1) == typed;
+    const bool hasIndentOfBody = match.captured(1) == indentAfter(block.previous().text());
+    if (isJustCompleted && hasIndentOfBody) {
+        QTextCursor surplus(block);
+        surplus.movePosition(QTextCursor::Right, QTextCursor::KeepAnchor, int(kCodeIndent.size()));
+        surplus.removeSelectedText();
     }
 }
 

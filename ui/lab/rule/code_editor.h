@@ -33,8 +33,10 @@ protected:
 private:
     void layOutNumbers();
     void paintNumbers();
+    void insertIndent();
+    void unindentClosingKeyword(const QString& typed);
 
-    QWidget* m_numbers;
+    QWidget* m_numbers;  ///< The margin with the line numbers.
     bool m_tabIndents = false;
 };
 

@@ -22,13 +22,13 @@
 #include <QSplitter>
 #include <QStackedWidget>
 
-#include <functional>
 #include <utility>
 
 namespace gossip::ui {
 
 namespace {
 
+/// Gives \p widget the result of \p font, now and whenever the text size changes.
 void followTextSize(QWidget* widget, QFont (*font)())
 {
     QObject::connect(&ThemeStore::instance(), &ThemeStore::changed, widget, [=] { widget->setFont(font()); });
@@ -90,9 +90,15 @@ QWidget* RuleTabs::makeHeader()
         row->addWidget(button);
     }
     connect(m_tabs, &QButtonGroup::idClicked, this, [this](int tab) { showTab(Tab(tab)); });
-    m_links = new QWidget;
     row->addStretch();
+    m_links = new QWidget;
     row->addWidget(m_links);
+    addLinks();
+    return m_header;
+}
+
+void RuleTabs::addLinks()
+{
     auto* links = new QHBoxLayout(m_links);
     links->setContentsMargins({});
     links->setSpacing(0);
@@ -102,18 +108,17 @@ QWidget* RuleTabs::makeHeader()
         links->addWidget(link);
         return link;
     };
-    for (const auto& [title, fill] :
-         {std::pair(tr("Examples…"), &RuleTabs::fillExamples), std::pair(tr("Versions…"), &RuleTabs::fillVersions)}) {
+    const auto addMenu = [this, &addLink](const QString& title) {
         auto* menu = new QMenu(this);
         addLink(title)->setMenu(menu);
-        connect(menu, &QMenu::aboutToShow, this, [this, menu, fillMenu = fill] {
-            menu->clear();
-            std::invoke(fillMenu, this, menu);
-        });
-    }
+        return menu;
+    };
+    QMenu* examples = addMenu(tr("Examples…"));
+    QMenu* versions = addMenu(tr("Versions…"));
+    connect(examples, &QMenu::aboutToShow, this, [this, examples] { fillExamples(examples); });
+    connect(versions, &QMenu::aboutToShow, this, [this, versions] { fillVersions(versions); });
     connect(addLink(tr("Open…")), &QPushButton::clicked, this, &RuleTabs::openFile);
     connect(addLink(tr("Save…")), &QPushButton::clicked, this, &RuleTabs::saveFile);
-    return m_header;
 }
 
 QWidget* RuleTabs::makeRuleTab()
@@ -192,16 +197,19 @@ void RuleTabs::showSettings()
 {
     const bool isUsed = m_lab.rules().isUsed();
     m_header->setVisible(isUsed);
-    const std::string experiment = isUsed ? m_lab.experiment().json() : std::string();
-    if (std::exchange(m_experiment, experiment) != experiment) {
-        showTab(isUsed && !m_lab.runInProgress() ? ruleTab : workersTab);
+    const std::string experiment = isUsed ? m_lab.settings().experiment().json() : std::string();
+    if (experiment != m_experiment) {
+        m_experiment = experiment;
+        const bool opensEditor = isUsed && !m_lab.runInProgress();
+        showTab(opensEditor ? ruleTab : workersTab);
     }
 }
 
 void RuleTabs::showText()
 {
     const QScopedValueRollback showing(m_isShowingText, true);
-    if (const QString text = QString::fromStdString(m_lab.rules().text()); text != m_storedText) {
+    const QString text = QString::fromStdString(m_lab.rules().text());
+    if (text != m_storedText) {
         m_editor->replaceText(text);
         m_storedText = m_editor->toPlainText();
     }
@@ -229,25 +237,28 @@ void RuleTabs::showFailure()
 {
     const std::optional<RunFailure>& failure = m_lab.control().failure();
     const bool hasFailed = failure && failure->isInRule() && m_lab.rules().isUsed();
-    m_editor->markLine(hasFailed ? failure->ruleLine : 0);
-    showProblem(hasFailed ? Error{failure->what} : Result<void>());
-    if (hasFailed) {
-        showTab(ruleTab);
+    if (!hasFailed) {
+        m_editor->markLine(0);
+        showProblem({});
+        return;
     }
+    m_editor->markLine(failure->ruleLine);
+    showProblem(Error{failure->what});
+    showTab(ruleTab);
 }
 
+/// Shows the error of \p outcome below the editor. A success hides the previous error.
 void RuleTabs::showProblem(const Result<void>& outcome)
 {
     m_problem->setText(outcome ? QString() : engineText(outcome.error()));
     m_problem->setVisible(!outcome);
 }
 
-void RuleTabs::showPrinted(const RunUpdate& update)
+void RuleTabs::showPrinted()
 {
-    const RunSession& control = m_lab.control();
     QStringList lines;
-    for (const RunUpdate* each : {&update, &control.rival().latest}) {
-        for (const Event& event : each->delta.events) {
+    for (const SourceRun& run : m_lab.control().source().runs()) {
+        for (const Event& event : run.latest.delta.events) {
             if (event.kind == EventKind::printed) {
                 lines << tr("%1, id %2: %3")
                              .arg(secondsText(event.timeS), QString::number(event.worker.value_or(0)),
@@ -263,6 +274,7 @@ void RuleTabs::showPrinted(const RunUpdate& update)
 
 void RuleTabs::fillExamples(QMenu* menu)
 {
+    menu->clear();
     for (const RuleExample& example : ruleExamples()) {
         menu->addAction(engineText(example.title), this,
                         [this, &example] { showProblem(m_lab.rules().replace({RuleSession::textOf(example)})); });
@@ -271,10 +283,11 @@ void RuleTabs::fillExamples(QMenu* menu)
 
 void RuleTabs::fillVersions(QMenu* menu)
 {
+    menu->clear();
     const std::vector<RuleVersion> versions = RuleSession::versions();
     for (const RuleVersion& version : versions) {
-        menu->addAction(version.name().replace(u'&', QStringLiteral("&&")), this,
-                        [this, version] { showProblem(m_lab.rules().replace(version)); });
+        const QString title = version.name().replace(u'&', QStringLiteral("&&"));  // A single & marks a shortcut.
+        menu->addAction(title, this, [this, version] { showProblem(m_lab.rules().replace(version)); });
     }
     if (versions.empty()) {
         menu->addAction(tr("Each text that you run is kept here."))->setEnabled(false);
@@ -284,10 +297,15 @@ void RuleTabs::fillVersions(QMenu* menu)
 void RuleTabs::openFile()
 {
     const QString path = QFileDialog::getOpenFileName(this, tr("Open a rule"), {}, tr("Rules (*.lua *.json)"));
-    if (!path.isEmpty()) {
-        const Result<RuleVersion> opened = RuleSession::read(path);
-        showProblem(opened ? m_lab.rules().replace(*opened) : opened.error());
+    if (path.isEmpty()) {
+        return;
     }
+    const Result<RuleVersion> opened = RuleSession::read(path);
+    if (!opened) {
+        showProblem(opened.error());
+        return;
+    }
+    showProblem(m_lab.rules().replace(*opened));
 }
 
 void RuleTabs::saveFile()
@@ -296,9 +314,11 @@ void RuleTabs::saveFile()
     if (file.fileName().isEmpty()) {
         return;
     }
-    if (file.open(QIODevice::WriteOnly) && file.write(m_storedText.toUtf8()) >= 0 && file.commit()) {
+    const bool isSaved = file.open(QIODevice::WriteOnly) && file.write(m_storedText.toUtf8()) >= 0 && file.commit();
+    if (isSaved) {
         showFailure();  // This removes the message of an earlier attempt.
-        return Q_EMIT saved(file.fileName());
+        Q_EMIT saved(file.fileName());
+        return;
     }
     const QString shown = QDir::toNativeSeparators(file.fileName());
     showProblem(Error{literalText(tr("%1 cannot be written: %2.").arg(shown, file.errorString()))});

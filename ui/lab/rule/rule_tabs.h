@@ -13,10 +13,6 @@ class QMenu;
 class QPlainTextEdit;
 class QStackedWidget;
 
-namespace gossip {
-struct RunUpdate;
-}
-
 namespace gossip::ui {
 
 class CodeEditor;
@@ -37,6 +33,7 @@ private:
     enum Tab { workersTab, ruleTab };
 
     QWidget* makeHeader();
+    void addLinks();
     QWidget* makeRuleTab();
     QWidget* makeReference();
     void showTab(Tab tab);
@@ -44,7 +41,7 @@ private:
     void showText();
     void showFailure();
     void showProblem(const Result<void>& outcome);
-    void showPrinted(const RunUpdate& update);
+    void showPrinted();
     void storeText();
     void fillExamples(QMenu* menu);
     void fillVersions(QMenu* menu);
@@ -59,9 +56,9 @@ private:
     QPlainTextEdit* m_printed;
     QWidget* m_header = nullptr;
     QWidget* m_links = nullptr;
-    bool m_isShowingText = false;
-    QString m_storedText;      ///< What the editor held when it last agreed with the Lab.
-    std::string m_experiment;  ///< The experiment for which the tab was opened. Empty while the rule is not used.
+    bool m_isShowingText = false;  ///< True while the program, not the user, changes the editor's text.
+    QString m_storedText;          ///< What the editor held when it last agreed with the Lab.
+    std::string m_experiment;      ///< The experiment for which the tab was opened. Empty while the rule is not used.
 };
 
 }  // namespace gossip::ui

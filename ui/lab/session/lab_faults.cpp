@@ -14,6 +14,7 @@ namespace {
 
 constexpr double kSlowdownFactor = 4.0;
 
+/// \param replicas  Numbered as on the map, where the server follows the workers.
 Fault faultFor(FaultKind kind, const RunStatus& status, std::vector<int> replicas)
 {
     std::ranges::replace(replicas, int(status.workers.size()), kServerReplica);
@@ -23,21 +24,31 @@ Fault faultFor(FaultKind kind, const RunStatus& status, std::vector<int> replica
     return fault;
 }
 
+/// Returns the command that makes the steps of \p replicas take \p factor times as long as normally.
+Fault slowdown(const RunStatus& status, const std::vector<int>& replicas, double factor)
+{
+    Fault fault = faultFor(FaultKind::slow, status, replicas);
+    fault.factor = factor;
+    return fault;
+}
+
 /// Returns the command that separates \p replicas from all others, in addition to any partition that exists.
 Fault disconnection(const RunStatus& status, const std::vector<int>& replicas)
 {
     const int workers = int(status.workers.size());
     // A partition always leaves the server with worker 0, so these two lose their links instead.
-    if (status.server &&
-        std::ranges::any_of(replicas, [workers](int replica) { return replica == 0 || replica == workers; })) {
+    const auto isWorkerZeroOrServer = [workers](int replica) { return replica == 0 || replica == workers; };
+    if (status.server && std::ranges::any_of(replicas, isWorkerZeroOrServer)) {
         Fault fault = faultFor(FaultKind::link, status, replicas);
         fault.loss = 1.0;
         return fault;
     }
+    // Each side of the present partition is split into the workers that are cut off and the rest.
     std::map<std::pair<int, bool>, std::vector<int>> sides;
     for (int worker = 0; worker < workers; ++worker) {
-        sides[{status.faults->sides()[std::size_t(worker)], std::ranges::count(replicas, worker) > 0}].push_back(
-            worker);
+        const int presentSide = status.faults->sides()[std::size_t(worker)];
+        const bool isCutOff = std::ranges::find(replicas, worker) != replicas.end();
+        sides[{presentSide, isCutOff}].push_back(worker);
     }
     Fault fault = faultFor(FaultKind::partition, status, {});
     for (const auto& [side, members] : sides) {
@@ -61,8 +72,11 @@ std::vector<int> divergedWorkers(const RunStatus& status)
 bool hasStopped(const RunStatus& status, int replica)
 {
     const auto index = std::size_t(replica);
-    return index < status.workers.size() && (status.workers[index].state == WorkerState::diverged ||
-                                             status.workers[index].state == WorkerState::crashed);
+    if (index >= status.workers.size()) {
+        return false;
+    }
+    const WorkerState state = status.workers[index].state;
+    return state == WorkerState::diverged || state == WorkerState::crashed;
 }
 
 /// A replica counts as disconnected if it can reach fewer than half of the others, or half of them without replica 0.
@@ -74,10 +88,50 @@ bool isDisconnected(const RunStatus& status, int replica)
     }
     int reached = 1;
     for (int other = 0; other < replicas; ++other) {
-        reached += other != replica && status.faults->canDeliver(replica, other) ? 1 : 0;
+        if (other != replica && status.faults->canDeliver(replica, other)) {
+            ++reached;
+        }
     }
-    return 2 * reached < replicas ||
-           (2 * reached == replicas && replica != 0 && !status.faults->canDeliver(replica, 0));
+    if (2 * reached == replicas) {
+        return replica != 0 && !status.faults->canDeliver(replica, 0);
+    }
+    return 2 * reached < replicas;
+}
+
+/// The three buttons begin with different workers, so that their effects can be told apart.
+int firstTarget(LabFault fault, int workerCount)
+{
+    switch (fault) {
+    case LabFault::crash:
+        return workerCount - 1;
+    case LabFault::slowDown:
+        return 0;
+    case LabFault::disconnect:
+        return workerCount / 2;
+    }
+    return 0;
+}
+
+/// Returns \p worker and those that are disconnected together with it, or none if it is the only worker.
+std::vector<int> workersToDisconnect(const Scenario& scenario, int worker, int workerCount, bool isFirstTarget)
+{
+    for (const auto& [site, members] : scenario.workers.groups) {
+        const bool isOwnSite = std::ranges::find(members, worker) != members.end();
+        if (isOwnSite && int(members.size()) < workerCount) {
+            return members;
+        }
+    }
+    if (workerCount <= 1) {
+        return {};
+    }
+    // On a curve, only the loss of many workers shows. The playground shows what a single one misses.
+    const bool cutsHalf = isFirstTarget && workerCount > 3 && !scenario.dataset.isPoints();
+    if (!cutsHalf) {
+        return {worker};
+    }
+    std::vector<int> upperHalf(std::size_t(workerCount - worker));
+    std::iota(upperHalf.begin(), upperHalf.end(), worker);
+    return upperHalf;
 }
 
 }  // namespace
@@ -116,64 +170,66 @@ bool isAffected(const RunStatus& status, LabFault fault, int replica)
 
 std::vector<int> defaultTargets(const Scenario& scenario, const RunStatus& status, LabFault fault)
 {
-    // The three buttons begin with different workers, so that their effects can be told apart.
     const int workers = int(status.workers.size());
-    const int first = fault == LabFault::slowDown ? 0 : fault == LabFault::crash ? workers - 1 : workers / 2;
+    const int first = firstTarget(fault, workers);
     for (int i = 0; i < workers; ++i) {
-        const int worker = (first + workers - i) % workers;
+        const int worker = (first + workers - i) % workers;  // The search goes downward, and wraps around.
         if (isAffected(status, fault, worker) || isAffected(status, LabFault::crash, worker)) {
             continue;
         }
-        if (fault != LabFault::disconnect) {
-            return {worker};
+        if (fault == LabFault::disconnect) {
+            return workersToDisconnect(scenario, worker, workers, worker == first);
         }
-        for (const auto& [site, members] : scenario.workers.groups) {
-            if (std::ranges::count(members, worker) > 0 && int(members.size()) < workers) {
-                return members;
-            }
-        }
-        // On a curve, only the loss of many workers shows. The playground shows what a single one misses.
-        const bool cutsHalf = i == 0 && workers > 3 && !scenario.dataset.isPoints();
-        std::vector<int> rest(std::size_t(cutsHalf ? workers - worker : 1));
-        std::iota(rest.begin(), rest.end(), worker);
-        return workers > 1 ? rest : std::vector<int>();
+        return {worker};
     }
     return {};
 }
 
 void injectFault(RunSession& run, LabFault fault, const std::vector<int>& replicas)
 {
-    const RunStatus& status = run.latest().status;
+    const RunStatus& status = run.mainRun().latest.status;
     if (replicas.empty()) {
         return;
     }
-    if (fault == LabFault::disconnect) {
-        return run.post(disconnection(status, replicas));
+    switch (fault) {
+    case LabFault::crash:
+        run.post(faultFor(FaultKind::crash, status, replicas));
+        break;
+    case LabFault::slowDown:
+        run.post(slowdown(status, replicas, kSlowdownFactor));
+        break;
+    case LabFault::disconnect:
+        run.post(disconnection(status, replicas));
+        break;
     }
-    Fault command = faultFor(fault == LabFault::crash ? FaultKind::crash : FaultKind::slow, status, replicas);
-    command.factor = fault == LabFault::slowDown ? kSlowdownFactor : 1.0;
-    run.post(command);
 }
 
 void endFault(RunSession& run, LabFault fault, int replica)
 {
-    const RunStatus& status = run.latest().status;
-    if (fault == LabFault::disconnect) {
-        return run.endFaults(
+    const RunStatus& status = run.mainRun().latest.status;
+    switch (fault) {
+    case LabFault::crash:
+        run.post(faultFor(FaultKind::rejoin, status, {replica}));
+        break;
+    case LabFault::slowDown:
+        run.post(slowdown(status, {replica}, 1.0));
+        break;
+    case LabFault::disconnect:
+        run.endFaults(
             [](const Fault& each) { return each.kind == FaultKind::partition || each.kind == FaultKind::link; });
+        break;
     }
-    run.post(faultFor(fault == LabFault::crash ? FaultKind::rejoin : FaultKind::slow, status, {replica}));
 }
 
 bool hasFaults(const RunStatus& status)
 {
-    return !std::ranges::all_of(status.faults->active(), isSetting, &FaultInstance::fault) ||
-           !divergedWorkers(status).empty();
+    const bool hasOnlySettings = std::ranges::all_of(status.faults->active(), isSetting, &FaultInstance::fault);
+    return !hasOnlySettings || !divergedWorkers(status).empty();
 }
 
 void restoreAll(RunSession& run)
 {
-    const RunStatus& status = run.latest().status;
+    const RunStatus& status = run.mainRun().latest.status;
     run.endFaults(std::not_fn(isSetting));
     if (const std::vector<int> diverged = divergedWorkers(status); !diverged.empty()) {
         run.post(faultFor(FaultKind::rejoin, status, diverged));

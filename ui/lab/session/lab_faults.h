@@ -28,6 +28,7 @@ void injectFault(RunSession& run, LabFault fault, const std::vector<int>& replic
 /// Ends \p fault for \p replica. Reconnecting one replica ends the partition for all.
 void endFault(RunSession& run, LabFault fault, int replica);
 
+/// Returns true if restoreAll() would change anything.
 [[nodiscard]] bool hasFaults(const RunStatus& status);
 /// Ends all faults and restarts the workers that are down. Settings stay as they are.
 void restoreAll(RunSession& run);

@@ -17,6 +17,7 @@ constexpr std::size_t kMaxEvents = 5000;
 constexpr std::size_t kMaxActivitiesPerWorker = 200;
 constexpr double kPaceCheckS = 2.0;
 constexpr std::size_t kMaxValueCurves = 32;
+constexpr std::size_t kMinMoments = 20;
 constexpr std::size_t kMaxMoments = 2000;
 constexpr std::size_t kMaxRememberedWorkerRows = 100'000;  // A moment holds a few hundred bytes per worker.
 
@@ -25,6 +26,14 @@ void appendPercent(SeriesBuffer& curve, double timeS, std::optional<double> frac
     if (fraction) {
         curve.append(timeS, 100.0 * *fraction);
     }
+}
+
+/// Returns true for a record of an averaging run in which the other PCs have not answered in time.
+bool lacksAllValues(const Scenario& scenario, const Record& record)
+{
+    const auto hasValue = [](const WorkerRow& row) { return row.value.has_value(); };
+    return scenario.workload != Workload::training && record.metrics.workersAlive > 0 &&
+           std::ranges::none_of(record.workers, hasValue);
 }
 
 }  // namespace
@@ -37,40 +46,53 @@ void LabRun::add(const RunUpdate& update)
         m_target = TargetAccuracyMonitor(scenario);
     }
     m_newMessages = update.delta.messages;
-    for (const Activity& activity : update.delta.activities) {
+    addActivities(update.delta.activities);
+    addEvents(update.delta.events);
+    m_latest.status = update.status;
+    for (const Record& record : update.delta.records) {
+        if (!lacksAllValues(scenario, record)) {  // Such a record would blank the map.
+            addRecord(record);
+        }
+    }
+    for (const Record& preview : update.delta.previews) {
+        addMeasurements(preview);
+    }
+    if (!update.delta.records.empty() || !update.delta.events.empty()) {
+        rememberMoment();
+    }
+}
+
+void LabRun::addActivities(const std::vector<Activity>& added)
+{
+    for (const Activity& activity : added) {
         std::deque<Activity>& row = m_activities[activity.worker];
         row.push_back(activity);
         if (row.size() > kMaxActivitiesPerWorker) {
             row.pop_front();
         }
     }
-    for (const Event& event : update.delta.events) {
+}
+
+void LabRun::addEvents(const std::vector<Event>& added)
+{
+    for (const Event& event : added) {
         m_outages.update(event);
         m_faultHistory.add(event);
     }
-    m_latest.status = update.status;
-    for (const Record& record : update.delta.records) {
-        if (scenario.workload != Workload::training && record.metrics.workersAlive > 0 &&
-            std::ranges::none_of(record.workers, [](const WorkerRow& row) { return row.value.has_value(); })) {
-            continue;  // The other PCs have not answered in time, which must not blank the map.
-        }
-        addMeasurements(record);
-        m_target.add(record);
-        m_latest.measured = std::make_shared<const Record>(record);
-        if (record.metrics.testAccuracy) {
-            addScores(record);
-            m_latest.scored = m_latest.measured;
-        }
-    }
-    for (const Record& preview : update.delta.previews) {
-        addMeasurements(preview);
-    }
-    m_events.insert(m_events.end(), update.delta.events.begin(), update.delta.events.end());
+    m_events.insert(m_events.end(), added.begin(), added.end());
     if (m_events.size() > kMaxEvents) {
         m_events.erase(m_events.begin(), m_events.end() - kMaxEvents / 2);
     }
-    if (!update.delta.records.empty() || !update.delta.events.empty()) {
-        rememberMoment();
+}
+
+void LabRun::addRecord(const Record& record)
+{
+    addMeasurements(record);
+    m_target.add(record);
+    m_latest.measured = std::make_shared<const Record>(record);
+    if (record.metrics.testAccuracy) {
+        addScores(record);
+        m_latest.scored = m_latest.measured;
     }
 }
 
@@ -82,7 +104,8 @@ void LabRun::addMeasurements(const Record& record)
     }
     m_measuredS = row.timeS;
     if (!m_firstMetrics || row.timeS >= m_paceReference.metrics.timeS + kPaceCheckS) {
-        m_lacksCpu = isStarved(scenario, std::exchange(m_paceReference, record), record);
+        m_lacksCpu = isStarved(scenario, m_paceReference, record);
+        m_paceReference = record;
     }
     if (!m_firstMetrics) {
         m_firstMetrics = row;
@@ -95,26 +118,31 @@ void LabRun::addMeasurements(const Record& record)
         m_curves.divergence.append(row.timeS, *row.consensusDistance > 0.0 ? *row.consensusDistance : NAN);
     }
     if (!stepName.empty()) {
-        addLessonCourse(record);
+        addLessonTimeSeries(record);
     }
     if (scenario.workload != Workload::training) {
-        const std::size_t count = std::min(kMaxValueCurves, record.workers.size());
-        m_curves.values.resize(count);
-        for (std::size_t i = 0; i < count; ++i) {
-            const WorkerRow& worker = record.workers[i * record.workers.size() / count];
-            m_curves.values[i].append(row.timeS, worker.alive ? worker.value.value_or(NAN) : NAN);
-        }
+        addValues(record);
     }
 }
 
-void LabRun::addLessonCourse(const Record& record)
+void LabRun::addValues(const Record& record)
+{
+    const std::size_t count = std::min(kMaxValueCurves, record.workers.size());
+    m_curves.values.resize(count);
+    for (std::size_t i = 0; i < count; ++i) {
+        const WorkerRow& worker = record.workers[i * record.workers.size() / count];
+        m_curves.values[i].append(record.metrics.timeS, worker.alive ? worker.value.value_or(NAN) : NAN);
+    }
+}
+
+void LabRun::addLessonTimeSeries(const Record& record)
 {
     if (!m_formulas) {
         m_formulas = lessonFormulas(scenario);
         m_modelBytes = modelBytes(scenario, dataset, 0, 0).value_or(0.0);
     }
     const double timeS = record.metrics.timeS;
-    for (const auto& [metric, value] : lessonCourse(scenario, *m_firstMetrics, record, m_modelBytes)) {
+    for (const auto& [metric, value] : lessonTimeSeriesAt(scenario, *m_firstMetrics, record, m_modelBytes)) {
         appendPercent(m_curves.measured[metric], timeS, value);
     }
     if (!wasChangedByHand()) {  // The formulas know nothing of what the student does meanwhile.
@@ -148,9 +176,9 @@ void LabRun::rememberMoment()
         return;
     }
     m_moments.push_back(m_latest);
-    const std::size_t limit =
-        std::clamp<std::size_t>(kMaxRememberedWorkerRows / std::size_t(scenario.workers.count), 20, kMaxMoments);
-    if (m_moments.size() > limit) {
+    const std::size_t affordable = kMaxRememberedWorkerRows / std::size_t(scenario.workers.count);
+    if (m_moments.size() > std::clamp(affordable, kMinMoments, kMaxMoments)) {
+        // Every second moment is dropped, and later ones are remembered as rarely as the remaining ones.
         std::size_t index = 0;
         std::erase_if(m_moments, [&index](const LabMoment&) { return index++ % 2 == 1; });
         m_momentIntervalS = m_latest.status.timeS / double(m_moments.size());
@@ -159,7 +187,10 @@ void LabRun::rememberMoment()
 
 std::vector<FaultInstance> LabRun::faults() const
 {
-    return hasStarted() ? m_outages.combinedWith(*m_latest.status.faults) : std::vector<FaultInstance>();
+    if (!hasStarted()) {
+        return {};
+    }
+    return m_outages.combinedWith(*m_latest.status.faults);
 }
 
 Scenario LabRun::repeatedScenario() const
@@ -176,7 +207,8 @@ Result<ScenarioDocument> LabRun::repeatedDocument() const
     // A run misses the commands that came after its end, and those for a server that it does not have.
     const LabRunPtr other = opponent.lock();
     const bool hasOtherSeenMore = other && other->m_faultHistory.manualChanges() > m_faultHistory.manualChanges();
-    return document.withFaults((hasOtherSeenMore ? *other : *this).repeatedScenario().faults);
+    const LabRun& mostComplete = hasOtherSeenMore ? *other : *this;
+    return document.withFaults(mostComplete.repeatedScenario().faults);
 }
 
 const LabMoment& LabRun::momentAt(double timeS) const
@@ -194,8 +226,10 @@ std::optional<Transfer> LabRun::toTarget() const
     if (summary && summary->timeToTargetS) {  // Only the summary includes the upload for centralized training.
         return Transfer{*summary->timeToTargetS, summary->bytesToTarget.value_or(0)};
     }
-    const std::optional<MetricsRow> row = m_target.reached();
-    return row ? std::optional(Transfer{row->timeS, row->bytesSent}) : std::nullopt;
+    if (const std::optional<MetricsRow> row = m_target.reached()) {
+        return Transfer{row->timeS, row->bytesSent};
+    }
+    return std::nullopt;
 }
 
 TargetOutcome LabRun::targetOutcome() const
@@ -205,19 +239,27 @@ TargetOutcome LabRun::targetOutcome() const
     if (isKnownFromRecordsOnly) {
         return TargetOutcome::reached;
     }
-    return summary ? targetOutcomeOf(*summary) : TargetOutcome::pending;
+    if (!summary) {
+        return TargetOutcome::pending;
+    }
+    return targetOutcomeOf(*summary);
 }
 
 std::optional<double> LabRun::quality() const
 {
     const auto& record = scenario.workload == Workload::training ? m_latest.scored : m_latest.measured;
-    return record ? qualityAt(*record, scenario, m_curves.trueMean) : std::nullopt;
+    if (!record) {
+        return std::nullopt;
+    }
+    return qualityAt(*record, scenario, m_curves.trueMean);
 }
 
 std::optional<double> LabRun::shareWaited() const
 {
-    // The tables of a run folder lack the waiting times.
-    return engine && m_latest.measured ? waitedShare(*m_latest.measured) : std::nullopt;
+    if (!engine || !m_latest.measured) {
+        return std::nullopt;  // The tables of a run folder lack the waiting times.
+    }
+    return waitedShare(*m_latest.measured);
 }
 
 }  // namespace gossip::ui

@@ -37,7 +37,7 @@ struct LabCurves {
     SeriesBuffer trainLoss;
     SeriesBuffer testLoss;
     SeriesBuffer divergence;  ///< The consensus distance. It has a gap where the distance is 0.
-    /// In a lesson: lessonCourse() and lessonFormulas() in percent, by metric.
+    /// In a lesson: lessonTimeSeriesAt() and lessonFormulas() in percent, by metric.
     std::map<std::string, SeriesBuffer> measured;
     std::map<std::string, SeriesBuffer> predicted;
     /// For workloads without data: the values of at most 32 evenly spaced workers, and the mean of all at the start.
@@ -66,7 +66,7 @@ public:
     std::weak_ptr<const LabRun> opponent;  ///< The other run of a race.
     std::vector<LocalizedText> raceNotes;  ///< See gossip::raceNotes().
 
-    void add(const RunUpdate& update);
+    void add(const RunUpdate& update);  ///< Must be given every update of the run, in order.
 
     [[nodiscard]] bool hasStarted() const { return m_latest.status.faults != nullptr; }  ///< True after one update.
     [[nodiscard]] const LabMoment& latest() const { return m_latest; }
@@ -95,15 +95,19 @@ public:
     [[nodiscard]] bool lacksCpu() const { return m_lacksCpu; }  ///< See isStarved().
 
 private:
+    void addActivities(const std::vector<Activity>& added);
+    void addEvents(const std::vector<Event>& added);
+    void addRecord(const Record& record);
     void addMeasurements(const Record& record);
-    void addLessonCourse(const Record& record);
+    void addValues(const Record& record);
+    void addLessonTimeSeries(const Record& record);
     void addScores(const Record& record);
     void rememberMoment();
 
     LabMoment m_latest;
     std::vector<LabMoment> m_moments;
-    double m_momentIntervalS = 0.0;
-    double m_measuredS = -1.0;
+    double m_momentIntervalS = 0.0;  ///< The least time between two remembered moments.
+    double m_measuredS = -1.0;       ///< The time of the latest record or preview on the curves.
     LabCurves m_curves;
     std::vector<Event> m_events;
     std::map<int, std::deque<Activity>> m_activities;
@@ -111,7 +115,7 @@ private:
     TargetAccuracyMonitor m_target;
     std::function<LessonMetrics(double)> m_formulas;
     double m_modelBytes = 0.0;
-    Record m_paceReference;
+    Record m_paceReference;  ///< The record at which m_lacksCpu was last determined.
     bool m_lacksCpu = false;
     OutageTracker m_outages;
     FaultHistory m_faultHistory;

@@ -26,13 +26,17 @@ constexpr qsizetype kMaxRuleFileName = 80;  // With a number, it must fit NamedR
 
 QString RuleVersion::name() const
 {
-    // The first words of the opening comment, unless that is still the one that every rule begins with.
-    static const QRegularExpression title(QStringLiteral(R"(^--\s*(\w[\w -]{0,23})(?:[\s,.:(（、。：]|$))"),
-                                          QRegularExpression::UseUnicodePropertiesOption);
-    const QString own = title.match(QString::fromStdString(text)).captured(1).trimmed();
-    return !file.isEmpty()                    ? file
-           : own.isEmpty() || own == u"GoSGD" ? RuleSession::tr("Your rule, version %1").arg(number)
-                                              : RuleSession::tr("%1, version %2").arg(own).arg(number);
+    if (!file.isEmpty()) {
+        return file;
+    }
+    // The title is the first words of the opening comment. "GoSGD" does not count, because every rule begins with it.
+    static const QRegularExpression titlePattern(QStringLiteral(R"(^--\s*(\w[\w -]{0,23})(?:[\s,.:(（、。：]|$))"),
+                                                 QRegularExpression::UseUnicodePropertiesOption);
+    const QString title = titlePattern.match(QString::fromStdString(text)).captured(1).trimmed();
+    if (title.isEmpty() || title == u"GoSGD") {
+        return RuleSession::tr("Your rule, version %1").arg(number);
+    }
+    return RuleSession::tr("%1, version %2").arg(title).arg(number);
 }
 
 RuleSession::RuleSession(LabSession& lab) : m_lab(lab)
@@ -42,7 +46,7 @@ RuleSession::RuleSession(LabSession& lab) : m_lab(lab)
 
 bool RuleSession::isUsed() const
 {
-    return m_lab.settings().protocol.id == kRuleId || m_lab.rivalProtocol() == kRuleId;
+    return m_lab.settings().scenario().protocol.id == kRuleId || m_lab.settings().rivalProtocol() == kRuleId;
 }
 
 const std::string& RuleSession::textOf(const RuleExample& example)
@@ -52,8 +56,11 @@ const std::string& RuleSession::textOf(const RuleExample& example)
 
 std::string RuleSession::text() const
 {
-    const QString first = QString::fromStdString(textOf(ruleExamples().front()));
-    return m_current ? m_current->text : QSettings().value(kRuleDraftKey, first).toString().toStdString();
+    if (m_current) {
+        return m_current->text;
+    }
+    const QString firstExample = QString::fromStdString(textOf(ruleExamples().front()));
+    return QSettings().value(kRuleDraftKey, firstExample).toString().toStdString();
 }
 
 Result<void> RuleSession::edit(const std::string& text)
@@ -68,17 +75,19 @@ Result<void> RuleSession::replace(const RuleVersion& version)
 
 Result<void> RuleSession::write(RuleVersion version, bool isEdited)
 {
-    GOSSIP_TRY_ASSIGN(const ScenarioDocument document, withRule(m_lab.document(), version.text));
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument document, withRule(m_lab.settings().document(), version.text));
     version.text = ruleOf(document);
     remember(version, isEdited);
-    m_lab.adjustDocument(document);
+    m_lab.settings().adjustDocument(document);
     return {};
 }
 
 void RuleSession::remember(const RuleVersion& version, bool isEdited)
 {
-    if (QSettings stored; version.text != text()) {
-        if (!isEdited && stored.value(kIsRuleEditedKey).toBool()) {
+    if (version.text != text()) {
+        QSettings stored;
+        const bool replacesEditedText = !isEdited && stored.value(kIsRuleEditedKey).toBool();
+        if (replacesEditedText) {
             keep(text());
         }
         stored.setValue(kRuleDraftKey, QString::fromStdString(version.text));
@@ -90,15 +99,23 @@ void RuleSession::remember(const RuleVersion& version, bool isEdited)
     }
 }
 
+/// Takes over the rule of the Lab's document, if that has its own. Otherwise the user's rule is written into the
+/// document, provided that the next run uses a rule.
 void RuleSession::followDocument()
 {
-    const std::string script = ruleOf(m_lab.document());
+    const std::string script = ruleOf(m_lab.settings().document());
     if (m_current && m_current->text == script) {
         return;
     }
-    const bool hasOwn = script != ruleExamples().front().text || m_lab.experiment().scenario().protocol.id == kRuleId;
-    if (hasOwn || (isUsed() && !replace(m_current.value_or(RuleVersion{text()})))) {
+    const bool isRuleExperiment = m_lab.settings().experiment().scenario().protocol.id == kRuleId;
+    const bool hasOwnRule = script != ruleExamples().front().text || isRuleExperiment;
+    if (hasOwnRule) {
         remember({script}, false);
+    } else if (isUsed()) {
+        const Result<void> written = replace(m_current.value_or(RuleVersion{text()}));
+        if (!written) {
+            remember({script}, false);
+        }
     }
 }
 
@@ -107,7 +124,8 @@ std::vector<RuleVersion> RuleSession::versions()
     std::vector<RuleVersion> found;
     for (const QVariant& entry : QSettings().value(kRuleVersionsKey).toList()) {
         const QStringList parts = entry.toStringList();
-        found.push_back({parts.value(0).toStdString(), parts.value(1).toInt(), parts.value(2)});
+        found.push_back(
+            {.text = parts.value(0).toStdString(), .number = parts.value(1).toInt(), .file = parts.value(2)});
     }
     return found;
 }
@@ -116,7 +134,8 @@ RuleVersion RuleSession::keep(const std::string& text, const QString& path)
 {
     const std::vector<RuleVersion> kept = versions();
     const QFileInfo info(path);
-    RuleVersion added{text, kept.empty() ? 1 : kept.front().number + 1, info.fileName().right(kMaxRuleFileName)};
+    const int nextNumber = kept.empty() ? 1 : kept.front().number + 1;
+    RuleVersion added{.text = text, .number = nextNumber, .file = info.fileName().right(kMaxRuleFileName)};
     // Students tend to choose the same file name, so a second one is told apart by its folder and its number.
     const QString longName = (info.dir().dirName() + u'/' + added.file).right(kMaxRuleFileName);
     for (const RuleVersion& each : kept) {
@@ -125,7 +144,8 @@ RuleVersion RuleSession::keep(const std::string& text, const QString& path)
             return each;
         }
     }
-    if (!path.isEmpty() && std::ranges::count(kept, added.file, &RuleVersion::file) > 0) {
+    const bool isNameTaken = std::ranges::find(kept, added.file, &RuleVersion::file) != kept.end();
+    if (!path.isEmpty() && isNameTaken) {
         added.file = longName + QStringLiteral(" (%1)").arg(added.number);
     }
     QSettings stored;
@@ -137,7 +157,11 @@ RuleVersion RuleSession::keep(const std::string& text, const QString& path)
 
 RuleVersion RuleSession::versionOf(const std::string& text) const
 {
-    return m_current && m_current->number > 0 && m_current->text == text ? *m_current : keep(text);
+    const bool isCurrentVersion = m_current && m_current->number > 0 && m_current->text == text;
+    if (isCurrentVersion) {
+        return *m_current;
+    }
+    return keep(text);
 }
 
 Result<RuleVersion> RuleSession::read(const QString& path)

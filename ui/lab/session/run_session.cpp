@@ -3,23 +3,19 @@
 
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/remote/node/node.h"
-#include "engine/run/failure.h"
-#include "engine/run/folder/summary_json.h"
 #include "engine/run/metrics/learning_check.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/runs_folder.h"
-#include "ui/common/session/dataset_loader.h"
-#include "ui/lab/session/run_replay.h"
+#include "ui/lab/session/sources/follower_source.h"
+#include "ui/lab/session/sources/leader_source.h"
+#include "ui/lab/session/sources/local_source.h"
+#include "ui/lab/session/sources/saved_source.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
-#include <QThread>
 
 #include <algorithm>
-#include <cmath>
-#include <stop_token>
-#include <tuple>
+#include <cstdint>
+#include <span>
 #include <utility>
 
 namespace gossip::ui {
@@ -28,421 +24,360 @@ namespace {
 
 constexpr int kRunPollMs = 33;  // 30 updates a second.
 
-/// The destructor of a run waits for its last evaluation and its files, so the GUI thread must never call it.
-/// \param isTemporary  Whether the folder is deleted with the run. Otherwise it becomes one of the unsaved runs.
-Result<std::shared_ptr<Run>> adoptRun(Result<std::unique_ptr<Run>> begun, const RunOptions& options, bool isTemporary)
+bool hasFailedRule(const SourceRun& run)
 {
-    GOSSIP_TRY(begun);
-    const QString folder = QString::fromStdString(options.folder);
-    if (!isTemporary && !options.resume) {
-        addUnsavedRun(folder);
-    }
-    return std::shared_ptr<Run>(begun->release(), [folder, isTemporary](Run* run) {
-        const BackgroundJob::Work destroy = [run, folder, isTemporary] {
-            run->leave();
-            const std::uint64_t steps = run->wait().final.metrics.steps;
-            delete run;
-            const auto saved = readSummaryFile(folder.toStdString());
-            if (isTemporary) {
-                QDir(folder).removeRecursively();
-            } else if (saved && saved->summary.final.metrics.steps == steps) {
-                releaseUnsavedRun(folder);
-            } else {
-                keepRunFolder(folder);  // The command line has resumed it meanwhile.
-            }
-            return nullptr;
-        };
-        if (QThread::currentThread() == QCoreApplication::instance()->thread()) {
-            BackgroundJob().start(destroy);
-        } else {
-            destroy();
-        }
-    });
+    return run.scenario.protocol.id == kRuleId && run.latest.status.state == RunState::failed;
 }
 
-Result<std::shared_ptr<Run>> startLocalRun(const Scenario& scenario, const DatasetPtr& data, const RunOptions& options,
-                                           bool isTemporary)
+/// Returns what to tell the user about \p runs, which have ended. A failure of the main run matters most, then an error
+/// in the rule of an opponent, and then a warning about the main run.
+std::optional<RunFailure> failureOfEndedRuns(std::span<const SourceRun> runs)
 {
-    GOSSIP_TRY(checkRuleOf(scenario.protocol));
-    return adoptRun(Run::start(scenario, data, options), options, isTemporary);
+    const SourceRun& run = runs.front();
+    const Summary& summary = *run.summary;
+    if (summary.outcome == RunState::failed && summary.failure != FailureKind::other) {
+        const std::string folder = QDir::toNativeSeparators(run.folder).toStdString();
+        return RunFailure{.kind = summary.failure,
+                          .what = describeFailure(run.scenario, summary),
+                          .remedies = remediesFor(summary.failure, run.scenario, folder),
+                          .folder = run.folder,
+                          .ruleLine = summary.ruleLine};
+    }
+    for (const SourceRun& opponent : runs.subspan(1)) {
+        if (opponent.summary->failure == FailureKind::rule) {
+            return RunFailure{.kind = FailureKind::rule,
+                              .what = opponent.summary->reason,
+                              .folder = opponent.folder,
+                              .ruleLine = opponent.summary->ruleLine};
+        }
+    }
+    if (!summary.warnings.empty()) {
+        const RunWarning warning = summary.warnings.front();
+        return RunFailure{.kind = warning,
+                          .what = describeWarning(warning, run.scenario, summary),
+                          .remedies = remediesFor(warning, run.scenario, summary),
+                          .folder = run.folder};
+    }
+    return std::nullopt;
+}
+
+Result<ScenarioDocument> documentForPcs(const ScenarioDocument& document, const std::vector<std::string>& pcNames)
+{
+    GOSSIP_TRY_ASSIGN(const Scenario scenario, withWorkerPerNode(document, pcNames));
+    return document.withValuesOf(scenario);
 }
 
 }  // namespace
 
-std::vector<int> timelineWorkers(const Scenario& scenario)
+RunSession::RunSession(DatasetLoader& loader, QObject* parent)
+    : QObject(parent),
+      m_loader(loader),
+      m_source(std::make_shared<SavedSource>(QString()))
 {
-    constexpr int kMaxRows = 8;
-    std::vector<int> workers;
-    const int all = effectiveWorkerCount(scenario);
-    for (int row = 0; row < std::min(all, kMaxRows); ++row) {
-        workers.push_back(row * all / std::min(all, kMaxRows));
-    }
-    return workers;
+    m_pollTimer.setInterval(kRunPollMs);
+    m_pollTimer.setTimerType(Qt::PreciseTimer);
+    connect(&m_pollTimer, &QTimer::timeout, this, &RunSession::poll);
 }
 
-/// The result that the preparation thread passes to the GUI thread.
-struct RunSession::PreparedRun {
-    std::shared_ptr<gossip::Run> run;
-    gossip::DatasetPtr dataset;
-    std::optional<gossip::Error> error;
-    Rival rival;
-    ScenarioDocument document;
-};
-
-RunSession::RunSession(DatasetLoader& data, QObject* parent) : QObject(parent), m_datasetLoader(data)
-{
-    m_timer.setInterval(kRunPollMs);
-    m_timer.setTimerType(Qt::PreciseTimer);
-    connect(&m_timer, &QTimer::timeout, this, &RunSession::poll);
-}
-
-void RunSession::setPhase(Phase next)
-{
-    if (next != m_phase) {
-        m_phase = next;
-        if (!isActive()) {
-            m_writer.reset();
-            m_reader.reset();
-        }
-        Q_EMIT phaseChanged(next);
-    }
-}
-
-QString RunSession::reserveFolder(FolderReservation& reservation, const Scenario& scenario,
-                                  const std::string& prefix) const
-{
-    return reserveRunFolder(reservation, scenario, prefix, m_areRunsTemporary ? QDir::tempPath() : runsFolder());
-}
+// --- Choosing a source ---
 
 void RunSession::start(const ScenarioDocument& document)
 {
-    begin(document, reserveFolder(m_reservation, document.scenario(), ""), false);
+    launch(std::make_shared<LocalSource>(m_loader, launchRequest(document)));
 }
 
-void RunSession::startRace(const ScenarioDocument& document, const RacePlanner& plan)
+void RunSession::startRace(const ScenarioDocument& document, const RaceSource::Planner& plan)
 {
-    begin(document, reserveFolder(m_reservation, document.scenario(), ""), false, plan);
+    launch(std::make_shared<RaceSource>(m_loader, launchRequest(document), plan));
 }
 
 void RunSession::resumeFromCheckpoint(const QString& folder, const ScenarioDocument& document)
 {
-    begin(document, folder, true);
+    LaunchRequest request = launchRequest(document);
+    request.isTemporary = false;  // The folder is the user's.
+    launch(std::make_shared<LocalSource>(m_loader, request, folder));
 }
 
 void RunSession::startOnPcs(const ScenarioDocument& document, const std::shared_ptr<Node>& leader)
 {
-    const std::vector<std::string> pcs = leader->status().connectedNames();
-    const Result<Scenario> scenario = withWorkerPerPc(document, pcs);
-    const Result<ScenarioDocument> onPcs = scenario ? document.withValuesOf(*scenario) : scenario.error();
-    if (pcs.size() < 2 || !onPcs) {
-        setFailure({});
-        Q_EMIT failed(onPcs ? tr("No other PC is connected. Wait for them, or use this PC alone.")
-                            : engineText(onPcs.error()));
-        return;
+    const std::vector<std::string> pcNames = leader->status().connectedNames();
+    const Result<ScenarioDocument> onPcs = documentForPcs(document, pcNames);
+    if (!onPcs) {
+        clearFailure();
+        Q_EMIT failed(engineText(onPcs.error()));
+    } else if (pcNames.size() < 2) {
+        clearFailure();
+        Q_EMIT failed(tr("No other PC is connected. Wait for them, or use this PC alone."));
+    } else {
+        launch(std::make_shared<LeaderSource>(m_loader, launchRequest(*onPcs), leader));
     }
-    m_node = leader;
-    m_writer.emplace();
-    start(*onPcs);
 }
 
 void RunSession::follow(const JoinedRun& joined, const std::shared_ptr<Node>& member)
 {
-    m_node = member;
-    m_reader.emplace(joined.run->scenario());
-    m_folder = QString::fromStdString(joined.folder);
-    m_stopRequested = m_isFolderTemporary = m_historyPending = false;
     m_earlyCommands.clear();
-    setFailure({});
-    onPrepared({joined.run, joined.dataset, {}, {}, ScenarioDocument(joined.run->scenario())});
+    clearFailure();
+    m_source = std::make_shared<FollowerSource>(joined, member);
+    beginPolling();
 }
 
-void RunSession::begin(const ScenarioDocument& document, const QString& folder, bool resume, const RacePlanner& plan)
+void RunSession::open(const QString& folder)
 {
-    const Scenario& scenario = document.scenario();
-    m_stopRequested = false;
-    m_historyPending = resume;
-    m_isFolderTemporary = m_areRunsTemporary && !resume;
-    m_previous = {m_scenario, m_folder};
-    m_scenario = scenario;
-    m_folder = folder;
-    gossip::RunOptions options{QDir::toNativeSeparators(folder).toStdString(), 0, true, resume};
-    options.pace = pace();
-    options.writesCheckpoints = !m_isFolderTemporary;
-    options.horizonS = m_isSingleStepping ? 0.0 : options.horizonS;  // The first exchange must not be missed.
-    options.tracedWorkers = timelineWorkers(scenario);
-    options.drawsDecisionMaps = true;
-    options.document = document;
-    const QString rivalFolder = plan ? reserveFolder(m_rivalReservation, scenario, "rival-") : QString();
-    load([=, this](const std::stop_token& stop) { return prepare(stop, options, plan, rivalFolder); });
+    const auto saved = std::make_shared<SavedSource>(QFileInfo(folder).absoluteFilePath());
+    load(saved, [this, saved](const Result<void>& outcome) { onFolderRead(*saved, outcome); });
 }
 
-void RunSession::load(const BackgroundJob::CancelableWork& work)
+LaunchRequest RunSession::launchRequest(const ScenarioDocument& document) const
 {
-    setFailure({});
+    return {.document = document,
+            .pace = paceFor(document.scenario()),
+            .isSingleStepping = m_isSingleStepping,
+            .isTemporary = m_areRunsTemporary};
+}
+
+// --- Loading ---
+
+void RunSession::launch(const std::shared_ptr<LaunchedSource>& launched)
+{
+    load(launched, [this](const Result<void>& outcome) { onLaunched(outcome); });
+}
+
+/// Loads \p next in the background, and then calls \p onLoaded on the GUI thread. If the user has canceled meanwhile,
+/// the phase is `stopping` by then.
+void RunSession::load(const std::shared_ptr<RunSource>& next, const LoadHandler& onLoaded)
+{
+    m_loadingSource = next;
+    clearFailure();
     m_earlyCommands.clear();
     setPhase(Phase::loading);
-    if (const QString threadError = m_preparation.startCancelable(work); !threadError.isEmpty()) {
-        restorePreviousRun();
+    const auto reportProgress = [this](double share) { m_loading.post([this, share] { Q_EMIT loadProgress(share); }); };
+    const QString threadError = m_loading.startCancelable([=](const std::stop_token& stop) {
+        const Result<void> outcome = next->load(stop, reportProgress);
+        // The completion holds the source, so that the background thread is never its last owner.
+        return [next, onLoaded, outcome] { onLoaded(outcome); };
+    });
+    if (!threadError.isEmpty()) {
+        abandonLoading();
         setPhase(Phase::idle);
         Q_EMIT failed(threadError);
     }
 }
 
-/// Runs on the preparation thread.
-BackgroundJob::Completion RunSession::prepare(const std::stop_token& stop, const gossip::RunOptions& options,
-                                              const RacePlanner& plan, const QString& rivalFolder)
+void RunSession::abandonLoading()
 {
-    PreparedRun prepared;
-    prepared.rival.folder = rivalFolder;
-    prepared.document = *options.document;
-    if (m_scenario.workload == gossip::Workload::training) {
-        const auto loaded = m_datasetLoader.load(m_scenario, [this, stop](double share) {
-            m_preparation.post([this, share] { Q_EMIT loadProgress(share); });
-            return !stop.stop_requested();
-        });
-        if (loaded) {
-            prepared.dataset = *loaded;
-        } else {
-            prepared.error = loaded.error();
-        }
-    }
-    const bool isReady = !prepared.error && !stop.stop_requested();
-    if (isReady && plan) {
-        if (const Result<void> begun = launchRace(plan, options, prepared); !begun) {
-            prepared.error = begun.error();
-        }
-    } else if (isReady) {
-        auto begun = launch(prepared.dataset, options, stop);
-        if (begun) {
-            prepared.run = std::move(*begun);
-        } else {
-            prepared.error = begun.error();
-        }
-    }
-    return [this, result = std::move(prepared)]() mutable { onPrepared(std::move(result)); };
+    m_loadingSource->abandon();
+    m_loadingSource.reset();
 }
 
-Result<std::shared_ptr<Run>> RunSession::launch(const DatasetPtr& dataset, const RunOptions& options,
-                                                const std::stop_token& stop)
+void RunSession::onLaunched(const Result<void>& outcome)
 {
-    if (!m_writer) {
-        return startLocalRun(m_scenario, dataset, options, m_isFolderTemporary);
+    const bool wasCanceled = m_phase == Phase::stopping;
+    if (wasCanceled) {
+        abandonLoading();
+        setPhase(Phase::idle);
+        return;
     }
-    const std::shared_ptr<Node> leader = m_node.lock();
-    if (!leader) {
-        return error(GOSSIP_TEXT("This PC no longer leads other PCs."));
-    }
-    return adoptRun(leader->startRun(m_scenario, dataset, options, [&stop] { return !stop.stop_requested(); }), options,
-                    m_isFolderTemporary);
-}
-
-Result<void> RunSession::launchRace(const RacePlanner& plan, RunOptions options, PreparedRun& prepared) const
-{
-    constexpr double kShortestRaceS = 15.0;  // A shorter race is shown in slow motion.
-    GOSSIP_TRY_ASSIGN(const auto scenarios, plan(prepared.dataset));
-    const double limitS = scenarios.front().stop.seconds;
-    options.pace = limitS > 0.0 ? std::clamp(limitS / kShortestRaceS, 0.2, 1.0) : 1.0;
-    options.horizonS = 0.0;
-    for (const Scenario& each : scenarios) {
-        options.tracedWorkers = timelineWorkers(each);
-        GOSSIP_TRY_ASSIGN(std::shared_ptr<Run> begun,
-                          startLocalRun(each, prepared.dataset, options, m_isFolderTemporary));
-        (prepared.run ? prepared.rival.run : prepared.run) = std::move(begun);
-        options.folder = QDir::toNativeSeparators(prepared.rival.folder).toStdString();
-    }
-    return {};
-}
-
-/// Restores the scenario and folder of the previous run after loading has failed or was canceled.
-void RunSession::restorePreviousRun()
-{
-    m_reservation.release();
-    m_rivalReservation.release();
-    std::tie(m_scenario, m_folder) = std::exchange(m_previous, {});
-}
-
-void RunSession::onPrepared(PreparedRun prepared)
-{
-    if (m_stopRequested || prepared.error) {
-        const gossip::Scenario wanted = m_scenario;
-        if (prepared.run) {
-            prepared.run->requestStop();  // Other PCs would go on.
-        }
-        restorePreviousRun();
-        if (!m_stopRequested && prepared.error->kind != gossip::FailureKind::other) {
-            setFailure(RunFailure{prepared.error->kind,
-                                  prepared.error->message,
-                                  gossip::remediesFor(prepared.error->kind, wanted, {}),
-                                  {},
-                                  prepared.error->ruleLine});
+    if (!outcome) {
+        const Error& problem = outcome.error();
+        const Scenario wanted = m_loadingSource->document().scenario();
+        abandonLoading();
+        if (problem.kind != FailureKind::other) {
+            setFailure(RunFailure{.kind = problem.kind,
+                                  .what = problem.message,
+                                  .remedies = remediesFor(problem.kind, wanted, {}),
+                                  .ruleLine = problem.ruleLine});
         }
         setPhase(Phase::idle);
-        if (!m_stopRequested) {
-            Q_EMIT failed(engineText(*prepared.error));
+        Q_EMIT failed(engineText(problem));
+        return;
+    }
+    m_source = std::exchange(m_loadingSource, nullptr);
+    beginPolling();
+}
+
+/// A saved run needs no polling: all its signals are emitted at once.
+void RunSession::onFolderRead(const SavedSource& saved, const Result<void>& outcome)
+{
+    const bool wasCanceled = m_phase == Phase::stopping;
+    if (wasCanceled || !outcome) {
+        abandonLoading();
+        setPhase(Phase::idle);
+        if (!outcome) {
+            Q_EMIT failed(engineText(outcome.error()));
         }
         return;
     }
-    m_run = std::move(prepared.run);
-    m_dataset = std::move(prepared.dataset);
-    m_latest = {};
-    m_summary.reset();
-    m_document = std::move(prepared.document);
-    m_scenario = m_run->scenario();
-    m_rival = std::move(prepared.rival);
-    m_run->setSingleStepping(m_isSingleStepping);
-    if (m_rival.run) {
-        m_race.emplace(std::array{m_run, m_rival.run});
-    } else {
-        m_run->setHorizon(RunOptions().horizonS);
+    m_source = std::exchange(m_loadingSource, nullptr);
+    Q_EMIT started();
+    m_source->replayHistory([this] { emitUpdate(); });
+    emitEnd();
+    if (!saved.readWarnings().empty()) {
+        Q_EMIT failed(engineText(saved.readWarnings().front()));
     }
-    setPace(m_pace);  // The pace may have changed during loading.
+}
+
+// --- Running ---
+
+void RunSession::beginPolling()
+{
+    // Single stepping and the pace may have changed during loading.
+    m_source->setSingleStepping(m_isSingleStepping);
+    m_source->begin();
+    m_source->setPace(paceFor(mainRun().scenario));
     setPhase(Phase::running);
     for (const Fault& command : std::exchange(m_earlyCommands, {})) {
         post(command);
     }
     Q_EMIT started();
-    m_timer.start();
-}
-
-void RunSession::open(const QString& folder)
-{
-    m_stopRequested = false;
-    m_previous = {m_scenario, m_folder};
-    m_folder = QFileInfo(folder).absoluteFilePath();
-    load([this, path = QDir::toNativeSeparators(m_folder).toStdString()](const std::stop_token&) {
-        return [this, read = gossip::readRunFolder(path)]() mutable {
-            if (read && !m_stopRequested) {
-                return showRunFiles(std::move(*read));
-            }
-            restorePreviousRun();
-            setPhase(Phase::idle);
-            if (!read) {
-                Q_EMIT failed(engineText(read.error()));
-            }
-        };
-    });
-}
-
-void RunSession::showRunFiles(gossip::RunFiles files)
-{
-    m_run.reset();
-    m_rival = {};
-    m_dataset.reset();
-    m_latest = {};
-    m_summary.reset();
-    m_document = files.document;
-    m_scenario = files.scenario;
-    Q_EMIT started();
-    gossip::Summary summary = files.summary.value_or(gossip::Summary());
-    if (!files.summary) {
-        summary.outcome = gossip::RunState::failed;  // A folder without a summary belongs to an interrupted run.
-    }
-    const std::vector<gossip::LocalizedText> damages = files.readWarnings;
-    emitHistory(std::move(files), summary.outcome);
-    setSummary(std::move(summary));
-    setPhase(Phase::ended);
-    Q_EMIT ended();
-    if (!damages.empty()) {
-        Q_EMIT failed(engineText(damages.front()));
-    }
-}
-
-void RunSession::emitHistory(gossip::RunFiles past, gossip::RunState end)
-{
-    RunReplay replay(std::move(past), end);
-    while (replay.next(m_latest)) {
-        Q_EMIT updated(m_latest);
-    }
-}
-
-/// \return True if this was the last update.
-bool RunSession::drainRuns()
-{
-    // This is checked before draining, so that no update can follow the final drain.
-    const bool over = m_run->hasEnded() && (!m_race || m_rival.run->hasEnded());
-    m_run->drain(m_latest);
-    if (m_race) {
-        m_rival.run->drain(m_rival.latest);
-        m_race->advance({&m_latest.status, &m_rival.latest.status});
-    }
-    if (const std::shared_ptr<Node> leader = m_writer ? m_node.lock() : nullptr) {
-        if (std::optional<std::string> frame = m_writer->add(m_latest)) {
-            leader->showToMembers(std::move(*frame));
-        }
-    }
-    return over;
-}
-
-/// \return True if this was the last update.
-bool RunSession::drainLeadersView()
-{
-    constexpr int kNextFrameMs = 3000;  // The leader tests the models of all PCs, so it ends later than this PC.
-    const std::shared_ptr<Node> member = m_node.lock();
-    const std::vector<std::string> frames = member ? member->takeShown() : std::vector<std::string>();
-    for (const std::string& frame : frames) {
-        m_reader->add(frame);
-    }
-    const bool hasEnded = m_run->hasEnded();
-    if (!hasEnded || !frames.empty()) {
-        m_nextFrameDeadline.setRemainingTime(kNextFrameMs);
-    }
-    const RunState shown = m_latest.status.state;
-    const bool hasLastFrame = shown == RunState::finished || shown == RunState::stopped;
-    const bool over = hasEnded && (hasLastFrame || m_stopRequested || m_nextFrameDeadline.hasExpired());
-    if (over && !hasLastFrame) {
-        m_reader->add(m_run->wait().final);
-    }
-    m_reader->drain(m_latest);
-    if (hasEnded || m_stopRequested) {
-        m_latest.status.state = std::max(m_latest.status.state, RunState::stopping);
-    }
-    return over;
+    m_pollTimer.start();
 }
 
 void RunSession::poll()
 {
-    const bool over = m_reader ? drainLeadersView() : drainRuns();
-    if (std::exchange(m_historyPending, false)) {
-        gossip::RunUpdate now = std::exchange(m_latest, {});
-        gossip::RunFiles past;
-        past.scenario = m_scenario;
-        past.records = std::exchange(now.delta.records, {});
-        past.events = std::exchange(now.delta.events, {});
-        emitHistory(std::move(past), gossip::RunState::running);
-        m_latest = std::move(now);
+    const bool isOver = m_source->drain();
+    m_source->replayHistory([this] { emitUpdate(); });
+    followRunStates(isOver);
+    emitUpdate();
+    if (!isOver) {
+        return;
     }
-    const auto isAny = [this](RunState state) {
-        return m_latest.status.state == state || (m_race && m_rival.latest.status.state == state);
+    m_pollTimer.stop();
+    emitEnd();
+    const std::optional<Summary>& summary = mainRun().summary;
+    if (summary && summary->outcome == RunState::failed) {
+        Q_EMIT failed(engineText(summary->reason));
+    }
+    releaseTemporaryRuns();
+}
+
+/// Derives the phase from the latest states of the runs.
+void RunSession::followRunStates(bool isOver)
+{
+    const std::vector<SourceRun>& runs = m_source->runs();
+    const auto isAny = [&runs](RunState state) {
+        return std::ranges::any_of(runs, [state](const SourceRun& run) { return run.latest.status.state == state; });
     };
-    const auto hasFailedRule = [](const Run& run, const RunUpdate& update) {
-        return run.scenario().protocol.id == kRuleId && update.status.state == RunState::failed;
-    };
-    if (m_race && (hasFailedRule(*m_run, m_latest) || hasFailedRule(*m_rival.run, m_rival.latest))) {
-        end(&Run::requestStop);  // The user wants to mend the rule, and not to wait for its opponent.
+    const bool isRace = runs.size() > 1;
+    if (isRace && std::ranges::any_of(runs, hasFailedRule)) {
+        m_source->requestStop();  // The user wants to mend the rule, and not to wait for its opponent.
+        setPhase(Phase::stopping);
     } else if (isAny(RunState::paused)) {
         setPhase(Phase::paused);
-    } else if (isAny(RunState::running) || (isAny(RunState::stalled) && !over)) {
+    } else if (isAny(RunState::running) || (isAny(RunState::stalled) && !isOver)) {
         setPhase(Phase::running);  // A stalled run waits for the user to restart a worker.
-    } else if (!over) {
-        setPhase(Phase::stopping);  // Also covers a run that has ended but is still writing its files.
-    }
-    Q_EMIT updated(m_latest);
-    if (over) {
-        finish();
+    } else if (!isOver) {
+        setPhase(Phase::stopping);  // This also covers a run that has ended but is still writing its files.
     }
 }
 
-void RunSession::finish()
+void RunSession::emitUpdate()
 {
-    m_timer.stop();
-    m_race.reset();
-    setSummary(m_run->wait());  // Does not block, because the run has ended.
+    Q_EMIT updated(mainRun().latest);
+}
+
+/// Collects the summaries, and announces any failure and then the end.
+void RunSession::emitEnd()
+{
+    m_source->finish();
+    if (std::optional<RunFailure> found = failureOfEndedRuns(m_source->runs())) {
+        setFailure(std::move(found));
+    }
     setPhase(Phase::ended);
     Q_EMIT ended();
-    if (m_summary->outcome == gossip::RunState::failed) {
-        Q_EMIT failed(engineText(m_summary->reason));
+}
+
+// --- Commands ---
+
+void RunSession::pause()
+{
+    if (m_phase == Phase::running) {
+        m_source->submit([](Run& run, const RunStatus&) { run.pause(); });
     }
-    releaseTemporaryRuns();
+}
+
+void RunSession::resume()
+{
+    if (m_phase == Phase::paused) {
+        m_source->submit([](Run& run, const RunStatus&) { run.resume(); });
+    }
+}
+
+void RunSession::stop()
+{
+    if (isInProgress()) {
+        m_source->requestStop();
+        setPhase(Phase::stopping);
+    } else {
+        leave();
+    }
+}
+
+void RunSession::leave()
+{
+    // A member that is stopping may still be waiting for its leader's last frame, and leaving ends that wait.
+    const bool isFollowing = activePlace() == LabPlace::following;
+    if (m_phase == Phase::loading) {
+        m_loading.requestStop();
+        setPhase(Phase::stopping);
+    } else if (isInProgress() || isFollowing) {
+        m_source->leave();
+        setPhase(Phase::stopping);
+    }
+}
+
+bool RunSession::releaseEndingRuns()
+{
+    if (m_phase != Phase::stopping || !m_pollTimer.isActive() || isDistributed()) {
+        return false;
+    }
+    m_pollTimer.stop();
+    setPhase(Phase::idle);
+    return true;
+}
+
+void RunSession::post(const Fault& command)
+{
+    if (m_phase == Phase::loading) {
+        m_earlyCommands.push_back(command);
+    } else if (isInProgress()) {
+        m_source->submit([command](Run& run, const RunStatus&) { run.post(command); });
+    }
+}
+
+void RunSession::endFaults(const std::function<bool(const Fault&)>& shouldEnd)
+{
+    if (!isInProgress()) {
+        return;
+    }
+    m_source->submit([shouldEnd](Run& run, const RunStatus& status) {
+        std::vector<std::uint64_t> ids;  // The runs of a race number their faults differently.
+        for (const FaultInstance& instance : status.faults->active()) {
+            if (shouldEnd(instance.fault)) {
+                ids.push_back(instance.id);
+            }
+        }
+        run.endFaults(ids);
+    });
+}
+
+// --- Settings and state ---
+
+double RunSession::paceFor(const Scenario& scenario) const
+{
+    const double defaultPace = scenario.dataset.isPoints() ? 1.0 : 0.0;
+    return m_pace.value_or(defaultPace);
+}
+
+void RunSession::setPace(std::optional<double> timesRealTime)
+{
+    m_pace = timesRealTime;
+    m_source->setPace(paceFor(mainRun().scenario));
+}
+
+void RunSession::setSingleStepping(bool isOn)
+{
+    m_isSingleStepping = isOn;
+    m_source->setSingleStepping(isOn);
 }
 
 void RunSession::setRunsTemporary(bool isOn)
@@ -454,139 +389,34 @@ void RunSession::setRunsTemporary(bool isOn)
 /// The last run of a lesson would otherwise keep its folder until the next start.
 void RunSession::releaseTemporaryRuns()
 {
-    if (m_isFolderTemporary && !m_areRunsTemporary && !isActive()) {
-        m_run.reset();
-        m_rival = {};
+    if (!m_areRunsTemporary && !isActive()) {
+        m_source->releaseTemporaryRuns();
     }
 }
 
-void RunSession::setSummary(gossip::Summary summary)
+/// Returns where the active run runs, even if it is still loading, or this PC if there is none.
+LabPlace RunSession::activePlace() const
 {
-    m_summary = std::move(summary);
-    if (m_summary->outcome == gossip::RunState::failed && m_summary->failure != gossip::FailureKind::other) {
-        setFailure(RunFailure{
-            m_summary->failure, gossip::describeFailure(m_scenario, *m_summary),
-            gossip::remediesFor(m_summary->failure, m_scenario, QDir::toNativeSeparators(m_folder).toStdString()),
-            m_folder, m_summary->ruleLine});
-    } else if (const Summary rival = m_rival.run ? m_rival.run->wait() : Summary();
-               rival.failure == FailureKind::rule) {
-        setFailure(RunFailure{rival.failure, rival.reason, {}, m_rival.folder, rival.ruleLine});
-    } else if (!m_summary->warnings.empty()) {
-        const gossip::RunWarning warning = m_summary->warnings.front();
-        setFailure(RunFailure{warning, gossip::describeWarning(warning, m_scenario, *m_summary),
-                              gossip::remediesFor(warning, m_scenario, *m_summary), m_folder});
+    if (!isActive()) {
+        return LabPlace::thisPc;
+    }
+    return m_loadingSource ? m_loadingSource->place() : m_source->place();
+}
+
+void RunSession::setPhase(Phase next)
+{
+    if (next != m_phase) {
+        m_phase = next;
+        Q_EMIT phaseChanged(next);
     }
 }
 
 void RunSession::setFailure(std::optional<RunFailure> failure)
 {
-    const bool changes = failure || m_failure;
+    const bool isChange = failure || m_failure;
     m_failure = std::move(failure);
-    if (changes) {
+    if (isChange) {
         Q_EMIT failureChanged();
-    }
-}
-
-void RunSession::setPace(std::optional<double> timesRealTime)
-{
-    m_pace = timesRealTime;
-    if (m_run && !m_race) {
-        m_run->setPace(pace());
-    }
-}
-
-void RunSession::setSingleStepping(bool isOn)
-{
-    m_isSingleStepping = isOn;
-    if (m_run) {
-        m_run->setSingleStepping(isOn);
-    }
-}
-
-void RunSession::pause()
-{
-    if (m_phase == Phase::running) {
-        submit([](Run& run, const RunStatus&) { run.pause(); });
-    }
-}
-
-void RunSession::resume()
-{
-    if (m_phase == Phase::paused) {
-        submit([](Run& run, const RunStatus&) { run.resume(); });
-    }
-}
-
-void RunSession::stop()
-{
-    if (isInProgress() && !m_reader) {
-        end(&Run::requestStop);
-    } else {
-        leave();
-    }
-}
-
-void RunSession::leave()
-{
-    if (m_phase == Phase::loading) {
-        m_stopRequested = true;
-        m_preparation.requestStop();
-        setPhase(Phase::stopping);
-    } else if (isInProgress() || m_reader) {
-        m_stopRequested = true;
-        end(m_writer ? &Run::requestStop : &Run::leave);
-    }
-}
-
-/// Unlike a command, this does not wait for the runs of a race to come abreast, which can take seconds.
-void RunSession::end(void (Run::*request)())
-{
-    std::invoke(request, *m_run);
-    if (m_race) {
-        std::invoke(request, *m_rival.run);
-    }
-    setPhase(Phase::stopping);
-}
-
-bool RunSession::releaseEndingRuns()
-{
-    if (m_phase != Phase::stopping || !m_timer.isActive() || isDistributed()) {
-        return false;
-    }
-    m_timer.stop();
-    m_race.reset();
-    setPhase(Phase::idle);
-    return true;
-}
-
-void RunSession::post(const gossip::Fault& command)
-{
-    if (m_phase == Phase::loading) {
-        m_earlyCommands.push_back(command);
-    } else if (isInProgress()) {
-        submit([command](Run& run, const RunStatus&) { run.post(command); });
-    }
-}
-
-void RunSession::endFaults(const std::function<bool(const Fault&)>& shouldEnd)
-{
-    if (isInProgress()) {
-        submit([shouldEnd](Run& run, const RunStatus& status) {
-            std::vector<std::uint64_t> ids;  // The two runs of a race number their faults differently.
-            for (const FaultInstance& each : status.faults->active()) {
-                if (shouldEnd(each.fault)) {
-                    ids.push_back(each.id);
-                }
-            }
-            run.endFaults(ids);
-        });
-    }
-}
-
-void RunSession::submit(const Race::Action& action)
-{
-    if (!m_reader) {  // Only the leader commands a run on several PCs.
-        m_race ? m_race->submit(action) : action(*m_run, m_latest.status);
     }
 }
 

@@ -20,7 +20,8 @@ namespace gossip::ui {
 namespace {
 
 constexpr double kSliderMovementS = 1.5;  // Changes of one setting that follow each other faster are one movement.
-constexpr double kRecentFaultS = 6.0;
+constexpr double kRecentFaultS = 6.0;     // How long the end of a fault is announced.
+constexpr double kMinStandstillS = 1.0;
 
 bool changesSameSetting(const Fault& a, const Fault& b)
 {
@@ -28,9 +29,9 @@ bool changesSameSetting(const Fault& a, const Fault& b)
            a.latencyMs.has_value() == b.latencyMs.has_value();
 }
 
-bool standsStill(const RunStatus& status)
+bool isAtStandstill(const RunStatus& status)
 {
-    return status.state == RunState::stalled || status.standstillS > 1.0;
+    return status.state == RunState::stalled || status.standstillS > kMinStandstillS;
 }
 
 std::vector<int> affectedWorkers(const RunStatus& status, LabFault fault)
@@ -65,7 +66,8 @@ QString RunTexts::replicaTitle(const Scenario& scenario, int replica)
     if (name.front().isDigit()) {
         return tr("Worker %1").arg(name);
     }
-    return name.size() == 1 && scenario.dataset.id == "surface" ? tr("Factory %1").arg(name) : name;
+    const bool isFactoryLetter = name.size() == 1 && scenario.dataset.id == "surface";
+    return isFactoryLetter ? tr("Factory %1").arg(name) : name;
 }
 
 QString RunTexts::names(const Scenario& scenario, const std::vector<int>& workers)
@@ -75,7 +77,10 @@ QString RunTexts::names(const Scenario& scenario, const std::vector<int>& worker
             return siteText(site);
         }
     }
-    return workers.size() == 1 ? replicaTitle(scenario, workers.front()) : tr("%1 workers").arg(workers.size());
+    if (workers.size() == 1) {
+        return replicaTitle(scenario, workers.front());
+    }
+    return tr("%1 workers").arg(workers.size());
 }
 
 QString RunTexts::markLabel(const Fault& fault, const Scenario& scenario)
@@ -86,11 +91,15 @@ QString RunTexts::markLabel(const Fault& fault, const Scenario& scenario)
     if (fault.kind == FaultKind::network && fault.loss) {
         return tr("loss %1").arg(compactPercentText(*fault.loss));
     }
-    if (fault.kind == FaultKind::network && (fault.latencyMs || fault.bandwidthMbps)) {
-        return fault.latencyMs ? latency(*fault.latencyMs) : bandwidth(*fault.bandwidthMbps);
+    if (fault.kind == FaultKind::network && fault.latencyMs) {
+        return latency(*fault.latencyMs);
+    }
+    if (fault.kind == FaultKind::network && fault.bandwidthMbps) {
+        return bandwidth(*fault.bandwidthMbps);
     }
     if (fault.kind == FaultKind::partition && fault.groups.size() == 2) {
-        const auto& smaller = fault.groups[fault.groups[0].size() < fault.groups[1].size() ? 0 : 1];
+        const bool isFirstSmaller = fault.groups.front().size() < fault.groups.back().size();
+        const auto& smaller = isFirstSmaller ? fault.groups.front() : fault.groups.back();
         if (smaller.size() == 1) {
             return tr("%1 disconnected").arg(names(scenario, smaller));
         }
@@ -139,10 +148,11 @@ std::vector<std::string> differingKeys(const Scenario& scenario, const Scenario&
 
 QString RunTexts::settingText(const Scenario& scenario, const std::string& key)
 {
-    const std::optional<Fault> command = settingCommand(scenario, key);
-    return command ? markLabel(*command, scenario)
-                   : tr("%1: %2").arg(engineText(settingLabel(scenario.protocol.id, key)),
-                                      engineText(valueLabel(key, fieldValue(scenario, key))));
+    if (const std::optional<Fault> command = settingCommand(scenario, key)) {
+        return markLabel(*command, scenario);
+    }
+    return tr("%1: %2").arg(engineText(settingLabel(scenario.protocol.id, key)),
+                            engineText(valueLabel(key, fieldValue(scenario, key))));
 }
 
 QStringList RunTexts::settingDifferences(const Scenario& scenario, const Scenario& experiment,
@@ -157,14 +167,23 @@ QStringList RunTexts::settingDifferences(const Scenario& scenario, const Scenari
     return found;
 }
 
+QString RunTexts::protocolKind(const std::string& id)
+{
+    if (isGossip(id)) {
+        return tr("Gossip");
+    }
+    return findProtocol(id)->hasServer ? tr("Server") : tr("Synchronous");
+}
+
 QString RunTexts::protocolName(const std::string& id)
 {
-    const ProtocolInfo& protocol = *findProtocol(id);
-    const QString kind = isGossip(id) ? tr("Gossip") : protocol.hasServer ? tr("Server") : tr("Synchronous");
+    const QString kind = protocolKind(id);
     const QString name = protocolText(id);
-    return protocol.exchanges && id != kRuleId && !name.contains(kind, Qt::CaseInsensitive)
-               ? tr("%1: %2").arg(kind, name)
-               : name;
+    const bool hasKind = findProtocol(id)->exchanges && id != kRuleId;
+    if (!hasKind || name.contains(kind, Qt::CaseInsensitive)) {
+        return name;
+    }
+    return tr("%1: %2").arg(kind, name);
 }
 
 QString RunTexts::evaluationTime(const LabRun& run, double timeS)
@@ -185,9 +204,11 @@ QString RunTexts::name(const LabRun& run)
     for (const std::string& key : run.changedKeys) {
         found << settingText(run.scenario, key);
     }
-    if (const std::vector<RunMark> events = marks(run); !events.empty()) {
-        found << (events.size() == 1 ? events.front().label
-                                     : tr("%1 and %2 more").arg(events.front().label).arg(events.size() - 1));
+    const std::vector<RunMark> events = marks(run);
+    if (events.size() == 1) {
+        found << events.front().label;
+    } else if (events.size() > 1) {
+        found << tr("%1 and %2 more").arg(events.front().label).arg(events.size() - 1);
     }
     return found.join(tr(", ", "between the differences of a run"));
 }
@@ -198,26 +219,37 @@ QString RunTexts::shortName(const LabRun& run)
         return textInCurrentLanguage(run.stepName);
     }
     const QString comma = tr(", ", "between the differences of a run");
-    const QString protocol = (run.rule ? run.rule->name() : protocolText(run.scenario.protocol.id)) +
-                             (run.isReplay ? comma + tr("replayed") : QString());
-    const std::vector<RunMark> events = marks(run);
-    if (!run.opponent.expired() || (run.changedKeys.empty() && events.empty())) {
-        return protocol;
+    QString protocol = run.rule ? run.rule->name() : protocolText(run.scenario.protocol.id);
+    if (run.isReplay) {
+        protocol += comma + tr("replayed");
     }
-    return (run.changedKeys.empty() ? events.front().label : settingText(run.scenario, run.changedKeys.front())) +
-           comma + protocol;
+    if (!run.opponent.expired()) {
+        return protocol;  // The runs of a race differ only in their protocols.
+    }
+    if (!run.changedKeys.empty()) {
+        return settingText(run.scenario, run.changedKeys.front()) + comma + protocol;
+    }
+    if (const std::vector<RunMark> events = marks(run); !events.empty()) {
+        return events.front().label + comma + protocol;
+    }
+    return protocol;
 }
 
 QString RunTexts::arithmetic(const Mix& mix, const Scenario& scenario)
 {
-    const bool hasValues = scenario.workload != Workload::training;
-    const QString sum =
-        QStringLiteral("%1 × %2 + %3 × %4")
-            .arg(numberText(1.0 - mix.share), hasValues ? fixedText(mix.before, 1) : tr("own model"),
-                 numberText(mix.share), hasValues ? fixedText(mix.received(), 1) : tr("received model"));
-    return (mix.senders.size() == 1 ? tr("%1 receives from %2: %3") : tr("%1 mixes in the mean of %2: %3"))
-        .arg(replicaTitle(scenario, mix.worker), names(scenario, mix.senders),
-             hasValues ? sum + QStringLiteral(" = ") + fixedText(mix.after, 1) : sum);
+    const QString weightedSum = QStringLiteral("%1 × %2 + %3 × %4");
+    const QString ownShare = numberText(1.0 - mix.share);
+    const QString receivedShare = numberText(mix.share);
+    QString sum;
+    if (scenario.workload == Workload::training) {
+        sum = weightedSum.arg(ownShare, tr("own model"), receivedShare, tr("received model"));
+    } else {
+        sum = weightedSum.arg(ownShare, fixedText(mix.before, 1), receivedShare, fixedText(mix.received(), 1));
+        sum += QStringLiteral(" = ") + fixedText(mix.after, 1);
+    }
+    const QString sentence =
+        mix.senders.size() == 1 ? tr("%1 receives from %2: %3") : tr("%1 mixes in the mean of %2: %3");
+    return sentence.arg(replicaTitle(scenario, mix.worker), names(scenario, mix.senders), sum);
 }
 
 QString RunTexts::standing(const LabRun& run)
@@ -227,11 +259,12 @@ QString RunTexts::standing(const LabRun& run)
     if (status.state == RunState::failed) {
         return tr("%1: failed.").arg(shortName(run));
     }
-    if (!run.summary && standsStill(status)) {
+    if (!run.summary && isAtStandstill(status)) {
         return tr("%1: every worker is waiting or down.").arg(shortName(run));
     }
     if (run.summary && run.stepName.empty() && run.scenario.workload == Workload::averaging) {
-        if (const std::optional<double> mean = run.summary->final.metrics.valueMean; mean && run.curves().trueMean) {
+        const std::optional<double> mean = run.summary->final.metrics.valueMean;
+        if (mean && run.curves().trueMean) {
             return tr("%1: the mean went from %2 to %3.")
                 .arg(shortName(run), fixedText(*run.curves().trueMean, 1), fixedText(*mean, 1));
         }
@@ -256,18 +289,20 @@ QString RunTexts::standing(const LabRun& run)
 
 QString RunTexts::state(const LabRun& run)
 {
-    if (run.summary && run.summary->outcome != RunState::failed && !run.stepName.empty()) {
+    if (run.summary && run.summary->outcome == RunState::failed) {
+        return engineText(run.summary->reason);
+    }
+    if (run.summary && !run.stepName.empty()) {
         return {};  // The lesson states the result, in the unit of its question.
     }
     if (run.summary) {
-        return engineText(run.summary->outcome == RunState::failed ? run.summary->reason
-                                                                   : report::runHeadline(run.scenario, *run.summary));
+        return engineText(report::runHeadline(run.scenario, *run.summary));
     }
     if (!run.hasStarted()) {
         return {};
     }
     const RunStatus& status = run.latest().status;
-    if (standsStill(status)) {
+    if (isAtStandstill(status)) {
         return tr("Nothing moves: every worker is waiting or down.");
     }
     if (const std::vector<int> down = affectedWorkers(status, LabFault::crash); !down.empty()) {
@@ -285,8 +320,10 @@ QString RunTexts::state(const LabRun& run)
     const auto hasJustEnded = [&status](const FaultInstance& each) {
         return !isSetting(each.fault) && !each.isActive() && status.timeS - each.endedS < kRecentFaultS;
     };
-    return std::ranges::any_of(run.faults(), hasJustEnded) ? tr("All workers are running and connected again.")
-                                                           : QString();
+    if (std::ranges::any_of(run.faults(), hasJustEnded)) {
+        return tr("All workers are running and connected again.");
+    }
+    return {};
 }
 
 }  // namespace gossip::ui

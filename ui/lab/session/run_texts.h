@@ -53,6 +53,7 @@ public:
     static QString bandwidth(double mbps);
 
 private:
+    static QString protocolKind(const std::string& id);
     static QString settingText(const Scenario& scenario, const std::string& key);
     static QString markLabel(const Fault& fault, const Scenario& scenario);
     static QString names(const Scenario& scenario, const std::vector<int>& workers);

@@ -50,8 +50,9 @@ std::vector<QList<QPointF>> SeriesBuffer::window(double fromS, double toS, int m
     constexpr std::size_t kMinPointsPerSegment = 4;  // Both ends, the minimum and the maximum.
     const auto limit = std::size_t(std::max(maxPoints, int(kMinPointsPerSegment)));
     std::vector<Span> spans = segments(indices(fromS, toS));
-    if (spans.size() > limit / kMinPointsPerSegment) {
-        spans.erase(spans.begin(), spans.end() - std::ptrdiff_t(limit / kMinPointsPerSegment));
+    const std::size_t maxSegments = limit / kMinPointsPerSegment;
+    if (spans.size() > maxSegments) {  // The oldest segments are dropped.
+        spans.erase(spans.begin(), spans.end() - std::ptrdiff_t(maxSegments));
     }
     std::size_t total = 0;
     for (const Span& span : spans) {
@@ -63,7 +64,8 @@ std::vector<QList<QPointF>> SeriesBuffer::window(double fromS, double toS, int m
     const std::size_t spare = limit - kMinPointsPerSegment * spans.size();
     for (const Span& span : spans) {
         const std::size_t length = span.second - span.first;
-        result.push_back(downsampled(span, total <= limit ? length : kMinPointsPerSegment + spare * length / total));
+        const std::size_t fairShare = kMinPointsPerSegment + spare * length / total;
+        result.push_back(downsampled(span, total <= limit ? length : fairShare));
     }
     return result;
 }
@@ -76,8 +78,12 @@ QList<QPointF> SeriesBuffer::downsampled(Span segment, std::size_t budget) const
     }
 
     // Buckets start at multiples of a power of two, so that old parts of a growing series do not change between frames.
+    const auto maxKeptPoints = [segment](std::size_t bucketWidth) {
+        const std::size_t buckets = (segment.second - 1) / bucketWidth - segment.first / bucketWidth + 1;
+        return 2 * buckets + 2;  // The minimum and the maximum of each bucket, and both ends.
+    };
     std::size_t width = 2;
-    while (2 * ((end - 1) / width - first / width + 1) + 2 > budget) {
+    while (maxKeptPoints(width) > budget) {
         width *= 2;
     }
 

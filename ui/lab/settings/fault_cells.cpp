@@ -27,12 +27,30 @@ QStringList faultValueKeys(QJsonObject fault)
 
 QString faultWorkersText(const QJsonObject& fault)
 {
-    QStringList sides;
     const QJsonArray groups = fault.value(kFaultSidesKey).toArray();
+    if (groups.isEmpty()) {
+        return indicesText(fault.value(kFaultWorkersKey).toArray());
+    }
+    QStringList sides;
     for (const QJsonValue side : groups) {
         sides << indicesText(side.toArray());
     }
-    return sides.isEmpty() ? indicesText(fault.value(kFaultWorkersKey).toArray()) : sides.join(QStringLiteral("; "));
+    return sides.join(QStringLiteral("; "));
+}
+
+QString faultValuesText(const QJsonObject& fault)
+{
+    QStringList entries;
+    for (const QString& key : faultValueKeys(fault)) {
+        entries << key + QStringLiteral(": ") + fault.value(key).toVariant().toString();
+    }
+    return entries.join(QStringLiteral(", "));
+}
+
+/// Returns the key of the column `time` or `duration`.
+QLatin1String faultSecondsKey(FaultColumn column)
+{
+    return column == FaultColumn::time ? kFaultTimeKey : kFaultDurationKey;
 }
 
 /// An empty cell removes its key, because QJsonObject does not store an undefined value.
@@ -60,7 +78,9 @@ void setFaultValues(QJsonObject& fault, const QString& text)
         fault.remove(key);
     }
     for (const QString& entry : splitEntries(text.normalized(QString::NormalizationForm_KC))) {
-        fault.insert(entry.section(u':', 0, 0).trimmed(), numberOrWord(entry.section(u':', 1).trimmed()));
+        const QString key = entry.section(u':', 0, 0).trimmed();
+        const QString value = entry.section(u':', 1).trimmed();
+        fault.insert(key, numberOrWord(value));
     }
 }
 
@@ -81,7 +101,8 @@ QString initialFaultValues(const FaultKindInfo& kind)
 
 const FaultKindInfo& kindOfFault(const QJsonObject& fault)
 {
-    return faultKindInfo(findFaultKind(fault.value(kFaultKindKey).toString().toStdString()).value_or(FaultKind::crash));
+    const std::string name = fault.value(kFaultKindKey).toString().toStdString();
+    return faultKindInfo(findFaultKind(name).value_or(FaultKind::crash));
 }
 
 bool hasFaultCell(const FaultKindInfo& kind, FaultColumn column)
@@ -103,14 +124,10 @@ QString faultCellText(const QJsonObject& fault, FaultColumn column)
     if (column == FaultColumn::workers) {
         return faultWorkersText(fault);
     }
-    if (column != FaultColumn::value) {
-        return fault.value(column == FaultColumn::time ? kFaultTimeKey : kFaultDurationKey).toVariant().toString();
+    if (column == FaultColumn::value) {
+        return faultValuesText(fault);
     }
-    QStringList entries;
-    for (const QString& key : faultValueKeys(fault)) {
-        entries << key + QStringLiteral(": ") + fault.value(key).toVariant().toString();
-    }
-    return entries.join(QStringLiteral(", "));
+    return fault.value(faultSecondsKey(column)).toVariant().toString();
 }
 
 QJsonObject withFaultCell(QJsonObject fault, FaultColumn column, const QString& text)
@@ -120,8 +137,7 @@ QJsonObject withFaultCell(QJsonObject fault, FaultColumn column, const QString& 
     } else if (column == FaultColumn::value) {
         setFaultValues(fault, text);
     } else {
-        fault.insert(column == FaultColumn::time ? kFaultTimeKey : kFaultDurationKey,
-                     unlessCellIsEmpty(text, numberOrWord(text)));
+        fault.insert(faultSecondsKey(column), unlessCellIsEmpty(text, numberOrWord(text)));
     }
     return fault;
 }
@@ -135,14 +151,15 @@ QJsonObject withFaultKind(const QJsonObject& fault, const FaultKindInfo& kind)
     }
     QJsonObject changed;
     changed.insert(kFaultKindKey, QLatin1String(kind.name));
-    for (const auto& [column, text] : {std::pair(FaultColumn::time, faultCellText(fault, FaultColumn::time)),
-                                       std::pair(FaultColumn::workers, workers),
-                                       std::pair(FaultColumn::duration, faultCellText(fault, FaultColumn::duration)),
-                                       std::pair(FaultColumn::value, initialFaultValues(kind))}) {
+    const auto setCell = [&](FaultColumn column, const QString& text) {
         if (hasFaultCell(kind, column)) {
             changed = withFaultCell(changed, column, text);
         }
-    }
+    };
+    setCell(FaultColumn::time, faultCellText(fault, FaultColumn::time));
+    setCell(FaultColumn::workers, workers);
+    setCell(FaultColumn::duration, faultCellText(fault, FaultColumn::duration));
+    setCell(FaultColumn::value, initialFaultValues(kind));
     return changed;
 }
 

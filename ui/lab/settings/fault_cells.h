@@ -12,6 +12,7 @@ namespace gossip::ui {
 /// The column `value` holds all keys that have no column of their own, such as "latency_ms: 200, loss: 0.5".
 enum class FaultColumn { time, kind, workers, duration, value };
 
+/// Treats a missing or unknown kind as a crash.
 [[nodiscard]] const FaultKindInfo& kindOfFault(const QJsonObject& fault);
 [[nodiscard]] bool hasFaultCell(const FaultKindInfo& kind, FaultColumn column);
 /// Returns the text of a cell in any column but `kind`.

@@ -127,19 +127,28 @@ void FaultTable::showRow(int row)
     }
     auto* box = qobject_cast<QComboBox*>(m_table->cellWidget(row, int(FaultColumn::kind)));
     if (box == nullptr) {
-        box = new ChoiceBox(m_table);
-        box->setAccessibleName(tr("Kind of fault %1").arg(row + 1));
-        for (const FaultKind each : faultKindsByTarget()) {
-            box->addItem(engineText(std::string(faultKindInfo(each).texts.label)), int(each));
-        }
-        connect(box, &QComboBox::activated, this, [this, box, row] {
-            const QJsonObject before = m_faults.at(row).toObject();
-            const FaultKindInfo& chosen = faultKindInfo(FaultKind(box->currentData().toInt()));
-            replaceFault(row, chosen.kind == kindOfFault(before).kind ? before : withFaultKind(before, chosen));
-        });
+        box = makeKindBox(row);
         m_table->setCellWidget(row, int(FaultColumn::kind), box);
     }
     box->setCurrentIndex(box->findData(int(kind.kind)));
+}
+
+QComboBox* FaultTable::makeKindBox(int row)
+{
+    QComboBox* box = new ChoiceBox(m_table);
+    box->setAccessibleName(tr("Kind of fault %1").arg(row + 1));
+    for (const FaultKind kind : faultKindsByTarget()) {
+        box->addItem(engineText(std::string(faultKindInfo(kind).texts.label)), int(kind));
+    }
+    connect(box, &QComboBox::activated, this, [this, box, row] {
+        QJsonObject fault = m_faults.at(row).toObject();
+        const FaultKindInfo& chosen = faultKindInfo(FaultKind(box->currentData().toInt()));
+        if (chosen.kind != kindOfFault(fault).kind) {
+            fault = withFaultKind(fault, chosen);
+        }
+        replaceFault(row, fault);
+    });
+    return box;
 }
 
 void FaultTable::addFault()

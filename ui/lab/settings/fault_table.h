@@ -6,6 +6,7 @@
 
 #include <string>
 
+class QComboBox;
 class QLabel;
 class QPushButton;
 class QTableWidget;
@@ -30,6 +31,7 @@ Q_SIGNALS:
 
 private:
     void showRow(int row);
+    QComboBox* makeKindBox(int row);
     void addFault();
     void removeFault();
     void replaceFault(int row, const QJsonObject& fault);

@@ -37,6 +37,12 @@ bool matchesSettingsQuery(const QString& query, const QStringList& texts)
     return std::ranges::all_of(words, [&all](const QString& word) { return all.contains(word, Qt::CaseInsensitive); });
 }
 
+bool takesTabFocusIn(const QWidget& widget, const QWidget* window)
+{
+    const bool acceptsTab = (widget.focusPolicy() & Qt::TabFocus) != 0;
+    return widget.window() == window && acceptsTab && widget.focusProxy() == nullptr;
+}
+
 }  // namespace
 
 SettingsSheet::SettingsSheet(LabSession& lab, QWidget* parent)
@@ -83,8 +89,9 @@ SettingsSheet::SettingsSheet(LabSession& lab, QWidget* parent)
     connect(m_search, &QLineEdit::textChanged, this, &SettingsSheet::filter);
     connect(resetButton, &QPushButton::clicked, this, &SettingsSheet::reset);
     connect(closeButton, &QPushButton::clicked, this, &QDialog::accept);
-    connect(m_faults, &FaultTable::edited, this,
-            [this](const std::string& json) { m_faults->showError(m_lab.setField(kScheduledFaultsPath, json)); });
+    connect(m_faults, &FaultTable::edited, this, [this](const std::string& json) {
+        m_faults->showError(m_lab.settings().setField(kScheduledFaultsPath, json));
+    });
     showNote();
     showSettings();
     resize(kSettingsSheetWidth.rounded(), kSettingsSheetHeight.rounded());
@@ -106,7 +113,8 @@ void SettingsSheet::done(int result)
         editor->commit();
     }
     QWidget* const rejected = firstRejectedRow();
-    if (rejected == nullptr || (result == Rejected && rejected == alreadyShown)) {
+    const bool discardsSeenError = result == Rejected && rejected == alreadyShown;
+    if (rejected == nullptr || discardsSeenError) {
         QDialog::done(result);
         return;
     }
@@ -136,20 +144,25 @@ QWidget* SettingsSheet::makeSections()
     auto* column = new QVBoxLayout(content);
     column->setContentsMargins(0, 0, 12, 0);
     column->setSpacing(0);
-    const auto add = [&](const QString& title, std::vector<std::string> prefixes, bool listsUnusedKeys = false) {
+    const auto add = [&](const QString& title, std::vector<std::string> prefixes,
+                         UnusedKeys unusedKeys = UnusedKeys::omitted) {
         auto* heading = new QLabel(title, content);
         heading->setFont(uiFont(15, true));
         heading->setContentsMargins(0, 16, 0, 4);
         auto* rows = new QVBoxLayout;
         column->addLayout(rows);
         rows->addWidget(heading);
-        m_sections.push_back({heading, rows, std::move(prefixes), listsUnusedKeys, {}});
+        m_sections.push_back({.heading = heading,
+                              .rows = rows,
+                              .prefixes = std::move(prefixes),
+                              .unusedKeys = unusedKeys,
+                              .editors = {}});
     };
     add(tr("General"), {});
-    add(tr("Workers"), {"workers."}, true);
-    add(tr("Protocol"), {"protocol."}, true);
-    add(tr("Topology"), {"topology."}, true);
-    add(tr("Network"), {"network."}, true);
+    add(tr("Workers"), {"workers."}, UnusedKeys::disabled);
+    add(tr("Protocol"), {"protocol."}, UnusedKeys::disabled);
+    add(tr("Topology"), {"topology."}, UnusedKeys::disabled);
+    add(tr("Network"), {"network."}, UnusedKeys::disabled);
     add(tr("Scheduled faults"), {kScheduledFaultsPath});
     m_sections.back().rows->addWidget(m_faults);
     add(tr("Data distribution"), {"dataset.partition.", "workers.groups"});
@@ -179,26 +192,39 @@ const SettingsSheet::Section& SettingsSheet::sectionOf(const std::string& path) 
     return *best;
 }
 
+/// Returns those of \p all that \p section lists for the current settings.
+std::vector<FieldInfo> SettingsSheet::fieldsOf(const Section& section, const std::vector<FieldInfo>& all) const
+{
+    std::vector<FieldInfo> fields;
+    for (const FieldInfo& field : all) {
+        if (&sectionOf(field.path) != &section) {
+            continue;
+        }
+        if (section.unusedKeys == UnusedKeys::disabled || hasEffect(m_lab.settings().scenario(), field.path)) {
+            fields.push_back(field);
+        }
+    }
+    return fields;
+}
+
 /// A field whose value has not changed is left alone, so that rejected text stays until the user corrects it.
 void SettingsSheet::showSettings()
 {
-    const Scenario& scenario = m_lab.settings();
+    const Scenario& scenario = m_lab.settings().scenario();
     const std::vector<FieldInfo> all = formFields(scenario);
     for (Section& section : m_sections) {
-        std::vector<FieldInfo> fields = all;
-        std::erase_if(fields, [&](const FieldInfo& field) {
-            return &sectionOf(field.path) != &section || (!section.listsUnusedKeys && !hasEffect(scenario, field.path));
-        });
-        updateEditors(section, fields);
+        updateEditors(section, fieldsOf(section, all));
         for (FieldEditor* editor : section.editors) {
-            editor->setUnavailable(m_lab.whyNoEffect(editor->field().path));
-            if (const std::string json = fieldValue(scenario, editor->field().path); json != editor->value()) {
+            editor->setUnavailable(m_lab.settings().whyNoEffect(editor->field().path));
+            const std::string json = fieldValue(scenario, editor->field().path);
+            if (json != editor->value()) {
                 editor->setValue(json);
             }
         }
     }
-    if (const std::string json = fieldValue(scenario, kScheduledFaultsPath); json != m_faults->value()) {
-        m_faults->setValue(json);
+    const std::string faultsJson = fieldValue(scenario, kScheduledFaultsPath);
+    if (faultsJson != m_faults->value()) {
+        m_faults->setValue(faultsJson);
     }
     updateTabOrder();
     filter();
@@ -230,8 +256,9 @@ FieldEditor* SettingsSheet::makeEditor(const FieldInfo& field)
 {
     auto* editor = new FieldEditor(field, FieldLayout::wide, m_faults->parentWidget());
     connect(editor, &FieldEditor::edited, this, [this, editor](const std::string& path, const std::string& json) {
-        if (const QString message = m_lab.setField(path, json); message.isEmpty()) {
-            editor->setValue(fieldValue(m_lab.settings(), path));
+        const QString message = m_lab.settings().setField(path, json);
+        if (message.isEmpty()) {
+            editor->setValue(fieldValue(m_lab.settings().scenario(), path));
         } else {
             editor->showError(message);
         }
@@ -246,8 +273,7 @@ void SettingsSheet::updateTabOrder()
     for (const Section& section : m_sections) {
         for (int row = 0; row < section.rows->count(); ++row) {
             for (QWidget* child : section.rows->itemAt(row)->widget()->findChildren<QWidget*>()) {
-                if (child->window() == this && (child->focusPolicy() & Qt::TabFocus) != 0 &&
-                    child->focusProxy() == nullptr) {
+                if (takesTabFocusIn(*child, this)) {
                     setTabOrder(previous, child);
                     previous = child;
                 }
@@ -282,17 +308,17 @@ void SettingsSheet::filter()
 
 void SettingsSheet::reset()
 {
-    const Scenario before = m_lab.settings();
-    const Scenario& opened = m_lab.experiment().scenario();
-    m_lab.setDocument(m_lab.experiment());
+    const Scenario before = m_lab.settings().scenario();
+    const Scenario& opened = m_lab.settings().experiment().scenario();
+    m_lab.settings().setDocument(m_lab.settings().experiment());
     for (const FieldInfo& field : editableFields(opened)) {
         // The sliders must keep showing the values of the run in progress.
         const std::string json = fieldValue(opened, field.path);
         if (settingCommand(before, field.path) && json != fieldValue(before, field.path)) {
-            m_lab.setField(field.path, json);
+            m_lab.settings().setField(field.path, json);
         }
     }
-    // Rejected text goes too.
+    // Setting each value again discards any text that was rejected.
     for (const Section& section : m_sections) {
         for (FieldEditor* editor : section.editors) {
             editor->setValue(editor->value());

@@ -33,16 +33,20 @@ public:
     void done(int result) override;
 
 private:
+    /// How a section treats the keys that have no effect with the current settings.
+    enum class UnusedKeys { omitted, disabled };
+
     struct Section {
         QLabel* heading;
         QVBoxLayout* rows;                  ///< Starts with the heading.
         std::vector<std::string> prefixes;  ///< A key belongs to the section with its longest prefix.
-        bool listsUnusedKeys;               ///< If true, a key without effect is disabled instead of left out.
+        UnusedKeys unusedKeys;
         std::vector<FieldEditor*> editors;
     };
 
     QWidget* makeSections();
     [[nodiscard]] const Section& sectionOf(const std::string& path) const;
+    [[nodiscard]] std::vector<FieldInfo> fieldsOf(const Section& section, const std::vector<FieldInfo>& all) const;
     void showSettings();
     void updateEditors(Section& section, const std::vector<FieldInfo>& fields);
     FieldEditor* makeEditor(const FieldInfo& field);

@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <utility>
 
 namespace gossip {
 
@@ -14,9 +13,14 @@ namespace {
 
 constexpr double kRunningMeanWeight = 0.1;  // Weight of the newest sample.
 
+/// A mean of 0 has no samples yet, and takes the first one as it is.
 void updateRunningMean(double& mean, double value)
 {
-    mean = mean > 0.0 ? mean + kRunningMeanWeight * (value - mean) : value;
+    if (mean > 0.0) {
+        mean += kRunningMeanWeight * (value - mean);
+    } else {
+        mean = value;
+    }
 }
 
 }  // namespace
@@ -77,15 +81,18 @@ AdaptiveProbability::AdaptiveProbability(const Options& options)
 void AdaptiveProbability::setProbability(double probability)
 {
     if (probability != m_commanded) {
-        m_commanded = m_probability = probability;
+        m_commanded = probability;
+        m_probability = probability;
     }
 }
 
 void AdaptiveProbability::setClamped(double probability)
 {
-    m_probability = m_commanded > 0.0
-                        ? std::clamp(probability, m_options.minimum, std::max(m_options.minimum, m_options.maximum))
-                        : 0.0;
+    if (m_commanded > 0.0) {
+        m_probability = std::clamp(probability, m_options.minimum, std::max(m_options.minimum, m_options.maximum));
+    } else {
+        m_probability = 0.0;
+    }
 }
 
 double AdaptiveProbability::onStep(Worker& worker)
@@ -93,10 +100,7 @@ double AdaptiveProbability::onStep(Worker& worker)
     if (m_options.kind == Kind::network) {
         adaptToNetwork(worker);
     } else if (m_options.kind == Kind::tokens) {
-        const bool canSend = hasToken(worker);
-        setClamped(std::exchange(m_hasMixed, false) || m_tokens == m_options.capacity ? m_options.maximum
-                                                                                      : m_commanded);
-        m_probability = canSend ? m_probability : 0.0;
+        adaptToTokens(worker);
     }
     return m_probability;
 }
@@ -105,17 +109,40 @@ void AdaptiveProbability::adaptToNetwork(const Worker& worker)
 {
     constexpr double kLinkUtilization = 0.8;
     const double nowS = worker.nowS();
-    if (m_lastStepS >= 0.0) {
+    const bool hasSteppedBefore = m_lastStepS >= 0.0;
+    if (hasSteppedBefore) {
         updateRunningMean(m_stepS, nowS - m_lastStepS);
-        if (m_pushed) {  // The push was sent at the end of the last step, behind the backlog at that time.
-            const double tookS =
-                worker.uplinkBusyS() > 0.0 ? worker.uplinkBusyS() + (nowS - m_lastStepS) - m_queueS : 0.0;
-            updateRunningMean(m_messageS, tookS);
+        if (m_pushed) {
+            updateRunningMean(m_messageS, lastPushDurationS(worker));
         }
     }
     m_lastStepS = nowS;
     m_pushed = false;
-    setClamped(m_messageS > 0.0 ? kLinkUtilization * m_stepS / m_messageS : m_options.maximum);
+    if (m_messageS > 0.0) {
+        setClamped(kLinkUtilization * m_stepS / m_messageS);
+    } else {
+        setClamped(m_options.maximum);
+    }
+}
+
+double AdaptiveProbability::lastPushDurationS(const Worker& worker) const
+{
+    if (worker.uplinkBusyS() > 0.0) {
+        // The push was sent at the end of the last step, behind the backlog at that time.
+        return worker.uplinkBusyS() + (worker.nowS() - m_lastStepS) - m_queueS;
+    }
+    return 0.0;
+}
+
+void AdaptiveProbability::adaptToTokens(const Worker& worker)
+{
+    if (hasToken(worker)) {
+        const bool isAccountFull = m_tokens == m_options.capacity;
+        setClamped(m_hasMixed || isAccountFull ? m_options.maximum : m_commanded);
+    } else {
+        m_probability = 0.0;
+    }
+    m_hasMixed = false;
 }
 
 bool AdaptiveProbability::hasToken(const Worker& worker)
@@ -124,7 +151,7 @@ bool AdaptiveProbability::hasToken(const Worker& worker)
         return true;
     }
     const auto bytes = double(worker.run().modelBytes + kWeightBytes + kHeaderBytes);
-    // Can be negative: threads read the live clock before they lock.
+    // The difference can be negative, because threads read the live clock before they take the lock.
     const double passedS = std::max(0.0, worker.nowS() - m_earnedS);
     m_tokens = std::min(double(m_options.capacity), m_tokens + passedS * m_options.bytesPerS() / bytes);
     m_earnedS += passedS;
@@ -147,9 +174,9 @@ void AdaptiveProbability::onMix(std::span<const float> x, std::span<const float>
     if (m_options.kind != Kind::consensus) {
         return;
     }
-    const double wanted = m_options.target * m_options.target * squaredNorm(x);
-    if (wanted > 0.0) {
-        const double ratio = squaredDistance(x, other) / (2.0 * wanted);
+    const double targetSquaredDistance = m_options.target * m_options.target * squaredNorm(x);
+    if (targetSquaredDistance > 0.0) {
+        const double ratio = squaredDistance(x, other) / (2.0 * targetSquaredDistance);
         setClamped(m_probability * std::pow(std::clamp(ratio, 1.0 / kMaxRatio, kMaxRatio), kGain));
     }
 }

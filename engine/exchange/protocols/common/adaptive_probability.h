@@ -48,7 +48,7 @@ public:
     /// Updates p at the end of a step.
     /// \return The probability for this step's exchange decision.
     double onStep(Worker& worker);
-    /// True if the budget allows a message now, or there is no budget.
+    /// Credits the tokens earned so far. Returns true if the budget allows a message now, or there is no budget.
     [[nodiscard]] bool hasToken(const Worker& worker);
     void spendToken() { m_tokens = std::max(0.0, m_tokens - 1.0); }
     /// Call after the worker has sent its parameters.
@@ -59,13 +59,17 @@ public:
     void serialize(Archive& archive);
 
 private:
+    /// Sets p within its bounds, unless a command has set it to 0.
     void setClamped(double probability);
     void adaptToNetwork(const Worker& worker);
+    /// Returns the time for which the latest push occupies the uplink [s], or 0 if the uplink is already idle again.
+    [[nodiscard]] double lastPushDurationS(const Worker& worker) const;
+    void adaptToTokens(const Worker& worker);
 
     Options m_options;
     double m_commanded;  ///< The latest commanded value, or the initial one.
     double m_probability;
-    double m_lastStepS = -1.0;  ///< Negative before the first step.
+    double m_lastStepS = -1.0;  ///< The time at which the last step ended; negative before the first step.
     double m_stepS = 0.0;       ///< This and m_messageS are running means; 0 until measured.
     double m_messageS = 0.0;
     bool m_pushed = false;  ///< True if the worker has pushed since the last step.

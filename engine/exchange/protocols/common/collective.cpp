@@ -28,7 +28,8 @@ Collective chosenCollective(Collective wanted, const RunConstants& run)
     if (n > kMaxWorkersWithoutRing) {
         return Collective::ring;
     }
-    // Nothing is known of a real network. This sends as little as the ring, and pays the latency only twice.
+    // A real network's speed is unknown. The sharded exchange sends as little as the ring, and pays the latency only
+    // twice.
     if (run.isDistributed && run.network.latencyMs == 0.0) {
         return Collective::sharded;
     }
@@ -37,8 +38,8 @@ Collective chosenCollective(Collective wanted, const RunConstants& run)
                double(n - 1) * serializationS(run.network, bytes + kHeaderBytes);
     };
     const bool isDirectFaster = stageS(run.modelBytes) < 2.0 * stageS(run.modelBytes / n);
-    return isDirectFaster && n * n * run.parameterCount <= kMaxValuesInFlight ? Collective::direct
-                                                                              : Collective::sharded;
+    const bool doesDirectFitInMemory = n * n * run.parameterCount <= kMaxValuesInFlight;
+    return isDirectFaster && doesDirectFitInMemory ? Collective::direct : Collective::sharded;
 }
 
 ExpectedTraffic collectiveTraffic(Collective wanted, const RunConstants& run, double steps)
@@ -46,7 +47,7 @@ ExpectedTraffic collectiveTraffic(Collective wanted, const RunConstants& run, do
     const double peers = run.workers - 1;
     const Collective collective = chosenCollective(wanted, run);
     if (collective == Collective::direct) {
-        return {peers / steps, peers / steps * double(run.modelBytes), peers};
+        return {.messages = peers / steps, .bytes = peers / steps * double(run.modelBytes), .messagesAtOnce = peers};
     }
     ExpectedTraffic chunks = trafficOf(2.0 * peers / steps, double(run.modelBytes) / run.workers);
     chunks.messagesAtOnce = collective == Collective::ring ? 1.0 : peers;

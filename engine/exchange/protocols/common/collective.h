@@ -9,6 +9,7 @@
 namespace gossip {
 
 enum class Collective : std::uint8_t {
+    /// One of the others, which chosenCollective() picks for the network at the start of the run.
     fastest,
     /// Partial sums of n chunks go around a ring, and then their means (Patarasuk and Yuan: "Bandwidth optimal
     /// all-reduce algorithms for clusters of workstations", 2009). It takes 2(n − 1)(L + S/n).

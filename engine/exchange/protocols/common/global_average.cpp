@@ -18,22 +18,39 @@ GlobalAverage::ChunkHeader chunkHeaderOf(const Message& message)
     return message.header.as<GlobalAverage::ChunkHeader>();
 }
 
-/// Returns the rank and the round of the sender's state. The greater pair prevails.
-std::pair<std::uint32_t, std::uint32_t> precedenceOf(const Message& message)
+/// Returns the precedence and the round of the sender's state. Of two states, the one with the greater pair prevails.
+std::pair<std::uint32_t, std::uint32_t> senderPriority(const Message& message)
 {
-    using StateHeader = GlobalAverage::StateHeader;
-    return {message.members->rank,
-            message.header.is<StateHeader>() ? message.header.as<StateHeader>().round : chunkHeaderOf(message).round};
+    if (message.header.is<GlobalAverage::StateHeader>()) {
+        return {message.members->precedence, message.header.as<GlobalAverage::StateHeader>().round};
+    }
+    return {message.members->precedence, chunkHeaderOf(message).round};
 }
 
+/// Returns the number of stages of one average. In each stage, a worker sends chunks and waits for those of others.
 std::uint32_t stageCount(Collective collective, const WorkerSet& members)
 {
-    return collective == Collective::ring      ? 2 * std::uint32_t(members.size() - 1)
-           : collective == Collective::sharded ? 2
-                                               : 1;
+    if (collective == Collective::ring) {
+        return 2 * std::uint32_t(members.size() - 1);
+    }
+    return collective == Collective::sharded ? 2 : 1;
 }
 
-constexpr std::uint32_t kStateRequestToken = 0;  // Timer token.
+/// Returns the number of chunks that a worker sends in one stage, which is also the number that it receives.
+int chunksPerStage(Collective collective, const WorkerSet& members)
+{
+    return collective == Collective::ring ? 1 : members.size() - 1;
+}
+
+void multiplyAndDivide(std::span<float> values, float factor, float divisor)
+{
+    for (float& value : values) {
+        value = factor * value / divisor;
+    }
+}
+
+/// The token of the timer that ends the pause before a state request.
+constexpr std::uint32_t kStateRequestToken = 0;
 
 /// A contiguous range of the parameter array.
 struct Chunk {
@@ -49,25 +66,46 @@ Chunk chunkOf(Collective collective, const WorkerSet& members, std::uint32_t sta
         return {0, values};
     }
     const auto size = std::size_t(members.size());
-    const std::size_t number = collective == Collective::ring
-                                   ? (std::size_t(members.indexOf(to)) + 2 * size - stage - 1) % size
-                                   : std::size_t(members.indexOf(stage == 0 ? to : from));
-    return {number * values / size, (number + 1) * values / size - number * values / size};
+    std::size_t number = 0;
+    if (collective == Collective::ring) {  // Each chunk moves on by one worker per stage.
+        number = (std::size_t(members.indexOf(to)) + 2 * size - stage - 1) % size;
+    } else {  // Each worker first collects its own chunk from all others, and then sends them its mean.
+        const int owner = stage == 0 ? to : from;
+        number = std::size_t(members.indexOf(owner));
+    }
+    const std::size_t first = number * values / size;
+    const std::size_t end = (number + 1) * values / size;
+    return {first, end - first};
 }
 
-/// A chunk without values stands for one that was rejected.
+/// Returns true if \p message is a chunk that agrees with its own membership, for an array of \p size values.
 bool isUsableChunk(const Message& message, std::size_t size)
 {
     if (!message.header.is<GlobalAverage::ChunkHeader>() || !message.members) {
         return false;
     }
-    const GlobalAverage::ChunkHeader chunk = chunkHeaderOf(message);
+    const GlobalAverage::ChunkHeader header = chunkHeaderOf(message);
     const WorkerSet& members = message.members->workers;
-    return message.from != message.to && members.contains(message.from) && members.contains(message.to) &&
-           chunk.stage < stageCount(chunk.collective, members) &&
-           (!message.hasValues() ||
-            chunkOf(chunk.collective, members, chunk.stage, message.from, message.to, size).count ==
-                message.valueCount());
+    const bool isBetweenMembers =
+        message.from != message.to && members.contains(message.from) && members.contains(message.to);
+    if (!isBetweenMembers || header.stage >= stageCount(header.collective, members)) {
+        return false;
+    }
+    if (!message.hasValues()) {
+        return true;  // It stands for a chunk that was rejected.
+    }
+    const Chunk expected = chunkOf(header.collective, members, header.stage, message.from, message.to, size);
+    return message.valueCount() == expected.count;
+}
+
+void serializeOptionalWorker(Archive& archive, std::optional<int>& worker)
+{
+    constexpr int kNoWorker = -1;
+    int number = worker.value_or(kNoWorker);
+    archive.bounded(number, kNoWorker, archive.replicaCount() - 1);
+    if (archive.isLoading()) {
+        worker = number == kNoWorker ? std::nullopt : std::optional(number);
+    }
 }
 
 }  // namespace
@@ -84,18 +122,21 @@ GlobalAverage::GlobalAverage(int period, Collective collective, int workers)
       m_collective(collective)
 {
     const WorkerSet all = WorkerSet::allWorkers(workers);
-    m_members = std::make_shared<const Membership>(Membership{0, Membership::rankOf(all), all});
+    m_members = Membership::make(0, Membership::precedenceOf(all), all);
 }
 
 bool GlobalAverage::accepts(const Message& message, std::size_t size) const
 {
-    return message.header.is<StateHeader>() ? message.members && (message.isWhole() || !message.hasValues())
-                                            : isUsableChunk(message, size);
+    if (message.header.is<StateHeader>()) {
+        return message.members && (message.isWhole() || !message.hasValues());
+    }
+    return isUsableChunk(message, size);
 }
 
 ProtocolState GlobalAverage::state() const
 {
-    return {.synchronized = SynchronizedModels{m_round, m_latest, m_previous, m_period > 1}};
+    return {.synchronized = SynchronizedModels{
+                .round = m_round, .latest = m_latest, .previous = m_previous, .hasLocalSteps = m_period > 1}};
 }
 
 // --- Averaging ---
@@ -111,19 +152,20 @@ void GlobalAverage::beforeStep(Worker& worker)
 void GlobalAverage::afterStep(Worker& worker)
 {
     processDeferred(worker);
-    if (m_active) {
+    if (m_isAveraging) {
         return;
     }
-    if (++m_phase >= m_period) {
-        begin(worker);
+    ++m_phase;
+    if (m_phase >= m_period) {
+        beginAverage(worker);
     } else {
         afterLocalStep(worker);
     }
 }
 
-void GlobalAverage::begin(Worker& worker)
+void GlobalAverage::beginAverage(Worker& worker)
 {
-    if (worker.timeoutS() > 0.0) {
+    if (worker.timeoutS() > 0.0) {  // Workers that were excluded after a timeout are readmitted.
         WorkerSet reachable = reachableWorkers(worker);
         if (reachable.size() > m_members->workers.size()) {
             setMembership(nextVersion(worker), std::move(reachable));
@@ -133,21 +175,21 @@ void GlobalAverage::begin(Worker& worker)
         m_wantsNewGroup = false;
         setMembership(nextVersion(worker), m_members->workers);
     }
-    m_active = true;
+    m_isAveraging = true;
     worker.wait();
-    start(worker);
+    startAttempt(worker);
 }
 
-void GlobalAverage::start(Worker& worker)
+void GlobalAverage::startAttempt(Worker& worker)
 {
     const Operand own = contribution(worker);
     m_work.assign(own.values.begin(), own.values.end());
     m_learningRate = own.learningRate;
     m_stage = 0;
-    ++m_starts;
+    ++m_attempts;
     setTimer(worker);
     if (m_members->workers.size() == 1) {
-        finish(worker);
+        finishAverage(worker);
         return;
     }
     sendStage(worker);
@@ -158,10 +200,11 @@ void GlobalAverage::sendStage(Worker& worker)
 {
     const Collective collective = chosenCollective(m_collective, worker.run());
     const WorkerSet& members = m_members->workers;
+    const int chunkCount = chunksPerStage(collective, members);
     std::span<float> values;
     int to = worker.id();
     // Each worker begins with its successor, so that no downlink gets several messages at once.
-    for (int left = collective == Collective::ring ? 1 : members.size() - 1; left > 0; --left) {
+    for (int sent = 0; sent < chunkCount; ++sent) {
         to = members.next(to);
         const auto [first, count] = chunkOf(collective, members, m_stage, worker.id(), to, m_work.size());
         values = std::span(m_work).subspan(first, count);
@@ -172,7 +215,9 @@ void GlobalAverage::sendStage(Worker& worker)
                      .offset = first,
                      .members = m_members});
     }
-    if (m_stage == stageCount(collective, members) / 2) {  // These values enter the result, which all must have alike.
+    // The values of the middle stage enter the result as the receivers get them. This worker compresses its own copy
+    // too, so that all workers end with the same result.
+    if (m_stage == stageCount(collective, members) / 2) {
         quantizeInPlace(values, worker.run().network.compression);
     }
 }
@@ -180,75 +225,105 @@ void GlobalAverage::sendStage(Worker& worker)
 void GlobalAverage::addRingChunk(const Worker& worker, const Message& message)
 {
     const auto n = std::uint32_t(m_members->workers.size());
-    const auto [first, count] =
-        chunkOf(Collective::ring, m_members->workers, m_stage, message.from, worker.id(), m_work.size());
-    const auto mine = std::span(m_work).subspan(first, count);
-    const bool isSum = m_stage < n - 1;
-    const auto scale = [mine](float factor, float divisor) {
-        std::ranges::transform(mine, mine.begin(), [=](float value) { return factor * value / divisor; });
-    };
-    if (!message.hasValues()) {  // The worker's own values, or later its partial sum, replace a rejected chunk.
-        isSum ? scale(float(m_stage + 2), 1.0F) : scale(1.0F, float(m_stage + 2 - n));
-    } else if (isSum) {
-        addScaled(mine, message.rawValues().first(count), 1.0F);
-    } else {
-        std::ranges::copy(message.rawValues().first(count), mine.begin());
+    const std::span<float> mine = workChunk(Collective::ring, message.from, worker.id());
+    // The first n − 1 stages pass on partial sums (reduce-scatter), and the others the finished means (all-gather).
+    const bool isSumming = m_stage < n - 1;
+    if (isSumming && message.hasValues()) {
+        addScaled(mine, message.rawValues().first(mine.size()), 1.0F);
+    } else if (isSumming) {  // This worker's own values stand in for each term of the rejected sum.
+        multiplyAndDivide(mine, float(m_stage + 2), 1.0F);
+    } else if (message.hasValues()) {
+        std::ranges::copy(message.rawValues().first(mine.size()), mine.begin());
+    } else {  // The mean of this worker's partial sum stands in for the rejected mean.
+        multiplyAndDivide(mine, 1.0F, float(m_stage + 2 - n));
     }
     if (m_stage == n - 2) {  // This chunk's sum is complete.
-        scale(1.0F, float(n));
+        multiplyAndDivide(mine, 1.0F, float(n));
     }
 }
 
-/// \param messages  One from each other member, in ascending order.
-void GlobalAverage::addChunksOfAll(const Worker& worker, std::span<const Message> messages)
+std::span<float> GlobalAverage::workChunk(Collective collective, int from, int to)
 {
-    const auto partOf = [&](std::span<float> array, int from) {
-        const auto [first, count] = chunkOf(chunkHeaderOf(messages.front()).collective, m_members->workers, m_stage,
-                                            from, worker.id(), array.size());
-        return array.subspan(first, count);
-    };
-    const std::span<float> mine = partOf(m_work, worker.id());
+    const auto [first, count] = chunkOf(collective, m_members->workers, m_stage, from, to, m_work.size());
+    return std::span(m_work).subspan(first, count);
+}
+
+void GlobalAverage::averageChunks(const Worker& worker, std::span<const Message> messages)
+{
+    const std::span<float> mine = workChunk(chunkHeaderOf(messages.front()).collective, worker.id(), worker.id());
     m_sum.assign(mine.size(), 0.0F);
     float terms = 0.0F;
-    // All workers add in the same order, so that they get the same bits. A rejected chunk is left out.
-    const auto ownPlace = std::size_t(m_members->workers.indexOf(worker.id()));
-    for (std::size_t place = 0; place <= messages.size(); ++place) {
-        std::span<const float> values = mine;
-        if (place != ownPlace) {
-            const Message& message = messages[place < ownPlace ? place : place - 1];
-            values = message.rawValues().first(message.valueCount());
-            if (m_stage > 0) {
-                std::ranges::copy(values, partOf(m_work, message.from).begin());
-                continue;
-            }
-        }
-        if (!values.empty()) {
+    const auto addTerm = [&](std::span<const float> values) {
+        if (!values.empty()) {  // A rejected chunk is left out.
             addScaled(m_sum, values, 1.0F);
             ++terms;
+        }
+    };
+    // All workers add in the order of the senders' numbers, so that they get the same bits.
+    for (const Message& message : messages) {
+        if (message.from < worker.id()) {
+            addTerm(message.rawValues().first(message.valueCount()));
+        }
+    }
+    addTerm(mine);
+    for (const Message& message : messages) {
+        if (message.from > worker.id()) {
+            addTerm(message.rawValues().first(message.valueCount()));
         }
     }
     std::ranges::transform(m_sum, mine.begin(), [terms](float sum) { return sum / terms; });
 }
 
-/// Completes every stage whose chunks have all arrived. They belong to one round, so they have no staleness to record.
+void GlobalAverage::gatherMeans(const Worker& worker, std::span<const Message> messages)
+{
+    const Collective collective = chunkHeaderOf(messages.front()).collective;
+    for (const Message& message : messages) {
+        const std::span<const float> mean = message.rawValues().first(message.valueCount());
+        std::ranges::copy(mean, workChunk(collective, message.from, worker.id()).begin());
+    }
+    // Compression can leave negative zeros in this worker's own chunk. Adding zero makes them positive.
+    for (float& value : workChunk(collective, worker.id(), worker.id())) {
+        value += 0.0F;
+    }
+}
+
 void GlobalAverage::processBufferedChunks(Worker& worker)
 {
     const Collective collective = chosenCollective(m_collective, worker.run());
-    while (m_active) {
-        const int needed = collective == Collective::ring ? 1 : m_members->workers.size() - 1;
-        const auto first = std::partition(m_early.begin(), m_early.end(), [this](const Message& m) {
-            return chunkHeaderOf(m).round != m_round || chunkHeaderOf(m).stage != m_stage;
-        });
-        const std::span<Message> due(first, m_early.end());
-        if (due.empty() || std::ssize(due) < needed) {
+    const auto isOfOtherStage = [this](const Message& message) {
+        return chunkHeaderOf(message).round != m_round || chunkHeaderOf(message).stage != m_stage;
+    };
+    while (m_isAveraging) {
+        const auto firstDue = std::partition(m_bufferedChunks.begin(), m_bufferedChunks.end(), isOfOtherStage);
+        const std::span<Message> due(firstDue, m_bufferedChunks.end());
+        if (due.empty() || std::ssize(due) < chunksPerStage(collective, m_members->workers)) {
             return;
         }
-        std::ranges::sort(due, {}, &Message::from);
-        // The first member's learning rate reaches all others, directly or along the ring.
-        m_learningRate = due.front().from < worker.id() ? chunkHeaderOf(due.front()).learningRate : m_learningRate;
-        collective == Collective::ring ? addRingChunk(worker, due.front()) : addChunksOfAll(worker, due);
-        m_early.erase(first, m_early.end());
-        ++m_stage < stageCount(collective, m_members->workers) ? sendStage(worker) : finish(worker);
+        combineChunks(worker, collective, due);
+        m_bufferedChunks.erase(firstDue, m_bufferedChunks.end());
+        ++m_stage;
+        if (m_stage < stageCount(collective, m_members->workers)) {
+            sendStage(worker);
+        } else {
+            finishAverage(worker);
+        }
+    }
+}
+
+void GlobalAverage::combineChunks(const Worker& worker, Collective collective, std::span<Message> messages)
+{
+    // The chunks belong to the current round, so they have no staleness to record.
+    std::ranges::sort(messages, {}, &Message::from);
+    // The first member's learning rate reaches all others, directly or along the ring.
+    if (messages.front().from < worker.id()) {
+        m_learningRate = chunkHeaderOf(messages.front()).learningRate;
+    }
+    if (collective == Collective::ring) {
+        addRingChunk(worker, messages.front());
+    } else if (m_stage == 0) {
+        averageChunks(worker, messages);
+    } else {
+        gatherMeans(worker, messages);
     }
 }
 
@@ -257,23 +332,25 @@ void GlobalAverage::applyMean(Worker& worker, const Operand& mean)
     std::ranges::copy(mean.values, worker.parameters().begin());
 }
 
-void GlobalAverage::finish(Worker& worker)
+void GlobalAverage::finishAverage(Worker& worker)
 {
     applyMean(worker, {m_work, m_learningRate});
     m_previous.swap(m_latest);
     m_latest.assign(worker.parameters().begin(), worker.parameters().end());
     m_isNewGroup = false;
-    m_active = false;
+    m_isAveraging = false;
     m_restarts = 0;
-    m_askNext = -1;
+    m_askNext.reset();
     ++m_round;
-    std::erase_if(m_early, [this](const Message& m) { return chunkHeaderOf(m).round < m_round; });
-    if (m_members->rank != Membership::rankOf(m_members->workers)) {
-        m_members = std::make_shared<const Membership>(
-            Membership{m_members->version, Membership::rankOf(m_members->workers), m_members->workers});
+    std::erase_if(m_bufferedChunks, [this](const Message& m) { return chunkHeaderOf(m).round < m_round; });
+    // The state is now shared by all members, and so has the precedence of the whole group.
+    const std::uint32_t precedence = Membership::precedenceOf(m_members->workers);
+    if (m_members->precedence != precedence) {
+        m_members = Membership::make(m_members->version, precedence, m_members->workers);
     }
     if (hasMoreToAverage()) {
-        return begin(worker);
+        beginAverage(worker);
+        return;
     }
     worker.resume();
     m_phase = 0;
@@ -288,7 +365,7 @@ void GlobalAverage::receive(Worker& worker, Message message)
     }
     const bool isAboutState = message.header.is<StateHeader>();
     if (isAboutState && message.hasValues()) {
-        m_state = std::move(message);
+        m_deferredState = std::move(message);
         processDeferred(worker);
     } else if (isNewer(*message.members)) {
         adoptMembership(worker, message);
@@ -307,12 +384,17 @@ void GlobalAverage::keepChunk(Worker& worker, Message message)
     const auto isRepeated = [&](const Message& m) {
         return m.from == message.from && chunkHeaderOf(m).round == chunk.round && chunkHeaderOf(m).stage == chunk.stage;
     };
-    if (message.members->version != m_members->version || message.members->workers != m_members->workers ||
-        chunk.round < m_round || chunk.collective != chosenCollective(m_collective, worker.run()) ||
-        !isUsableChunk(message, worker.parameters().size()) || std::ranges::any_of(m_early, isRepeated)) {
+    const bool isOfThisGroup =
+        message.members->version == m_members->version && message.members->workers == m_members->workers;
+    if (!isOfThisGroup || chunk.round < m_round) {
         return;
     }
-    m_early.push_back(std::move(message));
+    const bool isWellFormed = chunk.collective == chosenCollective(m_collective, worker.run()) &&
+                              isUsableChunk(message, worker.parameters().size());
+    if (!isWellFormed || std::ranges::any_of(m_bufferedChunks, isRepeated)) {
+        return;
+    }
+    m_bufferedChunks.push_back(std::move(message));
     processBufferedChunks(worker);
 }
 
@@ -321,7 +403,7 @@ void GlobalAverage::onRejected(Worker& worker, Message message)
     if (message.header.is<ChunkHeader>()) {  // A corrupt sender must not block the others.
         message.dropValues();
         receive(worker, std::move(message));
-    } else if (message.members && precedenceOf(message) > std::pair(m_members->rank, m_round)) {
+    } else if (message.members && senderPriority(message) > ownPriority()) {
         scheduleStateRequest(worker, message.from);
     }
 }
@@ -372,24 +454,25 @@ std::uint32_t GlobalAverage::nextVersion(const Worker& worker) const
 
 void GlobalAverage::setMembership(std::uint32_t version, WorkerSet workers)
 {
-    const std::uint32_t rank = std::min(m_members->rank, Membership::rankOf(workers));
-    m_members = std::make_shared<const Membership>(Membership{version, rank, std::move(workers)});
+    // A group that grows gains precedence only when it has completed an average; see finishAverage().
+    const std::uint32_t precedence = std::min(m_members->precedence, Membership::precedenceOf(workers));
+    m_members = Membership::make(version, precedence, std::move(workers));
     m_isNewGroup = true;
-    m_early.clear();
+    m_bufferedChunks.clear();
 }
 
 void GlobalAverage::adoptMembership(Worker& worker, const Message& message)
 {
-    const auto theirs = precedenceOf(message);
-    const auto ours = std::pair(m_members->rank, m_round);
+    const auto theirs = senderPriority(message);
+    const auto ours = ownPriority();
     setMembership(message.members->version, message.members->workers);
     if (theirs > ours) {
         requestState(worker, message.from);
     } else if (theirs < ours) {
         sendState(worker, message.from);
     }
-    if (m_active) {
-        start(worker);
+    if (m_isAveraging) {
+        startAttempt(worker);
     }
 }
 
@@ -401,12 +484,12 @@ void GlobalAverage::sendState(Worker& worker, int to)
 
 void GlobalAverage::processDeferred(Worker& worker)
 {
-    if (m_state && !worker.isStepping()) {
-        const Message message = std::move(*m_state);
-        m_state.reset();
-        if (precedenceOf(message) > std::pair(m_members->rank, m_round)) {
+    if (m_deferredState && !worker.isStepping()) {
+        const Message message = std::move(*m_deferredState);
+        m_deferredState.reset();
+        if (senderPriority(message) > ownPriority()) {
             adoptState(worker, message);
-        } else if (m_askNext >= 0) {  // This state is no newer, but another worker is known to be ahead.
+        } else if (m_askNext.has_value()) {  // This state is no newer, but another worker is known to be ahead.
             scheduleStateRequest(worker, message.from);
         }
     }
@@ -415,31 +498,33 @@ void GlobalAverage::processDeferred(Worker& worker)
 void GlobalAverage::adoptState(Worker& worker, const Message& message)
 {
     std::ranges::copy(message.rawValues(), worker.parameters().begin());
-    m_askNext = -1;
+    m_askNext.reset();
     const auto [round, phase] = message.header.as<StateHeader>();
     m_round = round;
     const Membership& newest = isNewer(*message.members) ? *message.members : *m_members;
-    m_members = std::make_shared<const Membership>(Membership{newest.version, message.members->rank, newest.workers});
+    m_members = Membership::make(newest.version, message.members->precedence, newest.workers);
     // Use a new version, so that other lagging workers notice the change instead of buffering these chunks as early.
     setMembership(nextVersion(worker), m_members->workers);
-    m_active = false;
+    m_isAveraging = false;
     worker.resume();
     resumeAtPhase(worker, phase);
 }
 
 void GlobalAverage::onTimer(Worker& worker, std::uint32_t token)
 {
-    if (token == kStateRequestToken && m_askNext >= 0) {
-        requestState(worker, m_askNext);
+    if (token == kStateRequestToken && m_askNext.has_value()) {
+        requestState(worker, *m_askNext);
         return;
     }
-    if (!m_active || token != timerToken()) {
+    if (!m_isAveraging || token != timerToken()) {
         return;
     }
-    if (WorkerSet reachable = reachableWorkers(worker); reachable != m_members->workers || m_stage == m_stageAtTimer) {
+    WorkerSet reachable = reachableWorkers(worker);
+    const bool isStalled = m_stage == m_stageAtTimer;
+    if (isStalled || reachable != m_members->workers) {
         ++m_restarts;
         setMembership(nextVersion(worker), std::move(reachable));
-        start(worker);
+        startAttempt(worker);
     } else {
         setTimer(worker);
     }
@@ -450,7 +535,8 @@ void GlobalAverage::setTimer(Worker& worker)
     constexpr std::uint32_t kMaxDoublings = 10;
     m_stageAtTimer = m_stage;
     if (worker.timeoutS() > 0.0) {
-        worker.startTimer(std::ldexp(worker.timeoutS(), int(std::min(m_restarts, kMaxDoublings))), timerToken());
+        const auto doublings = int(std::min(m_restarts, kMaxDoublings));
+        worker.startTimer(std::ldexp(worker.timeoutS(), doublings), timerToken());
     }
 }
 
@@ -463,8 +549,8 @@ void GlobalAverage::rejoin(Worker& worker, const Message* reply)
         const Membership& theirs = *reply->members;
         WorkerSet workers = theirs.workers;
         workers.insert(worker.id());
-        m_members = std::make_shared<const Membership>(
-            Membership{std::max(m_members->version, theirs.version), theirs.rank, std::move(workers)});
+        m_members =
+            Membership::make(std::max(m_members->version, theirs.version), theirs.precedence, std::move(workers));
         state = reply->header.as<StateHeader>();
     }
     m_round = state.round;
@@ -479,7 +565,7 @@ void GlobalAverage::resumeAtPhase(Worker& worker, std::uint32_t phase)
     m_previous.clear();
     onStateReplaced(worker);
     if (m_phase >= m_period) {
-        begin(worker);
+        beginAverage(worker);
     }
 }
 
@@ -487,19 +573,22 @@ void GlobalAverage::serialize(Archive& archive)
 {
     serializeMembership(archive, m_members);
     archive.require(m_members != nullptr);
-    archive(m_phase, m_round, m_stage, m_stageAtTimer, m_restarts, m_active, m_starts);
+    archive(m_phase, m_round, m_stage, m_stageAtTimer, m_restarts, m_isAveraging, m_attempts);
     archive(m_isNewGroup, m_wantsNewGroup, m_learningRate);
-    archive.bounded(m_askNext, -1, archive.replicaCount() - 1);
+    serializeOptionalWorker(archive, m_askNext);
     archive.parameters(m_work);
     archive.parameters(m_latest);
     archive.parameters(m_previous);
-    archive.require(!m_active || !m_work.empty());
-    archive(m_early, m_state);
-    archive.require(!archive.isLoading() || std::ranges::all_of(m_early, [&](const Message& chunk) {
-        return isUsableChunk(chunk, archive.arrayPool().arraySize()) && m_members &&
-               chunk.members->workers == m_members->workers;
-    }));
-    archive.require(!m_state || (m_state->members && m_state->hasValues()));
+    archive.require(!m_isAveraging || !m_work.empty());
+    archive(m_bufferedChunks, m_deferredState);
+    if (archive.isLoading()) {
+        const auto fitsGroup = [&](const Message& chunk) {
+            return isUsableChunk(chunk, archive.arrayPool().arraySize()) && m_members &&
+                   chunk.members->workers == m_members->workers;
+        };
+        archive.require(std::ranges::all_of(m_bufferedChunks, fitsGroup));
+    }
+    archive.require(!m_deferredState || (m_deferredState->members && m_deferredState->hasValues()));
 }
 
 void GlobalAverage::handle(Worker& worker, const Notice& notice)
@@ -511,11 +600,11 @@ void GlobalAverage::handle(Worker& worker, const Notice& notice)
     } else if (notice.kind == Notice::rejoined) {
         rejoin(worker, notice.message);
     } else if (notice.kind == Notice::crashed) {
-        m_active = false;
+        m_isAveraging = false;
         m_restarts = 0;
-        m_early.clear();
-        m_state.reset();
-        m_askNext = -1;
+        m_bufferedChunks.clear();
+        m_deferredState.reset();
+        m_askNext.reset();
     }
 }
 

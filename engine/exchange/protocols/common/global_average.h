@@ -4,6 +4,8 @@
 #include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/registration.h"
 
+#include <optional>
+#include <utility>
 #include <vector>
 
 namespace gossip {
@@ -15,10 +17,10 @@ namespace gossip {
 ///
 /// Fault handling: the participants form a versioned Membership. A worker that restarts after a crash raises the
 /// version, and any worker that sees a newer version restarts the average in progress. Messages also carry the sender's
-/// round and rank (the size of its group): a worker that is behind requests the sender's state, and one that is ahead
-/// sends its own. When a timeout expires, unreachable workers are excluded; they are readmitted at the first average at
-/// which they are reachable. The larger group's state then wins, and on a tie that of the group with worker 0. Without
-/// a timeout, the average waits indefinitely.
+/// round and precedence (mainly the size of its group): a worker that is behind requests the sender's state, and one
+/// that is ahead sends its own. When a timeout expires, unreachable workers are excluded; they are readmitted at the
+/// first average at which they are reachable. The larger group's state then wins, and on a tie that of the group with
+/// worker 0. Without a timeout, the average waits indefinitely.
 class GlobalAverage : public Protocol {
 public:
     /// The header of a part of the array in one stage of an average.
@@ -39,6 +41,7 @@ public:
     };
     using Headers = HeaderTypes<ChunkHeader, StateHeader>;
 
+    /// \param period  The number of steps from one average to the next.
     GlobalAverage(int period, Collective collective, int workers);
 
     void beforeStep(Worker& worker) override;
@@ -78,56 +81,87 @@ private:
     virtual void afterLocalStep(Worker&) {}   ///< Called after each step that does not start an average.
     virtual void onStateReplaced(Worker&) {}  ///< Called after adopting another worker's state, or after a restart.
 
+    // --- Averaging ---
+
     /// Starts an average and makes the worker wait until it completes.
-    void begin(Worker& worker);
-    /// Adopts a state that was deferred because a step was in progress.
-    void processDeferred(Worker& worker);
-    void resumeAtPhase(Worker& worker, std::uint32_t phase);
-    void onRejected(Worker& worker, Message message);
-    void onTimer(Worker& worker, std::uint32_t token);
-    void rejoin(Worker& worker, const Message* reply);
+    void beginAverage(Worker& worker);
+    /// Starts the average from its first stage. A timeout or a change of the membership leads to another attempt.
+    void startAttempt(Worker& worker);
+    void sendStage(Worker& worker);
+    /// Completes every stage whose chunks have all arrived.
+    void processBufferedChunks(Worker& worker);
+    /// Works all chunks of the current stage into m_work.
+    void combineChunks(const Worker& worker, Collective collective, std::span<Message> messages);
+    /// Returns the part of m_work that corresponds to what \p from sends to \p to in the current stage.
+    std::span<float> workChunk(Collective collective, int from, int to);
+    void addRingChunk(const Worker& worker, const Message& message);
+    /// Completes the first stage of a sharded exchange, or the only stage of a direct one.
+    /// \param messages  One from each other member, in ascending order.
+    void averageChunks(const Worker& worker, std::span<const Message> messages);
+    /// Completes the second stage of a sharded exchange, in which each other member sends the mean of its chunk.
+    void gatherMeans(const Worker& worker, std::span<const Message> messages);
+    void finishAverage(Worker& worker);
+    /// Buffers a chunk, unless it is obsolete, malformed or repeated.
+    void keepChunk(Worker& worker, Message message);
+
+    // --- Membership ---
+
     [[nodiscard]] bool isNewer(const Membership& other) const;
     [[nodiscard]] std::uint32_t nextVersion(const Worker& worker) const;
     void setMembership(std::uint32_t version, WorkerSet workers);
-    void start(Worker& worker);
-    void setTimer(Worker& worker);
-    void sendStage(Worker& worker);
-    void addRingChunk(const Worker& worker, const Message& message);
-    void addChunksOfAll(const Worker& worker, std::span<const Message> messages);
-    void keepChunk(Worker& worker, Message message);
-    void processBufferedChunks(Worker& worker);
-    void finish(Worker& worker);
+    /// Adopts the sender's newer membership. Whichever of the two workers is behind then gets the other's state.
     void adoptMembership(Worker& worker, const Message& message);
+
+    // --- Catching up with another worker's state ---
+
+    /// Returns the precedence and the round of this worker's state. Of two states, the one with the greater pair
+    /// prevails.
+    [[nodiscard]] std::pair<std::uint32_t, std::uint32_t> ownPriority() const
+    {
+        return {m_members->precedence, m_round};
+    }
     void requestState(Worker& worker, int peer);
-    /// The next member in the ring, skipping this worker.
-    [[nodiscard]] int successorOf(const Worker& worker, int peer) const;
     /// Asks the successor of \p peer after a pause, because its state was unusable.
     void scheduleStateRequest(Worker& worker, int peer);
+    /// Returns the next member in the ring, skipping this worker.
+    [[nodiscard]] int successorOf(const Worker& worker, int peer) const;
+    /// Adopts a state that was deferred because a step was in progress.
+    void processDeferred(Worker& worker);
     void adoptState(Worker& worker, const Message& message);
+    /// Continues from a replaced state, which is \p phase local steps past the last average.
+    void resumeAtPhase(Worker& worker, std::uint32_t phase);
+
+    // --- Faults ---
+
+    void onRejected(Worker& worker, Message message);
+    /// \param reply  A peer's state, or null if no peer has replied.
+    void rejoin(Worker& worker, const Message* reply);
+    void onTimer(Worker& worker, std::uint32_t token);
+    void setTimer(Worker& worker);
     /// Even and at least 2; NeighborRounds uses the odd tokens.
-    [[nodiscard]] std::uint32_t timerToken() const { return std::uint32_t(2 * m_starts); }
+    [[nodiscard]] std::uint32_t timerToken() const { return std::uint32_t(2 * m_attempts); }
 
     std::uint32_t m_period;
     Collective m_collective;    ///< As the scenario gives it.
     std::uint32_t m_phase = 0;  ///< Local steps since the last average.
     std::shared_ptr<const Membership> m_members;
     std::uint32_t m_round = 0;  ///< Number of completed averages.
-    bool m_active = false;
+    bool m_isAveraging = false;
     bool m_isNewGroup = false;
     bool m_wantsNewGroup = false;
     std::uint32_t m_stage = 0;  ///< The stage of the collective whose chunks are expected.
     /// m_stage when the timer was set; no progress since then means that a member is missing.
     std::uint32_t m_stageAtTimer = 0;
     std::uint32_t m_restarts = 0;  ///< Restarts of this average after timeouts; each doubles the next wait.
-    std::uint64_t m_starts = 0;    ///< Distinguishes the current timer from those of earlier starts.
+    std::uint64_t m_attempts = 0;  ///< Distinguishes the current timer from those of earlier attempts.
     FlatArray m_work;              ///< This worker's contribution, replaced chunk by chunk with sums and then means.
     float m_learningRate = 0.0F;
     FlatArray m_sum;     ///< Scratch space.
     FlatArray m_latest;  ///< The parameters after the last average; empty if there was none.
     FlatArray m_previous;
-    std::vector<Message> m_early;    ///< Chunks whose stage is not complete yet.
-    std::optional<Message> m_state;  ///< Another worker's state, deferred until the current step ends.
-    int m_askNext = -1;              ///< Worker to ask next after a newer state arrived corrupt, or −1.
+    std::vector<Message> m_bufferedChunks;   ///< Chunks whose stage is not complete yet.
+    std::optional<Message> m_deferredState;  ///< Another worker's state, deferred until the current step ends.
+    std::optional<int> m_askNext;            ///< The worker to ask next, after a newer state has arrived corrupt.
 };
 
 }  // namespace gossip

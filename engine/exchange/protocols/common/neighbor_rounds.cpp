@@ -69,16 +69,20 @@ void NeighborRounds::send(Worker& worker, int to, Kind kind)
 Message* NeighborRounds::messageFrom(const Worker& worker, int neighbor)
 {
     const std::uint32_t maxRound = m_round + maxRoundsAhead(worker.topology());
-    Message* best = nullptr;
-    const auto isCurrentRound = [this](const Message& m) {
-        return headerOf(m).round == m_round && headerOf(m).kind == Kind::parameters;
+    const auto isRegular = [this](const Message& message) {
+        return headerOf(message).round == m_round && headerOf(message).kind == Kind::parameters;
     };
+    // A neighbor that has restarted or is far ahead will never send the regular message of this round.
+    const auto isSubstitute = [maxRound](const Message& message) {
+        return headerOf(message).kind != Kind::parameters || headerOf(message).round > maxRound;
+    };
+    // A regular message is better than any substitute, and otherwise the newer message is better.
+    const auto preference = [&](const Message& message) { return std::pair(isRegular(message), message.senderStep); };
+
+    Message* best = nullptr;
     for (Message& message : m_inbox) {
-        const bool counts =
-            isCurrentRound(message) || headerOf(message).kind != Kind::parameters || headerOf(message).round > maxRound;
-        if (message.from == neighbor && counts &&
-            (best == nullptr || std::pair(isCurrentRound(message), message.senderStep) >
-                                    std::pair(isCurrentRound(*best), best->senderStep))) {
+        const bool isCandidate = message.from == neighbor && (isRegular(message) || isSubstitute(message));
+        if (isCandidate && (best == nullptr || preference(message) > preference(*best))) {
             best = &message;
         }
     }
@@ -89,9 +93,9 @@ bool NeighborRounds::tryMix(Worker& worker)
 {
     const std::vector<Topology::Weight> row = neighborWeights(worker, m_round);
     const auto isMissing = [&](const Topology::Weight& column) {
-        return m_absent.count(column.worker) == 0 && messageFrom(worker, column.worker) == nullptr;
+        return !m_absent.contains(column.worker) && messageFrom(worker, column.worker) == nullptr;
     };
-    if (std::any_of(row.begin(), row.end(), isMissing)) {
+    if (std::ranges::any_of(row, isMissing)) {
         return false;
     }
     const std::span<float> x = worker.parameters();
@@ -139,8 +143,10 @@ void NeighborRounds::receive(Worker& worker, Message message)
     const std::uint32_t maxRound = m_round + maxRoundsAhead(worker.topology());
     std::erase_if(m_inbox, [&](const Message& m) {
         const Header kept = headerOf(m);
-        const bool same = kept.kind == header.kind && kept.round == header.round && m.senderStep <= message.senderStep;
-        return m.from == message.from && (same || (kept.round > maxRound && kept.round < header.round));
+        const bool isRepeated =
+            kept.kind == header.kind && kept.round == header.round && m.senderStep <= message.senderStep;
+        const bool isOlderFarAhead = kept.round > maxRound && kept.round < header.round;
+        return m.from == message.from && (isRepeated || isOlderFarAhead);
     });
     m_inbox.push_back(std::move(message));
 }
@@ -152,7 +158,8 @@ std::uint32_t NeighborRounds::catchUpRound(const Worker& worker, std::uint32_t n
         newest = std::max(newest, headerOf(message).round);
     }
     // Without a timeout no worker is left behind, because the others wait for the rounds in between.
-    return worker.timeoutS() > 0.0 && newest > next + maxRoundsAhead(worker.topology()) ? newest : next;
+    const bool isLeftBehind = worker.timeoutS() > 0.0 && newest > next + maxRoundsAhead(worker.topology());
+    return isLeftBehind ? newest : next;
 }
 
 void NeighborRounds::onTimer(Worker& worker, std::uint32_t token)

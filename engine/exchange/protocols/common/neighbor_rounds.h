@@ -43,6 +43,7 @@ public:
     /// Stores a message, or a rejected one without its values. After this call or onTimer(), a waiting worker should
     /// call tryMix() again.
     void receive(Worker& worker, Message message);
+    /// If the current wait has timed out, marks the neighbors whose messages are missing as absent.
     void onTimer(Worker& worker, std::uint32_t token);
     /// Restarts at \p round with the current parameters and announces this to the neighbors.
     void announceRestart(Worker& worker, std::uint32_t round, std::shared_ptr<const Membership> members = {});
@@ -50,6 +51,7 @@ public:
     void restart(std::uint32_t round);
     /// Returns the round to start: \p next, or the round of neighbors that have left this worker behind.
     [[nodiscard]] std::uint32_t catchUpRound(const Worker& worker, std::uint32_t next) const;
+    /// Returns true if \p message is one for receive(), and not one of the protocol that uses this class.
     [[nodiscard]] static bool handles(const Message& message) { return message.header.is<Header>(); }
     [[nodiscard]] ProtocolState state() const { return {.inbox = int(m_inbox.size()), .balance = &m_balance}; }
 

@@ -24,7 +24,7 @@ void PairExchange::offer(Worker& worker, int to)
     if (mayStillBeAnswered(worker) || !worker.linkIsFree()) {
         return;
     }
-    if (m_offerOpen && worker.canReach(m_partner)) {
+    if (m_offerOpen && worker.canReach(m_partner)) {  // The last offer expired, so the next one gets more time.
         m_offerLifetimeS = std::min(2.0 * offerLifetimeS(worker), kMaxOfferLifetimeS);
     }
     m_offerOpen = true;
@@ -44,13 +44,19 @@ void PairExchange::offer(Worker& worker, int to)
 
 bool PairExchange::mayStillBeAnswered(const Worker& worker) const
 {
-    return m_offerOpen && worker.canReach(m_partner) &&
-           (worker.timeoutS() <= 0.0 || worker.nowS() < m_offeredS + offerLifetimeS(worker));
+    if (!m_offerOpen || !worker.canReach(m_partner)) {
+        return false;
+    }
+    const bool neverExpires = worker.timeoutS() <= 0.0;
+    return neverExpires || worker.nowS() < m_offeredS + offerLifetimeS(worker);
 }
 
 bool PairExchange::accepts(const Message& message, std::size_t) const
 {
-    return pairHeaderOf(message).kind == Kind::refusal ? !message.hasValues() : message.isWhole();
+    if (pairHeaderOf(message).kind == Kind::refusal) {
+        return !message.hasValues();
+    }
+    return message.isWhole();
 }
 
 void PairExchange::receive(Worker& worker, Message message)
@@ -65,7 +71,6 @@ void PairExchange::receive(Worker& worker, Message message)
     }
 }
 
-/// A new offer supersedes the sender's earlier one; answers from the same sender are summed.
 void PairExchange::defer(Message message)
 {
     const auto earlier = std::find_if(m_inbox.begin(), m_inbox.end(), [&](const Message& kept) {
@@ -89,19 +94,29 @@ void PairExchange::processDeferred(Worker& worker)
 
 void PairExchange::process(Worker& worker, Message& message)
 {
-    if (pairHeaderOf(message).kind == Kind::answer) {
+    const Kind kind = pairHeaderOf(message).kind;
+    if (kind == Kind::offer) {
+        replyToOffer(worker, message);
+        return;
+    }
+    if (kind == Kind::answer) {
         worker.recordMix(message.from, message.senderStep, double(m_rate));
         addScaled(worker.parameters(), message.rawValues(), 1.0F);
     }
-    if (pairHeaderOf(message).kind != Kind::offer) {
-        resolveOffer(worker, message);
-    } else if (message.from == m_partner && worker.id() < message.from && mayStillBeAnswered(worker)) {
-        refuse(worker, message);  // It crosses this worker's own offer.
-    } else {
-        answer(worker, message);
-        if (m_offerOpen && message.from == m_partner) {
-            closeOffer(worker);  // The partner will refuse this worker's offer.
-        }
+    resolveOffer(worker, message);
+}
+
+void PairExchange::replyToOffer(Worker& worker, Message& offered)
+{
+    // If two offers cross, only that of the lower-numbered worker is answered.
+    const bool isFromPartner = offered.from == m_partner;
+    if (isFromPartner && worker.id() < offered.from && mayStillBeAnswered(worker)) {
+        refuse(worker, offered);
+        return;
+    }
+    answer(worker, offered);
+    if (isFromPartner && m_offerOpen) {
+        closeOffer(worker);  // The partner will refuse this worker's offer.
     }
 }
 
@@ -133,12 +148,15 @@ void PairExchange::refuse(Worker& worker, const Message& offered)
                  .deliveryTimeoutS = offerLifetimeS(worker)});
 }
 
-/// Closes the open offer if \p message is its answer or refusal.
 void PairExchange::resolveOffer(Worker& worker, const Message& message)
 {
     if (m_offerOpen && message.from == m_partner && pairHeaderOf(message).round == m_round) {
-        m_offerLifetimeS =
-            worker.timeoutS() > 0.0 ? std::max(worker.timeoutS(), 2.0 * (worker.nowS() - m_offeredS)) : 0.0;
+        if (worker.timeoutS() > 0.0) {
+            const double responseS = worker.nowS() - m_offeredS;
+            m_offerLifetimeS = std::max(worker.timeoutS(), 2.0 * responseS);
+        } else {
+            m_offerLifetimeS = 0.0;
+        }
         closeOffer(worker);
     }
 }

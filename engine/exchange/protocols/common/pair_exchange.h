@@ -26,6 +26,7 @@ public:
     using Header = RoundHeader<Kind::refusal>;  ///< A reply has the round of its offer.
     using Headers = HeaderTypes<Header>;
 
+    /// \param rate  The moving rate a. At 0.5, the two workers meet at their average.
     explicit PairExchange(double rate) : m_rate(float(rate)) {}
 
     [[nodiscard]] bool accepts(const Message& message, std::size_t size) const override;
@@ -56,10 +57,15 @@ private:
     {
         return std::max(worker.timeoutS(), m_offerLifetimeS);
     }
+    /// Keeps a message until the step ends. A new offer supersedes the sender's earlier one; answers from the same
+    /// sender are summed.
     void defer(Message message);
     void process(Worker& worker, Message& message);
+    void replyToOffer(Worker& worker, Message& offered);
+    /// Moves this worker by δ and sends −δ back, in the array of \p offered.
     void answer(Worker& worker, Message& offered);
     void refuse(Worker& worker, const Message& offered);
+    /// Closes the open offer if \p message is its answer or refusal.
     void resolveOffer(Worker& worker, const Message& message);
     void closeOffer(Worker& worker);
 

@@ -34,9 +34,52 @@ unsigned riceBits(std::size_t count, std::size_t size)
 float levelOf(float value, float step)
 {
     const float level = std::round(value / step);
-    return std::isnan(level) ? 0.0F : std::clamp(level, -SparseVector::kMaxLevel, SparseVector::kMaxLevel);
+    if (std::isnan(level)) {
+        return 0.0F;
+    }
+    return std::clamp(level, -SparseVector::kMaxLevel, SparseVector::kMaxLevel);
 }
 
+/// The two magnitudes from which quantizeLargest() chooses its step.
+struct MagnitudeRange {
+    float threshold;  ///< The largest magnitude that is dropped, or 0 if all values are kept.
+    float largest;
+};
+
+/// Returns the range of the \p count largest magnitudes of \p dense, whose values must be finite.
+MagnitudeRange rangeOfLargest(std::span<const float> dense, std::size_t count)
+{
+    // Selecting among all values would cost as much as a gradient, so a histogram first rules out the small ones.
+    // The bits of positive floats are ordered like their values, so the ten bits below the sign make a bin.
+    constexpr unsigned kBinBits = 10;
+    const auto binOf = [](float value) { return std::bit_cast<std::uint32_t>(std::abs(value)) >> (31U - kBinBits); };
+    std::array<std::uint32_t, 1U << kBinBits> histogram{};
+    for (const float value : dense) {
+        ++histogram[binOf(value)];
+    }
+    std::size_t lowestBin = histogram.size();
+    std::size_t candidates = 0;
+    while (lowestBin > 0 && candidates <= count) {
+        --lowestBin;
+        candidates += histogram[lowestBin];
+    }
+
+    // To avoid an unpredictable branch, every value is written, but only a candidate advances the position.
+    std::vector<float> magnitudes(candidates + 1);
+    std::size_t next = 0;
+    for (const float value : dense) {
+        const bool isCandidate = binOf(value) >= lowestBin;
+        magnitudes[next] = std::abs(value);
+        next += std::size_t(isCandidate);
+    }
+    magnitudes.back() = 0.0F;  // This is the threshold if all values are to be kept.
+
+    const auto firstDropped = magnitudes.begin() + std::ptrdiff_t(std::min(count, dense.size()));
+    std::nth_element(magnitudes.begin(), firstDropped, magnitudes.end(), std::greater());
+    return {.threshold = *firstDropped, .largest = *std::max_element(magnitudes.begin(), firstDropped + 1)};
+}
+
+/// Appends bits to a string, filling each byte from its lowest bit.
 class BitWriter {
 public:
     void bit(bool isSet)
@@ -44,21 +87,25 @@ public:
         if (m_count % 8 == 0) {
             m_bytes.push_back(0);
         }
-        m_bytes.back() = char(m_bytes.back() | int(isSet) << (m_count % 8));
+        m_bytes.back() = char(m_bytes.back() | (int(isSet) << (m_count % 8)));
         ++m_count;
     }
+    /// Writes the lowest \p bits bits of \p value.
     void binary(std::uint64_t value, unsigned bits)
     {
         for (unsigned i = 0; i < bits; ++i) {
-            bit((value >> i & 1U) != 0);
+            bit(((value >> i) & 1U) != 0);
         }
     }
+    /// Writes \p value ones and then a zero.
     void unary(std::uint64_t value)
     {
-        for (std::uint64_t i = 0; i <= value; ++i) {
-            bit(i < value);
+        for (std::uint64_t i = 0; i < value; ++i) {
+            bit(true);
         }
+        bit(false);
     }
+    /// Writes a positive number in the Elias gamma code: the position of its highest bit, and then the bits below it.
     void gamma(std::uint64_t value)
     {
         unary(highestBit(value));
@@ -79,7 +126,11 @@ public:
     bool bit()
     {
         const std::size_t at = m_count++;
-        return !isBeyondEnd() && (std::uint8_t(m_bytes[at / 8]) >> (at % 8) & 1) != 0;
+        if (isBeyondEnd()) {
+            return false;
+        }
+        const auto byte = std::uint8_t(m_bytes[at / 8]);
+        return ((byte >> (at % 8)) & 1) != 0;
     }
     std::uint64_t binary(unsigned bits)
     {
@@ -103,11 +154,16 @@ public:
     {
         constexpr unsigned kMaxBits = 40;
         const auto bits = unsigned(unary(kMaxBits));
-        return std::uint64_t{1} << bits | binary(bits);
+        return (std::uint64_t{1} << bits) | binary(bits);
     }
     [[nodiscard]] bool isBeyondEnd() const { return m_count > 8 * m_bytes.size(); }
     /// Reads the padding, and returns true if it is zero and ends the input.
-    bool finish() { return binary(unsigned((8 - m_count % 8) % 8)) == 0 && m_count == 8 * m_bytes.size(); }
+    bool finish()
+    {
+        const auto paddingBits = unsigned((8 - m_count % 8) % 8);
+        const std::uint64_t padding = binary(paddingBits);
+        return padding == 0 && m_count == 8 * m_bytes.size();
+    }
 
 private:
     std::string_view m_bytes;
@@ -128,34 +184,18 @@ SparseVector quantizeLargest(std::span<const float> dense, std::size_t count)
     if (!allFinite(dense)) {
         return {};
     }
-    // Selecting among all values would cost as much as a gradient, so a histogram first rules out the small ones.
-    const auto binOf = [](float value) { return std::bit_cast<std::uint32_t>(std::abs(value)) >> 21U; };
-    std::array<std::uint32_t, 1024> histogram{};
-    for (const float value : dense) {
-        ++histogram[binOf(value)];
-    }
-    std::size_t lowestBin = histogram.size();
-    std::size_t candidates = 0;
-    while (lowestBin > 0 && candidates <= count) {
-        candidates += histogram[--lowestBin];
-    }
-    std::vector<float> magnitudes(candidates + 1);
-    std::size_t next = 0;
-    for (const float value : dense) {
-        magnitudes[next] = std::abs(value);
-        next += binOf(value) >= lowestBin ? 1 : 0;
-    }
-    magnitudes.back() = 0.0F;  // This is the threshold if all values are to be kept.
-    const auto firstDropped = magnitudes.begin() + std::ptrdiff_t(std::min(count, dense.size()));
-    std::nth_element(magnitudes.begin(), firstDropped, magnitudes.end(), std::greater());
-    const float threshold = *firstDropped;
-    const float largest = *std::max_element(magnitudes.begin(), firstDropped + 1);
+    const auto [threshold, largest] = rangeOfLargest(dense, count);
 
+    // With a step of twice the threshold, the values below the threshold are those that round to zero.
     SparseVector sparse;
     sparse.step = std::clamp(std::max(2.0F * threshold, largest / SparseVector::kMaxLevel),
                              std::numeric_limits<float>::min(), std::numeric_limits<float>::max());
     for (std::size_t i = 0; i < dense.size(); ++i) {
-        if (const float level = std::abs(dense[i]) > threshold ? levelOf(dense[i], sparse.step) : 0.0F; level != 0.0F) {
+        if (std::abs(dense[i]) <= threshold) {
+            continue;
+        }
+        const float level = levelOf(dense[i], sparse.step);
+        if (level != 0.0F) {
             sparse.positions.push_back(std::uint32_t(i));
             sparse.values.push_back(level * sparse.step);
         }
@@ -168,7 +208,8 @@ std::string encodeSparse(const SparseVector& sparse, std::size_t size)
     std::vector<std::pair<std::size_t, float>> levels;
     levels.reserve(sparse.positions.size());
     for (std::size_t i = 0; i < sparse.positions.size(); ++i) {
-        if (const float level = levelOf(sparse.values[i], sparse.step); level != 0.0F) {
+        const float level = levelOf(sparse.values[i], sparse.step);
+        if (level != 0.0F) {
             levels.emplace_back(sparse.positions[i], level);
         }
     }
@@ -178,8 +219,9 @@ std::string encodeSparse(const SparseVector& sparse, std::size_t size)
     const unsigned lowBits = riceBits(levels.size(), size);
     std::size_t next = 0;
     for (const auto& [position, level] : levels) {
-        writer.unary((position - next) >> lowBits);
-        writer.binary(position - next, lowBits);
+        const std::size_t gap = position - next;
+        writer.unary(gap >> lowBits);
+        writer.binary(gap, lowBits);
         writer.bit(level < 0.0F);
         writer.gamma(std::uint64_t(std::abs(level)));
         next = position + 1;
@@ -197,6 +239,7 @@ std::optional<SparseVector> decodeSparse(std::string_view code, std::size_t size
         return std::nullopt;
     }
     const unsigned lowBits = riceBits(count, size);
+    // The count is untrusted, but every value takes at least one bit.
     sparse.positions.reserve(std::min(count, 8 * code.size()));
     sparse.values.reserve(sparse.positions.capacity());
     std::uint64_t next = 0;
@@ -213,7 +256,10 @@ std::optional<SparseVector> decodeSparse(std::string_view code, std::size_t size
         sparse.values.push_back(value);
         next = position + 1;
     }
-    return reader.finish() ? std::optional(std::move(sparse)) : std::nullopt;
+    if (!reader.finish()) {
+        return std::nullopt;
+    }
+    return sparse;
 }
 
 double expectedSparseBytes(std::size_t count, std::size_t size)

@@ -68,6 +68,7 @@ struct SparseOptions {
     {
         return std::max<std::size_t>(1, std::size_t(std::llround(density * double(parameters))));
     }
+    /// Returns the traffic of one update to all other workers.
     [[nodiscard]] ExpectedTraffic updateTraffic(const RunConstants& run) const
     {
         ExpectedTraffic updates =

@@ -20,14 +20,13 @@ void WeightedInbox::add(Message message)
 
 void WeightedInbox::recordOrigin(const Message& message)
 {
-    const auto known =
-        std::find_if(m_origins.begin(), m_origins.end(), [&](const Origin& o) { return o.from == message.from; });
+    const auto known = std::ranges::find(m_origins, message.from, &Origin::from);
     if (known == m_origins.end()) {
         m_origins.push_back({message.from, double(message.senderStep), message.weight});
         return;
     }
-    known->senderStep +=
-        SumWeight::share(message.weight, known->weight) * (double(message.senderStep) - known->senderStep);
+    const double share = SumWeight::share(message.weight, known->weight);
+    known->senderStep += share * (double(message.senderStep) - known->senderStep);
     known->weight += message.weight;
 }
 
@@ -38,7 +37,9 @@ SumWeight WeightedInbox::mixInto(Worker& worker, const SumWeight& own)
     for (const Origin& origin : m_origins) {
         SumWeight others = own;
         for (const Origin& other : m_origins) {
-            others += &other == &origin ? SumWeight() : other.weight;
+            if (&other != &origin) {
+                others += other.weight;
+            }
         }
         worker.recordMix(origin.from, std::uint64_t(origin.senderStep), SumWeight::share(origin.weight, others));
     }
@@ -54,11 +55,12 @@ void WeightedInbox::clear()
 
 void WeightedInbox::serialize(Archive& archive)
 {
+    constexpr double kMaxStep = 1e18;  // A step count up to this fits into 64 bits.
     archive(m_merged);
     archive.require(!m_merged || m_merged->hasValues());
     archive.sequence(m_origins, [&](Origin& origin) {
         archive.replica(origin.from);
-        archive.bounded(origin.senderStep, 0.0, 1e18);
+        archive.bounded(origin.senderStep, 0.0, kMaxStep);
         archive(origin.weight);
     });
 }

@@ -6,11 +6,17 @@ namespace gossip {
 
 namespace {
 
-/// AD-PSGD (Lian, Zhang, Zhang, Liu: "Asynchronous Decentralized Parallel Stochastic Gradient
-/// Descent", ICML 2018, arXiv 1710.06952, algorithm 1). While a worker computes its gradient at x̂ = x, it averages its
-/// parameters with one uniformly random neighbor; then x ← x − η g(x̂) is applied to the averaged parameters. Offers
-/// are answered immediately, even during a step, so no cycle of waits can arise and the paper's bipartite graph is not
-/// needed. A worker waits at the end of its step only if the answer has not arrived yet.
+/// AD-PSGD (Lian, Zhang, Zhang, Liu: "Asynchronous Decentralized Parallel Stochastic Gradient Descent", ICML 2018,
+/// arXiv 1710.06952, algorithm 1).
+///
+/// The algorithm: while worker i computes its gradient, it averages with one uniformly random neighbor j:
+///     before the step:  x̂ = x_i
+///     during the step:  x_i, x_j ← (x_i + x_j)/2
+///     after the step:   x_i ← x_i − η g(x̂)
+///
+/// Offers are answered immediately, even during a step, so no cycle of waits can arise and the paper's bipartite graph
+/// is not needed. A worker waits at the end of its step only if the answer has not arrived yet.
+///
 /// Matrix form of an average: K = I − ½ (e_i − e_j)(e_i − e_j)ᵀ. Messages: 2 per step.
 class AdPsgd : public PairExchange {
 public:

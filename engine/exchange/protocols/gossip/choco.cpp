@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <map>
-#include <numeric>
 #include <set>
 #include <utility>
 #include <vector>
@@ -16,12 +15,8 @@ namespace gossip {
 namespace {
 
 /// CHOCO-SGD (Koloskova, Stich, Jaggi: "Decentralized Stochastic Optimization and Gossip Algorithms with Compressed
-/// Communication", ICML 2019, arXiv 1902.00340, algorithm 2). Every worker keeps a public copy x̂ of its own parameters
-/// and of each neighbor's. After an update it sends q_i = Q(x_i − x̂_i) to all neighbors, and every copy is advanced,
-/// x̂_i ← x̂_i + q_i. Then x_i ← x_i + γ Σ_j W_ij (x̂_j − x̂_i). The compressor Q is top-k, 8-bit quantization or the
-/// identity; whatever it drops remains in the difference and is sent later.
-/// Matrix form: X ← X + γ (W − I) X̂, which preserves the mean for any Q. Messages: one compressed message per neighbor
-/// and step.
+/// Communication", ICML 2019, arXiv 1902.00340, algorithm 2): synchronous gossip in which workers send only compressed
+/// differences, from which their neighbors maintain copies of their models. The rule is stated below the class.
 ///
 /// At the end of a step, a worker waits for its neighbors' differences of the same round, or until the timeout. The
 /// first message, and the first after a crash, a partition, a busy link or a gap, carries the full copy; differences
@@ -72,7 +67,13 @@ public:
             return wireBytes(parameterCount, compressor == Compressor::int8 ? Compression::int8 : Compression::none);
         }
     };
-    enum class Kind : std::uint8_t { difference, fullCopy, greeting, request, rejoinState };
+    enum class Kind : std::uint8_t {
+        difference,   ///< The compressed difference q.
+        fullCopy,     ///< The sender's whole x̂.
+        greeting,     ///< The whole x̂ of a worker that has restarted, which also asks for the receiver's.
+        request,      ///< Asks for the receiver's whole x̂.
+        rejoinState,  ///< The parameters for a rejoining worker.
+    };
     struct Header {
         Kind kind = Kind::difference;
         std::uint32_t round = 0;
@@ -88,277 +89,50 @@ public:
 
     explicit Choco(const Options& options) : m_options(options) {}
 
-    void afterStep(Worker& worker) override
-    {
-        const std::uint32_t before = std::exchange(m_round, nextRound(worker));
-        const std::span<const float> x = worker.parameters();
-        if (m_publicCopy.empty()) {
-            m_publicCopy.assign(x.begin(), x.end());
-            for (const int to : worker.topology().out(worker.id())) {
-                sendFullCopy(worker, to, Kind::fullCopy);
-            }
-        } else {
-            m_difference.assign(x.begin(), x.end());
-            addScaled(m_difference, m_publicCopy, -1.0F);
-            publish(worker, before);
-        }
-        m_waiting = true;
-        worker.wait(m_round);
-        tryFinishRound(worker);
-    }
-
-    void receive(Worker& worker, Message message) override
-    {
-        const Kind kind = headerOf(message).kind;
-        if ((kind == Kind::request || kind == Kind::greeting) && !m_publicCopy.empty()) {
-            sendOrQueueFullCopy(worker, message.from);
-        }
-        if (kind == Kind::request || kind == Kind::rejoinState || !message.hasValues()) {
-            return;  // A rejoin reply is obsolete: the state was restored from another peer.
-        }
-        NeighborState& link = m_neighbors[message.from];
-        link.absent = false;
-        if (kind == Kind::difference) {
-            // A first copy that is merely late will still arrive, and with one peer per round, differences are buffered
-            // until their turn.
-            const bool lost = (link.copy.empty() && link.round > 0) ||
-                              link.early.size() > 2 * std::size_t(maxRoundsAhead(worker.topology()));
-            if (lost) {
-                link.early.clear();
-                requestFullCopy(worker, message.from);
-            }
-            const auto later = [](std::uint32_t round, const Message& m) { return round < headerOf(m).round; };
-            link.early.insert(std::upper_bound(link.early.begin(), link.early.end(), headerOf(message).round, later),
-                              std::move(message));
-        } else if (message.senderStep < link.senderStep) {
-            // The copy was overtaken by a later message.
-        } else if (kind == Kind::greeting || link.copy.empty() || headerOf(message).round >= link.round) {
-            link.copy.assign(message.rawValues().begin(), message.rawValues().end());
-            link.round = headerOf(message).round;
-            link.senderStep = message.senderStep;
-            if (kind == Kind::greeting) {
-                std::erase_if(link.early, [&](const Message& m) { return m.senderStep <= message.senderStep; });
-            }
-        }
-        tryFinishRound(worker);
-    }
-
-    void handle(Worker& worker, const Notice& notice) override
-    {
-        if (notice.kind == Notice::timer && m_waiting && notice.token == m_round) {
-            skipLateNeighbors(worker);
-        } else if (notice.kind == Notice::rejected) {
-            onRejected(worker, *notice.message);
-        } else if (notice.kind == Notice::rejoined) {
-            m_round = notice.message ? std::max(m_round, headerOf(*notice.message).round) : m_round;
-            announceRestart(worker);
-        } else if (notice.kind == Notice::crashed) {
-            m_waiting = false;
-            m_neighbors.clear();
-            m_needFullCopy.clear();
-        }
-    }
-
-    void sendState(Worker& worker, int rejoiner) override
-    {
-        worker.send({.to = rejoiner, .values = worker.parameters(), .header = Header{Kind::rejoinState, m_round}});
-    }
-
-    [[nodiscard]] ProtocolState state() const override
-    {
-        const auto addEarly = [](int sum, const auto& link) { return sum + int(link.second.early.size()); };
-        return {.inbox = std::accumulate(m_neighbors.begin(), m_neighbors.end(), 0, addEarly), .balance = &m_balance};
-    }
-
-    void serialize(Archive& archive) override
-    {
-        archive.parameters(m_publicCopy);
-        archive(m_round, m_waiting);
-        archive.require(!m_waiting || !m_publicCopy.empty());
-        archive.boundedSequence(m_needFullCopy, 0, archive.replicaCount() - 1);
-        archive.map(m_neighbors, [&](int& from, NeighborState& link) {
-            archive.replica(from);
-            archive.parameters(link.copy);
-            archive(link.round, link.senderStep);
-            serializeMessagesWithValues(archive, link.early);
-            archive(link.absent);
-        });
-        archive(m_balance);
-    }
+    void afterStep(Worker& worker) override;
+    void receive(Worker& worker, Message message) override;
+    void handle(Worker& worker, const Notice& notice) override;
+    void sendState(Worker& worker, int rejoiner) override;
+    [[nodiscard]] ProtocolState state() const override;
+    void serialize(Archive& archive) override;
 
 private:
     struct NeighborState {
-        FlatArray copy;                ///< The neighbor's x̂; empty if not received yet or invalidated.
-        std::uint32_t round = 0;       ///< Round of the latest applied or discarded message; 0 if there was none.
-        std::uint64_t senderStep = 0;  ///< The sender's step count when that message was sent.
-        std::vector<Message> early;    ///< Buffered differences of later rounds or after a gap.
-        bool absent = false;           ///< True if the neighbor is skipped until it is heard from again.
+        FlatArray copy;                 ///< The neighbor's x̂; empty if not received yet or invalidated.
+        std::uint32_t round = 0;        ///< Round of the latest applied or discarded message; 0 if there was none.
+        std::uint64_t senderStep = 0;   ///< The sender's step count when that message was sent.
+        std::vector<Message> buffered;  ///< Differences of later rounds or after a gap.
+        bool absent = false;            ///< True if the neighbor is skipped until it is heard from again.
     };
 
     static Header headerOf(const Message& message) { return message.header.as<Header>(); }
 
-    /// Returns the next round, or the round of neighbors that have left this worker behind.
-    [[nodiscard]] std::uint32_t nextRound(const Worker& worker) const
-    {
-        const std::uint32_t next = m_round + 1;
-        std::uint32_t newest = next;
-        for (const auto& [from, link] : m_neighbors) {
-            newest = std::max({newest, link.round, link.early.empty() ? 0 : headerOf(link.early.back()).round});
-        }
-        return worker.timeoutS() > 0.0 && newest > next + maxRoundsAhead(worker.topology()) ? newest : next;
-    }
-
-    void publish(Worker& worker, std::uint32_t before)
-    {
-        const std::size_t parameterCount = worker.run().parameterCount;
-        if (m_options.compressor == Compressor::topK) {
-            keepTopK(m_difference, topKCount(parameterCount, m_options.keep));
-        } else if (m_options.compressor == Compressor::int8) {
-            quantizeInPlace(m_difference, Compression::int8);
-        }
-        addScaled(m_publicCopy, m_difference, 1.0F);
-        const bool busy = isBusy(worker);
-        for (const int to : worker.topology().out(worker.id())) {
-            if (busy || (worker.timeoutS() > 0.0 && !worker.canReach(to))) {
-                m_needFullCopy.insert(to);
-            } else if (m_needFullCopy.erase(to) > 0) {
-                sendFullCopy(worker, to, Kind::fullCopy);
-            } else {
-                worker.send({.to = to,
-                             .values = m_difference,
-                             .content = MessageContent::part,
-                             .header = Header{Kind::difference, m_round, before},
-                             .bytes = m_options.messageBytes(parameterCount),
-                             .exact = true,
-                             .deliveryTimeoutS = worker.timeoutS()});
-            }
-        }
-    }
-
-    void sendFullCopy(Worker& worker, int to, Kind kind)
-    {
-        worker.send({.to = to,
-                     .values = m_publicCopy,
-                     .content = MessageContent::part,
-                     .header = Header{kind, m_round},
-                     .exact = true,
-                     .deliveryTimeoutS = worker.timeoutS()});
-    }
-
-    /// Sends the full copy now or, if the link is busy, in place of the next difference.
-    void sendOrQueueFullCopy(Worker& worker, int to)
-    {
-        if (isBusy(worker)) {
-            m_needFullCopy.insert(to);
-        } else {
-            sendFullCopy(worker, to, Kind::fullCopy);
-        }
-    }
-
-    /// Returns true if messages to neighbors that have timed out are still in flight.
-    [[nodiscard]] bool isBusy(const Worker& worker) const
-    {
-        return worker.timeoutS() > 0.0 && !worker.linkIsFree(worker.topology().out(worker.id()).size());
-    }
-
-    void requestFullCopy(Worker& worker, int from)
-    {
-        worker.send({.to = from,
-                     .content = MessageContent::headerOnly,
-                     .header = Header{Kind::request},
-                     .deliveryTimeoutS = worker.timeoutS()});
-    }
-
-    void announceRestart(Worker& worker)
-    {
-        const std::span<const float> x = worker.parameters();
-        m_publicCopy.assign(x.begin(), x.end());
-        for (const int peer : inAndOutNeighbors(worker)) {
-            sendFullCopy(worker, peer, Kind::greeting);
-        }
-    }
-
+    /// Computes q = Q(x − x̂) in m_difference, and adds it to x̂.
+    void advancePublicCopy(Worker& worker);
+    /// Sends q to all neighbors. One that has missed an earlier difference gets the full copy instead.
+    void sendDifference(Worker& worker, std::uint32_t baseRound);
+    /// Keeps a difference, in the order of the rounds. Asks for the full copy if the differences can no longer be
+    /// applied.
+    static void bufferDifference(Worker& worker, NeighborState& neighbor, Message message);
+    /// Mixes and resumes the worker, if it is waiting and the copies of all present neighbors are up to date.
+    void tryFinishRound(Worker& worker);
     /// Applies buffered differences to the neighbor's copy, up to the current round.
-    void applyDifferences(NeighborState& link) const
-    {
-        std::size_t used = 0;
-        for (; used < link.early.size(); ++used) {
-            const Message& message = link.early[used];
-            if (headerOf(message).round > link.round) {
-                if (link.copy.empty() || headerOf(message).baseRound != link.round || link.round >= m_round) {
-                    break;
-                }
-                addScaled(link.copy, message.rawValues(), 1.0F);
-                link.round = headerOf(message).round;
-                link.senderStep = message.senderStep;
-            }
-        }
-        link.early.erase(link.early.begin(), link.early.begin() + std::ptrdiff_t(used));
-    }
+    void applyDifferences(NeighborState& neighbor) const;
+    void mixWithCopies(Worker& worker, const std::vector<Topology::Weight>& row);
 
-    void tryFinishRound(Worker& worker)
-    {
-        if (!m_waiting) {
-            return;
-        }
-        const std::vector<Topology::Weight> row = neighborWeights(worker, m_round);
-        for (const Topology::Weight& column : row) {
-            NeighborState& link = m_neighbors[column.worker];
-            applyDifferences(link);
-            if (link.round < m_round && !link.absent) {
-                return;
-            }
-        }
-        const std::span<float> x = worker.parameters();
-        if (worker.timeoutS() > 0.0) {
-            m_balance.begin(x);
-        }
-        for (const Topology::Weight& column : row) {
-            NeighborState& link = m_neighbors[column.worker];
-            if (link.round < m_round || link.copy.empty()) {
-                ++m_balance.skippedCount;
-                continue;
-            }
-            const auto pull = float(m_options.gamma * column.weight);
-            worker.recordMix(column.worker, link.senderStep, double(pull));
-            for (std::size_t i = 0; i < x.size(); ++i) {
-                x[i] += pull * (link.copy[i] - m_publicCopy[i]);
-            }
-        }
-        if (worker.timeoutS() > 0.0) {
-            m_balance.end(x);
-        }
-        m_waiting = false;
-        worker.resume();
-    }
+    void sendFullCopy(Worker& worker, int to, Kind kind);
+    /// Sends the full copy now or, if the link is busy, in place of the next difference.
+    void sendOrQueueFullCopy(Worker& worker, int to);
+    static void requestFullCopy(Worker& worker, int from);
+    static void adoptFullCopy(NeighborState& neighbor, const Message& message);
+    /// Returns true if messages to neighbors that have timed out are still in flight.
+    [[nodiscard]] bool isBusy(const Worker& worker) const;
 
-    void skipLateNeighbors(Worker& worker)
-    {
-        for (const Topology::Weight& column : neighborWeights(worker, m_round)) {
-            if (NeighborState& link = m_neighbors[column.worker]; link.round < m_round) {
-                link.absent = true;
-                link.early.clear();
-                requestFullCopy(worker, column.worker);
-            }
-        }
-        tryFinishRound(worker);
-    }
-
-    void onRejected(Worker& worker, const Message& message)
-    {
-        // The next difference will not apply, which triggers a request for the full copy.
-        NeighborState& link = m_neighbors[message.from];
-        // Buffered differences are lost too. Their rounds are skipped, because nobody will send them again.
-        const Message& newest = link.early.empty() ? message : link.early.back();
-        link.round = std::max({link.round, headerOf(message).round, headerOf(newest).round});
-        link.senderStep = std::max({link.senderStep, message.senderStep, newest.senderStep});
-        link.copy.clear();
-        link.early.clear();
-        if (headerOf(message).kind == Kind::greeting && !m_publicCopy.empty()) {
-            sendOrQueueFullCopy(worker, message.from);
-        }
-        tryFinishRound(worker);
-    }
+    /// Returns the next round, or the round of neighbors that have left this worker behind.
+    [[nodiscard]] std::uint32_t nextRound(const Worker& worker) const;
+    void skipLateNeighbors(Worker& worker);
+    void onRejected(Worker& worker, const Message& message);
+    void announceRestart(Worker& worker);
 
     Options m_options;
     FlatArray m_publicCopy;     ///< This worker's x̂; empty before its first step.
@@ -366,9 +140,325 @@ private:
     bool m_waiting = false;
     std::set<int> m_needFullCopy;  ///< Neighbors that missed a difference and get the full copy next.
     std::map<int, NeighborState> m_neighbors;
-    FlatArray m_difference;
+    FlatArray m_difference;  ///< q
     MixingBalance m_balance;
 };
+
+// --- The algorithm ---
+// Every worker keeps a public copy x̂ of its own parameters and of each neighbor's. After its update, at worker i:
+//     q_i = Q(x_i − x̂_i)                       it sends q_i to all neighbors
+//     x̂_j ← x̂_j + q_j                          for itself and for each neighbor j
+//     x_i ← x_i + γ Σ_j W_ij (x̂_j − x̂_i)
+// The compressor Q is top-k, 8-bit quantization or the identity. What it drops remains in x − x̂ and is sent later.
+// Matrix form: X ← X + γ (W − I) X̂, which preserves the mean for any Q. Messages: one per neighbor and step.
+
+void Choco::afterStep(Worker& worker)
+{
+    const std::uint32_t baseRound = m_round;
+    m_round = nextRound(worker);
+    const std::span<const float> x = worker.parameters();
+    if (m_publicCopy.empty()) {
+        m_publicCopy.assign(x.begin(), x.end());
+        for (const int to : worker.topology().out(worker.id())) {
+            sendFullCopy(worker, to, Kind::fullCopy);
+        }
+    } else {
+        advancePublicCopy(worker);
+        sendDifference(worker, baseRound);
+    }
+    m_waiting = true;
+    worker.wait(m_round);
+    tryFinishRound(worker);
+}
+
+void Choco::advancePublicCopy(Worker& worker)
+{
+    const std::span<const float> x = worker.parameters();
+    m_difference.assign(x.begin(), x.end());
+    addScaled(m_difference, m_publicCopy, -1.0F);
+    if (m_options.compressor == Compressor::topK) {
+        keepTopK(m_difference, topKCount(worker.run().parameterCount, m_options.keep));
+    } else if (m_options.compressor == Compressor::int8) {
+        quantizeInPlace(m_difference, Compression::int8);
+    }
+    addScaled(m_publicCopy, m_difference, 1.0F);
+}
+
+void Choco::sendDifference(Worker& worker, std::uint32_t baseRound)
+{
+    const bool busy = isBusy(worker);
+    for (const int to : worker.topology().out(worker.id())) {
+        const bool isSkipped = busy || (worker.timeoutS() > 0.0 && !worker.canReach(to));
+        if (isSkipped) {
+            m_needFullCopy.insert(to);
+        } else if (m_needFullCopy.contains(to)) {
+            m_needFullCopy.erase(to);
+            sendFullCopy(worker, to, Kind::fullCopy);
+        } else {
+            worker.send({.to = to,
+                         .values = m_difference,
+                         .content = MessageContent::part,
+                         .header = Header{Kind::difference, m_round, baseRound},
+                         .bytes = m_options.messageBytes(worker.run().parameterCount),
+                         .exact = true,
+                         .deliveryTimeoutS = worker.timeoutS()});
+        }
+    }
+}
+
+void Choco::receive(Worker& worker, Message message)
+{
+    const Kind kind = headerOf(message).kind;
+    const bool wantsFullCopy = kind == Kind::request || kind == Kind::greeting;
+    if (wantsFullCopy && !m_publicCopy.empty()) {
+        sendOrQueueFullCopy(worker, message.from);
+    }
+    if (kind == Kind::rejoinState) {
+        return;  // The reply is obsolete: the state was restored from another peer.
+    }
+    if (kind == Kind::request || !message.hasValues()) {
+        return;
+    }
+    NeighborState& neighbor = m_neighbors[message.from];
+    neighbor.absent = false;
+    if (kind == Kind::difference) {
+        bufferDifference(worker, neighbor, std::move(message));
+    } else {
+        adoptFullCopy(neighbor, message);
+    }
+    tryFinishRound(worker);
+}
+
+void Choco::bufferDifference(Worker& worker, NeighborState& neighbor, Message message)
+{
+    // A first copy that is merely late will still arrive, so only an invalidated one is requested.
+    const bool isCopyInvalidated = neighbor.copy.empty() && neighbor.round > 0;
+    // With one peer per round, differences are buffered until their turn, so only a long queue means a gap.
+    const bool hasGap = neighbor.buffered.size() > 2 * std::size_t(maxRoundsAhead(worker.topology()));
+    if (isCopyInvalidated || hasGap) {
+        neighbor.buffered.clear();
+        requestFullCopy(worker, message.from);
+    }
+    const auto isBefore = [](std::uint32_t round, const Message& kept) { return round < headerOf(kept).round; };
+    const auto place =
+        std::upper_bound(neighbor.buffered.begin(), neighbor.buffered.end(), headerOf(message).round, isBefore);
+    neighbor.buffered.insert(place, std::move(message));
+}
+
+void Choco::tryFinishRound(Worker& worker)
+{
+    if (!m_waiting) {
+        return;
+    }
+    const std::vector<Topology::Weight> row = neighborWeights(worker, m_round);
+    for (const Topology::Weight& column : row) {
+        NeighborState& neighbor = m_neighbors[column.worker];
+        applyDifferences(neighbor);
+        if (neighbor.round < m_round && !neighbor.absent) {
+            return;
+        }
+    }
+    mixWithCopies(worker, row);
+    m_waiting = false;
+    worker.resume();
+}
+
+void Choco::applyDifferences(NeighborState& neighbor) const
+{
+    std::ptrdiff_t used = 0;
+    for (const Message& message : neighbor.buffered) {
+        const Header header = headerOf(message);
+        const bool isNewerThanCopy = header.round > neighbor.round;
+        if (isNewerThanCopy) {
+            const bool fitsCopy = !neighbor.copy.empty() && header.baseRound == neighbor.round;
+            if (!fitsCopy || neighbor.round >= m_round) {
+                break;
+            }
+            addScaled(neighbor.copy, message.rawValues(), 1.0F);
+            neighbor.round = header.round;
+            neighbor.senderStep = message.senderStep;
+        }
+        ++used;
+    }
+    neighbor.buffered.erase(neighbor.buffered.begin(), neighbor.buffered.begin() + used);
+}
+
+void Choco::mixWithCopies(Worker& worker, const std::vector<Topology::Weight>& row)
+{
+    const std::span<float> x = worker.parameters();
+    if (worker.timeoutS() > 0.0) {
+        m_balance.begin(x);
+    }
+    for (const Topology::Weight& column : row) {
+        NeighborState& neighbor = m_neighbors[column.worker];
+        if (neighbor.round < m_round || neighbor.copy.empty()) {
+            ++m_balance.skippedCount;
+            continue;
+        }
+        const auto pull = float(m_options.gamma * column.weight);
+        worker.recordMix(column.worker, neighbor.senderStep, double(pull));
+        for (std::size_t i = 0; i < x.size(); ++i) {
+            x[i] += pull * (neighbor.copy[i] - m_publicCopy[i]);
+        }
+    }
+    if (worker.timeoutS() > 0.0) {
+        m_balance.end(x);
+    }
+}
+
+// --- Full copies ---
+
+void Choco::sendFullCopy(Worker& worker, int to, Kind kind)
+{
+    worker.send({.to = to,
+                 .values = m_publicCopy,
+                 .content = MessageContent::part,
+                 .header = Header{kind, m_round},
+                 .exact = true,
+                 .deliveryTimeoutS = worker.timeoutS()});
+}
+
+void Choco::sendOrQueueFullCopy(Worker& worker, int to)
+{
+    if (isBusy(worker)) {
+        m_needFullCopy.insert(to);
+    } else {
+        sendFullCopy(worker, to, Kind::fullCopy);
+    }
+}
+
+void Choco::requestFullCopy(Worker& worker, int from)
+{
+    worker.send({.to = from,
+                 .content = MessageContent::headerOnly,
+                 .header = Header{Kind::request},
+                 .deliveryTimeoutS = worker.timeoutS()});
+}
+
+void Choco::adoptFullCopy(NeighborState& neighbor, const Message& message)
+{
+    if (message.senderStep < neighbor.senderStep) {
+        return;  // The copy was overtaken by a later message.
+    }
+    const Header header = headerOf(message);
+    const bool hasRestarted = header.kind == Kind::greeting;
+    const bool hasNewerCopy = !neighbor.copy.empty() && header.round < neighbor.round;
+    if (hasNewerCopy && !hasRestarted) {
+        return;
+    }
+    neighbor.copy.assign(message.rawValues().begin(), message.rawValues().end());
+    neighbor.round = header.round;
+    neighbor.senderStep = message.senderStep;
+    if (hasRestarted) {  // Differences from before the restart do not apply to the new copy.
+        std::erase_if(neighbor.buffered, [&](const Message& kept) { return kept.senderStep <= message.senderStep; });
+    }
+}
+
+bool Choco::isBusy(const Worker& worker) const
+{
+    return worker.timeoutS() > 0.0 && !worker.linkIsFree(worker.topology().out(worker.id()).size());
+}
+
+// --- Faults and measurements ---
+
+void Choco::handle(Worker& worker, const Notice& notice)
+{
+    if (notice.kind == Notice::timer && m_waiting && notice.token == m_round) {
+        skipLateNeighbors(worker);
+    } else if (notice.kind == Notice::rejected) {
+        onRejected(worker, *notice.message);
+    } else if (notice.kind == Notice::rejoined) {
+        if (notice.message != nullptr) {
+            m_round = std::max(m_round, headerOf(*notice.message).round);
+        }
+        announceRestart(worker);
+    } else if (notice.kind == Notice::crashed) {
+        m_waiting = false;
+        m_neighbors.clear();
+        m_needFullCopy.clear();
+    }
+}
+
+std::uint32_t Choco::nextRound(const Worker& worker) const
+{
+    const std::uint32_t next = m_round + 1;
+    std::uint32_t newest = next;
+    for (const auto& [from, neighbor] : m_neighbors) {
+        newest = std::max(newest, neighbor.round);
+        if (!neighbor.buffered.empty()) {
+            newest = std::max(newest, headerOf(neighbor.buffered.back()).round);
+        }
+    }
+    const bool isLeftBehind = worker.timeoutS() > 0.0 && newest > next + maxRoundsAhead(worker.topology());
+    return isLeftBehind ? newest : next;
+}
+
+void Choco::skipLateNeighbors(Worker& worker)
+{
+    for (const Topology::Weight& column : neighborWeights(worker, m_round)) {
+        NeighborState& neighbor = m_neighbors[column.worker];
+        if (neighbor.round < m_round) {
+            neighbor.absent = true;
+            neighbor.buffered.clear();
+            requestFullCopy(worker, column.worker);
+        }
+    }
+    tryFinishRound(worker);
+}
+
+void Choco::onRejected(Worker& worker, const Message& message)
+{
+    NeighborState& neighbor = m_neighbors[message.from];
+    // Buffered differences are lost too. Their rounds are skipped, because they will not be sent again.
+    const Message& newest = neighbor.buffered.empty() ? message : neighbor.buffered.back();
+    neighbor.round = std::max({neighbor.round, headerOf(message).round, headerOf(newest).round});
+    neighbor.senderStep = std::max({neighbor.senderStep, message.senderStep, newest.senderStep});
+    neighbor.copy.clear();  // The next difference will not apply, which triggers a request for the full copy.
+    neighbor.buffered.clear();
+    if (headerOf(message).kind == Kind::greeting && !m_publicCopy.empty()) {
+        sendOrQueueFullCopy(worker, message.from);
+    }
+    tryFinishRound(worker);
+}
+
+void Choco::announceRestart(Worker& worker)
+{
+    const std::span<const float> x = worker.parameters();
+    m_publicCopy.assign(x.begin(), x.end());
+    for (const int peer : inAndOutNeighbors(worker)) {
+        sendFullCopy(worker, peer, Kind::greeting);
+    }
+}
+
+void Choco::sendState(Worker& worker, int rejoiner)
+{
+    worker.send({.to = rejoiner, .values = worker.parameters(), .header = Header{Kind::rejoinState, m_round}});
+}
+
+ProtocolState Choco::state() const
+{
+    int count = 0;
+    for (const auto& [from, neighbor] : m_neighbors) {
+        count += int(neighbor.buffered.size());
+    }
+    return {.inbox = count, .balance = &m_balance};
+}
+
+void Choco::serialize(Archive& archive)
+{
+    archive.parameters(m_publicCopy);
+    archive(m_round, m_waiting);
+    archive.require(!m_waiting || !m_publicCopy.empty());
+    archive.boundedSequence(m_needFullCopy, 0, archive.replicaCount() - 1);
+    archive.map(m_neighbors, [&](int& from, NeighborState& neighbor) {
+        archive.replica(from);
+        archive.parameters(neighbor.copy);
+        archive(neighbor.round, neighbor.senderStep);
+        serializeMessagesWithValues(archive, neighbor.buffered);
+        archive(neighbor.absent);
+    });
+    archive(m_balance);
+}
 
 }  // namespace
 

@@ -7,9 +7,14 @@ namespace gossip {
 namespace {
 
 /// Elastic Gossip (Pramod: "Elastic Gossip: Distributing Neural Network Training Using Gossip-like Protocols", arXiv
-/// 1812.02407). After a step, with probability p, a worker pairs with one uniformly random neighbor, and both move
-/// toward each other: x_i ← x_i − a Σ_k (x_i − x_k), summed over its partners k. The scenario calls a "rho"; 0.5
-/// averages the two models. The initiating worker waits for the answer.
+/// 1812.02407).
+///
+/// The algorithm: after a step, with probability p, worker i pairs with one uniformly random neighbor j and waits for
+/// its answer. Both move toward each other:
+///     x_i ← x_i − a (x_i − x_j)
+///     x_j ← x_j + a (x_i − x_j)
+/// The scenario calls the moving rate a "rho"; 0.5 averages the two models.
+///
 /// Matrix form of an exchange: K = I − a (e_i − e_j)(e_i − e_j)ᵀ. Messages: 2p per step.
 class ElasticGossip : public PairExchange {
 public:

@@ -32,7 +32,10 @@ void GoSgd::afterStep(Worker& worker)
 std::optional<int> GoSgd::nextReceiver(Worker& worker, double probability)
 {
     const std::optional<int> to = randomNeighbor(worker, probability);
-    return to && worker.linkIsFree() ? to : std::nullopt;
+    if (!to || !worker.linkIsFree()) {
+        return std::nullopt;
+    }
+    return to;
 }
 
 void GoSgd::push(Worker& worker, OutgoingMessage outgoing)
@@ -85,10 +88,11 @@ ProtocolState GoSgd::state() const
 ExpectedTraffic GoSgd::traffic(const Options& options, const TrafficInputs& run)
 {
     const double bytes = double(run.modelBytes) + double(kWeightBytes);
-    const double paid = options.bytesPerS() * run.stepS / (bytes + double(kHeaderBytes));
+    const double affordablePerStep = options.bytesPerS() * run.stepS / (bytes + double(kHeaderBytes));
     const bool isByBudget =
-        options.kind == AdaptiveProbability::Kind::tokens && paid > 0.0 && options.probability > 0.0;
-    return withoutWaiting(trafficOf(isByBudget ? std::min(paid, options.maximum) : options.probability, bytes), run);
+        options.kind == AdaptiveProbability::Kind::tokens && affordablePerStep > 0.0 && options.probability > 0.0;
+    const double pushesPerStep = isByBudget ? std::min(affordablePerStep, options.maximum) : options.probability;
+    return withoutWaiting(trafficOf(pushesPerStep, bytes), run);
 }
 
 ProtocolEntry goSgdEntry()

@@ -23,14 +23,18 @@ std::size_t positionOfSuccessor(const Topology& topology, int worker)
         return std::size_t(worker);
     }
     const Neighbors all = topology.out(worker);
-    return std::size_t(
-        std::distance(all.begin(), std::find_if(all.begin(), all.end(), [worker](int to) { return to > worker; })));
+    const auto successor = std::find_if(all.begin(), all.end(), [worker](int to) { return to > worker; });
+    return std::size_t(std::distance(all.begin(), successor));
 }
 
 /// GoSGD with regular pushes to peers in turn. No paper defines this variant; it is our own. It borrows the merge and
 /// the sum-weights from GoSGD, and the order of receivers from the one-peer exponential graph of Assran et al. (arXiv
 /// 1811.10792), without their synchronous rounds. Every worker receives about as often as it sends, so the sum-weights,
 /// and with them the influence of each worker's data, vary much less than with random pushes.
+///
+/// The algorithm: as in GoSGD, a push carries x and half of w, and the receiver mixes by weight:
+///     x ← (w x + w_s x_s)/(w + w_s),  w ← w + w_s
+/// Only the time and the receiver of a push differ.
 ///
 /// Time: a credit starts uniform in [0, 1) and grows by p at each step. When it reaches 1, it loses 1 and a push is
 /// due. As in GoSGD, a push that finds the link busy is dropped; its receiver keeps its turn.
@@ -53,7 +57,10 @@ public:
 private:
     std::optional<int> nextReceiver(Worker& worker, double probability) override
     {
-        m_credit = (m_credit ? *m_credit : worker.random().uniform()) + probability;
+        if (!m_credit) {
+            m_credit = worker.random().uniform();
+        }
+        *m_credit += probability;
         if (*m_credit < 1.0) {
             return std::nullopt;
         }
@@ -62,8 +69,10 @@ private:
             return std::nullopt;
         }
         if (worker.topology().isComplete()) {
-            const int hop = 1 << (m_hopTurn++ % exponentialHopCount(worker.workers()));
-            if (const int to = (worker.id() + hop) % worker.workers(); worker.canReach(to)) {
+            const int hop = 1 << (m_hopTurn % exponentialHopCount(worker.workers()));
+            ++m_hopTurn;
+            const int to = (worker.id() + hop) % worker.workers();
+            if (worker.canReach(to)) {
                 return to;
             }
         }
@@ -77,7 +86,9 @@ private:
         const Neighbors all = worker.topology().out(worker.id());
         const std::size_t first = positionOfSuccessor(worker.topology(), worker.id());
         for (std::size_t tried = 0; tried < all.size(); ++tried) {
-            if (const int to = all[(first + m_neighborTurn++) % all.size()]; worker.canReach(to)) {
+            const int to = all[(first + m_neighborTurn) % all.size()];
+            ++m_neighborTurn;
+            if (worker.canReach(to)) {
                 return to;
             }
         }
@@ -102,6 +113,7 @@ ProtocolEntry goSgdRoundRobinEntry()
          .source = "Gossip Lab, after arXiv 1611.09726 and arXiv 1811.10792",
          .mixing = MixingModel::pushesInTurn},
         GoSgd::traffic);
+    // The first key is `probability`, which here sets a regular interval.
     entry.info.parameters.front().help =
         GOSSIP_TEXT("How often a worker sends its model, at regular intervals: 25 % (p = 0.25) means every fourth "
                     "step. Higher values keep the models closer but use more bandwidth.");

@@ -11,9 +11,14 @@ namespace gossip {
 namespace {
 
 /// Unweighted push gossip, the push form of Gossiping SGD (Jin, Yuan, Iandola, Keutzer: "How to scale distributed deep
-/// learning?", arXiv 1611.04581). After a step, with probability p, a worker pushes a copy of its parameters to one
-/// uniformly random neighbor, which averages the two: x_r ← (x_r + x_s)/2. No worker ever waits. Unlike in GoSGD there
-/// are no sum-weights, so each push shifts the global mean, which is preserved only in expectation.
+/// learning?", arXiv 1611.04581).
+///
+/// The algorithm: after a step, with probability p, a worker s pushes a copy of its parameters to one uniformly random
+/// neighbor r, which averages the two:
+///     x_r ← (x_r + x_s)/2
+/// No worker ever waits. Unlike in GoSGD there are no sum-weights, so each push shifts the global mean, which is
+/// preserved only in expectation.
+///
 /// Matrix form: K = I + ½ e_r (e_s − e_r)ᵀ. Messages: p per step.
 ///
 /// Pending messages are merged on arrival in such a way that mixing the result equals mixing them in sequence.
@@ -31,16 +36,18 @@ public:
             return;
         }
         mixInto(worker.parameters(), m_inbox.front().rawValues(), float(inboxShare()));
-        int age = int(m_inbox.size());
+        int halvings = int(m_inbox.size());  // The oldest message is halved most often.
         for (const Message& message : m_inbox) {
-            worker.recordMix(message.from, message.senderStep, std::ldexp(1.0, -age--));
+            worker.recordMix(message.from, message.senderStep, std::ldexp(1.0, -halvings));
+            --halvings;
         }
         m_inbox.clear();
     }
 
     void afterStep(Worker& worker) override
     {
-        if (const auto to = randomNeighbor(worker, m_probability); to && worker.linkIsFree()) {
+        const std::optional<int> to = randomNeighbor(worker, m_probability);
+        if (to && worker.linkIsFree()) {
             worker.send({.to = *to, .values = worker.parameters()});
         }
     }

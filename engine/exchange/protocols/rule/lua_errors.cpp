@@ -18,12 +18,20 @@ struct Hint {
     const char* text;
 };
 
+bool appearsIn(std::string_view text, std::string_view sign)
+{
+    return text.find(sign) != std::string_view::npos;
+}
+
+/// Returns the text of the first hint that applies to \p text, or null.
 const char* findHint(std::initializer_list<Hint> hints, std::string_view text)
 {
-    const auto appears = [text](std::string_view sign) { return text.find(sign) != std::string_view::npos; };
-    const auto found =
-        std::ranges::find_if(hints, [&](const Hint& hint) { return std::ranges::any_of(hint.signs, appears); });
-    return found == hints.end() ? nullptr : found->text;
+    for (const Hint& hint : hints) {
+        if (std::ranges::any_of(hint.signs, [text](std::string_view sign) { return appearsIn(text, sign); })) {
+            return hint.text;
+        }
+    }
+    return nullptr;
 }
 
 /// Returns what follows the first \p mark in \p text, or nothing if there is none.
@@ -33,6 +41,7 @@ std::string_view textAfter(std::string_view text, std::string_view mark)
     return at == std::string_view::npos ? std::string_view() : text.substr(at + mark.size());
 }
 
+/// Returns the number that follows the first \p mark in \p text, or 0 if there is none.
 int numberAfter(std::string_view text, std::string_view mark)
 {
     const std::string_view rest = textAfter(text, mark);
@@ -44,29 +53,46 @@ int numberAfter(std::string_view text, std::string_view mark)
 /// Returns the first name or token that \p text has in single quotation marks.
 std::string firstQuoted(std::string_view text)
 {
+    constexpr std::size_t kMaxCharacters = 40;
     const std::string_view rest = textAfter(text, "'");
-    return truncateForDisplay(rest.substr(0, rest.find('\'')), 40);
+    return truncateForDisplay(rest.substr(0, rest.find('\'')), kMaxCharacters);
 }
 
+/// Returns Lua's message without the "rule:12: " with which it may begin.
 std::string withoutPosition(std::string_view message)
 {
-    return truncateForDisplay(message.starts_with("rule:") ? textAfter(message, ": ") : message, 200);
+    constexpr std::size_t kMaxCharacters = 200;
+    if (message.starts_with("rule:")) {
+        message = textAfter(message, ": ");
+    }
+    return truncateForDisplay(message, kMaxCharacters);
 }
 
-/// Explains what the habits of other languages and keyboards have left in \p line, if anything.
+/// Returns the first character of \p line that is not ASCII, if there is one.
+std::optional<std::string_view> firstNonAsciiCharacter(std::string_view line)
+{
+    const auto first = std::ranges::find_if(line, [](char c) { return (c & 0x80) != 0; });
+    if (first == line.end()) {
+        return std::nullopt;
+    }
+    const std::string_view rest = line.substr(std::size_t(first - line.begin()));
+    constexpr std::size_t kMaxCharacterBytes = 4;
+    std::size_t bytes = 1;
+    while (bytes < kMaxCharacterBytes && validUtf8Length(rest.substr(0, bytes)) == 0) {
+        ++bytes;
+    }
+    return rest.substr(0, bytes);
+}
+
+/// Explains the mistake if \p line has a full-width character, or syntax of another programming language.
 std::optional<LocalizedText> explainForeignSyntax(std::string_view line)
 {
-    if (const auto wide = std::ranges::find_if(line, [](char c) { return (c & 0x80) != 0; }); wide != line.end()) {
-        const std::string_view rest = line.substr(std::size_t(wide - line.begin()));
-        constexpr std::size_t kMaxCharacterBytes = 4;
-        std::size_t bytes = 1;
-        while (bytes < kMaxCharacterBytes && validUtf8Length(rest.substr(0, bytes)) == 0) {
-            ++bytes;
-        }
+    if (const std::optional<std::string_view> character = firstNonAsciiCharacter(line)) {
         return LocalizedText{GOSSIP_TEXT("The character “%1” can stand only in a comment. Use plain half-width "
                                          "letters, digits, signs and spaces."),
-                             {truncateForDisplay(rest.substr(0, bytes), 1)}};
+                             {truncateForDisplay(*character, 1)}};
     }
+    // A line break is put before the line, so that a sign can match its start.
     const char* hint = findHint(
         {{{"!="}, GOSSIP_TEXT("Write ~= for “is not equal to”, instead of !=.")},
          {{"+=", "-=", "*=", "/=", "++"}, GOSSIP_TEXT("Lua has no +=, ++ or the like. Write it out: n = n + 1.")},
@@ -77,22 +103,16 @@ std::optional<LocalizedText> explainForeignSyntax(std::string_view line)
           GOSSIP_TEXT("Lua has no colons or braces around blocks. Write: function f() ... end, or: if a then ... "
                       "elseif b then ... else ... end.")}},
         "\n" + std::string(line));
-    return hint != nullptr ? std::optional(LocalizedText{hint, {}}) : std::nullopt;
+    if (hint == nullptr) {
+        return std::nullopt;
+    }
+    return LocalizedText{hint, {}};
 }
 
-}  // namespace
-
-RuleError explainSyntaxError(std::string_view message, std::string_view code)
+/// Returns the explanation of a message of Lua's compiler, or null if there is none.
+const char* syntaxHint(std::string_view message)
 {
-    const int line = numberAfter(message, "rule:");
-    std::string_view rest = code;
-    for (int i = 1; i < line; ++i) {
-        rest = textAfter(rest, "\n");
-    }
-    if (std::optional<LocalizedText> foreign = explainForeignSyntax(rest.substr(0, rest.find('\n')))) {
-        return {line, std::move(*foreign)};
-    }
-    const char* hint = findHint(
+    return findHint(
         {{{"'then' expected near '='"}, GOSSIP_TEXT("Write == to compare. A single = gives a variable a value.")},
          {{"'then' expected"}, GOSSIP_TEXT("“then” is missing after the condition: if a < b then ... end.")},
          {{"'do' expected", "'in' expected"},
@@ -107,28 +127,12 @@ RuleError explainSyntaxError(std::string_view message, std::string_view code)
          {{"unfinished"}, GOSSIP_TEXT("A quoted text or a long comment is not closed.")},
          {{"near <eof>"}, GOSSIP_TEXT("The rule ends in the middle of a statement.")}},
         message);
-    const int lastLine = 1 + int(std::ranges::count(code.substr(0, code.find_last_not_of(" \t\n")), '\n'));
-    if (hint != nullptr) {
-        // Lua notices a missing word or bracket only at the next token, but it names the line that opened a block.
-        const int opened = numberAfter(message, " at line ");
-        const bool beginsLine = rest.substr(std::min(rest.find_first_not_of(" \t"), rest.size()))
-                                    .starts_with(firstQuoted(textAfter(message, " near ")));
-        const bool isLate = beginsLine && findHint({{{"'then' expected", "'do' expected"}, hint}}, message) != nullptr;
-        const std::string_view before = code.substr(0, code.size() - rest.size());
-        const int previous = 1 + int(std::ranges::count(before.substr(0, before.find_last_not_of(" \t\n")), '\n'));
-        return {std::min(opened > 0 ? opened : isLate ? previous : line, lastLine), {hint, {}}};
-    }
-    if (const std::string token = firstQuoted(textAfter(message, " near ")); !token.empty()) {
-        return {line,
-                {GOSSIP_TEXT("“%1” is not expected here. Look for a missing or mistyped word or sign just before it."),
-                 {token}}};
-    }
-    return {std::min(line, lastLine), {GOSSIP_TEXT("Lua reports: %1"), {withoutPosition(message)}}};
 }
 
-LocalizedText explainRuntimeError(std::string_view message)
+/// Returns the explanation of a runtime error, or null if there is none.
+const char* runtimeHint(std::string_view message)
 {
-    const char* hint = findHint(
+    return findHint(
         {{{"'for'", "for iterator"},
           GOSSIP_TEXT("A for loop needs numbers, as in: for i = 1, n do, or a table, as in: for k, v in pairs(t) do.")},
          {{"index a vector"}, GOSSIP_TEXT("The single elements of a vector cannot be read or changed.")},
@@ -146,14 +150,83 @@ LocalizedText explainRuntimeError(std::string_view message)
           GOSSIP_TEXT("Something that is not a number is used in a calculation or a comparison.")},
          {{"'n%0'", "'n//0'", "divide by zero"}, GOSSIP_TEXT("A number is divided by zero.")}},
         message);
+}
+
+/// Returns \p code from the start of \p line on. Lines are counted from 1.
+std::string_view codeFromLine(std::string_view code, int line)
+{
+    for (int i = 1; i < line; ++i) {
+        code = textAfter(code, "\n");
+    }
+    return code;
+}
+
+/// Returns the number of the last line of \p code that is not blank.
+int lastNonBlankLine(std::string_view code)
+{
+    const std::string_view beforeLastCharacter = code.substr(0, code.find_last_not_of(" \t\n"));
+    return 1 + int(std::ranges::count(beforeLastCharacter, '\n'));
+}
+
+/// Returns the token at which Lua has noticed a syntax error, or an empty text if the message quotes none.
+std::string offendingToken(std::string_view message)
+{
+    return firstQuoted(textAfter(message, " near "));
+}
+
+/// Returns the line of the mistake itself. Lua notices a missing word or bracket only at the next token, which may be
+/// on a later line, \p reportedLine.
+int lineOfMistake(std::string_view message, std::string_view code, int reportedLine)
+{
+    const int lineOfOpenBlock = numberAfter(message, " at line ");
+    if (lineOfOpenBlock > 0) {
+        return lineOfOpenBlock;
+    }
+    const std::string_view rest = codeFromLine(code, reportedLine);
+    const std::size_t indentation = std::min(rest.find_first_not_of(" \t"), rest.size());
+    const bool tokenBeginsLine = rest.substr(indentation).starts_with(offendingToken(message));
+    const bool lacksKeyword = appearsIn(message, "'then' expected") || appearsIn(message, "'do' expected");
+    if (tokenBeginsLine && lacksKeyword) {  // The keyword belongs at the end of the code before this line.
+        return lastNonBlankLine(code.substr(0, code.size() - rest.size()));
+    }
+    return reportedLine;
+}
+
+}  // namespace
+
+RuleError explainSyntaxError(std::string_view message, std::string_view code)
+{
+    const int line = numberAfter(message, "rule:");
+    const std::string_view rest = codeFromLine(code, line);
+    if (std::optional<LocalizedText> foreign = explainForeignSyntax(rest.substr(0, rest.find('\n')))) {
+        return {line, std::move(*foreign)};
+    }
+    const int lastLine = lastNonBlankLine(code);
+    if (const char* hint = syntaxHint(message)) {
+        return {std::min(lineOfMistake(message, code, line), lastLine), {hint, {}}};
+    }
+    const std::string token = offendingToken(message);
+    if (!token.empty()) {
+        return {line,
+                {GOSSIP_TEXT("“%1” is not expected here. Look for a missing or mistyped word or sign just before it."),
+                 {token}}};
+    }
+    return {std::min(line, lastLine), {GOSSIP_TEXT("Lua reports: %1"), {withoutPosition(message)}}};
+}
+
+LocalizedText explainRuntimeError(std::string_view message)
+{
+    const char* hint = runtimeHint(message);
     if (hint == nullptr) {
         return {GOSSIP_TEXT("Lua reports: %1"), {withoutPosition(message)}};
     }
     // Lua names the variable in parentheses, or writes a question mark for an entry whose key was computed.
     const std::string name = firstQuoted(textAfter(message, " value ("));
-    return name.empty() || name == "?" || name.starts_with("for ") || name == "integer index"
-               ? LocalizedText{hint, {}}
-               : LocalizedText{GOSSIP_TEXT("%1 Look at “%2”."), {translatable(hint), name}};
+    const bool isPlaceholder = name == "?" || name.starts_with("for ") || name == "integer index";
+    if (name.empty() || isPlaceholder) {
+        return {hint, {}};
+    }
+    return {GOSSIP_TEXT("%1 Look at “%2”."), {translatable(hint), name}};
 }
 
 }  // namespace gossip::rule

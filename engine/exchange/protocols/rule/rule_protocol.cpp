@@ -105,27 +105,17 @@ public:
         m_sends = 0;
         setVectorSize(worker.parameters().size());
         grantStep();
-        if (std::exchange(m_hasCrashed, false)) {
+        if (m_hasCrashed) {
+            m_hasCrashed = false;
             const std::optional<double> rejoinedWeight = m_weight;
             runTopLevel();
             m_weight = rejoinedWeight;
         }
-        if (!std::exchange(m_hasStarted, true)) {
+        if (!m_hasStarted) {
+            m_hasStarted = true;
             callHook(worker, "on_start");
         }
-        for (const Message& message : m_inbox) {
-            if (message.header.is<Header>()) {
-                m_gotMessages = true;
-                const ShareEstimate estimate(worker.parameters());
-                callHook(worker, "on_receive", &message);
-                worker.recordMix(message.from, message.senderStep,
-                                 estimate.shareOf(message.rawValues(), worker.parameters()));
-            } else if (m_weight) {  // This is weight that has come back, or a late answer to a rejoin.
-                worker.mix(message, SumWeight::share(message.weight, SumWeight(*m_weight)));
-                addWeight(message.weight.value());
-            }
-        }
-        m_inbox.clear();
+        deliverInbox(worker);
         callHook(worker, "before_step");
     }
 
@@ -133,8 +123,8 @@ public:
     {
         ++m_steps;
         callHook(worker, "after_step");
-        // What a checkpoint cannot hold should not fail only after minutes. Trying a large one would delay the end of a
-        // rule that is filling its memory.
+        // A trial checkpoint after steps 1, 2, 4, … reveals early if the rule keeps something that cannot be saved. It
+        // is skipped if the data are large, because it would delay the failure of a rule that is filling its memory.
         constexpr double kMaxTrialShare = 0.2;
         if (std::has_single_bit(m_steps) && memoryShare() < kMaxTrialShare) {
             Archive trial = Archive::forSaving();
@@ -158,11 +148,15 @@ public:
     {
         if (notice.kind == Notice::crashed) {
             m_inbox.clear();
-            m_hasCrashed = std::exchange(m_hasStarted, false) || m_hasCrashed;
+            if (m_hasStarted) {
+                m_hasStarted = false;
+                m_hasCrashed = true;
+            }
         }
         if (m_weight && (notice.kind == Notice::crashed || notice.kind == Notice::rejoined)) {
             m_weight = std::min(notice.weight.value(), kMaxWeight);
         } else if (notice.kind == Notice::returned) {
+            // Without its header, the message is mixed by weight and not shown to the rule.
             notice.message->header = {};
             receive(worker, std::move(*notice.message));
         } else if (notice.kind == Notice::probabilitySet) {
@@ -227,8 +221,10 @@ private:
     /// Runs the top level in a new interpreter. It sees no Worker, so it has the same effect every time.
     void runTopLevel()
     {
-        static constexpr std::array<luaL_Reg, 3> kAccess{{{"__index", callable<&RuleProtocol::get, RuleProtocol>},
-                                                          {"__newindex", callable<&RuleProtocol::set, RuleProtocol>}}};
+        // Lua's lists of functions end with an empty entry, so each array is one longer than its initializer.
+        static constexpr std::array<luaL_Reg, 3> kAccess{
+            {{"__index", callable<&RuleProtocol::getGlobal, RuleProtocol>},
+             {"__newindex", callable<&RuleProtocol::setGlobal, RuleProtocol>}}};
         static constexpr std::array<luaL_Reg, 6> kFunctions{
             {{"send", callable<&RuleProtocol::send, RuleProtocol>},
              {"neighbors", callable<&RuleProtocol::neighbors, RuleProtocol>},
@@ -241,6 +237,7 @@ private:
             pushTable(kCodeTable);
             luaL_setfuncs(lua(), kFunctions.data(), 0);
             openValues(*this, callable<&RuleProtocol::random, RuleProtocol>);
+            // Route every access to a global variable through getGlobal() and setGlobal().
             lua_pushglobaltable(lua());
             lua_newtable(lua());
             luaL_setfuncs(lua(), kAccess.data(), 0);
@@ -257,14 +254,22 @@ private:
         });
     }
 
+    /// Calls a function of the rule, if it defines it. \p message is given only for on_receive.
     void callHook(Worker& worker, const char* hook, const Message* message = nullptr)
     {
         m_worker = &worker;
-        m_sender = message != nullptr ? message->from : -1;
+        m_sender.reset();
+        if (message != nullptr) {
+            m_sender = message->from;
+        }
         showLines();
         runOnBudget([&] {
             if (pushVariable(kCodeTable, hook)) {
-                lua_call(lua(), message != nullptr ? pushArguments(*message) : 0, 0);
+                int argumentCount = 0;
+                if (message != nullptr) {
+                    argumentCount = pushArguments(*message);
+                }
+                lua_call(lua(), argumentCount, 0);
             } else if (message != nullptr) {
                 fail(GOSSIP_TEXT("A message has arrived, but the rule has no function on_receive(j, x_j)."));
             }
@@ -274,6 +279,7 @@ private:
         }
     }
 
+    /// Pushes the arguments of on_receive, and returns their number.
     int pushArguments(const Message& message)
     {
         const int before = lua_gettop(lua());
@@ -288,6 +294,24 @@ private:
             }
         }
         return lua_gettop(lua()) - before;
+    }
+
+    /// Hands the messages of the rule to on_receive, and mixes in the others by weight.
+    void deliverInbox(Worker& worker)
+    {
+        for (const Message& message : m_inbox) {
+            if (message.header.is<Header>()) {
+                m_gotMessages = true;
+                const ShareEstimate estimate(worker.parameters());
+                callHook(worker, "on_receive", &message);
+                worker.recordMix(message.from, message.senderStep,
+                                 estimate.shareOf(message.rawValues(), worker.parameters()));
+            } else if (m_weight) {  // This is weight that has come back, or a late answer to a rejoin.
+                worker.mix(message, SumWeight::share(message.weight, SumWeight(*m_weight)));
+                addWeight(message.weight.value());
+            }
+        }
+        m_inbox.clear();
     }
 
     void addWeight(double more) { m_weight = std::clamp(*m_weight + more, kMinWeight, kMaxWeight); }
@@ -308,68 +332,83 @@ private:
 
     void pushTable(const char* name) { luaL_getsubtable(lua(), LUA_REGISTRYINDEX, name); }
 
-    /// Returns false if the value that it pushes is nil.
+    /// Pushes the entry \p name of one of the two tables of variables. Returns false if it is nil.
     bool pushVariable(const char* table, const char* name)
     {
         pushTable(table);
         return lua_getfield(lua(), -1, name) != LUA_TNIL;
     }
 
-    /// Returns the worker, which \p user needs, or fails at the top level.
-    Worker& workerFor(const char* user) const
+    /// Fails outside a hook.
+    /// \param neededBy  The name of the function or variable that exists only inside hooks.
+    void requireHook(const char* neededBy) const
     {
         if (m_worker == nullptr) {
             fail(GOSSIP_TEXT("“%1” exists only inside functions. Move this line into function on_start() ... end."),
-                 {user});
+                 {neededBy});
         }
+    }
+
+    /// Returns the worker during a hook, and otherwise fails like requireHook().
+    Worker& workerFor(const char* neededBy) const
+    {
+        requireHook(neededBy);
         return *m_worker;
     }
 
-    int get()
+    /// Lua calls this when the rule reads a global variable, with the name as argument 2.
+    int getGlobal()
     {
         const char* name = luaL_checkstring(lua(), 2);
-        const auto is = [text = std::string_view(name)](std::string_view other) { return text == other; };
-        if (is("x")) {
+        const std::string_view variable = name;
+        if (variable == "x") {
             pushVector(*this, workerFor(name).parameters());
-        } else if (is("w") && m_weight) {
+        } else if (variable == "w" && m_weight) {
             lua_pushnumber(lua(), *m_weight);
-        } else if (is("workers")) {
+        } else if (variable == "workers") {
             lua_pushinteger(lua(), m_workers);
-        } else if (is("id")) {
+        } else if (variable == "id") {
             lua_pushinteger(lua(), workerFor(name).id());
-        } else if (is("time")) {
+        } else if (variable == "time") {
             lua_pushnumber(lua(), workerFor(name).nowS());
-        } else if (is("p")) {
-            workerFor(name);
+        } else if (variable == "p") {
+            requireHook(name);
             lua_pushnumber(lua(), m_probability);
-        } else if (is("step")) {
-            workerFor(name);
+        } else if (variable == "step") {
+            requireHook(name);
             lua_pushinteger(lua(), lua_Integer(m_steps));
         } else if (!pushVariable(kCodeTable, name) && !pushVariable(kDataTable, name)) {
-            const bool isOfLua = isOneOf(name, {"table", "string", "io", "os", "require", "load", "pcall", "error",
-                                                "assert", "type", "next", "tostring", "tonumber", "setmetatable"});
-            fail(isOfLua ? GOSSIP_TEXT("“%1” is not available in a rule.")
-                         : GOSSIP_TEXT("“%1” has no value. Check its spelling, or give it a value at the top of the "
-                                       "rule."),
-                 {name});
+            failForUnknownName(name);
         }
         return 1;
     }
 
-    int set()
+    [[noreturn]] void failForUnknownName(const char* name) const
+    {
+        const bool isOfLuaLibrary = isOneOf(name, {"table", "string", "io", "os", "require", "load", "pcall", "error",
+                                                   "assert", "type", "next", "tostring", "tonumber", "setmetatable"});
+        if (isOfLuaLibrary) {
+            fail(GOSSIP_TEXT("“%1” is not available in a rule."), {name});
+        }
+        fail(GOSSIP_TEXT("“%1” has no value. Check its spelling, or give it a value at the top of the rule."), {name});
+    }
+
+    /// Lua calls this when the rule assigns to a global variable, with the name as argument 2 and the value as 3.
+    int setGlobal()
     {
         const char* name = luaL_checkstring(lua(), 2);
-        if (isOneOf(name, {"x"})) {
+        const std::string_view variable = name;
+        if (variable == "x") {
             const std::span<float> x = workerFor(name).parameters();
             const std::span<const float> assigned = finiteVectorAt(*this, 3, name).first(x.size());
             m_changedModel = m_changedModel || !std::ranges::equal(assigned, x);
             std::ranges::copy(assigned, x.begin());
-        } else if (isOneOf(name, {"w"})) {
+        } else if (variable == "w") {
             if (!m_weight && m_worker != nullptr) {
                 fail(GOSSIP_TEXT("Give the weight w its first value at the top of the rule: w = 1 / workers."));
             }
             m_weight = weightAt(3, name);
-        } else if (isOneOf(name, {"X"})) {  // The rule would run, but never change the model.
+        } else if (variable == "X") {  // The rule would run, but never change the model.
             fail(GOSSIP_TEXT("The model is “x”, in lowercase. Lua tells capital letters from small ones."));
         } else if (isOneOf(name, {"p", "id", "workers", "step", "time"}) || pushVariable(kCodeTable, name)) {
             fail(GOSSIP_TEXT("The name “%1” is already taken and cannot be changed. Choose another one."), {name});
@@ -385,8 +424,8 @@ private:
         return 0;
     }
 
-    /// Checks the function that set() is about to store. A checkpoint would miss one that a hook creates, and the local
-    /// variables that a function keeps.
+    /// Checks the function that setGlobal() is about to store. A checkpoint would miss one that a hook creates, and the
+    /// local variables that a function keeps.
     void checkFunction(const std::string& name)
     {
         if (m_worker != nullptr) {
@@ -396,20 +435,21 @@ private:
         }
         for (int i = 1; const char* kept = lua_getupvalue(lua(), 3, i); ++i) {
             lua_pop(lua(), 1);
-            if (!isOneOf(kept, {"_ENV"})) {
+            if (std::string_view(kept) != "_ENV") {
                 fail(GOSSIP_TEXT("This function uses “%1”, which is “local” further up. Remove that word there, "
                                  "because only ordinary variables last from step to step."),
                      {kept});
             }
         }
-        if (const std::string hook = closestKey(name, hookNames()); !hook.empty() && hook != name) {
+        const std::string hook = closestKey(name, hookNames());
+        if (!hook.empty() && hook != name) {
             fail(GOSSIP_TEXT("The program never calls “%1”. Did you mean “%2”?"), {name, hook});
         }
     }
 
-    double weightAt(int at, const char* user)
+    double weightAt(int at, const char* neededBy)
     {
-        const double weight = numberAt(*this, at, user);
+        const double weight = numberAt(*this, at, neededBy);
         if (weight < 0.0 || weight > kMaxWeight) {
             fail(GOSSIP_TEXT("A weight must not be negative or keep growing. What is sent must be subtracted from w."));
         }
@@ -417,6 +457,7 @@ private:
     }
 
     // --- What the rule can call ---
+    // These find their arguments on Lua's stack. They push their results, and return how many those are.
 
     int random()
     {
@@ -427,7 +468,8 @@ private:
             return 1;
         }
         const double choices = numberAt(*this, 1, "random");
-        if (lua_gettop(lua()) > 1 || choices < 1.0 || choices > kMaxChoices || choices != std::floor(choices)) {
+        const bool isValidCount = choices >= 1.0 && choices <= kMaxChoices && choices == std::floor(choices);
+        if (lua_gettop(lua()) > 1 || !isValidCount) {
             fail(GOSSIP_TEXT("Write random(), or random(n) with a whole number n of at least 1."));
         }
         lua_pushinteger(lua(), 1 + stream.below(std::uint32_t(choices)));
@@ -437,7 +479,11 @@ private:
     int anyNeighbor()
     {
         const std::optional<int> neighbor = randomNeighbor(workerFor("random_neighbor"));
-        neighbor ? lua_pushinteger(lua(), *neighbor) : lua_pushboolean(lua(), 0);
+        if (neighbor) {
+            lua_pushinteger(lua(), *neighbor);
+        } else {
+            lua_pushboolean(lua(), 0);
+        }
         return 1;
     }
 
@@ -465,19 +511,18 @@ private:
         }
         const double to = numberAt(*this, 1, "send");
         const Neighbors all = worker.neighbors();
-        const bool isReply = m_sender >= 0 && to == m_sender;
-        if (!isReply && std::none_of(all.begin(), all.end(), [to](int neighbor) { return to == neighbor; })) {
+        const bool isReply = m_sender && to == *m_sender;
+        const auto isReceiver = [to](int neighbor) { return to == neighbor; };
+        if (!isReply && std::none_of(all.begin(), all.end(), isReceiver)) {
             fail(GOSSIP_TEXT("Worker %1 cannot send to %2, which is not one of its neighbors(). Ids start at 0."),
                  {std::to_string(worker.id()), displayText(*this, 1, 0)});
         }
         return int(to);
     }
 
-    int send()
+    /// Returns a header with the optional numbers of send(), which follow the receiver, the vector and any weight.
+    Header headerFromArguments()
     {
-        Worker& worker = workerFor("send");
-        const std::optional<int> to = receiver(worker);
-        const std::span<const float> values = finiteVectorAt(*this, 2, "send");
         Header header;
         const int firstNumber = m_weight ? 4 : 3;
         const int count = lua_gettop(lua()) + 1 - firstNumber;
@@ -490,26 +535,41 @@ private:
         for (int i = 0; i < count; ++i) {
             header.numbers[std::size_t(i)] = numberAt(*this, firstNumber + i, "send");
         }
+        return header;
+    }
+
+    int send()
+    {
+        Worker& worker = workerFor("send");
+        const std::optional<int> to = receiver(worker);
+        const std::span<const float> values = finiteVectorAt(*this, 2, "send");
+        const Header header = headerFromArguments();
         const double weight = m_weight ? weightAt(3, "send") : 0.0;
         countMessage(worker);
-        const bool isSent = to && worker.linkIsFree(std::size_t(m_mostSends));
-        if (isSent) {
-            // A worker that rejoins adopts a model, and must not take any other vector for one.
-            const bool isModel = std::memcmp(values.data(), worker.parameters().data(), values.size_bytes()) == 0;
-            // Either merging or a timeout bounds the memory of reliable delivery.
-            constexpr double kDeliveryTimeoutS = 10.0;
-            const bool merges = weight > 0.0 && isModel && count == 0;
-            worker.send({.to = *to,
-                         .values = values,
-                         .weight = SumWeight(weight),
-                         .content = isModel ? MessageContent::model : MessageContent::part,
-                         .header = header,
-                         .deliveryTimeoutS = merges ? 0.0 : kDeliveryTimeoutS,
-                         .mergePolicy = merges ? MergePolicy::byWeight : MergePolicy::never});
-        } else {
+        if (!to || !worker.linkIsFree(std::size_t(m_mostSends))) {
+            // The weight returns only after the hook, so that the rule may subtract it before or after it sends.
             m_unsentWeight += weight;
+            lua_pushboolean(lua(), 0);
+            return 1;
         }
-        lua_pushboolean(lua(), int(isSent));
+
+        // A worker that rejoins adopts a model, and must not take any other vector for one.
+        const bool isModel = std::memcmp(values.data(), worker.parameters().data(), values.size_bytes()) == 0;
+        OutgoingMessage outgoing{.to = *to,
+                                 .values = values,
+                                 .weight = SumWeight(weight),
+                                 .content = isModel ? MessageContent::model : MessageContent::part,
+                                 .header = header};
+        // Either merging or a timeout bounds the memory of reliable delivery.
+        constexpr double kDeliveryTimeoutS = 10.0;
+        const bool hasNumbers = !std::isnan(header.numbers.front());
+        if (weight > 0.0 && isModel && !hasNumbers) {
+            outgoing.mergePolicy = MergePolicy::byWeight;
+        } else {
+            outgoing.deliveryTimeoutS = kDeliveryTimeoutS;
+        }
+        worker.send(outgoing);
+        lua_pushboolean(lua(), 1);
         return 1;
     }
 
@@ -524,7 +584,8 @@ private:
         if (worker.messagesInMemory() > kMaxMessageMemory / bytes + kFreeMessages * std::size_t(m_workers)) {
             fail(GOSSIP_TEXT("Too many messages are on their way at once. Send less often or to fewer workers."));
         }
-        m_mostSends = std::max(m_mostSends, ++m_sends);
+        ++m_sends;
+        m_mostSends = std::max(m_mostSends, m_sends);
     }
 
     int print()
@@ -535,15 +596,19 @@ private:
         --m_linesLeft;
         const std::size_t parameters = m_worker != nullptr ? m_worker->run().parameterCount : 0;
         std::string line;
-        for (int at = 1; at <= lua_gettop(lua()) && line.size() < 4 * kMaxPrintedCharacters; ++at) {
-            line += (at > 1 ? " " : "") + displayText(*this, at, parameters);
+        constexpr std::size_t kMaxBytes = 4 * kMaxPrintedCharacters;  // UTF-8 takes up to four bytes per character.
+        for (int at = 1; at <= lua_gettop(lua()) && line.size() < kMaxBytes; ++at) {
+            if (at > 1) {
+                line += ' ';
+            }
+            line += displayText(*this, at, parameters);
         }
         m_lines.push_back(truncateForDisplay(line, kMaxPrintedCharacters));
         showLines();
         return 0;
     }
 
-    /// The lines of the top level wait for the first hook, which has a worker.
+    /// Passes the printed lines on. Those of the top level wait for the first hook, because only a hook has a worker.
     void showLines()
     {
         if (m_worker != nullptr) {
@@ -565,13 +630,13 @@ private:
     std::vector<Message> m_inbox;
     int m_sends = 0;      ///< In this step.
     int m_mostSends = 0;  ///< In any step. The link counts as free while it has room for that many messages.
-    int m_linesLeft;
-    std::vector<std::string> m_lines;
+    int m_linesLeft;      ///< The number of lines that the rule may still print.
+    std::vector<std::string> m_lines;  ///< Printed lines that have not been passed on yet.
 
     // These are valid during a hook.
     Worker* m_worker = nullptr;   ///< Null at the top level.
-    int m_sender = -1;            ///< Of the message that the rule is handling.
-    double m_unsentWeight = 0.0;  ///< It returns to w after the hook, so the rule may subtract it before or after.
+    std::optional<int> m_sender;  ///< The sender of the message that the rule is handling.
+    double m_unsentWeight = 0.0;  ///< The weight of messages that could not be sent. It returns to w after the hook.
 };
 
 }  // namespace

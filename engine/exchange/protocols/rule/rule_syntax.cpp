@@ -16,27 +16,49 @@ namespace gossip {
 
 namespace {
 
-/// Returns the length of the comment or quoted text with which \p text begins, or 0 if it begins with code.
+/// If \p text begins with a long bracket such as [[ or [==[, returns the bracket that closes it.
+std::optional<std::string> closingLongBracket(std::string_view text)
+{
+    if (!text.starts_with('[')) {
+        return std::nullopt;
+    }
+    const std::size_t second = text.find_first_not_of('=', 1);
+    if (second == std::string_view::npos || text[second] != '[') {
+        return std::nullopt;
+    }
+    return "]" + std::string(second - 1, '=') + "]";
+}
+
+/// Returns the length of the quoted text with which \p text begins, including its quotation marks.
+std::size_t quotedLength(std::string_view text)
+{
+    const char quote = text.front();
+    std::size_t end = 1;
+    while (end < text.size() && text[end] != quote) {
+        if (text[end] == '\\') {
+            ++end;  // The escaped character cannot end the text.
+        }
+        ++end;
+    }
+    return end + 1;
+}
+
+/// Returns the length of the comment or quoted text with which \p text begins, or 0 if it begins with code. If that is
+/// never closed, the length may exceed that of \p text.
 std::size_t nonCodeLength(std::string_view text)
 {
     const bool isComment = text.starts_with("--");
-    const std::string_view body = text.substr(isComment ? 2 : 0);
-    if (const std::size_t second = body.starts_with('[') ? body.find_first_not_of('=', 1) : body.size();
-        second < body.size() && body[second] == '[') {
-        const std::string closing = "]" + std::string(second - 1, '=') + "]";
-        return std::min(text.find(closing), text.size()) + closing.size();
+    const std::string_view body = isComment ? text.substr(2) : text;
+    if (const std::optional<std::string> closing = closingLongBracket(body)) {
+        return std::min(text.find(*closing), text.size()) + closing->size();
     }
     if (isComment) {
         return std::min(text.find('\n'), text.size());
     }
-    if (!text.starts_with('"') && !text.starts_with('\'')) {
-        return 0;
+    if (text.starts_with('"') || text.starts_with('\'')) {
+        return quotedLength(text);
     }
-    std::size_t end = 1;
-    while (end < text.size() && text[end] != text.front()) {
-        end += text[end] == '\\' ? 2 : 1;
-    }
-    return end + 1;
+    return 0;
 }
 
 int lineAt(std::string_view text, std::size_t position)
@@ -71,7 +93,9 @@ std::string rule::codeOf(std::string_view script)
     for (std::size_t at = 0; at < script.size();) {
         const std::size_t length = nonCodeLength(script.substr(at));
         for (std::size_t i = at; i < std::min(at + length, script.size()); ++i) {
-            code[i] = code[i] == '\n' ? '\n' : ' ';
+            if (code[i] != '\n') {
+                code[i] = ' ';
+            }
         }
         at += std::max<std::size_t>(length, 1);
     }
@@ -83,15 +107,22 @@ std::string rule::withReproducibleLength(std::string_view script)
     const std::string code = codeOf(script);
     std::string rewritten;
     for (std::size_t i = 0; i < script.size(); ++i) {
-        rewritten += code[i] == '#' ? std::string_view(" true^") : script.substr(i, 1);
+        if (code[i] == '#') {
+            rewritten += " true^";
+        } else {
+            rewritten += script[i];
+        }
     }
     return rewritten;
 }
 
 Error RuleError::toError() const
 {
-    return {line > 0 ? LocalizedText{GOSSIP_TEXT("Line %1 of the rule: %2"), {std::to_string(line), message}} : message,
-            FailureKind::rule, line};
+    if (line <= 0) {
+        return {message, FailureKind::rule, line};
+    }
+    const LocalizedText withLine{GOSSIP_TEXT("Line %1 of the rule: %2"), {std::to_string(line), message}};
+    return {withLine, FailureKind::rule, line};
 }
 
 std::optional<RuleError> checkRule(std::string_view script)
@@ -102,7 +133,8 @@ std::optional<RuleError> checkRule(std::string_view script)
     // With a table of globals of its own, a rule could keep variables that a checkpoint would miss.
     const std::string code = rule::codeOf(script);
     for (std::size_t at = code.find("_ENV"); at != std::string::npos; at = code.find("_ENV", at + 1)) {
-        if (at == 0 || std::isalpha(static_cast<unsigned char>(code[at - 1])) == 0) {
+        const bool followsLetter = at > 0 && std::isalpha(static_cast<unsigned char>(code[at - 1])) != 0;
+        if (!followsLetter) {
             return RuleError{lineAt(code, at), {GOSSIP_TEXT("“%1” is not available in a rule."), {"_ENV"}}};
         }
     }
@@ -114,16 +146,23 @@ std::optional<RuleError> checkRule(std::string_view script)
         return rule::explainSyntaxError(lua_tostring(lua.get(), -1), code);
     }
     // The program could not call a hook that is local.
-    if (const std::size_t at = ("\n" + code).find("\nlocal function"); at != std::string::npos) {
-        return RuleError{lineAt(code, at), {GOSSIP_TEXT("Remove the word “local” before “%1”."), {"function"}}};
+    const std::size_t localFunction = ("\n" + code).find("\nlocal function");
+    if (localFunction != std::string::npos) {
+        return RuleError{lineAt(code, localFunction),
+                         {GOSSIP_TEXT("Remove the word “local” before “%1”."), {"function"}}};
     }
     return std::nullopt;
 }
 
 Result<void> checkRuleOf(const ProtocolSpec& spec)
 {
-    const std::optional<RuleError> mistake = spec.id == kRuleId ? checkRule(scriptOf(spec)) : std::nullopt;
-    return mistake ? mistake->toError() : Result<void>();
+    if (spec.id != kRuleId) {
+        return {};
+    }
+    if (const std::optional<RuleError> mistake = checkRule(scriptOf(spec))) {
+        return mistake->toError();
+    }
+    return {};
 }
 
 std::string scriptFromFile(std::string_view bytes)

@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+/// Scans and rewrites the text of a rule before Lua compiles it.
 namespace gossip::rule {
 
 /// Returns \p script with its comments and quoted texts replaced by spaces. Everything else keeps its position.

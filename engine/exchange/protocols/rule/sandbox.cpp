@@ -63,7 +63,6 @@ void Sandbox::reset()
     *static_cast<Sandbox**>(lua_getextraspace(lua())) = this;
 }
 
-/// Refuses only what a single instruction could otherwise take. checkMemory() enforces the limit itself.
 void* Sandbox::allocate(void* sandbox, void* block, std::size_t oldBytes, std::size_t bytes)
 {
     Sandbox& self = *static_cast<Sandbox*>(sandbox);
@@ -73,12 +72,16 @@ void* Sandbox::allocate(void* sandbox, void* block, std::size_t oldBytes, std::s
         self.m_bytes -= held;
         return nullptr;
     }
-    self.m_hasRefusedText = block == nullptr && oldBytes == LUA_TSTRING && bytes > kMaxTextBytes;
-    if (self.m_hasRefusedText || (bytes > held && self.m_bytes + bytes > 3 * self.memoryLimit())) {
+    const bool isNewText = block == nullptr && oldBytes == LUA_TSTRING;
+    self.m_hasRefusedText = isNewText && bytes > kMaxTextBytes;
+    const bool isFarOverLimit = bytes > held && self.m_bytes + bytes > 3 * self.memoryLimit();
+    if (self.m_hasRefusedText || isFarOverLimit) {
         return nullptr;
     }
     void* moved = std::realloc(block, bytes);
-    self.m_bytes += moved != nullptr ? bytes - held : 0;
+    if (moved != nullptr) {
+        self.m_bytes += bytes - held;
+    }
     return moved;
 }
 
@@ -96,7 +99,8 @@ void Sandbox::runErased(const std::function<void()>& body)
     lua_pushcfunction(lua(), callable<&Sandbox::callBody>);
     // Unlike lua_pcall(), this leaves the call stack in place after an error, so that every error has its line.
     int results = 0;
-    if (const int status = lua_resume(lua(), nullptr, 0, &results); status != LUA_OK) {
+    const int status = lua_resume(lua(), nullptr, 0, &results);
+    if (status != LUA_OK) {
         try {
             explainFailure(status);
         } catch (const std::exception&) {
@@ -110,7 +114,7 @@ int Sandbox::callBody()
 {
     (*m_body)();
     lua_settop(lua(), 0);
-    // Lua's own pace would let every idle worker keep several temporary vectors.
+    // Left to itself, Lua collects so rarely that every idle worker would keep several temporary vectors.
     constexpr std::size_t kNegligibleBytes = 8192;
     if (m_bytes > m_liveBytes + m_liveBytes / 4 + kNegligibleBytes) {
         collectGarbage();
@@ -129,13 +133,14 @@ void Sandbox::explainFailure(int status) const
     if (status == LUA_ERRMEM) {
         failForMemory();
     }
-    const LocalizedText why = explainRuntimeError(lua_type(lua(), -1) == LUA_TSTRING ? lua_tostring(lua(), -1) : "");
+    const char* message = lua_type(lua(), -1) == LUA_TSTRING ? lua_tostring(lua(), -1) : "";
+    const LocalizedText why = explainRuntimeError(message);
     fail(why.text.c_str(), why.arguments);
 }
 
 void Sandbox::failForMemory() const
 {
-    constexpr std::size_t kPlentyOfModels = 1000;  // A rule that keeps more has hardly meant to.
+    constexpr std::size_t kPlentyOfModels = 1000;  // With room for this many models, the likely cause is a leak.
     const std::size_t modelBytes = m_vectorSize * sizeof(float);
     if (modelBytes == 0 || memoryLimit() / modelBytes > kPlentyOfModels) {
         fail(GOSSIP_TEXT("The rule keeps too much in memory. Look for a table that grows without end."));
@@ -147,6 +152,7 @@ void Sandbox::failForMemory() const
 
 void Sandbox::fail(const char* text, std::vector<TextArgument> arguments, int line) const
 {
+    // Unless a line is given, take that of the innermost Lua function. Functions written in C++ have none.
     lua_Debug frame;
     for (int level = 0; line <= 0 && lua_getstack(lua(), level, &frame) != 0; ++level) {
         lua_getinfo(lua(), "l", &frame);
@@ -157,7 +163,9 @@ void Sandbox::fail(const char* text, std::vector<TextArgument> arguments, int li
 
 int Sandbox::countInstructions()
 {
-    if (lua_Debug frame; lua_getstack(lua(), kMaxCallDepth, &frame) != 0) {
+    lua_Debug frame;
+    const bool isTooDeep = lua_getstack(lua(), kMaxCallDepth, &frame) != 0;
+    if (isTooDeep) {
         fail(GOSSIP_TEXT("A function keeps calling itself and never returns."));
     }
     spend(kInstructionsPerCheck);
@@ -193,8 +201,8 @@ std::int64_t Sandbox::vectorOperationCost() const
                     m_instructionsPerCall / kMinOperations);
 }
 
-/// Only CPU time counts, because a busy or suspended PC is not the rule's fault. It is slow to read, so a call that is
-/// over quickly never does.
+/// Only CPU time counts, because a busy or suspended PC is not the rule's fault. The CPU clock is slow to read, so it
+/// is consulted only once a call has lasted for a while.
 bool Sandbox::isOutOfTime()
 {
     constexpr std::chrono::milliseconds kUnmeasured(50);
@@ -205,7 +213,9 @@ bool Sandbox::isOutOfTime()
         return false;
     }
     const double cpuS = platform::threadCpuSeconds();
-    m_cpuDeadlineS = m_cpuDeadlineS.value_or(cpuS + std::min(kBaseS + kPerElementS * double(m_vectorSize), kMaxS));
+    if (!m_cpuDeadlineS) {
+        m_cpuDeadlineS = cpuS + std::min(kBaseS + kPerElementS * double(m_vectorSize), kMaxS);
+    }
     return cpuS > *m_cpuDeadlineS;
 }
 
@@ -217,7 +227,8 @@ std::size_t Sandbox::memoryLimit() const
 void Sandbox::checkMemory()
 {
     // The margin keeps a rule that stays just below the limit from causing a collection at every check.
-    if (const std::size_t limit = memoryLimit(); m_bytes > limit + limit / 8) {
+    const std::size_t limit = memoryLimit();
+    if (m_bytes > limit + limit / 8) {
         collectGarbage();
         if (m_bytes > limit) {
             failForMemory();

@@ -76,6 +76,7 @@ public:
     /// Accounts for the work of this many instructions, and fails if a limit is exceeded.
     void spend(std::int64_t instructions);
     void spendVectorOperation();
+    /// Fails if the memory limit is exceeded even after a garbage collection.
     void checkMemory();
     /// Returns the share of the memory limit that is in use.
     [[nodiscard]] double memoryShare() const { return double(m_bytes) / double(memoryLimit()); }
@@ -84,10 +85,13 @@ public:
     void setVectorSize(std::size_t floats) { m_vectorSize = floats; }
 
 private:
+    /// Lua's allocator. It refuses only long texts, and requests so large that one instruction would far exceed the
+    /// memory limit. checkMemory() enforces the limit itself.
     static void* allocate(void* sandbox, void* block, std::size_t oldBytes, std::size_t bytes);
     void runErased(const std::function<void()>& body);
     int callBody();
-    int countInstructions();
+    int countInstructions();  ///< Lua calls this at regular intervals of instructions.
+    /// Throws the exception that corresponds to Lua's error \p status.
     void explainFailure(int status) const;
     [[noreturn]] void failForMemory() const;
     [[nodiscard]] std::int64_t vectorOperationCost() const;
@@ -97,7 +101,7 @@ private:
 
     const int m_sharingWorkers;
     const std::int64_t m_instructionsPerCall;
-    const std::size_t m_ownBytes;
+    const std::size_t m_ownBytes;  ///< This worker's share of the run's memory.
     std::size_t m_vectorSize = 0;
     std::int64_t m_budget;  ///< In instructions.
     bool m_isOnBudget = false;
@@ -110,7 +114,8 @@ private:
     std::size_t m_liveBytes = 0;  ///< After the latest full collection.
     bool m_hasRefusedText = false;
     std::exception_ptr m_failure;
-    std::unique_ptr<lua_State, decltype(&lua_close)> m_lua{nullptr, lua_close};  ///< Its allocator uses the above.
+    /// It comes last, because its allocator uses the other members.
+    std::unique_ptr<lua_State, decltype(&lua_close)> m_lua{nullptr, lua_close};
 };
 
 }  // namespace gossip::rule

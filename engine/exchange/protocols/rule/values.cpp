@@ -25,6 +25,7 @@ bool isVector(lua_State* lua, int at)
     return luaL_testudata(lua, at, kVectorType) != nullptr;
 }
 
+/// Returns the kind of a value as error messages call it.
 TextArgument kindAt(lua_State* lua, int at)
 {
     switch (lua_type(lua, at)) {
@@ -44,11 +45,11 @@ TextArgument kindAt(lua_State* lua, int at)
     }
 }
 
-void requireKind(Sandbox& sandbox, bool isRight, int at, const char* user, const char* wanted)
+void requireKind(Sandbox& sandbox, bool isRight, int at, const char* neededBy, const char* wanted)
 {
     if (!isRight) {
         sandbox.fail(GOSSIP_TEXT("“%1” needs %2 here, but got %3."),
-                     {user, translatable(wanted), kindAt(sandbox.lua(), at)});
+                     {neededBy, translatable(wanted), kindAt(sandbox.lua(), at)});
     }
 }
 
@@ -61,10 +62,12 @@ void requireFinite(Sandbox& sandbox, bool isFinite)
 }
 
 // --- Vectors ---
+// The functions that Lua calls find their arguments on its stack, from index 1. They push their results, and return
+// how many those are.
 
-std::span<float> vectorAt(Sandbox& sandbox, int at, const char* user)
+std::span<float> vectorAt(Sandbox& sandbox, int at, const char* neededBy)
 {
-    requireKind(sandbox, isVector(sandbox.lua(), at), at, user, GOSSIP_TEXT("a vector"));
+    requireKind(sandbox, isVector(sandbox.lua(), at), at, neededBy, GOSSIP_TEXT("a vector"));
     return {static_cast<float*>(lua_touserdata(sandbox.lua(), at)), sandbox.vectorSize()};
 }
 
@@ -108,16 +111,21 @@ int pushScaled(Sandbox& sandbox, int at, double factor)
 
 int multiplyVector(Sandbox& sandbox)
 {
-    const int factor = isVector(sandbox.lua(), 1) ? 2 : 1;
-    return lua_type(sandbox.lua(), factor) == LUA_TNUMBER
-               ? pushScaled(sandbox, 3 - factor, lua_tonumber(sandbox.lua(), factor))
-               : refuseOperands<'*'>(sandbox);
+    const bool isVectorFirst = isVector(sandbox.lua(), 1);
+    const int vector = isVectorFirst ? 1 : 2;
+    const int factor = isVectorFirst ? 2 : 1;
+    if (lua_type(sandbox.lua(), factor) != LUA_TNUMBER) {
+        return refuseOperands<'*'>(sandbox);
+    }
+    return pushScaled(sandbox, vector, lua_tonumber(sandbox.lua(), factor));
 }
 
 int divideVector(Sandbox& sandbox)
 {
-    return lua_type(sandbox.lua(), 2) == LUA_TNUMBER ? pushScaled(sandbox, 1, 1.0 / lua_tonumber(sandbox.lua(), 2))
-                                                     : refuseOperands<'/'>(sandbox);
+    if (lua_type(sandbox.lua(), 2) != LUA_TNUMBER) {
+        return refuseOperands<'/'>(sandbox);
+    }
+    return pushScaled(sandbox, 1, 1.0 / lua_tonumber(sandbox.lua(), 2));
 }
 
 int negateVector(Sandbox& sandbox)
@@ -154,7 +162,10 @@ Scalar scalarAt(Sandbox& sandbox, int at)
     case LUA_TBOOLEAN:
         return lua_toboolean(lua, at) != 0;
     case LUA_TNUMBER:
-        return lua_isinteger(lua, at) != 0 ? Scalar(lua_tointeger(lua, at)) : Scalar(lua_tonumber(lua, at));
+        if (lua_isinteger(lua, at) != 0) {
+            return Scalar(lua_tointeger(lua, at));
+        }
+        return Scalar(lua_tonumber(lua, at));
     case LUA_TSTRING:
         return std::string(lua_tostring(lua, at), lua_rawlen(lua, at));
     default:
@@ -175,40 +186,57 @@ void pushScalar(lua_State* lua, const Scalar& value)
     }
 }
 
-/// Lua's own order of the keys differs between processes.
+/// Returns the number by which a key is sorted. Whole numbers and fractions are sorted together, before all other keys.
+double sortingNumber(const Scalar& key)
+{
+    if (const auto* whole = std::get_if<lua_Integer>(&key)) {
+        return double(*whole);
+    }
+    if (const auto* real = std::get_if<double>(&key)) {
+        return *real;
+    }
+    return HUGE_VAL;
+}
+
+/// Returns the keys of a table in a reproducible order. Lua's own order differs between processes.
 std::vector<Scalar> sortedKeys(Sandbox& sandbox, int table)
 {
     std::vector<Scalar> keys;
-    for (lua_pushnil(sandbox.lua()); lua_next(sandbox.lua(), table) != 0; lua_pop(sandbox.lua(), 1)) {
+    lua_pushnil(sandbox.lua());
+    while (lua_next(sandbox.lua(), table) != 0) {  // This pushes a key and its value.
         keys.push_back(scalarAt(sandbox, -2));
+        lua_pop(sandbox.lua(), 1);
     }
-    const auto numberOf = [](const Scalar& key) {  // Whole numbers and fractions are sorted together, and come first.
-        const auto* whole = std::get_if<lua_Integer>(&key);
-        const auto* real = std::get_if<double>(&key);
-        return whole != nullptr ? double(*whole) : real != nullptr ? *real : HUGE_VAL;
-    };
-    std::ranges::sort(keys, [&](const Scalar& a, const Scalar& b) {
-        return numberOf(a) != numberOf(b) ? numberOf(a) < numberOf(b) : a < b;
+    std::ranges::sort(keys, [](const Scalar& a, const Scalar& b) {
+        if (sortingNumber(a) != sortingNumber(b)) {
+            return sortingNumber(a) < sortingNumber(b);
+        }
+        return a < b;
     });
     return keys;
 }
 
-/// The iterator of pairs(). Its upvalues are the table, the list of its keys and the position in that list.
+/// The iterator of pairs(). It returns the next key and its value, or nothing at the end.
 int nextPair(lua_State* lua)
 {
-    lua_Integer position = lua_tointeger(lua, lua_upvalueindex(3));
-    do {  // The loop's body may have removed entries.
+    constexpr int kTable = lua_upvalueindex(1);
+    constexpr int kKeys = lua_upvalueindex(2);
+    constexpr int kPosition = lua_upvalueindex(3);
+    lua_Integer position = lua_tointeger(lua, kPosition);
+    do {  // Skip the entries that the body of the rule's loop has removed.
         lua_settop(lua, 0);
-        if (lua_rawgeti(lua, lua_upvalueindex(2), ++position) == LUA_TNIL) {
+        ++position;
+        if (lua_rawgeti(lua, kKeys, position) == LUA_TNIL) {
             return 0;
         }
         lua_pushvalue(lua, 1);
-    } while (lua_rawget(lua, lua_upvalueindex(1)) == LUA_TNIL);
+    } while (lua_rawget(lua, kTable) == LUA_TNIL);
     lua_pushinteger(lua, position);
-    lua_replace(lua, lua_upvalueindex(3));
+    lua_replace(lua, kPosition);
     return 2;
 }
 
+/// Implements pairs(), in the order of sortedKeys().
 int sortedPairs(Sandbox& sandbox)
 {
     constexpr std::int64_t kInstructionsPerKey = 10;
@@ -227,14 +255,20 @@ int sortedPairs(Sandbox& sandbox)
     return 1;
 }
 
+/// The iterator of ipairs(). It returns the next index and its value, or only nil at the end.
+int nextListEntry(lua_State* lua)
+{
+    const lua_Integer index = luaL_intop(+, luaL_checkinteger(lua, 2), 1);
+    lua_pushinteger(lua, index);
+    const bool isAtEnd = lua_geti(lua, 1, index) == LUA_TNIL;
+    return isAtEnd ? 1 : 2;
+}
+
+/// Implements ipairs().
 int listPairs(Sandbox& sandbox)
 {
     requireKind(sandbox, lua_istable(sandbox.lua(), 1), 1, "ipairs", GOSSIP_TEXT("a table"));
-    lua_pushcfunction(sandbox.lua(), [](lua_State* lua) {
-        const lua_Integer index = luaL_intop(+, luaL_checkinteger(lua, 2), 1);
-        lua_pushinteger(lua, index);
-        return lua_geti(lua, 1, index) == LUA_TNIL ? 1 : 2;
-    });
+    lua_pushcfunction(sandbox.lua(), nextListEntry);
     lua_pushvalue(sandbox.lua(), 1);
     lua_pushinteger(sandbox.lua(), 0);
     return 3;
@@ -257,29 +291,50 @@ int listLength(Sandbox& sandbox)
     }
     while (absent - present > 1) {
         const lua_Integer middle = std::midpoint(present, absent);
-        (has(middle) ? present : absent) = middle;
+        if (has(middle)) {
+            present = middle;
+        } else {
+            absent = middle;
+        }
     }
     lua_pushinteger(lua, present);
     return 1;
 }
 
+// --- Printing ---
+
+constexpr int kPrintedDigits = 6;
+
+/// Returns the first few elements in parentheses.
+std::string briefVectorText(std::span<const float> values, std::size_t parameters)
+{
+    constexpr std::size_t kShownElements = 3;
+    std::string text;
+    for (const float value : values.first(std::min(parameters, kShownElements))) {
+        if (!text.empty()) {
+            text += ", ";
+        }
+        text += formatSignificant(double(value), kPrintedDigits);
+    }
+    if (parameters > kShownElements) {
+        text += ", …";
+    }
+    return "(" + text + ")";
+}
+
 /// Returns the text of a value, but not of the entries of a table.
 std::string briefText(Sandbox& sandbox, int at, std::size_t parameters)
 {
-    constexpr int kDigits = 6;
-    constexpr std::size_t kShownElements = 3;
     lua_State* lua = sandbox.lua();
     if (isVector(lua, at)) {
-        std::string text;
-        for (const float value : vectorAt(sandbox, at, "").first(std::min(parameters, kShownElements))) {
-            text += (text.empty() ? "" : ", ") + formatSignificant(double(value), kDigits);
-        }
-        return "(" + text + (parameters > kShownElements ? ", …)" : ")");
+        return briefVectorText(vectorAt(sandbox, at, ""), parameters);
     }
     switch (lua_type(lua, at)) {
     case LUA_TNUMBER:
-        return lua_isinteger(lua, at) != 0 ? std::to_string(lua_tointeger(lua, at))
-                                           : formatSignificant(lua_tonumber(lua, at), kDigits);
+        if (lua_isinteger(lua, at) != 0) {
+            return std::to_string(lua_tointeger(lua, at));
+        }
+        return formatSignificant(lua_tonumber(lua, at), kPrintedDigits);
     case LUA_TBOOLEAN:
         return lua_toboolean(lua, at) != 0 ? "true" : "false";
     case LUA_TSTRING:
@@ -318,14 +373,18 @@ private:
     /// Gives the object on top of the stack the next number.
     void addObject()
     {
-        m_numbers[lua_topointer(m_lua, -1)] = ++m_count;
+        ++m_count;
+        m_numbers[lua_topointer(m_lua, -1)] = m_count;
         lua_pushvalue(m_lua, -1);
         lua_rawseti(m_lua, m_objects, m_count);
     }
 
     void serializeEntries(int table)
     {
-        std::vector<Scalar> keys = m_archive.isLoading() ? std::vector<Scalar>() : sortedKeys(m_sandbox, table);
+        std::vector<Scalar> keys;
+        if (!m_archive.isLoading()) {
+            keys = sortedKeys(m_sandbox, table);
+        }
         m_archive.sequence(keys, [&](Scalar& key) {
             serializeScalar(key);
             lua_settop(m_lua, table);
@@ -345,13 +404,17 @@ private:
     {
         // A variable may well hold infinity, which the archive accepts only on request.
         if (m_archive.flag(std::holds_alternative<double>(value))) {
-            m_archive.anyNumber(m_archive.isLoading() ? value.emplace<double>() : std::get<double>(value));
+            if (m_archive.isLoading()) {
+                value.emplace<double>();
+            }
+            m_archive.anyNumber(std::get<double>(value));
         } else {
             m_archive(value);
         }
     }
 
-    /// Saves the value on top of the stack.
+    /// Saves the value on top of the stack. Of a table or a vector it saves only a reference; serializeRoot() saves the
+    /// contents later.
     void saveValue()
     {
         if (!isData(m_lua, -1)) {
@@ -362,13 +425,17 @@ private:
             m_sandbox.fail(GOSSIP_TEXT("A table that lasts from step to step cannot hold a function."), {},
                            function.linedefined);
         }
-        if (!m_archive.flag(lua_istable(m_lua, -1) || isVector(m_lua, -1))) {
+        const bool isObject = m_archive.flag(lua_istable(m_lua, -1) || isVector(m_lua, -1));
+        if (!isObject) {
             Scalar value = scalarAt(m_sandbox, -1);
-            return serializeScalar(value);
+            serializeScalar(value);
+            return;
         }
         const auto known = m_numbers.find(lua_topointer(m_lua, -1));
-        if (m_archive.flag(known != m_numbers.end())) {
-            return m_archive(known->second);
+        const bool isKnown = m_archive.flag(known != m_numbers.end());
+        if (isKnown) {
+            m_archive(known->second);
+            return;
         }
         m_archive.flag(lua_istable(m_lua, -1));
         addObject();
@@ -377,24 +444,30 @@ private:
     /// Pushes what saveValue() has saved.
     void loadValue()
     {
-        if (!m_archive.flag(false)) {
+        const bool isObject = loadFlag();
+        if (!isObject) {
             Scalar value;
             serializeScalar(value);
-            return pushScalar(m_lua, value);
+            pushScalar(m_lua, value);
+            return;
         }
-        if (m_archive.flag(false)) {
+        const bool isKnown = loadFlag();
+        if (isKnown) {
             lua_Integer number = 0;
             m_archive.bounded(number, 1, m_count);
             lua_rawgeti(m_lua, m_objects, number);
             return;
         }
-        if (m_archive.flag(false)) {
+        const bool isTable = loadFlag();
+        if (isTable) {
             lua_newtable(m_lua);
         } else {
             pushUninitializedVector(m_sandbox);
         }
         addObject();
     }
+
+    bool loadFlag() { return m_archive.flag(false); }
 
     Sandbox& m_sandbox;
     lua_State* m_lua;
@@ -404,9 +477,10 @@ private:
     std::unordered_map<const void*, lua_Integer> m_numbers;
 };
 
-}  // namespace
+// --- Setting up the interpreter ---
+// Lua's lists of functions end with an empty entry, so each array is one longer than its initializer.
 
-void openValues(Sandbox& sandbox, lua_CFunction random)
+void defineVectorOperators(lua_State* lua)
 {
     static constexpr std::array<luaL_Reg, 7> kOperators{{{"__add", Sandbox::callable<addVectors<'+'>>},
                                                          {"__sub", Sandbox::callable<addVectors<'-'>>},
@@ -414,23 +488,25 @@ void openValues(Sandbox& sandbox, lua_CFunction random)
                                                          {"__div", Sandbox::callable<divideVector>},
                                                          {"__unm", Sandbox::callable<negateVector>},
                                                          {"__pow", Sandbox::callable<refuseOperands<'^'>>}}};
-    static constexpr std::array<luaL_Reg, 5> kFunctions{{{"dot", Sandbox::callable<dotProduct>},
-                                                         {"norm", Sandbox::callable<vectorNorm>},
-                                                         {"pairs", Sandbox::callable<sortedPairs>},
-                                                         {"ipairs", Sandbox::callable<listPairs>}}};
-    lua_State* lua = sandbox.lua();
-    luaL_setfuncs(lua, kFunctions.data(), 0);
     luaL_newmetatable(lua, kVectorType);
     luaL_setfuncs(lua, kOperators.data(), 0);
     lua_pop(lua, 1);
+}
 
+/// Defines `true^t` as the length of t; see withReproducibleLength().
+void defineLengthOperator(lua_State* lua)
+{
     lua_pushboolean(lua, 1);
     lua_newtable(lua);
     lua_pushcfunction(lua, Sandbox::callable<listLength>);
     lua_setfield(lua, -2, "__pow");
     lua_setmetatable(lua, -2);
     lua_pop(lua, 1);
+}
 
+/// Adds `math` to the table on top of the stack.
+void addMathLibrary(lua_State* lua, lua_CFunction random)
+{
     // The library stands behind a read-only object, because a checkpoint would miss what a rule stored in it.
     lua_newuserdatauv(lua, 0, 0);
     lua_newtable(lua);
@@ -444,18 +520,33 @@ void openValues(Sandbox& sandbox, lua_CFunction random)
     lua_setfield(lua, -2, "math");
 }
 
-double numberAt(Sandbox& sandbox, int at, const char* user)
+}  // namespace
+
+void openValues(Sandbox& sandbox, lua_CFunction random)
 {
-    requireKind(sandbox, lua_type(sandbox.lua(), at) == LUA_TNUMBER, at, user, GOSSIP_TEXT("a number"));
+    static constexpr std::array<luaL_Reg, 5> kFunctions{{{"dot", Sandbox::callable<dotProduct>},
+                                                         {"norm", Sandbox::callable<vectorNorm>},
+                                                         {"pairs", Sandbox::callable<sortedPairs>},
+                                                         {"ipairs", Sandbox::callable<listPairs>}}};
+    lua_State* lua = sandbox.lua();
+    luaL_setfuncs(lua, kFunctions.data(), 0);
+    defineVectorOperators(lua);
+    defineLengthOperator(lua);
+    addMathLibrary(lua, random);
+}
+
+double numberAt(Sandbox& sandbox, int at, const char* neededBy)
+{
+    requireKind(sandbox, lua_type(sandbox.lua(), at) == LUA_TNUMBER, at, neededBy, GOSSIP_TEXT("a number"));
     const double value = lua_tonumber(sandbox.lua(), at);
     requireFinite(sandbox, std::isfinite(value));
     return value;
 }
 
-std::span<const float> finiteVectorAt(Sandbox& sandbox, int at, const char* user)
+std::span<const float> finiteVectorAt(Sandbox& sandbox, int at, const char* neededBy)
 {
     sandbox.spendVectorOperation();
-    const std::span<const float> values = vectorAt(sandbox, at, user);
+    const std::span<const float> values = vectorAt(sandbox, at, neededBy);
     requireFinite(sandbox, allFinite(values));
     return values;
 }
@@ -481,8 +572,11 @@ std::string displayText(Sandbox& sandbox, int at, std::size_t parameters)
     sandbox.spend(std::int64_t(keys.size()));
     std::string text;
     for (std::size_t i = 0; i < keys.size() && text.size() < kMaxPrintedCharacters; ++i) {
+        if (i > 0) {
+            text += ", ";
+        }
         pushScalar(lua, keys[i]);
-        text += (i == 0 ? "[" : ", [") + briefText(sandbox, -1, parameters) + "] = ";
+        text += "[" + briefText(sandbox, -1, parameters) + "] = ";
         lua_rawget(lua, at);
         text += briefText(sandbox, -1, parameters);
         lua_pop(lua, 1);

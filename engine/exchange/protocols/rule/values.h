@@ -18,10 +18,11 @@ namespace gossip::rule {
 void openValues(Sandbox& sandbox, lua_CFunction random);
 
 /// These return the value at \p at, and fail if it is of another kind or is not finite.
-/// \param user  The name of what needs the value, for the message.
-double numberAt(Sandbox& sandbox, int at, const char* user);
-std::span<const float> finiteVectorAt(Sandbox& sandbox, int at, const char* user);
+/// \param neededBy  The name of the function or variable that needs the value, for the error message.
+double numberAt(Sandbox& sandbox, int at, const char* neededBy);
+std::span<const float> finiteVectorAt(Sandbox& sandbox, int at, const char* neededBy);
 
+/// Pushes a copy of \p values, which must have Sandbox::vectorSize() elements.
 void pushVector(Sandbox& sandbox, std::span<const float> values);
 
 /// Returns true for the values that a checkpoint can hold.

@@ -8,8 +8,13 @@ namespace gossip {
 namespace {
 
 /// Downpour SGD (Dean et al.: "Large Scale Distributed Deep Networks", NIPS 2012; as formulated in arXiv 1412.6651,
-/// algorithm 3). A worker takes tau local steps, pushes their sum to the server, x̃ ← x̃ + Σ(−η g), and continues from
-/// the server's parameters, x ← x̃.
+/// algorithm 3).
+///
+/// The algorithm: after every tau local steps, a worker pushes their sum to the server, which holds x̃, and continues
+/// from the server's reply:
+///     server:  x̃ ← x̃ + Σ(−η g)
+///     worker:  x ← x̃
+///
 /// Matrix form of an exchange: the push adds the worker's sum to x̃, and the pull replaces the worker's row with that
 /// of x̃. Messages: 2/tau per step.
 class Downpour : public ServerClient {
@@ -30,14 +35,16 @@ public:
     {
         const bool wasWaiting = isWaiting();
         ServerClient::handle(worker, notice);
-        if ((wasWaiting && !isWaiting()) || notice.kind == Notice::rejoined) {  // The worker goes on without a reply.
+        const bool gaveUpWaiting = wasWaiting && !isWaiting();
+        if (gaveUpWaiting || notice.kind == Notice::rejoined) {  // The worker goes on without a reply.
             m_pulled.clear();
         }
     }
 
     [[nodiscard]] ProtocolState state() const override
     {
-        return {.inbox = ServerClient::state().inbox, .synchronized = SynchronizedModels{0, m_pulled, {}}};
+        return {.inbox = ServerClient::state().inbox,
+                .synchronized = SynchronizedModels{.latest = m_pulled, .previous = {}}};
     }
 
     void serialize(Archive& archive) override
@@ -52,7 +59,7 @@ private:
     void startIfNew(Worker& worker)
     {
         if (m_base.empty()) {
-            onStateRestored(worker.parameters());
+            setBase(worker.parameters());
         }
     }
 
@@ -61,26 +68,27 @@ private:
         const std::span<const float> x = worker.parameters();
         m_sum.assign(x.begin(), x.end());
         addScaled(m_sum, m_base, -1.0F);
-        onStateRestored(x);
+        setBase(x);
         return m_sum;
     }
 
-    void applyReply(Worker& worker, std::span<const float> answer, bool) override
+    void applyReply(Worker& worker, std::span<const float> reply, Arrival) override
     {
         startIfNew(worker);  // Another PC may send a reply that was never asked for.
         // Keep the local progress since the push, which is zero if the worker waited for the reply.
         const std::span<float> x = worker.parameters();
         for (std::size_t i = 0; i < x.size(); ++i) {
-            x[i] = answer[i] + (x[i] - m_base[i]);
-            m_base[i] = answer[i];
+            x[i] = reply[i] + (x[i] - m_base[i]);
+            m_base[i] = reply[i];
         }
         m_pulled = m_base;
     }
 
-    void onStateRestored(std::span<const float> x) override { m_base.assign(x.begin(), x.end()); }
+    void onStateRestored(std::span<const float> x) override { setBase(x); }
+    void setBase(std::span<const float> x) { m_base.assign(x.begin(), x.end()); }
 
-    FlatArray m_base;  ///< x at the latest pull or push; the next push is x minus this.
-    FlatArray m_sum;
+    FlatArray m_base;    ///< x at the latest pull or push; the next push is x minus this.
+    FlatArray m_sum;     ///< The values of the latest push.
     FlatArray m_pulled;  ///< The server's latest reply, by which the worker is scored.
 };
 

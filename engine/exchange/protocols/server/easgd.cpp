@@ -10,8 +10,13 @@ namespace gossip {
 namespace {
 
 /// Asynchronous EASGD (Zhang, Choromanska, LeCun: "Deep learning with Elastic Averaging SGD", arXiv 1412.6651,
-/// algorithm 1). Every tau local steps, the worker and the server move toward each other: e = α (x − x̃), x̃ ← x̃ + e
-/// and x ← x − η g(x) − e, where the gradient is taken at x before the move and α = η ρ.
+/// algorithm 1).
+///
+/// The algorithm: every tau local steps, a worker and the server, which holds the center x̃, move toward each other:
+///     server:  e = α (x − x̃),  x̃ ← x̃ + e
+///     worker:  x ← x − η g(x) − e
+/// The gradient is taken at x before the move, and the moving rate is α = η ρ.
+///
 /// Matrix form of an exchange: the row of x̃ is (1 − α, α), the row of x is (α, 1 − α). Messages: 2/tau per step (x to
 /// the server, e back).
 class Easgd : public ServerClient {
@@ -48,12 +53,12 @@ public:
 private:
     std::span<const float> valuesToPush(Worker& worker) override { return worker.parameters(); }
 
-    void applyReply(Worker& worker, std::span<const float> answer, bool late) override
+    void applyReply(Worker& worker, std::span<const float> move, Arrival arrival) override
     {
-        if (!late) {
+        if (arrival == Arrival::inTime) {  // The next gradient is taken at x before the move.
             worker.setGradientPoint(worker.parameters());
         }
-        addScaled(worker.parameters(), answer, -1.0F);
+        addScaled(worker.parameters(), move, -1.0F);
     }
 };
 
@@ -112,9 +117,11 @@ void deriveAlpha(Scenario& scenario)
     scenario.protocol.parameters["alpha"] = options.movingRate(scenario.workers.count);
 }
 
-constexpr auto kElasticTraffic = [](const auto& options, const TrafficInputs& run) {
+template <class Options>
+ExpectedTraffic elasticTraffic(const Options& options, const TrafficInputs& run)
+{
     return trafficOf(2.0 / options.tau, double(run.modelBytes));
-};
+}
 
 }  // namespace
 
@@ -131,7 +138,7 @@ ProtocolEntry easgdEntry()
          .reliable = true,
          .hasServer = true,
          .family = ProtocolFamily::server},
-        kElasticTraffic);
+        elasticTraffic<Easgd::Options>);
     entry.makeServer = makeInstance<EasgdServer>;
     entry.adaptScenario = deriveAlpha;
     return entry;
@@ -150,7 +157,7 @@ ProtocolEntry eamsgdEntry()
          .reliable = true,
          .hasServer = true,
          .family = ProtocolFamily::server},
-        kElasticTraffic);
+        elasticTraffic<Eamsgd::Options>);
     entry.makeServer = makeInstance<EasgdServer>;
     entry.adaptScenario = [](Scenario& scenario) {
         deriveAlpha(scenario);

@@ -8,15 +8,16 @@ namespace gossip {
 void ServerClient::beforeStep(Worker& worker)
 {
     if (m_lateReply) {
-        applyReply(worker, m_lateReply->rawValues(), true);
+        applyReply(worker, m_lateReply->rawValues(), Arrival::late);
         m_lateReply.reset();
     }
 }
 
 void ServerClient::afterStep(Worker& worker)
 {
-    beforeStep(worker);
-    if (++m_sinceExchange < m_tau || !worker.linkIsFree()) {
+    beforeStep(worker);  // This applies a reply that arrived during the step.
+    ++m_sinceExchange;
+    if (m_sinceExchange < m_tau || !worker.linkIsFree()) {
         return;
     }
     m_sinceExchange = 0;
@@ -39,10 +40,10 @@ void ServerClient::receive(Worker& worker, Message message)
     }
     if (m_waiting && round == m_round) {
         m_waiting = false;
-        applyReply(worker, message.rawValues(), false);
+        applyReply(worker, message.rawValues(), Arrival::inTime);
         worker.resume();
     } else if (!worker.isStepping()) {
-        applyReply(worker, message.rawValues(), true);
+        applyReply(worker, message.rawValues(), Arrival::late);
     } else if (m_lateReply && m_replyMergePolicy == MergePolicy::bySum) {
         m_lateReply->merge(message, m_replyMergePolicy);
     } else {
@@ -73,15 +74,20 @@ void ServerClient::serialize(Archive& archive)
 void ParameterServer::receive(Worker& worker, Message message)
 {
     const auto [kind, round] = message.header.as<ServerClient::Header>();
-    // A saturated link means that workers keep timing out and pushing again while replies are queued; drop such pushes.
-    if (kind == ServerClient::Kind::push && worker.linkIsFree(std::size_t(worker.workers()))) {
-        worker.send({.to = message.from,
-                     .values = applyPush(worker, message),
-                     .content = MessageContent::part,
-                     .header = ServerClient::Header{ServerClient::Kind::answer, round},
-                     .deliveryTimeoutS = m_replyMergePolicy == MergePolicy::never ? worker.timeoutS() : 0.0,
-                     .mergePolicy = m_replyMergePolicy});
+    if (kind != ServerClient::Kind::push) {
+        return;
     }
+    if (!worker.linkIsFree(std::size_t(worker.workers()))) {
+        return;  // Workers keep timing out and pushing again while replies are still queued, so the push is dropped.
+    }
+    const std::span<const float> reply = applyPush(worker, message);
+    const bool canExpire = m_replyMergePolicy == MergePolicy::never;
+    worker.send({.to = message.from,
+                 .values = reply,
+                 .content = MessageContent::part,
+                 .header = ServerClient::Header{ServerClient::Kind::answer, round},
+                 .deliveryTimeoutS = canExpire ? worker.timeoutS() : 0.0,
+                 .mergePolicy = m_replyMergePolicy});
 }
 
 }  // namespace gossip

@@ -28,12 +28,14 @@ public:
     void serialize(Archive& archive) override;
 
 protected:
+    /// A reply is late if the worker has timed out and gone on without it.
+    enum class Arrival { inTime, late };
+
     [[nodiscard]] bool isWaiting() const { return m_waiting; }
     /// Returns the values to push. They must stay valid until the message has been copied.
     virtual std::span<const float> valuesToPush(Worker& worker) = 0;
     /// Applies the server's reply. Called only when the parameters may be written.
-    /// \param late  True if the worker has stepped since it pushed.
-    virtual void applyReply(Worker& worker, std::span<const float> answer, bool late) = 0;
+    virtual void applyReply(Worker& worker, std::span<const float> reply, Arrival arrival) = 0;
     /// Called after the parameters were restored from the server.
     virtual void onStateRestored(std::span<const float> /*x*/) {}
 
@@ -49,9 +51,9 @@ private:
 /// Base class for the server side of parameter-server protocols. It replies to each push immediately.
 class ParameterServer : public Protocol {
 public:
-    /// \param answers  Merge policy of the replies. Replies that can be merged never expire, regardless of the worker's
+    /// \param replies  Merge policy of the replies. Replies that can be merged never expire, regardless of the worker's
     /// timeout.
-    explicit ParameterServer(MergePolicy answers) : m_replyMergePolicy(answers) {}
+    explicit ParameterServer(MergePolicy replies) : m_replyMergePolicy(replies) {}
 
     void receive(Worker& worker, Message message) override;
     void serialize(Archive&) override {}

@@ -3,15 +3,18 @@
 #include "engine/exchange/protocols/registration.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace gossip {
 
 namespace {
 
-/// All-reduce SGD. The workers average their gradients at every step, and each clips the mean and gives it to its
-/// optimizer. This equals one worker with the combined batch. They use the first member's learning rate, because a
-/// schedule in time gives each a slightly different one.
+/// All-reduce SGD, the usual synchronous data-parallel training.
+///
+/// The algorithm: at every step, the workers average their gradients, and each clips the mean and gives it to its
+/// optimizer. For plain SGD, this is
+///     x ← x − η Σ_j g_j / M,
+/// which equals one worker with the combined batch. All use the first member's learning rate, because a schedule in
+/// time gives each a slightly different one. Messages: one Collective per step.
 ///
 /// Equal updates keep the models equal but cannot make them so. After a fault, a new group therefore first averages
 /// its parameters and restarts its optimizers. In a workload without gradients, the workers average their
@@ -54,20 +57,27 @@ public:
     }
 
 private:
-    enum class Gradient { none, computed, sent };
+    enum class Gradient {
+        none,      ///< No gradient is waiting to be applied.
+        computed,  ///< The gradient has not entered an average yet.
+        sent,      ///< The gradient is in an average that has not completed.
+    };
 
     static bool sharesGradients(Worker& worker) { return worker.optimizer() != nullptr; }
 
     Operand contribution(Worker& worker) override
     {
-        WorkerOptimizer* optimizer = worker.optimizer();
-        if (optimizer != nullptr && !isNewGroup()) {
-            m_gradient = Gradient::sent;
-            return {optimizer->gradient(), optimizer->learningRate()};
+        if (!sharesGradients(worker)) {
+            return {worker.parameters()};
         }
-        if (optimizer != nullptr && m_gradient == Gradient::sent) {
+        WorkerOptimizer& optimizer = *worker.optimizer();
+        if (!isNewGroup()) {
+            m_gradient = Gradient::sent;
+            return {optimizer.gradient(), optimizer.learningRate()};
+        }
+        if (m_gradient == Gradient::sent) {
             // Training has to go on even if a short timeout interrupts every average of gradients.
-            optimizer->applyDeferred(worker.parameters(), optimizer->learningRate());
+            optimizer.applyDeferred(worker.parameters(), optimizer.learningRate());
             m_gradient = Gradient::none;
         }
         return {worker.parameters()};
@@ -77,22 +87,25 @@ private:
     {
         if (!sharesGradients(worker) || isNewGroup()) {
             m_optimizersDiffer = true;
-            return GlobalAverage::applyMean(worker, mean);
+            GlobalAverage::applyMean(worker, mean);
+            return;
         }
         WorkerOptimizer& optimizer = *worker.optimizer();
-        if (std::exchange(m_optimizersDiffer, false)) {
+        if (m_optimizersDiffer) {
             optimizer.reset();
+            m_optimizersDiffer = false;
         }
         std::ranges::copy(mean.values, optimizer.gradient().begin());
         optimizer.applyDeferred(worker.parameters(), mean.learningRate);
         m_gradient = Gradient::none;
     }
 
+    /// After a new group has averaged its parameters, the gradient of the step still has to be averaged.
     [[nodiscard]] bool hasMoreToAverage() const override { return m_gradient == Gradient::computed; }
     void onStateReplaced(Worker&) override { m_gradient = Gradient::none; }
 
     Gradient m_gradient = Gradient::none;  ///< What has become of the latest step's gradient, until it is applied.
-    bool m_optimizersDiffer = false;
+    bool m_optimizersDiffer = false;       ///< True from an average of parameters until the optimizer is reset.
 };
 
 }  // namespace

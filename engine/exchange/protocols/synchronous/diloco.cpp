@@ -7,9 +7,12 @@ namespace gossip {
 namespace {
 
 /// DiLoCo (Douillard et al.: "DiLoCo: Distributed Low-Communication Training of Language Models", arXiv 2311.08105):
-/// local SGD with an outer optimizer, which treats the mean x after a round as a pseudo-gradient at the round's
-/// starting point θ:
-///   u = θ + η (x − θ),   θ' = u + γ (u − u_before).
+/// local SGD with an outer optimizer.
+///
+/// The algorithm: after every tau local steps, the workers compute their mean x. The outer optimizer treats θ − x as a
+/// gradient at the round's starting point θ, and all workers continue from its result:
+///     u = θ + η (x − θ)
+///     θ ← u + γ (u − u_before)
 /// With u_before = θ initially, this equals PyTorch's SGD with Nesterov momentum γ and learning rate η on the gradient
 /// θ − x. Each worker keeps its own inner optimizer state. Messages: as for local SGD.
 ///
@@ -75,7 +78,8 @@ private:
         startIfNew(x);
         for (std::size_t i = 0; i < x.size(); ++i) {
             const float u = m_anchor[i] + float(m_options.rate) * (x[i] - m_anchor[i]);
-            m_anchor[i] = x[i] = u + float(m_options.momentum) * (u - m_previousU[i]);
+            x[i] = u + float(m_options.momentum) * (u - m_previousU[i]);
+            m_anchor[i] = x[i];
             m_previousU[i] = u;
         }
     }
@@ -83,8 +87,8 @@ private:
     void onStateReplaced(Worker&) override { m_anchor.clear(); }
 
     Options m_options;
-    FlatArray m_anchor;  ///< θ; empty until the outer optimizer has started.
-    FlatArray m_previousU;
+    FlatArray m_anchor;     ///< θ; empty until the outer optimizer has started.
+    FlatArray m_previousU;  ///< u_before
 };
 
 }  // namespace

@@ -11,8 +11,14 @@ namespace gossip {
 namespace {
 
 /// Gossip-PGA (Chen, Yuan, Zhang, Pan, Xu, Yin: "Accelerating Gossip SGD with Periodic Global Averaging", ICML 2021,
-/// arXiv 2105.09080, algorithm 1). After each update, neighbors mix: x_i ← Σ_j W_ij (x_j − η g_j). Every H-th step, all
-/// workers compute the exact mean instead.
+/// arXiv 2105.09080, algorithm 1).
+///
+/// The algorithm: after each update, neighbors mix by the topology's matrix W. At every H-th step, all workers compute
+/// the exact mean instead:
+///     x_i ← Σ_j W_ij (x_j − η g_j)
+///     x_i ← Σ_j (x_j − η g_j) / M    at every H-th step
+/// NeighborRounds does the former, and GlobalAverage the latter.
+///
 /// Matrix form: X ← W (X − η G), and X ← 11ᵀ/M (X − η G) when H divides t. Messages: one per neighbor and step, except
 /// that every H-th step costs one Collective.
 /// If a timeout let groups continue separately during a partition, the next global average reunites them (see
@@ -40,14 +46,17 @@ public:
 
     [[nodiscard]] bool accepts(const Message& message, std::size_t size) const override
     {
-        return NeighborRounds::handles(message) ? message.isWhole() && message.content == MessageContent::part
-                                                : GlobalAverage::accepts(message, size);
+        if (NeighborRounds::handles(message)) {
+            return message.isWhole() && message.content == MessageContent::part;
+        }
+        return GlobalAverage::accepts(message, size);
     }
 
     void receive(Worker& worker, Message message) override
     {
         if (!NeighborRounds::handles(message)) {
-            return GlobalAverage::receive(worker, std::move(message));
+            GlobalAverage::receive(worker, std::move(message));
+            return;
         }
         m_neighbors.receive(worker, std::move(message));
         tryFinishMixing(worker);
@@ -57,7 +66,8 @@ public:
     {
         if (notice.kind == Notice::rejected && NeighborRounds::handles(*notice.message)) {
             notice.message->dropValues();
-            return receive(worker, std::move(*notice.message));
+            receive(worker, std::move(*notice.message));
+            return;
         }
         GlobalAverage::handle(worker, notice);
         if (notice.kind == Notice::timer) {
@@ -121,9 +131,10 @@ ProtocolEntry gossipPgaEntry()
         const double period = options.period;
         const ExpectedTraffic mixing = trafficOf(run.neighbors * (period - 1.0) / period, double(run.modelBytes));
         const ExpectedTraffic average = collectiveTraffic(options.collective, run, period);
-        return ExpectedTraffic{mixing.messages + average.messages, mixing.bytes + average.bytes,
-                               std::max(mixing.messagesAtOnce, average.messagesAtOnce),
-                               std::max(mixing.modelsAtOnce, average.modelsAtOnce)};
+        return ExpectedTraffic{.messages = mixing.messages + average.messages,
+                               .bytes = mixing.bytes + average.bytes,
+                               .messagesAtOnce = std::max(mixing.messagesAtOnce, average.messagesAtOnce),
+                               .modelsAtOnce = std::max(mixing.modelsAtOnce, average.modelsAtOnce)};
     };
     return makeEntry<GossipPga>(
         {.id = "gossip-pga",

@@ -6,8 +6,13 @@ namespace gossip {
 
 namespace {
 
-/// Local SGD (Stich: "Local SGD Converges Fast and Communicates Little", arXiv 1805.09767): every tau local steps, all
-/// workers average their parameters.
+/// Local SGD (Stich: "Local SGD Converges Fast and Communicates Little", arXiv 1805.09767).
+///
+/// The algorithm: every worker takes tau local steps, and then all workers average their parameters:
+///     x_i ← x_i − η g_i    tau times
+///     x_i ← Σ_j x_j / M
+/// GlobalAverage does all of this; the class only supplies the options.
+///
 /// Matrix form: K = 11ᵀ/M when tau divides t, otherwise I. Messages: one Collective every tau steps.
 class LocalSgd : public GlobalAverage {
 public:

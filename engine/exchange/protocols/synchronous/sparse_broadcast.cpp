@@ -28,12 +28,7 @@ std::uint32_t checksumOfModel(std::span<const float> x)
 /// Sparse broadcast (after Sattler, Wiedemann, Müller, Samek: "Robust and Communication-Efficient Federated Learning
 /// from Non-IID Data", arXiv 1903.02891, without their server and with several levels instead of one). It is
 /// synchronous and not gossip: all workers hold the same model s and wait for each other at every step, whatever the
-/// topology. Worker i adds its update u_i, computed at s + e_i/M, to its residual e_i, sends q_i = Q(e_i) to all others
-/// and keeps e_i ← e_i − q_i (error feedback). Then every worker applies s ← s + mean_j q_j, in the order of j. Q is
-/// quantizeLargest(). Messages: M − 1 per step, each the output of encodeSparse().
-///
-/// Invariants: Σ q_i + e_i = Σ u_i over the steps since the worker started, and workers that have applied the same
-/// updates hold the same bits.
+/// topology. The rule is stated below the class.
 ///
 /// Faults: a worker waits only for the workers that it can reach, and only until the timeout. It then applies the mean
 /// of the updates that it has, so models can come to differ. Every update therefore names the Version of the model to
@@ -50,7 +45,12 @@ public:
         auto operator<=>(const Version&) const = default;
         void serialize(Archive& archive) { archive(updates, checksum); }
     };
-    enum class Kind : std::uint8_t { update, outdatedNotice, modelRequest, model };
+    enum class Kind : std::uint8_t {
+        update,          ///< The encoded q of one step.
+        outdatedNotice,  ///< Tells the sender of an update that a newer model exists.
+        modelRequest,    ///< Asks for that newer model.
+        model,           ///< The whole shared model.
+    };
     struct Header {
         Kind kind = Kind::update;
         Version version;  ///< That of the sender's model.
@@ -65,115 +65,14 @@ public:
 
     explicit SparseBroadcast(const Options& options) : m_options(options) {}
 
-    void beforeStep(Worker& worker) override
-    {
-        startIfNew(worker);
-        // A separate gradient point also lets a newer model be adopted during the step.
-        worker.setGradientPoint(worker.parameters(), m_residual, 1.0F / float(worker.workers()));
-    }
-
-    void afterStep(Worker& worker) override
-    {
-        startIfNew(worker);
-        const std::span<float> x = worker.parameters();
-        for (std::size_t i = 0; i < x.size(); ++i) {
-            m_residual[i] += x[i] - m_shared[i];
-            x[i] = m_shared[i];
-        }
-        SparseVector update = quantizeLargest(m_residual, m_options.valueCount(worker.run().parameterCount));
-        update.addTo(m_residual, -1.0F);
-        worker.applyCorruption(update.values);
-        m_updates[worker.id()][m_version].code = std::make_shared<const std::string>(encodeSparse(update, x.size()));
-
-        m_sentTo = WorkerSet();
-        m_sentTo.insert(worker.id());
-        if (!hasRoomToSend(worker)) {  // While earlier messages still fill the link, the update is sent to no worker.
-            m_sentTo = WorkerSet::allWorkers(worker.workers());
-        }
-        worker.wait();
-        continueRound(worker);
-        if (currentUpdateOf(worker.id()) != nullptr && worker.timeoutS() > 0.0) {
-            worker.startTimer(worker.timeoutS(), ++m_waitCount);
-        }
-    }
-
-    [[nodiscard]] bool accepts(const Message& message, std::size_t size) const override
-    {
-        switch (message.header.as<Header>().kind) {
-        case Kind::update:
-            return message.rawCode() && decodeSparse(*message.rawCode(), size);
-        case Kind::outdatedNotice:
-        case Kind::modelRequest:
-            return message.content == MessageContent::headerOnly && !message.hasValues();
-        default:
-            return message.isWhole();
-        }
-    }
-
-    void receive(Worker& worker, Message message) override
-    {
-        startIfNew(worker);
-        const auto [kind, version] = message.header.as<Header>();
-        if (kind == Kind::update && message.rawCode()) {
-            keepUpdate(worker, message, version);
-        } else if (kind == Kind::outdatedNotice && version > m_version && !m_hasRequested) {
-            m_hasRequested = true;  // Every worker sends a notice, and one model is enough.
-            send(worker, Kind::modelRequest, {.to = message.from, .content = MessageContent::headerOnly});
-        } else if (kind == Kind::modelRequest && version < m_version && hasRoomToSend(worker)) {
-            sendState(worker, message.from);
-        } else if (message.isWhole() && version > m_version &&
-                   checksumOfModel(message.rawValues()) == version.checksum) {
-            std::ranges::copy(message.rawValues(), m_shared.begin());
-            beginVersion(worker, version);
-        }
-        continueRound(worker);
-    }
-
-    void handle(Worker& worker, const Notice& notice) override
-    {
-        if (notice.kind == Notice::timer && notice.token == m_waitCount && currentUpdateOf(worker.id()) != nullptr) {
-            finishRound(worker);
-        } else if (notice.kind == Notice::rejoined && notice.message != nullptr) {
-            m_shared.clear();
-            startIfNew(worker);
-            // A corrupt model counts as containing no updates, so that it is replaced instead of spreading.
-            const Version claimed = notice.message->header.as<Header>().version;
-            m_version.updates = m_version.checksum == claimed.checksum ? claimed.updates : 0;
-        } else if (notice.kind == Notice::crashed) {
-            std::ranges::fill(m_residual, 0.0F);
-            m_updates.clear();
-            m_hasRequested = false;
-        }
-    }
-
-    void sendState(Worker& worker, int rejoiner) override
-    {
-        startIfNew(worker);
-        send(worker, Kind::model, {.to = rejoiner, .values = m_shared});
-    }
-
-    [[nodiscard]] ProtocolState state() const override
-    {
-        return {.inbox = int(std::ranges::count_if(m_updates, [](const auto& from) { return !from.second.empty(); }))};
-    }
-
-    void serialize(Archive& archive) override
-    {
-        archive.parameters(m_shared);
-        archive.parameters(m_residual);
-        archive(m_version, m_waitCount, m_hasRequested);
-        archive.map(m_updates, [&](int& from, std::map<Version, Update>& updates) {
-            archive.replica(from);
-            archive.map(updates, [&](Version& version, Update& update) {
-                archive(version, update.senderStep);
-                serializeCode(archive, update.code);
-            });
-        });
-        if (archive.flag(m_sentTo.size() > 0)) {
-            m_sentTo.serialize(archive, archive.replicaCount());
-        }
-        archive.require(m_residual.size() == m_shared.size() && (m_updates.empty() || !m_shared.empty()));
-    }
+    void beforeStep(Worker& worker) override;
+    void afterStep(Worker& worker) override;
+    [[nodiscard]] bool accepts(const Message& message, std::size_t size) const override;
+    void receive(Worker& worker, Message message) override;
+    void handle(Worker& worker, const Notice& notice) override;
+    void sendState(Worker& worker, int rejoiner) override;
+    [[nodiscard]] ProtocolState state() const override;
+    void serialize(Archive& archive) override;
 
 private:
     struct Update {
@@ -181,108 +80,23 @@ private:
         std::uint64_t senderStep = 0;
     };
 
-    void startIfNew(Worker& worker)
-    {
-        if (m_shared.empty()) {
-            m_shared.assign(worker.parameters().begin(), worker.parameters().end());
-            m_residual.assign(m_shared.size(), 0.0F);
-            m_version = {0, checksumOfModel(m_shared)};
-        }
-    }
-
-    void send(Worker& worker, Kind kind, OutgoingMessage outgoing) const
-    {
-        outgoing.header = Header{kind, m_version};
-        outgoing.exact = true;
-        outgoing.deliveryTimeoutS = worker.timeoutS();
-        worker.send(outgoing);
-    }
-
-    void keepUpdate(Worker& worker, const Message& message, Version version)
-    {
-        if (version < m_version) {
-            send(worker, Kind::outdatedNotice, {.to = message.from, .content = MessageContent::headerOnly});
-            return;
-        }
-        // A sender that still waits for this worker is at most one round ahead, so two updates are enough.
-        std::map<Version, Update>& updates = m_updates[message.from];
-        updates.try_emplace(version, Update{message.rawCode(), message.senderStep});
-        if (updates.size() > 2) {
-            updates.erase(updates.begin());
-        }
-    }
-
-    [[nodiscard]] const Update* currentUpdateOf(int worker) const
-    {
-        const auto sender = m_updates.find(worker);
-        return sender != m_updates.end() && sender->second.contains(m_version) ? &sender->second.at(m_version)
-                                                                               : nullptr;
-    }
-
     /// If the worker is waiting, sends its update to the reachable workers that lack it, which includes any that have
     /// returned during the wait, and finishes the round if it has all of theirs.
-    void continueRound(Worker& worker)
-    {
-        const Update* own = currentUpdateOf(worker.id());
-        if (own == nullptr) {
-            return;
-        }
-        bool isComplete = true;
-        // Each worker begins with its successor, so that no downlink gets several updates at once.
-        for (int hop = 1; hop < worker.workers(); ++hop) {
-            const int peer = (worker.id() + hop) % worker.workers();
-            if (!m_sentTo.contains(peer) && worker.canReach(peer)) {
-                m_sentTo.insert(peer);
-                send(worker, Kind::update, {.to = peer, .content = MessageContent::encoded, .code = own->code});
-            }
-            isComplete = isComplete && (currentUpdateOf(peer) != nullptr || !worker.canReach(peer));
-        }
-        if (isComplete) {
-            finishRound(worker);
-        }
-    }
-
-    void finishRound(Worker& worker)
-    {
-        std::vector<std::pair<int, Update>> round;
-        for (auto& [from, updates] : m_updates) {
-            if (auto taken = updates.extract(m_version)) {
-                round.emplace_back(from, std::move(taken.mapped()));
-            }
-        }
-        const float share = 1.0F / float(round.size());
-        for (const auto& [from, update] : round) {
-            // The worker decodes its own update too, so that it computes exactly what the others do.
-            decodeSparse(*update.code, m_shared.size()).value_or(SparseVector()).addTo(m_shared, share);
-            if (from != worker.id()) {
-                worker.recordMix(from, update.senderStep, double(share));
-            }
-        }
-        beginVersion(worker, {m_version.updates + std::uint32_t(round.size()), checksumOfModel(m_shared)});
-    }
-
+    void continueRound(Worker& worker);
+    /// Applies the mean of the updates that have arrived for the current version.
+    void finishRound(Worker& worker);
     /// Continues from m_shared, which has just changed.
-    void beginVersion(Worker& worker, Version version)
-    {
-        m_version = version;
-        m_hasRequested = false;
-        std::ranges::copy(m_shared, worker.parameters().begin());
-        m_updates.erase(worker.id());
-        for (auto& [from, updates] : m_updates) {
-            const bool hadUpdates = !updates.empty();
-            updates.erase(updates.begin(), updates.lower_bound(m_version));
-            if (hadUpdates && updates.empty()) {
-                send(worker, Kind::outdatedNotice, {.to = from, .content = MessageContent::headerOnly});
-            }
-        }
-        worker.resume();
-    }
+    void beginVersion(Worker& worker, Version version);
+    void startIfNew(Worker& worker);
 
-    /// Without a timeout no worker runs ahead of its messages, so they cannot pile up.
-    [[nodiscard]] bool hasRoomToSend(const Worker& worker) const
-    {
-        return worker.timeoutS() <= 0.0 || worker.linkIsFree(std::size_t(worker.workers()));
-    }
+    void keepUpdate(Worker& worker, const Message& message, Version version);
+    /// Returns the update that \p worker has made to the current version, or null if it is not here.
+    [[nodiscard]] const Update* currentUpdateOf(int worker) const;
+    [[nodiscard]] bool isWaiting(const Worker& worker) const;
+    void send(Worker& worker, Kind kind, OutgoingMessage outgoing) const;
+    /// Returns true if the link has room for a message to every worker. Without a timeout it always has, because no
+    /// worker runs ahead of its messages.
+    [[nodiscard]] bool hasRoomToSend(const Worker& worker) const;
 
     Options m_options;
     FlatArray m_shared;    ///< s; empty until the worker first steps or receives.
@@ -294,6 +108,247 @@ private:
     std::uint32_t m_waitCount = 0;  ///< Distinguishes the current timer from those of earlier waits.
     bool m_hasRequested = false;    ///< True if a newer model has been requested since the version last changed.
 };
+
+// --- The algorithm ---
+// At every step, worker i computes its update u_i at s + e_i/M, where e_i is its residual (error feedback). Then:
+//     e_i ← e_i + u_i
+//     q_i = Q(e_i),  e_i ← e_i − q_i    it sends q_i to all others
+//     s ← s + mean_j q_j                in the order of j
+// Q is quantizeLargest(). Messages: M − 1 per step, each the output of encodeSparse().
+//
+// Invariants: Σ q_i + e_i = Σ u_i over the steps since the worker started, and workers that have applied the same
+// updates hold the same bits.
+
+void SparseBroadcast::beforeStep(Worker& worker)
+{
+    startIfNew(worker);
+    // A separate gradient point also lets a newer model be adopted during the step.
+    worker.setGradientPoint(worker.parameters(), m_residual, 1.0F / float(worker.workers()));
+}
+
+void SparseBroadcast::afterStep(Worker& worker)
+{
+    startIfNew(worker);
+    const std::span<float> x = worker.parameters();
+    for (std::size_t i = 0; i < x.size(); ++i) {
+        m_residual[i] += x[i] - m_shared[i];
+        x[i] = m_shared[i];
+    }
+    SparseVector update = quantizeLargest(m_residual, m_options.valueCount(worker.run().parameterCount));
+    update.addTo(m_residual, -1.0F);
+    worker.applyCorruption(update.values);
+    m_updates[worker.id()][m_version].code = std::make_shared<const std::string>(encodeSparse(update, x.size()));
+
+    if (hasRoomToSend(worker)) {
+        m_sentTo = WorkerSet();
+        m_sentTo.insert(worker.id());
+    } else {  // Earlier messages still fill the link. Marking all workers as served keeps the update from being sent.
+        m_sentTo = WorkerSet::allWorkers(worker.workers());
+    }
+    worker.wait();
+    continueRound(worker);
+    if (isWaiting(worker) && worker.timeoutS() > 0.0) {
+        ++m_waitCount;
+        worker.startTimer(worker.timeoutS(), m_waitCount);
+    }
+}
+
+void SparseBroadcast::continueRound(Worker& worker)
+{
+    const Update* own = currentUpdateOf(worker.id());
+    if (own == nullptr) {
+        return;
+    }
+    bool isComplete = true;
+    // Each worker begins with its successor, so that no downlink gets several updates at once.
+    for (int hop = 1; hop < worker.workers(); ++hop) {
+        const int peer = (worker.id() + hop) % worker.workers();
+        if (!m_sentTo.contains(peer) && worker.canReach(peer)) {
+            m_sentTo.insert(peer);
+            send(worker, Kind::update, {.to = peer, .content = MessageContent::encoded, .code = own->code});
+        }
+        if (currentUpdateOf(peer) == nullptr && worker.canReach(peer)) {
+            isComplete = false;
+        }
+    }
+    if (isComplete) {
+        finishRound(worker);
+    }
+}
+
+void SparseBroadcast::finishRound(Worker& worker)
+{
+    std::vector<std::pair<int, Update>> round;
+    for (auto& [from, updates] : m_updates) {
+        if (auto taken = updates.extract(m_version)) {
+            round.emplace_back(from, std::move(taken.mapped()));
+        }
+    }
+    const float share = 1.0F / float(round.size());
+    for (const auto& [from, update] : round) {
+        // The worker decodes its own update too, so that it computes exactly what the others do.
+        const SparseVector decoded = decodeSparse(*update.code, m_shared.size()).value_or(SparseVector());
+        decoded.addTo(m_shared, share);
+        if (from != worker.id()) {
+            worker.recordMix(from, update.senderStep, double(share));
+        }
+    }
+    beginVersion(worker, {m_version.updates + std::uint32_t(round.size()), checksumOfModel(m_shared)});
+}
+
+void SparseBroadcast::beginVersion(Worker& worker, Version version)
+{
+    m_version = version;
+    m_hasRequested = false;
+    std::ranges::copy(m_shared, worker.parameters().begin());
+    m_updates.erase(worker.id());
+    for (auto& [from, updates] : m_updates) {
+        const bool hadUpdates = !updates.empty();
+        updates.erase(updates.begin(), updates.lower_bound(m_version));
+        if (hadUpdates && updates.empty()) {  // All updates of this sender belong to older models.
+            send(worker, Kind::outdatedNotice, {.to = from, .content = MessageContent::headerOnly});
+        }
+    }
+    worker.resume();
+}
+
+void SparseBroadcast::startIfNew(Worker& worker)
+{
+    if (m_shared.empty()) {
+        m_shared.assign(worker.parameters().begin(), worker.parameters().end());
+        m_residual.assign(m_shared.size(), 0.0F);
+        m_version = {0, checksumOfModel(m_shared)};
+    }
+}
+
+// --- Messages ---
+
+bool SparseBroadcast::accepts(const Message& message, std::size_t size) const
+{
+    switch (message.header.as<Header>().kind) {
+    case Kind::update:
+        return message.rawCode() && decodeSparse(*message.rawCode(), size);
+    case Kind::outdatedNotice:
+    case Kind::modelRequest:
+        return message.content == MessageContent::headerOnly && !message.hasValues();
+    default:
+        return message.isWhole();
+    }
+}
+
+void SparseBroadcast::receive(Worker& worker, Message message)
+{
+    startIfNew(worker);
+    const auto [kind, version] = message.header.as<Header>();
+    if (kind == Kind::update && message.rawCode()) {
+        keepUpdate(worker, message, version);
+    } else if (kind == Kind::outdatedNotice && version > m_version && !m_hasRequested) {
+        m_hasRequested = true;  // Every worker sends a notice, and one model is enough.
+        send(worker, Kind::modelRequest, {.to = message.from, .content = MessageContent::headerOnly});
+    } else if (kind == Kind::modelRequest && version < m_version && hasRoomToSend(worker)) {
+        sendState(worker, message.from);
+    } else if (message.isWhole() && version > m_version && checksumOfModel(message.rawValues()) == version.checksum) {
+        std::ranges::copy(message.rawValues(), m_shared.begin());
+        beginVersion(worker, version);
+    }
+    continueRound(worker);
+}
+
+void SparseBroadcast::keepUpdate(Worker& worker, const Message& message, Version version)
+{
+    if (version < m_version) {
+        send(worker, Kind::outdatedNotice, {.to = message.from, .content = MessageContent::headerOnly});
+        return;
+    }
+    // A sender that still waits for this worker is at most one round ahead, so two updates are enough.
+    std::map<Version, Update>& updates = m_updates[message.from];
+    updates.try_emplace(version, Update{message.rawCode(), message.senderStep});
+    if (updates.size() > 2) {
+        updates.erase(updates.begin());
+    }
+}
+
+const SparseBroadcast::Update* SparseBroadcast::currentUpdateOf(int worker) const
+{
+    const auto sender = m_updates.find(worker);
+    if (sender == m_updates.end()) {
+        return nullptr;
+    }
+    const auto update = sender->second.find(m_version);
+    return update == sender->second.end() ? nullptr : &update->second;
+}
+
+bool SparseBroadcast::isWaiting(const Worker& worker) const
+{
+    return currentUpdateOf(worker.id()) != nullptr;
+}
+
+void SparseBroadcast::send(Worker& worker, Kind kind, OutgoingMessage outgoing) const
+{
+    outgoing.header = Header{kind, m_version};
+    outgoing.exact = true;
+    outgoing.deliveryTimeoutS = worker.timeoutS();
+    worker.send(outgoing);
+}
+
+bool SparseBroadcast::hasRoomToSend(const Worker& worker) const
+{
+    return worker.timeoutS() <= 0.0 || worker.linkIsFree(std::size_t(worker.workers()));
+}
+
+// --- Faults and measurements ---
+
+void SparseBroadcast::handle(Worker& worker, const Notice& notice)
+{
+    if (notice.kind == Notice::timer && notice.token == m_waitCount && isWaiting(worker)) {
+        finishRound(worker);
+    } else if (notice.kind == Notice::rejoined && notice.message != nullptr) {
+        m_shared.clear();
+        startIfNew(worker);
+        // A corrupt model counts as containing no updates, so that it is replaced instead of spreading.
+        const Version claimed = notice.message->header.as<Header>().version;
+        m_version.updates = m_version.checksum == claimed.checksum ? claimed.updates : 0;
+    } else if (notice.kind == Notice::crashed) {
+        std::ranges::fill(m_residual, 0.0F);
+        m_updates.clear();
+        m_hasRequested = false;
+    }
+}
+
+void SparseBroadcast::sendState(Worker& worker, int rejoiner)
+{
+    startIfNew(worker);
+    send(worker, Kind::model, {.to = rejoiner, .values = m_shared});
+}
+
+ProtocolState SparseBroadcast::state() const
+{
+    int sendersWithUpdates = 0;
+    for (const auto& [from, updates] : m_updates) {
+        if (!updates.empty()) {
+            ++sendersWithUpdates;
+        }
+    }
+    return {.inbox = sendersWithUpdates};
+}
+
+void SparseBroadcast::serialize(Archive& archive)
+{
+    archive.parameters(m_shared);
+    archive.parameters(m_residual);
+    archive(m_version, m_waitCount, m_hasRequested);
+    archive.map(m_updates, [&](int& from, std::map<Version, Update>& updates) {
+        archive.replica(from);
+        archive.map(updates, [&](Version& version, Update& update) {
+            archive(version, update.senderStep);
+            serializeCode(archive, update.code);
+        });
+    });
+    if (archive.flag(m_sentTo.size() > 0)) {
+        m_sentTo.serialize(archive, archive.replicaCount());
+    }
+    archive.require(m_residual.size() == m_shared.size() && (m_updates.empty() || !m_shared.empty()));
+}
 
 }  // namespace
 

@@ -8,7 +8,11 @@ namespace gossip::nn {
 namespace {
 
 struct DenseScratch {
-    MemoryLocation padded, convOut, packed, flat, sum;
+    MemoryLocation padded;   ///< One group of padded input images.
+    MemoryLocation convOut;  ///< The gradient of the convolution output, before pooling.
+    MemoryLocation packed;   ///< The weights, transposed by pack().
+    MemoryLocation flat;     ///< The output gradient in NHWC order.
+    MemoryLocation sum;      ///< The gradient of the padded input.
 };
 
 class DenseBackward final : public Kernel {
@@ -23,13 +27,16 @@ public:
         if (sizes.pooling) {
             m_pooling.emplace(*sizes.pooling, true);
         }
-        const FeatureMapLayout& middle = sizes.convOut;
-        for (int i = 0; locations.diffSrc && i < sizes.groupSize * middle.pixels(); ++i) {
-            const int row = i / middle.width;
-            const int y = row % middle.height * sizes.stride;
-            const int x = i % middle.width * sizes.stride;
-            m_outputs.push_back({std::uint32_t(i * middle.channels),
-                                 std::uint32_t(std::size_t(row / middle.height) * sizes.paddedIn.imageFloats() +
+        if (!locations.diffSrc) {
+            return;  // Only the input gradient needs m_outputs.
+        }
+        const FeatureMapLayout& convOut = sizes.convOut;
+        for (int i = 0; i < sizes.groupSize * convOut.pixels(); ++i) {
+            const int row = i / convOut.width;
+            const int y = row % convOut.height * sizes.stride;
+            const int x = i % convOut.width * sizes.stride;
+            m_outputs.push_back({std::uint32_t(i * convOut.channels),
+                                 std::uint32_t(std::size_t(row / convOut.height) * sizes.paddedIn.imageFloats() +
                                                std::size_t(y * sizes.paddedIn.width + x) * sizes.paddedIn.lanes)});
         }
     }
@@ -46,8 +53,8 @@ public:
             const float* diff = unpooled(frame, first, count);
             sumWeights(frame, s.padded(frame.at(m_locations.src), first, count, buffer), diff, count);
             if (m_locations.diffSrc) {
-                sumInput(frame, toChannelsLast(frame, diff, count), count,
-                         frame.at(*m_locations.diffSrc) + first * s.in.imageFloats());
+                computeInputGradient(frame, toChannelsLast(frame, diff, count), count,
+                                     frame.at(*m_locations.diffSrc) + first * s.in.imageFloats());
             }
         });
     }
@@ -61,8 +68,8 @@ private:
         if (!m_pooling) {
             return diff;
         }
-        const auto* origin = frame.at<MaxPoolingPasses::ArgmaxIndex>(m_locations.argmax) + first * s.out.imageFloats();
-        m_pooling->backward(std::size_t(count) * s.convOut.planes, diff, origin, frame.at(m_scratch.convOut));
+        const auto* argmax = frame.at<MaxPoolingPasses::ArgmaxIndex>(m_locations.argmax) + first * s.out.imageFloats();
+        m_pooling->backward(std::size_t(count) * s.convOut.planes, diff, argmax, frame.at(m_scratch.convOut));
         return frame.at(m_scratch.convOut);
     }
 
@@ -107,7 +114,7 @@ private:
         return frame.at(m_scratch.flat);
     }
 
-    void sumInput(const Frame& frame, const float* diff, int count, float* diffSrc) const
+    void computeInputGradient(const Frame& frame, const float* diff, int count, float* diffSrc) const
     {
         const ConvolutionSizes& s = m_sizes;
         float* to = s.padding == 0 ? diffSrc : frame.at(m_scratch.sum);
@@ -185,18 +192,18 @@ private:
 
 void appendDenseBackward(ProgramBuilder& builder, const ConvolutionSizes& s, const BackwardLocations& locations)
 {
-    const auto together = std::size_t(s.groupSize);
+    const auto groupSize = std::size_t(s.groupSize);
     const Tensor padded = allocateScratch(builder, s.paddedScratchFloats());
-    const Tensor middle = allocateScratch(builder, s.pooling ? together * s.convOut.imageFloats() : 0);
+    const Tensor convOut = allocateScratch(builder, s.pooling ? groupSize * s.convOut.imageFloats() : 0);
     Tensor packed, flat, sum;
     if (locations.diffSrc) {
         const auto filters = std::size_t(s.convOut.channels);
         packed = allocateScratch(builder, filters * std::size_t(s.in.blocks()) * s.in.kernels.lanes * s.taps());
-        flat = allocateScratch(builder, together * std::size_t(s.convOut.pixels()) * filters);
-        sum = allocateScratch(builder, together * s.paddedIn.imageFloats());
+        flat = allocateScratch(builder, groupSize * std::size_t(s.convOut.pixels()) * filters);
+        sum = allocateScratch(builder, groupSize * s.paddedIn.imageFloats());
     }
     builder.addStep(std::make_shared<DenseBackward>(
-        s, locations, DenseScratch{padded.location, middle.location, packed.location, flat.location, sum.location}));
+        s, locations, DenseScratch{padded.location, convOut.location, packed.location, flat.location, sum.location}));
 }
 
 }  // namespace gossip::nn

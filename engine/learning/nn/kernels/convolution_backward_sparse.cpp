@@ -38,9 +38,9 @@ struct SparseScratch {
 
 class SparseBackward final : public Kernel {
 public:
-    SparseBackward(const ConvolutionSizes& sizes, const BackwardLocations& places, const SparseScratch& scratch)
+    SparseBackward(const ConvolutionSizes& sizes, const BackwardLocations& locations, const SparseScratch& scratch)
         : m_sizes(sizes),
-          m_locations(places),
+          m_locations(locations),
           m_scratch(scratch),
           m_window(sizes)
     {
@@ -67,7 +67,10 @@ public:
         if (m_locations.diffSrc) {
             const float* weights = frame.at(m_locations.weights);
             float* rows = frame.at(m_scratch.filters);
-            std::fill_n(rows, m_window.row > m_window.rowValues ? filters() * m_window.floats : 0, 0.0F);
+            const bool hasVectorPadding = m_window.row > m_window.rowValues;
+            if (hasVectorPadding) {
+                std::fill_n(rows, filters() * m_window.floats, 0.0F);
+            }
             forEachWeightBlock([&](std::size_t inWeights, std::size_t inRows, std::size_t count) {
                 copyTransposed(weights + inWeights, lanes, rows + inRows, m_window.floats, m_window.rowValues, count);
             });
@@ -78,8 +81,8 @@ public:
                                         s.padded(frame.at(m_locations.src), first, count, buffer), filterRows(),
                                         diffFilters);
             if (m_locations.diffSrc) {
-                sumInput(frame, transposed(frame, gradient, count), count,
-                         frame.at(*m_locations.diffSrc) + first * s.in.imageFloats());
+                computeInputGradient(frame, transposed(frame, gradient, count), count,
+                                     frame.at(*m_locations.diffSrc) + first * s.in.imageFloats());
             }
         });
         float* diffWeights = frame.at(m_locations.diffWeights);
@@ -108,13 +111,14 @@ private:
         }
     }
 
+    /// Returns G for \p count images, starting at image \p first, with one row per filter.
     [[nodiscard]] SparseRows byFilter(const Frame& frame, std::size_t first, int count) const
     {
         const FeatureMapLayout& out = m_sizes.out;
         const SparseRows rows{filters(), std::size_t(count) * m_corners.size(),
                               frame.at<SparseEntry>(m_scratch.byFilter),
                               frame.at<std::uint32_t>(m_scratch.filterCounts)};
-        const std::uint32_t* const origins = m_argmaxOffsets.data();
+        const std::uint32_t* const argmaxOffsets = m_argmaxOffsets.data();
         const std::size_t step = out.lanes;
         std::fill_n(rows.counts, rows.rows, 0U);
         for (std::size_t image = 0; image < std::size_t(count); ++image) {
@@ -122,15 +126,18 @@ private:
             for (std::size_t filter = 0; filter < rows.rows; ++filter) {
                 const std::size_t at = (first + image) * out.imageFloats() + filter / step * out.plane + filter % step;
                 const float* diff = frame.at(m_locations.diffDst) + at;
-                const auto* origin = frame.at<MaxPoolingPasses::ArgmaxIndex>(m_locations.argmax) + at;
+                const auto* argmax = frame.at<MaxPoolingPasses::ArgmaxIndex>(m_locations.argmax) + at;
                 SparseEntry* const row = rows.entries + filter * rows.rowCapacity;
                 SparseEntry* next = row + rows.counts[filter];
                 for (const std::uint32_t corner : m_corners) {
                     const float value = *diff;
-                    *next = {value, begin + corner + origins[*origin]};
-                    next += std::bit_cast<std::uint32_t>(value) << 1U != 0 ? 1 : 0;  // Avoids an unpredictable branch.
+                    *next = {value, begin + corner + argmaxOffsets[*argmax]};
+                    // Every entry is written, but only a nonzero one is kept, which avoids an unpredictable branch.
+                    // The shift drops the sign bit, so that −0 counts as zero.
+                    const bool isNonzero = (std::bit_cast<std::uint32_t>(value) << 1U) != 0;
+                    next += int(isNonzero);
                     diff += step;
-                    origin += step;
+                    argmax += step;
                 }
                 rows.counts[filter] = std::uint32_t(next - row);
             }
@@ -138,6 +145,7 @@ private:
         return rows;
     }
 
+    /// Returns Gᵀ, which has one row per window.
     [[nodiscard]] SparseRows transposed(const Frame& frame, const SparseRows& byFilter, int count) const
     {
         const SparseRows rows{std::size_t(count) * std::size_t(m_sizes.paddedIn.pixels()), filters(),
@@ -152,7 +160,7 @@ private:
         return rows;
     }
 
-    void sumInput(const Frame& frame, const SparseRows& byWindow, int count, float* diffSrc) const
+    void computeInputGradient(const Frame& frame, const SparseRows& byWindow, int count, float* diffSrc) const
     {
         const ConvolutionSizes& s = m_sizes;
         std::fill_n(diffSrc, std::size_t(count) * s.in.imageFloats(), 0.0F);
@@ -186,10 +194,12 @@ bool isSparseFaster(const ConvolutionSizes& s)
         return false;
     }
     const double dense = double(s.convOut.pixels()) * s.convOut.blocks() * double(s.terms());
-    return dense > double(s.out.pixels()) * s.out.channels * (kOverhead + double(WindowVectors(s).inFilter.size()));
+    const double sparse =
+        double(s.out.pixels()) * s.out.channels * (kOverhead + double(WindowVectors(s).inFilter.size()));
+    return dense > sparse;
 }
 
-void appendSparseBackward(ProgramBuilder& builder, const ConvolutionSizes& s, const BackwardLocations& places)
+void appendSparseBackward(ProgramBuilder& builder, const ConvolutionSizes& s, const BackwardLocations& locations)
 {
     const auto filters = std::size_t(s.convOut.channels);
     const std::size_t filterFloats = filters * WindowVectors(s).floats;
@@ -198,17 +208,22 @@ void appendSparseBackward(ProgramBuilder& builder, const ConvolutionSizes& s, co
     const Tensor byFilter = allocateScratch<SparseEntry>(builder, filters * std::size_t(s.groupSize * s.out.pixels()));
     const Tensor filterCounts = allocateScratch<std::uint32_t>(builder, filters);
     Tensor rows, sum, byWindow, windowCounts;
-    if (places.diffSrc) {
+    if (locations.diffSrc) {
         const std::size_t windows = std::size_t(s.groupSize) * std::size_t(s.paddedIn.pixels());
         rows = allocateScratch(builder, filterFloats);
         sum = allocateScratch(builder, s.paddedScratchFloats());
         byWindow = allocateScratch<SparseEntry>(builder, windows * filters);
         windowCounts = allocateScratch<std::uint32_t>(builder, windows);
     }
-    builder.addStep(std::make_shared<SparseBackward>(
-        s, places,
-        SparseScratch{padded.location, diffFilters.location, byFilter.location, filterCounts.location, rows.location,
-                      sum.location, byWindow.location, windowCounts.location}));
+    builder.addStep(std::make_shared<SparseBackward>(s, locations,
+                                                     SparseScratch{.padded = padded.location,
+                                                                   .diffFilters = diffFilters.location,
+                                                                   .byFilter = byFilter.location,
+                                                                   .filterCounts = filterCounts.location,
+                                                                   .filters = rows.location,
+                                                                   .sum = sum.location,
+                                                                   .byWindow = byWindow.location,
+                                                                   .windowCounts = windowCounts.location}));
 }
 
 }  // namespace gossip::nn

@@ -41,13 +41,13 @@ public:
 
     void compute(const float* bias, const float* from, int count, float* scratch, float* to) const override
     {
-        const FeatureMapLayout& middle = m_sizes.convOut;
-        PixelSumArgs sums{.terms = m_terms, .toBlock = middle.block, .lowerBound = m_sizes.lowerBound()};
-        const std::span<const PixelPair> pixels(m_pixels.data(), std::size_t(count * middle.pixels()));
-        forEachBlockChunk(middle, [&](int block, int blocks) {
-            sums.bias = bias + std::size_t(block) * middle.kernels.lanes;
-            middle.kernels.sumPixels(sums, pixels, blocks, from, scratch + packedAt(block),
-                                     to + std::size_t(block) * middle.block);
+        const FeatureMapLayout& convOut = m_sizes.convOut;
+        PixelSumArgs sums{.terms = m_terms, .toBlock = convOut.block, .lowerBound = m_sizes.lowerBound()};
+        const std::span<const PixelPair> pixels(m_pixels.data(), std::size_t(count * convOut.pixels()));
+        forEachBlockChunk(convOut, [&](int block, int blocks) {
+            sums.bias = bias + std::size_t(block) * convOut.kernels.lanes;
+            convOut.kernels.sumPixels(sums, pixels, blocks, from, scratch + packedAt(block),
+                                      to + std::size_t(block) * convOut.block);
         });
     }
 

@@ -23,20 +23,20 @@ public:
           m_terms(m_channels)
     {
         std::iota(m_terms.begin(), m_terms.end(), 0U);
-        const FeatureMapLayout& middle = sizes.convOut;
+        const FeatureMapLayout& convOut = sizes.convOut;
         const auto side = int(winograd::kOutputSide);
         for (int image = 0; image < sizes.groupSize; ++image) {
-            for (int y = 0; y < middle.height; y += side) {
-                for (int x = 0; x < middle.width; x += side) {
+            for (int y = 0; y < convOut.height; y += side) {
+                for (int x = 0; x < convOut.width; x += side) {
                     m_rows.push_back({std::uint32_t(m_tiles.size() * m_channels),
                                       std::uint32_t(m_tiles.size() * ConvolutionKernels::kBlocks * m_lanes)});
                     // The last tiles are aligned with the image edge and may overlap their neighbors.
-                    m_tiles.push_back(sizes.windowAndOutput(image, std::min(y, middle.height - side),
-                                                            std::min(x, middle.width - side)));
+                    m_tiles.push_back(sizes.windowAndOutput(image, std::min(y, convOut.height - side),
+                                                            std::min(x, convOut.width - side)));
                 }
             }
         }
-        m_filterStep = winograd::paddedStride(std::size_t(middle.blocks()) * m_channels * m_lanes);
+        m_filterStep = winograd::paddedStride(std::size_t(convOut.blocks()) * m_channels * m_lanes);
         m_inputStep = winograd::paddedStride(m_tiles.size() * m_channels);
         m_productStep = winograd::paddedStride(m_tiles.size() * ConvolutionKernels::kBlocks * m_lanes);
     }
@@ -62,7 +62,7 @@ public:
     void compute(const float* bias, const float* from, int count, float* scratch, float* to) const override
     {
         static constexpr std::array<float, ConvolutionKernels::kBlocks * kMaxLanes> kNoBias alignas(64){};
-        const FeatureMapLayout& middle = m_sizes.convOut;
+        const FeatureMapLayout& convOut = m_sizes.convOut;
         const std::size_t tiles = m_tiles.size() / std::size_t(m_sizes.groupSize) * std::size_t(count);
         float* const inputs = scratch + Tiling::kProducts * m_filterStep;
         float* const products = inputs + Tiling::kProducts * m_inputStep;
@@ -71,22 +71,22 @@ public:
                 m_lanes, m_channels / m_lanes, from + m_tiles[i].from, {m_lanes, m_sizes.paddedRow(), m_channels},
                 inputs + m_rows[i].from, Tiling::scratchStrides(m_lanes, m_inputStep));
         }
-        forEachBlockChunk(middle, [&](int block, int blocks) {
+        forEachBlockChunk(convOut, [&](int block, int blocks) {
             const std::size_t filter = std::size_t(block) * m_lanes;
             for (std::size_t p = 0; p < Tiling::kProducts; ++p) {
                 // The first interpolation point is 1, so its product enters every output unscaled and can carry the
                 // bias.
                 const PixelSumArgs sums{m_terms, m_lanes, p == 0 ? bias + filter : kNoBias.data()};
-                middle.kernels.sumPixels(sums, {m_rows.data(), tiles}, blocks, inputs + p * m_inputStep,
-                                         scratch + p * m_filterStep + filter * m_channels,
-                                         products + p * m_productStep);
+                convOut.kernels.sumPixels(sums, {m_rows.data(), tiles}, blocks, inputs + p * m_inputStep,
+                                          scratch + p * m_filterStep + filter * m_channels,
+                                          products + p * m_productStep);
             }
             for (std::size_t i = 0; i < tiles; ++i) {
                 winograd::transform<Tiling::kOutputTransform>(
                     m_lanes, std::size_t(blocks), products + m_rows[i].to,
                     Tiling::scratchStrides(m_lanes, m_productStep),
-                    to + m_tiles[i].to + std::size_t(block) * middle.block,
-                    {middle.block, std::size_t(middle.width) * middle.lanes, middle.lanes}, m_sizes.lowerBound());
+                    to + m_tiles[i].to + std::size_t(block) * convOut.block,
+                    {convOut.block, std::size_t(convOut.width) * convOut.lanes, convOut.lanes}, m_sizes.lowerBound());
             }
         });
     }
@@ -113,9 +113,11 @@ bool isWinogradFaster(const ConvolutionSizes& s)
     const auto filters = std::size_t(s.convOut.channels);
     const std::size_t tiles = std::size_t(s.convOut.pixels()) / (winograd::kOutputSide * winograd::kOutputSide);
     const std::size_t inputSide = winograd::kOutputSide + std::size_t(s.kernel) - 1;
-    return (s.kernel == 5 || s.kernel == 3) && s.stride == 1 && channels % s.convOut.kernels.lanes == 0 &&
-           std::min(s.convOut.height, s.convOut.width) >= int(winograd::kOutputSide) &&
-           inputSide * inputSide * (channels * filters + tiles * (channels + filters)) <= kMaxScratchFloats;
+    const bool hasTransform = (s.kernel == 5 || s.kernel == 3) && s.stride == 1;
+    const bool fillsVectors = channels % s.convOut.kernels.lanes == 0;
+    const bool fillsTile = std::min(s.convOut.height, s.convOut.width) >= int(winograd::kOutputSide);
+    const std::size_t scratchFloats = inputSide * inputSide * (channels * filters + tiles * (channels + filters));
+    return hasTransform && fillsVectors && fillsTile && scratchFloats <= kMaxScratchFloats;
 }
 
 std::unique_ptr<ForwardAlgorithm> makeWinogradForward(const ConvolutionSizes& sizes)

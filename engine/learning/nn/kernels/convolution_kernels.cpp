@@ -11,8 +11,8 @@ namespace gossip::nn {
 namespace {
 
 constexpr int kBlocks = ConvolutionKernels::kBlocks;
-constexpr int kPixels = 8;
-constexpr int kPlaces = 16;
+constexpr int kPixels = 8;   // The most output pixels that one micro-kernel computes.
+constexpr int kPlaces = 16;  // The most values of a kernel row whose gradient one micro-kernel sums.
 
 /// Number of accumulators that fit in registers next to the weights and one input value. AVX2 has 16 registers and
 /// AVX-512 has 32.
@@ -43,6 +43,8 @@ GOSSIP_KERNEL const auto& vectorAt(const float* floats)
     return *reinterpret_cast<const typename Lanes<N>::Floats*>(floats);
 }
 
+/// Adds the input at offset \p place of each pixel, times its weights, to the sums. Here and below, subtracting a zero
+/// vector from a scalar broadcasts it to all lanes.
 template <std::size_t N, int Pixels, int Blocks>
 GOSSIP_KERNEL void addTerm(const float* const (&read)[Pixels], std::size_t place, const float* weights,
                            typename Lanes<N>::Floats (&sums)[Pixels][Blocks])
@@ -62,6 +64,7 @@ GOSSIP_KERNEL void addTerm(const float* const (&read)[Pixels], std::size_t place
     }
 }
 
+/// Computes a tile of Pixels × Blocks output vectors, whose sums stay in registers.
 template <std::size_t N, int Pixels, int Blocks>
 GOSSIP_KERNEL void sumSomePixels(const PixelSumArgs& s, const PixelPair* pixels, const float* from,
                                  const float* weights, float* to)
@@ -109,7 +112,9 @@ GOSSIP_KERNEL void sumSomePixels(const PixelSumArgs& s, const PixelPair* pixels,
     }
 }
 
+/// Accumulates a tile of TapRows × Places × Blocks vectors of the weight gradient over all output pixels.
 template <std::size_t N, int TapRows, int Places, int Blocks>
+// NOLINTNEXTLINE(readability-function-cognitive-complexity): one unrolled loop nest keeps the sums in registers.
 GOSSIP_KERNEL void sumSomeWeights(const WeightGradientArgs& s, const float* src, const float* diff, float* weights)
 {
     using Floats = typename Lanes<N>::Floats;
@@ -203,21 +208,30 @@ void sumWeights(const WeightGradientArgs& s, int blocks, const float* src, const
     static constexpr auto kTable = placeTable<N>(std::make_index_sequence<std::size_t(kPlaces * kBlocks)>());
     static constexpr auto kTwoRows = rowsTable<N, 2>(std::make_index_sequence<std::size_t(kSums<N> / 3)>());
     static constexpr auto kThreeRows = rowsTable<N, 3>(std::make_index_sequence<std::size_t(kSums<N> / 4)>());
+    // One short kernel row has too few sums to fill the registers, so two or three rows are computed together.
+    const bool combinesRows = blocks <= 1 && s.places <= kTwoRows.size();
+    const int maxRows = s.places > kThreeRows.size() ? 2 : 3;
+    const auto microKernelFor = [blocks](int rowCount, int placeCount) {
+        if (rowCount == 3) {
+            return kThreeRows[std::size_t(placeCount - 1)];
+        }
+        if (rowCount == 2) {
+            return kTwoRows[std::size_t(placeCount - 1)];
+        }
+        return kTable[std::size_t((placeCount - 1) * kBlocks + blocks - 1)];
+    };
     for (int row = 0, rows = 0; row < int(s.kernelRows); row += rows) {
-        rows = blocks > 1 || s.places > kTwoRows.size()
-                   ? 1
-                   : nextChunkSize(int(s.kernelRows) - row, s.places > kThreeRows.size() ? 2 : 3);
+        rows = combinesRows ? nextChunkSize(int(s.kernelRows) - row, maxRows) : 1;
         for (int place = 0, places = 0; place < int(s.places); place += places) {
             places = rows > 1 ? int(s.places) : nextChunkSize(int(s.places) - place, maxPlaces<N>(blocks));
-            const auto sum = rows == 3   ? kThreeRows[std::size_t(places - 1)]
-                             : rows == 2 ? kTwoRows[std::size_t(places - 1)]
-                                         : kTable[std::size_t((places - 1) * kBlocks + blocks - 1)];
+            const auto sum = microKernelFor(rows, places);
             sum(s, src + std::size_t(row) * s.srcKernelRow + place, diff,
                 weights + (std::size_t(row) * s.places + std::size_t(place)) * N);
         }
     }
 }
 
+/// Computes to += sparse × from for the first Count vectors of each dense row.
 template <std::size_t N, int Count>
 GOSSIP_KERNEL void addSomeOfProduct(const SparseRows& sparse, const DenseRows& fromRows, const float* from,
                                     const DenseRows& toRows, float* to)
@@ -281,7 +295,7 @@ GOSSIP_KERNEL void sumVectors(std::size_t count, std::size_t step, const float* 
 }
 
 template <std::size_t N>
-GOSSIP_KERNEL void dropNegative(std::size_t floats, const float* dst, float* diff)
+GOSSIP_KERNEL void backwardRelu(std::size_t floats, const float* dst, float* diff)
 {
     using Floats = typename Lanes<N>::Floats;
     for (std::size_t i = 0; i < floats; i += N) {
@@ -295,7 +309,7 @@ constexpr ConvolutionKernels kKernels{N,
                                       sumWeights<N>,
                                       addProduct<N>,
                                       compiledFor<N, &sumVectors<N>>(),
-                                      compiledFor<N, &dropNegative<N>>()};
+                                      compiledFor<N, &backwardRelu<N>>()};
 
 }  // namespace
 

@@ -54,11 +54,11 @@ struct DenseRows {
 /// kernel position.
 struct WeightGradientArgs {
     std::size_t kernelRows, places;  ///< `places` is the number of contiguous values per kernel row: width × channels.
-    std::size_t images, rows, columns;
+    std::size_t images, rows, columns;       ///< The extent of the output.
     std::size_t srcImage, srcRow, srcPixel;  ///< Input strides between the windows of consecutive outputs.
-    std::size_t srcKernelRow;
-    std::size_t diffImage, diffRow, diffPixel, diffBlock;
-    std::size_t weightsBlock;
+    std::size_t srcKernelRow;                ///< Input stride between the rows of one window.
+    std::size_t diffImage, diffRow, diffPixel, diffBlock;  ///< Strides of the output gradient.
+    std::size_t weightsBlock;  ///< Stride between the weights of consecutive blocks of filters.
 };
 
 /// A table of convolution micro-kernels compiled for one vector width.
@@ -80,7 +80,7 @@ struct ConvolutionKernels {
     /// Adds `count` vectors, spaced `step` floats apart, to `sum`.
     void (*sumVectors)(std::size_t count, std::size_t step, const float* from, float* sum);
     /// Backward pass of ReLU: zeroes the gradient wherever the output was not positive.
-    void (*dropNegative)(std::size_t floats, const float* dst, float* diff);
+    void (*backwardRelu)(std::size_t floats, const float* dst, float* diff);
 };
 
 inline constexpr std::size_t kMaxLanes = 16;
@@ -93,7 +93,13 @@ const ConvolutionKernels* convolutionKernels(int floats);
 /// because a small chunk has too few independent sums to hide the instruction latency.
 constexpr int nextChunkSize(int left, int maxChunk)
 {
-    return left >= 2 * maxChunk ? maxChunk : left > maxChunk ? (left + 1) / 2 : left;
+    if (left >= 2 * maxChunk) {
+        return maxChunk;
+    }
+    if (left > maxChunk) {
+        return (left + 1) / 2;
+    }
+    return left;
 }
 
 }  // namespace gossip::nn

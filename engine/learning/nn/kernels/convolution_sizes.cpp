@@ -21,6 +21,12 @@ void copyShort(const float* from, std::size_t fromStep, float* to, std::size_t t
     }
 }
 
+/// Returns all channels if they fill whole vectors, and otherwise those of one vector.
+std::size_t contiguousChannels(std::size_t channels, std::size_t vectorLanes)
+{
+    return channels % vectorLanes == 0 ? channels : vectorLanes;
+}
+
 }  // namespace
 
 FeatureMapLayout::FeatureMapLayout(const ImageShape& shape)
@@ -28,7 +34,7 @@ FeatureMapLayout::FeatureMapLayout(const ImageShape& shape)
       channels(shape.channels),
       height(shape.height),
       width(shape.width),
-      lanes(std::size_t(channels) % kernels.lanes == 0 ? std::size_t(channels) : kernels.lanes),
+      lanes(contiguousChannels(std::size_t(channels), kernels.lanes)),
       planes((std::size_t(channels) + lanes - 1) / lanes),
       plane(std::size_t(pixels()) * lanes),
       block(lanes == kernels.lanes ? plane : kernels.lanes)
@@ -37,7 +43,8 @@ FeatureMapLayout::FeatureMapLayout(const ImageShape& shape)
 Layout FeatureMapLayout::layout(int images) const
 {
     using Tag = dnnl::memory::format_tag;
-    const Tag tag = lanes == std::size_t(channels) ? Tag::nhwc : lanes == 16 ? Tag::nChw16c : Tag::nChw8c;
+    const Tag blocked = lanes == 16 ? Tag::nChw16c : Tag::nChw8c;
+    const Tag tag = lanes == std::size_t(channels) ? Tag::nhwc : blocked;
     return {{images, channels, height, width}, dnnl::memory::data_type::f32, tag};
 }
 
@@ -54,17 +61,17 @@ ConvolutionSizes::ConvolutionSizes(const FusedConvolution::FusedLayers& parts, i
       out(parts.out)
 {
     if (parts.pooling) {
-        pooling = MaxPoolingShape{0,
-                                  convOut.lanes,
-                                  convOut.height,
-                                  convOut.width,
-                                  out.height,
-                                  out.width,
-                                  parts.pooling->kernel,
-                                  poolingStride(*parts.pooling),
-                                  parts.pooling->padding};
+        pooling = MaxPoolingShape{.lanes = convOut.lanes,
+                                  .inHeight = convOut.height,
+                                  .inWidth = convOut.width,
+                                  .outHeight = out.height,
+                                  .outWidth = out.width,
+                                  .kernel = parts.pooling->kernel,
+                                  .stride = poolingStride(*parts.pooling),
+                                  .padding = parts.pooling->padding};
     }
-    groupSize = std::clamp(int(kGroupBytes / ((paddedFloats() + convOut.imageFloats()) * sizeof(float))), 1, batch);
+    const std::size_t bytesPerImage = (paddedFloats() + convOut.imageFloats()) * sizeof(float);
+    groupSize = std::clamp(int(kGroupBytes / bytesPerImage), 1, batch);
 }
 
 const float* ConvolutionSizes::padded(const float* src, std::size_t first, int count, float* scratch) const
@@ -120,6 +127,7 @@ void copyTransposed(const float* from, std::size_t fromStep, float* to, std::siz
             }
         }
     }
+    // Copy what the tiles have left at the right and bottom edges.
     for (std::size_t y = 0; y < rows; ++y) {
         for (std::size_t x = y < wholeRows ? wholeColumns : 0; x < columns; ++x) {
             to[x * toStep + y] = from[y * fromStep + x];

@@ -13,9 +13,10 @@ struct ProductParameters {
     Tensor bias;
 };
 
+/// Appends the forward step and returns its output. \p src must have the layout that \p descriptor expects.
 template <class Primitive>
-Tensor runForward(ProgramBuilder& builder, const typename Primitive::primitive_desc& descriptor, const Tensor& src,
-                  const ProductParameters& parameters)
+Tensor appendProductForward(ProgramBuilder& builder, const typename Primitive::primitive_desc& descriptor,
+                            const Tensor& src, const ProductParameters& parameters)
 {
     const Tensor weights = builder.reordered(parameters.weights, descriptor.weights_desc());
     Tensor dst = builder.allocate(descriptor.dst_desc());
@@ -27,8 +28,8 @@ Tensor runForward(ProgramBuilder& builder, const typename Primitive::primitive_d
 
 /// Appends the step that writes the weight and bias gradients into the flat gradient array.
 template <class Primitive>
-void runBackwardWeights(ProgramBuilder& builder, const typename Primitive::primitive_desc& descriptor,
-                        const Tensor& src, const Tensor& diffDst, const ProductParameters& parameters)
+void appendProductBackwardWeights(ProgramBuilder& builder, const typename Primitive::primitive_desc& descriptor,
+                                  const Tensor& src, const Tensor& diffDst, const ProductParameters& parameters)
 {
     const Tensor wantedSrc = builder.reordered(src, descriptor.src_desc());
     const Tensor wantedDiffDst = builder.reordered(diffDst, descriptor.diff_dst_desc());
@@ -45,9 +46,10 @@ void runBackwardWeights(ProgramBuilder& builder, const typename Primitive::primi
     }
 }
 
+/// Appends the step that computes the gradient of the input, and returns that gradient.
 template <class Primitive>
-Tensor runBackwardData(ProgramBuilder& builder, const typename Primitive::primitive_desc& descriptor,
-                       const Tensor& diffDst, const ProductParameters& parameters)
+Tensor appendProductBackwardData(ProgramBuilder& builder, const typename Primitive::primitive_desc& descriptor,
+                                 const Tensor& diffDst, const ProductParameters& parameters)
 {
     const Tensor weights = builder.reordered(parameters.weights, descriptor.weights_desc());
     const Tensor wantedDiffDst = builder.reordered(diffDst, descriptor.diff_dst_desc());

@@ -88,8 +88,11 @@ template <const auto& Matrix>
 void transform(std::size_t lanes, std::size_t count, const float* from, TileStrides read, float* to,
                TileStrides written, float lowerBound = kNoLowerBound)
 {
-    (lanes == 16 ? compiledFor<16, &transformSquares<16, Matrix>>()
-                 : compiledFor<8, &transformSquares<8, Matrix>>())(count, from, read, to, written, lowerBound);
+    if (lanes == 16) {
+        compiledFor<16, &transformSquares<16, Matrix>>()(count, from, read, to, written, lowerBound);
+    } else {
+        compiledFor<8, &transformSquares<8, Matrix>>()(count, from, read, to, written, lowerBound);
+    }
 }
 
 /// Rounds a matrix stride up to an odd number of cache lines. All matrices are traversed at once and must not map to
@@ -112,7 +115,9 @@ struct Tiling {
         for (std::size_t j = 0; j < kPoints.size(); ++j) {
             double entry = 1.0;
             for (const double other : kPoints) {
-                entry /= other == kPoints[j] ? 1.0 : kPoints[j] - other;
+                if (other != kPoints[j]) {
+                    entry /= kPoints[j] - other;
+                }
             }
             for (std::size_t power = 0; power < FilterSide; ++power, entry *= kPoints[j]) {
                 matrix[j][power] = entry;
@@ -128,7 +133,10 @@ struct Tiling {
         for (std::size_t j = 0; j < kInputSide; ++j) {
             matrix[j][0] = 1.0;
             for (std::size_t other = 0; other < kPoints.size(); ++other) {
-                for (std::size_t power = kInputSide; other != j && power-- > 0;) {
+                if (other == j) {
+                    continue;
+                }
+                for (std::size_t power = kInputSide; power-- > 0;) {
                     matrix[j][power] = (power > 0 ? matrix[j][power - 1] : 0.0) - kPoints[other] * matrix[j][power];
                 }
             }

@@ -60,8 +60,8 @@ Tensor Convolution::forward(ProgramBuilder& builder, const Tensor& src)
                                                {{anyLayout(shape.src), m_parameters.weights.layout, dst},
                                                 {anyLayout(shape.src), anyLayout(shape.weights), dst}});
     builder.recordImplementation(m_name + " forward", descriptor.impl_info_str());
-    return runForward<dnnl::convolution_forward>(builder, descriptor, builder.reordered(src, descriptor.src_desc()),
-                                                 m_parameters);
+    return appendProductForward<dnnl::convolution_forward>(builder, descriptor,
+                                                           builder.reordered(src, descriptor.src_desc()), m_parameters);
 }
 
 Tensor Convolution::forwardTraining(ProgramBuilder& builder, const Tensor& src)
@@ -76,7 +76,7 @@ Tensor Convolution::forwardTraining(ProgramBuilder& builder, const Tensor& src)
     }
     m_srcLayout = src.layout;
     m_src = builder.reordered(src, m_forward.src_desc());
-    return runForward<dnnl::convolution_forward>(builder, m_forward, m_src, m_parameters);
+    return appendProductForward<dnnl::convolution_forward>(builder, m_forward, m_src, m_parameters);
 }
 
 void Convolution::backwardWeights(ProgramBuilder& builder, const Tensor& diffDst)
@@ -87,7 +87,7 @@ void Convolution::backwardWeights(ProgramBuilder& builder, const Tensor& diffDst
         builder.engine(), m_sizes, m_forward,
         {{m_src.layout, anyWeights, diffDst.layout}, {anyLayout(m_sizes.src), anyWeights, anyLayout(m_sizes.dst)}});
     builder.recordImplementation(what, descriptor.impl_info_str());
-    runBackwardWeights<dnnl::convolution_backward_weights>(builder, descriptor, m_src, diffDst, m_parameters);
+    appendProductBackwardWeights<dnnl::convolution_backward_weights>(builder, descriptor, m_src, diffDst, m_parameters);
 }
 
 Tensor Convolution::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc)
@@ -105,7 +105,7 @@ Tensor Convolution::backward(ProgramBuilder& builder, const Tensor& diffDst, boo
                                                    {anySrc, anyWeights, diffDst.layout},
                                                    {anySrc, anyWeights, anyLayout(m_sizes.dst)}});
     builder.recordImplementation(what, dataPass.impl_info_str());
-    return runBackwardData<dnnl::convolution_backward_data>(builder, dataPass, diffDst, m_parameters);
+    return appendProductBackwardData<dnnl::convolution_backward_data>(builder, dataPass, diffDst, m_parameters);
 }
 
 Result<LayerShape> convolutionShape(const LayerContext& context)

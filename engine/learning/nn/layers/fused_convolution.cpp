@@ -21,12 +21,13 @@ struct ForwardLocations {
     MemoryLocation padded, sums, paddedBias, convOut;  ///< Scratch buffers.
 };
 
+/// Runs the convolution, the ReLU and the pooling on one group of images after the other.
 class FusedConvolutionForward final : public Kernel {
 public:
-    FusedConvolutionForward(const ConvolutionSizes& sizes, std::unique_ptr<ForwardAlgorithm> sums,
+    FusedConvolutionForward(const ConvolutionSizes& sizes, std::unique_ptr<ForwardAlgorithm> forwardAlgorithm,
                             const ForwardLocations& locations, bool isTraining)
         : m_sizes(sizes),
-          m_algorithm(std::move(sums)),
+          m_algorithm(std::move(forwardAlgorithm)),
           m_locations(locations)
     {
         if (sizes.pooling) {
@@ -90,9 +91,12 @@ public:
         for (std::size_t image = 0; image < std::size_t(m_sizes.images); ++image) {
             float* diff = frame.at(m_locations.diffDst) + image * out.imageFloats();
             if (m_sizes.relu) {
-                out.kernels.dropNegative(out.imageFloats(), frame.at(m_dst) + image * out.imageFloats(), diff);
+                out.kernels.backwardRelu(out.imageFloats(), frame.at(m_dst) + image * out.imageFloats(), diff);
             }
-            for (std::size_t b = 0; m_diffBias && b < blocks; ++b) {
+            if (!m_diffBias) {
+                continue;
+            }
+            for (std::size_t b = 0; b < blocks; ++b) {
                 out.kernels.sumVectors(std::size_t(out.pixels()), out.lanes, diff + b * out.block,
                                        frame.at(*m_diffBias) + b * n);
             }
@@ -155,19 +159,25 @@ Tensor FusedConvolution::forward(ProgramBuilder& builder, const Tensor& given)
     Tensor dst = builder.allocate(s.out.layout(images));
     const Tensor padded = allocateScratch(builder, s.paddedScratchFloats());
     const bool isWinograd = isWinogradFaster(s);
-    std::unique_ptr<ForwardAlgorithm> sums = isWinograd ? makeWinogradForward(s) : makeDirectForward(s);
-    const Tensor scratch = allocateScratch(builder, sums->scratchFloats());
+    std::unique_ptr<ForwardAlgorithm> forwardAlgorithm = isWinograd ? makeWinogradForward(s) : makeDirectForward(s);
+    const Tensor scratch = allocateScratch(builder, forwardAlgorithm->scratchFloats());
     const Tensor bias = allocateScratch(builder, std::size_t(s.convOut.blocks()) * s.convOut.kernels.lanes);
-    const Tensor middle = allocateScratch(builder, s.pooling ? std::size_t(s.groupSize) * s.convOut.imageFloats() : 0);
+    const Tensor convOut = allocateScratch(builder, s.pooling ? std::size_t(s.groupSize) * s.convOut.imageFloats() : 0);
     Tensor argmax;
     if (s.pooling && builder.isTraining()) {
         argmax = allocateScratch<MaxPoolingPasses::ArgmaxIndex>(builder, std::size_t(images) * s.out.imageFloats());
     }
-    builder.addStep(std::make_shared<FusedConvolutionForward>(
-        s, std::move(sums),
-        ForwardLocations{src.location, m_weights.location, locationIfAny(m_bias), dst.location, argmax.location,
-                         padded.location, scratch.location, bias.location, middle.location},
-        builder.isTraining()));
+    builder.addStep(std::make_shared<FusedConvolutionForward>(s, std::move(forwardAlgorithm),
+                                                              ForwardLocations{.src = src.location,
+                                                                               .weights = m_weights.location,
+                                                                               .bias = locationIfAny(m_bias),
+                                                                               .dst = dst.location,
+                                                                               .argmax = argmax.location,
+                                                                               .padded = padded.location,
+                                                                               .sums = scratch.location,
+                                                                               .paddedBias = bias.location,
+                                                                               .convOut = convOut.location},
+                                                              builder.isTraining()));
     builder.recordImplementation(m_name + " forward", isWinograd ? "own, Winograd" : "own");
     if (builder.isTraining()) {
         m_src = src;
@@ -183,9 +193,12 @@ Tensor FusedConvolution::backward(ProgramBuilder& builder, const Tensor& given, 
     const ConvolutionSizes s(m_fused, images, readsPlain(m_src));
     const Tensor diffDst = builder.reordered(given, s.out.layout(images));
     Tensor diffSrc = wantsDiffSrc ? builder.allocate(s.in.layout(images)) : Tensor();
-    const BackwardLocations locations{
-        m_src.location,        m_weights.location, m_argmax.location, diffDst.location, gradientOf(m_weights).location,
-        locationIfAny(diffSrc)};
+    const BackwardLocations locations{.src = m_src.location,
+                                      .weights = m_weights.location,
+                                      .argmax = m_argmax.location,
+                                      .diffDst = diffDst.location,
+                                      .diffWeights = gradientOf(m_weights).location,
+                                      .diffSrc = locationIfAny(diffSrc)};
     builder.addStep(
         std::make_shared<BackwardPrologue>(s, locations, m_dst.location, locationIfAny(gradientOf(m_bias))));
     const char* const implementation = appendFastestBackward(builder, s, locations);

@@ -10,20 +10,22 @@ namespace gossip::nn {
 
 namespace {
 
+constexpr std::size_t kHingesPerInput = 4;
+
 class HingeKernel final : public Kernel {
 public:
     HingeKernel(const Tensor& src, const Tensor& dst)
         : m_src(src.location),
           m_dst(dst.location),
           m_rows(std::size_t(dimsOf(dst.layout)[0])),
-          m_columns(std::size_t(dimsOf(dst.layout)[1]) / 4)
+          m_columns(std::size_t(dimsOf(dst.layout)[1]) / kHingesPerInput)
     {}
 
     void run(Frame& frame) const override
     {
         const float* z = frame.at(m_src);
         float* out = frame.at(m_dst);
-        for (std::size_t row = 0; row < m_rows; ++row, z += m_columns, out += 4 * m_columns) {
+        for (std::size_t row = 0; row < m_rows; ++row, z += m_columns, out += kHingesPerInput * m_columns) {
             for (std::size_t i = 0; i < m_columns; ++i) {
                 out[i] = z[i];
                 out[m_columns + i] = std::abs(z[i]);
@@ -71,7 +73,7 @@ LayerDescriptor hingesDescriptor()
             .name = "hinges",
             .input = LayerInput::flat,
             .shape = [](const LayerContext& context) -> Result<LayerShape> {
-                return LayerShape{context.in, {4 * int(context.in.size()), 1, 1}};
+                return LayerShape{context.in, {int(kHingesPerInput) * int(context.in.size()), 1, 1}};
             },
             .make = makeLayer<Hinges>};
 }

@@ -76,8 +76,8 @@ Tensor Linear::forward(ProgramBuilder& builder, const Tensor& given)
         builder.engine(), shape, Pass::inference, m_relu,
         {{src.layout, weights, dst}, {anySrc, weights, dst}, {src.layout, anyWeights, dst}, {anySrc, anyWeights, dst}});
     builder.recordImplementation(m_name + " forward", descriptor.impl_info_str());
-    return runForward<dnnl::inner_product_forward>(builder, descriptor, builder.reordered(src, descriptor.src_desc()),
-                                                   m_parameters);
+    return appendProductForward<dnnl::inner_product_forward>(
+        builder, descriptor, builder.reordered(src, descriptor.src_desc()), m_parameters);
 }
 
 Tensor Linear::forwardTraining(ProgramBuilder& builder, const Tensor& src)
@@ -92,7 +92,7 @@ Tensor Linear::forwardTraining(ProgramBuilder& builder, const Tensor& src)
     m_parameters.bias = m_table.add(m_shape.parameters[1], plainLayout(m_sizes.bias));
     m_srcLayout = src.layout;
     m_src = builder.reordered(src, m_forward.src_desc());
-    return runForward<dnnl::inner_product_forward>(builder, m_forward, m_src, m_parameters);
+    return appendProductForward<dnnl::inner_product_forward>(builder, m_forward, m_src, m_parameters);
 }
 
 Tensor Linear::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc)
@@ -105,7 +105,8 @@ Tensor Linear::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wan
                                                      {m_src.layout, anyWeights, diffDst.layout},
                                                      {anyLayout(m_sizes.src), anyWeights, anyDst}});
     builder.recordImplementation(m_name + " backward weights", weightsPass.impl_info_str());
-    runBackwardWeights<dnnl::inner_product_backward_weights>(builder, weightsPass, m_src, diffDst, m_parameters);
+    appendProductBackwardWeights<dnnl::inner_product_backward_weights>(builder, weightsPass, m_src, diffDst,
+                                                                       m_parameters);
     m_src = {};
     if (!wantsDiffSrc) {
         return {};
@@ -115,7 +116,7 @@ Tensor Linear::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wan
                                                {m_srcLayout, anyWeights, diffDst.layout},
                                                {anyLayout(m_sizes.src), anyWeights, anyDst}});
     builder.recordImplementation(m_name + " backward data", dataPass.impl_info_str());
-    return runBackwardData<dnnl::inner_product_backward_data>(builder, dataPass, diffDst, m_parameters);
+    return appendProductBackwardData<dnnl::inner_product_backward_data>(builder, dataPass, diffDst, m_parameters);
 }
 
 Result<LayerShape> linearShape(const LayerContext& context)

@@ -14,6 +14,7 @@ namespace gossip::nn {
 
 namespace {
 
+/// Adds the dot product of each patch's features with \p weights to its score. \p values is patches × features.
 /// Separate partial sums let the compiler vectorize without reordering additions.
 GOSSIP_KERNEL void scorePatches(const std::int16_t* values, std::span<const float> weights, std::span<float> scores)
 {
@@ -46,7 +47,8 @@ float logSumOfExponentials(std::span<const float> values)
     return largest + std::log(sum);
 }
 
-/// The patches are read where they are, because standardizing a copy would take longer than the whole step.
+/// The one step of patchHeadProgram(). Its memory holds the logits, the heat map and the pooled features, in this
+/// order. The patches are read where they are, because standardizing a copy would take longer than the whole step.
 class PatchHead final : public Kernel {
 public:
     PatchHead(const NetOptions& options, bool isTraining, const Tensor& weights, const Tensor& biases,
@@ -56,7 +58,7 @@ public:
           m_features(std::size_t(options.input.channels)),
           m_patches(options.input.size() / m_features),
           m_classes(std::size_t(options.layers.front().units)),
-          m_good(std::size_t(options.layers.front().goodUnit - 1)),
+          m_goodClass(std::size_t(options.layers.front().goodUnit - 1)),
           m_weights(weights.location),
           m_biases(biases.location),
           m_memory(memory.location)
@@ -74,17 +76,20 @@ public:
             frame.loss = 0.0;
         }
         for (std::size_t n = 0; n < frame.samples.size(); ++n) {
-            const float defect = pool(frame, frame.patches[frame.samples[n]], heat, pooled);
+            const float defectLogOdds = pool(frame, frame.patches[frame.samples[n]], heat, pooled);
             const std::span logits(frame.at(m_memory) + n * m_classes, m_classes);
             for (std::size_t k = 0; k < m_classes; ++k) {
-                logits[k] = k == m_good ? -HUGE_VALF
-                                        : std::transform_reduce(pooled.begin(), pooled.end(),
-                                                                frame.at(m_weights) + k * m_features,
-                                                                kPatchBiasInput * frame.at(m_biases)[k]);
+                if (k == m_goodClass) {
+                    logits[k] = -HUGE_VALF;  // The good class takes no part in the softmax over the defect types.
+                } else {
+                    logits[k] =
+                        std::transform_reduce(pooled.begin(), pooled.end(), frame.at(m_weights) + k * m_features,
+                                              kPatchBiasInput * frame.at(m_biases)[k]);
+                }
             }
             const float total = logSumOfExponentials(logits);
             for (std::size_t k = 0; k < m_classes; ++k) {
-                logits[k] = k == m_good ? -defect : logits[k] - total;
+                logits[k] = k == m_goodClass ? -defectLogOdds : logits[k] - total;
             }
             if (m_isTraining) {
                 addGradient(frame, frame.labels[n], logits, pooled);
@@ -93,12 +98,14 @@ public:
     }
 
 private:
+    [[nodiscard]] bool hasGoodClass() const { return m_goodClass < m_classes; }
+
     /// Fills \p heat, and \p pooled with the standardized features, weighted by the odds of their patches.
     /// \return The log-odds of a defect.
     float pool(const Frame& frame, const PatchFeatures& image, std::span<float> heat, std::span<float> pooled) const
     {
         const data::Standardization& scaling = image.gaussian ? image.gaussian->scaling : *frame.scaling;
-        if (m_good >= m_classes) {
+        if (!hasGoodClass()) {
             // All patches count equally, and their mean is known.
             for (std::size_t i = 0; i < m_features; ++i) {
                 pooled[i] = (image.moments[i] - scaling.mean[i]) / scaling.deviation[i];
@@ -106,11 +113,11 @@ private:
             return 0.0F;
         }
         const std::span<float> scaledWeights = pooled;
-        const float* weights = frame.at(m_weights) + m_good * m_features;
+        const float* weights = frame.at(m_weights) + m_goodClass * m_features;
         std::ranges::transform(std::span(weights, m_features), scaling.deviation, scaledWeights.begin(),
                                std::divides());
         const float offset =
-            kPatchBiasInput * frame.at(m_biases)[m_good] -
+            kPatchBiasInput * frame.at(m_biases)[m_goodClass] -
             std::transform_reduce(scaledWeights.begin(), scaledWeights.end(), scaling.mean.begin(), 0.0F);
         for (std::size_t patch = 0; patch < m_patches; ++patch) {
             heat[patch] = offset + (image.gaussian ? image.heat[patch] : 0.0F);
@@ -127,29 +134,33 @@ private:
         return total - std::log(float(m_patches));
     }
 
-    /// \param logits  The log-odds of the good class, and the log-probabilities of the kinds given a defect.
+    /// Adds the loss and the gradient of one sample to those of the batch.
+    /// \param logits  The log-odds of the good class, and the log-probabilities of the defect types given a defect.
     void addGradient(Frame& frame, std::size_t label, std::span<const float> logits,
                      std::span<const float> pooled) const
     {
+        const std::size_t defectTypes = hasGoodClass() ? m_classes - 1 : m_classes;
         const auto smoothing = float(m_options.labelSmoothing);
         const float weight = m_options.classWeights[label] / float(frame.samples.size());
         for (std::size_t k = 0; k < m_classes; ++k) {
-            const std::size_t choices = k == m_good ? 2 : m_classes - (m_good < m_classes ? 1 : 0);
-            const float target = (k == label ? 1.0F - smoothing : 0.0F) + smoothing / float(choices);
-            float slope = 0.0F;
-            if (k == m_good) {
+            // Label smoothing spreads over "good or not" for the good class, and over the defect types for the others.
+            const std::size_t choices = k == m_goodClass ? 2 : defectTypes;
+            const float labelTarget = k == label ? 1.0F - smoothing : 0.0F;
+            const float target = labelTarget + smoothing / float(choices);
+            float diffLogit = 0.0F;
+            if (k == m_goodClass) {
                 const float total = logSumOfExponentials(std::array{logits[k], 0.0F});
-                slope = weight * (target - std::exp(logits[k] - total));
+                diffLogit = weight * (target - std::exp(logits[k] - total));
                 frame.loss += double(weight * (total - target * logits[k]));
-            } else if (label != m_good) {
-                slope = weight * (std::exp(logits[k]) - target);
+            } else if (label != m_goodClass) {
+                diffLogit = weight * (std::exp(logits[k]) - target);
                 frame.loss -= double(weight * target * logits[k]);
             }
             float* row = frame.at({MemoryRegion::gradient, m_weights.offset}) + k * m_features;
             for (std::size_t i = 0; i < m_features; ++i) {
-                row[i] += slope * pooled[i];
+                row[i] += diffLogit * pooled[i];
             }
-            frame.at({MemoryRegion::gradient, m_biases.offset})[k] += slope * kPatchBiasInput;
+            frame.at({MemoryRegion::gradient, m_biases.offset})[k] += diffLogit * kPatchBiasInput;
         }
     }
 
@@ -158,7 +169,7 @@ private:
     std::size_t m_features;
     std::size_t m_patches;
     std::size_t m_classes;
-    std::size_t m_good;  ///< Beyond the classes if there is no good class.
+    std::size_t m_goodClass;  ///< Beyond the classes if there is no good class.
     MemoryLocation m_weights;
     MemoryLocation m_biases;
     MemoryLocation m_memory;

@@ -116,8 +116,10 @@ private:
         if (m_hasAverage) {
             vectorized<spreadOverPlane>()(plane, diffAverage, diffSrc);
         }
-        for (std::size_t c = 0; m_hasMaximum && c < plane.channels; ++c) {
-            diffSrc[argmax[c] * plane.step + c] += diffMaximum[c];
+        if (m_hasMaximum) {
+            for (std::size_t c = 0; c < plane.channels; ++c) {
+                diffSrc[argmax[c] * plane.step + c] += diffMaximum[c];
+            }
         }
     }
 
@@ -137,14 +139,14 @@ public:
     Tensor forward(ProgramBuilder& builder, const Tensor& src) override
     {
         const Dims dims = dimsOf(src.layout);
-        const Tensor known = builder.reordered(src, pixelOrder(src.layout).layout(dims));
+        const Tensor input = builder.reordered(src, pixelOrder(src.layout).layout(dims));
         Tensor dst = builder.allocate(plainLayout({dims[0], m_outputs, 1, 1}));
         const Tensor argmax = builder.allocate(plainLayout({dims[0], dims[1]}, Type::s32));
         builder.addStep(std::make_shared<GlobalPoolingKernel>(
-            m_kind, known.layout, GlobalPoolingKernel::Locations{known.location, dst.location, argmax.location},
+            m_kind, input.layout, GlobalPoolingKernel::Locations{input.location, dst.location, argmax.location},
             false));
         if (builder.isTraining()) {
-            m_srcLayout = known.layout;
+            m_srcLayout = input.layout;
             m_argmax = argmax;
         }
         return dst;

@@ -13,6 +13,7 @@ namespace {
 
 using ArgmaxIndex = MaxPoolingPasses::ArgmaxIndex;
 
+/// Updates the running maximum \p largest of N channels with one pixel, and \p from with its position in the window.
 template <std::size_t N>
 GOSSIP_KERNEL void takeLarger(const float* pixel, int position, typename Lanes<N>::Floats& largest,
                               typename Lanes<N>::Ints& from)
@@ -147,17 +148,18 @@ GOSSIP_KERNEL void backwardPass(const MaxPoolingShape& s, std::size_t planes, co
     }
 }
 
-template <std::size_t N>
-auto forwardPassFor(int kernel, bool isTraining)
+/// Returns a forward pass that is unrolled for the common kernel sizes, and a general one for the others.
+template <std::size_t N, bool IsTraining>
+auto forwardPassFor(int kernel)
 {
-    if (isTraining) {
-        return kernel == 2   ? compiledFor<N, &forwardPass<N, 2, true>>()
-               : kernel == 3 ? compiledFor<N, &forwardPass<N, 3, true>>()
-                             : compiledFor<N, &forwardPass<N, 0, true>>();
+    switch (kernel) {
+    case 2:
+        return compiledFor<N, &forwardPass<N, 2, IsTraining>>();
+    case 3:
+        return compiledFor<N, &forwardPass<N, 3, IsTraining>>();
+    default:
+        return compiledFor<N, &forwardPass<N, 0, IsTraining>>();
     }
-    return kernel == 2   ? compiledFor<N, &forwardPass<N, 2, false>>()
-           : kernel == 3 ? compiledFor<N, &forwardPass<N, 3, false>>()
-                         : compiledFor<N, &forwardPass<N, 0, false>>();
 }
 
 template <std::size_t N>
@@ -237,21 +239,27 @@ Tensor MaxPooling::forward(ProgramBuilder& builder, const Tensor& src)
     const Dims in = dimsOf(src.layout);
     const Dims out{in[0], m_shape.out.channels, m_shape.out.height, m_shape.out.width};
     const PixelOrder order = pixelOrder(src.layout);
-    const Tensor known = builder.reordered(src, order.layout(in));
-    const MaxPoolingShape sizes{order.planes,  order.lanes,           int(in[2]),
-                                int(in[3]),    m_shape.out.height,    m_shape.out.width,
-                                m_spec.kernel, poolingStride(m_spec), m_spec.padding};
+    const Tensor input = builder.reordered(src, order.layout(in));
+    const MaxPoolingShape sizes{.planes = order.planes,
+                                .lanes = order.lanes,
+                                .inHeight = int(in[2]),
+                                .inWidth = int(in[3]),
+                                .outHeight = m_shape.out.height,
+                                .outWidth = m_shape.out.width,
+                                .kernel = m_spec.kernel,
+                                .stride = poolingStride(m_spec),
+                                .padding = m_spec.padding};
     Tensor dst = builder.allocate(order.layout(out));
     Tensor argmax;
     if (builder.isTraining()) {
-        const Dims places{Dims::value_type(dst.layout.get_size() / sizeof(float) * sizeof(ArgmaxIndex))};
-        argmax = builder.allocate({places, dnnl::memory::data_type::u8, Dims{1}});
+        const Dims argmaxBytes{Dims::value_type(dst.layout.get_size() / sizeof(float) * sizeof(ArgmaxIndex))};
+        argmax = builder.allocate({argmaxBytes, dnnl::memory::data_type::u8, Dims{1}});
         m_argmax = argmax;
         m_sizes = sizes;
-        m_srcLayout = known.layout;
+        m_srcLayout = input.layout;
         m_dstLayout = dst.layout;
     }
-    builder.addStep(std::make_shared<MaxPoolingForward>(sizes, known, dst, argmax));
+    builder.addStep(std::make_shared<MaxPoolingForward>(sizes, input, dst, argmax));
     return dst;
 }
 
@@ -275,7 +283,7 @@ MaxPoolingPasses::MaxPoolingPasses(const MaxPoolingShape& sizes, bool isTraining
                  sizes.inWidth % sizes.kernel == 0)
 {
     const auto choose = [&]<std::size_t N>(std::integral_constant<std::size_t, N>) {
-        m_forward = forwardPassFor<N>(sizes.kernel, isTraining);
+        m_forward = isTraining ? forwardPassFor<N, true>(sizes.kernel) : forwardPassFor<N, false>(sizes.kernel);
         m_backward = backwardPassFor<N>(m_isTiling);
     };
     const SimdLevel vectors = activeSimdLevel();

@@ -33,7 +33,7 @@ private Q_SLOTS:
             const Event event = parseEvent(0.0, name, "1", "");
             QCOMPARE(int(event.kind), next++);
             QCOMPARE(eventKindName(event), name);
-            QCOMPARE(isPcEvent(event), event.kind >= EventKind::pcUp);
+            QCOMPARE(isNodeEvent(event), event.kind >= EventKind::nodeUp);
         }
     }
 
@@ -58,7 +58,7 @@ private Q_SLOTS:
             QVERIFY(!event.fault && !event.worker);
             QCOMPARE(eventKindName(event), name);
             QCOMPARE(event.subject + " " + event.detail, std::string("three depth=2"));
-            QCOMPARE(isPcEvent(event), name == "pc-asleep");
+            QCOMPARE(isNodeEvent(event), name == "pc-asleep");
         }
     }
 

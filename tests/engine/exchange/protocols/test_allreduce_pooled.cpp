@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "datasets/catalog/catalog.h"
 #include "engine/core/vector_ops.h"
 #include "engine/run/run_setup.h"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "engine/exchange/protocols/server/server_client.h"
 #include "tests/support/drifting_rig.h"
 #include "tests/support/protocol_rig.h"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: property
 #include "engine/run/metrics/consensus.h"
 #include "tests/support/group_rig.h"
 #include "tests/support/random_fault.h"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: property
 #include "engine/exchange/topology/topology_catalog.h"
 #include "tests/support/drifting_rig.h"
 #include "tests/support/matrix_forms.h"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: property threads long
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "tests/support/live_rig.h"
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: property
 #include "tests/support/run_files.h"
 
 #include <algorithm>

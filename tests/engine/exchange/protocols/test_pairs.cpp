@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: property threads
 #include "engine/run/clocks/live_scheduler.h"
 #include "tests/support/faults.h"
 #include "tests/support/run_files.h"

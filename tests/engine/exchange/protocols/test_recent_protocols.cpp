@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: property
 #include "datasets/import/import.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/scenario/parser.h"

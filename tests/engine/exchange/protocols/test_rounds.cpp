@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: property
 #include "engine/exchange/topology/topology_catalog.h"
 #include "engine/run/clocks/simulated_scheduler.h"
 #include "tests/support/group_rig.h"

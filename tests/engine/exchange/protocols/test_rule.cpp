@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "engine/core/checksum.h"
 #include "engine/core/platform/system_info.h"
 #include "engine/exchange/protocols/rule/rule.h"

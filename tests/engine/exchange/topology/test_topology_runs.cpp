@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: property
 #include "engine/exchange/topology/topology.h"
 #include "engine/run/metrics/consensus.h"
 #include "engine/run/metrics/consensus_rate.h"

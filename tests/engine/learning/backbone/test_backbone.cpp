@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "datasets/catalog/catalog.h"
 #include "engine/core/platform/standard_folders.h"
 #include "engine/learning/backbone/backbone.h"
@@ -109,7 +110,7 @@ private Q_SLOTS:
     void featuresMatchPyTorch()
     {
         if (pretrainedWeights().empty()) {
-            QSKIP("The pretrained weights are missing; tests/run.sh downloads them.");
+            QSKIP("The pretrained weights are missing; tests/run.sh --all downloads them.");
         }
         QVERIFY(installBackbone(*findPretrainedBackbone(kDefaultBackbone), pretrainedWeights()));
         const Result<BackbonePtr> backbone = loadBackbone(kDefaultBackbone);

@@ -294,7 +294,7 @@ void TestPretrained::anUnwritableFolderIsReported()
 void TestPretrained::theRealWeightsHaveThePinnedChecksum()
 {
     if (pretrainedWeights().empty()) {
-        QSKIP("The pretrained weights are missing (tests/run.sh downloads them)");
+        QSKIP("The pretrained weights are missing (tests/run.sh --all downloads them)");
     }
     const PretrainedBackbone& backbone = *findPretrainedBackbone(kDefaultBackbone);
     const QByteArray weights = contentOf(QString::fromStdString(pretrainedWeights()));

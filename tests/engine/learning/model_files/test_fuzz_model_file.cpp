@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: fuzz
 #include "engine/learning/model_files/model_file.h"
 #include "engine/learning/model_files/onnx_metadata.h"
 #include "engine/learning/model_files/onnx_writer.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests exporting a run's model to a file, loading it again and predicting with it.
+// Labels: threads
 #include "datasets/import/import.h"
 #include "engine/learning/model_files/model_export.h"
 #include "engine/learning/model_files/model_file.h"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: differential
 #include "engine/learning/nn/kernels/simd.h"
 #include "tests/engine/learning/nn/naive_net.h"
 #include "tests/support/nn_fixtures.h"

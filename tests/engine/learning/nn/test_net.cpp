@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "engine/learning/nn/kernels/simd.h"
 #include "tests/support/nn_fixtures.h"
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: differential
 #include "engine/learning/nn/descriptors.h"
 #include "tests/support/nn_fixtures.h"
 

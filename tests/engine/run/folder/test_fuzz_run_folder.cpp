@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: fuzz
 #include "engine/run/folder/run_files.h"
 #include "tests/support/run_files.h"
 #include "tests/support/seeds.h"

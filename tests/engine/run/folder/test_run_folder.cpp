@@ -440,7 +440,7 @@ void TestRunFolder::summaryHoldsEveryMetricUnderItsName()
     Summary summary;
     summary.outcome = RunState::stopped;
     summary.reason = {"Stopped after %1 s", {"3"}};
-    summary.stoppedBy = "user";
+    summary.stoppedBy = StoppedBy::user;
     summary.final = someRecord();
     summary.final.metrics.valueMean = 2.25;
     summary.exchanges = {{0, 1, 5, 4, 1, 640}, {1, 0, 2, 2, 0, 256}};

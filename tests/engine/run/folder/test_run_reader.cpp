@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "datasets/import/import.h"
 #include "engine/exchange/network/event_format.h"
 #include "engine/run/folder/run_files.h"

@@ -53,7 +53,7 @@ private Q_SLOTS:
 void TestFindings::protocolsBelongToTheFamilyOfWhatTheyDo()
 {
     for (const ProtocolInfo& info : protocols()) {
-        const bool never = info.family == ProtocolFamily::isolated || info.family == ProtocolFamily::pooled;
+        const bool never = info.family == ProtocolFamily::localOnly || info.family == ProtocolFamily::centralized;
         QVERIFY2(info.exchanges != never, info.id.c_str());
         QVERIFY2(info.hasServer == (info.family == ProtocolFamily::server), info.id.c_str());
     }

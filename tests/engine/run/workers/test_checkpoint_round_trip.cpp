@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: property
 #include "datasets/catalog/catalog.h"
 #include "engine/exchange/network/event_format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: stress
 #include "tests/support/protocol_rig.h"
 #include "tests/support/seeds.h"
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
 #include "engine/exchange/network/event_format.h"
 #include "engine/run/clocks/live_scheduler.h"
 #include "tests/support/faults.h"

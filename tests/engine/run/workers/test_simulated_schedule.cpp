@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: property
 #include "engine/run/clocks/simulated_scheduler.h"
 #include "engine/run/workers/lost_weight_ledger.h"
 #include "tests/support/simulated_rig.h"
@@ -55,7 +56,7 @@ void TestSimulatedSchedule::runsStopExactlyAtTheirLimits()
     Scenario scenario = simulated(Workload::averaging, 5, 0.5);
     scenario.stop.steps = 1003;
     const auto bySteps = startRun(scenario);
-    QCOMPARE(bySteps->wait().stoppedBy, std::string("steps"));
+    QCOMPARE(bySteps->wait().stoppedBy, StoppedBy::steps);
     QCOMPARE(bySteps->wait().final.metrics.steps, 1003U);
     QCOMPARE(bySteps->wait().final.metrics.timeS, 2.01);
     QCOMPARE(bySteps->wait().final.metrics.messagesDelivered, bySteps->wait().final.metrics.messagesSent);
@@ -63,7 +64,7 @@ void TestSimulatedSchedule::runsStopExactlyAtTheirLimits()
     scenario.stop = {};
     scenario.stop.seconds = 1.0;
     const auto bySeconds = startRun(scenario);
-    QCOMPARE(bySeconds->wait().stoppedBy, std::string("seconds"));
+    QCOMPARE(bySeconds->wait().stoppedBy, StoppedBy::seconds);
     QCOMPARE(bySeconds->wait().final.metrics.steps, 500U);
     QCOMPARE(bySeconds->wait().final.metrics.timeS, 1.0);
 
@@ -80,7 +81,7 @@ void TestSimulatedSchedule::runsStopExactlyAtTheirLimits()
 
     const auto byTarget = startRun(scenarioFrom(kTraining, {"stop.seconds=0", "stop.target_accuracy=0.6"}));
     const Summary& summary = byTarget->wait();
-    QCOMPARE(summary.stoppedBy, std::string("target_accuracy"));
+    QCOMPARE(summary.stoppedBy, StoppedBy::targetAccuracy);
     // The final evaluation follows that of the target by one tick.
     QCOMPARE(*summary.timeToTargetS + 0.5 + 1e-9, summary.final.metrics.timeS);
 }
@@ -152,7 +153,7 @@ void TestSimulatedSchedule::withAWatcherAStalledRunWaits()
     Fault rejoin = crash;
     rejoin.kind = FaultKind::rejoin;
     run->post(rejoin);
-    QCOMPARE(run->wait().stoppedBy, std::string("seconds"));
+    QCOMPARE(run->wait().stoppedBy, StoppedBy::seconds);
     QCOMPARE(run->wait().final.metrics.workersAlive, 3);
 }
 

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Writes the result of a comparison as CSV and JSON.
+#include "engine/compare/plan/planning.h"
+#include "engine/compare/result/comparison_result.h"
+#include "engine/core/text/csv_header.h"
+#include "engine/run/folder/csv_builder.h"
+
+namespace gossip {
+
+namespace {
+
+/// Returns the cell of a varied \p key. It is null if \p json is empty, because the variant does not set the key.
+Json variedValueCell(const std::string& key, const std::string& json)
+{
+    if (json.empty()) {
+        return Json();
+    }
+    const Json value = Json::parse(json);
+    return value.is_string() ? Json(compare::valueText(key, json)) : value;
+}
+
+/// Adds the columns \p name, \p name_low and \p name_high to \p row.
+void addEstimateColumns(Json& row, const std::string& name, const std::optional<Estimate>& estimate)
+{
+    Json mean;
+    Json low;
+    Json high;
+    if (estimate) {
+        mean = estimate->mean;
+    }
+    if (estimate && estimate->interval) {
+        low = estimate->interval->low;
+        high = estimate->interval->high;
+    }
+    row[name] = mean;
+    row[name + "_low"] = low;
+    row[name + "_high"] = high;
+}
+
+/// Returns one row of comparison.csv as an object, in which a missing value is null.
+Json variantRowJson(const ComparisonPlan& plan, const VariantResult& result)
+{
+    Json row{{"variant", result.name.str()}, {"protocol", result.variant.protocol}};
+    for (std::size_t i = 0; i < result.variant.values.size(); ++i) {
+        row[plan.keys[i]] = variedValueCell(plan.keys[i], result.variant.values[i]);
+    }
+    if (result.firstRun.learningRate) {
+        row[compare::kLearningRateKey] = *result.firstRun.learningRate;
+    }
+    if (plan.searches) {
+        row["exchange_rate"] = result.firstRun.exchangeRate ? Json(*result.firstRun.exchangeRate) : Json();
+    }
+    row["traffic_budget"] =
+        result.variant.trafficBudget > 0.0 ? Json(std::uint64_t(result.variant.trafficBudget)) : Json();
+    row["runs"] = result.runs;
+    row["reached"] = result.reached;
+    row["lost_target"] = int(result.hasLostTarget);
+    addEstimateColumns(row, "score", result.score);
+    addEstimateColumns(row, "lowest_score", result.lowestScore);
+    addEstimateColumns(row, "averaged_score", result.averagedScore);
+    addEstimateColumns(row, "consensus_distance", result.consensusDistance);
+    addEstimateColumns(row, "averaging_error", result.averagingError);
+    addEstimateColumns(row, "bytes_sent", result.bytesSent);
+    addEstimateColumns(row, "time_s", result.timeS);
+    addEstimateColumns(row, "waited_share", result.waitedShare);
+    addEstimateColumns(row, "bytes_to_target", result.bytesToTarget);
+    addEstimateColumns(row, "time_to_target_s", result.timeToTargetS);
+    addEstimateColumns(row, "averaged_time_to_target_s", result.averagedTimeToTargetS);
+    std::string warnings;
+    for (const LocalizedText& warning : result.remarks()) {
+        if (!warnings.empty()) {
+            warnings += ' ';
+        }
+        warnings += warning.str();
+    }
+    row["warnings"] = warnings;
+    return row;
+}
+
+std::string csvCellText(const Json& value)
+{
+    if (value.is_null()) {
+        return {};
+    }
+    return value.is_string() ? value.get<std::string>() : value.dump();
+}
+
+}  // namespace
+
+std::string comparisonCsv(const ComparisonResult& result)
+{
+    const Json header =
+        variantRowJson(result.plan, result.variants.empty() ? VariantResult() : result.variants.front());
+    std::vector<std::string> columns;
+    for (const auto& column : header.items()) {
+        columns.push_back(column.key());
+    }
+    CsvBuilder csv;
+    for (const VariantResult& variant : result.variants) {
+        for (const Json& value : variantRowJson(result.plan, variant)) {
+            csv.field(csvCellText(value));
+        }
+        csv.endLine();
+    }
+    return csvHeader(columns) + csv.text();
+}
+
+std::string comparisonJson(const ComparisonResult& result)
+{
+    Json document{{"schema_version", 1},
+                  {"is_complete", result.isComplete},
+                  {"verdict", result.verdict.str()},
+                  {"best", result.hasWinner ? Json(result.variants[*result.leader].name.str()) : Json()},
+                  {"notes", Json::array()},
+                  {"seeds", result.plan.seeds},
+                  {"variants", Json::array()}};
+    for (const VariantResult& variant : result.variants) {
+        document["variants"].push_back(variantRowJson(result.plan, variant));
+        document["variants"].back()["times_to_accuracy"] = variant.timesToAccuracy;
+    }
+    for (const LocalizedText& note : result.notes) {
+        document["notes"].push_back(note.str());
+    }
+    return document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace gossip

@@ -1,0 +1,371 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/remote/node/node_network.h"
+
+#include "engine/core/platform/system_info.h"
+
+#include <algorithm>
+
+namespace gossip::remote {
+
+using transport::steadyS;
+
+namespace {
+
+/// A user consents to the names that the offer shows, so they must be those of the members with these keys.
+bool fitsMembers(const StudyOffer& offer, const std::vector<transport::Member>& members, const std::string& ownKey)
+{
+    const auto isMember = [&members](const transport::Member& site) { return std::ranges::count(members, site) > 0; };
+    const bool hasSameLeader = offer.members.front() == members.front();
+    const bool includesThisNode = std::ranges::count(offer.members, ownKey, &transport::Member::key) > 0;
+    return hasSameLeader && includesThisNode && std::ranges::all_of(offer.members, isMember);
+}
+
+}  // namespace
+
+bool waitUntil(const std::function<bool()>& isDone, double timeoutS)
+{
+    constexpr std::chrono::milliseconds kPollInterval{10};
+    const double untilS = steadyS() + timeoutS;
+    while (!isDone()) {
+        if (steadyS() > untilS) {
+            return false;
+        }
+        std::this_thread::sleep_for(kPollInterval);
+    }
+    return true;
+}
+
+NodeNetwork::NodeNetwork(std::unique_ptr<transport::EncryptedMesh> mesh, AuditLog& audit)
+    : m_multiplexer(std::move(mesh)),
+      m_audit(audit)
+{
+    poll();  // This makes status() complete from the beginning.
+    m_thread = std::jthread([this](const std::stop_token& stop) {
+        while (!stop.stop_requested()) {
+            poll();
+        }
+    });
+}
+
+NodeNetwork::~NodeNetwork()
+{
+    m_thread = {};  // Stops and joins the thread.
+    m_sessions.abandonAll();
+}
+
+// --- The thread ---
+
+void NodeNetwork::poll()
+{
+    constexpr double kPollTimeoutS = 0.02;
+    const std::size_t peersBefore = m_multiplexer.peers().size();
+    const std::vector<Multiplexer::Arrival> arrivals = m_multiplexer.receive(kPollTimeoutS);
+    const Multiplexer::Peers& peers = m_multiplexer.peers();
+    const Lock lock(m_mutex);
+    const bool isHeartbeatDue = steadyS() >= m_nextHeartbeatS || peers.size() != peersBefore;
+    if (isHeartbeatDue) {
+        m_nextHeartbeatS = steadyS() + transport::EncryptedMesh::kHeartbeatS;
+        readMesh();
+    }
+    m_leader.table().follow(peers, steadyS());
+    m_member.setLeaderProcess(m_multiplexer.leaderProcess());
+
+    for (const Multiplexer::Arrival& arrival : arrivals) {
+        if (const RejectReason why = handleMessage(arrival)) {
+            m_audit.record({.sender = arrival.from.name,
+                            .address = arrival.from.host,
+                            .request = "message",
+                            .outcome = "refused",
+                            .details = {{"reason", why}}},
+                           steadyS());
+        }
+    }
+    tickSessions();
+    m_studyExchange.tick(*m_wire, m_member.leaderProcess());
+    if (isHeartbeatDue && m_member.isLeaderConnected()) {
+        sendAsMember();
+    }
+    if (m_isLeader) {
+        sendAsLeader(isHeartbeatDue);
+    }
+}
+
+void NodeNetwork::readMesh()
+{
+    transport::EncryptedMesh& mesh = m_multiplexer.mesh();
+    m_leader.syncWithMesh(mesh);
+    m_member.setLeaderProblem(mesh.leaderProblem());
+    if (m_isLeader) {
+        m_leader.refreshAddresses(m_port);
+    }
+    const std::vector<transport::Member> members = mesh.members();
+    if (members != m_members) {
+        m_members = members;
+        m_ownName = std::ranges::find(members, m_ownKey, &transport::Member::key)->name;
+        m_audit.record({.sender = members.front().name,
+                        .request = "member-list",
+                        .outcome = "accepted",
+                        .details = {{"members", auditedMembers(members)}}},
+                       steadyS());
+    }
+    for (const auto& [why, count] : std::exchange(mesh.refused, {})) {
+        for (std::uint64_t i = 0; i < count; ++i) {
+            m_audit.record({.request = "connection", .outcome = "refused", .details = {{"reason", why}}}, steadyS());
+        }
+    }
+    m_audit.closeWindows(steadyS());
+}
+
+RejectReason NodeNetwork::handleMessage(const Multiplexer::Arrival& arrival)
+{
+    const std::optional<Envelope> envelope = decodeEnvelope(arrival.message.header);
+    if (!envelope) {
+        return kMalformed;
+    }
+    const Payload& payload = envelope->payload;
+    if (m_isLeader) {
+        if (const auto* heartbeat = std::get_if<Heartbeat>(&payload)) {
+            m_leader.table().record(arrival.from, envelope->run, *heartbeat);
+            return nullptr;
+        }
+        if (const auto* share = std::get_if<StudyShare>(&payload)) {
+            return m_studyExchange.handleShare(*m_wire, arrival.from, *share, arrival.message.body);
+        }
+    }
+    if (isOfSession(payload)) {
+        return m_sessions.deliver(arrival, *envelope);
+    }
+    if (arrival.from.process != m_member.leaderProcess()) {
+        return kNotAllowed;
+    }
+    return handleFromLeader(*envelope, arrival.message.body);
+}
+
+RejectReason NodeNetwork::handleFromLeader(const Envelope& envelope, const MessageBody& body)
+{
+    const Payload& payload = envelope.payload;
+    if (const auto* heartbeat = std::get_if<LeaderHeartbeat>(&payload)) {
+        return handleLeaderHeartbeat(envelope.run, *heartbeat);
+    }
+    if (const auto* manifest = std::get_if<RunManifest>(&payload)) {
+        return handleManifest(envelope.run, *manifest);
+    }
+    if (const auto* entries = std::get_if<LogEntries>(&payload)) {
+        if (!m_member.knowsRun(envelope.run)) {
+            return nullptr;
+        }
+        return m_member.commandLog()->add(*entries);
+    }
+    if (const auto* shares = std::get_if<StudyShares>(&payload)) {
+        m_studyExchange.handleShares(*shares, body);
+        return nullptr;
+    }
+    if (std::holds_alternative<DuplicateNode>(payload)) {
+        m_member.markAsDuplicate(steadyS() + m_multiplexer.mesh().silentS);
+        return nullptr;
+    }
+    const bool isValidView =
+        std::holds_alternative<ShownView>(payload) && body && body->size() <= LiveViews::kMaxViewBytes;
+    if (!isValidView) {
+        return kMalformed;
+    }
+    if (m_member.knowsRun(envelope.run)) {
+        m_views.addReceived(body);
+    }
+    return nullptr;
+}
+
+RejectReason NodeNetwork::handleLeaderHeartbeat(std::uint64_t run, const LeaderHeartbeat& heartbeat)
+{
+    if (heartbeat.offer && !fitsMembers(*heartbeat.offer, m_members, m_ownKey)) {
+        return kNotAllowed;
+    }
+    if (heartbeat.offer != m_member.leaderHeartbeat().offer) {
+        requestHeartbeats();
+    }
+    m_member.recordLeaderHeartbeat(run, heartbeat);
+    return nullptr;
+}
+
+RejectReason NodeNetwork::handleManifest(std::uint64_t run, const RunManifest& manifest)
+{
+    if (!m_member.isNewManifest(run, manifest)) {
+        return nullptr;
+    }
+    const Result<CommandLogPtr> log = CommandLog::create(run, manifest);
+    if (!log) {
+        return kMalformed;
+    }
+    m_member.beginRun(*log);
+    m_views.clearReceived();
+    requestHeartbeats();
+    return nullptr;
+}
+
+/// Also limits the size of incoming messages to what is expected now.
+void NodeNetwork::tickSessions()
+{
+    const std::size_t ownLimit = m_member.isInOfferedStudy() ? StudyExchange::kMaxBodyBytes : LiveViews::kMaxViewBytes;
+    const std::size_t sessionLimit = m_sessions.tick(m_multiplexer.peers());
+    m_multiplexer.mesh().maxBodyBytes = std::max(ownLimit, sessionLimit);
+}
+
+/// Sends this node's heartbeat to the leader. It also adapts the mesh to the run, and updates the sessions' node
+/// status.
+void NodeNetwork::sendAsMember()
+{
+    Heartbeat heartbeat = m_member.makeHeartbeat(m_multiplexer.peers());
+    transport::EncryptedMesh& mesh = m_multiplexer.mesh();
+    mesh.silentS = m_member.silenceTimeoutS();
+    if (const DistributedSession* lab = m_sessions.labSessionOf(m_member.runId())) {
+        lab->fillByteCounts(heartbeat.metrics);
+        heartbeat.metrics.residentBytes = platform::processUsage().residentBytes;
+        // A member and the recorder may each wait for all local models, a server's and a few pushes.
+        mesh.maxQueuedBodies = 3 * (lab->share().workers.size() + 3);
+    }
+    m_sessions.setNodeStatus(statusOfMembers());
+    MessageSender{*m_wire, m_member.runId()}.send(m_member.leaderProcess(), heartbeat);
+}
+
+void NodeNetwork::sendAsLeader(bool isHeartbeatDue)
+{
+    const bool hasNews = m_leader.refreshAnnouncements(m_studyExchange.attempt());
+    if (isHeartbeatDue || hasNews) {
+        m_leader.sendHeartbeats(*m_wire, m_multiplexer, statusOfMembers());
+    }
+    m_views.sendUnsent(*m_wire, m_leader.announcedRun(), m_leader.table(), m_ownKey);
+}
+
+void NodeNetwork::requestHeartbeats()
+{
+    m_nextHeartbeatS = 0.0;
+    m_wire->wake();
+}
+
+std::vector<ClusterNodeStatus> NodeNetwork::statusOfMembers() const
+{
+    if (m_isLeader) {
+        return m_leader.statusOf(m_members, steadyS());
+    }
+    return m_member.statusOf(m_members);
+}
+
+// --- Called from other threads ---
+
+NodeStatus NodeNetwork::status() const
+{
+    NodeStatus status;
+    const Lock lock(m_mutex);
+    const double nowS = steadyS();
+    status.self = m_ownName;
+    status.isLeader = m_isLeader;
+    status.port = m_port;
+    m_leader.fillStatus(status, nowS);
+    m_member.fillStatus(status, nowS);
+    status.nodes = statusOfMembers();
+    return status;
+}
+
+std::vector<transport::Member> NodeNetwork::members() const
+{
+    const Lock lock(m_mutex);
+    return m_members;
+}
+
+std::string NodeNetwork::ownName() const
+{
+    const Lock lock(m_mutex);
+    return m_ownName;
+}
+
+NodeNetwork::CommandLogPtr NodeNetwork::commandLog() const
+{
+    const Lock lock(m_mutex);
+    return m_member.commandLog();
+}
+
+void NodeNetwork::setRunState(const CommandLogPtr& about, NodeState state, LocalizedText problem)
+{
+    const Lock lock(m_mutex);
+    if (about == m_member.commandLog()) {
+        m_member.setRunState(state, std::move(problem));
+        requestHeartbeats();
+    }
+}
+
+std::shared_ptr<DistributedSession> NodeNetwork::createSession(SessionKind kind, const CommandLogPtr& log,
+                                                               std::vector<transport::Member> members)
+{
+    const bool isRecorder = kind == SessionKind::recorder;
+    const Lock lock(m_mutex);
+    const int rank = isRecorder ? Placement::kObserver : log->findRank(m_ownName).value();
+    const SessionRole role{m_multiplexer.process(isRecorder), rank};
+    auto session = std::make_shared<DistributedSession>(m_multiplexer.wire(isRecorder), log, role);
+    m_sessions.replace(kind, session, log->run.id, std::move(members));
+    requestHeartbeats();
+    return session;
+}
+
+std::vector<std::string> NodeNetwork::takeShown()
+{
+    const Lock lock(m_mutex);
+    return m_views.takeReceived();
+}
+
+LeaderHeartbeat NodeNetwork::leaderHeartbeat() const
+{
+    const Lock lock(m_mutex);
+    return m_isLeader ? m_leader.announcedStudy() : m_member.leaderHeartbeat();
+}
+
+void NodeNetwork::setStudyState(const StudyOffer& offer, NodeState state, LocalizedText problem)
+{
+    const Lock lock(m_mutex);
+    m_member.setStudyState(offer, state, std::move(problem));
+    requestHeartbeats();
+}
+
+void NodeNetwork::setProgress(std::optional<double> share)
+{
+    const Lock lock(m_mutex);
+    m_member.setProgress(share);
+}
+
+void NodeNetwork::invite()
+{
+    const Lock lock(m_mutex);
+    m_leader.invite(m_ownKey, steadyS());
+    requestHeartbeats();
+}
+
+void NodeNetwork::announceRun(CommandLogPtr log)
+{
+    const Lock lock(m_mutex);
+    m_leader.announceRun(std::move(log));
+    m_views.clearUnsent();
+    requestHeartbeats();
+}
+
+void NodeNetwork::announceStudy(std::optional<StudyOffer> offer, LocalizedText whyEnded)
+{
+    const Lock lock(m_mutex);
+    m_studyExchange.collectFrom(offer ? offer->members : std::vector<transport::Member>());
+    m_leader.announceStudy(std::move(offer), m_studyExchange.attempt(), std::move(whyEnded), steadyS());
+    requestHeartbeats();
+}
+
+NodeTable NodeNetwork::table() const
+{
+    const Lock lock(m_mutex);
+    return m_leader.table();
+}
+
+void NodeNetwork::showToMembers(std::string bytes)
+{
+    const Lock lock(m_mutex);
+    if (m_views.addUnsent(std::move(bytes))) {
+        m_wire->wake();
+    }
+}
+
+}  // namespace gossip::remote

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/remote/node/audit_log.h"
+#include "engine/remote/node/leader_role.h"
+#include "engine/remote/node/live_views.h"
+#include "engine/remote/node/member_role.h"
+#include "engine/remote/node/multiplexer.h"
+#include "engine/remote/node/node.h"
+#include "engine/remote/node/session_table.h"
+#include "engine/remote/study/study_exchange.h"
+
+#include <thread>
+
+namespace gossip::remote {
+
+/// Runs the thread that sends and receives a node's messages, and passes each message to the part that it is for: the
+/// LeaderRole, the MemberRole, the LiveViews, the SessionTable or the StudyExchange. The leader is a member too, and
+/// hears its own heartbeats.
+///
+/// Threading: thread-safe. One lock guards the first four parts. It must be taken before the lock of a
+/// DistributedSession or of the StudyExchange.
+class NodeNetwork {
+public:
+    using CommandLogPtr = std::shared_ptr<CommandLog>;
+
+    /// \param audit  Must outlive this object.
+    NodeNetwork(std::unique_ptr<transport::EncryptedMesh> mesh, AuditLog& audit);
+    ~NodeNetwork();
+
+    /// Sets every field except NodeStatus::approvedFolder.
+    [[nodiscard]] NodeStatus status() const;
+    [[nodiscard]] std::vector<transport::Member> members() const;
+    [[nodiscard]] std::string ownName() const;
+    [[nodiscard]] ProcessId process() const { return m_multiplexer.process(false); }
+
+    // --- Runs ---
+
+    /// Returns the run or proposal that the leader has sent last, or null.
+    [[nodiscard]] CommandLogPtr commandLog() const;
+    /// Reports on \p about, unless that is no longer the leader's run.
+    void setRunState(const CommandLogPtr& about, NodeState state, LocalizedText problem = {});
+    /// Creates a session that receives the messages of its run, and abandons the previous one of its kind.
+    /// \param members  It talks only to these, even if others join later.
+    std::shared_ptr<DistributedSession> createSession(SessionKind kind, const CommandLogPtr& log,
+                                                      std::vector<transport::Member> members);
+    [[nodiscard]] std::vector<std::string> takeShown();  ///< See Node::takeShown().
+
+    // --- Studies ---
+
+    /// Returns what the leader has said last about its study.
+    [[nodiscard]] LeaderHeartbeat leaderHeartbeat() const;
+    /// Reports on \p offer, for as long as it is the leader's.
+    void setStudyState(const StudyOffer& offer, NodeState state, LocalizedText problem = {});
+    void setProgress(std::optional<double> share);  ///< See Node::setProgress().
+    [[nodiscard]] StudyExchange& studyExchange() { return m_studyExchange; }
+
+    // --- For the leader ---
+
+    void invite();  ///< See Node::invite().
+    /// Sends a proposal or a run to its nodes. Null withdraws a proposal.
+    void announceRun(CommandLogPtr log);
+    /// Asks the members of \p offer, and lets the code expire. Nullopt withdraws the offer.
+    void announceStudy(std::optional<StudyOffer> offer, LocalizedText whyEnded = {});
+    [[nodiscard]] NodeTable table() const;
+    void showToMembers(std::string bytes);  ///< See Node::showToMembers().
+
+private:
+    /// Receives and handles the messages that have arrived, and sends what is due.
+    void poll();
+    /// Copies what the mesh has found, so that other threads can read it.
+    void readMesh() GOSSIP_REQUIRES(m_mutex);
+    RejectReason handleMessage(const Multiplexer::Arrival& arrival) GOSSIP_REQUIRES(m_mutex);
+    RejectReason handleFromLeader(const Envelope& envelope, const MessageBody& body) GOSSIP_REQUIRES(m_mutex);
+    RejectReason handleLeaderHeartbeat(std::uint64_t run, const LeaderHeartbeat& heartbeat) GOSSIP_REQUIRES(m_mutex);
+    RejectReason handleManifest(std::uint64_t run, const RunManifest& manifest) GOSSIP_REQUIRES(m_mutex);
+    void tickSessions() GOSSIP_REQUIRES(m_mutex);
+    void sendAsMember() GOSSIP_REQUIRES(m_mutex);
+    void sendAsLeader(bool isHeartbeatDue) GOSSIP_REQUIRES(m_mutex);
+    /// Makes the thread send the heartbeats now instead of at their next regular time.
+    void requestHeartbeats() GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] std::vector<ClusterNodeStatus> statusOfMembers() const GOSSIP_REQUIRES(m_mutex);
+
+    Multiplexer m_multiplexer;  ///< Used only by m_thread, except for its constant members.
+    const std::shared_ptr<transport::Wire> m_wire = m_multiplexer.wire(false);
+    const std::string m_ownKey = m_multiplexer.mesh().ownKey();
+    const bool m_isLeader = m_multiplexer.mesh().isLeader();
+    const int m_port = m_multiplexer.mesh().port();
+    AuditLog& m_audit;
+    StudyExchange m_studyExchange;
+
+    mutable Mutex m_mutex;
+    std::vector<transport::Member> m_members GOSSIP_GUARDED_BY(m_mutex);
+    std::string m_ownName GOSSIP_GUARDED_BY(m_mutex);
+    double m_nextHeartbeatS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
+    MemberRole m_member GOSSIP_GUARDED_BY(m_mutex);
+    LeaderRole m_leader GOSSIP_GUARDED_BY(m_mutex);  ///< It sends nothing unless m_isLeader is set.
+    SessionTable m_sessions GOSSIP_GUARDED_BY(m_mutex);
+    LiveViews m_views GOSSIP_GUARDED_BY(m_mutex);
+
+    std::jthread m_thread;
+};
+
+/// Polls until \p isDone returns true or \p timeoutS seconds have passed, and returns its last answer.
+bool waitUntil(const std::function<bool()>& isDone, double timeoutS = std::numeric_limits<double>::infinity());
+
+}  // namespace gossip::remote

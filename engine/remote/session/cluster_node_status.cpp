@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/remote/session/cluster_node_status.h"
+
+#include "engine/core/spec/enum_names.h"
+#include "engine/core/spec/fault.h"
+#include "engine/core/text/string_utils.h"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <array>
+
+namespace gossip {
+
+template <>
+struct EnumNames<NodeState> {
+    using enum NodeState;
+    static constexpr std::array<std::pair<NodeState, const char*>, 9> kAll{{{idle, "idle"},
+                                                                            {downloading, "downloading"},
+                                                                            {asked, "asked"},
+                                                                            {preparing, "preparing"},
+                                                                            {prepared, "prepared"},
+                                                                            {running, "running"},
+                                                                            {ended, "ended"},
+                                                                            {refused, "refused"},
+                                                                            {absent, "absent"}}};
+};
+
+LocalizedText ClusterNodeStatus::stateText() const
+{
+    switch (metrics.state) {
+    case NodeState::idle:
+    case NodeState::ended:
+        return {GOSSIP_TEXT("Ready"), {}};
+    case NodeState::downloading:
+        return {GOSSIP_TEXT("Is downloading the pretrained model"), {}};
+    case NodeState::asked:
+        return {GOSSIP_TEXT("Has not answered yet"), {}};
+    case NodeState::preparing:
+        return {GOSSIP_TEXT("Is preparing its data"), {}};
+    case NodeState::prepared:
+        return {GOSSIP_TEXT("Is waiting for the others"), {}};
+    case NodeState::running:
+        return {GOSSIP_TEXT("Is training"), {}};
+    case NodeState::refused:
+        return {GOSSIP_TEXT("Does not take part"), {}};
+    case NodeState::absent:
+        return {GOSSIP_TEXT("Is not connected"), {}};
+    }
+    return {};
+}
+
+LocalizedText ClusterNodeStatus::detailText() const
+{
+    if (!metrics.problem.text.empty() || unreachable.empty()) {
+        return metrics.problem;
+    }
+    constexpr std::size_t kMaxNamed = 3;
+    if (unreachable.size() > kMaxNamed) {
+        return {GOSSIP_TEXT("Has no direct link to %1 of the other PCs. Gossip still works."),
+                {std::to_string(unreachable.size())}};
+    }
+    return {GOSSIP_TEXT("Has no direct link to %1. Gossip still works."), {formatNameList(unreachable)}};
+}
+
+ClusterNodeStatus nodeNamed(const std::vector<ClusterNodeStatus>& nodes, const std::string& name)
+{
+    const auto found = std::ranges::find(nodes, name, &ClusterNodeStatus::name);
+    return found == nodes.end() ? ClusterNodeStatus{name} : *found;
+}
+
+std::string toJson(const std::vector<ClusterNodeStatus>& nodes)
+{
+    using Json = nlohmann::ordered_json;
+    const auto orNull = [](const auto& value) { return value ? Json(*value) : Json(); };
+    Json all = Json::object();
+    for (const ClusterNodeStatus& node : nodes) {
+        Json workers = node.workers;
+        std::replace(workers.begin(), workers.end(), Json(kServerReplica), Json("server"));
+        all[node.name] = {{"state", nameOf(node.metrics.state)},
+                          {"problem", node.metrics.problem.str()},
+                          {"host", node.host},
+                          {"unreachable", node.unreachable},
+                          {"workers", workers},
+                          {"clock_offset_ms", orNull(node.clockOffsetMs)},
+                          {"clock_error_ms", orNull(node.clockErrorMs)},
+                          {"resident_bytes", node.metrics.residentBytes},
+                          {"exchange_bytes", node.metrics.exchangeBytes},
+                          {"modelled_bytes", orNull(node.modelledBytes)},
+                          {"measuring_bytes", node.metrics.measuringBytes}};
+    }
+    return all.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace gossip

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/result.h"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace gossip {
+
+/// What a node is doing in the current run or study.
+enum class NodeState : std::uint8_t {
+    idle,
+    downloading,  ///< It is getting the pretrained model.
+    asked,        ///< Its user has not answered the leader's request for a study yet.
+    preparing,
+    prepared,  ///< It waits for the other nodes.
+    running,
+    ended,
+    refused,  ///< It takes no part in the current run or study; see NodeMetrics::problem.
+    absent    ///< It is not connected to the leader.
+};
+
+/// What a node reports about itself. Outside a run, the byte counts are 0.
+struct NodeMetrics {
+    NodeState state = NodeState::absent;
+    std::optional<double> progress = {};  ///< From 0 to 1, while it is downloading or preparing.
+    LocalizedText problem = {};           ///< What went wrong and what to do. It names the node, and may be empty.
+    std::uint64_t residentBytes = 0;
+    std::uint64_t exchangeBytes = 0;   ///< Sent for the protocol's messages and their acknowledgments.
+    std::uint64_t measuringBytes = 0;  ///< Sent for status reports and snapshots.
+};
+
+/// One node of the cluster, as the leader sees it. NodeStatus, in contrast, describes the local Node and lists these.
+struct ClusterNodeStatus {
+    std::string name;
+    std::string host = {};  ///< Its address. Only the leader knows it.
+    NodeMetrics metrics = {};
+    /// The connected nodes that it has no direct link to.
+    std::vector<std::string> unreachable = {};
+    /// The following fields are set only in cluster.json.
+    std::vector<int> workers = {};                    ///< May include kServerReplica.
+    std::optional<std::uint64_t> modelledBytes = {};  ///< What the network model counts for the same messages.
+    std::optional<double> clockOffsetMs = {};         ///< How far the node's run clock is ahead of the local one.
+    std::optional<double> clockErrorMs = {};  ///< Error bound of the offset: half the shortest of 16 round trips.
+
+    [[nodiscard]] bool isConnected() const { return metrics.state != NodeState::absent; }
+    /// Returns the state as it follows a node's name, such as "Is downloading the pretrained model".
+    [[nodiscard]] LocalizedText stateText() const;
+    /// Returns the node's problem with its remedy, or else a note on its missing links. It may be empty.
+    [[nodiscard]] LocalizedText detailText() const;
+};
+
+/// Returns the node \p name among \p nodes. If there is none, the result has the state `absent`.
+ClusterNodeStatus nodeNamed(const std::vector<ClusterNodeStatus>& nodes, const std::string& name);
+
+/// Returns the contents of cluster.json in a run folder.
+std::string toJson(const std::vector<ClusterNodeStatus>& nodes);
+
+}  // namespace gossip

@@ -1,0 +1,493 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/remote/study/node_site.h"
+
+#include "engine/learning/nn/model_catalog.h"
+#include "engine/learning/nn/shapes.h"
+#include "engine/learning/nn/table_data.h"
+#include "engine/remote/session/distributed_run.h"
+#include "engine/scenario/parser.h"
+
+#include <algorithm>
+
+namespace gossip::remote {
+namespace {
+
+/// What a site shares about its folds.
+struct SiteDescription {
+    std::string study;  ///< The study.json of a study that has only this site, and no results or warnings.
+    bool hasWarnings = false;
+    bool hasShortcut = false;
+
+    void serialize(Archive& archive) { archive(study, hasWarnings, hasShortcut); }
+};
+
+/// What another site needs of a local model. A model's file would also tell of the site's images and of its Gaussian.
+struct LocalModel {
+    std::vector<std::uint16_t> classes;  ///< Indices into those of the study.
+    std::vector<float> parameters;
+    data::Standardization scaling;  ///< Empty with a Gaussian.
+
+    void serialize(Archive& archive) { archive(classes, parameters, scaling.mean, scaling.deviation); }
+};
+
+/// Returns \p own with the classes and parameters of \p shared, or nullopt if those do not fit the study.
+std::optional<TrainedModel> withLocalModel(TrainedModel own, const LocalModel& shared, const Study& study)
+{
+    own.classNames.clear();
+    std::optional<int> good;
+    for (const std::uint16_t label : shared.classes) {
+        if (label >= study.data.classes.size()) {
+            return std::nullopt;
+        }
+        if (label == study.data.goodClass) {
+            good = int(own.classNames.size());
+        }
+        own.classNames.push_back(study.data.classes[label]);
+    }
+    const bool hasValidClassCount = own.classNames.size() >= 2 && own.classNames.size() <= study.data.classes.size();
+    if (!hasValidClassCount || good.has_value() != study.data.goodClass.has_value()) {
+        return std::nullopt;
+    }
+    const bool hasScaling = own.whitening.empty();
+    if (hasScaling) {
+        if (shared.scaling.mean.size() != own.mean.size() || shared.scaling.deviation.size() != own.mean.size()) {
+            return std::nullopt;
+        }
+        own.mean = shared.scaling.mean;
+        own.deviation = shared.scaling.deviation;
+    }
+    const auto layers = resolveModel(study.scenario.model, own.input, int(own.classNames.size()), good);
+    if (!layers) {
+        return std::nullopt;
+    }
+    const auto shapes = nn::layerShapes(*layers, own.input);
+    if (!shapes) {
+        return std::nullopt;
+    }
+    own.layers = *layers;
+    own.dims.clear();
+    std::ranges::transform(nn::parameterShapes(*shapes), std::back_inserter(own.dims), &nn::ParameterShape::dims);
+    own.parameters = shared.parameters;
+    if (!hasParameters(own, nn::parameterShapes(*shapes))) {
+        return std::nullopt;
+    }
+    return own;
+}
+
+/// Returns the number of parts that the site trains on in \p fold. With a good class, only good parts count.
+std::size_t countTrainingParts(const study::Folds& folds, int fold)
+{
+    const std::optional<int> goodClass = folds.description().goodClass;
+    std::set<std::uint64_t> parts;
+    for (const study::Folds::Member& member : folds.site(0).members) {
+        const bool counts = !goodClass || member.partLabel == *goodClass;
+        if (member.fold != fold && counts) {
+            parts.insert(member.part);
+        }
+    }
+    return parts.size();
+}
+
+/// Returns true if another site's description is that of the site \p name in the same study as \p own.
+bool describesSameStudy(const StudyData& theirs, const StudyData& own, const std::string& name)
+{
+    return theirs.classes.size() == own.classes.size() && theirs.goodClass == own.goodClass &&
+           theirs.folds == own.folds && theirs.sites.front().name == name;
+}
+
+/// Adds the totals and the warnings of another site to \p all.
+void addOtherSite(StudyData& all, const StudyData& theirs, const SiteDescription& described)
+{
+    const std::string& name = theirs.sites.front().name;
+    all.sharesLocalModels = all.sharesLocalModels && theirs.sharesLocalModels;
+    all.sourceBytes += theirs.sourceBytes;
+    all.warnings.corrections.changed += theirs.warnings.corrections.changed;
+    all.warnings.corrections.leftOut += theirs.warnings.corrections.leftOut;
+    all.warnings.corrections.added += theirs.warnings.corrections.added;
+    if (described.hasShortcut && all.warnings.shortcut.text.empty()) {
+        all.warnings.shortcut = {GOSSIP_TEXT("The result may look better than it is, because the data of %1 give the "
+                                             "class away. Its own result says how."),
+                                 {name}};
+    }
+    if (described.hasWarnings) {
+        all.warnings.general.push_back(
+            {GOSSIP_TEXT("%1 has warnings about its data, which its own result shows."), {name}});
+    }
+}
+
+/// Returns the mean and the deviation of \p numbers, rounded as they may be shared.
+std::array<double, 2> sharedStatistics(std::vector<double> numbers)
+{
+    const ColumnSummary shared = summarizeColumn(std::move(numbers));
+    return {shared.mean, shared.deviation};
+}
+
+}  // namespace
+
+struct NodeSite::RunOutcome {
+    bool isComplete = false;  ///< True if the run has ended with the average of all sites, and none had dropped out.
+    bool hasDiverged = false;
+    std::uint64_t bytesSent = 0;
+
+    void serialize(Archive& archive) { archive(isComplete, hasDiverged, bytesSent); }
+};
+
+struct NodeSite::GossipRun {
+    std::shared_ptr<DistributedSession> session;
+    std::unique_ptr<Run> run;
+};
+
+Scenario withDataOnly(const Scenario& scenario)
+{
+    Scenario own;
+    own.name = scenario.name;
+    own.dataset = scenario.dataset;
+    own.dataset.partition = {};
+    return own;
+}
+
+NodeSite::NodeSite(NodeNetwork& network, AuditLog& audit, const Consent& consent, std::uint64_t attempt,
+                   const StudyOptions& options)
+    : Sites(options),
+      m_network(network),
+      m_audit(audit),
+      m_consent(consent),
+      m_share{attempt, transport::randomId()}
+{}
+
+Error NodeSite::shareFailure(Error failure)
+{
+    m_sharedFailure = failure.message;
+    return failure;
+}
+
+Result<std::vector<std::string>> NodeSite::exchange(const char* what, std::string own, bool isSum)
+{
+    // Nothing is sent that is not in the log.
+    GOSSIP_TRY(m_audit.write(
+        {.sender = m_name,
+         .request = "send",
+         .outcome = "accepted",
+         .details = {{"study", std::to_string(m_consent.offer.id)}, {"what", what}, {"bytes", own.size()}}}));
+    StudyExchange& exchange = m_network.studyExchange();
+    m_share.isSum = isSum;
+    exchange.startAllGather(m_share, std::make_shared<const std::string>(std::move(own)));
+    ++m_share.step;
+    m_network.setStudyState(m_consent.offer, NodeState::prepared);
+    waitUntil([&] { return exchange.answer() || !m_options.shouldContinue(); });
+    const MessageBody answer = exchange.answer();
+    exchange.startAllGather(std::nullopt);
+    if (!answer) {
+        return study::stoppedError();
+    }
+    m_network.setStudyState(m_consent.offer, NodeState::running);
+    const auto shares = fromBytes<std::vector<std::string>>(*answer);
+    const std::size_t expectedCount = isSum ? 1 : m_sites.size();
+    if (!shares || shares->size() != expectedCount) {
+        return study::changedDataError();
+    }
+    return *shares;
+}
+
+template <class Share>
+Result<std::vector<Share>> NodeSite::gather(const char* what, const Share& own)
+{
+    GOSSIP_TRY_ASSIGN(const std::vector<std::string> shares, exchange(what, toBytes(own), /*isSum=*/false));
+    std::vector<Share> all;
+    for (std::size_t site = 0; site < shares.size(); ++site) {
+        if (site == m_self) {
+            all.push_back(own);  // The leader's copy of it is untrusted.
+            continue;
+        }
+        const std::optional<Share> share = fromBytes<Share>(shares[site]);
+        if (!share) {
+            return study::changedDataError();
+        }
+        all.push_back(*share);
+    }
+    return all;
+}
+
+Result<StudyData> NodeSite::open(Scenario& scenario)
+{
+    const StudyOffer& offer = m_consent.offer;
+    m_network.setStudyState(offer, NodeState::preparing);
+    Scenario own = withDataOnly(studyScenario(scenario));
+    GOSSIP_TRY_ASSIGN(const std::vector<SiteOutline> outlines, gatherOutlines(own));
+    const Result<Scenario> agreed = agreeOnScenario(offer, m_self, own, outlines);
+    if (!agreed) {
+        return shareFailure(agreed.error());
+    }
+    scenario = *agreed;
+    m_network.setStudyState(offer, NodeState::preparing);
+    GOSSIP_TRY(loadFolds(scenario, sharedStatistics));
+    return describeAllSites();
+}
+
+Result<std::vector<SiteOutline>> NodeSite::gatherOutlines(Scenario& own)
+{
+    const auto gatherWith = [&](const Dataset& data) {
+        return gather("classes and columns", outlineSite(data, own, m_consent.offer.recipe));
+    };
+    GOSSIP_TRY_ASSIGN(const DatasetPtr data, m_options.load(own));
+    GOSSIP_TRY(checkOwnData(own, data));
+    GOSSIP_TRY_ASSIGN(const std::vector<SiteOutline> outlines, gatherWith(*data));
+    if (!isTable(*data)) {
+        return outlines;
+    }
+    // Only now does a site know which of its constant columns the others use, so the outlines are gathered again.
+    return gatherWith(*withConstantColumns(data, own, outlines, m_options.load));
+}
+
+Result<void> NodeSite::checkOwnData(const Scenario& own, const DatasetPtr& data)
+{
+    constexpr std::size_t kMinParts = 5;  // Sums over fewer parts would reveal those parts.
+    if (isTable(*data) && !m_consent.offer.isOfTables()) {
+        return shareFailure(error(GOSSIP_TEXT("%1 has a table, and this study is on images."), {m_name}));
+    }
+    if (!isTable(*data) && m_consent.offer.isOfTables()) {
+        return shareFailure(error(GOSSIP_TEXT("%1 has images, and this study is on tables."), {m_name}));
+    }
+    if (!data->warnings.toFix.empty()) {
+        m_sharedFailure = {GOSSIP_TEXT("%1 has an open question about its data. Answer it there, and ask again."),
+                           {m_name}};
+        return Error{data->warnings.toFix.front()};
+    }
+    GOSSIP_TRY_ASSIGN(const study::Folds folds, study::Folds::make(own, data));
+    for (int fold = 0; fold < folds.description().folds; ++fold) {
+        if (countTrainingParts(folds, fold) < kMinParts) {
+            return shareFailure(
+                error(GOSSIP_TEXT("%1 has too few good parts to take part without showing them. Have at least ten "
+                                  "different ones there, and ask again."),
+                      {m_name}));
+        }
+    }
+    return {};
+}
+
+/// A site's warnings name its files and columns, so the others learn only that it has some.
+Result<StudyData> NodeSite::describeAllSites()
+{
+    StudyData all = m_folds.description();
+    all.sites.front().name = m_name;
+    all.sharesLocalModels = m_consent.sharesLocalModel;
+    Study own;
+    own.data = all;
+    own.data.warnings = {.corrections = all.warnings.corrections};
+    const SiteDescription description{.study = studyJson(own),
+                                      .hasWarnings = !all.warnings.general.empty(),
+                                      .hasShortcut = !all.warnings.shortcut.text.empty()};
+    GOSSIP_TRY_ASSIGN(const std::vector<SiteDescription> described, gather("counts", description));
+
+    all.ownSite = int(m_self);
+    all.sites.clear();
+    for (std::size_t site = 0; site < m_sites.size(); ++site) {
+        const Result<Study> theirs = parseStudyJson(described[site].study);
+        if (!theirs || !describesSameStudy(theirs->data, all, m_sites[site].name)) {
+            return study::changedDataError();
+        }
+        all.sites.push_back(theirs->data.sites.front());
+        if (site != m_self) {
+            addOtherSite(all, theirs->data, described[site]);
+        }
+    }
+    return all;
+}
+
+Result<void> NodeSite::prepare(Study& study)
+{
+    // A site may have been stopped before it had recorded a training that the others have.
+    const auto unfinished = std::ranges::find(study.bytesSent, std::optional<double>());
+    GOSSIP_TRY_ASSIGN(const std::vector<std::uint32_t> finished,
+                      gather("progress", std::uint32_t(unfinished - study.bytesSent.begin())));
+    std::fill(study.bytesSent.begin() + std::ranges::min(finished), study.bytesSent.end(), std::nullopt);
+
+    const std::shared_ptr<study::Gaussians>& gaussians = m_folds.gaussians();
+    if (!gaussians) {
+        return {};
+    }
+    for (int fold = 0; fold < study.data.folds || fold == study.exportedFold(); ++fold) {
+        GOSSIP_TRY_ASSIGN(const std::vector<std::string> total,
+                          exchange("covariance", toBytes(gaussians->sum(fold)), /*isSum=*/true));
+        const std::optional<CovarianceSum> pooled = fromBytes<CovarianceSum>(total.front());
+        if (!pooled || !gaussians->setPooled(fold, *pooled)) {
+            return study::changedDataError();
+        }
+    }
+    return {};
+}
+
+Result<double> NodeSite::train(const Study& study, study::Training training)
+{
+    if (training.arm == StudyArm::gossip) {
+        return trainByGossip(study, training.fold);
+    }
+    GOSSIP_TRY_ASSIGN(const study::TrainedArm local, trainHere(study, training, m_self));
+    if (study.data.sharesLocalModels && training.fold != kAllData) {
+        GOSSIP_TRY(exchangeLocalModels(study, training.fold, local.model));
+    }
+    return 0.0;
+}
+
+Result<double> NodeSite::trainByGossip(const Study& study, int fold)
+{
+    if (m_folds.gaussians() && !m_folds.gaussians()->prepare(StudyArm::gossip, fold, m_options.shouldContinue)) {
+        return study::stoppedError();
+    }
+    while (true) {  // A run from which a site has dropped out is repeated.
+        GOSSIP_TRY_ASSIGN(const RunOutcome own, runOnce(study, fold));
+        GOSSIP_TRY_ASSIGN(const std::vector<RunOutcome> all, gather("end of a run", own));
+        if (std::ranges::any_of(all, &RunOutcome::hasDiverged)) {
+            return shareFailure(study::divergedError());
+        }
+        if (std::ranges::all_of(all, &RunOutcome::isComplete)) {
+            std::size_t sumBytes = 0;
+            if (m_folds.gaussians()) {
+                sumBytes = CovarianceSum::bytes(m_folds.data().features->shape.channels);
+            }
+            double bytes = study::poolingBytes(sumBytes, m_sites.size());
+            for (const RunOutcome& site : all) {
+                bytes += double(site.bytesSent);
+            }
+            return bytes;
+        }
+    }
+}
+
+Result<Scenario> NodeSite::agreeOnLinks(const Scenario& scenario)
+{
+    GOSSIP_TRY_ASSIGN(const Scenario distributed, makeDistributedScenario(scenario, scenario.workers.names));
+    // All sites must arrive at the same scenario, although each sees the links at another moment.
+    const std::vector<std::string> ownMissing = nodeNamed(m_network.status().nodes, m_name).unreachable;
+    GOSSIP_TRY_ASSIGN(const auto missing, gather("missing links", ownMissing));
+    std::vector<ClusterNodeStatus> nodes;
+    for (std::size_t site = 0; site < m_sites.size(); ++site) {
+        nodes.push_back({.name = m_sites[site].name, .unreachable = missing[site]});
+    }
+    return withBalancedPushes(distributed, nodes);
+}
+
+Result<NodeSite::GossipRun> NodeSite::startGossipRun(const Study& study, int fold)
+{
+    // The run is short, and a site learns from the reports how far all are with their common budget of steps.
+    constexpr double kReportEveryMs = 100.0;
+    const DatasetPtr data = m_folds.trainingSet(fold);
+    FoldProfile profile = profileFold(*data);
+    profile.process = m_network.process();
+    GOSSIP_TRY_ASSIGN(const std::vector<FoldProfile> profiles, gather("means and deviations", profile));
+    const std::optional<DatasetProfile> pooled = poolProfiles(*data, profiles);
+    if (!pooled) {
+        return study::changedDataError();
+    }
+    Scenario scenario = trainingScenario(study, {StudyArm::gossip, fold}, m_self);
+    scenario.dataset.partition = {};
+    scenario.nodes.heartbeatMs = kReportEveryMs;
+    scenario.nodes.evaluation = Evaluator::local;
+    GOSSIP_TRY_ASSIGN(Scenario distributed, agreeOnLinks(scenario));
+    RunManifest manifest{.scenario = toJson(distributed), .data = *pooled, .usesOwnData = true};
+    for (std::size_t site = 0; site < m_sites.size(); ++site) {
+        manifest.initialNodes[m_sites[site].name] = profiles[site].process;
+    }
+    const std::uint64_t runId = m_share.attempt + m_share.step;  // It is the same at all sites.
+    GOSSIP_TRY_ASSIGN(const NodeNetwork::CommandLogPtr log, CommandLog::create(runId, manifest));
+    GossipRun started;
+    started.session = m_network.createSession(SessionKind::study, log, m_sites);
+    distributed.dataset = scenario.dataset;
+    GOSSIP_TRY_ASSIGN(started.run, startDistributedRun(started.session, distributed, data, {}));
+    return started;
+}
+
+NodeSite::RunOutcome NodeSite::watchRun(Run& run) const
+{
+    const bool isLeader = m_self == 0;
+    RunOutcome outcome{.isComplete = true};
+    RunUpdate update;
+    waitUntil([&] {
+        const bool hasEnded = run.hasEnded();
+        run.drain(update);
+        // Only the leader has a link to every site, so only there does a silent site mean that it has dropped out.
+        const bool hasSilentSite = std::ranges::count(update.delta.events, EventKind::nodeSilent, &Event::kind) > 0;
+        if (isLeader && hasSilentSite) {
+            outcome.isComplete = false;
+        }
+        outcome.hasDiverged = update.status.workers[m_self].state == WorkerState::diverged;
+        return hasEnded || outcome.hasDiverged || !m_options.shouldContinue();
+    });
+    return outcome;
+}
+
+Result<NodeSite::RunOutcome> NodeSite::runOnce(const Study& study, int fold)
+{
+    GOSSIP_TRY_ASSIGN(const GossipRun started, startGossipRun(study, fold));
+    const auto& [session, run] = started;
+    RunOutcome outcome = watchRun(*run);
+    if (!run->hasEnded()) {
+        session->abandon();
+        if (outcome.hasDiverged) {
+            return outcome;
+        }
+        return study::stoppedError();
+    }
+    const Summary& summary = run->wait();
+    if (summary.stoppedBy == StoppedBy::error) {
+        return Error{summary.reason};
+    }
+    const Result<TrainedModel> model = run->trainedModel({});
+    const bool hasAverageOfAll = summary.outcome == RunState::finished && model && model->missingSites.empty();
+    outcome.isComplete = outcome.isComplete && hasAverageOfAll;
+    if (outcome.isComplete) {
+        GOSSIP_TRY(study::writeFoldModel(*model, study.scenario,
+                                         study::modelPath(m_options.folder, {StudyArm::gossip, fold}, 0)));
+    }
+    NodeMetrics counts;
+    session->fillByteCounts(counts);
+    outcome.bytesSent = counts.exchangeBytes;
+    return outcome;
+}
+
+/// Only the model of a site that lacks a kind of defect is tested elsewhere, so the other sites send an empty one.
+Result<void> NodeSite::exchangeLocalModels(const Study& study, int fold, const TrainedModel& own)
+{
+    LocalModel shared;
+    if (!study.data.lackedKinds(m_self).empty()) {
+        for (const std::string& name : own.classNames) {
+            shared.classes.push_back(
+                std::uint16_t(std::ranges::find(study.data.classes, name) - study.data.classes.begin()));
+        }
+        shared.parameters = own.parameters;
+        if (own.whitening.empty()) {
+            shared.scaling = {own.mean, own.deviation};
+        }
+    }
+    GOSSIP_TRY_ASSIGN(const std::vector<LocalModel> all, gather("lone model", shared));
+    for (std::size_t owner = 0; owner < m_sites.size(); ++owner) {
+        if (owner != m_self && !study.data.lackedKinds(owner).empty()) {
+            const std::optional<TrainedModel> model = withLocalModel(own, all[owner], study);
+            if (!model) {
+                return study::changedDataError();
+            }
+            GOSSIP_TRY(study::writeFoldModel(*model, study.scenario,
+                                             study::modelPath(m_options.folder, {StudyArm::local, fold}, owner)));
+        }
+    }
+    return {};
+}
+
+Result<std::vector<study::SiteStatistics>> NodeSite::test(const Study& study)
+{
+    GOSSIP_TRY_ASSIGN(const std::vector<study::SiteStatistics> own, Sites::test(study));
+    // A threshold is the score of one sample. Like the scaling, it is needed only for this site's own export.
+    study::SiteStatistics shared = own.front();
+    for (SiteCurve& arm : shared.arms) {
+        arm = {.curve = arm.curve, .scaling = {}, .mistakes = arm.mistakes};
+        for (OperatingPoint& point : arm.curve) {
+            point.threshold = 0.0;
+        }
+    }
+    Result<std::vector<study::SiteStatistics>> all = gather("sums of mistakes", shared);
+    GOSSIP_TRY(all);
+    (*all)[m_self] = own.front();
+    return all;
+}
+
+}  // namespace gossip::remote

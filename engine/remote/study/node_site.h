@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/remote/node/node_network.h"
+#include "engine/remote/study/agreement.h"
+#include "engine/study/sites.h"
+
+namespace gossip::remote {
+
+/// Returns what a site brings to a study: the name and the data of \p scenario. The sites agree on the rest.
+Scenario withDataOnly(const Scenario& scenario);
+
+/// One attempt at a study on several PCs, at one of its sites. All sites run this same program on their own data, and
+/// meet only in gather() and in the gossip runs. Every call of gather() is something that leaves this PC, and nothing
+/// that arrives can choose samples, rates or a model. All that arrives is untrusted.
+/// Threading: use from one thread at a time.
+class NodeSite final : public study::Sites {
+public:
+    /// All references must outlive this object.
+    /// \param options  Its `shouldContinue` must return false once the attempt is over.
+    NodeSite(NodeNetwork& network, AuditLog& audit, const Consent& consent, std::uint64_t attempt,
+             const StudyOptions& options);
+
+    Result<StudyData> open(Scenario& scenario) override;
+    Result<void> prepare(Study& study) override;
+    [[nodiscard]] int concurrentTrainings() const override { return 1; }
+    Result<double> train(const Study& study, study::Training training) override;
+    Result<std::vector<study::SiteStatistics>> test(const Study& study) override;
+
+    /// Returns the reason of a failure if the other sites may know it, and otherwise an empty text.
+    [[nodiscard]] const LocalizedText& sharedFailure() const { return m_sharedFailure; }
+
+private:
+    struct RunOutcome;
+    struct GossipRun;
+
+    /// All-gather: contributes \p own, and returns the contributions of all sites. It waits for as long as that takes.
+    /// \param what  For the audit log.
+    template <class Share>
+    Result<std::vector<Share>> gather(const char* what, const Share& own);
+    /// One step of the StudyExchange. With \p isSum, it returns only the total of all sites' contributions.
+    Result<std::vector<std::string>> exchange(const char* what, std::string own, bool isSum);
+    Result<std::vector<SiteOutline>> gatherOutlines(Scenario& own);
+    Result<void> checkOwnData(const Scenario& own, const DatasetPtr& data);
+    Result<StudyData> describeAllSites();
+    /// Returns the bytes that all sites have sent.
+    Result<double> trainByGossip(const Study& study, int fold);
+    Result<RunOutcome> runOnce(const Study& study, int fold);
+    Result<GossipRun> startGossipRun(const Study& study, int fold);
+    /// Distributes \p scenario over the sites, and balances its pushes for the links that work.
+    Result<Scenario> agreeOnLinks(const Scenario& scenario);
+    /// Blocks until \p run ends, this site's worker diverges, or the attempt is over.
+    [[nodiscard]] RunOutcome watchRun(Run& run) const;
+    Result<void> exchangeLocalModels(const Study& study, int fold, const TrainedModel& own);
+    /// Lets the other sites know the reason of \p failure, and returns it.
+    Error shareFailure(Error failure);
+
+    NodeNetwork& m_network;
+    AuditLog& m_audit;
+    const Consent& m_consent;
+    const std::vector<transport::Member>& m_sites = m_consent.offer.members;
+    const std::string m_name = m_network.ownName();
+    const std::size_t m_self =
+        std::size_t(std::ranges::find(m_sites, m_name, &transport::Member::name) - m_sites.begin());
+    StudyShare m_share;  ///< Of the next step.
+    LocalizedText m_sharedFailure;
+};
+
+}  // namespace gossip::remote

@@ -1,0 +1,657 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/report/study/study_sentences.h"
+
+#include "engine/core/text/format.h"
+#include "engine/core/text/key_hint.h"
+#include "engine/learning/backbone/pretrained.h"
+#include "engine/scenario/model_label.h"
+#include "engine/study/bootstrap.h"
+#include "engine/study/more_detail.h"
+#include "engine/study/predicted_samples.h"
+#include "engine/study/study_headline.h"
+#include "engine/study/study_model.h"
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+
+namespace gossip::report {
+
+namespace {
+
+constexpr double kNotableError = 0.1;  ///< From here on, the advice names what limits the model.
+
+/// Collects sentences into one text.
+class Sentences {
+public:
+    /// Adds \p next, unless it is empty.
+    void add(const LocalizedText& next)
+    {
+        if (m_text.text.empty()) {
+            m_text = next;
+        } else if (!next.text.empty()) {
+            m_text = LocalizedText{GOSSIP_TEXT("%1 %2"), {m_text, next}};
+        }
+    }
+    void add(const char* text, std::vector<TextArgument> arguments = {})
+    {
+        add(LocalizedText{text, std::move(arguments)});
+    }
+
+    [[nodiscard]] const LocalizedText& text() const { return m_text; }
+
+private:
+    LocalizedText m_text;
+};
+
+LocalizedText fixedSentence(const char* text)
+{
+    return {text, {}};
+}
+
+bool hasNotableError(const Study& study)
+{
+    return shownError(study, study.mainArm()).mean >= kNotableError;
+}
+
+/// Returns the number of defects without those that share a part or lot with another one.
+double independentDefects(const StudyData& data)
+{
+    double parts = 0.0;
+    for (std::size_t site = 0; site < data.sites.size(); ++site) {
+        if (!data.hasThreshold(site)) {
+            continue;
+        }
+        for (std::size_t kind = 0; kind < data.classes.size(); ++kind) {
+            if (int(kind) != data.goodClass) {
+                parts += data.sites[site].testParts[kind];
+            }
+        }
+    }
+    return parts;
+}
+
+// --- The warning ---
+
+/// Returns true if the site's own model is good on its parts, while the shared model is far worse than guessing.
+bool disagreesWithOtherSites(const Study& study, std::size_t site)
+{
+    constexpr double kPoorError = 0.3;
+    if (study.data.defects(site) < kFewDefects) {
+        return false;
+    }
+    // At the last operating point, guessing misses half of the defects.
+    const double localError = study.arm(StudyArm::local)->bySite[site].curve.back().error;
+    const double gossipError = study.arm(StudyArm::gossip)->bySite[site].curve.back().error;
+    return localError < kPoorError && gossipError > 1.0 - kPoorError;
+}
+
+LocalizedText warningAboutSite(const Study& study, std::size_t site)
+{
+    const StudyData& data = study.data;
+    const std::string& name = data.sites[site].name;
+    const bool hasDefects = data.defects(site) > 0;
+    if (!data.hasThreshold(site) && hasDefects) {
+        return {GOSSIP_TEXT("%1 is not scored, because it has fewer than five good parts."), {name}};
+    }
+    if (data.hasThreshold(site) && !hasDefects && data.scoredDefects() > 0) {
+        return {GOSSIP_TEXT("%1 has no defects, so its misses are unknown."), {name}};
+    }
+    if (disagreesWithOtherSites(study, site)) {
+        return {GOSSIP_TEXT("The labels of %1 disagree with those of the other sites."), {name}};
+    }
+    return {};
+}
+
+// --- The explanation ---
+
+const char* ownKindsSentence(const Study& study)
+{
+    const double bestGain = study.ownGain.interval->high;
+    if (bestGain >= study::kWorthwhileGain) {
+        return GOSSIP_TEXT("For its own kinds, there are too few samples to tell.");
+    }
+    if (bestGain < 0.0) {
+        return GOSSIP_TEXT("For its own kinds, it is slightly worse.");
+    }
+    return GOSSIP_TEXT("For its own kinds, it gains little or nothing.");
+}
+
+/// Returns the template that compares the local models, %1, with the shared model, %2.
+const char* localAgainstGossipSentence(const Study& study)
+{
+    if (study.verdict == StudyVerdict::together) {
+        return GOSSIP_TEXT("Training together is better than training alone: %2 against %1.");
+    }
+    const double bestGain = study.ownGain.interval->high;
+    if (bestGain < 0.0) {
+        return GOSSIP_TEXT("On a site’s own kinds, training together is worse than training alone: %2 against %1.");
+    }
+    if (bestGain < study::kWorthwhileGain) {
+        return GOSSIP_TEXT("On a site’s own kinds, training together gains little or nothing: %2 against %1 alone.");
+    }
+    return GOSSIP_TEXT("There are too few samples to tell whether training together helps: %2 against %1 alone.");
+}
+
+LocalizedText gossipVerdict(const Study& study)
+{
+    Sentences sentences;
+    if (study.verdict == StudyVerdict::togetherForUnseenKinds) {
+        sentences.add(GOSSIP_TEXT("Training together helps with kinds that a site has not seen."));
+        sentences.add(ownKindsSentence(study));
+    } else {
+        const std::string local = shownPercent(study, shownError(study, StudyArm::local).mean);
+        const std::string shared = shownPercent(study, shownError(study, StudyArm::gossip).mean);
+        sentences.add(localAgainstGossipSentence(study), {local, shared});
+    }
+    if (study.data.lacksConsent()) {
+        sentences.add(GOSSIP_TEXT("The kinds that a site has not seen were not tested."));
+    }
+    return sentences.text();
+}
+
+LocalizedText expectedErrorText(const Study& study)
+{
+    const auto [low, high] = *shownError(study, study.mainArm()).interval;
+    if (study.data.goodClass) {
+        return {GOSSIP_TEXT("On new parts like these, expect it to miss %1 to %2."),
+                {roundedPercent(low), roundedPercent(high)}};
+    }
+    return {GOSSIP_TEXT("On new samples like these, expect %1 to %2."),
+            {roundedPercent(1.0 - high), roundedPercent(1.0 - low)}};
+}
+
+LocalizedText studyVerdictText(const Study& study)
+{
+    if (study.verdict == StudyVerdict::checkData) {
+        return fixedSentence(GOSSIP_TEXT("There is no verdict until the question about the data is answered."));
+    }
+    if (study.verdict == StudyVerdict::missesUnknown) {
+        return fixedSentence(
+            GOSSIP_TEXT("No defect was tested, so this is a first model, which rejects what looks unusual."));
+    }
+    if (study.verdict == StudyVerdict::notUsable && study.data.goodClass) {
+        return fixedSentence(
+            GOSSIP_TEXT("That is not good enough: even at 20 % false alarms, more than 20 % of the defects pass."));
+    }
+    if (study.verdict == StudyVerdict::notUsable) {
+        return fixedSentence(GOSSIP_TEXT("That is not good enough: it is not clearly better than guessing."));
+    }
+    if (study.hasSites()) {
+        return gossipVerdict(study);
+    }
+    return expectedErrorText(study);
+}
+
+LocalizedText moreGoodSamplesAdvice(const Study& study, std::uint32_t thresholdSamples)
+{
+    constexpr std::uint32_t kAdvisedGoodSamples = 300;
+    if (thresholdSamples >= kAdvisedGoodSamples) {
+        return {};
+    }
+    const char* unit = study.data.isTable ? GOSSIP_TEXT("rows") : GOSSIP_TEXT("images");
+    const std::vector<TextArgument> arguments{translatable(unit), formatCount(thresholdSamples),
+                                              formatCount(kAdvisedGoodSamples)};
+    if (study.hasSites()) {
+        return {GOSSIP_TEXT("Add good %1 to narrow that: only %2 set one site’s threshold, and %3 are advisable."),
+                arguments};
+    }
+    return {GOSSIP_TEXT("Add good %1 to narrow that: only %2 set the threshold, and %3 are advisable."), arguments};
+}
+
+/// Gives the range of expectedFalseAlarms() over all sites, and advises more good samples if few have set a threshold.
+LocalizedText falseAlarmRangeText(const Study& study)
+{
+    if (!study.data.goodClass) {
+        return {};
+    }
+    ConfidenceInterval range{1.0, 0.0};
+    std::vector<std::uint32_t> goodSamples;
+    for (std::size_t site = 0; site < study.data.sites.size(); ++site) {
+        const std::uint32_t count = study.arm(study.mainArm())->bySite[site].thresholdSamples;
+        if (study.data.hasThreshold(site) && count > 0) {
+            const ConfidenceInterval ofSite = expectedFalseAlarms(study, {study.mainArm(), site, study.defaultPoint()});
+            range = {std::min(range.low, ofSite.low), std::max(range.high, ofSite.high)};
+            goodSamples.push_back(count);
+        }
+    }
+    if (goodSamples.empty()) {
+        return {};
+    }
+    Sentences sentences;
+    sentences.add(GOSSIP_TEXT("The share of rejected good parts is a setting; on new parts, expect %1 to %2."),
+                  {formatPercent(range.low), formatPercent(range.high)});
+    sentences.add(moreGoodSamplesAdvice(study, std::ranges::min(goodSamples)));
+    return sentences.text();
+}
+
+/// Says how a study compares with the one that it repeats.
+LocalizedText repeatComparisonText(const Study& study)
+{
+    if (!study.repeat) {
+        return {};
+    }
+    const auto& [before, after] = *study.repeat;
+    Sentences sentences;
+    sentences.add(GOSSIP_TEXT("The same samples were counted in both studies, with the corrected labels."));
+    if (after.defects > 0) {
+        const char* misses = study.data.goodClass
+                                 ? GOSSIP_TEXT("Of %3 defects, the model missed %1 before and %2 now.")
+                                 : GOSSIP_TEXT("Of %3 samples, the model got %1 wrong before and %2 now.");
+        sentences.add(misses, {formatCount(before.missed), formatCount(after.missed), formatCount(after.defects)});
+    }
+    if (after.good > 0) {
+        sentences.add(GOSSIP_TEXT("Of %3 good parts, the model rejected %1 before and %2 now."),
+                      {formatCount(before.falseAlarms), formatCount(after.falseAlarms), formatCount(after.good)});
+    }
+    return sentences.text();
+}
+
+// --- The next step ---
+
+/// A kind of defect that is clearly missed more often than the others.
+struct WeakKind {
+    KindResult kind;
+    double missRateOfRest = 0.0;
+};
+
+/// Returns the weak kind with the most misses beyond those that the miss rate of the other kinds would give it.
+std::optional<WeakKind> findWeakestKind(const Study& study)
+{
+    constexpr double kMinMisses = 5.0;
+    const double allDefects = study.data.scoredDefects();
+    const double allMisses = countMissedDefects(study, study.mainArm());
+    const double independentShare = independentDefects(study.data) / allDefects;
+    std::optional<WeakKind> weakest;
+    double largestExcess = 0.0;
+    for (const KindResult& kind : study.missesByKind(study.mainArm())) {
+        const bool isOnlyKind = kind.tested >= allDefects;
+        if (kind.missed < kMinMisses || isOnlyKind) {
+            continue;
+        }
+        const double missRateOfRest = (allMisses - kind.missed) / (allDefects - kind.tested);
+        const ConfidenceInterval missRate = wilsonInterval(kind.missed / kind.tested, independentShare * kind.tested);
+        const bool isClearlyWeak = missRate.low > std::max(missRateOfRest, kNotableError);
+        const double excess = kind.missed - missRateOfRest * kind.tested;
+        if (isClearlyWeak && excess > largestExcess) {
+            weakest = WeakKind{kind, missRateOfRest};
+            largestExcess = excess;
+        }
+    }
+    return weakest;
+}
+
+std::optional<LocalizedText> weakKindAdvice(const Study& study)
+{
+    const std::optional<WeakKind> weakest = findWeakestKind(study);
+    if (!weakest) {
+        return std::nullopt;
+    }
+    const KindResult& kind = weakest->kind;
+    return LocalizedText{GOSSIP_TEXT("The model is weak at “%1”: it misses %2 of %3, against %4 of the rest. "
+                                     "Look at these in Review, and check that the data show them at all."),
+                         {kind.name, formatSampleCount(kind.missed), formatSampleCount(kind.tested),
+                          roundedPercent(weakest->missRateOfRest)}};
+}
+
+/// Names what is most likely to limit a model that makes many errors.
+LocalizedText limitAdvice(const Study& study)
+{
+    if (const std::optional<Scenario> detailed = inMoreDetail(study)) {
+        const ImportSpec& import = detailed->dataset.import;
+        const std::string size = "[" + std::to_string(import.height) + "," + std::to_string(import.width) + "]";
+        return {GOSSIP_TEXT("Repeat the study in more detail%1. If defects occur in one area only, crop the images to "
+                            "it, with “Crop…” in step 1%2."),
+                {keyHint("dataset.import.size=" + size), keyHint("dataset.import.crop")}};
+    }
+    if (!study.data.warnings.shrinking.text.empty()) {
+        return {
+            GOSSIP_TEXT("Crop the images to the area that matters, with “Crop…” in step 1%1, and repeat the study."),
+            {keyHint("dataset.import.crop")}};
+    }
+    if (const std::optional<LocalizedText> advice = weakKindAdvice(study)) {
+        return *advice;
+    }
+    if (study.hasHeatMaps()) {
+        return fixedSentence(
+            GOSSIP_TEXT("Look at the misses in Review, and add more defects like them. If they are absent "
+                        "or misplaced components, that will help little: this model is weak at those."));
+    }
+    if (study.isLinear() && study.data.isTable) {
+        return fixedSentence(
+            GOSSIP_TEXT("This model weighs each column by itself. If combinations of columns matter, repeat "
+                        "the study with a neural network."));
+    }
+    return fixedSentence(
+        GOSSIP_TEXT("Look at the mistakes in Review, and check that the data show what decides the class."));
+}
+
+bool isTodaysInspectionCheaper(const Study& study)
+{
+    const std::optional<double> today = todaysYearlyCost(study.prices);
+    const std::optional<double> withModel = study.costAt(study.mainArm(), study.cheapestPoint(study.mainArm()));
+    return today && withModel && *withModel > *today;
+}
+
+LocalizedText keepTodaysInspectionAdvice(const Study& study)
+{
+    Sentences sentences;
+    sentences.add(GOSSIP_TEXT("Keep today’s inspection for now: in this estimate, it costs less."));
+    if (hasNotableError(study)) {
+        sentences.add(limitAdvice(study));
+    } else if (const std::optional<LocalizedText> advice = weakKindAdvice(study)) {
+        sentences.add(*advice);
+    }
+    return sentences.text();
+}
+
+LocalizedText tryModelAdvice(const Study& study)
+{
+    Sentences sentences;
+    if (const std::optional<LocalizedText> advice = weakKindAdvice(study)) {
+        sentences.add(*advice);
+    } else if (study.hasHeatMaps()) {
+        sentences.add(GOSSIP_TEXT("Check that the marks lie on real defects."));
+    }
+    sentences.add(GOSSIP_TEXT("Try the model beside today’s inspection for a month."));
+    return sentences.text();
+}
+
+// --- The evidence ---
+
+LocalizedText testEvidence(const Study& study)
+{
+    const StudyData& data = study.data;
+    double samples = 0.0;
+    for (std::size_t site = 0; site < data.sites.size(); ++site) {
+        samples += data.goodSamples(site) + data.defects(site);
+    }
+    Sentences sentences;
+    if (data.folds > 1) {
+        sentences.add(GOSSIP_TEXT("Each of the %1 samples was tested once, in five folds, by models that "
+                                  "were not trained on its part. Nothing was tuned."),
+                      {formatSampleCount(samples)});
+    } else {
+        sentences.add(GOSSIP_TEXT("The test has %1 samples: the given test set, or the latest rows. "
+                                  "Nothing was trained or tuned on them."),
+                      {formatSampleCount(samples)});
+    }
+    if (std::ranges::any_of(data.sites, [](const SiteCounts& site) { return site.views > 1; })) {
+        sentences.add(GOSSIP_TEXT("A sample is a part with all its views, and has the score of its worst view."));
+    }
+    if (data.isOnSeveralNodes()) {
+        sentences.add(GOSSIP_TEXT("Each site has its own answers in its file scores.csv."));
+    } else {
+        sentences.add(GOSSIP_TEXT("The file scores.csv has every answer, so that all numbers can be checked."));
+    }
+    return sentences.text();
+}
+
+LocalizedText ratesEvidence(const Study& study)
+{
+    const StudyData& data = study.data;
+    const char* intervals = GOSSIP_TEXT("The lines in the charts are 95 % intervals from a bootstrap.");
+    Sentences sentences;
+    if (!data.goodClass) {
+        sentences.add(GOSSIP_TEXT("Balanced accuracy is the mean of the classes’ accuracies."));
+        sentences.add(intervals);
+        return sentences.text();
+    }
+    sentences.add(GOSSIP_TEXT("The threshold is set to reject %1 of a site’s good test samples, or "
+                              "more if these are few."),
+                  {formatCompactPercent(study.falseAlarmRate)});
+    if (data.scoredDefects() == 0.0) {
+        return sentences.text();
+    }
+    sentences.add(
+        GOSSIP_TEXT("At that threshold, %1 of %2 defects are missed. The intervals, the gains and the verdict rest on "
+                    "a steadier miss rate, the average over 0.5 to 1.5 times the false alarms, which is %3."),
+        {formatSampleCount(countMissedDefects(study, study.mainArm())), formatSampleCount(data.scoredDefects()),
+         roundedPercent(study.arm(study.mainArm())->own.mean)});
+    const double parts = independentDefects(data);
+    if (parts < data.scoredDefects()) {
+        sentences.add(GOSSIP_TEXT("The defects come from at most %1 independent parts or lots."),
+                      {formatSampleCount(parts)});
+    }
+    sentences.add(intervals);
+    return sentences.text();
+}
+
+/// Formats a gain in percentage points, with its sign unless it rounds to zero.
+std::string formatGain(double gain)
+{
+    std::string points = formatPercentagePoints(std::abs(gain));
+    if (points == formatPercentagePoints(0.0)) {
+        return points;
+    }
+    const char* sign = gain < 0.0 ? "−" : "+";
+    return sign + points;
+}
+
+std::vector<TextArgument> gainWithInterval(const Estimate& gain)
+{
+    return {formatGain(gain.mean), formatGain(gain.interval->low), formatGain(gain.interval->high)};
+}
+
+LocalizedText gossipEvidence(const Study& study)
+{
+    if (!study.hasSites()) {
+        return fixedSentence(GOSSIP_TEXT("The data name no sites, so there is no verdict on gossip."));
+    }
+    if (study.data.scoredDefects() == 0.0) {
+        return fixedSentence(GOSSIP_TEXT("Without defects, there is no verdict on training together."));
+    }
+    Sentences sentences;
+    sentences.add(
+        GOSSIP_TEXT("On a site’s own parts, training together gains %1 points over training alone (%2 to %3)."),
+        gainWithInterval(study.ownGain));
+    if (study.unseenGain) {
+        sentences.add(GOSSIP_TEXT("On kinds of which a site has fewer than five parts, it gains %1 "
+                                  "points (%2 to %3). These are tested on the other sites’ parts, which "
+                                  "cannot tell a new kind from another product."),
+                      gainWithInterval(*study.unseenGain));
+    }
+    sentences.add(GOSSIP_TEXT("A gain counts if its interval lies above 0 and reaches 5 points."));
+    return sentences.text();
+}
+
+LocalizedText networkEvidence(const Study& study)
+{
+    Sentences sentences;
+    if (study.data.isOnSeveralNodes()) {
+        sentences.add(GOSSIP_TEXT("Each site trained and tested on its own PC, which keeps its data and scores."));
+    } else {
+        sentences.add(GOSSIP_TEXT("All training ran on one PC, with a simulated network."));
+    }
+    if (study.hasHeatMaps()) {
+        sentences.add(GOSSIP_TEXT("The traffic includes a sum over each site’s good images, "
+                                  "from which the shared model learns what is usual."));
+    }
+    return sentences.text();
+}
+
+/// Formats a number that the user has entered, without rounding it.
+std::string formatEnteredAmount(double value)
+{
+    constexpr double kMaxExactCount = 1e15;
+    if (value == std::floor(value) && value < kMaxExactCount) {
+        return formatCount(std::uint64_t(value));
+    }
+    return formatShortest(value);
+}
+
+LocalizedText costsEvidence(const Study& study)
+{
+    const ProductionAssumptions& prices = study.prices;
+    Sentences sentences;
+    sentences.add(cheapestRateText(study, study.mainArm()));
+    sentences.add(
+        GOSSIP_TEXT("The costs assume %1 parts per month, of which %2 % are defective, %3 %5 for a missed defect "
+                    "and %4 %5 for a false alarm."),
+        {formatEnteredAmount(prices.partsPerMonth), formatSignificant(prices.defectsPerThousand / 10.0, 4),
+         formatEnteredAmount(prices.missPrice), formatEnteredAmount(prices.falseAlarmPrice),
+         currencyName(prices.currency)});
+    if (todaysYearlyCost(prices)) {
+        sentences.add(GOSSIP_TEXT("Today's cost assumes %1 %2 per month for inspection, and a miss rate of %3."),
+                      {formatEnteredAmount(*prices.todaysMonthlyCost), currencyName(prices.currency),
+                       formatCompactPercent(*prices.todaysMissRate)});
+    }
+    sentences.add(GOSSIP_TEXT("The costs cover only missed defects and false alarms, not equipment or "
+                              "operation; today's cost includes the inspection itself."));
+    return sentences.text();
+}
+
+LocalizedText modelEvidence(const Study& study)
+{
+    Sentences sentences;
+    sentences.add(GOSSIP_TEXT("%1."), {modelLabel(study.scenario.model)});
+    if (const PretrainedBackbone* backbone = findPretrainedBackbone(study.scenario.model.backbone)) {
+        sentences.add(LocalizedText{backbone->licenseNote, {}});
+    }
+    if (study.exportedFold() == kAllData) {
+        sentences.add(GOSSIP_TEXT("The exported model is trained again on all samples."));
+    } else {
+        sentences.add(GOSSIP_TEXT("The exported model is one that was tested, so that its thresholds fit it."));
+    }
+    return sentences.text();
+}
+
+LocalizedText scopeEvidence(const Study& study)
+{
+    Sentences sentences;
+    sentences.add(GOSSIP_TEXT("The results hold only for products, equipment and defects like those in these data."));
+    if (!study.scenario.dataset.import.crop.isWhole()) {
+        sentences.add(GOSSIP_TEXT("The images are cropped, and the model sees no defect outside that area."));
+    }
+    return sentences.text();
+}
+
+}  // namespace
+
+const char* studyArmLabel(const Study& study, StudyArm arm)
+{
+    if (!study.hasSites()) {
+        return GOSSIP_TEXT("Model");
+    }
+    switch (arm) {
+    case StudyArm::local:
+        return GOSSIP_TEXT("Alone");
+    case StudyArm::gossip:
+        return GOSSIP_TEXT("Together");
+    case StudyArm::centralized:
+        break;
+    }
+    return GOSSIP_TEXT("Centralized");
+}
+
+LocalizedText studyWarning(const Study& study)
+{
+    const DataWarnings& warnings = study.data.warnings;
+    Sentences sentences;
+    if (!warnings.toFix.empty()) {
+        sentences.add(GOSSIP_TEXT("Check the data before you trust this result."));
+        sentences.add(warnings.toFix.front());
+    }
+    sentences.add(warnings.shortcut);
+    if (hasNotableError(study) || study.data.scoredDefects() == 0.0) {
+        sentences.add(warnings.shrinking);
+    }
+    if (study.hasSites()) {
+        for (std::size_t site = 0; site < study.data.sites.size(); ++site) {
+            sentences.add(warningAboutSite(study, site));
+        }
+    }
+    if (warnings.isSynthetic) {
+        sentences.add(GOSSIP_TEXT("The data are synthetic. The results say nothing about real products."));
+    }
+    return sentences.text();
+}
+
+LocalizedText studyExplanation(const Study& study)
+{
+    Sentences sentences;
+    sentences.add(studyVerdictText(study));
+    sentences.add(falseAlarmRangeText(study));
+    sentences.add(correctionsText(study.data.warnings.corrections));
+    sentences.add(repeatComparisonText(study));
+    return sentences.text();
+}
+
+LocalizedText studyNextStep(const Study& study)
+{
+    if (study.verdict == StudyVerdict::checkData) {
+        return fixedSentence(GOSSIP_TEXT("Check and correct the data, and repeat the study."));
+    }
+    if (study.verdict == StudyVerdict::missesUnknown) {
+        return fixedSentence(
+            GOSSIP_TEXT("Check that the most unusual images are really good. To measure the misses, add "
+                        "images of defects in Review, and repeat the study."));
+    }
+    if (study.data.goodClass && study.data.scoredDefects() < kFewDefects) {
+        return fixedSentence(
+            GOSSIP_TEXT("So few defects cannot measure the misses. Add more in Review, and repeat the study."));
+    }
+    if (isTodaysInspectionCheaper(study)) {
+        return keepTodaysInspectionAdvice(study);
+    }
+    if (study.verdict == StudyVerdict::open && study.data.lacksConsent()) {
+        return fixedSentence(
+            GOSSIP_TEXT("To test them, repeat the study, and have every site agree that the others test its model."));
+    }
+    if (hasNotableError(study)) {
+        return limitAdvice(study);
+    }
+    return tryModelAdvice(study);
+}
+
+StudyPage::Topic missesByKindTopic(const Study& study)
+{
+    constexpr std::size_t kMaxListedKinds = 12;  // The workbook has all.
+    std::vector<KindResult> kinds = study.missesByKind(study.mainArm());
+    LocalizedText list;
+    if (kinds.size() > kMaxListedKinds) {
+        kinds.resize(kMaxListedKinds);
+        list.text = "…";
+    }
+    std::ranges::reverse(kinds);  // The list grows from its end.
+    for (const KindResult& kind : kinds) {
+        const LocalizedText entry{GOSSIP_TEXT("“%1” %2 of %3"),
+                                  {kind.name, formatSampleCount(kind.missed), formatSampleCount(kind.tested)}};
+        list = list.text.empty() ? entry : LocalizedText{"%1 · %2", {entry, list}};
+    }
+    const char* title =
+        study.data.goodClass ? GOSSIP_TEXT("Missed, by kind:") : GOSSIP_TEXT("Misclassified, by class:");
+    return {fixedSentence(title), list};
+}
+
+std::vector<StudyPage::Topic> studyEvidence(const Study& study)
+{
+    std::vector<StudyPage::Topic> topics;
+    const auto add = [&topics](const char* title, const LocalizedText& text) {
+        topics.push_back({fixedSentence(title), text});
+    };
+    add(GOSSIP_TEXT("Test:"), testEvidence(study));
+    add(GOSSIP_TEXT("Rates:"), ratesEvidence(study));
+    add(GOSSIP_TEXT("Gossip:"), gossipEvidence(study));
+    if (study.hasSites()) {
+        add(GOSSIP_TEXT("Network:"), networkEvidence(study));
+    }
+    const bool hasCosts = study.costAt(study.mainArm(), 0).has_value();
+    if (hasCosts) {
+        add(GOSSIP_TEXT("Costs:"), costsEvidence(study));
+    }
+    add(GOSSIP_TEXT("Model:"), modelEvidence(study));
+    add(GOSSIP_TEXT("Scope:"), scopeEvidence(study));
+    for (const LocalizedText& question : study.data.warnings.toFix) {
+        add(GOSSIP_TEXT("Open question:"), question);
+    }
+    for (const LocalizedText& assumption : study.data.warnings.assumptions) {
+        add(GOSSIP_TEXT("Assumption:"), assumption);
+    }
+    for (const LocalizedText& warning : study.data.warnings.general) {
+        add(GOSSIP_TEXT("Warning:"), warning);
+    }
+    return topics;
+}
+
+}  // namespace gossip::report

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/report/study/study_page.h"
+
+/// The sentences of a StudyPage. The study must be complete. A text is empty if there is nothing to say.
+namespace gossip::report {
+
+/// Returns the translatable name of \p arm, such as "Together".
+const char* studyArmLabel(const Study& study, StudyArm arm);
+
+/// Returns what must be known about the data before the result is read.
+LocalizedText studyWarning(const Study& study);
+/// Gives the verdict, the false alarms to expect on new parts, and the effect of the user's corrections.
+LocalizedText studyExplanation(const Study& study);
+/// Advises the user what to do next.
+LocalizedText studyNextStep(const Study& study);
+/// Lists the misses of the kinds that are missed most often.
+StudyPage::Topic missesByKindTopic(const Study& study);
+/// Says how the numbers were obtained, and what they assume.
+std::vector<StudyPage::Topic> studyEvidence(const Study& study);
+
+}  // namespace gossip::report

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/cluster/node_list.h"
+
+#include "ui/common/cluster/node_session.h"
+#include "ui/common/display_text.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/model/plain_label.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+
+#include <QGridLayout>
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr std::size_t kMaxWideCards = 6;  // More PCs get small cards, so that a class of 30 fits on the screen.
+constexpr int kSmallCardColumns = 3;
+constexpr Px kPcNameWidth(150);
+
+struct NodeStateStyle {
+    QColor dotColor;
+    const char* labelRole;
+};
+
+NodeStateStyle styleOfNodeState(NodeState state)
+{
+    switch (state) {
+    case NodeState::refused:
+    case NodeState::absent:
+        return {theme().failed, "error"};
+    case NodeState::downloading:
+    case NodeState::asked:
+    case NodeState::preparing:
+        return {theme().slow, "warning"};
+    case NodeState::idle:
+    case NodeState::prepared:
+    case NodeState::running:
+    case NodeState::ended:
+        break;
+    }
+    return {theme().running, ""};
+}
+
+}  // namespace
+
+NodeList::NodeList(NodeSession& session, bool offersRemoval)
+    : m_session(session),
+      m_offersRemoval(offersRemoval),
+      m_problem(makePlainLabel({}, "error")),
+      m_grid(new QGridLayout)
+{
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->addWidget(m_problem);
+    column->addLayout(m_grid);
+    m_grid->setSpacing(6);
+    connect(&session, &NodeSession::changed, this, &NodeList::refresh);
+    refresh();
+}
+
+NodeList::Card NodeList::makeCard(const std::string& nodeName)
+{
+    const Card card{.nodeName = nodeName,
+                    .frame = new QFrame(this),
+                    .dot = new QLabel,
+                    .name = makePlainLabel({}, "title"),
+                    .state = makePlainLabel({}),
+                    .detail = makePlainLabel({}, "muted"),
+                    .remove = new QPushButton(tr("Remove"))};
+    card.dot->setTextFormat(Qt::RichText);
+    setRole(card.frame, "panel");
+    setRole(card.remove, "link");
+    card.frame->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    card.remove->setAccessibleName(tr("Remove %1").arg(QString::fromStdString(nodeName)));
+    connect(card.remove, &QPushButton::clicked, this, [this, nodeName] { m_session.remove(nodeName); });
+    const bool isWide = m_session.status().nodes.size() <= kMaxWideCards;
+    const int margin = isWide ? 12 : 4;
+    auto* grid = new QGridLayout(card.frame);
+    grid->setContentsMargins(14, margin, 8, margin);
+    grid->setVerticalSpacing(0);
+    grid->addWidget(card.dot, 0, 0);
+    grid->addWidget(card.name, 0, 1);
+    grid->addWidget(card.state, 0, 2);
+    grid->addWidget(card.remove, 0, 3);
+    if (isWide) {
+        grid->addWidget(card.detail, 1, 2, 1, -1);
+        grid->setColumnMinimumWidth(1, kPcNameWidth.rounded() * 3 / 2);
+    } else {
+        grid->addWidget(card.detail, 1, 1, 1, -1);
+        grid->setColumnMinimumWidth(1, kPcNameWidth.rounded());
+    }
+    grid->setColumnStretch(2, 1);
+    const int columns = isWide ? 1 : kSmallCardColumns;
+    m_grid->addWidget(card.frame, int(m_cards.size()) / columns, int(m_cards.size()) % columns);
+    return card;
+}
+
+void NodeList::refresh()
+{
+    const NodeStatus& status = m_session.status();
+    m_problem->setText(engineText(status.problem));
+    m_problem->setVisible(!status.problem.text.empty());
+    if (!std::ranges::equal(m_cards, status.nodes, {}, &Card::nodeName, &ClusterNodeStatus::name)) {
+        for (const Card& card : std::exchange(m_cards, {})) {
+            delete card.frame;
+        }
+        for (const ClusterNodeStatus& node : status.nodes) {
+            m_cards.push_back(makeCard(node.name));
+        }
+    }
+    for (std::size_t i = 0; i < m_cards.size(); ++i) {
+        refreshCard(m_cards[i], status.nodes[i]);
+    }
+}
+
+void NodeList::refreshCard(const Card& card, const ClusterNodeStatus& node)
+{
+    const NodeStatus& status = m_session.status();
+    const bool isSelf = node.name == status.self;
+    const NodeStateStyle stateStyle = styleOfNodeState(node.metrics.state);
+    card.dot->setText(QStringLiteral("<font color='%1'>●</font>").arg(stateStyle.dotColor.name()));
+
+    const QString name = QString::fromStdString(node.name);
+    card.name->setText(isSelf ? tr("%1 (this PC)").arg(name) : name);
+
+    QString stateText = engineText(node.stateText());
+    if (node.metrics.progress) {
+        stateText += tr(" · ") + percentText(node.metrics.progress, 0);
+    }
+    card.state->setText(stateText);
+    setRole(card.state, stateStyle.labelRole);
+
+    // A small card has room for the details only if they say why the node has refused.
+    const bool showsDetail = m_cards.size() <= kMaxWideCards || node.metrics.state == NodeState::refused;
+    card.detail->setText(engineText(node.detailText()));
+    card.detail->setVisible(showsDetail && !card.detail->text().isEmpty());
+    card.remove->setVisible(m_offersRemoval && status.isLeader && !isSelf);
+}
+
+}  // namespace gossip::ui

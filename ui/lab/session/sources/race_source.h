@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/compare/race.h"
+#include "ui/lab/session/sources/launched_source.h"
+
+#include <array>
+
+namespace gossip::ui {
+
+/// Two runs on the same data, side by side. Both are simulated on this PC, where a Race keeps their clocks abreast and
+/// gives them each command at the same instant. No other class depends on how they are launched or kept abreast.
+class RaceSource : public LaunchedSource {
+public:
+    /// Makes the scenarios of the race once the data are loaded. It is called on a background thread.
+    using Planner = std::function<Result<std::array<Scenario, 2>>(const DatasetPtr&)>;
+
+    RaceSource(DatasetLoader& loader, const LaunchRequest& request, Planner plan);
+
+    void begin() override;
+    bool drain() override;
+    void releaseTemporaryRuns() override;
+    /// The command waits until the runs are abreast, which can take seconds. requestStop() and leave() act at once.
+    void submit(const Command& command) override;
+    void setPace(double) override {}  ///< The pace of a race follows from its length.
+
+private:
+    Result<void> launch(const std::stop_token& stop) override;
+
+    Planner m_plan;
+    std::array<QString, 2> m_folders;
+    std::optional<Race> m_race;  ///< Set by begin().
+};
+
+}  // namespace gossip::ui
