@@ -4,6 +4,8 @@
 #include "engine/remote/transport/address.h"
 
 #include <algorithm>
+#include <chrono>
+#include <thread>
 
 namespace gossip::transport {
 
@@ -20,8 +22,8 @@ void Dialer::addAddress(const std::string& address, const std::string& key)
     targets[*checked].addedS = steadyS();
     if (targets.size() > kMaxAddressesPerKey) {
         const auto oldestUnproved = std::ranges::min_element(targets, {}, [](const auto& each) {
-            const bool isProved =
-                each.second.bulk != nullptr;  // That lane is opened only after the member has greeted.
+            // The bulk lane is opened only after the member has greeted.
+            const bool isProved = each.second.bulk != nullptr;
             return std::pair(isProved, each.second.addedS);
         });
         disconnect(oldestUnproved->second);
@@ -98,10 +100,28 @@ std::unique_ptr<Socket> Dialer::connect(const std::string& key, const std::strin
 
 void Dialer::disconnect(Target& target)
 {
-    m_connections.entries.erase({target.control.get(), {}});
-    target.control.reset();
-    m_connections.entries.erase({target.bulk.get(), {}});
-    target.bulk.reset();
+    closeLane(target.control);
+    closeLane(target.bulk);
+}
+
+/// libzmq leaks the parts of an unfinished multipart message if the socket is closed first, which a hostile member
+/// could repeat until the memory is full. It frees them if the connection ends first.
+void Dialer::closeLane(std::unique_ptr<Socket>& socket)
+{
+    constexpr double kMaxWaitS = 0.2;
+    if (!socket) {
+        return;
+    }
+    if (hasClosed(socket.get())) {
+        const platform::TcpConnection& tcp = m_connections.outgoing(*socket).tcp;
+        tcp.shutDown();
+        const double deadlineS = steadyS() + kMaxWaitS;
+        while (tcp.exists() && steadyS() < deadlineS) {
+            std::this_thread::sleep_for(std::chrono::milliseconds(1));
+        }
+    }
+    m_connections.entries.erase({socket.get(), {}});
+    socket.reset();
 }
 
 }  // namespace gossip::transport

@@ -40,6 +40,7 @@ private:
     void openNextLane(const std::string& key, const std::string& address, Target& target);
     [[nodiscard]] std::unique_ptr<Socket> connect(const std::string& key, const std::string& address, Lane lane);
     void disconnect(Target& target);
+    void closeLane(std::unique_ptr<Socket>& socket);
 
     zmq::context_t& m_context;
     const NodeMembership& m_membership;
