@@ -5,11 +5,12 @@ set -euo pipefail
 
 usage() {
     cat <<'HELP'
-usage: app/install-packages.sh run|mpi|test|full [--list]
+usage: app/install-packages.sh run|mpi|test|lint|full [--list]
 
   run     what building and running the lab needs
   mpi     the same, and OpenMPI for runs on a compute cluster
   test    the same as run, and what tests/run.sh needs
+  lint    the same as run, and what tests/lint.sh needs
   full    all that, and what tests/run.sh --full and the measurements need: PyTorch, clang, Google Benchmark, and the
           checkers of the Debian package
   --list  only print the packages' names
@@ -59,7 +60,7 @@ install_packages() {
 
 what=${1:-}
 case "$what" in
-    run | mpi | test | full) ;;
+    run | mpi | test | lint | full) ;;
     -h | --help) usage; exit 0 ;;
     *) usage >&2; exit 2 ;;
 esac
@@ -70,9 +71,12 @@ fi
 if [[ $what == test || $what == full ]]; then
     packages+=(clang-format lld locales python3-openpyxl python3-venv poppler-utils iproute2)
 fi
+if [[ $what == lint || $what == full ]]; then
+    packages+=(clang-format clang-tidy-19)
+fi
 if [[ $what == full ]]; then
     packages+=(xvfb x11-utils busybox-static)   # The tarball is tried on a real X server, in a system without glibc.
-    packages+=(libbenchmark-dev python3-torch clang clang-tidy libclang-rt-dev llvm
+    packages+=(libbenchmark-dev python3-torch clang libclang-rt-dev llvm
         lintian appstream desktop-file-utils shared-mime-info bash-completion)
 fi
 if [[ $what == mpi || $what == full ]]; then

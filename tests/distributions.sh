@@ -8,7 +8,7 @@ usage() {
 usage: tests/distributions.sh [--prepare] [SYSTEM...]
 
 Makes each SYSTEM (debian-12, debian-13, ubuntu-24.04; all of them if none is named) anew with debootstrap, builds the
-two programs with nothing but the packages that app/start.sh installs, and runs tests/run.sh. Then it packs them,
+two programs with nothing but the packages that app/start.sh installs, and runs tests/run.sh --all. Then it packs them,
 and in a second new system without a compiler installs the package, runs it and purges it (tests/try_package.sh). Needs
 root and 8 GB of disk; on two cores each system takes about half an hour. Logs and packages stay in build/distributions.
 
@@ -166,7 +166,7 @@ for system in "${systems[@]}"; do
     built=$(verdict bash -ec "app/install-packages.sh run
         cmake --preset release --log-level=WARNING
         cmake --build --preset release --target gossiplab gossiplab-cli")
-    tested=$(verdict tests/run.sh)
+    tested=$(verdict tests/run.sh --all)
     row="| $system | $(version libdnnl-dev) | $(version qt6-base-dev) | $(inside g++ -dumpfullversion) | $built | $tested | $(counts)"
     packed=$(try_package "${recipe[@]}")
     [[ $built == ok* && $tested == ok* && $packed == ok* ]] || status=1

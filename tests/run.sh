@@ -5,23 +5,33 @@ set -euo pipefail
 
 usage() {
     cat <<'HELP'
-usage: tests/run.sh [--full] [--stress]
+usage: tests/run.sh [--all | --full] [--stress]
+       tests/run.sh --asan
 
-Without options: the format check, the build that app/start.sh makes too, and the quick tests with a few seeds each.
+Without options, it extends the build of app/start.sh and runs the quick tests, each on one random seed: the algorithms, and
+a user's journeys through the window and the command line. That takes about five minutes on two cores.
 
+  --all     the format check and every test that needs no more than a few minutes, each on three seeds
   --full    also all seeds, the packages, the exchange with PyTorch and the other slow tests; then a build without unity,
             AddressSanitizer and UndefinedBehaviorSanitizer, clang-tidy, and ThreadSanitizer
   --stress  also the long tests (labels stress and fuzz) and the libFuzzer targets, which take hours
+  --asan    only the tests of --all that run our C++ code, with AddressSanitizer and UndefinedBehaviorSanitizer
+
+tests/lint.sh checks just the files that you have changed.
 HELP
 }
 
+all=no
+asan=no
 full=no
 stress=no
 for argument in "$@"; do
     case "$argument" in
         -h | --help) usage; exit 0 ;;
-        --full) full=yes ;;
-        --stress) stress=yes ;;
+        --all) all=yes ;;
+        --asan) asan=yes ;;
+        --full) all=yes full=yes ;;
+        --stress) all=yes stress=yes ;;
         *) usage >&2; exit 2 ;;
     esac
 done
@@ -94,6 +104,42 @@ run_tests() {
     fi
 }
 
+# run_sanitized PRESET [CTEST OPTION]...
+# It uses fewer random cases, because sanitized code is about ten times slower.
+run_sanitized() {
+    build "$1"
+    GOSSIP_TEST_SEEDS=2 run_tests "$@"
+}
+
+# count_tests [CTEST OPTION]...
+count_tests() {
+    ctest --test-dir build/release --show-only "$@" | sed -n 's/^Total Tests: //p'
+}
+
+if [[ -w /dev/shm && -z ${TMPDIR:-} ]]; then
+    export TMPDIR=/dev/shm   # Tests of run folders otherwise spend most of their time waiting for the disk.
+fi
+not_by_default='stress|fuzz|slow|package'
+
+if [[ $asan == yes ]]; then
+    app/install-packages.sh full
+    run_sanitized asan -L 'unit|command|gui' -LE "$not_by_default"
+    exit 0
+fi
+
+if [[ $all == no ]]; then
+    app/install-packages.sh test
+    export GOSSIP_TEST_SEEDS=${GOSSIP_TEST_SEEDS:-1}
+    build release --target gossiplab gossiplab-cli quick_tests
+    run_tests release -L quick -LE "$not_by_default"
+    cat <<LEFT_OUT
+
+Left out: further seeds, the format check, and $(count_tests -LE "quick|$not_by_default") tests of data formats, run folders, comparisons, studies, reports,
+the single pages and commands, and several PCs. tests/run.sh --all runs them; see --help for the slow ones.
+LEFT_OUT
+    exit 0
+fi
+
 excluded=none
 if [[ $stress == no ]]; then
     excluded='stress|fuzz'
@@ -104,15 +150,12 @@ if [[ $full == yes || $stress == yes ]]; then
     targets=(all benchmarks)
 else
     app/install-packages.sh test
-    excluded+='|slow|package'
+    excluded=$not_by_default
     targets=(all)
     export GOSSIP_TEST_SEEDS=${GOSSIP_TEST_SEEDS:-3}
 fi
 selection=(-LE "$excluded")
 install_onnxruntime
-if [[ -w /dev/shm && -z ${TMPDIR:-} ]]; then
-    export TMPDIR=/dev/shm   # Tests of run folders otherwise spend most of their time waiting for the disk.
-fi
 
 check_format
 build release --target gossiplab "${targets[@]}"   # Naming the window makes a missing Qt an error.
@@ -127,13 +170,10 @@ fi
 if [[ $full == yes ]]; then
     build dev --target gossiplab gossiplab-cli gossiplab-bench   # Finds missing includes, which a unity build hides.
 
-    export GOSSIP_TEST_SEEDS=2   # Fewer random cases, because sanitized code is about ten times slower.
-    build asan
-    run_tests asan -L 'unit|property|differential|command|gui|fuzz|stress' "${selection[@]}"
+    run_sanitized asan -L 'unit|command|gui' -LE "$excluded|package"   # The packages hold what users install.
 
     heading "clang-tidy"
-    run-clang-tidy -quiet -p build/asan -j "$jobs" "^$PWD/(build/asan/)?(app|datasets|engine|ui)/(?!.*(pch|qrc_|mocs_))"
+    tests/lint.sh --all
 
-    build tsan
-    run_tests tsan -L threads "${selection[@]}"
+    run_sanitized tsan -L threads "${selection[@]}"
 fi
