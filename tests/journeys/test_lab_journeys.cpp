@@ -110,7 +110,8 @@ void TestLabJourneys::waitForStart()
 
 void TestLabJourneys::waitForEnd()
 {
-    QTRY_VERIFY_WITH_TIMEOUT(lab().selected() && lab().selected()->summary && !lab().control().isActive(), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        lab().history().selected() && lab().history().selected()->summary && !lab().control().isActive(), kPatienceMs);
 }
 
 /// Clicks fault buttons and moves sliders at random.
@@ -160,12 +161,12 @@ void TestLabJourneys::whatWasDoneByHandTravelsWithTheRace()
     QRandomGenerator random{quint32(seed)};
     loadPlayground({"stop.seconds=1.2", "evaluation.every_s=0.1", "recording.every_s=0.05", "workers.step_ms=5",
                     "seed=" + std::to_string(seed)});
-    lab().setRivalProtocol(rival.toStdString());
+    lab().settings().setRivalProtocol(rival.toStdString());
     click(window(), "Start");
     waitForStart();
     interfere(random);
     waitForEnd();
-    const std::vector<LabRunPtr> race = lab().shownRuns();
+    const std::vector<LabRunPtr> race = lab().history().shownRuns();
     const std::array curves{curvesIn(race[0]->folder), curvesIn(race[1]->folder)};
     QVERIFY(race[0]->wasChangedByHand() && curves[0].size() > 20);
 
@@ -178,8 +179,8 @@ void TestLabJourneys::whatWasDoneByHandTravelsWithTheRace()
     waitForStart();
     waitForEnd();
     for (std::size_t side = 0; side < race.size(); ++side) {
-        QVERIFY(lab().shownRuns()[side]->isReplay);
-        QCOMPARE(curvesIn(lab().shownRuns()[side]->folder), curves[side]);
+        QVERIFY(lab().history().shownRuns()[side]->isReplay);
+        QCOMPARE(curvesIn(lab().history().shownRuns()[side]->folder), curves[side]);
     }
 
     for (std::size_t side = 0; side < race.size(); ++side) {
@@ -205,7 +206,7 @@ void TestLabJourneys::whatWasDoneByHandTravelsWithTheRace()
     restart();
     window().open(race[0]->folder);
     waitForEnd();
-    QCOMPARE(drawnCurves(*lab().selected()), drawnCurves(*race[0]));
+    QCOMPARE(drawnCurves(*lab().history().selected()), drawnCurves(*race[0]));
     QCOMPARE(curvesIn(repeatInCompare() + "/runs/" + rival + "-" + QString::number(seed)), curves[1]);
 }
 
@@ -215,7 +216,8 @@ void TestLabJourneys::compareUsesNewSettingsInsteadOfTheLastRun()
     click(window(), "Start");
     click(window(), "Crash");
     QTest::keyClick(&slider("Gossip probability"), Qt::Key_Right);
-    QTRY_COMPARE_WITH_TIMEOUT(lab().selected()->repeatedScenario().faults.size(), std::size_t(2), kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(lab().history().selected()->repeatedScenario().faults.size(), std::size_t(2),
+                              kPatienceMs);
     click(window(), "Stop");
     waitForEnd();
     QCOMPARE(lab().shownSetup().document->scenario().faults.size(), std::size_t(2));
@@ -241,7 +243,7 @@ void TestLabJourneys::theSliderSetsBothSidesOfARace()
     QTest::keyClick(&slider("Gossip probability"), Qt::Key_Right);
     click(window(), "Start");
     waitForStart();
-    for (const LabRunPtr& run : lab().shownRuns()) {
+    for (const LabRunPtr& run : lab().history().shownRuns()) {
         QCOMPARE(initialExchangeProbability(run->scenario.protocol), 0.21);
     }
 }
@@ -260,9 +262,9 @@ void TestLabJourneys::aRunUsesTheValuesThatAreShown()
     QCOMPARE(lab().control().phase(), RunSession::Phase::loading);
     QTest::keyClick(&slider("Message loss"), Qt::Key_Right);
     waitForStart();
-    QCOMPARE(lab().selected()->scenario.workers.count, 9);
-    QCOMPARE(initialExchangeProbability(lab().selected()->scenario.protocol), 0.21);
-    QTRY_COMPARE_WITH_TIMEOUT(lab().selected()->latest().status.network.loss, 0.05, kPatienceMs);
+    QCOMPARE(lab().history().selected()->scenario.workers.count, 9);
+    QCOMPARE(initialExchangeProbability(lab().history().selected()->scenario.protocol), 0.21);
+    QTRY_COMPARE_WITH_TIMEOUT(lab().history().selected()->latest().status.network.loss, 0.05, kPatienceMs);
 }
 
 void TestLabJourneys::aMistypedNumberKeepsTheSheetOpen()
@@ -279,14 +281,14 @@ void TestLabJourneys::aMistypedNumberKeepsTheSheetOpen()
         type("Learning rate", mistake);
         click(*sheet, "Close");
         QVERIFY(sheet->isVisible() && user::visibleText(*sheet).contains("you entered " + mistake));
-        QCOMPARE(lab().settings().training.learningRate, 0.1);
+        QCOMPARE(lab().settings().scenario().training.learningRate, 0.1);
     }
     type("Learning rate", "0.005");
     type("Latency", "1,500");
     click(*sheet, "Close");
     QVERIFY(!sheet || !sheet->isVisible());
-    QCOMPARE(lab().settings().training.learningRate, 0.005);
-    QCOMPARE(lab().settings().network.latencyMs, 1500.0);
+    QCOMPARE(lab().settings().scenario().training.learningRate, 0.005);
+    QCOMPARE(lab().settings().scenario().network.latencyMs, 1500.0);
 }
 
 void TestLabJourneys::aStoppedRunHasNotMissedItsTarget()
@@ -315,7 +317,7 @@ void TestLabJourneys::aFolderKeepsTheTuningOfOtherProtocols()
     window().open(folder);
     waitForEnd();
     user::choose(window(), "Protocol", "Server: EASGD");
-    QCOMPARE(lab().settings().training.learningRate, 0.08);
+    QCOMPARE(lab().settings().scenario().training.learningRate, 0.08);
 }
 
 void TestLabJourneys::aDrawingSurvivesRestartsAndOtherExamples()
@@ -346,14 +348,14 @@ void TestLabJourneys::aDrawingSurvivesRestartsAndOtherExamples()
             continue;
         }
         click(dialog, "Use these points");
-        QVERIFY(lab().settings().dataset.points.drawn == drawn);
+        QVERIFY(lab().settings().scenario().dataset.points.drawn == drawn);
         if (random.bounded(2) == 0) {
             user::choose(window(), "Example", user::control<QComboBox>(window(), "Example").itemText(0));
         }
         if (random.bounded(2) == 0) {
             restart();
         }
-        if (!lab().settings().dataset.isPoints()) {
+        if (!lab().settings().scenario().dataset.isPoints()) {
             user::choose(window(), "Example", "Playground");
         }
     }
@@ -368,7 +370,7 @@ void TestLabJourneys::anExerciseSurvivesRestartsAndLeaving()
     QFETCH(int, seed);
     QRandomGenerator random{quint32(seed)};
     const Lesson lesson = *findLesson("08-rule");
-    const std::string before = lab().document().json();
+    const std::string before = lab().settings().document().json();
     std::map<std::size_t, std::string> rules;  // By step.
     for (int turn = 0; turn < 8; ++turn) {
         if (!window().sessions().lessons.isActive()) {
@@ -382,7 +384,7 @@ void TestLabJourneys::anExerciseSurvivesRestartsAndLeaving()
         QCOMPARE(editor.toPlainText().toStdString(), rules[step]);
         editor.appendPlainText("-- thought " + QString::number(turn));
         rules[step] = editor.toPlainText().toStdString();
-        QCOMPARE(lab().settings().protocol.script, rules[step]);
+        QCOMPARE(lab().settings().scenario().protocol.script, rules[step]);
 
         const int interruption = random.bounded(3);
         if (interruption == 0) {
@@ -392,7 +394,7 @@ void TestLabJourneys::anExerciseSurvivesRestartsAndLeaving()
         }
     }
     restart();
-    QCOMPARE(lab().document().json(), before);
+    QCOMPARE(lab().settings().document().json(), before);
 }
 
 QTEST_MAIN(TestLabJourneys)
