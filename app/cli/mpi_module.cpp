@@ -47,6 +47,7 @@ Result<std::unique_ptr<RankLink>> openMpiLink()
     if (std::getenv("OMPI_COMM_WORLD_SIZE") == nullptr && std::getenv("PMIX_RANK") == nullptr) {
         return unconnected;  // Without one of its launchers, OpenMPI might abort the process.
     }
+    // The resources are in <prefix>/share/gossiplab.
     const std::filesystem::path prefix = std::filesystem::path(resourceFolder()).parent_path().parent_path();
     const std::string path = (prefix / "lib" / "gossiplab" / "gossiplab-mpi.so").string();
     std::string cause;

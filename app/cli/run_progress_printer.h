@@ -14,6 +14,7 @@ namespace gossip::cli {
 /// Shows the progress of a run on stderr. Each fault is printed on a line of its own. Not thread-safe.
 class RunProgressPrinter {
 public:
+    /// \param scenario  Must outlive this object.
     RunProgressPrinter(const Scenario& scenario, bool quiet);
 
     /// Takes over the history of a resumed run without printing it.

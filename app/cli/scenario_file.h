@@ -13,8 +13,8 @@
 /// Reading the scenario that a command names, and loading its data.
 namespace gossip::cli {
 
-/// Returns the JSON text for the SCENARIO argument, which is a file, "-" or the name of a built-in scenario such as
-/// "two-plants".
+/// Returns the JSON text for the SCENARIO argument, which is a file, "-" for standard input, the name of a built-in
+/// scenario such as "two-plants", or a step of a lesson as LESSON/STEP. They are tried in that order.
 Result<std::string> readScenarioText(const std::string& nameOrPath);
 
 /// Returns the folder that paths inside the scenario are relative to.

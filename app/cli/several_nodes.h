@@ -51,7 +51,8 @@ Result<UserData> inspectSiteData(
 /// \param isLeader  Only the leader chooses among the recipes, with `model.id`.
 Result<void> checkSiteSettings(const Settings& settings, bool isLeader);
 
-/// Prints what the study sends and its risk. If \p asks is set, the user decides, and nullopt means no.
+/// Prints what the study sends and its risk. If \p asks is set, the user decides, and nullopt means no. Otherwise
+/// it consents, including to the test of this site's local model by the others.
 std::optional<Consent> obtainConsent(const StudyOffer& offer, const std::string& self, bool asks);
 
 }  // namespace gossip::cli

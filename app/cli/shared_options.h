@@ -14,7 +14,8 @@
 /// Groups of options that several commands have. The variables that they fill must outlive the parsing.
 namespace gossip::cli {
 
-/// Fails if the user has given one of the options \p names, which would have no effect.
+/// Fails if the user has given one of the options \p names, which would have no effect. All of them must be options
+/// of \p command, or CLI11 throws.
 /// \param reason  Follows the name of the option in the error, such as "applies only to a model".
 Result<void> refuseOptions(const CLI::App& command, std::initializer_list<const char*> names,
                            const std::string& reason);

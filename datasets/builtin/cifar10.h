@@ -31,6 +31,7 @@ bool isCifarArchive(const std::string& path);
 
 /// Reads CIFAR-10 from a folder or, with the second function, from its archive. No more of each split is read than the
 /// limits in \p spec require.
+/// An archive whose batches are out of order can yield more training images, so the caller must apply the limit again.
 Result<Dataset> readCifarFolder(const std::filesystem::path& folder, const DatasetSpec& spec,
                                 const LoadProgress& progress);
 Result<Dataset> readCifarArchive(const std::string& path, const DatasetSpec& spec, const LoadProgress& progress);

@@ -22,6 +22,7 @@ bool containsIdx(const std::filesystem::path& folder);
 std::vector<std::filesystem::path> findIdxFolders(const std::filesystem::path& folder);
 
 /// Reads a dataset, with no more images than the limits in \p spec require. If a file is missing, the error names it.
+/// The labels are not limited, so the caller must drop those of the images that were not read.
 /// \param classNames  If empty, the classes are derived from the training labels and named by number.
 Result<Dataset> readIdxFolder(const std::filesystem::path& folder, const DatasetSpec& spec,
                               std::vector<std::string> classNames, const LoadProgress& progress);

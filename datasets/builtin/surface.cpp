@@ -49,6 +49,7 @@ public:
     double noise()
     {
         constexpr double kMean = 4.0 * 127.5;
+        // Each uniform byte has the variance (256² − 1) / 12, and this is the square root of four times that.
         constexpr double kDeviation = 147.8;
         const auto bits = std::uint32_t(m_engine());
         const std::uint32_t sum = (bits & 0xFFU) + (bits >> 8U & 0xFFU) + (bits >> 16U & 0xFFU) + (bits >> 24U);
@@ -61,6 +62,7 @@ public:
             const double x = between(-1.0, 1.0);
             const double y = between(-1.0, 1.0);
             const double length = std::sqrt(x * x + y * y);
+            // Points in the corners of the square would favor the diagonals, so only those in a ring count.
             if (length > 0.1 && length <= 1.0) {
                 return {x / length, y / length};
             }
@@ -100,6 +102,7 @@ Plate smoothNoise(int width, int height, SurfaceRandom& random)
     // The grid of random values starts at a random offset, so that no pixel is special.
     const int left = random.below(width);
     const int top = random.below(height);
+    // The three extra values cover the offset, the remainder of the division and the far side of the last cell.
     const int columns = kPlateSide / width + 3;
     const int rows = kPlateSide / height + 3;
     std::vector<double> grid(std::size_t(columns * rows));
@@ -203,6 +206,7 @@ void addDent(Plate& plate, SurfaceRandom& random)
             const double bowl = spotProfile(along, narrowing * across, radius + 1.5 * pixelAt(warp, x, y));
             return bowl * std::sqrt(bowl);
         };
+        // The shading is the slope of the bowl along the direction of the light, as a central difference.
         return contrast * (depthAt(-0.8) - depthAt(0.8));
     });
 }
@@ -248,6 +252,7 @@ void addPits(Plate& plate, SurfaceRandom& random)
 /// own types, the rest from all types.
 int drawLabel(int site, const SurfaceSpec& spec, SurfaceRandom& random)
 {
+    // The imbalance is the number of good images per defective one.
     if (random.chance(spec.imbalance / (1.0 + spec.imbalance))) {
         return kGoodLabel;
     }

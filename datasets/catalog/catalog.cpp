@@ -115,6 +115,7 @@ void truncateToLimit(LabeledSamples& images, const ImageShape& shape, int limit)
 {
     if (limit > 0 && std::size_t(limit) < images.count()) {
         images.labels.resize(std::size_t(limit));
+        // Samples have either pixels or values, and may have no groups. The minimum keeps an empty vector empty.
         images.pixels.resize(std::min(images.pixels.size(), std::size_t(limit) * shape.size()));
         images.values.resize(std::min(images.values.size(), std::size_t(limit) * shape.size()));
         images.groups.resize(std::min(images.groups.size(), std::size_t(limit)));
@@ -364,6 +365,7 @@ Result<LoadedData> loadAnyDataset(const DatasetSpec& spec, UserSource& source, c
         return source.read(spec, progress);
     }
     GOSSIP_TRY_ASSIGN(Dataset data, loadBuiltInOrStandard(spec, progress));
+    // Generated datasets ignore the limits, and the readers of files use them only to read less.
     truncateToLimit(data.train, data.shape, spec.trainLimit);
     truncateToLimit(data.test, data.shape, spec.testLimit);
     holdOutValidationSet(data, spec.split);
@@ -415,6 +417,7 @@ try {
     Result<LoadedData> loaded = loadAnyDataset(spec, source, progress);
     GOSSIP_TRY(loaded);
     loaded->data.id = spec.path.empty() ? spec.id : datasetName(spec);
+    // The report does not hold the counts of corrections, so they are carried over to the new warnings.
     const CorrectionCounts corrections = loaded->data.warnings.corrections;
     loaded->data.warnings = warningsAbout(loaded->report, spec);
     loaded->data.warnings.corrections = corrections;

@@ -29,6 +29,7 @@ struct DatasetInfo {
 /// Returns all built-in datasets, whether or not their files are installed.
 std::vector<DatasetInfo> catalog();
 /// Describes the built-in dataset `dataset.id` with the settings of \p spec. The result is empty for an unknown id.
+/// Unlike catalog(), it leaves DatasetInfo::id empty.
 DatasetInfo infoOf(const DatasetSpec& spec);
 
 /// Returns the display name (GOSSIP_TEXT) of a scenario's dataset, or its id if it is not in the catalog.

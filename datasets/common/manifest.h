@@ -17,9 +17,12 @@ namespace gossip::datasets {
 enum class SourceKind { folders, list, table, known };  ///< `known` is a standard format: IDX files or CIFAR-10.
 
 /// The subset of a dataset that a sample is assigned to.
+/// The order matters: where copies or the samples of one part lie in several splits, the later split wins.
 enum class Split { training, validation, test, excluded };
 
 /// One image or table row.
+/// A site is a place, such as a factory, that trains on its own samples. A part is the physical object, or the lot,
+/// that several samples show. A view is one of the images that different cameras take of a part.
 struct Sample {
     /// The path relative to the source (UTF-8, NFC, with forward slashes), or the name of the row. It is unique.
     std::string name;
@@ -55,6 +58,7 @@ struct FolderLevel {
 /// One column of a table or list, and its role.
 struct Column {
     /// A product is a category whose values have their own nominal values.
+    /// The roles of the model's inputs come first, which isInput() relies on.
     enum class Role { number, category, product, label, file, site, part, split, unused };
     std::string name;
     Role role = Role::number;
@@ -77,6 +81,7 @@ struct Layout {
 };
 
 /// Something that only the user can know. A question is asked until the settings answer it.
+/// To block means that the question is listed in DataWarnings::toFix; a safe one is only listed as an assumption.
 struct Question {
     enum class Kind { classes, sites, goodClass, timeOrder, part, masks, similarImages, leak, format };
     struct Choice {

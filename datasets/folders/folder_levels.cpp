@@ -194,6 +194,7 @@ std::optional<std::size_t> FolderLevels::proposeClassLevel() const
     std::tuple<bool, bool, bool> bestRank;
     for (std::size_t i = 0; i < m_levels.size(); ++i) {
         const Level& level = m_levels[i];
+        // A level with a single name can be the class only if that name means good parts.
         const bool isGoodOnly = meaningOfClassName(*level.names.begin()) == ClassMeaning::good && !m_hasClasses;
         if (level.isSettled || level.repeatsLabels || (level.names.size() < 2 && !isGoodOnly)) {
             continue;

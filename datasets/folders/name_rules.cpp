@@ -167,6 +167,7 @@ void addVerdictPatterns(ImagePaths paths, std::vector<std::string>& patterns, st
         }
     }
     if (place) {
+        // The first pattern skips `place` words and captures the next. The second captures a verdict anywhere.
         patterns.push_back("^[^A-Za-z]*(?:[A-Za-z]+[^A-Za-z]+){" + std::to_string(*place) + "}([A-Za-z]+)");
         patterns.push_back("(?:^|[^A-Za-z])(" + verdicts.substr(1) + ")[^A-Za-z]");
     }
@@ -215,6 +216,7 @@ ClassPatternTrial tryClassPattern(ImagePaths paths, const std::string& pattern)
     if (!matchesMost || !hasFewClasses) {
         return {};
     }
+    // The classes divide the folders if a folder holds 1.5 of them or more on average.
     return {.givesClasses = true,
             .hasGoodClass = std::ranges::count(classes, ClassMeaning::good, meaningOfClassName) > 0,
             .dividesFolders = 2 * folderClassPairs.size() >= 3 * folders.size()};
@@ -384,6 +386,7 @@ Result<std::vector<View>> findViews(ImagePaths paths, const std::string& pattern
         if (views[i].name.empty()) {
             views[i].part.clear();
         } else if (!ambiguous.contains(withoutClass[i])) {
+            // Nothing may be left of a path such as OK/cam1.png. The slash keeps its part from being empty.
             views[i].part = "/" + withoutClass[i];
         }
     }
@@ -399,6 +402,7 @@ std::string proposeViewPattern(ImagePaths paths)
                                     "(?:[a-f]面|上|下|左|右|表|裏|前|後|正|背|側|天|底|面)+[0-9]?"}) {
         // The rest of the file name may differ between the views, as the time of the exposure does.
         for (const char* rest : {"", "[^/]*"}) {
+            // The view must not follow a letter, and must end at a separator or at the end of the path.
             const std::string pattern = "(?:^|[^a-z])(" + words + ")(?![^/_ .#-])" + rest;
             if (!mostPathsNameAView(some, pattern)) {
                 break;
@@ -415,6 +419,7 @@ std::string proposePartPattern(ImagePaths paths)
 {
     constexpr std::size_t kMinParts = 5;  // Fewer are more likely days or machines, and could not be split.
     const std::vector<std::string_view> tried = somePathsOf(paths);
+    // The first pattern is for exports from Roboflow, which names the copies of an image <original>.rf.<hash>.jpg.
     for (const char* pattern : {"^(.+)[.]rf[.]", "^(.*[0-9])[ _-](?:aug|flip|rot|crop|tile|cam|view)"}) {
         const std::vector<std::string> captured = *captureInFileNames(tried, pattern, "");
         if (std::set<std::string>(captured.begin(), captured.end()).size() >= kMinParts) {
@@ -440,6 +445,8 @@ std::string proposePartField(std::span<const Sample> samples)
     for (int field = 0; field < kMaxFields; ++field) {
         const std::size_t parts = countPartsByField(stemsByPlace, field);
         if (parts >= needed) {
+            // A later field must form more parts to replace this one. The pattern skips `field` fields and captures the
+            // next, like fieldOfStem().
             needed = parts + 1;
             best = "^(?:[^_. -]*[_. -]){" + std::to_string(field) + "}([^_. -]+)[_. -]";
         }

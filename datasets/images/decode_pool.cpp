@@ -41,6 +41,8 @@ void DecodePool::add(std::size_t number, std::vector<std::uint8_t> content)
 {
     m_executor.wait(kMaxQueuedJobs);
     const auto memory = std::make_shared<MemoryReservation>(m_budget);
+    // A file that exceeds the budget takes all of it, because waiting for more would never end. The task holds the
+    // reservation until it is destroyed.
     memory->acquire(std::min(content.size(), m_maxBytes));
     m_executor.enqueue([this, number, memory, bytes = std::move(content)] { m_work(number, bytes); });
 }

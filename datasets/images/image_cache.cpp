@@ -32,6 +32,8 @@ constexpr const char* kPartialCacheExtension = ".part";
 
 /// Header of a cache file. It is followed by `textBytes` of JSON, the pixels, and a CRC-32 of all preceding bytes.
 struct CacheHeader {
+    /// The digits are a version. Raise it when the layout or the computed pixels change, because the key does not cover
+    /// this program's own code.
     std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '8'};
     std::uint64_t key = 0;
     std::uint64_t files = 0;

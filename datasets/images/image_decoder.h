@@ -37,6 +37,7 @@ public:
     [[nodiscard]] virtual std::uint64_t requiredMemory() const = 0;
 
     /// Keeps a large photograph from being downscaled while decoding. This changes requiredMemory().
+    /// It must be called before decode().
     virtual Result<void> keepFullSize() { return {}; }
     /// Reads the pixels. Fails if the file is damaged or truncated.
     virtual Result<void> decode() = 0;

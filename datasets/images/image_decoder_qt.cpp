@@ -195,6 +195,7 @@ std::uint64_t QtImageDecoder::estimateMemory(const QImageReader& reader, QSize s
     }
     const bool isJpeg = m_kind == ImageFileFormat::jpeg;
     if (isJpeg && m_layout.isMultiScan) {
+        // libjpeg keeps a 16-bit DCT coefficient for every value until the last scan, even when it downscales.
         bytes += 2 * pixels * std::uint64_t(m_layout.channels);
     }
     std::uint64_t copies = 1;

@@ -210,6 +210,7 @@ void copyTiffBlock(const TiffBlock& block, const RasterLayout& layout, std::vect
     const auto imageWidth = std::size_t(layout.size.width);
     const std::size_t rows = block.rowsWithin(layout.size);
     const std::size_t valuesPerRow = std::min(block.width, imageWidth - block.left) * block.channels;
+    // The step is 1 for a block with all channels. A planar block fills only one channel of each interleaved pixel.
     const std::size_t step = layout.channels / block.channels;
     const bool isPlainCopy = step == 1 && sizeof(Value) <= 2 && std::size_t(layout.bits) == 8 * sizeof(Value);
     for (std::size_t row = 0; row < rows; ++row) {
@@ -355,6 +356,7 @@ Result<void> TiffDecoder::describeColors(RasterLayout& layout)
         TIFFSetField(m_tiff.get(), TIFFTAG_JPEGCOLORMODE, JPEGCOLORMODE_RGB);
         photometric = PHOTOMETRIC_RGB;
     }
+    // The codes up to that of a palette are gray, RGB and palette. The higher ones include CMYK, YCbCr and Lab.
     if (photometric > PHOTOMETRIC_PALETTE) {
         return useRgbConversion(layout);
     }
@@ -530,6 +532,7 @@ bool TiffDecoder::readConverted(std::vector<std::uint8_t>& values)
         return false;
     }
     for (std::size_t i = 0; i < values.size(); ++i) {
+        // libtiff packs a pixel into 32 bits, with red in the lowest byte, followed by green, blue and alpha.
         values[i] = std::uint8_t(pixels[i / 3] >> (8 * (i % 3)));
     }
     return !m_stream.hasError;

@@ -139,6 +139,7 @@ int exifOrientation(Bytes exif)
     const std::uint64_t directory = readUnsigned(exif, 4, 4, order);
     const std::uint64_t entries = readUnsigned(exif, directory, 2, order);
     for (std::uint64_t i = 0; i < entries; ++i) {
+        // The entries follow their 2-byte count. Each has a tag (2 bytes), a type (2), a count (4) and a value (4).
         const std::uint64_t entry = directory + 2 + i * kEntryBytes;
         if (readUnsigned(exif, entry, 2, order) != kOrientationTag) {
             continue;
@@ -368,6 +369,8 @@ JpegLayout jpegLayout(Bytes file)
             break;
         }
         if (isJpegFrameMarker(code)) {
+            // A frame header has the marker (2 bytes), its length (2), the bits per value (1), the height (2), the
+            // width (2) and the number of channels (1). The lowest two bits of the marker give the coding process.
             const unsigned process = code & 3U;
             layout.channels = int(readUnsigned(file, at + 9, 1, std::endian::big));
             layout.isMultiScan = process == kProgressive;
@@ -399,6 +402,7 @@ bool isTruncated(ImageFileFormat kind, Bytes file)
     case ImageFileFormat::tiff:
         return isTruncatedTiff(file);
     case ImageFileFormat::webp:
+        // The size in the RIFF header does not count the first 8 bytes.
         return readUnsigned(file, 4, 4, std::endian::little) + 8 > file.size();
     default:
         return false;

@@ -20,6 +20,8 @@ const char* unsupportedFormatName(std::span<const std::uint8_t> file);
 std::string unsupportedVariant(ImageFileFormat kind, std::span<const std::uint8_t> file);
 
 /// Returns true if an EXIF orientation turns rows into columns.
+/// To become upright, an image of orientation 1 is left as it is, 2 is mirrored left to right, 3 is turned by 180°, 4
+/// is mirrored top to bottom, 5 and 7 are mirrored at a diagonal, and 6 and 8 are turned by 90° and 270° clockwise.
 inline bool swapsAxes(int orientation)
 {
     return orientation >= 5;

@@ -42,6 +42,7 @@ bool isGrayRow(Planes row)
 }
 
 /// Accumulates the mean brightness and the variance of the Laplacian row by row.
+/// The Laplacian of a pixel is the sum of its four neighbors minus four times its value, so border pixels have none.
 class SharpnessAccumulator {
 public:
     explicit SharpnessAccumulator(int width) : m_rows(3, std::vector<float>(std::size_t(width))) {}
@@ -258,6 +259,7 @@ ImageArea sampleArea(ImageSize original, const ImagePreprocessing& preprocessing
     const ImagePlacement used = croppedPixels(original, preprocessing.crop);
     const ImagePlacement frame = placementFor(used.size, sample, preprocessing.fit);
     const auto [rows, columns] = sourceRanges(used.size, sample, preprocessing.fit);
+    // A step is the number of original pixels per sample pixel. The padding extends the area at the same scale.
     const double stepX = (columns.to - columns.from) / frame.size.width;
     const double stepY = (rows.to - rows.from) / frame.size.height;
     const double left = used.left + columns.from - frame.left * stepX;

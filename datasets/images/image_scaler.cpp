@@ -66,6 +66,7 @@ void ImageScaler::addRow(int row, std::span<const double> planes)
     if (m_firstRow == m_rows.size() || m_rows[m_firstRow].first > row) {
         return;
     }
+    // The row is first scaled horizontally, and then added with its weight to each output row that it contributes to.
     const std::size_t width = m_columns.size();
     for (std::size_t plane = 0; plane < m_planes; ++plane) {
         for (std::size_t x = 0; x < width; ++x) {

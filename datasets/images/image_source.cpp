@@ -472,6 +472,7 @@ bool ImageReading::isObjectDetectionSet() const
         return false;
     }
     const auto annotations = std::ranges::count_if(m_scan.tree->listing().otherFiles, isAnnotationFile);
+    // More than a quarter of the images must have one, not counting a single file that may describe the whole set.
     return 4 * annotations > std::ssize(m_paths) + 4;
 }
 

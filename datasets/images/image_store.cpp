@@ -211,6 +211,7 @@ void SampleCollector::writeWithLevels(std::size_t number, const ProcessedImage& 
     const auto share = [&](double value) { return std::clamp((value - levels.black) / levels.width(), 0.0, 1.0); };
     metadata.brightness = float(share(double(metadata.brightness)));
     constexpr double kMaxSharpness = 16.0;  // That of a checkerboard. Clipped pixels could exceed it.
+    // The sharpness is a variance, so it scales with the square of the range.
     metadata.sharpness = float(std::min(double(metadata.sharpness) / levels.width() / levels.width(), kMaxSharpness));
 
     const auto [least, most] = std::ranges::minmax(image.scaled.values);
@@ -220,6 +221,7 @@ void SampleCollector::writeWithLevels(std::size_t number, const ProcessedImage& 
     metadata.pixels.isClipped = lowest < levels.black - rounding || highest > levels.white + rounding;
 
     const double contrast = share(highest) - share(lowest);
+    // The dark extreme is stored negated, so this compares the highest pixel of the file with the lowest.
     const bool hadContrast = image.extremes.bright.highest > -image.extremes.dark.highest;
     metadata.pixels.isFlattened = hadContrast && contrast < kMinContrast;
 
@@ -229,6 +231,7 @@ void SampleCollector::writeWithLevels(std::size_t number, const ProcessedImage& 
         std::ranges::nth_element(values, at);
         return share(image.scaled.origin + double(*at));
     };
+    // The bulk is the sample without its darkest and its brightest 2 % of the values.
     const double bulkContrast = percentile(98) - percentile(2);
     const bool hasFaintBulk = bulkContrast > 0.0 && bulkContrast < 2.0 * kMinContrast;
     metadata.pixels.isDominated = hasFaintBulk && contrast > kMinDominatingContrast;

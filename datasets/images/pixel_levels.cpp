@@ -107,6 +107,8 @@ std::optional<PixelLevels> robustLevels(std::span<const PixelExtremes> images)
     // Both are in core widths. Gaussian noise stays within the first, whatever the size of the images.
     constexpr double kOutlierDistance = 2.0;
     constexpr double kConstantDistance = 8.0;
+    // There are three ranges: `levels` begins with all values, `core` is described in the header, and `inner` also
+    // leaves out the most extreme solid value at each end. That value is a remote constant if it lies far from `inner`.
     PixelLevels levels = fullLevels(images);
     if (levels.black >= levels.white) {
         return std::nullopt;

@@ -92,6 +92,7 @@ bool hasUnfamiliarType(const ProcessedImage& image, const ImagePreprocessing& se
     }
     constexpr double kMax12Bit = 4095.0;
     if (type == PixelType::uint16) {
+        // Values this low suggest 10 or 12 bits in a 16-bit file, which the default levels would make nearly black.
         return image.extremes.bright.solid <= kMax12Bit;
     }
     return type != PixelType::uint8;
@@ -139,8 +140,9 @@ std::optional<std::uint8_t> constantValueOf(std::span<const std::uint8_t> plane,
     return value;
 }
 
-/// Returns true if at least an eighth of the \p lines are adjacent and have a single value that is rare in training. A
-/// region that is usual, such as a black background, is part of the training variance, so it cannot exceed it.
+/// Returns true if at least an eighth of the \p lines are adjacent and have a single value that is rare in training.
+/// Such a band contributes (its share of the pixels) × (value − mean)² to the variance. If it were usual, like a black
+/// background, that would be part of the training variance. So it counts as rare if it contributes over twice as much.
 /// \param mean  The mean of the training samples.
 /// \param deviation  Their standard deviation.
 bool hasBlankBand(std::span<const std::uint8_t> plane, const PixelLines& lines, double mean, double deviation)

@@ -122,6 +122,7 @@ RasterDecoder::Values RasterDecoder::emptyValuesFor(const RasterLayout& layout)
     if (isUnsigned && layout.bits <= 16) {
         return std::vector<std::uint16_t>();
     }
+    // The significand of a float holds whole numbers of up to 24 bits exactly.
     const int maxBitsInFloat = layout.number == RasterLayout::Number::floatingPoint ? 32 : 24;
     if (layout.bits <= maxBitsInFloat) {
         return std::vector<float>();
@@ -180,6 +181,7 @@ Result<void> RasterDecoder::replaceMissingValues(std::vector<Value>& values)
         }
     });
     if (m_layout.number != RasterLayout::Number::unsignedInteger) {
+        // These types have no fixed white, so the brightest pixel serves. colorOfPixel() inverts them by negation.
         m_white = m_layout.isInverted ? -lowest : highest;
     }
     return {};

@@ -79,6 +79,7 @@ Result<void> checkUsableSamples(ImportReport& report, const std::unordered_set<s
 /// \return Dataset::hasGivenTest.
 bool splitReport(ImportReport& report, const PartNumbers& parts, SplitSpec spec)
 {
+    // Images are listed by name, so their order says nothing about time.
     if (report.layout.kind != SourceKind::table) {
         spec.isInTimeOrder = Answer::no;
     }

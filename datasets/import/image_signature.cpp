@@ -91,6 +91,8 @@ Thumbnail clippedHighPass(const Thumbnail& image)
     return result;
 }
 
+/// Sums the coarse structure of \p image over blocks of 4 × 4 cells, and scales the sums to the length kSketchNorm. The
+/// dot product of two sketches is then kSketchNorm² times their cosine similarity.
 ImageSketch sketchOf(const Thumbnail& image)
 {
     constexpr std::size_t kBlock = kDetailSide / kSketchSide;
@@ -173,6 +175,8 @@ int firstCellOfShift(int shift)
 ShiftScores scoreShifts(const DetailWindow& turned, const DetailWindow& target)
 {
     ShiftScores scores{};
+    // Each sum runs over the rows as one sequence. A shift wraps cells into the next row only where the margin of the
+    // target is zero, so they add nothing.
     const std::int16_t* fixed = target.data() + kFirstWindowCell;
     for (std::size_t shift = 0; shift < scores.size(); ++shift) {
         const std::int16_t* moved = turned.data() + firstCellOfShift(int(shift));
@@ -201,6 +205,7 @@ CellFraction refineShift(const std::int32_t* peak, int position, int scoreStride
     if (curvature == 0) {
         return {};
     }
+    // The vertex lies (after − before) / (2 × curvature) cells from the peak, which is at most half a cell.
     const int fraction = kFractionsPerCell * (after - before) / (2 * curvature);
     if (fraction == 0) {
         return {};
@@ -226,11 +231,13 @@ DetailWindow rotatedBy(const DetailWindow& image, int steps)
 {
     constexpr int kOne = 256;  // The fixed-point unit.
     constexpr int kCenter = (kDetailSide - 1) * kOne / 2;
+    // sin 4° is about 18 / 256. For small angles, the sine grows linearly and the cosine is about 1 − sin² / 2.
     const int sine = 18 * steps;
     const int cosine = kOne - sine * sine / (2 * kOne);
     DetailWindow result{};
     std::int16_t* to = result.data();
     for (int row = 0; row < kDetailSide; ++row) {
+        // (x, y) is the position in the source, in fixed point: center + rotation × (target cell − center).
         int x = kCenter + (-cosine * kCenter - sine * (row * kOne - kCenter)) / kOne;
         int y = kCenter + (-sine * kCenter + cosine * (row * kOne - kCenter)) / kOne;
         for (int column = 0; column < kDetailSide; ++column) {

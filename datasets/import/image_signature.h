@@ -26,6 +26,7 @@ using ImageDetail = std::array<std::int8_t, std::size_t{kDetailSide} * kDetailSi
 /// An ImageDetail whose margin, which a shift may move out of the image, is zero.
 using DetailWindow = std::array<std::int16_t, std::size_t{kDetailSide} * kDetailSide>;
 
+/// Both maps cover the whole image, row by row. Each of their values is called a cell.
 struct ImageSignature {
     ImageSketch sketch{};
     ImageDetail detail{};

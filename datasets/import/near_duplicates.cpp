@@ -31,6 +31,7 @@ constexpr std::size_t kMaxLeafViews = 1024;
 constexpr int kProjectionTrees = 8;
 
 /// An image in one orientation, with a score whose meaning depends on the use. The highest score sorts first.
+/// In this file it is also called a view, which has nothing to do with Sample::view.
 struct OrientedImage {
     std::int32_t score = 0;
     std::uint32_t image = 0;
@@ -58,6 +59,8 @@ double unexplainedShare(std::span<const DetailWindow> windows)
             gram[i * n + j] = i == j ? kRidge * product + 1.0 : product;
         }
     }
+    // Only the upper triangle of the symmetric matrix is used. With the other windows as the columns of A and the last
+    // as b, the elimination turns the last entry from bᵀb into the squared residual bᵀb − bᵀA (AᵀA)⁻¹ Aᵀb.
     const double energy = gram.back();
     for (std::size_t k = 0; k < n; ++k) {
         for (std::size_t i = k + 1; i < n; ++i) {
@@ -71,6 +74,8 @@ double unexplainedShare(std::span<const DetailWindow> windows)
 
 /// Implements findSimilarImages(). Images are numbered by their content hash, which is a random order that does not
 /// depend on the files. The steps return false if the user has canceled.
+/// The three public steps must be called in order. The references are the first kMaxReferenceImages images, and so a
+/// random sample of the set. They show what is usual in it; see individualityOf().
 class SimilarImageSearch {
 public:
     SimilarImageSearch(std::span<const Sample> input, const LoadProgress& progress)
@@ -83,6 +88,7 @@ public:
     bool verifyCandidates(std::vector<SamplePair>& found);
 
 private:
+    /// The search follows the decoding and shares its callback, so the reported progress stays at 1.
     [[nodiscard]] bool isCanceled() const { return m_progress && !m_progress(1.0); }
     /// Checks for cancellation only at some steps, because the callback may be slow.
     [[nodiscard]] bool shouldContinue(std::size_t step) const
@@ -203,6 +209,7 @@ bool SimilarImageSearch::searchLeaf(std::span<const OrientedImage> views)
         }
         const std::uint32_t image = views[i].image;
         const std::vector<OrientedImage>& known = m_candidates[image];
+        // A candidate must correlate positively and, once the list is full, reach its worst entry.
         std::int32_t minScore = 1;
         for (std::size_t j = 0; j < views.size(); ++j) {
             const std::int32_t score = dotProduct(sketches[i], sketches[j]);
@@ -268,6 +275,7 @@ std::size_t SimilarImageSearch::possibleCopies(std::size_t image, std::span<cons
 {
     constexpr std::size_t kAssumedCopies = 32;
     constexpr std::int32_t kGapRatio = 3;
+    // Sketches have the length kSketchNorm, so this is half of their squared Euclidean distance.
     const auto distance = [&](std::size_t rank) { return kSketchNorm * kSketchNorm - nearest[rank].score; };
     const auto ofClass = m_referencesPerClass.find(classOf(image));
     const std::size_t longestSeries = ofClass == m_referencesPerClass.end() ? 0 : ofClass->second / 2;
@@ -312,6 +320,8 @@ bool SimilarImageSearch::verifyCandidates(std::vector<SamplePair>& found)
         for (const OrientedImage& view : m_candidates[image]) {
             const double correlation =
                 correlationOf(target, alignedWindow(m_signatures[view.image].detail, view.symmetry, target));
+            // The difference between two images is 1 − correlation. This is the individuality that both must exceed for
+            // it to be small by comparison; see kMaxDifferenceRatio.
             const double needed = (1.0 - correlation + kDifferenceFloor) / kMaxDifferenceRatio;
             const bool isNearDuplicate = correlation >= kMinDetailCorrelation && individualityOf(image) > needed &&
                                          individualityOf(view.image) > needed;

@@ -95,6 +95,7 @@ void setBudget(Scenario& scenario, std::size_t steps, std::size_t pushes)
     // one site twice the sum-weight of another, whose classes then lose.
     constexpr double kStepJitter = 0.2;
 
+    // `stop.steps` counts the steps of all workers together.
     scenario.stop = {.steps = steps * std::size_t(scenario.workers.count)};
     scenario.protocol.parameters["probability"] = double(pushes) / double(steps);
     scenario.workers.stepMs = kStepMs;
@@ -117,6 +118,7 @@ void proposeBackboneImageSize(ImportSpec& import, const ImportReport& report)
     };
     int height = median(&SizeReport::height);
     int width = median(&SizeReport::width);
+    // Without a limit on the side of a patch, the grid has about 256 patches however large the images are.
     const auto [rows, columns] = patchGrid(height, width, HUGE_VAL);
     height = std::min({height, rows * Backbone::kPatchSide, Backbone::kMaxImportSide});
     width = std::min({width, columns * Backbone::kPatchSide, Backbone::kMaxImportSide});
@@ -200,6 +202,7 @@ void applyBackboneRecipe(Scenario& scenario, std::optional<std::size_t> defects)
     scenario.training.augment = {};
     // The head has more inputs than most users have images, so it needs small steps and strong regularization. The
     // weight decay pulls it toward the heat map of the Gaussian, which hundreds of defects should overrule.
+    // That Gaussian describes the patches of good images; see engine/learning/backbone/patch_gaussian.h.
     const bool trustsGaussian = defects && *defects < kManyDefects;
     if (trustsGaussian) {
         scenario.training.learningRate = 0.01;

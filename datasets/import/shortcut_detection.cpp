@@ -281,6 +281,7 @@ std::optional<ShortcutFinding> findPredictiveTrait(std::vector<TraitExample> exa
     const double chance = 1.0 / double(classes);
     // Allow three standard deviations for chance, assuming classes of equal size.
     const double chanceMargin = 3.0 * std::sqrt(chance * (1.0 - chance) / double(examples.size()));
+    // The accuracy must be beyond chance, and must also close half of the gap between chance and 100 %.
     const double threshold = chance + std::max(chanceMargin, (1.0 - chance) / 2.0);
     const double together = crossValidate(examples, classes, kTraits.back());
     if (together < threshold) {

@@ -14,6 +14,7 @@ namespace {
 /// The samples of one part, which move between the splits together.
 struct SplitUnit {
     std::vector<std::size_t> samples;  ///< In ascending order.
+    /// The samplingRank() of the part's name. Only holdOutByHash() sets it.
     std::uint64_t rank = 0;
 };
 
@@ -137,6 +138,8 @@ void StratumBalancer::holdOutWhere(const IsShort& isShort, const LacksTraining& 
 
 void StratumBalancer::balance(double share)
 {
+    // Training may lose twice the held-out share, but keeps at least half of its own. The latter is the stricter limit
+    // for shares above a third.
     const double minTrainingShare = std::max(1.0 - 2.0 * share, (1.0 - share) / 2.0);
     const auto lacksTraining = [minTrainingShare](const Stratum& stratum) {
         return stratum.training() < std::max(1.0, std::round(minTrainingShare * stratum.size));
@@ -309,6 +312,7 @@ std::optional<DataWarning> splitSamples(std::span<Sample> samples, const PartNum
     std::vector<SplitUnit> units = collectUnits(samples, parts);
     applyGivenSplit(samples, units);
     std::optional<DataWarning> repair = repairGivenSplit(samples);
+    // If the source gives a test set, only the parts that it says nothing about may be added to it.
     std::vector<SplitUnit> undecided = units;
     if (countClassesIn(samples, Split::test) > 0) {
         std::erase_if(undecided, [samples](const SplitUnit& unit) {

@@ -42,6 +42,7 @@ double estimateStudyCpuSeconds(const Scenario& scenario, const Dataset& data)
     const ImportSpec& import = scenario.dataset.import;  // A repeat in more detail has another size than the data.
     const auto [rows, columns] =
         import.height > 0 ? patchGrid(import.height, import.width) : patchGrid(data.shape.height, data.shape.width);
+    // The factor is 1 for the usual 256 patches, of whose time attention is taken to need 15 %.
     const double attention = 0.85 + 0.15 * rows * columns / 256.0;  // Its share grows with the number of patches.
     return rows * columns * (images * attention * kBackboneSecondsPerPatch + steps * kHeadSecondsPerStepAndPatch);
 }

@@ -56,6 +56,7 @@ void copyPixels(Dataset& data, const DecodedImages& decoded, std::span<const Sam
         if (samples[i].isUsed()) {
             const auto image = std::span(decoded.pixels).subspan(i * size, size);
             std::vector<std::uint8_t>& pixels = samplesIn(data, samples[i].split).pixels;
+            // buildDataset() has added the labels in the same order, so each image lands at its Sample::indexInSplit.
             pixels.insert(pixels.end(), image.begin(), image.end());
         }
     }
@@ -148,6 +149,7 @@ Result<void> UserSource::decode(const DatasetSpec& spec, const LoadProgress& pro
         return {};
     }
     m_decoded.reset();  // Two copies may not fit into memory.
+    // New pixels need a new search for similar images, which this forces.
     m_searchedClasses.clear();
     GOSSIP_TRY_ASSIGN(m_decoded, decodeImages(*m_images->files, spec.path, spec.import, progress));
     m_decodedWith = spec.import;

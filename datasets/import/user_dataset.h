@@ -26,7 +26,8 @@ struct LoadedData {
 };
 
 /// Runs the steps of an import: scan, manifest, decode, and split and check. It keeps the results of the slow steps for
-/// as long as their inputs are unchanged, so what it returns never depends on earlier calls.
+/// as long as the settings that they depend on are unchanged, so what it returns never depends on earlier settings.
+/// It does not notice changes on disk, not even in the list of corrections; use a new object to read those.
 /// Threading: use each object on one thread at a time.
 class UserSource {
 public:

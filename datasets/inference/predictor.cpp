@@ -87,6 +87,7 @@ LocalizedText checkBrightness(const Bytes& pixels, const ModelFile& model)
 /// Returns a warning for an empty frame. It shows no defect, but it shows no part either.
 LocalizedText checkNotBlank(const Bytes& pixels, const ModelFile& model)
 {
+    // An image of the wrong size cannot be measured. Predictor::preprocess() rejects it afterward.
     if (pixels.size() != model.shape().size() ||
         data::contrastOf(pixels, model.shape()) > double(model.description().leastContrast) / 2.0) {
         return {};

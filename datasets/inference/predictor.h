@@ -71,6 +71,7 @@ public:
     using Visitor = std::function<bool(const std::vector<SamplePrediction>& newest, std::size_t done)>;
     /// Predicts all files on all cores and reports the results in the order in which the files were added. Memory use
     /// is bounded.
+    /// It blocks, and calls \p visitor on the calling thread.
     void runPerFile(const Visitor& visitor) const;
     /// Like runPerFile(), but a part with several views gets one prediction: that of its worst view, with the warning
     /// of any view or of a missing one. It is held back until its last view is done.

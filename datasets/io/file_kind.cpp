@@ -116,6 +116,7 @@ Result<FileKind> kindOfFile(const std::string& path)
     if (std::optional<Error> refusal = refusalOfContent(std::span(bytes).first(got), path)) {
         return *refusal;
     }
+    // A zip archive begins with the header of its first file or, if it is empty, with its end record.
     const bool hasZipSignature = head.starts_with("PK\3\4") || head.starts_with("PK\5\6");
     if (hasZipSignature || extension == "zip") {
         return kindOfZipFile(path);

@@ -65,6 +65,7 @@ void normalizeNames(std::vector<std::string>& names, const std::string& source)
 {
     decodeLegacyNames(names, source);
     for (std::string& name : names) {
+        // With this limit nothing is cut off; the call replaces the control characters.
         name = truncateForDisplay(normalizeNfc(name), std::numeric_limits<std::size_t>::max());
     }
 }

@@ -109,6 +109,7 @@ FileListing ListingBuilder::finish(const std::string& source, bool allowBackslas
     for (TreeFile& found : m_entries) {
         names.push_back(std::move(found.name));
     }
+    // Decoding comes first, because the second byte of a Shift_JIS character can equal a backslash.
     normalizeNames(names, source);
     FileListing listing;
     listing.folderErrors = std::move(m_folderErrors);

@@ -50,6 +50,7 @@ inline constexpr std::uint64_t kMaxArchiveContentBytes = std::uint64_t{1} << 40U
 
 /// Lists a folder or a zip, tar or tar.gz archive. Input is untrusted: names are decoded before they are inspected,
 /// paths that lead out of the source are skipped, and a folder's symbolic links are followed unless they form a cycle.
+/// Junk files (isJunkFileName()) and subfolders that hold results of this program are left out without a warning.
 /// \param progress  Polled for cancellation only; the fraction is unknown.
 Result<std::unique_ptr<FileTree>> openFileTree(const std::string& path, const LoadProgress& progress);
 

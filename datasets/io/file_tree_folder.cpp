@@ -73,6 +73,7 @@ private:
         if (m_seen > kMaxEntries) {
             return tooManyFilesError();
         }
+        // The total is unknown, so the call only checks for cancellation.
         if (m_seen % kFolderCancelCheckInterval == 0 && m_progress && !m_progress(0.0)) {
             return loadCancelled();
         }

@@ -76,6 +76,7 @@ Result<std::unique_ptr<FileTree>> openTarTree(const std::string& path, const Loa
     const std::int64_t changeTime = platform::changeTime(path);
     ListingBuilder builder;
     for (std::size_t entry = 0;; ++entry) {
+        // The total is unknown, so the call only checks for cancellation.
         if (entry % kTarCancelCheckInterval == 0 && progress && !progress(0.0)) {
             return loadCancelled();
         }

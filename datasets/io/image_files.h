@@ -26,7 +26,7 @@ struct ImageFile {
 class ImageFiles {
 public:
     virtual ~ImageFiles() = default;
-    /// Returns the files sorted by name, regardless of their order on disk.
+    /// Returns the files sorted by name, regardless of their order on disk. Only locateFiles() keeps a given order.
     [[nodiscard]] virtual const std::vector<ImageFile>& files() const = 0;
     /// Receives a file's index and content. It returns false to stop the visit.
     using Visitor = std::function<bool(std::size_t number, Result<std::vector<std::uint8_t>> content)>;

@@ -25,6 +25,7 @@ bool mentionsImages(const std::string& path)
     constexpr std::size_t kHeadBytes = 16384;
     std::string head(kHeadBytes, '\0');
     std::ifstream(path, std::ios::binary).read(head.data(), std::ssize(head));
+    // Without its zero bytes, ASCII text in UTF-16 can be searched too.
     std::erase(head, '\0');
     // With a slash in place of each delimiter, pathComponents() splits the text into its cells.
     const auto isDelimiter = [](char c) { return std::string_view(",;\t\r\n\"").find(c) != std::string_view::npos; };

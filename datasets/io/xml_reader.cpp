@@ -12,10 +12,12 @@ namespace gossip::datasets {
 namespace {
 
 constexpr int kMaxXmlDepth = 64;
+/// XML_Parse() takes the size as an int, so a document is passed in chunks.
 constexpr std::size_t kXmlChunkBytes = std::size_t{1} << 24U;
 
 std::string_view withoutXmlPrefix(std::string_view name)
 {
+    // Without a colon, npos + 1 is 0, which keeps the whole name.
     return name.substr(name.find(':') + 1);
 }
 

@@ -37,6 +37,7 @@ constexpr auto kRoleSettings =
                                 {"label_column", &ImportSpec::labelColumn, Column::Role::label}});
 
 /// Implements chooseColumnRoles(). Each object can be used once.
+/// Every column begins as Role::number, which until settleInputRole() only means that it has no other role yet.
 class RoleChooser {
 public:
     RoleChooser(const TableRows& rows, const ImportSpec& options) : m_rows(rows), m_options(options)
@@ -161,6 +162,7 @@ void RoleChooser::applySettings()
 {
     for (std::size_t column = 0; column < m_cells.size(); ++column) {
         const bool isListedInput = isIn(m_options.columns, column) || hasListedCategories(column);
+        // A lot column stays open even if it is confirmed, so that it can still become the part column.
         const bool isConfirmedInput = isIn(m_options.confirmed, column) && !isLot(column);
         if (isIn(m_options.leaveOut, column)) {
             assign(column, Role::unused);
@@ -348,6 +350,7 @@ bool RoleChooser::followsTheClass(std::size_t column) const
 }
 
 /// Returns the largest share of a measurement's variance within the sites that the column explains.
+/// That is 1 − (variance among rows of one site and one value of the column) / (variance among rows of one site).
 double RoleChooser::explainedVarianceShare(std::size_t column) const
 {
     std::vector<std::size_t> bySite;
@@ -409,6 +412,8 @@ void RoleChooser::proposeProduct()
         const bool looksForUnnamed = !hasListedInputs() && bestScore < 1.0 && unnamedCandidates < kMaxUnnamedCandidates;
         double score = 0.0;
         if (identifies(column, ColumnWord::product)) {
+            // Of several such columns, the one with the most values wins. With listed inputs, the choice must not
+            // depend on the rows; see hasListedInputs().
             score = hasListedInputs() ? 1.0 : double(values);
         } else if (looksForUnnamed && (holdsNames(column) || values <= kMaxUnnamedCodes)) {
             ++unnamedCandidates;

@@ -118,6 +118,7 @@ bool isAmountPattern(std::string_view pattern)
 {
     constexpr std::size_t kMaxPrefixBytes = 3;
     constexpr std::size_t kMaxUnitBytes = 9;
+    // The pattern is a result of digitPatternOf(), so "0" stands for any run of digits.
     const std::size_t first = pattern.find('0');
     if (first > kMaxPrefixBytes) {
         return false;

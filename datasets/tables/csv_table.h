@@ -47,7 +47,7 @@ private:
 
 /// Reads a text file or workbook, which may be gzipped. The input is untrusted. What \p options leaves on "auto" is
 /// proposed as follows:
-/// - The encoding is UTF-8 if the bytes are valid as such, and otherwise CP932.
+/// - The encoding is UTF-8 if the bytes are valid as such, and otherwise CP932, unless they do not look Japanese.
 /// - The separator is whichever of tab, semicolon and comma the header row has most often.
 /// - The decimal sign is the comma if more cells are numbers with a comma than with a point, and otherwise the point.
 /// Fails on invalid text or quotes (with the row), if a limit in cell_grid.h is exceeded, or if the format is not read.

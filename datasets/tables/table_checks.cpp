@@ -139,6 +139,7 @@ bool classesComeInRuns(const Manifest& manifest, std::span<const std::size_t> us
             ++changes;
         }
     }
+    // After shuffling, a row is followed by another class with a probability of about 1 − (the share of its class).
     double changesIfShuffled = 0.0;
     for (const auto& [name, count] : counts) {
         changesIfShuffled += count * (1.0 - count / double(used.size()));

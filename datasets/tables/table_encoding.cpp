@@ -55,6 +55,7 @@ void fitNumbers(FeatureColumn& feature, std::vector<double> numbers, const Impor
     if (distances == 0.0 || isSpreadEnough) {
         return;
     }
+    // Listed columns mean that several sites may share the encoding, so one site's own median cannot be the offset.
     if (options.columns.empty()) {
         feature.offset = median;
     } else if (std::set(numbers.begin(), numbers.end()).size() >= kMinShared) {

@@ -133,6 +133,7 @@ void settleFileSites(std::vector<TableOrigin>& origins, const TableRows& rows, A
 std::uint64_t bytesOfRow(const TableRows& rows, std::size_t row)
 {
     const CsvTable& table = rows.tableOf(row);
+    // `row` counts across all files. That does no harm, because any rowCount() consecutive shares have the same sum.
     const std::uint64_t start = table.fileBytes * row / table.rowCount();
     const std::uint64_t end = table.fileBytes * (row + 1) / table.rowCount();
     return end - start;
@@ -173,6 +174,7 @@ void readFeatureCells(std::vector<Sample>& samples, const TableRows& rows, const
 {
     constexpr double kCombinationsPerRow = 100.0;
     std::vector<FastHash> hashes(samples.size());
+    // For each row, this is the product of the numbers of distinct values in the columns that it fills.
     std::vector<double> combinations(samples.size(), 1.0);
     for (const std::size_t column : roles.features(options)) {
         const Column::Role role = roles.columns[column].role;

@@ -43,8 +43,8 @@ Result<Manifest> manifestOf(const TableScan& scan, const DatasetSpec& spec);
 
 /// Sets the shape, the values, `preprocessing`, `labelColumn`, `isImputed` and `products` of \p data. The values of
 /// each split are in the order of Sample::indexInSplit. Fill values and categories that \p spec does not give are
-/// fitted to the training rows only. Fails if a training row has a category that is not among those listed for its
-/// column.
+/// fitted to the training rows only, except that the products also come from the test rows. Fails if one of those rows
+/// has a category that is not among those listed for its column.
 /// \param samples  Those of manifestOf(), after the split.
 Result<void> encodeTable(Dataset& data, const TableScan& scan, const DatasetSpec& spec,
                          std::span<const Sample> samples);

@@ -38,6 +38,7 @@ LabeledRows labelUsableRows(std::span<const Sample> samples, std::size_t columns
 {
     constexpr double kTablesPerFalseAlarm = 1000.0;
     LabeledRows labeled;
+    // This is the Bonferroni correction: each column is tested at the level exp(−threshold) = 1 / (1000 × columns).
     labeled.thresholdNats = std::log(kTablesPerFalseAlarm * double(columns));
     std::map<std::string, std::size_t> classes;
     for (std::size_t row = 0; row < samples.size(); ++row) {
@@ -97,6 +98,7 @@ std::vector<ValueBin> binRows(const TableRows& rows, const LabeledRows& labeled,
     const std::size_t binSize = usesRanges ? labeled.labels.size() / kRanges : 1;
     std::vector<ValueBin> bins;
     for (const auto& [value, labels] : labelsByValue) {
+        // A value that fills a bin by itself gets its own, because hasRevealingValue() looks only at such bins.
         if (bins.empty() || bins.back().rows >= binSize || labels.size() >= binSize) {
             bins.emplace_back();
         }

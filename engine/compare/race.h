@@ -39,6 +39,7 @@ public:
 private:
     std::array<std::shared_ptr<Run>, 2> m_runs;
     std::vector<Action> m_actions;
+    /// The simulated time at which both runs halt until advance() moves it. It is slightly ahead of the slower run.
     double m_horizonS = 0.0;
 };
 

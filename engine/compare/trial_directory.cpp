@@ -51,6 +51,7 @@ TrialDirectory::TrialDirectory(const std::string& comparisonFolder, const Compar
 Result<std::optional<TrialResult>> TrialDirectory::readRow(const Scenario& wanted) const
 {
     const std::optional<SummaryFile> file = readSummaryFile(m_folder);
+    // A run that was stopped or met an error has a summary too, but it is still to be resumed or repeated.
     if (!file || file->summary.outcome == RunState::stopped || file->summary.stoppedBy == StoppedBy::error) {
         return std::optional<TrialResult>();
     }

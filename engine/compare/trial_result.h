@@ -19,8 +19,10 @@ namespace gossip {
 struct CurvePoint {
     double timeS = 0.0;
     std::uint64_t bytes = 0;
-    double accuracy = 0.0;  ///< The mean over the local models, in the scenario's `evaluation.metric`.
-    double loss = 0.0;      ///< The training loss.
+    /// The mean over the local models, in the scenario's `evaluation.metric`. In the curve of an ended TrialResult, it
+    /// is the validation score if the run has one.
+    double accuracy = 0.0;
+    double loss = 0.0;  ///< The training loss.
     double consensusDistance = 0.0;
     double averagingError = 0.0;  ///< The root mean square of WorkerRow::value minus its mean at the start.
     /// Like `accuracy`, for the output model, while the workers can reach each other to form it.
@@ -63,7 +65,7 @@ struct TrialResult {
     std::optional<double> consensusDistance;
     std::optional<double> trainLoss;
     std::optional<double> testLoss;
-    std::vector<CurvePoint> curve;  ///< One point per evaluation. An ended run's is read from its folder.
+    std::vector<CurvePoint> curve;  ///< One point per evaluation or, once the run has ended, per record.
 
     // The following fields are set when the run ends.
     RunState outcome = RunState::finished;

@@ -206,6 +206,7 @@ std::vector<ChosenTrials> chosenTrials(const ComparisonPlan& plan, const std::ve
     std::vector<ChosenTrials> all(plan.variants.size(), noneYet);
     for (std::size_t run = 0; run < plan.runs.size(); ++run) {
         std::vector<std::size_t>& chosen = all[plan.runs[run].variant].runs;
+        // The first seed's runs of a variant compete for the first place. The runs of the other seeds all count.
         if (chosen.empty() || run >= std::size_t(firstSeedRuns)) {
             chosen.push_back(run);
         } else if (isBetter(run, chosen.front())) {
@@ -231,6 +232,7 @@ bool compare::addTunedRound(ComparisonPlan& plan, const std::vector<TrialResult>
             addNeighbors(plan, plan.runs[best.run], round, isFarOff);
         }
     }
+    // The tuning is over when no variant has an untried neighbor left, or when no further round is allowed.
     if (plan.runs.size() == before && plan.seeds.size() > 1) {
         addOtherSeeds(plan, rows, round);
     }

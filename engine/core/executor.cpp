@@ -37,6 +37,7 @@ struct Executor::Arena : tbb::task_arena {
     using tbb::task_arena::task_arena;
 };
 
+// The 0 reserves no slot of the arena for the calling thread, which never runs tasks.
 Executor::Executor(int threads) : m_threads(threads), m_arena(std::make_unique<Arena>(threads, 0U))
 {
     changeReservedThreads(m_threads);
@@ -55,6 +56,7 @@ Executor::~Executor()
 void Executor::enqueue(std::function<void()> task)
 {
     const Lock lock(m_mutex);
+    // TBB starts its tasks in no fixed order, so each of them runs whichever task is first in m_queue.
     m_queue.push_back(std::move(task));
     m_arena->enqueue(OrderedTask([this] { runNext(); }));
     ++m_unfinished;

@@ -14,7 +14,8 @@ namespace gossip {
 /// Runs tasks on TBB's threads, first come, first served, at a lower priority than the window. Training, evaluation,
 /// decoding and feature extraction all use it. Executors that exist at the same time each get their number of threads.
 ///
-/// An exception does not leave its thread. The first one is kept, and wait() and throwIfFailed() throw it.
+/// An exception does not leave its thread. The first one is kept, and wait() and throwIfFailed() throw it at every
+/// later call. The remaining tasks still run.
 ///
 /// Threading: thread-safe. A task may enqueue others, but must not wait().
 class Executor {

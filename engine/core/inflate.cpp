@@ -47,6 +47,7 @@ std::optional<std::vector<std::uint8_t>> inflateAll(std::span<const std::uint8_t
     for (;;) {
         if (room.empty()) {
             const std::size_t filled = content.size();
+            // One byte beyond the limit tells content that is too long from content that fits exactly.
             content.resize(std::min(std::max(2 * filled, kFirstBufferBytes), maxBytes + 1));
             room = std::span(content).subspan(filled);
         }

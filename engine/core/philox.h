@@ -35,6 +35,7 @@ public:
     static constexpr int kUniformWords = 2;  ///< Number of 32-bit words that one call of uniform() consumes.
     static constexpr int kNormalWords = 4;   ///< Number of 32-bit words that one call of normal() consumes.
 
+    /// \param worker  Selects one of the streams of this purpose. Any number will do where no worker is involved.
     /// \param counter  The block of four words at which the stream starts.
     RandomStream(std::uint64_t seed, RandomPurpose purpose, std::uint32_t worker, std::uint64_t counter = 0);
 
@@ -95,6 +96,7 @@ private:
 [[gnu::always_inline]] inline std::array<std::uint32_t, 4> philox4x32(std::array<std::uint32_t, 4> c,
                                                                       std::array<std::uint32_t, 2> k)
 {
+    // The constants are the paper's two multipliers and its two increments of the key.
 #pragma GCC unroll 10
     for (int round = 0; round < 10; ++round) {
         const std::uint64_t p0 = std::uint64_t{0xD2511F53U} * c[0];

@@ -48,7 +48,7 @@ struct LessonStep {
     /// The increasing boundaries between the multiple-choice answers, in the metric's unit. If empty, an accuracy is
     /// guessed as a percentage instead. An open question has none, because nothing is guessed.
     std::vector<double> limits;
-    std::vector<LessonText> answers;  ///< Has one element more than `limits`.
+    std::vector<LessonText> answers;  ///< Has one element more than `limits`, or none if there are no limits.
     LessonText question;
     /// Has placeholders for fillPlaceholders(). Empty for an open question, which can be tried repeatedly.
     LessonText explanation;

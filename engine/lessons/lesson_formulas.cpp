@@ -21,6 +21,8 @@ std::optional<double> contractionPerStep(const Scenario& scenario)
     const bool mixesPairs =
         scenario.protocol.parameters.contains("rho") && initialExchangeProbability(scenario.protocol);
     if (mixesPairs && scenario.topology.id == "complete") {
+        // An exchange between a random pair removes 4 rho (1 - rho) / (n - 1) of the variance on average, and a step
+        // has p n exchanges. The distance is the square root of the variance, which halves the exponent.
         const double rho = scenario.protocol.parameters.at("rho");
         return std::exp(-2.0 * rho * (1.0 - rho) * scenario.protocol.parameters.at("probability") * n / (n - 1));
     }
@@ -74,7 +76,9 @@ std::optional<double> predictedSteps(const Scenario& scenario, double timeS)
     const double timeoutS = effectiveTimeout(scenario.protocol);
     const double stalledS = timeoutS > 0.0 ? std::min(downS, timeoutS) : downS;
     const double stepsPerRound = parameters.contains("tau") ? parameters.at("tau") : 1.0;
+    // A round passes 2 (n - 1) messages in sequence around the ring. This is their latency per step, in seconds.
     const double ringS = 2e-3 * (n - 1.0) * scenario.network.latencyMs / stepsPerRound;
+    // All workers lose the time until the timeout, and only the crashed ones lose the rest of the downtime.
     return (timeS - stalledS - affectedShare * (downS - stalledS)) / (stepS * fault.factor + ringS);
 }
 
@@ -104,8 +108,10 @@ std::function<LessonMetrics(double)> lessonFormulas(const Scenario& scenario)
         }
         // These are the formulas of lessons 3 and 4. The second neglects headers, which are small only beside a model.
         if (scenario.workload != Workload::training) {
+            // Push-sum conserves the weighted sum, so the values converge to the true mean.
             values[lessons::kMeanError] = 0.0;
         } else {
+            // Per step, a worker pushes p models, and all-reduce sends 2 (n - 1) / n.
             values[lessons::kTrafficShare] =
                 initialExchangeProbability(scenario.protocol).value_or(1.0) * n / (2.0 * (n - 1.0));
         }

@@ -51,6 +51,8 @@ MaybeNumber meanError(const MetricsRow& first, const Record& last)
     return ratio(std::abs(*mean - *first.valueMean), std::abs(*first.valueMean));
 }
 
+/// Returns the steps so far as a share of those that the whole run would have if no worker waited or failed. As a time
+/// series, it therefore rises from 0 to at most about 1.
 MaybeNumber stepsDone(const Scenario& scenario, const MetricsRow& last)
 {
     const double possible = effectiveWorkerCount(scenario) * std::max(last.timeS, scenario.stop.seconds) * 1000.0 /

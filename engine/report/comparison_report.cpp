@@ -95,7 +95,8 @@ bool endsAtTarget(const ComparisonResult& result)
            std::ranges::none_of(result.variants, &VariantResult::hasLostTarget);
 }
 
-/// Draws one line through the variants of each series. Points that are not finite are left out.
+/// Draws one line through the variants of each series, which are consecutive variants with the same
+/// VariantResult::series. Points that are not finite are left out.
 LineFigure seriesFigure(const ComparisonResult& result, CurveMetric metric,
                         const std::function<Point(const VariantResult&)>& pointOf)
 {
@@ -128,6 +129,7 @@ LineFigure measureAgainstTraffic(const ComparisonResult& result, CurveMetric met
     LineFigure figure = seriesFigure(result, metric, [&](const VariantResult& variant) {
         const Estimate& measure = *result.qualityOf(variant);
         const double bytes = variant.bytesSent.value_or(Estimate()).mean;
+        // A variant that sends nothing has no place on the logarithmic axis.
         return Point{bytes > 0.0 ? bytes : NAN, measure.mean, measure.interval};
     });
     figure.title = {GOSSIP_TEXT("%1 against traffic"), {figure.y.title}};
@@ -186,6 +188,7 @@ LineFigure raceFigure(CurveSet curves, const ComparisonResult& result)
     figure.title = {GOSSIP_TEXT("Mean time to each accuracy (thin lines: single runs)"), {}};
     figure.y.minimum.reset();
     for (std::size_t i = 0; i < curves.groups.size(); ++i) {
+        // The mean accuracy at each time would not cross the target at the time that the verdict gives.
         if (result.variants[i].timeToTargetS) {
             figure.lines[i].points.clear();
             for (const auto& [timeS, accuracy] : result.variants[i].timesToAccuracy) {

@@ -17,7 +17,7 @@ Table variantTable(const ComparisonResult& result);
 /// race to the target and the curves over time follow, for at most twelve variants. The curves show \p faults.
 std::vector<Figure> variantFigures(const ComparisonResult& result, const std::vector<FaultSpan>& faults = {});
 
-/// Returns the warnings of all variants, in their order.
+/// Returns the warnings and notes of all variants, in their order.
 std::vector<LocalizedText> variantWarnings(const ComparisonResult& result);
 
 /// Returns the verdict, the first chart, the table and the warnings. The chart is blank until a run has ended.

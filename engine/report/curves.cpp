@@ -108,6 +108,7 @@ void styleCurves(const std::vector<CurveGroup>& groups, std::vector<Line>& lines
     }
 }
 
+/// Returns true if a linear x axis would squeeze the shortest line into a small part of the chart.
 bool areSqueezed(const std::vector<Line>& lines)
 {
     double shortest = std::numeric_limits<double>::infinity();

@@ -49,6 +49,7 @@ std::vector<double> dashPatternOf(const std::string& protocol)
     if (info == nullptr) {
         return {};
     }
+    // `info` points into protocols(), so this counts the protocols of its family that are listed before it.
     const auto indexInFamily = std::count_if(protocols().data(), info,
                                              [info](const ProtocolInfo& each) { return each.family == info->family; });
     return kPatterns[(firstPatternOf(info->family) + std::size_t(indexInFamily)) % kPatterns.size()];

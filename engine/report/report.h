@@ -18,7 +18,7 @@ namespace gossip::report {
 /// The blocks of a report, with what its pages and its file say about it.
 struct Document {
     TextByLanguage title;      ///< If empty, studyQuestion() is the title.
-    LocalizedText kind;        ///< The type of report, such as "Report of a run".
+    LocalizedText kind;        ///< The type of report, such as "Run report".
     LocalizedText conditions;  ///< One-line summary of the experimental conditions.
     Blocks blocks = {};
     std::string date;   ///< Local date of the measurement or of a study's report, such as "2026-12-22".

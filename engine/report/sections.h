@@ -44,10 +44,11 @@ struct ReproductionInfo {
     std::string versions;
     std::string machine;
     std::string commandLine;       ///< Shell command that repeats it.
-    bool isSingleProtocol = true;  ///< If true, the parameters of the scenario's protocol are listed.
+    bool isSingleProtocol = true;  ///< False for a comparison, whose `variantRows` list the protocols' parameters.
     double wallSeconds = 0.0;
     std::optional<double> stoppedAtS = {};  ///< When the user stopped the run, in its own time.
-    /// The effective settings of the variants of a comparison, shown in place of the scenario's values.
+    /// The effective settings of the variants of a comparison, shown in place of the scenario's values. Each row has
+    /// three cells: the name, the value, and the scenario key by which the row that it replaces is found.
     std::vector<Table::Row> variantRows = {};
 };
 /// Lists the settings, the faults and the environment, and gives the command.

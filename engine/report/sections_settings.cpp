@@ -22,6 +22,8 @@ namespace gossip::report {
 
 namespace {
 
+/// Returns the text of the column "Value" for the key \p path. dataset.path is never listed, so the row of dataset.id
+/// names the data of either kind: a user's data by their file name, and a built-in dataset by its label.
 LocalizedText settingValueOf(const ReproductionInfo& reproduction, const std::string& path)
 {
     const std::string& datasetPath = reproduction.scenario.dataset.path;
@@ -38,7 +40,8 @@ LocalizedText settingValueOf(const ReproductionInfo& reproduction, const std::st
     return valueLabel(path, fieldValue(withoutFolders(reproduction.scenario), path));
 }
 
-/// Returns true if the key has a row in ReproductionInfo::variantRows.
+/// Returns true if the key has a row in ReproductionInfo::variantRows. The last cell of a row is the column "Scenario
+/// key", which holds the untranslated key.
 bool wasVaried(const ReproductionInfo& reproduction, const std::string& path)
 {
     const auto isOfKey = [&path](const Table::Row& row) { return row.cells.back().str() == path; };
@@ -63,7 +66,7 @@ std::string speedsText(const std::vector<double>& speeds)
     return text;
 }
 
-/// Adds the protocol's parameters, omitting those that do not apply to the selected variant.
+/// Adds the protocol's parameters, without those that have no effect or are left at a default choice or a default of 0.
 void addProtocolParameterRows(const ReproductionInfo& reproduction, std::vector<Table::Row>& rows)
 {
     const ProtocolSpec& spec = reproduction.scenario.protocol;
@@ -85,7 +88,8 @@ bool isUnsetLimit(const Scenario& scenario, const std::string& path)
 /// Returns true if a setting has an effect, and either is always reported or differs from its default.
 bool isWorthReporting(const Scenario& scenario, const FieldInfo& field)
 {
-    // The row of dataset.id also names a user's data.
+    // With a user's data, dataset.id has no effect, but its row must stay to name them; see settingValueOf().
+    // dataset.path has an effect on both kinds of data, so it decides instead.
     const bool isUsed = hasEffect(scenario, field.path == "dataset.id" ? "dataset.path" : field.path);
     if (!isUsed || field.reported == FieldInfo::Reported::never || isUnsetLimit(scenario, field.path)) {
         return false;
@@ -173,6 +177,7 @@ Table environmentTable(const ReproductionInfo& reproduction)
 
 LocalizedText describeCommand(const ReproductionInfo& reproduction)
 {
+    // Only the report of a comparison has such rows.
     if (!reproduction.variantRows.empty()) {
         return {GOSSIP_TEXT("The command below reproduces the comparison from the plan file in its folder. The "
                             "scenario of the leading variant is embedded in this file."),

@@ -82,8 +82,10 @@ Scenario withAllowedChanges(Scenario saved, const Scenario& wanted)
 {
     saved.stop = wanted.stop;
     saved.checkpointEveryS = wanted.checkpointEveryS;
+    // The data may have any name and location, because checkCompatible() compares their fingerprint.
     saved.dataset.id = wanted.dataset.id;
     saved.dataset.path = wanted.dataset.path;
+    // The file of the initial weights may have moved, but must have the same name.
     if (withoutFolders(saved).model.init == withoutFolders(wanted).model.init) {
         saved.model.init = wanted.model.init;
     }

@@ -120,6 +120,8 @@ bool EvaluationJob::isBehind(double passedS, double everyS, int threads) const
     constexpr double kDoneBy = 0.7;  // Fraction of the evaluation interval.
     const double done = shareDone();
     const bool isLate = done < passedS / (kDoneBy * everyS);
+    // The whole job will cost cpuSeconds() / done, and all threads together have everyS × threads per interval. The
+    // comparison is multiplied by `done`, which may be 0.
     const bool isAffordable = cpuSeconds() <= done * everyS * threads / 2.0;
     return isLate && isAffordable;
 }

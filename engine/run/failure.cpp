@@ -206,7 +206,7 @@ std::vector<Remedy> diskRemedies(FailureKind kind, const std::string& folder)
     return remedies;
 }
 
-/// Drops remedies that give an invalid scenario, such as halving a single worker or a list of named workers.
+/// Drops remedies that give an invalid scenario, such as halving a single worker, and keeps at most kMaxRemedies.
 std::vector<Remedy> firstValidRemedies(std::vector<Remedy> remedies, const Scenario& scenario)
 {
     const std::string json = toJson(scenario);

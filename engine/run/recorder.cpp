@@ -143,7 +143,9 @@ void estimateFromSketches(const RemoteSnapshot& remote, Record& record)
     summarizeWorkerScores(record);
 }
 
-/// Accumulates MetricsRow::valueMean from the first element of each model and of each message.
+/// Accumulates MetricsRow::valueMean from the first element of each model and of each message. With sum-weights, it is
+/// Σ wᵢxᵢ / Σ wᵢ over both. Without them, it is (Σ models + Σ corrections) / M for M live workers. The mean is updated
+/// by shares, because sum-weights can be too small for a double.
 class ConservedMean {
 public:
     /// \param isWeighted  True if the protocol uses sum-weights.
@@ -460,6 +462,7 @@ Recorder::PlannedModel Recorder::planModel(int worker, FlatArray parameters, Pen
     if (m_mapSide > 0) {
         pending.job->addDecisionMap(planned.test, m_mapSide);
     }
+    // During the run, planOutputModel() validates the output model separately, as the candidate for the best model.
     if (m_usesValidation && (pending.isFinal() || isLocalModel)) {
         options.onValidation = true;
         planned.validation = pending.job->add(std::move(parameters), options);
@@ -492,6 +495,7 @@ void Recorder::planOutputModel(const GroupSnapshot& snapshot, PendingRecord& pen
         pending.bestCandidate =
             pending.job->add(model, {.samples = m_scenario.evaluation.samples, .onValidation = true});
     }
+    // A final record tests the output model that finish() was given instead.
     if (!isAlone && pending.scope == Scope::subset) {
         pending.output = planModel(ModelChoice::kOutput, std::move(model), pending);
     }
@@ -620,6 +624,7 @@ void Recorder::keepIfBest(const EvaluationJob& job, std::size_t model)
 {
     const Evaluation evaluation = job.result(model);
     m_lastValidationScore = scoreOf(evaluation, m_scenario.evaluation.metric);
+    // isPastBest() compares with the score that was just stored, so a model that ties with the best one replaces it.
     if (std::isfinite(evaluation.loss) && !isPastBest()) {
         auto newBest = std::make_shared<const BestModel>(BestModel{m_lastValidationScore, job.parameters(model)});
         const Lock lock(m_bestMutex);

@@ -35,7 +35,9 @@ public:
 
     /// Takes the record at time 0. Call it before the worker group starts.
     void recordStart();
-    /// What poll() does with an evaluation that is due.
+    /// What poll() does with an evaluation that is due. Only a run on several PCs does not always start it: it
+    /// postpones the evaluation until the other nodes have replied, and skips it if an observer (Placement::kObserver)
+    /// evaluates all models.
     enum class DueEvaluation { start, postpone, skip };
     [[nodiscard]] bool isEvaluationDue(double nowS) const;
     /// Takes any record that is due and publishes those that are finished.

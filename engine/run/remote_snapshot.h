@@ -17,7 +17,8 @@ struct WorkerAccuracies {
 
 /// What is known about all workers of a distributed run when their full models are not available locally.
 struct RemoteSnapshot {
-    /// By worker: a count sketch of its parameters, from which the consensus distance is estimated.
+    /// By worker: a count sketch of its parameters, from which the consensus distance is estimated. A sketch is a short
+    /// random linear projection that roughly preserves distances; see ModelCodec::sketch().
     std::map<int, FlatArray> sketches;
     std::map<int, WorkerAccuracies> accuracies;  ///< By worker: the latest ones measured on the worker's own PC.
     std::optional<WeightAccount> weights = {};

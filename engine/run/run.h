@@ -112,6 +112,7 @@ public:
     /// Simulated clock only: while this is on, the run reports every mix, and pauses at the end of that instant.
     void setSingleStepping(bool isOn);
     /// Injects a fault immediately; its `atS` is ignored. The command is recorded in events.csv.
+    /// A fault that concerns only replicas that this run does not have is dropped silently.
     void post(const Fault& command);
     /// Ends faults early, given their IDs, and restores the conditions that applied before them. Faults that have
     /// already ended are ignored.
@@ -130,12 +131,12 @@ public:
 
     /// Writes a model as ONNX (input: N×C×H×W floats in 0–255) or, depending on the file extension, as safetensors.
     /// An ONNX model comes with its description, \p path + ".json", and a Python script that runs it, \p path + ".py".
-    /// During a run, blocks until the workers reach a step boundary and exports that state. Each write is atomic: a
-    /// partial file never appears.
+    /// During a run, the workers keep training, and each one's parameters are copied between two of its updates. Each
+    /// write is atomic: a partial file never appears.
     Result<void> exportModel(const std::string& path, ModelChoice choice);
     Result<TrainedModel> trainedModel(ModelChoice choice);  ///< Returns what exportModel() would write.
-    /// Evaluates a model on the test images, at the same step boundary that exportModel() would use. Fails for
-    /// workloads without images and if `progress` cancels.
+    /// Evaluates a model on the test images, with its parameters copied as exportModel() does. Fails for workloads
+    /// without images and if `progress` cancels.
     /// Threading: blocks; may be called from any thread, also after the run has ended.
     Result<Evaluation> evaluate(ModelChoice choice, const EvaluateOptions& options = {});
 

@@ -535,6 +535,7 @@ RunState RunEngine::state() const
 void RunEngine::setHorizon(double untilS)
 {
     const Lock lock(m_mutex);
+    // The simulated clock stops only at whole ticks, so it might never reach a horizon that lies between two.
     m_horizonS = toSeconds(toTicks(untilS));
     m_changed.notifyAll();
 }

@@ -53,6 +53,7 @@ public:
     bool prepareCheckpoint();
     /// \param commandIds  On the distributed clock: the commands whose effects are part of the state.
     [[nodiscard]] std::string captureState(std::vector<std::uint64_t> commandIds = {});
+    /// Starts writing the result of captureState(). Call both only after prepareCheckpoint() has returned true.
     void writeCheckpoint(std::string bytes);
     /// Waits for the steps in flight, and freezes the end time, however long the last evaluations take.
     void halt();

@@ -58,6 +58,7 @@ void setInputScaling(const TrainingData& data, TrainedModel& model)
         model.mean[i] = dataset.tableScaling.mean[i];
         model.deviation[i] = dataset.tableScaling.deviation[i];
     }
+    // In a study, a site's images may carry their own PatchGaussian. A model file holds only one.
     const auto& images = dataset.modelInputs().train.patches;
     if (!images.empty() && images.front().gaussian) {
         const data::PatchGaussian& ofFirstSite = *images.front().gaussian;

@@ -40,6 +40,7 @@ std::vector<std::uint32_t> stratifiedOrder(const LabeledSamples& split, int clas
 {
     std::vector<std::uint32_t> order(split.count());
     std::iota(order.begin(), order.end(), 0U);
+    // Only a user's samples have names. The seed is fixed, so that all runs evaluate the same samples.
     if (!split.names.empty()) {
         std::vector<std::uint32_t> drawn(order.size());
         std::generate(drawn.begin(), drawn.end(), RandomStream(0, RandomPurpose::shuffle, 0));
@@ -124,7 +125,8 @@ Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Da
 {
     data::Standardization scaling = measuredScaling(dataset, share);
     if (isTable(dataset)) {
-        // The inputs after the first shape.size() are a second copy of the row, which is standardized already.
+        // In a study, the inputs after the first shape.size() are a second copy of the row, which its site has
+        // standardized already; see Dataset::features.
         for (std::size_t i = dataset.shape.size(); i < scaling.mean.size(); ++i) {
             scaling.mean[i] = 0.0F;
             scaling.deviation[i] = 1.0F;
@@ -313,6 +315,8 @@ Result<void> prepareTraining(const DatasetPtr& dataset, const NodeShare& share, 
     if (!dataset) {
         return error(GOSSIP_TEXT("Training needs a dataset, but none was loaded."));
     }
+    // The labels follow the scenario as written, so that centralized training gets the same wrong labels as the workers
+    // that it replaces.
     GOSSIP_TRY_ASSIGN(auto labels, data::trainingLabels(scenarioOfLocalData(setup.scenario, share), *dataset));
     GOSSIP_TRY_ASSIGN(setup.initial, loadInitialModel(setup.effective, *dataset, initial));
     GOSSIP_TRY_ASSIGN(setup.data, prepareData(setup.effective, dataset, std::move(labels), share, setup.initial));

@@ -37,7 +37,8 @@ struct RunSetup {
 /// The workers and data of one process in a distributed run.
 struct NodeShare {
     std::vector<int> workers;  ///< The workers that this process hosts.
-    /// If true, these workers split the entire local dataset among themselves at random.
+    /// If true, these workers split the entire local dataset among themselves at random. That is the case in a study,
+    /// where each site has its own data. Otherwise, all processes load the same dataset and partition it alike.
     bool usesLocalDataset = false;
     data::Standardization scaling = {};          ///< Normalization common to all processes; empty until agreed.
     std::size_t samples = 0;                     ///< Training samples in all processes; 0 until agreed.

@@ -33,10 +33,11 @@ struct FinalModels {
 };
 
 /// Returns the scores of the exported model for each class, with the local models' mean recall beside them.
+/// FinalModels::exported() must not be null.
 std::vector<ClassScore> classScoresOf(const FinalModels& models, const std::vector<std::string>& classNames);
 
 /// Returns the answers of the output model and then of each scored local model. The evaluations must include
-/// probabilities.
+/// probabilities and cover all samples (see FinalModels::isBrief); a missing sample would appear as class 0.
 std::vector<ModelPredictions> predictionsOf(const FinalModels& models, const Dataset& data,
                                             std::optional<int> goodClass);
 

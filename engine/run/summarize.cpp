@@ -170,6 +170,7 @@ void addCommunication(const RunSetup& setup, const History& history, Summary& su
 void accountForTransfers(const RunSetup& setup, const History& history, const FinalModels& models, Summary& summary)
 {
     const Scenario& scenario = setup.scenario;
+    // Centralized training passes this check, because its single worker neither counts as local-only nor has a server.
     if (!setup.data || !history.needsAveraging) {
         return;
     }

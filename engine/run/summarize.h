@@ -22,6 +22,7 @@ struct History {
     StopCause stopCause = StopCause::target;  ///< Meaningful only for EndReason::requested.
     std::optional<Error> failure;             ///< Why the run could not be continued or recorded.
     double target = 0.0;
+    /// After resuming, only the time, steps, epochs, bytes and messages sent may be filled in; see TargetTracker.
     std::optional<MetricsRow> atTarget;  ///< Unset if the target was not reached.
     std::optional<double> consensusContraction;
     double wallSeconds = 0.0;

@@ -23,6 +23,7 @@ public:
     void onMix(const Mix& mix) override;
     [[nodiscard]] bool wantsMixes() const override { return m_wantsMixes.load(std::memory_order_relaxed); }
     /// Keeps every mix and then calls \p afterMix, or stops doing so if that is empty.
+    /// The call happens under this queue's lock and that of the worker, so it must not use either of them.
     void watchMixes(std::function<void()> afterMix);
     void onEvent(const Event& event) override;
     void onMessage(const MessageTrace& trace) override;

@@ -116,6 +116,7 @@ std::string startSubcommand(const Scenario& scenario)
     if (scenario.clock != Clock::distributed) {
         return "run";
     }
+    // A scenario need not list its hosts, and then the command asks for two PCs.
     return "run --pcs " + std::to_string(std::max<std::size_t>(2, scenario.nodes.hosts.size()));
 }
 

@@ -36,6 +36,8 @@ std::vector<FieldInfo> editableFields(const Scenario& scenario)
                 fields.back().maximum = key.maximumIn(scenario);
             }
         }
+        // The keys `protocol` and `topology` stand for their parameters. Several protocols may have a parameter of the
+        // same name, and findKey() returns the row of the selected one.
         const std::string section = key.info.path + ".";
         for (const Key& parameter : scenario::parameterKeys()) {
             if (parameter.info.path.starts_with(section) && !parameter.info.help.empty() &&

@@ -43,6 +43,7 @@ const std::vector<FieldInfo>& scenarioFields();
 std::vector<FieldInfo> editableFields(const Scenario& scenario);
 
 /// Returns the value of a key as JSON text, such as `0.1`, `"iid"` or `true`.
+/// For a key that is unknown or left out of documents, it is the empty JSON string `""`.
 std::string fieldValue(const Scenario& scenario, std::string_view path);
 
 }  // namespace gossip

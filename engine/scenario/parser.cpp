@@ -70,6 +70,7 @@ Result<void> applyOwnOverrides(Json& document)
     }
     for (const Key* key : overridableKeys(protocol->id)) {
         if (const Json* value = findValue(document, overridePath(protocol->id, *key))) {
+            // The general value is validated now, because the override is about to replace it.
             if (const Json* general = findValue(document, key->info.path)) {
                 GOSSIP_TRY(key->read(*general, key->info.path, unused));
             }

@@ -42,6 +42,7 @@ std::string provenanceJson(const Scenario& resolved, const std::string& folder)
 
 std::string provenanceXmp(std::string_view document)
 {
+    // The id is the constant that the XMP specification prescribes for every packet.
     return R"(<?xpacket begin="" id="W5M0MpCehiHzreSzNTczkc9d"?>)"
            R"(<x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">)"
            R"(<rdf:Description rdf:about="" xmlns:lab="urn:gossiplab:"><lab:gossiplab>)" +

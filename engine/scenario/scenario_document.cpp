@@ -196,6 +196,7 @@ void dropTuning(Json& document, const std::string& path)
     const ProtocolInfo* selected = selectedProtocol(document);
     for (const ProtocolInfo& protocol : protocols()) {
         for (const Key* key : overridableKeys(protocol.id)) {
+            // A key that stays with its protocol concerns only the selected one. Any other key is for all protocols.
             if (key->info.path == path && (&protocol == selected || !key->staysWithProtocol())) {
                 eraseValue(document, overridePath(protocol.id, *key));
             }
@@ -260,6 +261,7 @@ std::vector<Change> withFollowingChanges(const Scenario& before, const std::vect
         const auto change = std::ranges::find(changes, key.info.path, &Change::path);
         if (change != changes.end() && key.adaptOthers != nullptr) {
             const Scenario previous = after;
+            // An invalid value is skipped here, and is reported when the changes are applied.
             if (key.read(change->value, key.info.path, after)) {
                 key.adaptOthers(after, previous);
             }
@@ -272,6 +274,7 @@ std::vector<Change> withFollowingChanges(const Scenario& before, const std::vect
             all.push_back({key.info.path, std::move(value)});
         }
     }
+    // The user's changes come last, so that they replace any value that has merely followed.
     all.insert(all.end(), changes.begin(), changes.end());
     return all;
 }
@@ -466,6 +469,8 @@ std::string ScenarioDocument::fileText(const std::string& folder) const
         }
     }
     moveOverridesIntoSection(given, m_scenario.protocol.id);
+    // The file starts as the values of this run, which include the selected protocol's overrides. The general values
+    // and the overrides are then separated again, so that the file also gives the same runs with other protocols.
     Json file = Json::parse(toEffectiveJson(m_scenario));
     restoreGeneralValues(file, given, m_scenario);
     if (const Json* general = findValue(given, kProbabilityKey)) {

@@ -184,6 +184,7 @@ Result<void> checkNodes(const Scenario& s)
     for (const auto& [name, nodes] : s.nodes.hosts) {
         assignedReplicas.insert(nodes.begin(), nodes.end());
     }
+    // This also removes the server, so that the next check sees only workers.
     const bool hasAtMostOneServer = assignedReplicas.erase(kServerReplica) <= 1;
     const bool hasEachWorkerOnce =
         assignedReplicas.size() == std::size_t(s.workers.count) && *assignedReplicas.rbegin() < s.workers.count &&

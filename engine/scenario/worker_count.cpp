@@ -147,6 +147,7 @@ void adaptToWorkerCount(Scenario& scenario, int before)
         }
     }
     for (int count = before; count > scenario.workers.count; --count) {
+        // Of equally dispensable workers, the last one is removed, so that the fewest are renumbered.
         int chosen = 0;
         for (int worker = 1; worker < count; ++worker) {
             if (dispensability(scenario, worker, count) >= dispensability(scenario, chosen, count)) {

@@ -25,7 +25,7 @@ constexpr std::size_t kSumsPerClass = kTestedIndex + 1;
 /// A model is not usable if it clearly misses more than this share of the defects at this rate of false alarms.
 constexpr double kUsableLimit = 0.2;
 
-/// The result of one test over all sites.
+/// The result of one test over all sites, such as SiteStatistics::own.
 struct TestEstimates {
     std::array<Estimate, kStudyArms.size()> errors;
     Estimate gain;  ///< The error of StudyArm::local minus that of StudyArm::gossip.
@@ -82,11 +82,13 @@ public:
             const double weight = partWeights[m_site.parts[i]];
             double* ofClass = sums;
             double error = 0.0;
-            if (m_good.empty()) {
+            if (m_good.empty()) {  // There is no good class, so the output is a class and not a score.
                 ofClass += m_site.labels[i] * kSumsPerClass;
                 error = m_outputs[i] == m_site.labels[i] ? 0.0 : 1.0;
             } else {
-                // This is the false-alarm rate from which the threshold lies below the defect's score.
+                // This is the false-alarm rate from which the threshold lies below the defect's score. The j-th highest
+                // of n good scores is the threshold for the rate j / (n + 1), and the defect is taken to lie halfway to
+                // the next one. With random weights, j is n times the share of the weight that outscores the defect.
                 const double rateToCatch =
                     (good * topWeights[m_outscoredBy[k]] / topWeights.back() + 0.5) / (good + 1.0);
                 error = std::clamp(rateToCatch / actualFalseAlarmRate(rate, m_good.size()) - 0.5, 0.0, 1.0);
@@ -266,6 +268,8 @@ TestEstimates summarizeTest(const TestSums& test)
     }
     const auto classes = double(classOffsets.size());
     RandomStream random(0, RandomPurpose::noise, 0);
+    // A real part has an exponential weight, which is a gamma distribution of shape 1. Half a part, shared among the
+    // classes, has the shape 0.5 / classes. The scale is the mean number of tested samples per part.
     std::gamma_distribution<double> imaginedMiss(0.5 / classes, tested / test.parts);
     std::array<std::vector<double>, kStudyArms.size()> errors;
     errors.fill(std::vector<double>(kReplicates));
@@ -442,6 +446,7 @@ SiteStatistics computeSiteStatistics(const Study& study, std::size_t site, const
         }
     }
 
+    // This is the number of samples, which is enough weights for all parts.
     const std::size_t parts = outputs.parts.size();
     SiteStatistics statistics;
     statistics.own = own.sums(data, parts, study.falseAlarmRate, seed);

@@ -47,6 +47,8 @@ std::uint64_t uniqueSampleNumber(LabeledSamples Dataset::*split, std::uint32_t i
     return (splitNumber << 32U) + index;
 }
 
+/// Without a key or a part, a sample gets its unique number for it. A sample of the test set goes into fold 0, which
+/// assignFolds() replaces unless that test set was given.
 Folds::Member memberOf(const Dataset& data, LabeledSamples Dataset::*split, std::uint32_t index)
 {
     const LabeledSamples& samples = data.*split;
@@ -257,6 +259,7 @@ Result<void> Folds::collectSites(const Scenario& scenario)
     const Dataset& all = *m_data;
     GOSSIP_TRY(checkGroupsAreSites(scenario, all));
     std::vector<std::string> names(1);  // Without sites, there is one that has no name.
+    // By default, the partition gives all samples to that one site.
     Scenario division;
     if (isDividedBySites(scenario)) {
         names = scenario.workers.names;
@@ -322,6 +325,7 @@ void Folds::labelParts(Site& site) const
     std::map<std::pair<std::uint64_t, int>, std::uint16_t> labels;  // A given split may divide a part.
     for (Member& each : site.members) {
         const std::vector<std::uint32_t>& viewOf = (data().*each.split).viewOf;
+        // Without views, every sample adds an entry to `labels`, whose size is therefore a new number each time.
         each.viewOf = viewOf.empty() ? labels.size() : viewOf[each.index];
         std::uint16_t& label = labels.try_emplace({each.viewOf, each.fold}, each.label).first->second;
         if (label == m_description.goodClass) {

@@ -48,6 +48,7 @@ Gaussians::Gaussians(std::vector<std::vector<Image>> sites) : m_sites(sites.size
 
 std::optional<PatchMoments> Gaussians::moments(Site& site, int fold, const std::function<bool()>& shouldContinue)
 {
+    // Moments can be added only if they start from the same rough mean, so all are copies of these empty ones.
     const PatchMoments none(meanOf(site.images.front().features));
     const Lock lock(site.mutex);
     if (site.momentsByFold.empty()) {
@@ -115,6 +116,7 @@ const Gaussians::Fit* Gaussians::fit(Site& site, StudyArm arm, int fold,
     if (!isLocal) {
         covariance = pooledCovariance(fold);
     }
+    // This is the local arm, or no site has contributed to the pooled covariance.
     if (covariance.images == 0) {
         covariance = own.covariance();
     }

@@ -151,6 +151,7 @@ Result<ModelFilePtr> SiteEvaluation::load(Training training, std::size_t owner) 
         return error(GOSSIP_TEXT("%1 is damaged: %2"), {path, "input"});
     }
     model.whitening.clear();  // The images bring the Gaussian of their own site.
+    // Whichever site has trained the model, it gets the scaling of the tested site, as its only and unnamed one.
     model.sites = {{.name = {}, .scaling = m_folds.siteScaling(m_siteInFolds, training.fold)}};
     GOSSIP_TRY(selectSite(model, {}));
     return ModelFile::compile(std::move(model));
@@ -333,6 +334,7 @@ Result<void> SiteEvaluation::appendPredictions(std::vector<PredictedSample>& pre
         PredictedSample sample{.name = split.names[member.index],
                                .content = split.contents[member.index],
                                .site = data.sites[m_site].name,
+                               // Member::viewOf is unique only within a site.
                                .part = (m_site << 32U) | member.viewOf,
                                .fold = data.folds > 1 ? member.fold : -1,
                                .label = data.classes[member.label],

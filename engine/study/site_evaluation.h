@@ -46,8 +46,8 @@ private:
     const Folds& m_folds;
     std::size_t m_siteInFolds;
     std::string m_folder;
-    std::vector<Folds::Member> m_tested;
-    SiteOutputs m_outputs;
+    std::vector<Folds::Member> m_tested;  ///< The site's samples that a fold tests, with every view of a part.
+    SiteOutputs m_outputs;                ///< One entry for each of m_tested.
 };
 
 /// Returns the first line of kScoresFile.

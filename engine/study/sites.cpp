@@ -18,12 +18,14 @@ Result<StudyData> Sites::open(Scenario& scenario)
 Result<void> Sites::loadFolds(Scenario& scenario, ColumnStatistics statistics)
 {
     GOSSIP_TRY_ASSIGN(const DatasetPtr data, m_options.load(scenario));
+    // Only a new study has StudyOptions::scenario. A resumed one has the copy in its folder already.
     if (m_options.scenario && !scenario.dataset.import.corrections.empty()) {
         GOSSIP_TRY(takeOverCorrections(scenario, m_options.folder));
     }
     m_before = readPredictedSamples(m_options.folder + kEarlierPredictionsFile).samples;
     Folds::KeptFolds kept;
     for (const PredictedSample& each : m_before) {
+        // Folds are kept by the contents of the samples, which built-in data do not have.
         if (each.fold >= 0 && !data->train.contents.empty()) {
             kept.emplace(each.content, each.fold);
         }

@@ -206,6 +206,7 @@ try {
         return writeStudy(*study, options.folder);
     };
     GOSSIP_TRY_ASSIGN(const StudyData data, sites.open(study->scenario));
+    // A new study records its data, and a resumed one must find the same again.
     if (options.scenario) {
         study->data = data;
     }

@@ -133,6 +133,7 @@ void studyFields(JsonArchive& json, Study& study)
     json.field("recommendation", study.verdict);
     json.field("false_alarm_rate", study.falseAlarmRate);
     json.field("data", study.data, studyDataFields);
+    // The data decide which fields follow, so they are read first. They are untrusted, and must be checked before use.
     const bool hasDefects = study.data.isConsistent() && study.data.scoredDefects() > 0.0;
     const char* errorKey = nullptr;
     if (hasDefects) {

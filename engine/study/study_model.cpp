@@ -68,7 +68,8 @@ ConfidenceInterval expectedFalseAlarms(const Study& study, const StudyModel& mod
 {
     const std::uint64_t samples = curveOfModel(study, model).thresholdSamples;
     const double rate = falseAlarmRateOf(study, model);
-    // The images of one part tend to pass or fail together.
+    // The images of one part tend to pass or fail together, so the n samples that have set the threshold are counted
+    // in parts. The rate of such a threshold is a share of n + 1; see study::thresholdFor().
     const double parts = study.data.sites[model.site].testParts[std::size_t(*study.data.goodClass)];
     return wilsonInterval(rate, double(samples) * parts / study.data.goodSamples(model.site) + 1.0);
 }

@@ -195,6 +195,7 @@ namespace study {
 std::vector<Training> trainingsOf(const Study& study)
 {
     std::vector<Training> all;
+    // kAllData is the number after the last fold, so it adds one more training of each arm if that one is exported.
     const int lastFold = std::max(study.data.folds - 1, study.exportedFold());
     for (int fold = 0; fold <= lastFold; ++fold) {
         for (const StudyArm arm : {StudyArm::gossip, StudyArm::local, StudyArm::centralized}) {

@@ -23,6 +23,8 @@ namespace gossip::ui {
 /// A dialog that asks for the language, format and content of a study's report, writes it in the background, and offers
 /// to open it. It remembers the author and the company, and proposes a new file so that one click saves. The report
 /// uses the prices in the study's folder.
+///
+/// Ownership: create it with `new`. It deletes itself once it is closed and has finished saving.
 class ReportDialog : public QDialog {
     Q_OBJECT
 public:

@@ -101,6 +101,7 @@ void releaseUnsavedRun(const QString& folder)
     editUnsavedRuns([&](QVariantMap& runs) {
         const auto released = runs.find(QFileInfo(folder).canonicalFilePath());
         if (released != runs.end()) {
+            // The summary marks the end of the run. Without one, the time stays invalid and the folder is kept.
             *released = QFileInfo(folder + QLatin1String("/summary.json")).lastModified();
         }
         runs.removeIf([](QVariantMap::iterator run) { return !QFileInfo::exists(run.key()); });
@@ -123,6 +124,7 @@ void keepRunFolder(const QString& folder)
 
 RunFolderName parseRunFolderName(const QString& path)
 {
+    // The window marks the folder of a study with the prefix, and the command line with the suffix.
     static const QRegularExpression generated(QStringLiteral(
         R"(^(?<prefix>study-)?(?<subject>.+?)(?<suffix>-study)?-(?<date>\d{8})T(?<time>\d{6})Z(-\d+)?$)"));
     const QString name = QDir(path).dirName();

@@ -151,6 +151,7 @@ Result<ComparisonRequest> comparisonRequest(const CompareForm& form, const Scena
     }
     Settings settings = {"clock=simulated"};
     const bool canEndAtTarget = isTraining && request.trafficBudgets.empty() && lab.faults.empty();
+    // The Lab only times `evaluation.goal`. As `stop.target_accuracy`, the same value also ends each run.
     if (canEndAtTarget && lab.stop.targetAccuracy == 0.0) {
         settings.push_back("stop.target_accuracy=" + fieldValue(lab, "evaluation.goal"));
     }

@@ -200,6 +200,7 @@ void ComparePage::showResult(const ComparisonResult& result)
                << tr("Seeds: %1").arg(result.plan.seeds.size());
     report::Blocks blocks = report::comparisonOverview(result);
     const LocalizedText subtitle = literalText(conditions.join(QStringLiteral(" · ")));
+    // The first block is the headline.
     blocks.insert(blocks.begin() + 1, report::Paragraph{report::Paragraph::Kind::note, {subtitle}});
     m_view->setBlocks(std::move(blocks));
 }

@@ -119,6 +119,8 @@ void CompareSession::read(const QString& folder)
 
 void CompareSession::onRead(const QString& folder, const Result<ComparisonResult>& found)
 {
+    // A result is dropped if another folder was requested meanwhile. One of the same folder is shown until the newer
+    // one arrives.
     const QString next = std::exchange(m_nextToRead, {});
     if (!next.isEmpty()) {
         read(next);

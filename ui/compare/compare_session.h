@@ -24,7 +24,8 @@ public:
 
     [[nodiscard]] CompareForm& form() { return m_form; }
 
-    /// Compares the variants of \p scenario that form() describes, in a new folder under runsFolder().
+    /// Compares the variants of \p scenario that form() describes, in a new folder under runsFolder(). It
+    /// starts nothing while isActive().
     /// \param original  The document as it was opened; see ComparisonRequest::original.
     void start(const ScenarioDocument& scenario, const ScenarioDocument& original);
     /// Shows the comparison in \p folder. Fails while another one runs.
@@ -33,7 +34,8 @@ public:
     [[nodiscard]] bool isActive() const { return m_comparison.isActive(); }
     [[nodiscard]] const ComparisonController& comparison() const { return m_comparison; }
 
-    /// Returns the comparison as far as it has run, or null if there is none.
+    /// Returns the comparison as far as it has run, or null if there is none. It is read from the folder in the
+    /// background whenever a run has ended, so it can lag behind comparison(), even after the end.
     [[nodiscard]] const std::shared_ptr<const ComparisonResult>& result() const { return m_result; }
     [[nodiscard]] const QString& folder() const { return m_resultFolder; }  ///< The folder of result().
 

@@ -56,6 +56,7 @@ QString studySamplesText(const Study& study)
     if (study.data.isTable) {
         return DataPage::tr("%1 rows");
     }
+    // If a part has several views (images), the study counts parts.
     if (study.data.sites.front().views > 1) {
         return DataPage::tr("%1 parts");
     }

@@ -74,6 +74,7 @@ private:
     StudySession m_study;
     ModelChoice m_model{m_study};
     Step m_step = Step::check;
+    /// The study that the leader proposes. An empty error means that there is none.
     Result<StudyOffer> m_offer = Error();
     std::vector<std::string> m_confirmedPcs;  ///< The PCs that the leader will ask, until its own user has consented.
     std::uint64_t m_shownOffer = 0;           ///< The ID of the latest offer shown, so that each is shown only once.

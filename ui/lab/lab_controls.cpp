@@ -232,6 +232,7 @@ void LabControls::addSliders()
                   {0.0, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 1.0}, compactPercentText);
     m_rows[LabControl::latency] = addSlider(
         tr("Latency"), kLatencySliderKey, {0, 1, 5, 10, 15, 20, 30, 50, 100, 200, 500, 1000, 2000}, RunTexts::latency);
+    // A bandwidth of 0 is unlimited, so it comes last.
     m_rows[LabControl::bandwidth] = addSlider(tr("Bandwidth"), kBandwidthSliderKey,
                                               {0.1, 0.3, 1, 3, 10, 30, 100, 300, 1000, 0}, RunTexts::bandwidth);
 }

@@ -91,6 +91,7 @@ QString PcBar::remark() const
     if (!status.isLeader) {
         sentences << tr("%1 controls the run.").arg(leader);
     } else if (!distributionNotes(m_lab.settings().scenario(), 1).empty()) {
+        // For a single node, the only possible note is that simulated settings are dropped.
         sentences << tr("The real network replaces the simulated one.");
     }
     if (const std::optional<QString> missingLinks = missingLinksSentence(status)) {

@@ -39,6 +39,7 @@ LessonSession::LessonSession(LabSession& lab, QObject* parent) : QObject(parent)
         }
     });
     connect(&lab, &LabSession::settingsChanged, this, [this] {
+        // The scenario of every step is named after its lesson, so another name means that something else was loaded.
         if (isActive() && m_lab.settings().experiment().scenario().name != step().scenario().name) {
             forgetLesson();
         }
@@ -85,6 +86,7 @@ void LessonSession::goToStep(std::size_t index)
     const QScopedValueRollback loading(m_isLoadingStep, true);
     m_stepIndex = index;
     m_lab.loadLessonStep(int(index) + 1, lesson().steps);
+    // If no work is stored, the empty text does not parse, and the step keeps its own settings.
     const QString work = QSettings().value(workKey(lesson(), step())).toString();
     if (const Result<ScenarioDocument> document = ScenarioDocument::parse(work.toStdString())) {
         m_lab.settings().setDocument(*document);

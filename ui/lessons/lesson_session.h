@@ -25,6 +25,7 @@ struct StepProgress {
 /// The lesson that runs in the Lab: its current step, and the student's guesses and results. It outlives the widgets
 /// that show it. If something else loads an experiment into the Lab, the lesson ends and that experiment stays.
 /// What the student sets up in an open question, such as a rule, is stored in the application settings at every change.
+/// An open question is a step without LessonStep::hasAnswer().
 ///
 /// Threading: GUI thread only.
 class LessonSession : public QObject {
@@ -70,7 +71,7 @@ private:
     LabSession& m_lab;
     std::optional<Lesson> m_lesson;
     std::size_t m_stepIndex = 0;
-    bool m_isLoadingStep = false;
+    bool m_isLoadingStep = false;  ///< Keeps the step's own settings from overwriting the student's stored work.
     std::vector<StepProgress> m_progress;  ///< Has one element per step.
     LabSession::Snapshot m_labBefore;      ///< What the Lab returns to when the lesson ends.
 };

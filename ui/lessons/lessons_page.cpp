@@ -194,6 +194,7 @@ void LessonsPage::queueSheet(const Lesson& lesson, Sheet sheet, const QString& p
         post([this, line, share] { showSheetStatus(line, tr("Preparing the PDF… %1").arg(percentText(share, 0))); });
     };
     m_job.start([this, lesson, sheet, language, path, line, options] {
+        // This replaces "In the queue" now that the sheet has its turn.
         options.progress(0.0);
         const Result<void> written = writeSheet(lesson, sheet, path.toStdString(), language, options);
         return [this, path, line, written, isCanceled = options.stop.stop_requested()] {

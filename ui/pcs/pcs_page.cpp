@@ -189,6 +189,7 @@ void PcsPage::refresh()
     m_advice->setVisible(status.isLeader);
     m_newCode->setVisible(status.isLeader && status.code.empty() && !m_isStudying);
     m_failure->setVisible(!m_session.failure().isEmpty());
+    // The parent is the whole footer.
     m_leave->parentWidget()->setVisible(m_session.node() != nullptr);
     m_leave->setEnabled(!m_isStudying);
     m_leave->setText(status.isLeader ? tr("Stop leading") : tr("Leave"));

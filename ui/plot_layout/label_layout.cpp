@@ -29,6 +29,8 @@ std::vector<double> placeLabels(const std::vector<double>& wanted, double gap, d
     std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return wanted[a] < wanted[b]; });
 
     // Pool-adjacent-violators algorithm: substituting z_i = y_i - i·gap turns the gap constraints into monotonicity.
+    // Here y_i is the center of the i-th label in the order of position. Labels that would collide form a cluster and
+    // share one z, the mean of their wanted z. That is what place() returns.
     std::vector<LabelCluster> clusters;
     for (std::size_t i = 0; i < count; ++i) {
         const double shift = double(i) * gap;

@@ -45,6 +45,8 @@ inline constexpr int kUnitsPerPoint = 20;
 inline constexpr double kBaselineBelowMiddle = 0.36;
 
 /// Draws lines, areas and text with a QPainter. Text remains searchable text in the PDF.
+/// The canvas multiplies all lengths by kUnitsPerPoint, so the caller must scale the painter to make that many of its
+/// units one point long. Drawing directly with painter() takes those units too.
 class Canvas {
 public:
     explicit Canvas(QPainter& painter, bool isDark = false) : m_painter(painter), m_isDark(isDark) {}

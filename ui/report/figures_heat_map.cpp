@@ -149,6 +149,7 @@ FigureLayout drawBody(const report::HeatMap& figure, const QRectF& rect, const F
     QSizeF cell(margins.cellWidth,
                 std::clamp((rect.height() - margins.top - margins.bottom) / rows, 0.01, kMaxHeatCell.height()));
     if (figure.hasSquareCells) {
+        // Both sides become the shorter one.
         cell = cell.boundedTo(cell.transposed());
     }
     const QRectF plot(rect.left() + margins.left, rect.top() + margins.top,

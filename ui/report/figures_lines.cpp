@@ -59,6 +59,7 @@ public:
     {
         QRectF area = m_rect.adjusted(textRowHeight(m_figure.y.title), 4.0, -4.0,
                                       -textRowHeight(m_figure.x.title) - kFigureTextRow - 1.0);
+        // This first placement only chooses the ticks, so that the width of their labels can be measured.
         m_layout.place(area);
         // Titled axes leave room for "100 %", so that charts below one another start at the same place.
         const double minTickWidth = m_figure.y.title.text.empty() ? 12.0 : 22.0;
@@ -117,10 +118,12 @@ private:
     {
         const std::size_t count = m_labeled.size();
         constexpr double kPanelAspectRatio = 1.8;
+        // With c columns, a panel is width / c wide and height · c / count high. This c gives it the wanted ratio.
         const double idealColumns =
             std::sqrt(double(count) * area.width() / std::max(1.0, area.height()) / kPanelAspectRatio);
         const auto maxColumns = std::size_t(std::clamp(std::round(idealColumns), 1.0, double(count)));
         const std::size_t rows = (count + maxColumns - 1) / maxColumns;
+        // The fewest columns that need no more rows leave the fewest places empty.
         const std::size_t columns = (count + rows - 1) / rows;
         const QSizeF size((area.width() + 8.0) / double(columns), area.height() / double(rows));
         for (std::size_t i = 0; i < count; ++i) {

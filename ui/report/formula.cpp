@@ -17,7 +17,8 @@ namespace {
 constexpr double kFormulaEm = 200.0;  // The font size of the layout, at which whole pixels are fine enough.
 constexpr double kScriptScale = 0.7;
 
-/// A typeset part of a formula. Its origin is the left end of its baseline.
+/// A typeset part of a formula. Its origin is the left end of its baseline, and y grows downward, so `top` is
+/// negative for a part that reaches above the baseline.
 struct FormulaBox {
     struct Word {
         QPointF at;

@@ -30,6 +30,7 @@ std::unique_ptr<QGuiApplication> ensureOffscreenApplication()
     qputenv("QT_QPA_PLATFORM", GOSSIP_TYPESETTING_PLATFORM);
     // Silence warnings about missing desktop directories.
     QLoggingCategory::setFilterRules(QStringLiteral("default.warning=false"));
+    // Qt keeps references to the arguments for as long as the application exists.
     static int count = 1;
     static char name[] = "gossiplab";
     static char* arguments[] = {name, nullptr};

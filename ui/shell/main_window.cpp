@@ -208,6 +208,7 @@ void MainWindow::restoreSize()
     if (size() != kInitialWindowSize) {
         setWindowState(Qt::WindowMaximized);
     }
+    // The saved geometry, if any, replaces these defaults. It may date from the demo, so full screen is not restored.
     restoreGeometry(QSettings().value(QLatin1String(kGeometryKey)).toByteArray());
     setWindowState(windowState() & ~Qt::WindowFullScreen);
 }

@@ -126,6 +126,7 @@ std::optional<PathOpener::Outcome> PathOpener::openComparisonOrStudy(const QStri
 
 PathOpener::Outcome PathOpener::openRunFolder(const QString& folder)
 {
+    // Without metrics there is no run to show, so only the folder's scenario is opened.
     if (!QFileInfo::exists(folder + QLatin1String("/metrics.csv"))) {
         return openScenario(folder);
     }
@@ -141,6 +142,7 @@ PathOpener::Outcome PathOpener::openRule(const QString& path)
     if (!rule) {
         return {std::nullopt, engineText(rule.error())};
     }
+    // A lesson that uses a rule takes the file as the student's work. Any other lesson ends.
     if (!lab.rules().isUsed()) {
         m_sessions.lessons.end();
     }
@@ -173,6 +175,7 @@ PathOpener::Outcome PathOpener::openScenario(const QString& path)
     if (!isBundled(path)) {
         addRecentFile(RecentKind::scenarios, path);
     }
+    // Opening the file as a rule too makes its text a version with the file's name, by which the runs are then named.
     if (hasRule && QFileInfo(path).isFile()) {
         return openRule(path);
     }

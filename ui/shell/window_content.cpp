@@ -64,6 +64,7 @@ void WindowContent::makePages()
     new LessonStrip(m_sessions.lessons, *m_labPage);
     m_dataPage = new DataPage(m_sessions.yourData, m_pages);
     m_comparePage = new ComparePage(m_sessions.compare, m_sessions.lab, m_pages);
+    // The index of a page, like that of its tab, is its MainWindow::Page. makePcsPage() adds the last one.
     m_pages->addWidget(m_labPage);
     m_pages->addWidget(m_dataPage);
     m_pages->addWidget(m_comparePage);

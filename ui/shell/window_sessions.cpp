@@ -10,6 +10,7 @@ WindowSessions::WindowSessions()
     lab.restoreSettings();
     lab.pcs().attach(pcs);
     QObject::connect(&lab.pcs(), &LabPcs::leaderRunBegan, &lessons, &LessonSession::end);
+    // A lesson only borrows the Lab, so its settings must not replace the user's, and its runs are temporary.
     QObject::connect(&lab, &LabSession::settingsChanged, &lessons, [this] {
         if (!lessons.isActive()) {
             lab.settings().save();

@@ -19,7 +19,7 @@ struct WindowSessions {
     void loadIntoLab(const ScenarioDocument& document);
     [[nodiscard]] bool isStudyingOrComparing() const;
     [[nodiscard]] bool isActive() const;  ///< True while anything trains or writes a file.
-    void stopAll();                       ///< Does not wait. The other PCs of a distributed run continue.
+    void stopAll();                       ///< Does not wait. Other PCs go on with a run unless this PC leads it.
 
     DatasetLoader loader;
     NodeSession pcs;

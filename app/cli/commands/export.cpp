@@ -100,6 +100,7 @@ Result<std::size_t> chooseModelBySite(const Study& study, const std::vector<Stud
     for (const StudyModel& each : models) {
         sites.push_back(study.data.sites[each.site].name);
     }
+    // Even a common model has a threshold for each site if there is a good class, and a scaling if it is of a table.
     const bool differBySite = study.data.goodClass || study.data.isTable || models.front().arm == StudyArm::local;
     std::optional<std::size_t> index = 0;
     if (!siteName.empty()) {

@@ -46,6 +46,7 @@ Result<AcceptedOffer> answerOffer(WatchedNode& node, const StudyOffer& offer, co
         return error("Nobody can be asked without a terminal; see --yes in gossiplab-cli help join");
     }
     Settings settings = arguments.settings;
+    // Without this setting, the images could be read for the pretrained backbone, which this recipe does not use.
     if (offer.recipe == StudyRecipe::fromScratch) {
         settings.emplace_back("model.id=compact-cnn");
     }

@@ -207,6 +207,7 @@ private:
         object["probabilities"] = sample.answer.probabilities;
         const std::vector<float>& heat = sample.answer.heat;
         const int columns = predictor().model().description().input.width;
+        // The heat map has one value for each patch, row by row. It is empty if the model has none.
         for (auto row = heat.begin(); row != heat.end(); row += columns) {
             object["heat_map"].push_back(std::vector(row, row + columns));
         }
@@ -307,6 +308,7 @@ private:
 
 Result<void> prepareHeatMapFolder(const std::string& folder, const ModelFile& model)
 {
+    // Only the patch head on the pretrained backbone sets goodUnit, and only if there is a good class.
     if (model.description().layers.front().goodUnit == 0) {
         return error("--heat-maps needs the pretrained model and a good class");
     }

@@ -281,6 +281,7 @@ Result<int> leadRun(const RunArguments& arguments, const Scenario& scenario, con
             node->showToMembers(std::move(*bytes));
         }
     });
+    // The run above only records. This PC's workers have their own, which must end before the node is destroyed.
     if (const std::optional<JoinedRun> ownPart = node->joinedRun()) {
         ownPart->run->wait();
     }

@@ -17,7 +17,7 @@ struct OptionRange {
     bool isInteger = true;
 };
 
-inline constexpr OptionRange kSeedRange{0.0, 9007199254740991.0};  ///< The same range as a scenario's `seed`.
+inline constexpr OptionRange kSeedRange{0.0, 9007199254740991.0};  ///< Up to 2⁵³ − 1, like a scenario's `seed`.
 
 /// Parses a finite number within \p range, written with a decimal point. The error states what is allowed.
 Result<double> readNumber(const std::string& text, const OptionRange& range);

@@ -22,6 +22,7 @@ struct ImageList {
 };
 
 /// Returns the column that names the most images, if it does so in at least a tenth of the rows.
+/// A column whose names have extensions is preferred, even if it names fewer. At most 500 evenly spaced rows are tried.
 std::optional<std::size_t> findFileColumn(const ImageList& list);
 
 /// Gives the columns of a list their roles. The settings come first, and the rest is proposed:

@@ -23,6 +23,7 @@ std::string cellAsOneLine(std::string_view cell)
     }
     std::ranges::replace_if(
         line, [](char c) { return c == '\r' || c == '\n' || c == '\t'; }, ' ');
+    // With this limit nothing is cut off; the call replaces the control characters.
     return truncateForDisplay(line, line.size());
 }
 

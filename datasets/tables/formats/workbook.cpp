@@ -273,6 +273,8 @@ private:
 };
 
 /// Finds and reads the parts of a workbook. Each object can be used once.
+/// Here a part is a file in the zip archive, and a relation maps an id in the workbook to such a file. Part names are
+/// compared without regard to case.
 class WorkbookReader {
 public:
     WorkbookReader(const ZipArchive& archive, const std::string& source) : m_archive(archive), m_source(source)

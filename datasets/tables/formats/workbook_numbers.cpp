@@ -97,6 +97,7 @@ NumberStyle numberStyleOf(std::uint32_t builtInId)
     const auto isIn = [builtInId](std::uint32_t first, std::uint32_t last) {
         return builtInId >= first && builtInId <= last;
     };
+    // The ids are those of ECMA-376 Part 1, 18.8.30. Times come first, because 32 and 33 lie within a range of dates.
     if (isIn(18, 21) || isIn(32, 33) || isIn(45, 47)) {
         return NumberStyle::time;
     }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads and writes comparison files. A plan is stored as such a file, in which every variant is listed.
+// Reads and writes comparison files. A plan is stored as such a file, in which every variant is listed. The paths in
+// ComparisonPlan::specification are absolute, so it can be read again relative to any folder, such as ".".
 #include "engine/compare/plan/named_rules.h"
 #include "engine/compare/plan/plan_draft.h"
 #include "engine/compare/plan/planning.h"
@@ -43,6 +44,7 @@ bool isComparisonFile(std::string_view json)
 Result<ComparisonPlan> planComparison(const ComparisonRequest& request, const DataLoader& load)
 {
     Json document = Json::parse(request.scenario.json());
+    // A file that names no clock gets the simulated one, but a request keeps that of its scenario.
     document["clock"] = clockName(request.scenario.scenario().clock);
     Json file{{"scenario", std::move(document)},
               {"protocols", request.protocols},

@@ -37,6 +37,7 @@ Result<void> requireSameMeasurement(const Json& first, const Json& other)
 /// The step time is measured once for all runs, so it holds only for variants that differ in nothing but the protocol.
 Result<void> checkMeasuredStepTime(const Scenario& common, const VariantDraft& variant, const Scenario& own)
 {
+    // settleSettings() has given every variant a protocol.id.
     const bool setsMoreThanProtocol = variant.settings.size() > 1;
     if (own.workers.measureStep != common.workers.measureStep || (own.workers.measureStep && setsMoreThanProtocol)) {
         return error(GOSSIP_TEXT("workers.step_ms: \"measure\" works only if nothing but the protocol is "
@@ -185,6 +186,7 @@ Result<void> completePlan(PlanDraft& draft)
     GOSSIP_TRY(draft.notes.read(draft.file.value("notes", Json::object()), "notes"));
     plan.notes = draft.notes.sentences(plan.protocols);
     GOSSIP_TRY(writeSpecification(draft, !plan.notes.empty()));
+    // These notes follow from the variants whenever the plan is read, so they are not stored.
     addDifferenceNotes(plan, scenarios);
     return addFirstRound(plan);
 }

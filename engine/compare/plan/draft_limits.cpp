@@ -59,6 +59,7 @@ Result<void> equalizeTime(PlanDraft& draft)
     if (common.stop.epochs > 0.0) {
         GOSSIP_TRY_ASSIGN(data, draft.datasetOf(common));
     }
+    // The limit counts the steps of all workers. If none waits, they take totalSpeedOf() steps in each step_ms.
     const double stepsEach = std::ceil(stepLimit(common, data) / totalSpeedOf(common.workers));
     const double seconds = 1e-3 * common.workers.stepMs * stepsEach;
     if (!std::isfinite(seconds)) {

@@ -60,6 +60,8 @@ Result<void> readCommonScenario(PlanDraft& draft, const ScenarioResolver& resolv
     if (isNamed || !given.contains("clock")) {
         settings.emplace_back("clock=simulated");
     }
+    // The scenario before `set` shows which values in protocol_overrides the comparison replaces. A stored plan has
+    // those notes already.
     const bool mayReplaceTuning = !draft.isStoredPlan() || !draft.commonSettings.empty();
     if (!draft.original && mayReplaceTuning) {
         if (const Result<ScenarioDocument> unchanged = ScenarioDocument::parse(draft.givenScenario, settings)) {

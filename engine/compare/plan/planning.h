@@ -39,7 +39,8 @@ const ParameterInfo* exchangeRateParameter(const std::string& protocol);
 /// Returns the steps of all workers that stop.steps and stop.epochs allow, or infinity if that is unknown.
 double stepLimit(const Scenario& scenario, const DatasetPtr& data);
 
-/// Keeps a protocol from spending a traffic budget on a direct exchange, unless \p scenario asks for one.
+/// Keeps a protocol from spending a traffic budget on a direct exchange (Collective::direct), unless \p scenario asks
+/// for one. Where the automatic choice would be that collective, it becomes Collective::sharded.
 void preferLeastTraffic(Scenario& scenario);
 
 /// Returns the positive \p value with \p digits significant digits, which keeps names and tables short.

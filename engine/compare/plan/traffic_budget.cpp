@@ -134,6 +134,7 @@ struct RateSearch {
     [[nodiscard]] double excessBytesAt(double value) const
     {
         const bool retransmits = isReliable(scenario.network.delivery, scenario.protocol);
+        // A message that is resent until it arrives takes 1 / (1 - loss) attempts on average.
         const double firstAttemptShare = retransmits ? 1.0 - scenario.network.loss : 1.0;
         const Scenario candidate = scenarioAt(value);
         const double steps = stepsTaken(candidate);

@@ -174,7 +174,8 @@ Result<void> readScores(const ComparisonPlan& plan, const VariantRows& rows, con
     for (const TrialResult* row : rows) {
         const std::string runFolder = trialFolder(folder, plan.runs[row->run]);
         GOSSIP_TRY_ASSIGN(std::vector<ModelPredictions> models, readPredictions(runFolder));
-        if (models.back().worker >= 0) {  // The score is that of the workers' own models.
+        // The output model, whose `worker` is -1, comes first. It counts only if the run has scored no local model.
+        if (models.back().worker >= 0) {
             std::erase_if(models, [](const ModelPredictions& model) { return model.worker < 0; });
         }
         if (!evidence.testLabels.empty() && evidence.testLabels != models.front().test.labels) {
@@ -246,7 +247,8 @@ double timeToAccuracy(const std::vector<CurvePoint>& evaluations, double accurac
     return first != evaluations.end() ? first->timeS : evaluations.back().timeS;
 }
 
-/// See VariantResult::timesToAccuracy.
+/// See VariantResult::timesToAccuracy. The accuracies are evenly spaced below \p target, and those that every run has
+/// from the start are left out. Some run must have reached the target.
 std::vector<std::array<double, 2>> meanTimesToAccuracy(const VariantResult& variant, double target)
 {
     constexpr int kLevels = 18;

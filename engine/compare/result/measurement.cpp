@@ -23,7 +23,9 @@ double sumOfSquares(const std::vector<double>& values)
     return std::inner_product(values.begin(), values.end(), values.begin(), 0.0);
 }
 
-/// Returns the variance of \p rate when the test samples of each class are drawn anew.
+/// Returns the variance of \p rate when the test samples of each class are drawn anew. As in stratified sampling, it is
+/// the sum over all samples of (contribution - weight * r)^2 * n / (n - 1), where r is the rate within the sample's
+/// class and n is the size of that class.
 double testSetVariance(const Measurement& rate, const std::vector<std::uint16_t>& classes)
 {
     struct ClassTotals {
@@ -100,6 +102,7 @@ void addScaled(Measurement& sum, const Measurement& part, double factor)
 Estimate estimateOverSeeds(const MeasurementsBySeed& rates, const std::vector<std::uint16_t>& classes)
 {
     const Measurement mean = meanMeasurement(rates);
+    // The last argument is Kish's effective sample size, which is the number of samples if their weights are equal.
     return estimateRate(valuesOf(rates), testSetVariance(mean, classes), 1.0 / sumOfSquares(mean.weights));
 }
 
@@ -107,6 +110,7 @@ Difference differenceOverSeeds(const MeasurementsBySeed& first, const Measuremen
                                const std::vector<std::uint16_t>& classes)
 {
     Measurement difference = meanMeasurement(first);
+    // Subtracting would cancel the weights, but the difference is a mean with the same weights as its two terms.
     const std::vector<double> weights = difference.weights;
     addScaled(difference, meanMeasurement(second), -1.0);
     difference.weights = weights;

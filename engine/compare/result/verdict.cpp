@@ -15,6 +15,8 @@ namespace {
 /// seeds.
 Difference logTimeRatio(const VariantEvidence& slower, const VariantEvidence& faster)
 {
+    // Around the mean m, log(t) is about log(m) + t / m - 1. The mean of these values is exactly log(m), so a paired
+    // t test on them tests the ratio of the means, and not the mean of the ratios.
     const auto linearizedLogs = [](SeedValues times) {
         const double mean = std::max(estimateMean(times).mean, 1e-9);
         for (auto& [seed, time] : times) {

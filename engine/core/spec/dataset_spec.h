@@ -12,6 +12,7 @@
 /// The `dataset` section of a scenario: which data is used, and how it is imported, split and partitioned.
 namespace gossip {
 
+/// data::partition() in engine/learning/data/partition.h describes each kind.
 enum class PartitionKind { iid, dirichlet, shards, labels, quantity, groups, sites, regions };
 enum class PointsShape { spiral, rings, clusters, drawn };
 enum class ImportColor { automatic, gray, rgb };
@@ -51,7 +52,8 @@ struct TextFormat {
     bool operator==(const TextFormat&) const = default;
 };
 
-/// As the name of a column or of the good class, this says that there is none, while an empty name leaves it open.
+/// As a column, a pattern, the image list or the good class of an ImportSpec, this says that there is none, while an
+/// empty text leaves it open. As the label of a sample in a review or a correction, it means "leave the sample out".
 inline constexpr const char* kNone = "(none)";
 
 inline constexpr std::size_t kMaxCategories = 32;  ///< Per column; less frequent values share one "other" category.
@@ -75,6 +77,9 @@ struct ImageArea {
 };
 
 /// How the images or tables of a user dataset are converted to samples. Column, class and file names are UTF-8.
+///
+/// A setting that is left open is "proposed": the import derives it from the data. A "part" is one inspected piece. It
+/// may have several samples, such as images from different sides (its "views"), which all stay in one split.
 struct ImportSpec {
     int height = 0;  ///< Sample height in pixels. If height and width are 0, the size is derived from the data.
     int width = 0;

@@ -11,9 +11,10 @@ namespace gossip {
 /// kinds go at the end.
 enum class FaultKind { crash, rejoin, slow, partition, heal, link, network, corrupt, probability };
 /// What a Byzantine worker does: it falsifies the values that it sends, or with `labelFlip` trains on wrong labels.
+/// `noise` adds Gaussian noise whose σ is the root mean square of the values, and `scale` multiplies them by 10.
 enum class CorruptMode { nan, noise, signFlip, scale, labelFlip };
 
-/// The replica index that denotes the server of a centralized protocol in a Fault. In message traces, the server's
+/// The replica index that denotes the parameter server in a Fault. In message traces, the server's
 /// index is the number of workers instead.
 inline constexpr int kServerReplica = -1;
 /// Marks a replica number of a Fault as not set.

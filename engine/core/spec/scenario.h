@@ -20,7 +20,8 @@
 /// the command line.
 namespace gossip {
 
-/// What the workers do in a step. Only `training` needs data; the others work on a plain vector of numbers.
+/// What the workers do in a step. Only `training` needs data; the others work on a plain vector of numbers. With
+/// `averaging`, only exchanges change it. With `randomWalk`, every step also adds noise to it.
 enum class Workload { training, averaging, randomWalk };
 /// The initial values for averaging: independent normal ones, a high one at the first worker, two opposed halves, or
 /// values that rise evenly from the first worker to the last.
@@ -29,7 +30,8 @@ enum class StartPattern { random, spike, camps, ramp };
 enum class Metric { accuracy, balancedAccuracy };
 /// Whether a run takes place in real time on one PC, in simulated time, or in real time on several PCs.
 enum class Clock { live, simulated, distributed };
-/// Where the models of a distributed run are evaluated.
+/// Where the models of a distributed run are evaluated: by an observer, which records the run and has no workers of its
+/// own, or by each PC for its own workers.
 enum class Evaluator { observer, local };
 
 /// The number, speed, names and grouping of the workers (`workers`).

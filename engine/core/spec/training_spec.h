@@ -23,8 +23,8 @@ enum class LayerKind {
     groupNorm,
     frozenBatchNorm,
     residual,
-    hinges,
-    patchHead
+    hinges,    ///< Expands each input into piecewise linear features, so that a linear layer can learn tolerances.
+    patchHead  ///< Classifies an image from the features that a backbone gives each of its patches.
 };
 /// The initial values of a layer's parameters.
 enum class Initialization {

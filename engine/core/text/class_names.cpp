@@ -21,7 +21,8 @@ namespace {
 constexpr std::string_view kGoodWords =
     " good ok okay normal pass passed healthy intact acceptable accept accepted "
     "conform conforming flawless gut 良 良品 良好 正常 正常品 合格 合格品 適合 適合品 ";
-/// These mean "good" only as a whole name, unlike in "fine crack".
+/// These mean "good" only as a whole name, unlike in "fine crack". "i.O." (in Ordnung) is German for OK, and
+/// "n.i.O." is its opposite.
 constexpr std::string_view kGoodNames = " fine perfect clean 良 合 ok品 ○ io ";
 /// A column of defect types has these entries for a good piece.
 constexpr std::string_view kAbsenceNames = " none なし 無し 無 ";
@@ -74,6 +75,7 @@ Script scriptOfFoldedByte(char c)
 /// Returns the length of the longest known word with which \p text starts, or 0.
 std::size_t knownWordLength(std::string_view text)
 {
+    // No word of the vocabularies may be longer, or it would not be found inside a run of letters.
     constexpr std::size_t kMaxWordBytes = 12;
     for (std::size_t length = std::min(text.size(), kMaxWordBytes); length > 0; --length) {
         for (const std::string_view words : {kGoodWords, kRejectWords, kFlawWords, kNegationsBefore, kNegationsAfter}) {

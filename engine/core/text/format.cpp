@@ -151,6 +151,7 @@ ByteUnit byteUnit(double bytes)
     constexpr std::array<ByteUnit, 6> kUnits{
         {{1.0, "B"}, {1e3, "kB"}, {1e6, "MB"}, {1e9, "GB"}, {1e12, "TB"}, {1e15, "PB"}}};
     std::size_t unit = 0;
+    // From 999.5 on, rounding could show a fourth digit.
     while (bytes / kUnits[unit].bytes >= 999.5 && unit + 1 < kUnits.size()) {
         ++unit;
     }

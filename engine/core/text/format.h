@@ -24,6 +24,7 @@ std::string formatScore(double logOdds);                  ///< A defect score or
 std::string formatRatio(double ratio);
 
 // --- Percentages. A share of 1 is 100 %. ---
+// With at most one decimal, formatPercent() and formatCompactPercent() give "99.9 %" instead of rounding up to 100 %.
 
 std::string formatPercent(double share, int decimals = 1);  ///< "86.1 %"
 std::string formatPercentagePoints(double share);           ///< Without the unit: "86.1".

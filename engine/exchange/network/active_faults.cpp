@@ -160,6 +160,7 @@ bool ActiveFaults::isRedundant(const Fault& fault) const
     }
     switch (fault.kind) {
     case FaultKind::network:
+        // Even with unchanged settings, it would override the earlier faults on individual links.
         return !hasLinkFaults() && !changesLinkSettings(fault, m_globalSpec);
     case FaultKind::link:
         return !changesAnyLink(fault);

@@ -107,6 +107,7 @@ std::string parsePrintedText(const std::string& detail)
     if (text == nullptr || !text->is_string()) {
         return {};
     }
+    // Nothing is cut at this length. The call only replaces control characters, because the file is untrusted.
     return truncateForDisplay(text->get<std::string>(), detail.size());
 }
 
@@ -196,6 +197,7 @@ Event makeWorkerEvent(double nowS, EventKind kind, int worker, std::optional<int
 Event makePrintEvent(double nowS, int worker, const std::string& text)
 {
     Event event = makeWorkerEvent(nowS, EventKind::printed, worker);
+    // Nothing is cut at this length. The call only replaces control characters and invalid UTF-8.
     event.text = truncateForDisplay(text, text.size());
     event.detail = Json{{"text", event.text}}.dump();
     return event;

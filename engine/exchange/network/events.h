@@ -38,6 +38,7 @@ enum class EventKind {
     nodeDead,
 
     // Events about nodes that an observer can reach, but that cannot all reach each other, have the subject "network".
+    // An observer records a distributed run without having workers of its own.
     nodeCut,
     nodeHealed
 };

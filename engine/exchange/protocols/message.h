@@ -64,8 +64,10 @@ struct OutgoingMessage {
     std::size_t offset = 0;     ///< Index in the parameter array at which `values` begin.
     /// Payload size on the wire. By default, the size of the values or the code, plus kWeightBytes for a weight.
     std::optional<std::size_t> bytes = {};
-    bool exact = false;             ///< If true, the scenario's lossy compression is not applied to the values.
-    double deliveryTimeoutS = 0.0;  ///< Reliable delivery stops retransmitting after this time [s]; 0 means never.
+    bool exact = false;  ///< If true, the scenario's lossy compression is not applied to the values.
+    /// Reliable delivery stops retransmitting after this time [s]; 0 means never. A message with a sum-weight does not
+    /// expire: it is retransmitted further, or its weight goes back to the sender.
+    double deliveryTimeoutS = 0.0;
     /// Merging is allowed only for whole arrays without a delivery timeout.
     MergePolicy mergePolicy = MergePolicy::never;
     std::shared_ptr<const Membership> members = {};  ///< Optional group membership; delivered unchanged.

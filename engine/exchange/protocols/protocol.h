@@ -46,17 +46,23 @@ struct ProtocolState {
     /// The worker's sum-weight, if the protocol uses them. It must then handle the notices that mention weight.
     std::optional<SumWeight> weight = {};
     std::optional<double> probability = {};  ///< The current exchange probability, if the protocol has one.
-    /// Kept messages that hold part of a conserved sum: of Σ w and Σ w·x with sum-weights, and otherwise of Σ x.
+    /// Kept messages that hold part of a conserved sum. A protocol with sum-weights must list every message that it has
+    /// not mixed in yet, or its share of Σ w and Σ w·x is missing from the accounts. Any other protocol lists only
+    /// corrections that are still to be added to x, and so belong to Σ x (see PairExchange). Most have none.
     std::vector<const Message*> conserved = {};
-    const MixingBalance* balance = nullptr;  ///< Set by protocols in which neighbors wait for each other.
-    /// If set, the engine scores and exports these models instead of the parameters.
+    /// Needed only if neighbors mix in common rounds, and a timeout lets a worker skip one (see NeighborRounds). The
+    /// engine reports from it how far that has shifted the global mean. It has no effect on training.
+    const MixingBalance* balance = nullptr;
+    /// If set, the engine scores and exports these models instead of the parameters. It is for protocols that
+    /// return to a shared model after local steps. Either all workers set it at all times, or none does.
     std::optional<SynchronizedModels> synchronized = {};
     bool ruleGotMessages = false;   ///< True once the user's rule has been handed a message.
     bool ruleChangedModel = false;  ///< True once the user's rule has given x another value.
 };
 
-/// Something that has happened to a worker, other than a step or a usable message. The last four kinds only inform:
-/// whatever the protocol sends or schedules in response is discarded.
+/// Something that has happened to a worker, other than a step or a usable message. In response to `crashed`,
+/// `returned`, `probabilitySet` and `driftEnded`, a protocol can only update its own state: whatever it sends or
+/// schedules is discarded.
 struct Notice {
     enum Kind {
         timer,     ///< The timer with `token` has expired.
@@ -67,9 +73,13 @@ struct Notice {
         /// The worker has crashed or diverged, and its step in progress is dropped. Discard pending messages, waits and
         /// all sum-weight, which the engine has already written off.
         crashed,
-        returned,        ///< The worker's own `message` never arrived, and its sum-weight is to be taken back.
-        probabilitySet,  ///< The exchange probability is now `probability`, which may be the same as before.
-        driftEnded,      ///< A corruption fault has ended, during which the worker's model drifted from the others.
+        /// `message` brings back sum-weight that the worker could not deliver. Treat it like a received message, or
+        /// the weight is lost. Only protocols with ProtocolState::weight get this notice.
+        returned,
+        /// Use `probability` as the exchange probability from now on; it may be the same as before. Only protocols with
+        /// the key `probability` get this notice.
+        probabilitySet,
+        driftEnded,  ///< A corruption fault has ended, during which the worker's model drifted from the others.
     };
     Kind kind;
     Message* message = nullptr;  ///< The protocol may move from it.

@@ -45,7 +45,8 @@ struct ProtocolInfo {
     ProtocolFamily family = ProtocolFamily::gossip;
     MixingModel mixing = MixingModel::unpredicted;
     bool needsFixedLinks = false;  ///< Neighbors count rounds together, so the topology must not change with time.
-    /// Sends slices of the flat parameter array, whose memory layout depends on the processor.
+    /// Sends slices of the flat parameter array, or positions in it. The array's memory layout depends on the
+    /// processor, so all PCs of a run must then have the same one.
     bool sendsFragments = false;
     /// Why the protocol cannot run on several nodes (GOSSIP_TEXT). Empty if it can.
     std::string singleNodeReason = {};
@@ -62,7 +63,8 @@ const ProtocolInfo* findProtocol(const std::string& id);
 double effectiveTimeout(const ProtocolSpec& spec);
 /// Returns whether lost messages are retransmitted, using the protocol's default if \p delivery leaves it open.
 bool isReliable(Delivery delivery, const ProtocolSpec& spec);
-/// Returns true if the protocol's workers exchange models directly, without a server and without a global barrier.
+/// Returns true if the protocol's workers exchange models directly, without a server and without
+/// ProtocolInfo::barrier. This includes sparse broadcast, whose waits have a timeout by default.
 bool isGossip(const std::string& protocol);
 
 /// The mean traffic of one step of one worker.

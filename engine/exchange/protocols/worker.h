@@ -93,7 +93,8 @@ public:
     [[nodiscard]] virtual bool canReach(int replica) const = 0;
     /// Returns true if the link has capacity for one more message to each of \p receivers replicas. Check this before
     /// starting an exchange: every queued message holds a copy of the parameters, so memory would otherwise grow
-    /// without bound on slow links. Protocols that wait indefinitely for everything they send need not check.
+    /// without bound on slow links. Protocols that wait indefinitely for everything they send need not check. Each call
+    /// counts as an attempt to send in the run's diagnostics.
     [[nodiscard]] virtual bool linkIsFree(std::size_t receivers = 1) const = 0;
     /// Returns how long the uplink remains busy with messages already sent [s].
     [[nodiscard]] virtual double uplinkBusyS() const = 0;
@@ -114,7 +115,8 @@ public:
     /// Mixes the message's values v into the parameters, x ← x + share (v − x), and calls recordMix(). Aborts during a
     /// step.
     void mix(const Message& message, double share);
-    /// Records the staleness of a model that the protocol mixes in by a rule of its own.
+    /// Records the staleness of a model that the protocol mixes in by a rule of its own. Staleness is the number of
+    /// steps that the sender has taken since it sent the model.
     /// \param share  Weight that the model has in the result.
     virtual void recordMix(int from, std::uint64_t senderStep, double share) = 0;
 

@@ -38,6 +38,7 @@ double gapOfCirculant(const Topology& topology)
         rows.push_back(topology.mixingRow(0, std::uint64_t(round)));
     }
     double largest = 0.0;
+    // Mode 0 is the mean, which never decays, and mode n − k has the same modulus as mode k.
     for (int k = 1; k <= n / 2; ++k) {
         double squares = 0.0;
         for (const auto& row : rows) {
@@ -114,6 +115,8 @@ SpectralGap smallestGap(const Eigen::VectorXd& start, const Apply& apply, const 
             const Eigen::VectorXd gaps = gapsOf(solver.eigenvalues());
             Eigen::Index slowestMode = 0;
             found.gap = gaps.minCoeff(&slowestMode);
+            // For an eigenpair (θ, y) of the Hessenberg matrix and v = basis · y, ‖A v − θ v‖ is `rest` times the
+            // magnitude of the last entry of y.
             const double residual = rest * std::abs(solver.eigenvectors()(k - 1, slowestMode));
             found.converged = residual <= kTolerance * found.gap;
             if (found.converged || isExhausted) {
@@ -132,6 +135,7 @@ SpectralGap gapByIteration(const Topology& topology)
 {
     const SparseMixingMatrix matrix = mixingMatrix(topology);
     Eigen::VectorXd start(matrix.rows());
+    // Almost any start has a part in the slowest mode. A fixed seed makes the gap depend on the graph alone.
     RandomStream random(1, RandomPurpose::topology, 0xFFFFFFFFU);
     for (double& each : start) {
         each = random.normal();
@@ -147,7 +151,7 @@ SpectralGap gapByIteration(const Topology& topology)
     return smallestGap(start, mix, gapsOf);
 }
 
-/// Converts the rate at which the squared distance decays into the gap of the distance.
+/// Converts the rate at which the squared distance decays into the gap of the distance: 1 − exp(−rate/2).
 double gapOfDecayRate(double rate)
 {
     return -std::expm1(-0.5 * rate);

@@ -35,7 +35,8 @@ std::vector<Backbone::Dense> denseShapes(int width)
 
 bool isSupportedWidth(int width)
 {
-    constexpr int kMaxWidth = 384;  // A wider token could exceed the range of PatchFeatures.
+    // A normalized token has values of up to √width. For a wider one, they could exceed the ±20 of PatchFeatures.
+    constexpr int kMaxWidth = 384;
     return width > 0 && width <= kMaxWidth && width % Backbone::kHeadWidth == 0;
 }
 
@@ -58,6 +59,7 @@ public:
         add(*shape++, "embeddings.patch_embeddings.projection", "", "");
         for (int index = 0; index < Backbone::kTaps.back(); ++index) {
             const std::string block = "encoder.layer." + std::to_string(index) + ".";
+            // The query layer absorbs the factor 1/√(head width) of the attention scores.
             add(*shape++, block + "attention.attention.query", block + "norm1", "",
                 1.0F / std::sqrt(float(Backbone::kHeadWidth)));
             add(*shape++, block + "attention.attention.key", block + "norm1", "");
@@ -91,6 +93,9 @@ private:
 
     /// Appends the layer \p linear, with the affine part of the \p norm before it and the \p scale after it.
     /// An empty name means that there is no such module. Without a \p scale, the outputs are scaled by \p otherScale.
+    ///
+    /// Together, the three compute scales ⊙ (W (gains ⊙ x + shifts) + biases), which is again a linear layer. The file
+    /// has W as outputs × inputs, and Backbone::Dense has it transposed.
     void add(const Backbone::Dense& shape, const std::string& linear, const std::string& norm, const std::string& scale,
              float otherScale = 1.0F)
     {
@@ -162,6 +167,7 @@ Result<std::string> readWeightsFile(const std::string& path)
 
 bool Backbone::isConsistent() const
 {
+    // A backbone from a model file has the grid of that model's images, which may be as narrow as a single row.
     if (!isSupportedWidth(grid.channels) || std::min(grid.height, grid.width) < 1 ||
         std::max(grid.height, grid.width) > kMaxGridSide * kMaxGridSide) {
         return false;

@@ -25,7 +25,8 @@ nn::Layout matrixLayout(int rows, int columns, dnnl::memory::format_tag order = 
 /// A linear layer whose weights are copied to the layout that oneDNN multiplies fastest.
 class PackedLayer {
 public:
-    /// What happens to the product, in the same pass over the memory.
+    /// What happens to the product, in the same pass over the memory. It overwrites the output, is added to it as a
+    /// residual connection needs, or overwrites it after passing through GELU.
     enum class Output { stored, added, activated };
 
     PackedLayer(const Backbone::Dense& layer, int rows, Output output, const dnnl::engine& engine)
@@ -150,6 +151,7 @@ private:
     float* m_tokens;
     float* m_normalized = newMatrix(m_width);
     std::array<float*, 3> m_attention{newMatrix(m_width), newMatrix(m_width), newMatrix(m_width)};
+    /// Holds one head's scores, tokens × tokens, during the attention, and then the MLP's 4 × width hidden values.
     float* m_hidden = newMatrix(std::max(4 * m_width, m_count));
 };
 

@@ -35,7 +35,7 @@ std::vector<float> standardizedPatches(const PatchFeatures& image, const data::S
 }
 
 /// Calls \p visit for each band with the first feature of its block, its first row within the block, and the end of its
-/// rows, which is also the end of its columns.
+/// rows, which is also the end of its columns. A block is the third of the features that one of Backbone::kTaps gives.
 void forEachBand(std::size_t features, const auto& visit)
 {
     nn::useOneThread();
@@ -106,6 +106,7 @@ std::vector<float> PatchMoments::mean() const
 CovarianceSum PatchMoments::covariance() const
 {
     const std::size_t width = m_sums.size() / kTappedBlocks;
+    // For n images, n times the covariance is m_products − m_sums m_sumsᵀ / n.
     CovarianceSum sum{m_images};
     for (std::size_t i = 0; i < m_sums.size(); ++i) {
         const std::size_t blockStart = i - i % width;
@@ -136,6 +137,7 @@ std::optional<data::PatchGaussian> fitGaussian(std::vector<float> mean, const Co
             gaussian.scaling.deviation.push_back(float(std::sqrt(covariance(row, row))));
         }
         covariance.diagonal().array() += kRidge * covariance.diagonal().mean();
+        // With covariance = L Lᵀ, the squared Mahalanobis distance is ‖L⁻¹ (x − mean)‖², so L⁻¹ whitens the features.
         const Eigen::LLT<Eigen::MatrixXd> cholesky(covariance);
         const Eigen::MatrixXd inverse = cholesky.matrixL().solve(Eigen::MatrixXd::Identity(width, width));
         if (cholesky.info() != Eigen::Success || !inverse.allFinite()) {
@@ -166,6 +168,7 @@ std::vector<float> logDistances(const data::PatchGaussian& gaussian, const Patch
     std::vector<float> distances(std::size_t(patches), data::PatchGaussian::kLeastDistance);
     std::vector<float> whitened(kTriangleBand * distances.size());
     forEachBand(std::size_t(features), [&](std::int64_t block, std::int64_t row, std::int64_t end) {
+        // whitened (band rows × patches) = this band of the whitening matrix × the block's standardized featuresᵀ.
         dnnl::sgemm('N', 'T', end - row, patches, end, 1.0F, gaussian.whitening.data() + (block + row) * width, width,
                     values.data() + block, features, 0.0F, whitened.data(), patches);
         const float* value = whitened.data();
@@ -188,6 +191,7 @@ data::HeatScale fitHeatScale(const std::vector<std::vector<float>>& goodImages)
     std::ranges::transform(goodImages, peaks.begin(), [](const auto& image) { return std::ranges::max(image); });
     const double peakDeviation = std::sqrt((peaks - peaks.mean()).square().mean());
     const double gain = 1.0 / std::max(peakDeviation, kLeastSpread);
+    // Before the offset, an image scores log mean exp(gain · distance). Subtracting its peak avoids an overflow.
     double meanScore = 0.0;
     for (Eigen::Index i = 0; i < peaks.size(); ++i) {
         const std::vector<float>& image = goodImages[std::size_t(i)];

@@ -40,10 +40,11 @@ public:
     [[nodiscard]] CovarianceSum covariance() const;
 
 private:
-    data::Standardization m_shift;
+    data::Standardization m_shift;  ///< Subtracts `nearMean`, which gives the shifted features x. Its deviations are 1.
     std::uint32_t m_images = 0;
-    std::vector<double> m_sums;
-    std::vector<float> m_products;  ///< One square matrix per block, of which the lower triangle is valid.
+    std::vector<double> m_sums;  ///< The sum over the images of the mean of x over their patches.
+    /// The same sum for x xᵀ. It has one square matrix per block, of which the lower triangle is valid.
+    std::vector<float> m_products;
 };
 
 /// Returns the Gaussian with a neutral heat scale, or nullopt if the untrusted \p sum is no covariance of such
@@ -53,8 +54,8 @@ std::optional<data::PatchGaussian> fitGaussian(std::vector<float> mean, const Co
 /// Returns the logarithm of each patch's squared distance from the Gaussian, summed over the blocks.
 std::vector<float> logDistances(const data::PatchGaussian& gaussian, const PatchFeatures& image);
 
-/// Returns the scale at which the hottest patches of a site's good images have a standard deviation of 1, and their
-/// mean log-odds are −1.
+/// Returns the scale at which the hottest patches of a site's good images have a standard deviation of 1, and the
+/// log-odds of those images are −1 on average. The odds of an image are the mean odds of its patches.
 ///
 /// \param goodImages  The logDistances() of at least one image.
 data::HeatScale fitHeatScale(const std::vector<std::vector<float>>& goodImages);

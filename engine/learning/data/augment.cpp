@@ -47,6 +47,7 @@ void drawAugmentations(const AugmentSpec& augment, const ImageShape& images, con
         const auto draws = [&](AugmentSetting setting) { return streamForSetting(setting, seed, worker, image); };
         Augmentation& augmentation = augmentations[i];
         augmentation = {};
+        // As step number `image` with a batch of one, the image gets the same crop as in a call for the whole batch.
         drawCrops(images, window, augment.flip, seed, worker, image, std::span(&augmentation.crop, 1));
         if (augment.flipVertical) {
             augmentation.flipVertical = draws(AugmentSetting::flipVertical).below(2) == 1;

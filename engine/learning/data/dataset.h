@@ -34,7 +34,7 @@ struct Standardization {
     std::vector<float> mean;       ///< One value per channel.
     std::vector<float> deviation;  ///< Population standard deviation per channel; 1 for a constant channel, so never 0.
     /// For pixels: a standard deviation within one image that nearly all training images exceed. It is rounded down to
-    /// a power of two, so that it tells little about any image.
+    /// a power of two, so that it tells little about any image. Prediction uses it to warn about blank images.
     float leastContrast = 0.0F;
 };
 
@@ -172,7 +172,7 @@ struct Dataset {
     std::shared_ptr<const Backbone> backbone = {};  ///< Null unless it has computed `features`.
     /// What the trained layers read instead of the samples, with the same splits, order and labels. For images, these
     /// are a backbone's patches; see addFeatures(). In a study, a table's row is followed by a copy that its site has
-    /// standardized.
+    /// standardized; TrainedModel::repeatsRows() says why.
     std::shared_ptr<const Dataset> features = {};
     /// For such a table: the statistics of all training rows, followed by those of the first site.
     data::Standardization tableScaling = {};

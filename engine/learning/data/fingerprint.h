@@ -12,6 +12,7 @@
 namespace gossip::data {
 
 /// Returns a 64-bit checksum of the pixels of each image, in the order of \p images. It is the same on every processor.
+/// The result is empty for a table.
 std::vector<std::uint64_t> imageChecksums(const LabeledSamples& images);
 
 /// Identifies a dataset by its contents, regardless of its location: sizes, class names and a CRC-32 of all samples,
@@ -24,6 +25,7 @@ public:
     explicit DatasetFingerprint(const Dataset& dataset);
 
     /// Checks that \p current matches this fingerprint of the run in \p folder. The error describes the difference.
+    /// Only the fields that both have are compared, so an empty fingerprint matches any other.
     [[nodiscard]] Result<void> verifyMatches(const DatasetFingerprint& current, const std::string& folder) const;
     /// Returns a one-line description for summary.json, or an empty string if there is no data.
     [[nodiscard]] std::string str() const;

@@ -90,6 +90,7 @@ void fillEmptyParts(WorkerParts& parts)
 double sampleLogGamma(double alpha, RandomStream& random)
 {
     if (alpha < 1.0) {
+        // The method needs alpha ≥ 1. For a uniform U, Gamma(alpha + 1) · U^(1/alpha) is distributed as Gamma(alpha).
         const double boost = std::log(1.0 - random.uniform()) / alpha;
         return sampleLogGamma(alpha + 1.0, random) + boost;
     }

@@ -96,7 +96,7 @@ Error needsSetting(const std::string& path, const char* key, const std::string& 
 
 Result<void> checkSameBackbone(const TrainedModel& model, const Dataset& dataset, const std::string& path)
 {
-    if (!model.whitening.empty()) {
+    if (!model.whitening.empty()) {  // Only a study fits a Gaussian, whose heat map the head has learned to correct.
         return error(GOSSIP_TEXT("model.init: %1 comes from a study. To improve it, repeat the study."), {path});
     }
     if (!model.backbone && dataset.backbone) {
@@ -157,6 +157,7 @@ Result<void> checkSameImages(const nlohmann::json& trained, const nlohmann::json
     if (cropOf(trained) != cropOf(current)) {
         return needsSetting(path, "dataset.import.crop", cropOf(trained).dump());
     }
+    // The range has no effect on 8-bit images, so it may differ if either dataset has only those.
     const auto usesRange = [](const nlohmann::json& settings) {
         return !settings.contains("pixel_types") || settings.at("pixel_types") != nlohmann::json::array({"uint8"});
     };
@@ -168,7 +169,7 @@ Result<void> checkSameImages(const nlohmann::json& trained, const nlohmann::json
 }
 
 /// Checks that every input of a table keeps its meaning. A column's offset follows from the data, so \p mean is shifted
-/// to make up for a new one.
+/// to make up for a new one: the input is value − offset, and value − offset − mean must stay the same.
 Result<void> matchColumns(const nlohmann::json& trained, const nlohmann::json& current, std::vector<float>& mean,
                           const std::string& path)
 {
@@ -195,7 +196,7 @@ Result<void> matchColumns(const nlohmann::json& trained, const nlohmann::json& c
             nlohmann::json setting;
             setting[name] = categories;
             if (hasOthers) {
-                setting[name].push_back("*");
+                setting[name].push_back("*");  // This entry stands for all other categories.
             }
             return needsSetting(path, "dataset.import.categories", setting.dump());
         }
@@ -342,7 +343,7 @@ std::vector<std::uint64_t> trainedImages(const InitialModel& initial, const Data
 {
     constexpr std::size_t kMaxImages = 100'000;  // They take 2 MB in a model file.
     std::set<std::uint64_t> all(initial.trainedImages.begin(), initial.trainedImages.end());
-    if (!dataset.train.names.empty()) {
+    if (!dataset.train.names.empty()) {  // Only user datasets have names. A table has no pixels and so adds nothing.
         std::ranges::copy(data::imageChecksums(dataset.train), std::inserter(all, all.end()));
     }
     const auto kept = std::ptrdiff_t(std::min(all.size(), kMaxImages));

@@ -75,15 +75,15 @@ struct ModelFile::Impl {
         return std::make_unique<nn::ExecutionSlot>(net);
     }
 
-    TrainedModel model;  ///< Its parameters have been moved to `parameters`.
-    data::SiteScaling statistics;
-    std::optional<FeatureExtractor> extractor;
+    TrainedModel model;                         ///< Its parameters have been moved to `parameters`.
+    data::SiteScaling statistics;               ///< sampleStatistics(), with those of each product at the model's site.
+    std::optional<FeatureExtractor> extractor;  ///< Unset unless the weights of a backbone are loaded.
     std::shared_ptr<const nn::Net> net;
     data::BatchGatherer gather;
     FlatArray parameters;
     Mutex mutex;
     std::vector<std::unique_ptr<nn::ExecutionSlot>> idleSlots GOSSIP_GUARDED_BY(mutex);
-    std::shared_ptr<const data::PatchGaussian> gaussian = {};
+    std::shared_ptr<const data::PatchGaussian> gaussian = {};  ///< Of the model's site; null without `whitening`.
 };
 
 ModelFile::ModelFile(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
@@ -107,7 +107,8 @@ Result<ModelFilePtr> ModelFile::compile(TrainedModel model)
     FlatArray parameters(net->flatSize());
     net->importPlain(std::exchange(model.parameters, {}), parameters);
     const data::Standardization scaling = gatherScaling(model);
-    const bool convertsSamples = model.backbone || model.repeatsRows();  // See predict().
+    // predict() turns such samples into the first layer's input itself, so the gatherer has nothing to crop.
+    const bool convertsSamples = model.backbone || model.repeatsRows();
     const ImageShape& gatheredShape = convertsSamples ? model.input : model.sampleShape;
     const data::BatchGatherer gather(gatheredShape, model.input, scaling);
     std::unique_ptr<Impl> impl(new Impl{.model = model,
@@ -176,6 +177,8 @@ const std::vector<std::string>& ModelFile::missingSites() const
     return m_impl->model.missingSites;
 }
 
+/// The network reads one of three inputs: the patch features of an image if the model has a backbone, two copies of a
+/// row if TrainedModel::repeatsRows(), and otherwise the sample itself.
 Prediction ModelFile::predict(const LabeledSamples& samples, std::size_t index, const data::SiteScaling* site) const
 {
     const std::size_t size = shape().size();
@@ -187,12 +190,15 @@ Prediction ModelFile::predict(const LabeledSamples& samples, std::size_t index, 
         } else {
             image = samples.patches[index];
         }
-        // A study tests a head with the Gaussian of the tested site.
+        // Each site has its own Gaussian of good patches. When a study tests a model on another site's images, they
+        // already carry the Gaussian of that site. Only an image without one gets that of the model's site.
         if (m_impl->gaussian && !image.gaussian) {
             image = withGaussian(image, m_impl->gaussian, logDistances(*m_impl->gaussian, image));
         }
         inputs.patches = {std::move(image)};
     } else if (m_impl->model.repeatsRows()) {
+        // The first copy stays raw, because the gatherer standardizes it. The second is standardized here, because its
+        // statistics depend on the row's site and product.
         const data::SiteScaling& scaling = site != nullptr ? *site : m_impl->statistics;
         const data::Standardization& nominal = scaling.of(samples.productOf(index));
         const float* row = &samples.values[index * size];

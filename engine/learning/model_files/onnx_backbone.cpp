@@ -14,7 +14,7 @@ namespace gossip {
 
 namespace {
 
-constexpr std::int64_t kKeepBatch = 0;
+constexpr std::int64_t kKeepBatch = 0;  // In a Reshape, 0 keeps the size that the input has on this axis.
 
 std::string backboneTensorName(std::size_t layer, const char* part)
 {
@@ -39,6 +39,8 @@ void GraphBuilder::addDense(std::size_t layer)
     addNode("Add", {backboneTensorName(layer, ".bias")});
 }
 
+/// Adds x += attention(norm(x)) and then x += MLP(norm(x)). The normalizations have no gains or shifts, and the
+/// branches no scales, because loadBackbone() has folded them into the linear layers.
 void GraphBuilder::addTransformerBlock(std::size_t firstLayer, std::int64_t tokens)
 {
     const std::int64_t width = m_model.backbone->grid.channels;
@@ -52,6 +54,9 @@ void GraphBuilder::addTransformerBlock(std::size_t firstLayer, std::int64_t toke
         addAttribute(addNode("Transpose"), "perm", order);
         return m_current;
     };
+    // Each head computes softmax(Q Kᵀ) V. The usual factor 1/√(head width) is folded into the query layer too.
+    // Q and V are N × heads × tokens × head width, and Kᵀ has the last two axes exchanged. Q is added last, because
+    // the current tensor is the left factor of a MatMul.
     const std::string values = addHeads(Backbone::value, {0, 2, 1, 3});
     const std::string keys = addHeads(Backbone::key, {0, 2, 3, 1});
     addHeads(Backbone::query, {0, 2, 1, 3});
@@ -83,13 +88,14 @@ void GraphBuilder::addBackbonePreprocessing()
     const int rows = m_model.input.height;
     const int columns = m_model.input.width;
     if (images.channels == 1) {
+        // This convolution copies the gray channel three times.
         addAttribute(addWithConstant("Conv", {1.0F, 1.0F, 1.0F}, {3, 1, 1, 1}), "kernel_shape", {1, 1});
     }
     m_prefix = kBackboneTensorPrefix;
     addNormalization(kBackboneMean, kBackboneDeviation);
     m_prefix.clear();
     if (images.height != kSide * rows || images.width != kSide * columns) {
-        // The size is rounded down, so the factor must not be.
+        // Resize rounds pixels × factor down, so a factor that is slightly too small would lose a pixel.
         const auto factor = [](int patches, int pixels) {
             return std::nextafter(float(kSide * patches) / float(pixels), HUGE_VALF);
         };
@@ -102,6 +108,7 @@ void GraphBuilder::addBackbonePreprocessing()
     }
 }
 
+/// Reads the images, and continues with their features, N × features × rows × columns, as FeatureExtractor does.
 void GraphBuilder::addBackbone()
 {
     constexpr int kSide = Backbone::kPatchSide;
@@ -109,7 +116,7 @@ void GraphBuilder::addBackbone()
     const ImageShape& images = m_model.sampleShape;
     const auto [features, rows, columns] = m_model.input;
     const int tokens = 1 + rows * columns;
-    // In this order, the tensors are Backbone::parameters again.
+    // The order matters, because fromOnnx() concatenates these tensors to restore Backbone::parameters.
     const std::vector<Backbone::Dense> layers = backbone.layers();
     for (std::size_t i = 0; i < layers.size(); ++i) {
         addInitializer(backboneTensorName(i, ".weight"), {layers[i].inputs, layers[i].outputs}, layers[i].weights);
@@ -119,10 +126,12 @@ void GraphBuilder::addBackbone()
     addInitializer(positions, {1, tokens, backbone.grid.channels}, backbone.positions(images));
 
     addBackbonePreprocessing();
+    // The images are cut into N × patches × (3 · kSide · kSide) values.
     addReshape({kKeepBatch, 3, rows, kSide, columns, kSide});
     addAttribute(addNode("Transpose"), "perm", {0, 2, 4, 1, 3, 5});
     addReshape({kKeepBatch, tokens - 1, layers.front().inputs});
     addDense(0);
+    // A token of zeros is put first. It becomes the class token, which is the first row of the positions.
     addInitializer("class_token_pads", {0, 1, 0, 0, 0, 0});
     addNode("Pad", {"class_token_pads"});
     addNode("Add", {positions});
@@ -131,6 +140,7 @@ void GraphBuilder::addBackbone()
     for (std::size_t block = 0; taps.size() < Backbone::kTaps.size(); ++block) {
         addTransformerBlock(1 + block * Backbone::roleCount, tokens);
         if (int(block) + 1 == Backbone::kTaps[taps.size()]) {
+            // A side branch drops the class token and gives N × width × patches. The next block reads `output`.
             const std::string output = m_current;
             addSlice(1, tokens);
             addInstanceNorm(tokens - 1, Backbone::kEpsilon);
@@ -143,6 +153,8 @@ void GraphBuilder::addBackbone()
 }
 
 /// Reads the standardized features, and continues with the Gaussian's heat map, N × 1 × rows × columns.
+/// A patch with the features z gets gain · log(‖whitening · z‖² + kLeastDistance) + offset, as in logDistances() and
+/// withGaussian(). The grouped convolution applies each block's matrix, and the one with weights of 1 sums the squares.
 void GraphBuilder::addGaussian()
 {
     const std::int64_t features = m_model.input.channels;
@@ -162,6 +174,10 @@ void GraphBuilder::addGaussian()
 
 /// Returns the name of the softmax of N × \p values, and continues with the logarithm of the sum of their exponentials,
 /// N × 1.
+///
+/// With the shares p = softmax(x), every i satisfies x[i] − log p[i] = log Σ exp(x). The nodes take the mean of these
+/// equal terms, weighted by p, so a term whose share has underflowed to 0 does no harm. Unlike Σ exp(x), this cannot
+/// overflow. The product with a column of ones is the sum.
 std::string GraphBuilder::addLogSumExp(int values)
 {
     constexpr float kLeastShare = 1e-30F;  // It keeps the logarithm finite.
@@ -177,20 +193,23 @@ std::string GraphBuilder::addLogSumExp(int values)
     return shares;
 }
 
-/// With the shares p of the patches, the logarithm of their mean odds is Σ p · heat − Σ p · log p − log(patches).
-/// Unlike the odds themselves, that cannot overflow.
+/// Reads the standardized features, N × features × rows × columns, and continues with the logits, N × classes. They
+/// give the same probabilities as patchHeadProgram(), whose comment explains the head.
 void GraphBuilder::addPatchHead(const LayerSpec& head, std::span<const std::string> parameters)
 {
     const int patches = m_model.input.height * m_model.input.width;
     const std::string standardized = m_current;
+    // The scores, N × classes × rows × columns, are W z + k b with k = kPatchBiasInput. They are computed as
+    // k (W z/k + b), so that the file holds the trained parameters unchanged.
     addWithConstant("Mul", {1.0F / nn::kPatchBiasInput});
     addAttribute(addNode("Conv", {parameters.begin(), parameters.end()}), "kernel_shape", {1, 1});
     const std::string scores = addWithConstant("Mul", {nn::kPatchBiasInput}).output(0);
-    if (head.goodUnit == 0) {
+    if (head.goodUnit == 0) {  // Without a good class, all patches count equally.
         addNode("GlobalAveragePool");
         flattenOnce();
         return;
     }
+    // The heat map, N × 1 × rows × columns, is the score of the good class, plus the Gaussian's heat if there is one.
     addSlice(head.goodUnit - 1, head.goodUnit);
     if (!m_model.whitening.empty()) {
         const std::string correction = std::exchange(m_current, standardized);
@@ -201,10 +220,13 @@ void GraphBuilder::addPatchHead(const LayerSpec& head, std::span<const std::stri
         renameLatestOutput(kHeatMapOutputName);
         declareFloatTensor(*m_graph.add_output(), kHeatMapOutputName, {1, m_model.input.height, m_model.input.width});
     }
+    // The log-odds of a defect, N × 1, are those of the patches' mean odds: log Σ exp(heat − log(patches)).
     flattenOnce();
     addWithConstant("Add", {-std::log(float(patches))});
     const std::string patchShares = addLogSumExp(patches);
     const std::string defect = std::exchange(m_current, patchShares);
+    // Each class gets the mean of its scores, weighted by the patches' shares of the odds. The scores are affine in the
+    // features, so this equals scoring the pooled features.
     addReshape({kKeepBatch, patches, 1});
     const std::string pooling = std::exchange(m_current, scores);
     addReshape({kKeepBatch, head.units, patches});
@@ -215,6 +237,7 @@ void GraphBuilder::addPatchHead(const LayerSpec& head, std::span<const std::stri
 }
 
 /// Replaces the logit of the good class such that the odds of all other classes together are those of a defect.
+/// It becomes log Σ exp(other logits) − defect. Masks of 0 and 1 select the columns of the current N × classes tensor.
 /// \param defect  The name of the log-odds of a defect, N × 1.
 void GraphBuilder::addGoodClassLogit(const LayerSpec& head, const std::string& defect)
 {

@@ -17,6 +17,9 @@ void addTextAttribute(onnx::NodeProto& node, const char* name, const char* text)
 void declareFloatTensor(onnx::ValueInfoProto& value, const char* name, const Dims& dims);
 
 /// Builds the ONNX graph as a chain in which every layer consumes the output of the previous one.
+///
+/// Tensors are known by their names. The current tensor, m_current, is the implicit first input of the next node, and a
+/// function "continues with" the tensor that it leaves there. To branch, save m_current and assign it again later.
 class GraphBuilder {
 public:
     GraphBuilder(onnx::GraphProto& graph, const TrainedModel& model)
@@ -53,6 +56,7 @@ private:
     void addGroupNorm(int groups, const ImageShape& in, std::span<const std::string> parameters);
     void addResidualBlock(const LayerSpec& block, const ImageShape& in, std::span<const std::string> parameters);
     void addReshape(const Dims& dims);
+    /// Returns a name for a constant of the next node. It stays the same until that node is added.
     [[nodiscard]] std::string constantName() const { return "constant_" + std::to_string(m_graph.node_size()); }
     void flattenOnce();
     void renameLatestOutput(const char* name);
@@ -60,7 +64,7 @@ private:
     /// Adds a node whose inputs are the current tensor and then \p constants. Its output becomes the current tensor.
     onnx::NodeProto& addNode(const char* type, const std::vector<std::string>& constants = {});
     void addInitializer(const std::string& name, const Dims& dims, std::span<const float> values);
-    void addInitializer(const std::string& name, const Dims& values);
+    void addInitializer(const std::string& name, const Dims& values);  ///< Adds a list of 64-bit integers.
 
     onnx::GraphProto& m_graph;
     const TrainedModel& m_model;

@@ -208,6 +208,7 @@ std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::ve
 {
     JsonArchive::Input entries = JsonArchive::Input::object();
     for (const auto& [key, value] : metadata) {
+        // Entries of plain text do not parse, which is no error. They are taken from `metadata` below.
         entries[key] = JsonArchive::Input::parse(value, nullptr, false);
     }
     JsonArchive json(entries);
@@ -223,6 +224,7 @@ std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::ve
                      model.backboneSource == truncateForDisplay(model.backboneSource, kMaxShownPathLength));
         backboneEntries(json, model, *backbone);
         if (model.backboneSource.empty()) {
+            // The file holds the positions as they were interpolated for this model's patches, not the pretrained ones.
             backbone->grid = {model.input.channels / int(Backbone::kTaps.size()), model.input.height,
                               model.input.width};
             backbone->parameters = std::move(backboneParameters);

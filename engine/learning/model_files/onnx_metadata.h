@@ -20,6 +20,7 @@ using Metadata = std::map<std::string, std::string>;  ///< The values are plain 
 Metadata metadataOf(TrainedModel model);
 
 /// Restores the fields of \p model that metadataOf() stored. `dims` and `parameters` are not changed.
+/// `whitening` must be set before the call, because it decides whether the heat scales are read.
 /// \param backboneParameters  Become those of the backbone, if the model has one.
 /// \return The name of the first missing or invalid entry, or an empty string on success.
 std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::vector<float> backboneParameters = {});

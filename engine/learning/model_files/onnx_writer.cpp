@@ -189,6 +189,7 @@ void GraphBuilder::addNormalization(std::span<const float> mean, std::span<const
     const Dims perChannel = m_flat ? Dims{1, channels} : Dims{1, channels, 1, 1};
     const auto apply = [&](const char* type, const std::string& key, std::span<const float> values) {
         const std::string name = m_model.isTable ? key : m_prefix + "pixel_" + key;
+        // In ONNX, an initializer with the name of an input is its default. Without one, the input is required.
         if (m_model.takesScaling()) {
             declareFloatTensor(*m_graph.add_input(), name.c_str(), {channels});
         }
@@ -303,6 +304,7 @@ void GraphBuilder::addConcat(const std::vector<std::string>& inputs)
     addAttribute(addNode("Concat", {inputs.begin() + 1, inputs.end()}), "axis", 1);
 }
 
+/// Turns z into the concatenation of z, |z|, max(z − 1, 0) and max(−z − 1, 0), as the hinges layer does.
 void GraphBuilder::addHinges()
 {
     std::vector<std::string> parts{m_current};
@@ -446,6 +448,7 @@ Result<void> selectSite(TrainedModel& model, const std::string& site)
         const bool scalingFits =
             each.scaling.mean.size() == scalingSize && each.scaling.deviation.size() == scalingSize;
         if (each.name == site && scalingFits) {
+            // The site's values replace the last ones: those of a row's second copy, or all those of a Gaussian.
             std::ranges::copy_backward(each.scaling.mean, model.mean.end());
             std::ranges::copy_backward(each.scaling.deviation, model.deviation.end());
             model.heatScale = each.heatScale;

@@ -67,7 +67,10 @@ struct TrainedModel {
     std::string site;             ///< The one of `sites` that the model is set to.
     bool outputsHeatMap = false;  ///< Whether the ONNX graph has a second output, N × 1 × rows × columns.
 
-    /// Returns true if the first layer reads each row twice; see Dataset::features.
+    /// Returns true if the first layer reads each row twice, as in a study of a table. The first copy is standardized
+    /// with the statistics of all training rows, and the second with those of the row's site and product. One model
+    /// thus sees both a value's absolute level and its distance from a nominal value that differs between sites.
+    /// `mean` and `deviation` then have a half for each copy; the second half is that of `site`.
     [[nodiscard]] bool repeatsRows() const { return isTable && input.size() == 2 * sampleShape.size(); }
     [[nodiscard]] bool hasProducts() const;  ///< True if the nominal values of a row depend on its product.
     /// Returns true if the ONNX graph takes `mean` and `deviation` as inputs, so that they can differ between rows.
@@ -88,9 +91,10 @@ bool hasConsistentInput(const TrainedModel& model);
 data::Standardization sampleStatistics(const TrainedModel& model);
 
 /// Serializes the model as ONNX (opset 13). The input "images" holds N×C×H×W floats from 0 to 255, with a dynamic N;
-/// for tables it is "rows", N×columns. The center crop and the normalization are part of the graph. The only output
-/// is "probabilities", N×classes. The metadata hold the class names, the provenance and everything
-/// else that fromOnnx() needs. The result passes the ONNX checker.
+/// for tables it is "rows", N×columns. The center crop and the normalization are part of the graph. The output is
+/// "probabilities", N×classes. TrainedModel::outputsHeatMap adds an output, and takesScaling() adds two inputs.
+/// The metadata hold the class names, the provenance and everything else that fromOnnx() needs. The result passes the
+/// ONNX checker.
 ///
 /// The backbone is part of the graph. With TrainedModel::backboneSource, an operator that no runtime knows stands in
 /// for it, and its name says what to do.

@@ -9,7 +9,8 @@
 namespace gossip {
 
 /// Serializes the model as safetensors, with the same tensor names ("layer0.weight") and metadata as the ONNX file. The
-/// tensors are f32 in PyTorch layout. Fails if the layers do not fit the input.
+/// tensors are f32 in PyTorch layout. Fails if the layers do not fit the input, and for a study's model with a
+/// Gaussian (TrainedModel::whitening), which the file would lack.
 Result<std::string> toSafetensors(const TrainedModel& model);
 
 }  // namespace gossip

@@ -14,6 +14,8 @@ namespace gossip::nn {
 /// forward().
 /// The calls come in this order: forward() and backward() for the training pass, then forward() for the inference pass,
 /// which uses the parameter layout that the training pass chose.
+/// A Tensor that a layer keeps as a member reserves its arena memory, so backward() resets it after its last use.
+/// As in oneDNN, `src` and `dst` are the input and the output, and `diffX` is the loss's gradient with respect to X.
 class Layer {
 public:
     virtual ~Layer() = default;

@@ -27,6 +27,7 @@ const std::vector<ModelInfo>& models();
 
 /// Returns the layers of \p model adapted to the data; the last linear layer gets one unit per class. Fails if the
 /// model does not fit the data, e.g. if a kernel is larger than its input.
+/// \param goodClass  The index of the defect-free class. Only a patch head uses it.
 Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageShape& input, int classes,
                                             std::optional<int> goodClass = {});
 

@@ -119,6 +119,7 @@ public:
                    const DropoutKey& dropout);
 
     /// Forward pass over the first \p count images of inferenceInput(), dropout off.
+    /// Except for a patch head, the whole inference batch is computed, so a smaller \p count saves no time.
     /// \return logits, count × classes, row-major; valid until the next call
     std::span<const float> infer(std::span<const float> parameters, int count);
     /// Gathers the center crops, rows or patches of \p samples, and calls infer().

@@ -12,6 +12,7 @@
 namespace gossip::nn {
 
 /// The memory regions that a pass uses. The caller owns the parameters and the gradient; the slot owns the others.
+/// The arena holds the activations, their gradients and the scratch memory of a Kernel. The scratchpad is oneDNN's.
 enum class MemoryRegion { input, arena, scratchpad, parameters, gradient };
 inline constexpr std::size_t kMemoryRegionCount = 5;
 

@@ -15,7 +15,8 @@ namespace gossip::nn {
 ///
 /// Fails with a message that names the layer if a kernel is larger than its padded input, a value is out of range, a
 /// convolution or pooling follows a flat layer, the last layer is not linear, or the network is too large (more than
-/// kMaxParameters parameters or kMaxActivations activations per sample).
+/// kMaxParameters parameters or kMaxActivations activations per sample). A patch head takes the place of
+/// the linear layer, and must be the only layer.
 Result<std::vector<LayerShape>> layerShapes(const std::vector<LayerSpec>& layers, const ImageShape& input);
 
 /// Returns the parameter tensors of all layers, in the order in which networks and model files store them.

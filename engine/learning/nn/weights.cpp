@@ -40,7 +40,7 @@ float decodeHalf(std::uint64_t bits)
     if (exponent == 0) {
         magnitude = std::ldexp(fraction, -24);  // The number is subnormal.
     } else if (exponent < 31) {
-        magnitude = std::ldexp(1024.0F + fraction, exponent - 25);
+        magnitude = std::ldexp(1024.0F + fraction, exponent - 25);  // The bias is 15, and the fraction has 10 bits.
     } else {
         magnitude = fraction > 0.0F ? std::numeric_limits<float>::quiet_NaN() : std::numeric_limits<float>::infinity();
     }

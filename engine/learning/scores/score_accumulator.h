@@ -28,8 +28,10 @@ public:
 private:
     std::vector<std::vector<std::uint64_t>> m_confusion;
     double m_lossSum = 0.0;
-    std::vector<std::uint64_t> m_correct;  ///< The number of correct predictions for each true class.
-    std::vector<std::uint64_t> m_count;    ///< The number of samples of each class.
+    /// The number of correct predictions for each true class. Unlike the diagonal of m_confusion, it never counts a
+    /// sample whose logits contain a NaN.
+    std::vector<std::uint64_t> m_correct;
+    std::vector<std::uint64_t> m_count;  ///< The number of samples of each class.
 };
 
 }  // namespace gossip

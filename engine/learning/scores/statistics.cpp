@@ -148,13 +148,14 @@ Estimate estimateRate(const SeedValues& values, double testVariance, double samp
         return estimate;
     }
     if (estimate.mean == 0.0) {
-        // A rate of zero has the exact one-sided bound.
+        // A rate of zero has the exact one-sided bound, which solves (1 − p)^samples = kSignificanceLevel.
         estimate.interval = ConfidenceInterval{0.0, 1.0 - std::pow(kSignificanceLevel, 1.0 / std::round(samples))};
         return estimate;
     }
     const double halfWidth = uncertaintyOfMean(values, estimate.mean, testVariance).halfWidth();
     const double standardError = halfWidth / gsl_cdf_ugaussian_Pinv(kUpperQuantile);
     const double varianceOfOneSample = estimate.mean * (1.0 - estimate.mean);
+    // The effective sample size n is that at which a binomial rate has this standard error: p (1 − p) / n = error².
     double effectiveSamples = samples;
     if (varianceOfOneSample > 0.0 && standardError > 0.0) {
         effectiveSamples = std::min(samples, varianceOfOneSample / (standardError * standardError));
@@ -219,7 +220,7 @@ Difference pairedDifference(const SeedValues& first, const SeedValues& second, d
         return difference;
     }
     // Values on a coarse grid often give the same difference with every seed, which would pass for certainty. The two
-    // rounding errors alone have this variance.
+    // rounding errors alone have this variance: each is uniform, with resolution² / 12.
     const double roundingVariance = resolution * resolution / 6.0;
     const MeanUncertainty uncertainty = uncertaintyOfMean(differences, difference.mean, testVariance, roundingVariance);
     difference.interval = uncertainty.intervalAround(difference.mean);

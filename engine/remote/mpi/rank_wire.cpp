@@ -27,6 +27,7 @@ int rankOfProcess(const RankLink& link, transport::ProcessId process)
 
 transport::ProcessId processOfRank(int rank)
 {
+    // A process id is never 0.
     return transport::ProcessId(rank) + 1;
 }
 

@@ -183,6 +183,7 @@ Result<std::unique_ptr<Run>> startLabRun(NodeNetwork& network, const Scenario& s
         return error(GOSSIP_TEXT("The PCs are busy with a study. Wait for its end, or stop it."));
     }
     constexpr double kLinkingS = 5.0;
+    // A link that a new member is still opening is not yet reported as missing, so checkLinks() would pass too early.
     waitUntil([&] { return network.table().areLinksKnown(steadyS()) || !shouldContinue(); }, kLinkingS);
     GOSSIP_TRY_ASSIGN(const Scenario distributed, distributeOverNodes(scenario, network.status()));
     GOSSIP_TRY_ASSIGN(const NodeNetwork::CommandLogPtr proposal, makeRunProposal(distributed, dataset));
@@ -333,6 +334,7 @@ Result<void> LabRunService::begin()
 {
     const fs::path folder = runFolder(fs::path(m_options.folder) / "runs", m_log->run);
     const RunFolderState state = runFolderState(folder.string());
+    // Resuming a finished run fails with alreadyFinished, so follow() reports its end instead of training it again.
     const bool resumes = state == RunFolderState::interrupted || state == RunFolderState::finished;
     if (!resumes) {
         std::error_code ignored;

@@ -82,6 +82,7 @@ NodeMetrics MemberRole::reportedMetrics() const
     } else if (m_leaderHeartbeat.offer) {
         metrics = {NodeState::asked};
     }
+    // Progress is reported only for loading data and for the download, so outside a preparation it means the latter.
     if (m_progress && metrics.state != NodeState::running) {
         metrics.progress = m_progress;
         if (metrics.state != NodeState::preparing) {

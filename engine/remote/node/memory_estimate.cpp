@@ -128,6 +128,7 @@ double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const 
     const double otherNodes = double(scenario.nodes.hosts.size()) - 1.0;
     const double modelBytes = sizeof(float) * double(layout.work->flatSize());
     const std::vector<int> replicas = replicasOfNode(scenario, nodeName);
+    // A model may be on its way to every other node, whereas only `inboxModels` large ones may arrive at once.
     double copies = kForResults + kPerLink * (otherNodes + std::min(otherNodes, 1.0 * scenario.nodes.inboxModels));
     for (const int replica : replicas) {
         copies += modelCopiesOfReplica(layout.effective, replica);

@@ -7,6 +7,7 @@ namespace gossip::remote {
 
 /// Shares one EncryptedMesh between a PC's workers and, on the leader, the recorder of a run. The recorder appears as a
 /// process of its own, and a PC can send to itself, so the leader is a member like any other to the layers above.
+/// The recorder is the run's observer; see SessionRole.
 /// Threading: one thread at a time, except that any thread may create and wake a wire.
 class Multiplexer {
 public:

@@ -112,6 +112,7 @@ Result<std::unique_ptr<Node>> Node::Parts::open(const NodeOptions& options, tran
     meshOptions.port = options.port;
     GOSSIP_TRY_ASSIGN(std::unique_ptr<transport::EncryptedMesh> mesh,
                       transport::EncryptedMesh::open(std::move(meshOptions)));
+    // A member's file is written only once the leader has admitted it, so a wrong code leaves the earlier one intact.
     if (mesh->isLeader()) {
         GOSSIP_TRY(membership.write(options.folder));
     }

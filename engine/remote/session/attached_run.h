@@ -13,6 +13,7 @@ namespace gossip::remote {
 /// The local run as the parts of a DistributedSession see it, with the codec for its models.
 struct AttachedRun {
     RunEngine& engine;
+    /// The cast is safe, because the distributed clock is the live clock in several processes.
     LiveScheduler& scheduler = static_cast<LiveScheduler&>(engine.scheduler());
     ModelCodec codec{engine.setup().effective, engine.setup().net};
 

@@ -38,7 +38,7 @@ public:
     /// Returns the rank of each replica (the workers, then the server if there is one); see Placement.
     [[nodiscard]] std::vector<int> rankByReplica() const;
 
-    /// Creates a new entry and adds it. Only the recorder does that.
+    /// Creates a new entry and adds it. Only the observer does that; see SessionRole.
     Result<void> issue(double atS, RunCommand command);
     /// Adds the leader's entries, except for those that are known.
     /// \return Why an entry was rejected: a full log, or a fault that is invalid for the scenario.
@@ -53,6 +53,7 @@ private:
         : manifest(std::move(givenManifest)),
           run(std::move(sharedRun))
     {}
+    /// Also replaces \p fault with the form that it has in a checked scenario.
     Result<void> validateFault(Fault& fault) const;
     Result<void> append(LogEntry entry) GOSSIP_REQUIRES(m_mutex);
 

@@ -35,6 +35,7 @@ private:
     void exchangeTestCounts(RunEnding& ending);
 
     const std::shared_ptr<DistributedSession> m_session;
+    /// The engine keeps a copy, so every change must be followed by setShared().
     SharedModel m_shared{m_session->sharedScenario(), m_session->share().pixelStatistics};
     std::jthread m_controlThread;
 };
@@ -51,7 +52,9 @@ DistributedRun::~DistributedRun()
 
 void DistributedRun::launch()
 {
-    // The model must be the same on all nodes, whatever their data are called.
+    // A model's file embeds this scenario, and must be the same on all nodes, whatever their data are called. So a
+    // user's data get the placeholder path "data"; an empty path would mean the built-in dataset. Only a run of a study
+    // sets usesLocalDataset.
     const bool usesBuiltInData = scenario().dataset.path.empty() && !m_session->share().usesLocalDataset;
     m_shared.scenario.dataset.path = usesBuiltInData ? "" : "data";
     m_engine->models().setShared(m_shared);
@@ -82,7 +85,8 @@ try {
     m_engine->fail(errorOfCurrentException());
 }
 
-/// An evaluation waits for the other processes' models or sketches.
+/// Drives the engine's Recorder, which takes the metrics in every process, not only in the observer. An evaluation is
+/// postponed until the other processes' models or sketches (see ModelCodec::sketch()) have arrived.
 void DistributedRun::record()
 {
     using DueEvaluation = Recorder::DueEvaluation;
@@ -127,6 +131,7 @@ RunEnding DistributedRun::conclude()
     }
     RunEnding ending = m_engine->conclude(remote);
     if (m_engine->setup().net) {
+        // This replaces ending.otherFiles, so it must come before cluster.json is added below.
         exchangeTestCounts(ending);
     }
     if (m_session->isObserver()) {
@@ -144,7 +149,8 @@ void DistributedRun::exchangeTestCounts(RunEnding& ending)
 {
     const RunSetup& setup = m_engine->setup();
     const std::optional<int> good = setup.goodClass();
-    // A study counts the mistakes on a site's own data once, over all folds.
+    // An observer has no results of its own to report. Neither has a run of a study (usesLocalDataset), because a study
+    // counts the mistakes on a site's own data once, over all folds.
     const bool reportsCounts =
         !m_session->isObserver() && !m_session->share().usesLocalDataset && !ending.history.hasFailed();
     const ScoredModel* tested = reportsCounts ? ending.models.exported() : nullptr;
@@ -154,6 +160,7 @@ void DistributedRun::exchangeTestCounts(RunEnding& ending)
     }
     std::vector<SiteResult> sites = m_session->exchangeTestCounts(std::move(ownCounts));
     for (SiteResult& site : sites) {
+        // The counts come from other nodes, and are untrusted.
         if (!arePossible(site.counts, good)) {
             site.counts.clear();
         }

@@ -206,6 +206,7 @@ RejectReason DistributedSession::handleChannelMessage(int rank, ProcessId from, 
                                                       const MessageBody& body)
 {
     if (const auto* push = std::get_if<Push>(&message)) {
+        // The cut must be taken before the push is accepted; see SnapshotRequest::cut.
         recordCut(push->cut);
     }
     RejectReason refusal = nullptr;
@@ -242,6 +243,7 @@ void DistributedSession::handleNodeReport(int rank, ProcessId from, const Status
     if (node.process == from && report.stampS < node.report.stampS) {
         return;  // A newer report has already arrived.
     }
+    // A node that has restarted goes down first, so that what was tied to its old process is released.
     if (node.isUp() && (node.process != from || report.phase == SessionPhase::left)) {
         setPresence(rank, Presence::silent);
     }
@@ -381,6 +383,7 @@ void DistributedSession::beginSnapshot()
     for (const RemoteProcess& node : m_roster.nodes) {
         if (node.isUp()) {
             reachable.insert(node.process);
+            // A node ignores a cut unless its number is higher than any that it has taken.
             m_requestedCut = std::max(m_requestedCut, node.report.cut);
         }
     }

@@ -31,7 +31,7 @@ public:
     [[nodiscard]] const Scenario& sharedScenario() const { return m_commandLog->run.scenario; }
     /// Returns which node holds each replica, and the transport to the other nodes.
     [[nodiscard]] Placement placement() { return {m_commandLog->rankByReplica(), m_role.rank, &m_channel}; }
-    /// Returns true if this process holds no workers and only records the run.
+    /// Returns true if this process holds no workers and only records the run; see SessionRole.
     [[nodiscard]] bool isObserver() const { return m_role.rank == Placement::kObserver; }
 
     /// Connects the session to \p engine. The commands that its checkpoint already contains are not applied again.
@@ -43,7 +43,8 @@ public:
 
     /// Blocks until the other processes have reported or the wait times out. The workers of a late process rejoin.
     void join();
-    /// Issues a command to all nodes, including this one. It is ignored unless this is the recorder.
+    /// Issues a command to all nodes, including this one. It is ignored unless this is the observer, and also
+    /// once the run is ending or the log is full.
     void issueCommand(RunCommand command);
     /// Returns true if a connected observer evaluates all models, so that this node does not have to.
     [[nodiscard]] bool isEvaluatedElsewhere() const;
@@ -97,6 +98,7 @@ private:
     void setPresence(int rank, Presence state) GOSSIP_REQUIRES(m_mutex);
     void setPhase(SessionPhase phase) GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] WeightBalance computeBalance() GOSSIP_REQUIRES(m_mutex);
+    /// Saves the state for the consistent cut \p number, unless that has happened; see SnapshotRequest::cut.
     void recordCut(std::uint64_t number) GOSSIP_REQUIRES(m_mutex);
     void detectPartition() GOSSIP_REQUIRES(m_mutex);
     void beginSnapshot() GOSSIP_REQUIRES(m_mutex);
@@ -128,10 +130,12 @@ private:
     MessageSender m_sender GOSSIP_GUARDED_BY(m_mutex);
     Roster m_roster GOSSIP_GUARDED_BY(m_mutex);
     std::unique_ptr<Parts> m_run GOSSIP_GUARDED_BY(m_mutex) GOSSIP_PT_GUARDED_BY(m_mutex);
+    /// The status of the final averaging as the last tick() has reported it.
     FinalStatus m_reportedFinal GOSSIP_GUARDED_BY(m_mutex);
     std::optional<double> m_lastWaitEndsS GOSSIP_GUARDED_BY(m_mutex);  ///< See hurry().
     SessionPhase m_phase GOSSIP_GUARDED_BY(m_mutex) = SessionPhase::waiting;
     bool m_isAbandoned GOSSIP_GUARDED_BY(m_mutex) = false;
+    /// The sum-weight of the local workers at attach(), including what they had lost before a checkpoint.
     double m_initialWeight GOSSIP_GUARDED_BY(m_mutex) = 0.0;
     std::optional<WeightBalance> m_finalBalance GOSSIP_GUARDED_BY(m_mutex);  ///< Set by drain().
     double m_lastHeartbeatS GOSSIP_GUARDED_BY(m_mutex) = 0.0;

@@ -231,6 +231,7 @@ Result<void> checkLinks(const Scenario& scenario, const std::vector<ClusterNodeS
         return {};
     }
     const bool usesAllPairs = !protocol.followsTopology || protocol.family != ProtocolFamily::gossip;
+    // The default topology links all workers.
     const TopologySpec usedTopology = usesAllPairs ? TopologySpec() : scenario.topology;
     GOSSIP_TRY_ASSIGN(const Topology topology, Topology::make(usedTopology, scenario.workers.count, scenario.seed));
     return checkTopology(topology, usesAllPairs || protocol.needsFixedLinks, checkLink);

@@ -47,6 +47,7 @@ void FinalAveraging::add(int rank, const Contribution& contribution, const FlatA
         m_mean = model;
         m_collected.isServerModel = contribution.isServerModel;
     } else if (!m_collected.isServerModel) {
+        // This is a running mean, weighted by workers: mean += (n / total) · (model − mean).
         mixInto(m_mean, model, float(contribution.workers) / float(m_collected.workers));
     }
 }

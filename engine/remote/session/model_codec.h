@@ -32,13 +32,13 @@ public:
 
     [[nodiscard]] MessageBody encodeValues(std::span<const float> values,
                                            Compression compression = Compression::none) const;
-    /// Encodes a whole model without loss, for an observer.
+    /// Encodes a whole model without loss, for an observer or for the final averaging.
     [[nodiscard]] MessageBody encodeModel(std::span<const float> x) const { return encodeModel(x, Compression::none); }
     /// Decodes the output of encodeModel(). Returns nullopt if the body has the wrong size.
     [[nodiscard]] std::optional<FlatArray> decodeModel(const MessageBody& body) const;
-    /// Computes a count sketch of a model (Charikar et al. 2002). The sketch is linear, so the squared distance of two
-    /// sketches estimates that of their models. The relative standard deviation is at most
-    /// √(2 / kSketchSize) = 4.4 %.
+    /// Computes a count sketch of a model (Charikar et al. 2002): kSketchSize sums of its parameters with random signs,
+    /// which are sent in place of the model. The sketch is linear, so the squared distance of two sketches estimates
+    /// that of their models. The relative standard deviation is at most √(2 / kSketchSize) = 4.4 %.
     [[nodiscard]] FlatArray sketch(std::span<const float> x) const;
 
 private:
@@ -56,7 +56,7 @@ private:
     std::span<const HeaderType* const> m_headerTypes;
     std::uint64_t m_seed;
     Compression m_compression;
-    bool m_usesMemoryLayout;
+    bool m_usesMemoryLayout;  ///< True if pushes carry the parameter array as it is in memory, not as plain tensors.
     transport::BufferPool m_buffers;
 };
 

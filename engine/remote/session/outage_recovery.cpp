@@ -13,6 +13,7 @@ namespace gossip::remote {
 void OutageRecovery::handleReport(int rank, ProcessId from, const StatusReport& report, double arrivedS)
 {
     const RemoteProcess& node = m_roster.nodeAt(rank);
+    // The node has restarted, or its reports have had a gap.
     const bool wasOutage = node.process != from || report.stampS - node.report.stampS > m_roster.spec().silentS;
     const std::uint64_t ourSide = ~m_roster.unreachableRanks() & ~rankBit(rank);
     if (!wasOutage || !hasFallenBehind(node, ourSide, report)) {
@@ -82,6 +83,8 @@ bool OutageRecovery::hasFallenBehind(const RemoteProcess& node, std::uint64_t ou
     if (!canGetAhead || !hasRunningReplica) {
         return false;
     }
+    // Each side's steps are counted from the last report before the outage. If there was none, they are counted from
+    // the lower of the two counts, which both sides know of.
     const std::vector<std::uint64_t> known = m_run.group().directory().steps();
     double ourSteps = 0.0;
     double theirSteps = 0.0;
@@ -94,6 +97,7 @@ bool OutageRecovery::hasFallenBehind(const RemoteProcess& node, std::uint64_t ou
             theirSteps += std::max(0.0, double(report.steps[replica]) - before);
         }
     }
+    // The margin of one step per worker keeps a handful of steps from deciding.
     return theirSteps > kClearlyMore * ourSteps + scenario.workers.count;
 }
 

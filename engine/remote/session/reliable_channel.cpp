@@ -284,6 +284,7 @@ RejectReason ReliableChannel::receivePush(int rank, ProcessId from, const Push& 
     link.ack.seen = push.number;
     std::erase_if(accepted, [&push](std::uint64_t number) { return number < push.oldestUnacknowledged; });
     std::optional<RoutedMessage> message = context.codec.decodeMessage(push.message, body, context.group.arrays());
+    // The push counts as seen by now, so the acknowledgment of a rejected one returns it to its sender.
     if (!message || m_rankOf[std::size_t(message->from)] != rank || accepted.size() >= kWindowPushes ||
         !context.group.isValidMessage(*message)) {
         return kMalformed;
@@ -338,6 +339,9 @@ void ReliableChannel::addToBalance(WeightBalance& balance) const
 
 WeightAccount computeWeightAccount(const std::map<ProcessId, WeightBalance>& balances)
 {
+    // All weights add up to 1, and what the survivors cannot account for has vanished with the other processes:
+    // vanished = 1 − Σ initial + Σ net weight sent to those processes − Σ weight reclaimed from them.
+    // Between two survivors, netSent of the one cancels that of the other, except for what is in flight.
     WeightAccount account{.vanished = 1.0};
     for (const auto& [process, balance] : balances) {
         account.living += balance.held.weight;

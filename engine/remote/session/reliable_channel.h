@@ -12,6 +12,8 @@ namespace gossip::remote {
 
 /// Implements Transport on top of a Wire. Even if the wire loses, duplicates or reorders data, each model message is
 /// either accepted exactly once or returned to its sender. The sender keeps the message until it knows which happened.
+/// Here, a push is any RoutedMessage on the wire, whatever its protocol. It is unsettled while it is queued or
+/// unacknowledged.
 ///
 /// Flow control: no further push is sent to a process while kWindowBytes are unacknowledged. A push larger than the
 /// window is sent only after the receiver has granted it. Queued messages are merged if their protocol allows it;

@@ -13,7 +13,10 @@
 
 namespace gossip::remote {
 
-/// The identity of this process in the run. The one that holds no workers records the run and issues its commands.
+/// The identity of this process in the run. A process is either a node, which trains some of the workers, or an
+/// observer, which holds none, records the whole run and issues its commands. The observer lives on the leader or on
+/// MPI rank 0, beside that node's own workers, and a run of a study has none. It is also called the recorder of the
+/// run, which is not the class Recorder: every process has one of those for its metrics.
 struct SessionRole {
     ProcessId process = 0;
     int rank = Placement::kObserver;  ///< The index of its node in `nodes.hosts`.
@@ -41,11 +44,11 @@ struct RemoteProcess {
     Presence state = Presence::unheard;
     bool isLinked = true;          ///< False if, before the run began here, this process had no connection to it.
     std::uint64_t heardRanks = 0;  ///< Bit mask of the nodes that it has heard from at some time.
-    double lastReportS = 0.0;
+    double lastReportS = 0.0;      ///< When `report` arrived, as a time of transport::steadyS().
     StatusReport report;
     std::vector<std::uint64_t> stepsAtReport;  ///< By replica: the steps that this process knew of after that report.
     std::optional<ObserverDetails> lastDetails;
-    ProcessId lastDetailsProcess = 0;
+    ProcessId lastDetailsProcess = 0;      ///< The sender of lastDetails. It differs from `process` after a restart.
     std::deque<ClockSample> clockSamples;  ///< From the newest reports.
 
     [[nodiscard]] bool isUp() const { return state == Presence::up; }

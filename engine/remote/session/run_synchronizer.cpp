@@ -51,6 +51,7 @@ void RunSynchronizer::synchronizeClock(RemoteProcess& node, SessionPhase ownPhas
     if (!report.echoS || !areBothRunning) {
         return;
     }
+    // This is Cristian's algorithm: the report is assumed to have traveled for half the round-trip time.
     const double oneWayS = std::abs(node.lastReportS - *report.echoS) / 2;
     node.clockSamples.push_back({.errorS = oneWayS, .offsetS = report.timeS + oneWayS - m_run.scheduler.now()});
     if (node.clockSamples.size() > kMaxClockSamples) {

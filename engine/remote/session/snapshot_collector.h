@@ -11,7 +11,8 @@
 namespace gossip::remote {
 
 /// Exchanges model snapshots for evaluation. It answers requests for the models of this process and collects the models
-/// of other processes, either whole or as sketches.
+/// of other processes, either whole or as sketches, which are short summaries; see ModelCodec::sketch(). A cut is the
+/// moment of the run that all snapshots of one collection show; see SnapshotRequest::cut.
 /// Threading: one thread at a time.
 class SnapshotCollector {
 public:

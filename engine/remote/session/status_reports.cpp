@@ -68,6 +68,7 @@ void StatusReports::forwardToObservers(const RunDelta& delta)
 ObserverDetails StatusReports::takeDetails()
 {
     ObserverDetails details = std::exchange(m_pendingDetails, {});
+    // Every report repeats the latest accuracies.
     m_pendingDetails.accuracies = details.accuracies;
     details.exchanges = m_run.group().network().exchanges();
     const int serverIndex = m_run.group().workers();
@@ -188,6 +189,7 @@ void StatusReports::applyReport(RemoteProcess& node)
         for (std::size_t replica = 0; replica < report.steps.size(); ++replica) {
             context.group.directory().updateSteps(int(replica), report.steps[replica], context.nowS);
         }
+        // No connection has changed, but the report may show that a replica that was asked for its model has crashed.
         context.group.lifecycle().repeatStateRequests(0, context.nowS, context.outbox);
     });
     node.stepsAtReport = m_run.group().directory().steps();

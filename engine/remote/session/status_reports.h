@@ -42,9 +42,11 @@ private:
 
     const Roster& m_roster;
     const AttachedRun& m_run;
-    const double m_resumedS = m_run.scheduler.now();
+    const double m_resumedS = m_run.scheduler.now();  ///< Earlier events are restored history, and are not forwarded.
     ObserverDetails m_pendingDetails;
-    std::vector<bool> m_reportedLiving;  ///< By replica.
+    /// By replica: whether it was local and alive at the last report. Any difference makes a report due, so clearing it
+    /// forces one.
+    std::vector<bool> m_reportedLiving;
     double m_lastDetailsS = 0.0;
 };
 

@@ -58,6 +58,7 @@ static void serialize(Archive& a, FlowCommand& v) { a.enumeration(v, FlowCommand
 static void serialize(Archive& a, NodeState& v) { a.enumeration(v, NodeState::absent); }
 static void serialize(Archive& a, ClassCounts& v) { a(v.tested, v.correct, v.calledGood); }
 static void serialize(Archive& a, EndFaults& v) { a(v.faultIds); }
+// Only the events of workers are sent. The observer builds them again from these fields and the time of arrival.
 static void serialize(Archive& a, Event& v) { a(v.kind, v.worker, v.from); }
 static void serialize(Archive& a, ExchangeRow& v) { a(v.from, v.to, v.sent, v.delivered, v.lost, v.bytes); }
 static void serialize(Archive& a, Fault& v) { a(v.atS, v.kind, v.forS, v.workers, v.from, v.to, v.groups, v.factor,
@@ -66,6 +67,7 @@ static void serialize(Archive& a, MessageTrace& v) { a(v.id, v.from, v.to, v.sta
     v.request); }
 static void serialize(Archive& a, ReplicaReport& v) { a(v.replica, v.state, v.suspended, v.waitedS, v.newestLoss,
     v.statistics, v.inbox, v.weight, v.probability); }
+// The progress must lie between 0 and 1.
 static void serialize(Archive& a, NodeMetrics& v) { a(v.state, v.progress, v.problem, v.residentBytes, v.exchangeBytes,
     v.measuringBytes); a.require(std::abs(v.progress.value_or(0.0) - 0.5) <= 0.5); }
 static void serialize(Archive& a, ClusterNodeStatus& v) { a(v.name, v.metrics, v.unreachable); }
@@ -78,6 +80,7 @@ namespace gossip::remote {
 static void serialize(Archive& a, SessionPhase& v) { a.enumeration(v, SessionPhase::left); }
 static void serialize(Archive& a, WeightMass& v) { a(v.weight, v.value); }
 static void serialize(Archive& a, WeightBalance& v) { a(v.initial, v.held, v.gone, v.netSent); }
+// Only a study sets `samples` and `scaling`, and its manifests are never sent.
 static void serialize(Archive& a, DatasetProfile& v) { a(v.layout, v.pixelStatistics.mean,
     v.pixelStatistics.deviation, v.pixelStatistics.leastContrast); }
 static void serialize(Archive& a, RunManifest& v) { a(v.scenario, v.data, v.initialNodes); }

@@ -96,7 +96,8 @@ struct ShownView {};
 /// begin again, the leader announces a new attempt, and all begin again.
 struct StudyShare {
     std::uint64_t attempt = 0;
-    std::uint64_t pass = 0;  ///< A random number that the site draws whenever it begins.
+    /// A random number that the site draws whenever it begins. If it changes, the leader knows that the site restarted.
+    std::uint64_t pass = 0;
     std::uint32_t step = 0;
     bool isSum = false;  ///< If true, the body is a CovarianceSum, and the sites get only the total.
 };

@@ -60,6 +60,7 @@ std::vector<Column> columnsOf(const Dataset& data)
     std::size_t input = 0;
     for (const auto& each : json["columns"]) {
         Column& column = columns.emplace_back(Column{each.value("name", ""), {}});
+        // The import has subtracted this offset from large numbers with tiny differences, so it is added back.
         const double offset = each.value("offset", 0.0);
         if (offset != 0.0) {
             std::vector<double> numbers = valuesOfInput(data.train, data.shape.size(), input);
@@ -319,6 +320,7 @@ DatasetPtr withConstantColumns(const DatasetPtr& data, Scenario& own, const std:
 {
     Scenario wider = own;
     ImportSpec& import = wider.dataset.import;
+    // This lists the site's own columns first, so the inputs of the added ones come after those of `data`.
     agreeOnColumns(import, {outlineSite(*data, own, StudyRecipe::linearTable)});
     const std::size_t ownColumns = import.columns.size();
     for (const SiteOutline& site : sites) {
@@ -373,6 +375,7 @@ Result<Scenario> agreeOnScenario(const StudyOffer& offer, std::size_t self, cons
     if (offer.recipe == StudyRecipe::fromScratch) {
         shape = agreeOnImages(scenario.dataset.import, sites);
     }
+    // Each training leaves out one of the folds.
     const std::size_t trainingSamples = samples * (kStudyFolds - 1) / kStudyFolds;
     datasets::applyRecipe(scenario, offer.isOfTables(), shape, trainingSamples);
     if (offer.needsBackbone()) {

@@ -306,6 +306,7 @@ Result<void> NodeSite::prepare(Study& study)
     if (!gaussians) {
         return {};
     }
+    // After the folds comes kAllData, if the exported model is trained on all data.
     for (int fold = 0; fold < study.data.folds || fold == study.exportedFold(); ++fold) {
         GOSSIP_TRY_ASSIGN(const std::vector<std::string> total,
                           exchange("covariance", toBytes(gaussians->sum(fold)), /*isSum=*/true));
@@ -326,6 +327,7 @@ Result<double> NodeSite::train(const Study& study, study::Training training)
     if (study.data.sharesLocalModels && training.fold != kAllData) {
         GOSSIP_TRY(exchangeLocalModels(study, training.fold, local.model));
     }
+    // Training alone causes no traffic.
     return 0.0;
 }
 
@@ -382,6 +384,7 @@ Result<NodeSite::GossipRun> NodeSite::startGossipRun(const Study& study, int fol
     Scenario scenario = trainingScenario(study, {StudyArm::gossip, fold}, m_self);
     scenario.dataset.partition = {};
     scenario.nodes.heartbeatMs = kReportEveryMs;
+    // A run of a study has no observer, so each site evaluates its own model.
     scenario.nodes.evaluation = Evaluator::local;
     GOSSIP_TRY_ASSIGN(Scenario distributed, agreeOnLinks(scenario));
     RunManifest manifest{.scenario = toJson(distributed), .data = *pooled, .usesOwnData = true};
@@ -392,6 +395,7 @@ Result<NodeSite::GossipRun> NodeSite::startGossipRun(const Study& study, int fol
     GOSSIP_TRY_ASSIGN(const NodeNetwork::CommandLogPtr log, CommandLog::create(runId, manifest));
     GossipRun started;
     started.session = m_network.createSession(SessionKind::study, log, m_sites);
+    // The shared scenario has no local paths. They are restored only now, so that they stay out of the manifest.
     distributed.dataset = scenario.dataset;
     GOSSIP_TRY_ASSIGN(started.run, startDistributedRun(started.session, distributed, data, {}));
     return started;

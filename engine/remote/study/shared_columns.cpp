@@ -38,7 +38,8 @@ std::size_t mostRepeatsIn(const std::vector<double>& sorted)
     return mostRepeats;
 }
 
-/// Pools summaries by the law of total variance.
+/// Pools summaries by the law of total variance: with the shares p = n / Σ n, the mean is m = Σ p·mean, and the
+/// variance is Σ p·(deviation² + (mean − m)²).
 ColumnSummary combineSummaries(std::span<const ColumnSummary> all)
 {
     ColumnSummary whole;
@@ -101,6 +102,7 @@ ColumnSummary summarizeColumn(std::vector<double> numbers)
 ColumnSummary poolColumn(std::span<const ColumnSummary> all)
 {
     // A coarse summary would inflate the deviation, so it counts only if it shows that its numbers lie elsewhere.
+    // Its rounding has moved its mean by at most half of its `deviation`.
     const ColumnSummary precise = combinePreciseSummaries(all);
     std::vector<ColumnSummary> informative;
     std::ranges::copy_if(all, std::back_inserter(informative), [&precise](const ColumnSummary& each) {

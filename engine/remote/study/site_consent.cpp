@@ -164,6 +164,7 @@ Result<Study> SiteConsent::run(const Approval& approval, const StudyOptions& opt
     const std::variant<Study, Ending> outcome = makeAttempts(approval, options);
     const Ending* ending = std::get_if<Ending>(&outcome);
     if (ending) {
+        // `refused` ends the study for all sites, whereas with `asked` they wait for this one to resume.
         m_network.setStudyState(offer, ending->isFinal ? NodeState::refused : NodeState::asked, ending->shared);
     } else {
         m_network.setStudyState(offer, NodeState::ended);

@@ -50,6 +50,7 @@ private:
     std::optional<StudyShare> m_ownShare GOSSIP_GUARDED_BY(m_mutex);
     MessageBody m_ownBody GOSSIP_GUARDED_BY(m_mutex);
     MessageBody m_answer GOSSIP_GUARDED_BY(m_mutex);
+    /// Only times the repetitions of m_ownShare. It never gets a reply; the answer goes to m_answer.
     PendingRequests<bool> m_sending GOSSIP_GUARDED_BY(m_mutex){0.0, 0.0};
 
     std::vector<transport::Member> m_members GOSSIP_GUARDED_BY(m_mutex);

@@ -35,6 +35,7 @@ void limitUndeliveredBytes(const std::vector<Connection*>& connections, Refusals
         const std::uint64_t undelivered = read - std::min(read, each->deliveredBytes);
         bySize.emplace(undelivered, each);
     }
+    // The smallest amounts are added first, so the connections that hold the most are the ones that break.
     std::uint64_t total = 0;
     for (const auto& [bytes, connection] : bySize) {
         total += bytes;

@@ -54,6 +54,7 @@ std::vector<platform::Datagram> UdpSocket::receive() const
 {
     std::vector<platform::Datagram> datagrams;
     while (datagrams.size() < kMaxMembers) {
+        // With room for one more byte, a datagram that is too long is not cut to a valid length.
         std::optional<platform::Datagram> next = platform::receiveDatagram(m_descriptor, kDatagramBytes + 1);
         if (!next) {
             break;
@@ -98,6 +99,7 @@ void Finder::keepAsking(const std::string& address)
 
 void Finder::broadcast()
 {
+    // The leader may be another process on this PC.
     sendQuery("0.0.0.0", "127.0.0.1", kClusterPort);
     for (const LocalAddress& local : localAddresses()) {
         if (!local.broadcastIp.empty()) {

@@ -24,6 +24,7 @@ EncryptedMesh::EncryptedMesh(MeshOptions options)
     }
     m_wakeReceiver.bind(kWakeEndpoint);
     m_wakeSender.connect(kWakeEndpoint);
+    // ZeroMQ sends its authentication requests (ZAP) to this fixed endpoint.
     m_authenticator.bind("inproc://zeromq.zap.01");
     m_listener.configureForNetwork();
     m_listener.set(zmq::sockopt::curve_server, 1);
@@ -351,6 +352,7 @@ void EncryptedMesh::runMaintenance()
         m_lastKeepAliveS = nowS;
         followRemovals();
         sendKeepAlives();
+        // enforceLimits() may have unbound the listener.
         if (m_endpoint.empty()) {
             listen(port());
         }

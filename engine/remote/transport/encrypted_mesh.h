@@ -26,6 +26,7 @@ struct MeshOptions {
 /// The Wire between nodes: ZeroMQ with CURVE encryption over TCP. Each node listens on one ROUTER socket. The members
 /// connect to the leader, and to each other at the addresses that the leader tells them, with one DEALER socket per
 /// lane. A connection carries traffic in both directions, so it is enough if one of two nodes can reach the other.
+/// A stranger is a peer whose key is not in the membership. A peer has greeted once its first KeepAlive has arrived.
 ///
 /// Threading: one thread at a time, except for wake(). All background work, including keep-alives, happens inside
 /// receive().
@@ -63,7 +64,7 @@ public:
     double silentS = 2.0;             ///< A control connection counts as lost after this many seconds of silence.
     std::size_t maxBodyBytes = 0;     ///< Messages with a larger body are rejected.
     std::size_t maxQueuedBodies = 8;  ///< SendBudget::maxBodies for each member.
-    Refusals refused;
+    Refusals refused;                 ///< The owner takes these counts out from time to time.
     /// The keys of the members that use another version of the program, until they connect successfully.
     std::set<std::string> incompatibleKeys;
 

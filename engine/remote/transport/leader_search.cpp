@@ -90,6 +90,7 @@ std::vector<Finder::Found> LeaderSearch::poll(NodeMembership& membership)
             m_leaderAddress = address;
         }
     }
+    // The leader may have moved. Forgetting its address lets the broadcasts begin again.
     if (steadyS() - m_lastAnswerS > 2.0 * kSearchGraceS) {
         m_leaderAddress.clear();
     }

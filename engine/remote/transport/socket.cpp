@@ -71,6 +71,7 @@ void Socket::configureForNetwork()
     set(zmq::sockopt::tcp_keepalive_idle, 10);
     const std::string endpoint = "inproc://events-" + std::to_string(randomId());
     m_events = std::make_unique<Socket>(m_context, zmq::socket_type::pair);
+    // Zero means no limit. A full queue of events would block ZeroMQ's I/O thread.
     m_events->set(zmq::sockopt::rcvhwm, 0);
     if (m_events->m_socket.handle() && zmq_socket_monitor(m_socket.handle(), endpoint.c_str(), ZMQ_EVENT_ALL) == 0) {
         m_events->connect(endpoint);
@@ -147,6 +148,7 @@ std::optional<Socket::Event> Socket::nextEvent()
     if (frames.empty()) {
         return std::nullopt;
     }
+    // The first frame of a monitor event holds its 16-bit kind and then its 32-bit value; see zmq_socket_monitor().
     std::uint16_t kind = 0;
     std::int32_t value = 0;
     std::memcpy(&kind, frames.front().data<char>(), sizeof kind);

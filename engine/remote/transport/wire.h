@@ -19,7 +19,7 @@ enum class Lane : std::uint8_t { control, bulk };
 /// One message between two processes.
 struct WireMessage {
     std::string header;                            ///< Serialized with toBytes().
-    std::shared_ptr<const std::string> body = {};  ///< Model values, or null if the message has no body.
+    std::shared_ptr<const std::string> body = {};  ///< Bulk data, such as a model, or null if there is none.
 };
 
 /// Describes another process that has authenticated itself as a member.

@@ -62,8 +62,9 @@ Result<void> writeCompanionTables(const std::string& folder, const std::string& 
     return {};
 }
 
-/// Copies the main table of the folder: the metrics of a run, or the runs of a comparison. The events of a run,
-/// without which its curves cannot be understood, and the curves of a comparison go into a second file.
+/// Copies the main table of the folder: the metrics of a run, the runs of a comparison, or the scores of a study. The
+/// events of a run, without which its curves cannot be understood, and the curves of a comparison go into a second
+/// file.
 Result<ExportNotes> writeMainTable(const std::string& folder, const std::string& path)
 {
     for (const char* name : {"metrics.csv", "runs.csv", "scores.csv"}) {

@@ -245,6 +245,7 @@ lxw_worksheet* addChartsSheet(lxw_workbook* book, const fs::path& folder, lxw_fo
 }
 
 /// Writes the workbook to the temporary file \p path.
+/// \param tables  In the order of listCsvFiles(). Only a study may have none.
 /// \param scenario  Null if the directory has no single scenario.
 /// \param study  Null unless the directory holds a study.
 Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>& tables, const Scenario* scenario,
@@ -265,6 +266,8 @@ Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>
     } else if (const std::optional<ClusterResult> sites = readClusterResult(tables.front().parent_path().string())) {
         writeClusterResult(book, *sites, heading);
     }
+    // listCsvFiles() puts metrics.csv first. The sheet of charts is added now so that it comes before the tables, and
+    // gets its charts once the number of rows is known.
     const bool isRun = study == nullptr && tables.front().stem() == "metrics";
     lxw_worksheet* page = nullptr;
     if (isRun) {

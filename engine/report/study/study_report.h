@@ -11,7 +11,7 @@ namespace gossip::report {
 Document buildStudyReport(const Study& study, StudyImages images, const StudyReportOptions& options);
 
 /// Reads a study. If \p prices state more than a currency, they first replace those in the folder, so that the folder
-/// accounts for every number of a report.
+/// accounts for every number of a report. If the folder cannot be written, they apply all the same, without an error.
 Result<Study> readStudyAtPrices(const std::string& folder, const ProductionAssumptions& prices);
 
 }  // namespace gossip::report

@@ -261,6 +261,7 @@ std::optional<WeakKind> findWeakestKind(const Study& study)
     constexpr double kMinMisses = 5.0;
     const double allDefects = study.data.scoredDefects();
     const double allMisses = countMissedDefects(study, study.mainArm());
+    // Defects of one part or lot are not independent, so the intervals use this share of them as their sample size.
     const double independentShare = independentDefects(study.data) / allDefects;
     std::optional<WeakKind> weakest;
     double largestExcess = 0.0;
@@ -594,6 +595,7 @@ LocalizedText studyNextStep(const Study& study)
     if (isTodaysInspectionCheaper(study)) {
         return keepTodaysInspectionAdvice(study);
     }
+    // "Them" are the untested kinds, with which gossipVerdict() ends.
     if (study.verdict == StudyVerdict::open && study.data.lacksConsent()) {
         return fixedSentence(
             GOSSIP_TEXT("To test them, repeat the study, and have every site agree that the others test its model."));

@@ -76,6 +76,8 @@ void EventCalendar::addTimeline(const std::vector<Fault>& faults)
 
 void EventCalendar::addTimelineEntry(Ticks time, const Fault& fault)
 {
+    // The event does not identify its fault. m_timeline has the same order as these events, so takeTimelineFault()
+    // takes its first entry.
     m_queue.push({.time = time, .order = std::uint64_t(m_timeline.size()), .kind = std::uint32_t(EventType::timeline)});
     m_timeline.emplace(time, fault);
 }

@@ -65,6 +65,7 @@ public:
     void add(Ticks time, EventType kind, Flight&& flight) { add(time, kind, storeFlight(std::move(flight))); }
     void add(Ticks time, const TimerTicket& ticket);
     void addTimeLimit(double atS);
+    /// Schedules the start of each of the scenario's faults. Those that have not started yet are the timeline.
     void addTimeline(const std::vector<Fault>& faults);
     /// Schedules the expiry of those faults in \p begun that have a duration.
     void scheduleExpiries(const std::vector<std::uint64_t>& begun, Ticks now);

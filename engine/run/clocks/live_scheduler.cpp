@@ -40,6 +40,7 @@ LiveScheduler::LiveScheduler(const GroupSetup& setup, std::shared_ptr<const nn::
 
 LiveScheduler::~LiveScheduler()
 {
+    // The order matters: requestStop() wakes the control thread, which must then find its stop token set.
     m_control.request_stop();
     requestStop();
 }

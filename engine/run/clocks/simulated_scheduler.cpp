@@ -82,6 +82,8 @@ bool SimulatedScheduler::processNext(Ticks until)
         if (m_now.load(std::memory_order_relaxed) >= until) {
             return false;
         }
+        // Return once before the step limit can have an effect, so that the caller can take the last checkpoint here;
+        // see RunEngine::prepareCheckpoint().
         if (!m_inLastSteps && m_group.isInLastSteps()) {
             m_inLastSteps = true;
             return false;
@@ -457,6 +459,7 @@ bool SimulatedScheduler::keepsPace(Ticks goal)
         return true;
     }
     const Ticks pacedNow = m_paceFrom + toTicks(passed.count() * m_paceNow);
+    // The clock stays a tick short of the goal, because the events there would otherwise be handled at once.
     setTime(std::max(m_now.load(), std::min(goal - 1, pacedNow)));
     const std::chrono::duration<double> untilDue(-lateS);
     waitForRequest(std::min<std::chrono::duration<double>>(kTimeSlice, untilDue));

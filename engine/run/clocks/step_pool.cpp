@@ -165,6 +165,7 @@ nn::ExecutionSlot* StepPool::ownSlot()
         m_hasLowPriority = true;
         platform::lowerThreadPriority();
     }
+    // The helpers use the indices below m_threads.
     return m_slots.at(m_threads);
 }
 

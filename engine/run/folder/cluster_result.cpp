@@ -69,6 +69,7 @@ void clusterResultFields(JsonArchive& json, ClusterResult& result)
     json.require("classes",
                  result.classNames.size() <= kMaxSitesClasses && std::ranges::all_of(result.classNames, isPrintable));
     json.field("good_class", result.goodClass);
+    // A result without a good class passes too, because nullopt compares less than any number.
     json.require("good_class", result.goodClass < int(result.classNames.size()));
     json.field("separate_models", result.isOfSeparateModels);
     json.field("sites", result.sites, siteFields);

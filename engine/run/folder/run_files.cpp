@@ -207,6 +207,8 @@ private:
         m_rowsInBucket = 1;
     }
 
+    /// Returns null if no record was kept for this time. Comparing exactly works, because all files get the same time
+    /// for one record, and CsvBuilder writes numbers without rounding.
     Record* recordAt(double timeS)
     {
         auto& records = m_files.records;

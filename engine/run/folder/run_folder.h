@@ -57,6 +57,7 @@ public:
     /// Releases the lock after everything has been written, so that the run can be resumed elsewhere.
     void unlock();
 
+    /// A record with Record::weights also gets a row in ledger.csv, if the run is on several PCs.
     Result<void> append(const Record& record);  ///< Appends to metrics.csv, workers.csv and groups.csv.
     Result<void> append(const Event& event);    ///< Appends to events.csv. The log is written even after an error.
     /// Logs the summary of a run that cannot write its results.

@@ -133,6 +133,7 @@ std::vector<LocalizedText> shortfallNotes(const Scenario& scenario, const Summar
     constexpr double kNotableBlockedShare = 0.1;
     std::vector<LocalizedText> notes;
     const auto [attempts, blocked] = summary.sendAttempts;
+    // The first condition guards the subtraction against the counts of an edited summary.json.
     if (blocked <= attempts && double(blocked) > kNotableBlockedShare * double(attempts)) {
         const std::uint64_t allowed = attempts - blocked;
         notes.push_back(

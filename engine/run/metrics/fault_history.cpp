@@ -12,6 +12,7 @@ namespace gossip {
 
 namespace {
 
+// The schedulers round times to whole ticks (see Ticks), so a fault may begin or end just before its time in seconds.
 constexpr double kClockTicksPerS = 1e9;
 constexpr double kClockTickS = 1.0 / kClockTicksPerS;
 

@@ -9,7 +9,7 @@
 #include <optional>
 #include <vector>
 
-/// What an observer receives from a run while it executes; see Run::drain().
+/// What the caller of Run::drain() receives from a run while it executes.
 namespace gossip {
 
 /// The status of a run at one instant. It is cheap to copy because it contains no history.

@@ -12,6 +12,9 @@ class TargetTracker : public TargetAccuracyMonitor {
 public:
     using TargetAccuracyMonitor::TargetAccuracyMonitor;
 
+    /// Saves only what says when a row was taken and what it had cost, because summarize() reads nothing else from
+    /// reached(). After loading, the other fields of these rows have their defaults. The target and the metric are not
+    /// saved, because they come from the scenario of the resumed run.
     void serialize(Archive& archive)
     {
         const auto serializeReached = [&](Reached& each) {

@@ -77,6 +77,9 @@ Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t mod
     if (workers < 2) {
         return {};
     }
+    // There are two phases of equal cost, one that sums the models and one that distributes the result. In a ring, a
+    // phase is M−1 consecutive hops of 1/M of the model. In a star, M−1 whole models share the link of one worker. With
+    // a loss rate p, a message needs 1 / (1 − p) attempts on average. The bytes are always those of the star.
     const auto others = std::uint64_t(workers - 1);
     const std::uint64_t model = wireBytes(modelParameters, Compression::none);
     const std::uint64_t oneWay = others * (model + kHeaderBytes);

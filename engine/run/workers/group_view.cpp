@@ -226,6 +226,7 @@ void GroupView::visitWeights(const WeightVisitor& visit) const
 
 std::optional<double> GroupView::meanDrift() const
 {
+    // Mixing alone keeps the mean of the M models, so its drift is ‖Σ changeᵢ‖ / M; see MixingBalance.
     std::vector<double> sum(m_shared.work->flatSize(), 0.0);
     std::uint64_t skippedCount = 0;
     for (const auto& worker : m_shared.workerReplicas()) {

@@ -35,8 +35,7 @@ struct GroupSnapshot {
     }
 };
 
-/// The observer's interface to a worker group, used for measuring, recording and display. No member affects the
-/// training.
+/// The interface through which a worker group is measured, recorded and displayed. No member affects the training.
 /// Threading: all members are thread-safe, but only one thread at a time may call snapshot().
 class GroupView {
 public:

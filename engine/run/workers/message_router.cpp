@@ -106,6 +106,7 @@ void MessageRouter::onUndeliverable(RoutedMessage&& message, double nowS)
 
 bool MessageRouter::isWeightPerishable(const RoutedMessage& message, double nowS) const
 {
+    // The receiver may wait for a message that cannot be merged: until its deadline, or forever if there is no timeout.
     const bool isAwaited =
         message.mergePolicy == MergePolicy::never && (nowS <= message.deadlineS || m_shared.timeoutS == 0.0);
     return m_isTraining && !message.weight.isZero() && !isAwaited;
@@ -124,6 +125,7 @@ bool MessageRouter::reclaim(RoutedMessage& message, double nowS)
     Replica& sender = m_shared.at(message.from);
     const Lock lock(sender.mutex);
     if (!m_isTraining || message.weight.isZero()) {
+        // A Byzantine sender takes nothing back, because the corrupted values would enter its own model.
         const bool isSameIncarnation = sender.isAlive() && sender.incarnation == message.senderIncarnation;
         return isSameIncarnation && !sender.corruption && m_shared.returnMessage(sender, message, nowS);
     }

@@ -172,6 +172,7 @@ void ReplicaContext::recordMix(int from, std::uint64_t senderStep, double share)
     m_replica.mutex.assertHeld();
     requireReplica(from);
     const std::uint64_t currentStep = m_shared.stepsByReplica[std::size_t(from)].load();
+    // The known step count of a remote sender can lag behind that in its message. The staleness is then 0.
     const std::uint64_t staleness = currentStep - std::min(currentStep, senderStep);
     m_replica.statistics.stalenessSum += share * double(staleness);
     m_replica.statistics.stalenessShare += share;
@@ -235,6 +236,7 @@ void ReplicaContext::notifyDriver()
         m_shared.driver.scheduleTimer(ticket, atS);
     }
     m_timers.clear();
+    // The server also rejoins and thereby becomes runnable, but it never steps.
     if (m_runnable && m_replica.id < m_shared.workers()) {
         m_shared.driver.onRunnable(m_replica.id);
     }

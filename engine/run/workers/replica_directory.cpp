@@ -59,6 +59,7 @@ void ReplicaDirectory::updateProxy(const ReplicaReport& report, std::uint64_t un
     newest = report;
     proxy.state = report.state;
     proxy.suspended = report.suspended;
+    // The reported time already includes the current wait so far, so waitedUntil() must add only what follows.
     proxy.suspendedSinceS = nowS;
     proxy.waitedS = report.waitedS;
     proxy.newestLoss = report.newestLoss;

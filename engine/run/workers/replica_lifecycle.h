@@ -58,7 +58,7 @@ public:
     void serialize(Archive& archive) { archive(m_progress); }
 
 private:
-    /// Which replicas count as sources of a model.
+    /// Which replicas count as sources of a model. A returning replica is not running, although no fault keeps it down.
     enum class Sources { live, liveOrReturning };
 
     template <class Mutate>

@@ -30,6 +30,7 @@ protected:
 
 /// The assignment of replicas to processes. By default, all replicas are in this process.
 struct Placement {
+    /// The rank of an observer: a process that runs no replica, and follows all of them to record the whole run.
     static constexpr int kObserver = -1;
 
     std::vector<int> rankOf = {};  ///< The rank of each replica's node, from 0 to at most 63.

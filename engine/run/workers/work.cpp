@@ -54,7 +54,9 @@ public:
           m_moments(optimizerStateSize(m_training, net.flatSize()))
     {
         if (scenario.model.id == kTableModel) {
-            // This is the penalty of a logistic regression with C = 1.
+            // This is the penalty of a logistic regression with C = 1, which adds ‖w‖² / (2N) to the mean loss of N
+            // samples. A softmax over two classes holds w as the rows w/2 and −w/2 of W, so the penalty is ‖W‖² / N,
+            // and its gradient is (2 / N) W.
             m_training.weightDecay += 2.0 / double(m_data->samplesPerEpoch);
             m_undecayed = net.parameters().back();
         }
@@ -115,6 +117,7 @@ public:
 
     void serialize(Archive& archive, bool computed) override
     {
+        // A BalancedSampler, the augmentations and dropout have no state: they follow from the seed and the step.
         if (auto* shuffled = std::get_if<data::BatchSampler>(&m_sampler)) {
             archive(*shuffled);
         }
@@ -164,6 +167,7 @@ private:
             // The protocol combines one batch of every worker into one step. Other workers may already have finished
             // their part of it, so the epoch is rounded down to the start of the combined step.
             stepEpochs = m_workers * batchEpochs;
+            // Adding half a batch keeps a rounding error from selecting the previous step.
             epoch = stepEpochs * std::floor((input.epoch + batchEpochs / 2) / stepEpochs);
         }
         const double elapsedShare = m_stopS > 0.0 ? input.timeS / m_stopS : 0.0;

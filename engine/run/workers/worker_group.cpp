@@ -246,6 +246,7 @@ void WorkerGroup::serialize(Archive& archive)
     archive.setArrayPool(m_shared.arrays);
     archive.setReplicaCount(replicas);
     archive.setHeaderTypes(m_shared.headerTypes);
+    // Loading checks the names of the sections, so renaming one would make existing checkpoints unreadable.
     archive.section("cluster");
     // Loading fails unless the checkpoint has the same number of replicas and of parameters.
     for (const std::size_t expected : {m_shared.replicas.size(), m_shared.work->flatSize()}) {

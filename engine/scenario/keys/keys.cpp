@@ -175,7 +175,8 @@ Requirement protocolUsesIt(Condition holds, const char* reason)
 
 Requirement dividesData()
 {
-    // Centralized training gets the same wrong labels as the workers would.
+    // With label noise per worker, the workers and their data still matter to centralized training, because it gets the
+    // same wrong labels as the workers would.
     return protocolUsesIt(
         [](const Scenario& s) { return !isCentralized(s.protocol) || !s.dataset.labelNoiseByWorker.empty(); },
         GOSSIP_TEXT("Centralized training has one worker with all the data."));
@@ -186,6 +187,8 @@ const Keys& keys()
     static const Keys table = [] {
         Keys all;
         const Rows rows(all);
+        // Keys are read in this order, and some readers use earlier values: the workers need the workload and the seed,
+        // the network needs the protocol, and the faults need the workers.
         addGeneralKeys(rows);
         addDatasetKeys(rows.onlyIf(trainsModel()));
         addModelKeys(rows.onlyIf(trainsModel()));

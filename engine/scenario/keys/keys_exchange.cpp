@@ -188,6 +188,8 @@ Result<TopologyChange> readTopologyChange(Json json, const std::string& path)
     GOSSIP_TRY(requireObject(json, path));
     GOSSIP_TRY_ASSIGN(const double atS, readNumber(json["at_s"], pathTo(path, "at_s"), 0.0, kMaxSeconds));
     json.erase("at_s");
+    // Unlike the section `topology`, a change must name its id. It is then read under the path of that section, because
+    // readParameters() finds the rows of the parameters by their paths.
     GOSSIP_TRY(readChoice(json["id"], pathTo(path, "id"), idsOf(topologies())));
     const Result<TopologySpec> topology = readTopology(json, "topology");
     if (!topology) {
@@ -206,6 +208,7 @@ Json writeTopologyChange(const TopologyChange& change)
 Result<void> requireChangesInOrder(const std::vector<TopologyChange>& changes, const std::string& path)
 {
     for (std::size_t i = 1; i < changes.size(); ++i) {
+        // With the previous time as its minimum, the range check also checks the order and words the error.
         GOSSIP_TRY(readNumber(changes[i].atS, pathTo(pathTo(path, i), "at_s"), changes[i - 1].atS, kMaxSeconds));
     }
     return {};

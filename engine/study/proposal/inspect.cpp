@@ -52,6 +52,7 @@ std::vector<ImportSettingGroup> importSettingGroupsFor(const datasets::LoadedDat
                                                        const datasets::UserSource& source)
 {
     const datasets::Layout& layout = loaded.report.layout;
+    // A report lists no samples for a dataset in a standard format.
     if (loaded.report.samples.empty()) {
         return {{true,
                  GOSSIP_TEXT("These data have a standard format, which is read as it is."),
@@ -138,10 +139,12 @@ Result<datasets::ImportResult> Importer::inspect(const Scenario& scenario, const
         *loaded = {};  // Free the first copy; two may not fit into memory.
         Scenario next = scenario;
         next.dataset.split.validationShare = share;
+        // This call has the default policy, so it does not load a third time.
         return inspect(next, progress);
     }
     datasets::ImportResult result = resultOf(std::move(*loaded));
     datasets::ImportReport& report = result.report;
+    // A report lists no samples for a standard dataset.
     if (report.samples.empty()) {
         describeStandardDataset(*result.data, report);
         report.source = scenario.dataset.path;

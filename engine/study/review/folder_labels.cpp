@@ -24,6 +24,8 @@ FoldersByDepth possibleClassFolders(const PredictedSample& image, const KnownLab
 {
     namespace fs = std::filesystem;
     fs::path added(image.source);
+    // `added` becomes the outermost folder that counts. An image without a name was added as a single file, and a path
+    // without a file name ends in a slash. Any other file is an archive.
     if (image.name.empty() || !added.has_filename()) {
         added = added.parent_path();
     } else if (std::error_code unreadable; fs::is_regular_file(added, unreadable)) {

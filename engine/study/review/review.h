@@ -70,6 +70,8 @@ private:
     Result<Edits> store(const Edits& edits);
     [[nodiscard]] const std::string& listedKindOf(std::size_t index) const;
     [[nodiscard]] const std::string& labelOrAnswerOf(std::size_t index) const;
+    /// Returns true for an added sample. One that only the corrections name also follows the study's, but has no
+    /// answer.
     [[nodiscard]] bool isNew(std::size_t index) const { return index >= m_studied && !sample(index).answer.empty(); }
     [[nodiscard]] std::string folderOf(std::size_t index) const;
     [[nodiscard]] bool matches(std::size_t index, const ReviewFilter& filter) const;

@@ -77,6 +77,7 @@ Result<void> predictBatch(const Study& study, const std::string& folder, const N
     datasets::Predictor predictor(compiled, compiled->inspection());
     std::vector<std::string> sources;  // For each file, the one of the batch's paths that holds it.
     for (const std::string& path : batch.paths) {
+        // Adding files counts as no progress, so the call only asks whether to go on.
         predictor.add(path, [&progress](double) { return progress(0.0); });
         sources.resize(predictor.fileCount(), path);
     }
@@ -144,10 +145,12 @@ Result<PredictedFiles> predictFiles(const Study& study, const std::string& folde
     PredictedFiles result;
     for (std::size_t i = 0; i < batches.size(); ++i) {
         const auto ofBatch = [&](double share) { return progress((double(i) + share) / double(batches.size())); };
+        // Once the caller has canceled, the remaining batches are skipped.
         if (ofBatch(0.0)) {
             GOSSIP_TRY(predictBatch(study, folder, batches[i], ofBatch, result));
         }
     }
+    // An empty result is no error if the caller has canceled, which progress() tells by returning false.
     if (result.predictions.samples.empty() && result.problems.empty() && progress(1.0)) {
         return error(GOSSIP_TEXT("No files were found that this model can classify."));
     }

@@ -27,7 +27,8 @@ struct NewFiles {
     std::vector<std::string> paths;
 };
 
-/// Classifies the files exactly as the exported models do.
+/// Classifies the files exactly as the exported models do. If \p progress cancels, it returns the answers so far, and
+/// no error.
 Result<PredictedFiles> predictFiles(const Study& study, const std::string& folder, const std::vector<NewFiles>& batches,
                                     const datasets::LoadProgress& progress);
 

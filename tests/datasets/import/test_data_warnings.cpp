@@ -135,7 +135,7 @@ void TestDataWarnings::manyWarningsOfOneKindDisplaceNoOther()
         kinds.push_back(warning.kind);
     }
     QVERIFY(kinds == (std::vector{Kind::unusedSamples, Kind::shortcut, Kind::changedData}));
-    QCOMPARE(warningsAbout(report, {}).warnings.size(), std::size_t(2));
+    QCOMPARE(warningsAbout(report, {}).general.size(), std::size_t(2));
     QVERIFY(warningsAbout(report, {}).toFix.empty());
     report.questions.resize(2);
     report.questions.back().isSafe = true;

@@ -50,12 +50,14 @@ void NodeSession::leave()
 void NodeSession::returnToPcs()
 {
     const std::optional<RememberedNodes> known = rememberedNodes(m_options.folder);
+    // The names include this PC's own, so with a single name there is no other PC to return to.
     if (!known || known->names.size() < 2) {
         return;
     }
     if (known->isLeader()) {
         replaceNode(std::bind_front(&Node::lead, m_options));
     } else {
+        // Without a code, the PC returns to the leader that it remembers.
         join({}, {});
     }
 }
@@ -63,6 +65,7 @@ void NodeSession::returnToPcs()
 void NodeSession::remove(const std::string& name)
 {
     m_job.start([this, name, folder = m_options.folder] {
+        // This changes only the file of members, which the running node watches. The next poll() shows the outcome.
         const Result<void> removed = removeNode(name, folder);
         return [this, removed] { m_failure = removed ? QString() : engineText(removed.error()); };
     });

@@ -11,6 +11,8 @@ namespace gossip::ui {
 /// This PC as one of several. It owns the window's only Node, and has none until the PC invites, joins or returns.
 ///
 /// Threading: GUI thread only. Nodes are created and destroyed in the background, because that can take seconds.
+/// While that or remove() is under way, a request that needs to replace the node is silently dropped: join(), leave(),
+/// returnToPcs(), and invite() on a PC that does not lead yet. During a replacement, node() is null.
 class NodeSession : public QObject {
     Q_OBJECT
 public:

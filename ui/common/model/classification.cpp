@@ -13,6 +13,8 @@ namespace gossip::ui {
 namespace {
 
 constexpr std::size_t kMaxShownSamples = 100;
+/// Once there are this many notes, those of further files are dropped. A file's notes are kept or dropped together, so
+/// the result can have a few more.
 constexpr std::size_t kMaxFileNotes = 5;
 
 void addPrediction(const datasets::SamplePrediction& prediction, const std::string& path, Classification& result)
@@ -46,6 +48,7 @@ Classification classifyFiles(const ModelFilePtr& model, const QStringList& paths
 {
     datasets::Predictor predictor(model, model->inspection());
     for (const QString& path : paths) {
+        // Only the predictions count as progress. Reporting 0 while the files are listed just checks for cancellation.
         predictor.add(path.toStdString(), [&progress](double) { return progress(0.0); });
     }
     Classification result;
@@ -63,6 +66,8 @@ Classification classifyFiles(const ModelFilePtr& model, const QStringList& paths
     if (model->isTabular()) {
         return result;
     }
+    // The predictions do not hold the images, so those that are shown are read again. The progress is complete by now,
+    // and is reported only to check for cancellation.
     for (Classification::Sample& sample : result.firstSamples) {
         const bool isCanceled = !progress(1.0);
         if (isCanceled) {

@@ -73,6 +73,7 @@ SampleTile predictionTile(const Classification::Sample& sample, const Classifica
                     .fileName = QFileInfo(sample.file).fileName(),
                     .isRejected = prediction.verdict == datasets::Verdict::defect};
     if (tile.isRejected && !prediction.heatMap.empty()) {
+        // The heat map is the whole image with an outline drawn on it. It is wrapped as a split for sampleImage().
         const LabeledSamples heatMap{.pixels = prediction.heatMap, .labels = {0}};
         const ImageShape shape{.channels = 3, .height = sample.image.height(), .width = sample.image.width()};
         tile.image = sampleImage(heatMap, shape, 0);

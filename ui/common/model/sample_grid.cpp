@@ -54,6 +54,7 @@ SampleGrid::SampleGrid(QWidget* parent) : QListWidget(parent)
     setTabKeyNavigation(false);
     const auto enlarge = [this](const QListWidgetItem* entry) {
         const auto image = entry->data(Qt::UserRole).value<QImage>();
+        // One click can emit both of the signals below, but must open only one popup.
         const bool isPopupOpen = QApplication::activePopupWidget() != nullptr;
         if (!image.isNull() && !isPopupOpen) {
             showEnlarged(image, this);

@@ -36,6 +36,7 @@ QString rowText(const gossip::LabeledSamples& split, std::size_t number)
     if (!split.pixels.empty() || number >= split.names.size()) {
         return {};
     }
+    // The import names a row "row 17" in every language, so the word is translated here.
     constexpr QLatin1String kRowPrefix("row ");
     QString name = QString::fromStdString(split.names[number]);
     if (!name.startsWith(kRowPrefix)) {

@@ -7,8 +7,7 @@
 
 #include <cstddef>
 
-/// Text for samples of a tabular dataset, shown in place of an image. Both functions return an empty string for image
-/// data.
+/// Text for samples of a tabular dataset, shown in place of an image. For image data, the results are empty.
 namespace gossip::ui {
 
 /// Returns a label such as "Row 17", numbered as in a spreadsheet.

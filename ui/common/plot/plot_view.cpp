@@ -81,6 +81,7 @@ std::optional<QPointF> arrowKeyDirection(int key)
 
 }  // namespace
 
+/// An empty heat map draws nothing, so the view is blank until setFigure().
 PlotView::PlotView(QWidget* parent, Height height) : QWidget(parent), m_figure(report::HeatMap()), m_height(height)
 {
     QSizePolicy policy(QSizePolicy::Expanding, QSizePolicy::Expanding);
@@ -146,6 +147,7 @@ void PlotView::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
+    // The factor is the number of pixels per painter unit.
     painter.scale(pixelsPerPoint() / kUnitsPerPoint, pixelsPerPoint() / kUnitsPerPoint);
     Canvas canvas(painter, theme().dark);
     draw(canvas);
@@ -171,6 +173,8 @@ QSize PlotView::sizeHint() const
 QSize PlotView::minimumSizeHint() const
 {
     if (m_height == Height::fitted) {
+        // A narrow figure can be lower (its square cells shrink) or higher (its names are rotated). Taking the lower
+        // of the two heights keeps the minimum from exceeding sizeHint().
         const int preferredHeight = heightForWidth(kPreferredPlotWidth.rounded());
         return {kMinPlotWidth, std::min(preferredHeight, heightForWidth(kMinPlotWidth))};
     }
@@ -279,6 +283,7 @@ void PlotView::moveCurrentItem(const QPointF& direction)
         // A step to the side costs three times as much as a step in the direction.
         const double cost = 3.0 * way.manhattanLength() - 2.0 * along;
         const bool isAhead = along > 0.01;
+        // Without a current item, any item qualifies, and the search starts from the top left corner.
         if ((from.isEmpty() || isAhead) && cost < least) {
             next = area.id;
             least = cost;

@@ -13,7 +13,10 @@
 namespace gossip::ui {
 
 /// Shows a report::Figure in the window's theme. Pointing at a line highlights it and shows its value in a tooltip. The
-/// pointer or the arrow keys highlight an item.
+/// pointer or the arrow keys highlight an item, which is a cell of a heat map, identified by its HeatMap::Cell::item.
+///
+/// Three units are in use. The widget and its events use pixels. The figure is laid out in points, each of which is
+/// pixelsPerPoint() pixels long. A Canvas takes points, and paints kUnitsPerPoint painter units for each.
 class PlotView : public QWidget {
     Q_OBJECT
 public:

@@ -55,6 +55,7 @@ using PriceValues = std::array<std::optional<double>, kPriceFields.size()>;
 
 PriceValues priceValuesOf(const ProductionAssumptions& prices)
 {
+    // The first four values are 0 if they have not been entered.
     const auto given = [](double value) { return value > 0.0 ? std::optional(value) : std::nullopt; };
     std::optional<double> todaysMissPercent;
     if (prices.todaysMissRate) {

@@ -148,6 +148,7 @@ void FolderRoles::addLevel()
 void FolderRoles::chooseRole(std::size_t level)
 {
     ImportSpec import = m_session.requested().dataset.import;
+    // The setting needs a role for every level. If it lacks them, the detected roles are the starting point.
     if (import.levels.size() != m_session.layout().levels.size()) {
         import.levels.clear();
         for (const datasets::FolderLevel& folders : m_session.layout().levels) {

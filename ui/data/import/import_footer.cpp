@@ -32,6 +32,7 @@ QString proposedModelText(const Scenario& scenario)
 
 QString testMethodText(const Dataset& dataset)
 {
+    // Without a given test set, the study cross-validates with kStudyFolds folds.
     if (!dataset.hasGivenTest) {
         return ImportFooter::tr("5 folds");
     }

@@ -175,6 +175,8 @@ void ImportSession::setCrop(const ImageArea& crop)
 {
     ImportSettings next = m_settings;
     if (!requested().model.backbone.empty()) {
+        // The request goes back to having no backbone, so that the inspection switches to it again and proposes the
+        // image size for the new area.
         next.pendingBackbone = requested().model.backbone;
         next.requested = requestModel(requested(), m_found->report, {});
     }

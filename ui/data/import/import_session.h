@@ -20,7 +20,8 @@
 namespace gossip::ui {
 
 /// The state of checking a user's data: the settings, what the import makes of them, and the earlier settings. Every
-/// change of the settings is stored at once and starts another inspection. The data are read with the latest
+/// change of the settings is stored at once. Except for setFalseAlarmRate() and choose(), it also starts another
+/// inspection, which reads the data, reports on them and proposes a scenario. The data are read with the latest
 /// corrections that the user has made in a study of them.
 ///
 /// Threading: lives on the GUI thread. Inspections run on a background thread, one at a time.
@@ -47,6 +48,7 @@ public:
     void setAppliesCorrections(bool applies);  ///< There must be a correctedStudy().
     void refreshCorrections();                 ///< Reads the data again if their corrections have changed.
 
+    /// Returns the input of the inspection, in which only `dataset` and the backbone count. A study uses scenario().
     [[nodiscard]] const Scenario& requested() const { return m_settings.requested; }
     [[nodiscard]] QString path() const { return QString::fromStdString(requested().dataset.path); }
     [[nodiscard]] bool isEmpty() const { return requested().dataset.path.empty(); }
@@ -56,7 +58,8 @@ public:
     [[nodiscard]] const QString& failure() const { return m_failure; }
     /// Returns how the source is read. This is often known even after a failure.
     [[nodiscard]] const datasets::Layout& layout() const { return m_layout; }
-    /// Returns the result of the latest successful inspection, or null if there is none.
+    /// Returns the result of the latest successful inspection, or null if there is none. Its `files` are set only for
+    /// images, which is how callers tell them from a table.
     [[nodiscard]] const ImportPtr& found() const { return m_found; }
     /// Returns true if found() matches the settings.
     [[nodiscard]] bool isReady() const { return m_found && !m_isInspecting && m_failure.isEmpty(); }

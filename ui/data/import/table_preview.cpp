@@ -265,6 +265,7 @@ void TablePreview::setColumnRole(const datasets::Column& column, ColumnRole role
     if (role == ColumnRole::unused && m_session.layout().kind == datasets::SourceKind::table) {
         import.leaveOut.push_back(column.name);
     } else if (role == ColumnRole::number || role == ColumnRole::category) {
+        // This keeps the column as an input even if it looks like an ID or a leak of the class.
         import.confirmed.push_back(column.name);
     }
     const bool changesClasses = (role == ColumnRole::label) != (column.role == ColumnRole::label);

@@ -60,6 +60,7 @@ void LargeView::showText(const QString& text)
     m_reading.requestStop();
     m_image->setPixmap({});
     m_heatMap->setPixmap({});
+    // This is also the text that paintEvent() draws.
     setAccessibleDescription(text);
     viewport()->update();
 }
@@ -77,6 +78,8 @@ void LargeView::showImage(const QImage& image, const std::vector<float>& heat, c
     const std::vector<std::uint8_t> overlay = heatOverlay(input->shape, heat);
     m_heatMap->setPixmap(
         QPixmap::fromImage(QImage(overlay.data(), size.width(), size.height(), QImage::Format_RGBA8888).copy()));
+    // The overlay has the size of the model's input. It is stretched over the area that the input covers, which is
+    // given in fractions of the image. With padding, that area reaches beyond the image, which clips it.
     const auto [left, top, right, bottom] = datasets::sampleArea({image.height(), image.width()}, *input);
     m_heatMap->setPos(left * image.width(), top * image.height());
     m_heatMap->setTransform(QTransform::fromScale((right - left) * image.width() / size.width(),

@@ -56,6 +56,7 @@ QString reviewHeadline(const Study& study)
     return ReviewScreen::tr("Is the model wrong, or the label?");
 }
 
+/// \param trial  The mistakes of the model on the new images that have a label.
 QString trialHeadline(const RepeatComparison::Counts& trial, const StudyData& data)
 {
     QStringList counts;
@@ -148,6 +149,7 @@ QString reviewListTitle(ReviewListKind list, const StudyData& studied)
 
 ReviewListKind initialListOf(const Review& review)
 {
+    // The study of a built-in dataset keeps no samples, so there are only new ones to review.
     if (!review.canRepeat()) {
         return ReviewListKind::newSamples;
     }
@@ -488,6 +490,7 @@ void ReviewScreen::refreshFooter()
     m_repeat->setEnabled(m_review->hasCorrections() && !m_predicting.isBusy());
 }
 
+/// Labels the selected samples. An empty \p label confirms new images as they are; see Review::correct().
 void ReviewScreen::correct(const std::string& label)
 {
     std::vector<std::size_t> selected;

@@ -60,6 +60,8 @@ void SamplePanel::showSample(const Study& study, const Review& review,
     if (images) {
         m_view->showSample(review, images, sample);
     } else {
+        // cellTexts() takes a dataset, but the review has only the row's features. This stand-in holds the two members
+        // that it reads: the description of the columns, and the row as sample 0.
         Dataset table;
         table.preprocessing = review.predictions().preprocessing;
         table.train.values = predicted.values;

@@ -11,6 +11,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr QLatin1String kChosenModelKey("model");
+/// "stop" is an earlier name for an operating point. Existing study folders have it in their files.
 constexpr QLatin1String kChosenPointKey("stop");
 
 }  // namespace
@@ -76,6 +77,7 @@ void ModelChoice::store(QLatin1String key, int value)
     QSettings stored(filePath(), QSettings::IniFormat);
     stored.setValue(key, value);
     stored.sync();
+    // A study may be opened from a read-only folder. Only the loss of the threshold is reported there.
     if (key == kChosenPointKey && stored.status() != QSettings::NoError) {
         Q_EMIT failed(tr("The threshold holds only until the study is closed, because %1 cannot be written.")
                           .arg(QDir::toNativeSeparators(filePath())));

@@ -26,11 +26,11 @@ public:
     [[nodiscard]] std::optional<StudyModel> model() const;
     [[nodiscard]] int index() const;  ///< Of model() in StudySession::models(), or -1.
     void choose(int index);
-    void setPoint(int point);  ///< See StudyModel::point.
+    void setPoint(int point);  ///< Chooses the operating point, an index into Study::falseAlarmRates().
 
 Q_SIGNALS:
     void changed();
-    void failed(const QString& message);  ///< The choice could not be stored.
+    void failed(const QString& message);  ///< setPoint() could not store its choice. choose() fails silently.
 
 private:
     void onStudyChanged();

@@ -69,6 +69,7 @@ bool StudyProgress::isWaiting() const
         return false;
     }
     const NodeStatus& status = m_pcs.status();
+    // A node that is `prepared` is ready and waits for the others.
     return !status.isConnected || nodeNamed(status.nodes, status.self).metrics.state == NodeState::prepared;
 }
 

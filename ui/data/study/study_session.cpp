@@ -39,6 +39,7 @@ void StudySession::begin(const StudyOptions& options, const std::optional<Consen
     run(options, consent.has_value(), consent);
 }
 
+/// Starts the study in m_folder or, if \p options has no scenario, resumes the one that is there.
 void StudySession::run(StudyOptions options, bool usesPcs, const std::optional<Consent>& consent)
 {
     m_usesPcs = usesPcs;
@@ -94,10 +95,12 @@ Result<Study> StudySession::runInBackground(StudyOptions options, Node* node, co
 void StudySession::setProgress(Progress::Stage stage, double share)
 {
     constexpr double kMinShareForEstimate = 0.15;
+    // Reports that arrive after cancel() must not replace the stage `stopping`.
     if (stage < m_progress.stage) {
         return;
     }
     if (stage != m_progress.stage) {
+        // Training has begun, so the folder now holds a study that can be reopened.
         addRecentFile(RecentKind::experiments, m_folder);
     }
     if (stage != m_progress.stage || !m_stageClock.isValid()) {
@@ -105,6 +108,7 @@ void StudySession::setProgress(Progress::Stage stage, double share)
         m_firstShare = share;
     }
     m_progress = {stage, share};
+    // The estimate assumes that the stage goes on at the speed that it has had since its first report.
     if (share - m_firstShare > kMinShareForEstimate) {
         m_progress.secondsLeft = double(m_stageClock.elapsed()) / 1000.0 * (1.0 - share) / (share - m_firstShare);
     }

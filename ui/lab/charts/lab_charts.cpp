@@ -137,6 +137,7 @@ void LabCharts::refresh(std::optional<double> momentS)
     m_lossPanel->setVisible(isTraining);
     m_main->setFigure(isTraining ? contents.scores() : contents.values(), invitation());
     m_loss->setFigure(contents.losses());
+    // A distance of 0 is a gap on the logarithmic axis, so measurements without a line mean that the models are equal.
     const bool isMeasured = run && run->curves().divergence.size() > 1;
     m_divergence->setFigure(contents.divergences(), isMeasured ? tr("All workers hold the same model.") : QString());
     refreshObserved(contents);

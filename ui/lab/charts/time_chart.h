@@ -66,7 +66,7 @@ private:
     double m_magnification;
     report::LineFigure m_figure;
     QString m_emptyText;
-    Axes m_axes;
+    Axes m_axes;  ///< Its positions are in points, as in reports. pixelsPerPoint() converts them.
     std::optional<double> m_cursorS;
     QValueAxis* m_timeAxis;
     QValueAxis* m_valueAxis;

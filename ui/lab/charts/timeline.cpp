@@ -122,6 +122,7 @@ double Timeline::spanS() const
     constexpr double kStepsShown = 40.0;
     const WorkersSpec& workers = m_runs.front()->scenario.workers;
     const RunStatus& status = m_runs.front()->latest().status;
+    // Without a given step time, the mean so far is used. The steps are summed over all workers, and may still be 0.
     const double measuredStepS = status.timeS * workers.count / double(status.steps + 1);
     const double stepS = workers.stepMs > 0.0 ? 1e-3 * workers.stepMs : measuredStepS;
     return kStepsShown * std::max(1e-6, stepS);

@@ -395,6 +395,7 @@ QString DemoPage::liveRaceSentence()
     if (runs.size() < 2) {
         return {};
     }
+    // Each start loads the scenario anew, so the history holds only the two runs of this race.
     const LabRun& gossipRun = *runs[0];
     const LabRun& rivalRun = *runs[1];
     if (!gossipRun.faults().empty()) {

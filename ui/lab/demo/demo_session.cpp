@@ -30,6 +30,7 @@ DemoSession::DemoSession(DatasetLoader& loader, ScenarioDocument threeFactories,
         session->control().setRunsTemporary(true);
         connect(&session->control(), &RunSession::failed, this, &DemoSession::failed);
     }
+    // The first scene shows the factories' images before any run, so their preview is loaded now.
     lab(DemoRun::alone).load(m_scenario);
 }
 

@@ -156,6 +156,7 @@ InspectDialog::InspectDialog(std::shared_ptr<const LabRun> run, QWidget* parent)
 
 void InspectDialog::startInspecting()
 {
+    // A run that has ended has the evaluation of its model in its summary.
     const bool needsEvaluation = m_wasInProgress && m_run->scenario.workload == Workload::training;
     const std::shared_ptr<Run> engine = needsEvaluation ? m_run->engine : nullptr;
     // This runs on a background thread, so it works on copies of what it needs from the run.

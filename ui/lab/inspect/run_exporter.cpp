@@ -122,6 +122,7 @@ void RunExporter::exportAs(Kind kind, std::shared_ptr<const LabRun> run)
     }
     // The task holds the engines, because a temporary folder is deleted with its engine.
     std::vector<std::shared_ptr<Run>> engines = {run->engine};
+    // An exported run no longer counts as unsaved, so its folder is not cleaned up; see kMaxUnsavedRuns.
     keepRunFolder(run->folder);
     if (const LabRunPtr rival = run->opponent.lock()) {
         keepRunFolder(rival->folder);

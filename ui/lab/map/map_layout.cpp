@@ -158,6 +158,7 @@ std::vector<QRectF> classCardPlaces(int workers, const Groups& sites, const QRec
 std::vector<QRectF> ringPlaces(int workers, const QRectF& bounds, double nameHeight)
 {
     const double side = std::min(bounds.width(), bounds.height() - nameHeight);
+    // The circumference is nearly π · side, so the circles cover a little more than half of it.
     const double diameter = std::clamp(1.7 * side / workers, 4.0, std::max(4.0, side / 6.5));
     double radius = 0.0;  // A single worker stands in the middle.
     if (workers != 1) {
@@ -180,6 +181,7 @@ int gridColumnCount(int replicas, const QRectF& bounds, bool isTorus)
     if (isTorus || isSquare) {
         return replicas / topology::torusRows(replicas);
     }
+    // Square cells need columns / rows = width / height, with columns · rows = replicas.
     return std::max(1, int(std::ceil(std::sqrt(replicas * bounds.width() / bounds.height()))));
 }
 

@@ -24,6 +24,7 @@ void MessageAnimator::add(const std::vector<MessageTrace>& traces, double nowS)
             known->trace = trace;
             continue;
         }
+        // A message is reported when it is sent and again when it ends. Its delivery must not start a second dot.
         const bool isCandidate = i % stride == 0 && trace.status != MessageStatus::delivered;
         if (isCandidate && m_dots.size() < limit && hasRoomFor(trace, nowS)) {
             m_dots.push_back({.trace = trace, .startS = nowS});

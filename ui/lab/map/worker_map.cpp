@@ -303,6 +303,7 @@ QPainterPath WorkerMap::linkPath(int a, int b) const
         bend = 1.6 * replicaWidth / link.length();
     }
     QPainterPath path(link.p1());
+    // (dy, −dx) is perpendicular to the link and as long, so the control point lies 1.6 replica widths to the side.
     path.quadTo(link.center() + bend * QPointF(link.dy(), -link.dx()), link.p2());
     return path;
 }
@@ -338,6 +339,8 @@ void WorkerMap::paintLinks(QPainter& painter) const
 QLineF WorkerMap::visiblePath(int from, int to) const
 {
     const QLineF whole(replicaRect(from).center(), replicaRect(to).center());
+    // This is the fraction of the line from a replica's center to its edge. The line leaves a card through whichever
+    // side it reaches first.
     const auto coveredShare = [&](int replica) {
         const QSizeF half = replicaRect(replica).size() / 2.0;
         if (hasCards()) {

@@ -20,6 +20,7 @@ namespace {
 PlaneImage planeImageOf(std::span<const float> values, std::span<const std::uint16_t> labels,
                         std::vector<std::uint32_t> samples)
 {
+    // A small card shows only the first points. The fixed seed makes them the same ones every time.
     std::ranges::shuffle(samples, std::minstd_rand());
     std::vector<LabeledPoint> points;
     for (const std::size_t sample : samples) {

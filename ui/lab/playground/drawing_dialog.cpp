@@ -119,6 +119,7 @@ void PointCanvas::spray(int label)
 {
     const auto rounded = [](double value) { return std::round(1000.0 * value) / 1000.0; };  // Keeps the file short.
     for (int i = 0; i < kPointsPerDab && m_points.size() < kMaxDrawnPoints; ++i) {
+        // The area within a distance grows with its square, so the root of a uniform number gives an even density.
         const double distance = kBrushRadius * std::sqrt(m_random.generateDouble());
         const QPointF at = m_brush + QLineF::fromPolar(distance, m_random.bounded(360.0)).p2();
         if (std::abs(at.x()) <= 1.0 && std::abs(at.y()) <= 1.0) {

@@ -34,7 +34,7 @@ QImage colorsOfMap(const DecisionMap& map, int side)
         cells.convertToFormat(QImage::Format_RGB32).scaled(side, side, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
     const QList<QRgb> colors = cellColors();
     for (QRgb& pixel : std::span(reinterpret_cast<QRgb*>(image.bits()), std::size_t(side) * std::size_t(side))) {
-        pixel = colors[qBlue(pixel)];
+        pixel = colors[qBlue(pixel)];  // The pixel is gray, so any channel holds the value of the cell.
     }
     return image;
 }

@@ -97,6 +97,7 @@ void PlaygroundBar::openDrawingDialog()
     const Drawing before = drawingToContinue(ofScenario);
     auto* dialog = new DrawingDialog(before, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
+    // Every stroke is stored at once, so Cancel has to put the earlier drawing back.
     connect(dialog, &DrawingDialog::changed, this,
             [dialog, ofScenario] { storeDrawing(dialog->points(), ofScenario); });
     connect(dialog, &DrawingDialog::canceled, this, [dialog, before, ofScenario] {

@@ -51,6 +51,7 @@ private:
 QString indentAfter(const QString& line)
 {
     static const QRegularExpression leading(QStringLiteral("^[ \t]*"));
+    // A line opens a block if it ends in then, do, else, repeat, the parameters of a function, or a brace.
     static const QRegularExpression opener(QStringLiteral(R"((\b(then|do|else|repeat|function\b[^)]*\))|\{)\s*$)"));
     const QString indent = leading.match(line).captured();
     const QString withoutComment = line.section(QLatin1String("--"), 0, 0);
@@ -159,6 +160,7 @@ void CodeEditor::resizeEvent(QResizeEvent* event)
 
 bool CodeEditor::focusNextPrevChild(bool isNext)
 {
+    // If the focus does not move, Qt passes the Tab key on to keyPressEvent().
     if (isNext && m_tabIndents) {
         return false;
     }
@@ -223,6 +225,7 @@ void CodeEditor::unindentClosingKeyword(const QString& typed)
         return;
     }
     const bool isJustCompleted = match.captured(2).right(1) == typed;
+    // A line that the user has already moved to the left stays where it is.
     const bool hasIndentOfBody = match.captured(1) == indentAfter(block.previous().text());
     if (isJustCompleted && hasIndentOfBody) {
         QTextCursor surplus(block);

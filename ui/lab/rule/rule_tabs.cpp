@@ -193,10 +193,13 @@ void RuleTabs::showTab(Tab tab)
     }
 }
 
+/// Switches the tab only when the rule comes into or goes out of use, or another experiment is loaded. Other changes of
+/// the settings, such as a slider or a keystroke in the editor, leave the user on the present tab.
 void RuleTabs::showSettings()
 {
     const bool isUsed = m_lab.rules().isUsed();
     m_header->setVisible(isUsed);
+    // An experiment has no id, so its JSON identifies it. Edits change only the Lab's document, not the experiment.
     const std::string experiment = isUsed ? m_lab.settings().experiment().json() : std::string();
     if (experiment != m_experiment) {
         m_experiment = experiment;
@@ -229,10 +232,12 @@ void RuleTabs::storeText()
         m_storedText = typed;
     } else {
         showProblem(stored);
+        // The Lab has kept its earlier text, so the editor returns to it once it has finished the present edit.
         QMetaObject::invokeMethod(m_editor, &QPlainTextEdit::undo, Qt::QueuedConnection);
     }
 }
 
+/// Shows the error that the last run or start attempt had in the rule. Without one, it removes any message and mark.
 void RuleTabs::showFailure()
 {
     const std::optional<RunFailure>& failure = m_lab.control().failure();
@@ -316,7 +321,8 @@ void RuleTabs::saveFile()
     }
     const bool isSaved = file.open(QIODevice::WriteOnly) && file.write(m_storedText.toUtf8()) >= 0 && file.commit();
     if (isSaved) {
-        showFailure();  // This removes the message of an earlier attempt.
+        // The label may still say that an earlier save failed. This clears it, or puts the rule's own error back.
+        showFailure();
         Q_EMIT saved(file.fileName());
         return;
     }

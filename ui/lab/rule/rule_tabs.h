@@ -58,7 +58,8 @@ private:
     QWidget* m_links = nullptr;
     bool m_isShowingText = false;  ///< True while the program, not the user, changes the editor's text.
     QString m_storedText;          ///< What the editor held when it last agreed with the Lab.
-    std::string m_experiment;      ///< The experiment for which the tab was opened. Empty while the rule is not used.
+    /// The JSON of the experiment for which a tab was last chosen. It is empty while the rule is not used.
+    std::string m_experiment;
 };
 
 }  // namespace gossip::ui

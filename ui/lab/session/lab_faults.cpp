@@ -79,7 +79,8 @@ bool hasStopped(const RunStatus& status, int replica)
     return state == WorkerState::diverged || state == WorkerState::crashed;
 }
 
-/// A replica counts as disconnected if it can reach fewer than half of the others, or half of them without replica 0.
+/// A replica counts as disconnected if it and those that it can reach are fewer than half of all replicas. Of two equal
+/// halves, the one without replica 0 counts as disconnected.
 bool isDisconnected(const RunStatus& status, int replica)
 {
     const int replicas = int(status.workers.size()) + (status.server ? 1 : 0);

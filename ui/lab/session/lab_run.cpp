@@ -164,6 +164,7 @@ void LabRun::addScores(const Record& record)
     appendPercent(m_curves.lowestScore, row.timeS, lowestLocalScore(row, metric));
     appendPercent(m_curves.highestScore, row.timeS, highest);
     const std::optional<double> averaged = record.averagedModelAttainable ? averagedScore(row, metric) : std::nullopt;
+    // The curve has a gap while the workers cannot all reach each other, because none could form their average.
     appendPercent(m_curves.averagedScore, row.timeS, averaged.value_or(NAN));
     if (row.testLoss) {
         m_curves.testLoss.append(row.timeS, *row.testLoss);

@@ -147,11 +147,13 @@ void LabSession::start()
     if (m_pcs.isFollowing()) {
         m_pcs.returnToThisPc();
     }
+    // The next run need not wait for the final evaluation of the last one, which the recorder collects later.
     if (m_control.releaseEndingRuns()) {
         m_pendingMixes.clear();
         m_recorder.endLater(m_control.source());
     }
     const bool isLoading = m_control.phase() == RunSession::Phase::loading;
+    // A run that is no longer recorded belongs to an experiment that the Lab has left. The start waits for its end.
     const bool isRunning = m_recorder.isRecording() && m_control.isInProgress();
     if (!isLoading && !isRunning) {
         whenIdle([this] { launchFromSettings(); });
@@ -191,6 +193,7 @@ void LabSession::startOnPcs()
 
 void LabSession::follow(const JoinedRun& joined)
 {
+    // The leader's earlier runs stay for comparison as long as it keeps to one experiment, which the name identifies.
     const std::string& experimentName = joined.run->scenario().name;
     m_history.forgetIf([&experimentName](const LabRun& run) { return run.scenario.name != experimentName; });
     m_recorder.setOrigin({});
@@ -277,6 +280,7 @@ void LabSession::replay()
 void LabSession::onStarted()
 {
     const bool isFromFolder = m_control.mainRun().engine == nullptr;
+    // An opened run begins another experiment, whose document is known only now that the folder has been read.
     if (isFromFolder) {
         m_history.clear();
         m_lesson.leave();
@@ -351,6 +355,7 @@ LabSession::Setup LabSession::shownSetup() const
     }
     const bool isFromFolder = selected->engine == nullptr;  // A folder does not know the rival of its run.
     std::string rival = isFromFolder ? m_settings.rivalProtocol() : shown.back()->scenario.protocol.id;
+    // If the last shown run has the protocol of the document, as outside a race, there is no rival.
     if (rival == selected->document.scenario().protocol.id) {
         rival.clear();
     }

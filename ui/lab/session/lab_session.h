@@ -68,7 +68,7 @@ public:
     // --- Running ---
 
     /// Starts a run of settings(), or a race if they have a rival. A run that is stopping is evaluated and saved
-    /// meanwhile.
+    /// meanwhile. It does nothing while a run of this experiment is loading, running or paused; see restart().
     void start();
     /// For the leader: ends the active run, and starts this and all later ones on the connected PCs.
     void startOnPcs();
@@ -79,7 +79,7 @@ public:
     /// Shows the next exchange, for which the run starts or proceeds if necessary.
     void nextExchange();
     [[nodiscard]] bool canReplay() const;
-    /// Runs the selected run or race again, with everything that the user did during it.
+    /// Runs the selected run or race again, with everything that the user did during it. It requires canReplay().
     void replay();
 
     // --- What the views show ---

@@ -64,6 +64,7 @@ ScenarioDocument beforeResizing(const ScenarioDocument& document, const Scenario
 std::vector<std::string> LabSettings::changedKeys() const
 {
     const Scenario& edited = scenario();
+    // The baseline has the same protocol, clock and number of workers, so what follows from those is no difference.
     const Result<ScenarioDocument> baseline = m_experiment.with(
         {settingOf(edited, "protocol.id"), settingOf(edited, "clock"), settingOf(edited, kWorkerCountKey)});
     if (!baseline) {
@@ -88,6 +89,7 @@ QString LabSettings::whyNoEffect(const std::string& path) const
 
 bool LabSettings::canRivalUse(const std::string& path) const
 {
+    // The keys below "protocol." are the parameters of the run's own protocol.
     if (rivalProtocol().empty() || path.starts_with("protocol.")) {
         return false;
     }

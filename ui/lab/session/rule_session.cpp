@@ -76,12 +76,16 @@ Result<void> RuleSession::replace(const RuleVersion& version)
 Result<void> RuleSession::write(RuleVersion version, bool isEdited)
 {
     GOSSIP_TRY_ASSIGN(const ScenarioDocument document, withRule(m_lab.settings().document(), version.text));
+    // The document may hold a slightly different text: it has no empty rule and no invalid UTF-8.
     version.text = ruleOf(document);
     remember(version, isEdited);
     m_lab.settings().adjustDocument(document);
     return {};
 }
 
+/// Makes \p version the current text, and stores it as the draft that the next start of the program finds.
+/// \param isEdited  True if the user has typed the text, and false if it comes from a file, example, version or
+/// document.
 void RuleSession::remember(const RuleVersion& version, bool isEdited)
 {
     if (version.text != text()) {
@@ -107,6 +111,7 @@ void RuleSession::followDocument()
     if (m_current && m_current->text == script) {
         return;
     }
+    // A document without a rule yields the first example. That text counts as its own only if the experiment runs it.
     const bool isRuleExperiment = m_lab.settings().experiment().scenario().protocol.id == kRuleId;
     const bool hasOwnRule = script != ruleExamples().front().text || isRuleExperiment;
     if (hasOwnRule) {

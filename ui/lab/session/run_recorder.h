@@ -34,14 +34,20 @@ public:
     };
     void setOrigin(Origin origin) { m_origin = std::move(origin); }  ///< Applies to the runs that begin afterward.
 
-    /// Adds the runs of \p source to the history, and selects the first.
+    /// Adds the runs of \p source to the history, and selects the first. Two runs are a race, and each becomes the
+    /// LabRun::opponent of the other. Outside a lesson, it first forgets the superseded runs: those that failed in the
+    /// user's rule and, if a race with that rule begins, those that it repeats and the user did not interfere with.
     void begin(const RunSource& source);
     [[nodiscard]] bool isRecording() const { return !m_recorded.empty(); }
     [[nodiscard]] bool isRecording(const LabRunPtr& run) const;
+    /// Must be called once for each RunSession::updated(), because the next update overwrites SourceRun::latest.
     void addLatestUpdates(const RunSource& source);
     /// Stores the summaries, stops recording, and returns the first run. It requires isRecording().
+    /// \param isFollowingLeader  True if another PC leads the run. This PC's summary then covers only its own workers,
+    /// so its final record is replaced by the last one of the leader's view, which covers all.
     LabRunPtr end(const RunSource& source, bool isFollowingLeader);
     /// Stops recording, and adds the last updates and the summaries when the runs have been evaluated and saved.
+    /// It takes the place of end() after RunSession::releaseEndingRuns(), so that the next run can begin meanwhile.
     void endLater(const RunSource& source);
     /// Stops recording, because the runs belong to an experiment that the Lab has left.
     void detach() { m_recorded.clear(); }

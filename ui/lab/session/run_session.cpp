@@ -35,6 +35,7 @@ std::optional<RunFailure> failureOfEndedRuns(std::span<const SourceRun> runs)
 {
     const SourceRun& run = runs.front();
     const Summary& summary = *run.summary;
+    // FailureKind::other has no remedy, so only the signal failed() reports it.
     if (summary.outcome == RunState::failed && summary.failure != FailureKind::other) {
         const std::string folder = QDir::toNativeSeparators(run.folder).toStdString();
         return RunFailure{.kind = summary.failure,
@@ -327,6 +328,7 @@ void RunSession::leave()
 
 bool RunSession::releaseEndingRuns()
 {
+    // Without polling, `stopping` means that loading is being canceled, and there are no runs to release.
     if (m_phase != Phase::stopping || !m_pollTimer.isActive() || isDistributed()) {
         return false;
     }

@@ -23,6 +23,7 @@ constexpr double kSliderMovementS = 1.5;  // Changes of one setting that follow 
 constexpr double kRecentFaultS = 6.0;     // How long the end of a fault is announced.
 constexpr double kMinStandstillS = 1.0;
 
+/// A slider's network command sets only one of loss, latency and bandwidth, so the first two tell all three apart.
 bool changesSameSetting(const Fault& a, const Fault& b)
 {
     return a.kind == b.kind && a.loss.has_value() == b.loss.has_value() &&
@@ -66,6 +67,7 @@ QString RunTexts::replicaTitle(const Scenario& scenario, int replica)
     if (name.front().isDigit()) {
         return tr("Worker %1").arg(name);
     }
+    // The dataset "surface" has the synthetic inspection images, whose workers stand for factories.
     const bool isFactoryLetter = name.size() == 1 && scenario.dataset.id == "surface";
     return isFactoryLetter ? tr("Factory %1").arg(name) : name;
 }
@@ -132,6 +134,7 @@ std::vector<std::string> differingKeys(const Scenario& scenario, const Scenario&
     const bool isSameProtocol = scenario.protocol.id == experiment.protocol.id;
     std::vector<std::string> keys;
     for (const std::string& key : activeParameterKeys(scenario.protocol)) {
+        // Of two different protocols, only the exchange rates can be compared.
         if (isSameProtocol || key == "protocol.probability" || key == "protocol.tau") {
             keys.push_back(key);
         }

@@ -312,7 +312,8 @@ void SettingsSheet::reset()
     const Scenario& opened = m_lab.settings().experiment().scenario();
     m_lab.settings().setDocument(m_lab.settings().experiment());
     for (const FieldInfo& field : editableFields(opened)) {
-        // The sliders must keep showing the values of the run in progress.
+        // The sliders must keep showing the values of the run in progress. setDocument() does not reach that run, so
+        // each slider's key that has changed is set once more, which sends it the command.
         const std::string json = fieldValue(opened, field.path);
         if (settingCommand(before, field.path) && json != fieldValue(before, field.path)) {
             m_lab.settings().setField(field.path, json);

@@ -186,6 +186,7 @@ void AdaptiveProbability::serialize(Archive& archive)
     archive.bounded(m_commanded, 0.0, 1.0);
     archive.bounded(m_probability, 0.0, 1.0);
     archive.bounded(m_lastStepS, -1.0, kMaxTimeS);
+    // m_tokens is not a time, but the same bounds suit it.
     archive.seconds(m_stepS, m_messageS, m_queueS, m_tokens, m_earnedS);
     archive(m_pushed, m_hasMixed);
 }

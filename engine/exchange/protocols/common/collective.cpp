@@ -33,6 +33,8 @@ Collective chosenCollective(Collective wanted, const RunConstants& run)
     if (run.isDistributed && run.network.latencyMs == 0.0) {
         return Collective::sharded;
     }
+    // By the times in collective.h, the ring is never faster than the sharded exchange. That leaves one stage with the
+    // whole array against two stages with one n-th of it.
     const auto stageS = [&](std::size_t bytes) {
         return 1e-3 * (run.network.latencyMs + run.network.jitterMs) +
                double(n - 1) * serializationS(run.network, bytes + kHeaderBytes);

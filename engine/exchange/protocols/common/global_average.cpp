@@ -68,6 +68,8 @@ Chunk chunkOf(Collective collective, const WorkerSet& members, std::uint32_t sta
     const auto size = std::size_t(members.size());
     std::size_t number = 0;
     if (collective == Collective::ring) {  // Each chunk moves on by one worker per stage.
+        // The member at position i sends chunk (i − stage) mod size, and `to` is at i + 1. Adding 2 · size keeps the
+        // unsigned number from wrapping around.
         number = (std::size_t(members.indexOf(to)) + 2 * size - stage - 1) % size;
     } else {  // Each worker first collects its own chunk from all others, and then sends them its mean.
         const int owner = stage == 0 ? to : from;
@@ -227,6 +229,8 @@ void GlobalAverage::addRingChunk(const Worker& worker, const Message& message)
     const auto n = std::uint32_t(m_members->workers.size());
     const std::span<float> mine = workChunk(Collective::ring, message.from, worker.id());
     // The first n − 1 stages pass on partial sums (reduce-scatter), and the others the finished means (all-gather).
+    // While summing, the message has m_stage + 1 terms, and `mine` adds one. Afterward, `mine` still holds the partial
+    // sum of m_stage + 2 − n terms that this worker passed on earlier.
     const bool isSumming = m_stage < n - 1;
     if (isSumming && message.hasValues()) {
         addScaled(mine, message.rawValues().first(mine.size()), 1.0F);
@@ -372,6 +376,7 @@ void GlobalAverage::receive(Worker& worker, Message message)
         // If this worker is behind, the chunk is used once the state has arrived.
         keepChunk(worker, std::move(message));
     } else if (isAboutState) {
+        // A StateHeader without values is a request.
         sendState(worker, message.from);
     } else {
         keepChunk(worker, std::move(message));

@@ -24,6 +24,7 @@ public:
 
     void beforeStep(Worker& worker) override
     {
+        // The gradient is taken at a copy x̂, so that averages may change x during the step.
         worker.setGradientPoint(worker.parameters());
         if (const auto partner = randomNeighbor(worker)) {
             offer(worker, *partner);

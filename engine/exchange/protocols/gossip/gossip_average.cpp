@@ -56,6 +56,7 @@ public:
     {
         Message& newest = m_inbox.emplace_back(std::move(message));
         if (m_inbox.size() > 1) {
+            // The newest message is to make up ½ of the result, of which the whole inbox makes up inboxShare().
             mixInto(m_inbox.front().rawValues(), newest.rawValues(), float(0.5 / inboxShare()));
             newest.dropValues();
         }

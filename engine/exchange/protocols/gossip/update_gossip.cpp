@@ -193,6 +193,8 @@ void UpdateGossip::moveUpdateToResidual(Worker& worker)
 {
     const float updateFactor = stragglerFactor();
     const float ahead = delaySteps() + 0.5F;  // On average, the peers are halfway through their next steps.
+    // If every step adds the same u, then l settles at u · leadDecay/(1 − leadDecay) = ahead · u. Likewise, m_recent
+    // grows from ahead − 1 to ahead steps' worth of changes during a step, which is one delay on average.
     const float leadDecay = ahead / (ahead + 1.0F);
     const float recentDecay = std::max(0.0F, (ahead - 1.0F) / ahead);
     const std::span<float> x = worker.parameters();
@@ -264,6 +266,7 @@ void UpdateGossip::startIfNew(Worker& worker)
         m_lead = FlatArray(m_model.size());
         m_residual = m_lead;
         m_steppedS = worker.nowS();
+        // A random start keeps the workers from all pushing their models at the same step.
         m_pushCredit = worker.random().uniform();
     }
 }
@@ -355,6 +358,7 @@ void UpdateGossip::pushModelIfDue(Worker& worker)
 
 void UpdateGossip::averageWithModel(Worker& worker, Message& message)
 {
+    // On average, m_recent covers at least half a step, so it is scaled down if the delay is shorter than that.
     addScaled(message.rawValues(), m_recent, std::min(1.0F, 2.0F * delaySteps()));
     worker.recordMix(message.from, message.senderStep, 0.5);
     mixInto(worker.parameters(), message.rawValues(), 0.5F);

@@ -107,6 +107,7 @@ public:
         grantStep();
         if (m_hasCrashed) {
             m_hasCrashed = false;
+            // Running the top level resets the variables. It also gives w its first value, which would create weight.
             const std::optional<double> rejoinedWeight = m_weight;
             runTopLevel();
             m_weight = rejoinedWeight;
@@ -137,6 +138,7 @@ public:
         if (!message.isWhole()) {
             return;  // Only a damaged checkpoint has such a message.
         }
+        // A full inbox drops the message, unless the rule has a sum-weight, which must not be lost.
         if (m_inbox.size() < kMaxInbox) {
             m_inbox.push_back(std::move(message));
         } else if (m_weight) {
@@ -562,6 +564,7 @@ private:
                                  .header = header};
         // Either merging or a timeout bounds the memory of reliable delivery.
         constexpr double kDeliveryTimeoutS = 10.0;
+        // Merging would lose the numbers of one message, and is meaningful only for weighted models.
         const bool hasNumbers = !std::isnan(header.numbers.front());
         if (weight > 0.0 && isModel && !hasNumbers) {
             outgoing.mergePolicy = MergePolicy::byWeight;

@@ -61,6 +61,7 @@ public:
     template <auto kFunction, class Owner = Sandbox>
     static int callable(lua_State* state)
     {
+        // reset() has stored the sandbox's address in the space that Lua reserves for its host.
         Sandbox& sandbox = **static_cast<Sandbox**>(lua_getextraspace(state));
         try {
             return std::invoke(kFunction, static_cast<Owner&>(sandbox));

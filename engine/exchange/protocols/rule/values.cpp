@@ -275,6 +275,7 @@ int listPairs(Sandbox& sandbox)
 }
 
 /// Implements `#`; see withReproducibleLength(). It finds an entry that is followed by nil, by bisection.
+/// The table is argument 2, because the call comes from `true^t`.
 int listLength(Sandbox& sandbox)
 {
     lua_State* lua = sandbox.lua();

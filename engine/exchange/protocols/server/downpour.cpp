@@ -89,7 +89,7 @@ private:
 
     FlatArray m_base;    ///< x at the latest pull or push; the next push is x minus this.
     FlatArray m_sum;     ///< The values of the latest push.
-    FlatArray m_pulled;  ///< The server's latest reply, by which the worker is scored.
+    FlatArray m_pulled;  ///< The server's latest reply, by which the worker is scored; if empty, x is scored.
 };
 
 /// The parameter server of Downpour SGD: adds each pushed update to its parameters and replies with the result.

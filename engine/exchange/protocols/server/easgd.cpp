@@ -48,6 +48,7 @@ public:
             return alpha > 0.0 ? alpha : kDefaultBeta / workers;
         }
     };
+    /// The server has already moved by e when it replies, so replies must not expire, and waiting ones are summed.
     explicit Easgd(const Options& options) : ServerClient(options.tau, MergePolicy::bySum) {}
 
 private:

@@ -114,6 +114,8 @@ private:
         return frame.at(m_scratch.flat);
     }
 
+    /// For each output pixel and tap, adds Σ over filters of diff × weight to the input pixel under that tap. Windows
+    /// reach into the padding, so with padding the sums are collected in a padded buffer first.
     void computeInputGradient(const Frame& frame, const float* diff, int count, float* diffSrc) const
     {
         const ConvolutionSizes& s = m_sizes;
@@ -185,7 +187,9 @@ private:
     DenseScratch m_scratch;
     std::optional<MaxPoolingPasses> m_pooling;
     std::vector<std::uint32_t> m_terms;  ///< Offsets of all filters within a pixel.
-    std::vector<PixelPair> m_outputs;    ///< Offsets of every output pixel of a full image group.
+    /// For every output pixel of a full image group: its offset in the NHWC gradient, and that of its window in the
+    /// gradient of the padded input.
+    std::vector<PixelPair> m_outputs;
 };
 
 }  // namespace

@@ -6,6 +6,10 @@
 #include "engine/learning/nn/layers/pooling.h"
 
 /// Memory layouts and iteration helpers shared by the passes of a FusedConvolution.
+///
+/// A window is the part of the input that one output pixel reads. A tap is one position within it, and a term is one
+/// input channel at one tap. A block is as many channels as a SIMD vector has lanes. The weights and their gradient
+/// have the layout [block of filters][tap][input channel][filter within the block].
 namespace gossip::nn {
 
 /// The memory layout of a batch of feature maps, with strides in floats. If the channels fill whole vectors they are
@@ -115,7 +119,8 @@ void copyPixels(const float* from, std::size_t fromStep, float* to, std::size_t 
 void copyTransposed(const float* from, std::size_t fromStep, float* to, std::size_t toStep, std::size_t rows,
                     std::size_t columns);
 
-/// Allocates scratch memory for \p count values of type T.
+/// Allocates scratch memory for \p count values of type T. Keep the returned tensor until all other memory of the step
+/// is allocated, because its range is reused as soon as it is destroyed.
 template <class T = float>
 Tensor allocateScratch(ProgramBuilder& builder, std::size_t count)
 {

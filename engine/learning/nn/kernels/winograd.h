@@ -109,7 +109,8 @@ struct Tiling {
     static constexpr std::size_t kProducts = kInputSide * kInputSide;
     static constexpr std::array<double, kInputSide - 1> kPoints = interpolationPoints<FilterSide>();
 
-    /// The filter transform G.
+    /// The filter transform G. Row j holds the powers of point j, divided by the product of (point j − point) over all
+    /// other points.
     static constexpr auto kFilterTransform = [] {
         Transform<kInputSide, FilterSide> matrix{};
         for (std::size_t j = 0; j < kPoints.size(); ++j) {
@@ -144,7 +145,7 @@ struct Tiling {
         return matrix;
     }();
 
-    /// The output transform Aᵀ.
+    /// The output transform Aᵀ. Column j holds the powers of point j.
     static constexpr auto kOutputTransform = [] {
         Transform<kOutputSide, kInputSide> matrix{};
         for (std::size_t j = 0; j < kPoints.size(); ++j) {

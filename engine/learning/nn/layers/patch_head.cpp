@@ -112,6 +112,8 @@ private:
             }
             return 0.0F;
         }
+        // The heat w · (x − mean) / deviation + bias is rewritten as (w / deviation) · x + offset, so that it can be
+        // computed from the stored features x. `pooled` holds the scaled weights until the heat map is complete.
         const std::span<float> scaledWeights = pooled;
         const float* weights = frame.at(m_weights) + m_goodClass * m_features;
         std::ranges::transform(std::span(weights, m_features), scaling.deviation, scaledWeights.begin(),
@@ -149,6 +151,8 @@ private:
             const float target = labelTarget + smoothing / float(choices);
             float diffLogit = 0.0F;
             if (k == m_goodClass) {
+                // This is the binary cross-entropy. The sign of its gradient is reversed, because this row scores
+                // defects and the logit is the negated score. The score's gradient for the row's weights is `pooled`.
                 const float total = logSumOfExponentials(std::array{logits[k], 0.0F});
                 diffLogit = weight * (target - std::exp(logits[k] - total));
                 frame.loss += double(weight * (total - target * logits[k]));

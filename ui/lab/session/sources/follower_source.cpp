@@ -44,10 +44,12 @@ bool FollowerSource::drain()
     const RunState shownState = run.latest.status.state;
     const bool hasLastFrame = shownState == RunState::finished || shownState == RunState::stopped;
     const bool isOver = hasEnded && (hasLastFrame || m_hasLeft || m_nextFrameDeadline.hasExpired());
+    // The leader's last frame will not come, so the view ends with this PC's own final record.
     if (isOver && !hasLastFrame) {
         m_view.add(run.engine->wait().final);
     }
     m_view.drain(run.latest);
+    // The view may still say running or paused. Those two precede `stopping` in RunState, so an outcome is kept.
     if (hasEnded || m_hasLeft) {
         run.latest.status.state = std::max(run.latest.status.state, RunState::stopping);
     }

@@ -25,6 +25,8 @@ void destroyRun(Run* run, const QString& folder, bool isTemporary)
     run->leave();
     const std::uint64_t steps = run->wait().final.metrics.steps;
     delete run;
+    // Only a folder that still holds this run's result may be deleted later as an unsaved run; see kMaxUnsavedRuns.
+    // Equal numbers of steps show that it does.
     const auto saved = readSummaryFile(folder.toStdString());
     if (isTemporary) {
         QDir(folder).removeRecursively();
@@ -42,6 +44,7 @@ void destroyRunOffGuiThread(Run* run, const QString& folder, bool isTemporary)
         destroyRun(run, folder, isTemporary);
         return;
     }
+    // The task outlives this temporary job, and the program waits for it before it ends.
     BackgroundJob().start([run, folder, isTemporary] {
         destroyRun(run, folder, isTemporary);
         return nullptr;
@@ -101,6 +104,7 @@ RunOptions LaunchedSource::optionsFor(const Scenario& scenario, const QString& f
 {
     RunOptions options;
     options.folder = QDir::toNativeSeparators(folder).toStdString();
+    // The user may restart the workers that are down.
     options.waitWhenStalled = true;
     options.pace = m_initialPace;
     options.writesCheckpoints = !m_isTemporary;

@@ -27,6 +27,7 @@ bool RunReplay::next(RunUpdate& update)
         Record& record = m_files.records[m_nextRecord];
         const bool isLast = m_nextRecord + 1 == all;  // The last record brings all remaining events.
         replayEvents(isLast ? INFINITY : record.metrics.timeS, update.delta.events);
+        // Only an evaluation records the groups that cannot reach each other, so its finding holds until the next one.
         if (record.metrics.testAccuracy) {
             m_averagedModelAttainable = record.groups.empty();
         }
@@ -109,6 +110,8 @@ void RunReplay::applyEvent(const Event& event)
     }
 }
 
+/// Returns the groups of live workers that can reach each other. If \p record lists none, the sides of the present
+/// partition stand in for them.
 std::vector<std::vector<int>> RunReplay::islandsOf(const Record& record) const
 {
     std::vector<std::vector<int>> islands;

@@ -11,7 +11,7 @@
 
 namespace gossip::ui {
 
-/// Converts the contents of a run folder into the sequence of updates that a live observer would have received. There
+/// Converts the contents of a run folder into the sequence of updates that Run::drain() would have given. There
 /// is one update per record or, for long runs, per several records (at most kMaxUpdates in total). Data that the files
 /// lack (messages in flight, per-step losses, waiting states) is omitted. The class has no GUI dependencies.
 class RunReplay {

@@ -30,6 +30,7 @@ void RunSource::abandon() {}
 void RunSource::begin()
 {
     for (const SourceRun& run : m_runs) {
+        // The default horizon is infinite, so this lifts the hold at time 0.
         run.engine->setHorizon(RunOptions().horizonS);
     }
 }
