@@ -265,7 +265,7 @@ Section comparisonSettingsSection(const ComparisonResult& result, const Scenario
                                   .versions = {},
                                   .machine = {},
                                   .commandLine = "gossiplab-cli compare experiment.json",
-                                  .isSingleProtocol = false,
+                                  .isComparison = true,
                                   .variantRows = variantSettingRows(result)};
     if (featuredRun) {
         reproduction.versions = featuredRun->files.versions;

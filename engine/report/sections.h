@@ -43,8 +43,8 @@ struct ReproductionInfo {
     const Scenario& scenario;
     std::string versions;
     std::string machine;
-    std::string commandLine;       ///< Shell command that repeats it.
-    bool isSingleProtocol = true;  ///< False for a comparison, whose `variantRows` list the protocols' parameters.
+    std::string commandLine;    ///< Shell command that repeats it.
+    bool isComparison = false;  ///< If true, `variantRows` list the protocols' parameters.
     double wallSeconds = 0.0;
     std::optional<double> stoppedAtS = {};  ///< When the user stopped the run, in its own time.
     /// The effective settings of the variants of a comparison, shown in place of the scenario's values. Each row has

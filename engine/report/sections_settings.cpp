@@ -122,7 +122,7 @@ Table settingsTable(const ReproductionInfo& reproduction)
         const char* path = "topology_changes";
         table.rows.push_back({{keyLabel(path), settingValueOf(reproduction, path), verbatim(path)}});
     }
-    if (reproduction.isSingleProtocol) {
+    if (!reproduction.isComparison) {
         addProtocolParameterRows(reproduction, table.rows);
     }
     table.rows.insert(table.rows.end(), reproduction.variantRows.begin(), reproduction.variantRows.end());
@@ -177,8 +177,7 @@ Table environmentTable(const ReproductionInfo& reproduction)
 
 LocalizedText describeCommand(const ReproductionInfo& reproduction)
 {
-    // Only the report of a comparison has such rows.
-    if (!reproduction.variantRows.empty()) {
+    if (reproduction.isComparison) {
         return {GOSSIP_TEXT("The command below reproduces the comparison from the plan file in its folder. The "
                             "scenario of the leading variant is embedded in this file."),
                 {}};

@@ -7,6 +7,7 @@
 #include "cli/shared_options.h"
 #include "cli/user_data.h"
 #include "datasets/import/import.h"
+#include "engine/core/json/json_document.h"
 #include "engine/core/platform/atomic_file.h"
 #include "engine/core/platform/files.h"
 #include "engine/core/text/format.h"
@@ -236,14 +237,22 @@ Result<void> writeImportFiles(const UserData& user, const DataArguments& argumen
     return platform::writeFileAtomically(arguments.scenario, user.document.fileText(folder));
 }
 
+/// Fails if an output would replace a file of the user's data. A scenario that lies among them may be replaced.
+Result<void> checkOutputsKeepData(const DataArguments& arguments)
+{
+    GOSSIP_TRY(platform::checkKeepsInput(arguments.csv, arguments.path));
+    const std::string replaced = platform::readFile(arguments.scenario, kMaxDocumentBytes).value_or("");
+    if (ScenarioDocument::parse(replaced, {}, std::filesystem::path(arguments.scenario).parent_path().string())) {
+        return {};
+    }
+    return platform::checkKeepsInput(arguments.scenario, arguments.path);
+}
+
 /// Inspects a user dataset and prints its contents and the proposed training setup. Returns the exit code.
 int dataCommand(const DataArguments& arguments)
 {
-    for (const std::string& output : {arguments.csv, arguments.scenario}) {
-        const Result<void> kept = platform::checkKeepsInput(output, arguments.path);
-        if (!kept && lowercaseExtension(output) != "json") {
-            return printDiagnostic(kept.error().str(), kExitBadInput);
-        }
+    if (const Result<void> kept = checkOutputsKeepData(arguments); !kept) {
+        return printDiagnostic(kept.error().str(), kExitBadInput);
     }
     installSignalHandlers();
     const Result<UserData> user = inspectUserData(arguments.path, arguments.settings, arguments.quiet);

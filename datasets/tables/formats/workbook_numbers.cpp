@@ -116,13 +116,16 @@ NumberStyle numberStyleOf(std::string_view code)
     const auto hasAnyOf = [&placeholders](const char* characters) {
         return placeholders.find_first_of(characters) != std::string::npos;
     };
+    if (placeholders == "standard") {  // German programs write this for "General".
+        return NumberStyle::plain;
+    }
     if (hasAnyOf("0#?") && !hasAnyOf(":")) {  // Some programs do not quote a unit, as in 0.00 mm.
         return NumberStyle::plain;
     }
     if (hasAnyOf("hs:")) {
         return hasAnyOf("yd") ? NumberStyle::dateAndTime : NumberStyle::time;
     }
-    if (hasAnyOf("ymd") && placeholders != "standard") {
+    if (hasAnyOf("ymd")) {
         return NumberStyle::date;
     }
     return NumberStyle::plain;

@@ -7,6 +7,7 @@
 #include "engine/core/text/format.h"
 #include "engine/core/text/joined_texts.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/learning/data/fingerprint.h"
 #include "engine/scenario/fields.h"
 #include "engine/scenario/key_labels.h"
 
@@ -183,7 +184,7 @@ Result<void> readScores(const ComparisonPlan& plan, const VariantRows& rows, con
                          {runFolder});
         }
         evidence.testLabels = models.front().test.labels;
-        evidence.testSet = row->data.substr(row->data.rfind(',') + 1);
+        evidence.testSet = data::DatasetFingerprint::testSamplesIn(row->data);
         for (const ModelPredictions& model : models) {
             compare::addScaled(evidence.scores[row->seed],
                                compare::measureScore(model.test, plan.firstScenario.evaluation.metric),

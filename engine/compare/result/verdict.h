@@ -14,9 +14,7 @@ namespace gossip::compare {
 struct VariantEvidence {
     MeasurementsBySeed scores;
     std::vector<std::uint16_t> testLabels;
-    /// The last field of the DatasetFingerprint. It is that of the test samples only for data without a backbone, a
-    /// validation set and sites.
-    std::string testSet;
+    std::string testSet;       ///< See DatasetFingerprint::testSamplesIn().
     SeedValues distances;      ///< The averaging error if the workload has one, and otherwise the consensus distance.
     SeedValues timesS;         ///< To the target, or to the end of a run that did not reach it.
     double resolutionS = 0.0;  ///< The mean time between the evaluations at which the target was missed and reached.

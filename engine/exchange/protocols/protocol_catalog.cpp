@@ -138,7 +138,11 @@ bool isReliable(Delivery delivery, const ProtocolSpec& spec)
 bool isGossip(const std::string& protocol)
 {
     const ProtocolInfo* info = findProtocol(protocol);
-    return info != nullptr && info->exchanges && !info->barrier && !info->hasServer;
+    if (info == nullptr || !info->exchanges) {
+        return false;
+    }
+    const bool waitsForOthers = info->barrier || info->family == ProtocolFamily::allReduce;
+    return !waitsForOthers && !info->hasServer;
 }
 
 void adaptToProtocol(Scenario& scenario)

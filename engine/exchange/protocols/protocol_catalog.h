@@ -63,8 +63,8 @@ const ProtocolInfo* findProtocol(const std::string& id);
 double effectiveTimeout(const ProtocolSpec& spec);
 /// Returns whether lost messages are retransmitted, using the protocol's default if \p delivery leaves it open.
 bool isReliable(Delivery delivery, const ProtocolSpec& spec);
-/// Returns true if the protocol's workers exchange models directly, without a server and without
-/// ProtocolInfo::barrier. This includes sparse broadcast, whose waits have a timeout by default.
+/// Returns true if the protocol's workers exchange models directly, without a server and without waiting for
+/// each other in every round.
 bool isGossip(const std::string& protocol);
 
 /// The mean traffic of one step of one worker.

@@ -20,6 +20,7 @@ constexpr std::array kFingerprintFields{GOSSIP_TEXT("channels, height and width"
                                         GOSSIP_TEXT("sites")};
 /// The value of a field that a dataset does not have.
 constexpr const char* kAbsent = "–";
+constexpr std::string_view kFieldSeparator = ", ";
 
 /// Formats a count and a checksum, e.g. "60000 (CRC 0a1b2c3d)".
 std::string formatCountAndChecksum(std::size_t count, std::uint32_t sum)
@@ -140,11 +141,26 @@ std::string DatasetFingerprint::str() const
             continue;
         }
         if (!all.empty()) {
-            all += ", ";
+            all += kFieldSeparator;
         }
         all += each;
     }
     return all;
+}
+
+std::string DatasetFingerprint::testSamplesIn(const std::string& description)
+{
+    constexpr int kEarlierFields = 3;  // These are never absent, and contain no comma.
+    std::size_t begin = 0;
+    for (int field = 0; field < kEarlierFields; ++field) {
+        const std::size_t separator = description.find(kFieldSeparator, begin);
+        if (separator == std::string::npos) {
+            return {};
+        }
+        begin = separator + kFieldSeparator.size();
+    }
+    const std::string rest = description.substr(begin);
+    return rest.substr(0, rest.find(kFieldSeparator));
 }
 
 void DatasetFingerprint::serialize(Archive& archive)

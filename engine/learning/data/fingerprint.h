@@ -29,6 +29,8 @@ public:
     [[nodiscard]] Result<void> verifyMatches(const DatasetFingerprint& current, const std::string& folder) const;
     /// Returns a one-line description for summary.json, or an empty string if there is no data.
     [[nodiscard]] std::string str() const;
+    /// Returns the part of a result of str() that describes the test samples, or an empty string if it has none.
+    [[nodiscard]] static std::string testSamplesIn(const std::string& description);
     void serialize(Archive& archive);
 
 private:

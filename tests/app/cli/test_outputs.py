@@ -191,6 +191,14 @@ class Outputs(unittest.TestCase):
         self.assertEqual([question["kind"] for question in report["questions"]], ["sites"])
         self.assertEqual([warning["kind"] for warning in report["warnings"]], ["shortcut", "unused_samples"])
 
+        # Among the user's files, only an earlier scenario may be replaced.
+        annotations = pathlib.Path("in/images/annotations.json")
+        annotations.write_text('{"boxes": []}')
+        cli("data", "in/images", "--scenario", str(annotations), code=2)
+        self.assertEqual(annotations.read_text(), '{"boxes": []}')
+        for _ in range(2):
+            cli("data", "in/images", "--scenario", "in/images/scenario.json")
+
     def test_run(self):
         run = "run", "parts.json", *SHORT, "--set=network.loss=0.2"
         text = cli(*run, "-o", "r")

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/tables/formats/workbook_numbers.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/run/folder/csv_builder.h"
 #include "engine/run/folder/csv_reader.h"
@@ -78,6 +79,7 @@ private Q_SLOTS:
     void choosesTheSheet();
     void formulasWithoutResultsAreRefused();
     void workbookCellsBecomeText();
+    void theGeneralFormatIsNoDate();
     void hostileWorkbooksAreRefused();
     void otherFilesAreReadOrNamed_data();
     void otherFilesAreReadOrNamed();
@@ -186,6 +188,12 @@ void TestTableFiles::workbookCellsBecomeText()
     QVERIFY2(table, qPrintable(outline(table)));
     QCOMPARE(rowText(*table, 0), "判定|a & b|x||50.1|100000|TRUE|#DIV/0!|NG|2024-01-01|2024-01-01 18:00:00|12:00:00|"
                                  "10000000.12345679|0.07");
+}
+
+void TestTableFiles::theGeneralFormatIsNoDate()
+{
+    QCOMPARE(numberStyleOf("General"), NumberStyle::plain);
+    QCOMPARE(numberStyleOf("Standard"), NumberStyle::plain);
 }
 
 void TestTableFiles::hostileWorkbooksAreRefused()

@@ -185,7 +185,8 @@ void TestSettingEffects::aRaceSaysWhatOneSideIgnores()
 void TestSettingEffects::aStudyRefusesWhatItCannotUse()
 {
     const QTemporaryDir dir;
-    for (const std::string setting : {"protocol.id=allreduce", R"(faults=[{"kind": "crash", "workers": [1]}])"}) {
+    for (const std::string setting :
+         {"protocol.id=allreduce", "protocol.id=sparse-broadcast", R"(faults=[{"kind": "crash", "workers": [1]}])"}) {
         const Result<Study> study = runStudy(
             {.folder = dir.filePath("study").toStdString(), .scenario = scenarioFrom(kSmallScenario, {setting})});
         QVERIFY(!study && study.error().str().starts_with(keyOfSetting(setting) + ": a study"));
