@@ -17,7 +17,8 @@ template <typename Function>
 class OrderedTask {
 public:
     explicit OrderedTask(Function function) : m_function(std::move(function)) {}
-    /// The library moves the function into its queue, so the release must come after that move.
+    /// Moving the task writes its captures, so the release must follow the last move before the hand-over. This is the
+    /// only release: a task must be moved at least once, as it is into TBB's queue or into a Qt event.
     OrderedTask(OrderedTask&& other) noexcept : m_function(std::move(other.m_function))
     {
         orderedTasks.fetch_add(1, std::memory_order_release);

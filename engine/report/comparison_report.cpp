@@ -36,7 +36,8 @@ VariantCell meanCell(std::optional<Estimate> VariantResult::*metric, std::string
     };
 }
 
-/// Returns nullopt unless the comparison has chosen exchange rates.
+/// Returns nullopt unless the comparison has chosen exchange rates. A search chooses one while it runs, so that rate is
+/// in the trial. A traffic budget sets one during planning, so that rate is among the variant's values.
 std::optional<LocalizedText> exchangeRateText(const ComparisonResult& result, const VariantResult& variant)
 {
     const std::string key = exchangeRateKey(variant.variant.protocol);
@@ -78,21 +79,39 @@ LocalizedText timeTitle(const ComparisonResult& result)
     return {GOSSIP_TEXT("Time to %1 [s]"), {formatCompactPercent(result.plan.firstScenario.effectiveTargetAccuracy())}};
 }
 
+/// Returns 0 if \p scenario has no target.
+double targetAccuracyOrZero(const Scenario& scenario)
+{
+    return scenario.workload == Workload::training ? scenario.effectiveTargetAccuracy() : 0.0;
+}
+
 /// Returns curves without groups.
 CurveSet emptyCurveSet(const Scenario& scenario)
 {
-    const double target = scenario.workload == Workload::training ? scenario.effectiveTargetAccuracy() : 0.0;
     return {.groups = {},
             .metric = scenario.evaluation.metric,
-            .targetAccuracy = target,
+            .targetAccuracy = targetAccuracyOrZero(scenario),
             .isSimulated = scenario.clock == Clock::simulated};
+}
+
+// What the report shows depends on what became of the target. A variant has "lost" it if it reached it and fell back.
+//
+//   Case                                                Ranked by   Race chart   Final values and curves
+//   not ranksByTime, as when no variant has kept it     quality     no           yes
+//   ranksByTime, but a variant has lost it              time        no           yes
+//   isDecidedByArrival(), and the runs go on after it   time        yes          yes
+//   endsAtTarget()                                      time        yes          no
+
+/// Returns true if the times to the target rank the variants, and none has lost the target afterward.
+bool isDecidedByArrival(const ComparisonResult& result)
+{
+    return result.ranksByTime && std::ranges::none_of(result.variants, &VariantResult::hasLostTarget);
 }
 
 /// Returns true if the runs end at the target. The final accuracy of those that reach it then says nothing.
 bool endsAtTarget(const ComparisonResult& result)
 {
-    return result.ranksByTime && result.plan.firstScenario.stop.targetAccuracy > 0.0 &&
-           std::ranges::none_of(result.variants, &VariantResult::hasLostTarget);
+    return isDecidedByArrival(result) && result.plan.firstScenario.stop.targetAccuracy > 0.0;
 }
 
 /// Draws one line through the variants of each series, which are consecutive variants with the same
@@ -111,7 +130,7 @@ LineFigure seriesFigure(const ComparisonResult& result, CurveMetric metric,
             continue;
         }
         const Point point = pointOf(variant);
-        if (std::isfinite(point.x + point.y)) {
+        if (std::isfinite(point.x) && std::isfinite(point.y)) {
             points.back().push_back(point);
         }
     }
@@ -160,6 +179,7 @@ LineFigure measureAgainstNetwork(const ComparisonResult& result, CurveMetric met
         const auto hasKeptTarget = [](const VariantResult& variant) { return variant.timeToKeptTargetS().has_value(); };
         const bool hasMiss = limitS > 0.0 && !std::ranges::all_of(result.variants, hasKeptTarget);
         figure.y = {.title = timeTitle(result)};
+        // The axis now shows time, so the line cannot mark the target accuracy. It marks where the misses are drawn.
         figure.targetLine.reset();
         if (hasMiss) {
             figure.targetLine = {{GOSSIP_TEXT("not reached"), {}}, limitS};
@@ -288,6 +308,7 @@ HeatMap gridHeatMap(const ComparisonResult& result, const GridSide& across, cons
                     .score = sharePosition(worst, best, measure->mean),
                     .isBest = result.hasWinner && result.leader == i};
         }
+        // A variant that has missed or lost the target has no shade, but its cell still says what happened.
         if (result.ranksByTime) {
             cell.text = amountToTargetText(result.variants[i], formatTimeToTarget);
         }
@@ -409,7 +430,7 @@ Table variantTable(const ComparisonResult& result)
         addVariantColumn(table, result.variants, std::move(title), cellOf);
     };
     const bool showsFinalValues = !endsAtTarget(result);
-    const bool hasTarget = emptyCurveSet(result.plan.firstScenario).targetAccuracy > 0.0;
+    const bool hasTarget = targetAccuracyOrZero(result.plan.firstScenario) > 0.0;
     if (hasTarget) {
         addColumn(timeTitle(result),
                   [&](const VariantResult& variant) { return timeToTargetCell(variant, showsFinalValues); });
@@ -457,7 +478,7 @@ std::vector<Figure> variantFigures(const ComparisonResult& result, const std::ve
         curves.groups.push_back({variant.name, variant.variant.protocol, variant.curves});
     }
     // The chart of the race ends soon after the last arrival, and would hide that the target was lost again.
-    if (result.ranksByTime && std::ranges::none_of(result.variants, &VariantResult::hasLostTarget)) {
+    if (isDecidedByArrival(result)) {
         figures.emplace_back(raceFigure(curves, result));
     }
     if (endsAtTarget(result)) {  // Means over the seeds would end with the fastest run.

@@ -19,6 +19,8 @@ LAYERS = {"engine/core/": 1, "engine/learning/": 2, "engine/exchange/": 2, "engi
           "engine/report/": 6}
 # The window, the command line and the readers of data do not reach into the engine's machinery.
 INTERNAL = r"engine/(learning/nn/(layers|kernels)|exchange/protocols/(?!rule/rule\.h)\w+|run/(workers|clocks))/"
+# A namespace that only declares classes of another folder or library does not count.
+NAMESPACE_WITH_CODE = r"^namespace (?:gossip::)?(\w+)[\w:]* \{$(?!(?:\n(?:class|struct) \w+;)+\n\})"
 LICENSE = "SPDX-License-Identifier: GPL-3.0-or-later"
 FEATURES = {"lab", "data", "compare", "lessons", "pcs", "help"}
 
@@ -108,7 +110,7 @@ def problems(path, text):
     for pattern, allowed, _, reason in CONFINED:
         if (found := re.search(pattern, text)) and not re.match(allowed, path):
             yield f"{path}: {found[0]}: {reason}"
-    for namespace in re.findall(r"^namespace (?:gossip::)?(\w+)[\w:]* \{$", text, re.MULTILINE):
+    for namespace in re.findall(NAMESPACE_WITH_CODE, text, re.MULTILINE):
         if namespace != "gossip" and namespace not in path.split("/"):
             yield f"{path}: namespace {namespace}: a namespace is named after a folder that holds the file"
     for header in included_paths(text):

@@ -223,9 +223,9 @@ Result<void> LessonsPage::writeSheet(const Lesson& lesson, Sheet sheet, const st
 }
 
 /// Each sheet has its own line, so that the next one does not hide how it has ended.
-void LessonsPage::showSheetStatus(qsizetype sheet, const QString& text, bool isError)
+void LessonsPage::showSheetStatus(qsizetype line, const QString& text, bool isError)
 {
-    m_sheetLines[sheet] = text;
+    m_sheetLines[line] = text;
     m_hasSheetFailed = m_hasSheetFailed || isError;
     showStatus(m_sheetLines.join(u'\n').trimmed(), m_hasSheetFailed);
 }

@@ -34,7 +34,8 @@ private:
     void queueSheet(const Lesson& lesson, Sheet sheet, const QString& path, const std::string& language);
     static Result<void> writeSheet(const Lesson& lesson, Sheet sheet, const std::string& path,
                                    const std::string& language, const AnswerOptions& options);
-    void showSheetStatus(qsizetype sheet, const QString& text, bool isError = false);
+    /// \param line  An index into m_sheetLines.
+    void showSheetStatus(qsizetype line, const QString& text, bool isError = false);
     void showStatus(const QString& text, bool isError = false);
 
     LessonSession& m_session;

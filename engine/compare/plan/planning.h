@@ -10,6 +10,11 @@
 #include <vector>
 
 /// The steps of planning that several files share.
+///
+/// A round is a batch of runs that can be planned without knowing each other's results. Without tuning, there is only
+/// one. With tuning (ComparisonPlan::tunes()), each variant first tries several learning rates with the first seed. A
+/// search also tries exchange rates, and goes on in further rounds around the best so far. The last round runs the
+/// other seeds with each variant's best rates.
 namespace gossip::compare {
 
 /// The validation set that a tuned comparison gets if its scenario has none, as a fraction of the training data.
@@ -26,11 +31,12 @@ Result<Scenario> variantScenario(const ScenarioDocument& document, const Json& v
 /// Adds the runs of the first round to a plan that has its variants and seeds, and sets its first scenario.
 Result<void> addFirstRound(ComparisonPlan& plan);
 
-/// Once all tuning runs so far have ended, appends the next ones or, if there are none, the other seeds at the chosen
-/// rates. Returns false if it appends nothing.
+/// Once all tuning runs so far have ended, appends the next round: more rates to try or, if there are none, the other
+/// seeds. Returns false if it appends nothing.
 bool addTunedRound(ComparisonPlan& plan, const std::vector<TrialResult>& rows);
 
-/// Returns \p plan with the step time of \p measured in place of "measure", so that all its runs use the same one.
+/// A scenario can give "measure" as its step time, to have it timed on this PC. Each run would then get a different
+/// value, so this returns \p plan with the step time of \p measured for all of them.
 Result<ComparisonPlan> withMeasuredSettings(const ComparisonPlan& plan, const Scenario& measured);
 
 /// Returns the description of exchangeRateKey(), or null if \p protocol has none.
@@ -39,8 +45,9 @@ const ParameterInfo* exchangeRateParameter(const std::string& protocol);
 /// Returns the steps of all workers that stop.steps and stop.epochs allow, or infinity if that is unknown.
 double stepLimit(const Scenario& scenario, const DatasetPtr& data);
 
-/// Keeps a protocol from spending a traffic budget on a direct exchange (Collective::direct), unless \p scenario asks
-/// for one. Where the automatic choice would be that collective, it becomes Collective::sharded.
+/// Adapts \p scenario to a traffic budget. By default, a protocol that averages over all n workers picks the fastest
+/// collective. If that is Collective::direct, which sends n/2 times as much, this sets Collective::sharded instead, so
+/// that the budget allows more exchanges. A collective that the user has chosen stays.
 void preferLeastTraffic(Scenario& scenario);
 
 /// Returns the positive \p value with \p digits significant digits, which keeps names and tables short.

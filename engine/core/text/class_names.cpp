@@ -23,6 +23,8 @@ constexpr std::string_view kGoodWords =
     "conform conforming flawless gut 良 良品 良好 正常 正常品 合格 合格品 適合 適合品 ";
 /// These mean "good" only as a whole name, unlike in "fine crack". "i.O." (in Ordnung) is German for OK, and
 /// "n.i.O." is its opposite.
+/// 良 (good) has three roles. As one of kGoodWords, it can be negated: 非良 is a reject. Beside other words it says
+/// nothing; see meaningOfWordAt(). It is listed here so that it still means "good" beside a number, as in 1_良.
 constexpr std::string_view kGoodNames = " fine perfect clean 良 合 ok品 ○ io ";
 /// A column of defect types has these entries for a good piece.
 constexpr std::string_view kAbsenceNames = " none なし 無し 無 ";
@@ -298,17 +300,22 @@ ClassMeaning meaningOfClassName(std::string_view name)
         joined += words[i];
         meanings.insert(meaningOfWordAt(words, i));
     }
-    if (meanings.contains(WordMeaning::reject) || joined == "ng" || joined == "nok" || joined == "nio") {
+    // The rules go from bad to good, so that a good word never outweighs a bad one in the same name.
+    const bool abbreviatesReject = joined == "ng" || joined == "nok" || joined == "nio";  // N.G., N.O.K., n.i.O.
+    if (meanings.contains(WordMeaning::reject) || abbreviatesReject) {
         return ClassMeaning::defect;
     }
+    // "scratch" is one type of defect, not a word for all rejects, and "scratch_ok" could be either good or bad.
     if (meanings.contains(WordMeaning::flaw)) {
         return ClassMeaning::unknown;
     }
     const bool saysGood = meanings.contains(WordMeaning::good);
     const bool saysOnlyGood = saysGood && !meanings.contains(WordMeaning::other);
-    if (saysOnlyGood || isInVocabulary(kGoodNames, joined) || joined == "ok") {
+    const bool abbreviatesGood = joined == "ok";  // O.K.
+    if (saysOnlyGood || isInVocabulary(kGoodNames, joined) || abbreviatesGood) {
         return ClassMeaning::good;
     }
+    // In "rust_free", the unknown word is probably a defect that is absent.
     const bool endsWithFree = !words.empty() && words.back() == "free";
     if (saysGood || isInVocabulary(kAbsenceNames, joined) || endsWithFree) {
         return ClassMeaning::likelyGood;

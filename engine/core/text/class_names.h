@@ -11,7 +11,7 @@
 namespace gossip {
 
 /// Removes differences of case and character width (Unicode NFKC_Casefold). In text that is not valid UTF-8, only ASCII
-/// letters are changed.
+/// letters are changed. Look-alikes of the marks for good and bad, such as 〇 and ✕, become ○ and ×.
 std::string foldCaseAndWidth(std::string_view text);
 
 /// Returns a key that is equal for names that differ only by case, width, whitespace or number format: "OK", "ok" and

@@ -2,6 +2,7 @@
 #include "engine/learning/model_files/layers_format.h"
 
 #include "engine/learning/nn/layer_descriptor.h"
+#include "engine/learning/nn/shapes.h"
 
 #include <variant>
 
@@ -69,7 +70,7 @@ Result<void> requireLayers(const std::vector<LayerSpec>& layers, const std::stri
 {
     if (layers.empty()) {
         return error(GOSSIP_TEXT("%1: the list is empty; specify 1 to %2 layers, or use a model id instead"),
-                     {path, std::to_string(kMaxLayers)});
+                     {path, std::to_string(nn::kMaxLayers)});
     }
     return {};
 }
@@ -78,7 +79,7 @@ Result<void> requireLayers(const std::vector<LayerSpec>& layers, const std::stri
 
 ValueFormat<std::vector<LayerSpec>> layersFormat()
 {
-    return listOf<LayerSpec>({readLayer, writeLayer}, kMaxLayers).checkedBy(requireLayers).omittedIfEmpty();
+    return listOf<LayerSpec>({readLayer, writeLayer}, nn::kMaxLayers).checkedBy(requireLayers).omittedIfEmpty();
 }
 
 }  // namespace gossip

@@ -8,8 +8,6 @@
 
 namespace gossip {
 
-inline constexpr std::size_t kMaxLayers = 100;
-
 /// The JSON form of a network's layers, which scenarios and model files share.
 ValueFormat<std::vector<LayerSpec>> layersFormat();
 

@@ -21,6 +21,7 @@ LocalizedText declinedText(const std::string& nodeName)
 }
 
 /// Removes what an attempt has left in \p folder before that became a study, because a new study needs an empty one.
+/// Before it writes study.json, an attempt locks the folder and calls takeOverCorrections(), which leaves these files.
 void removeUnlessBegun(const std::string& folder)
 {
     if (!isStudyFolder(folder)) {
@@ -77,7 +78,8 @@ std::string SiteConsent::approvedFolder(const NodeStatus& status) const
     }
     // A leader can make its offer again at any time, whereas a member has to wait for the leader's.
     const StudyOffer& approved = m_approval->consent.offer;
-    const bool canResume = status.isLeader ? approved.members.front() == members.front() : status.offer == approved;
+    const auto leaderOf = [](const std::vector<transport::Member>& list) { return list.front(); };
+    const bool canResume = status.isLeader ? leaderOf(approved.members) == leaderOf(members) : status.offer == approved;
     if (!canResume) {
         return {};
     }
@@ -161,10 +163,11 @@ Result<Study> SiteConsent::run(const Approval& approval, const StudyOptions& opt
     if (isLeader) {
         m_network.announceStudy(offer);
     }
-    const std::variant<Study, Ending> outcome = makeAttempts(approval, options);
+    const Outcome outcome = makeAttempts(approval, options);
     const Ending* ending = std::get_if<Ending>(&outcome);
     if (ending) {
-        // `refused` ends the study for all sites, whereas with `asked` they wait for this one to resume.
+        // `refused` ends the study for all sites. There is no state for a pause, so a paused site reports `asked`, as
+        // it did before its user first answered, and the others wait for it.
         m_network.setStudyState(offer, ending->isFinal ? NodeState::refused : NodeState::asked, ending->shared);
     } else {
         m_network.setStudyState(offer, NodeState::ended);
@@ -197,7 +200,7 @@ void SiteConsent::withdrawOffer(const StudyOffer& offer, const Ending* ending)
     waitUntil([&] { return !isAnyNodeReportingOn(offer, m_network.table()); }, kLastHeartbeatS);
 }
 
-std::variant<Study, SiteConsent::Ending> SiteConsent::makeAttempts(const Approval& approval, const StudyOptions& given)
+SiteConsent::Outcome SiteConsent::makeAttempts(const Approval& approval, const StudyOptions& given)
 {
     const StudyOffer& offer = approval.consent.offer;
     const std::string name = m_network.ownName();
@@ -208,18 +211,20 @@ std::variant<Study, SiteConsent::Ending> SiteConsent::makeAttempts(const Approva
     if (!own) {
         return Ending{.error = own.error(), .isFinal = true, .shared = unexplainedFailureText(name)};
     }
+    // An interrupted attempt comes back to findEnding(), which sorts out the cause. A stop by the user here or at the
+    // leader pauses the study. A refusal or a removed site ends it. If it finds nothing, the next attempt begins.
     while (true) {
         if (std::optional<Ending> ending = findEnding(offer, given)) {
             return *ending;
         }
-        if (std::optional<std::variant<Study, Ending>> outcome = attemptOnce(approval, *own, given)) {
+        if (std::optional<Outcome> outcome = attemptOnce(approval, *own, given)) {
             return std::move(*outcome);
         }
     }
 }
 
-std::optional<std::variant<Study, SiteConsent::Ending>>
-SiteConsent::attemptOnce(const Approval& approval, const Scenario& own, const StudyOptions& given)
+std::optional<SiteConsent::Outcome> SiteConsent::attemptOnce(const Approval& approval, const Scenario& own,
+                                                             const StudyOptions& given)
 {
     const StudyOffer& offer = approval.consent.offer;
     const std::uint64_t attempt = m_network.leaderHeartbeat().attempt;
@@ -228,6 +233,7 @@ SiteConsent::attemptOnce(const Approval& approval, const Scenario& own, const St
     StudyOptions options = given;
     options.folder = approval.folder;
     options.falseAlarmRate = offer.falseAlarmRate;
+    // given.shouldContinue() only tells whether the user has stopped. findEnding() asks it, so this includes it.
     options.shouldContinue = [&] {
         constexpr double kCheckEveryS = 0.05;
         const double nowS = transport::steadyS();
@@ -248,6 +254,7 @@ SiteConsent::attemptOnce(const Approval& approval, const Scenario& own, const St
     if (study) {
         return *study;
     }
+    // The user may have stopped since the last check, and that must not count as a final failure.
     if (wasInterrupted || !given.shouldContinue()) {
         return std::nullopt;
     }

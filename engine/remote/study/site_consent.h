@@ -31,19 +31,20 @@ private:
     /// Why a study does not go on.
     struct Ending {
         Error error;
-        bool isFinal = false;       ///< False if the study can be resumed.
+        bool isFinal = false;       ///< If true, the consent ends. If false, the study is paused until resume().
         LocalizedText shared = {};  ///< What the other sites learn, if it is final.
 
         /// Returns a final ending whose reason the other sites may know.
         static Ending finalFor(const LocalizedText& why) { return {.error = {why}, .isFinal = true, .shared = why}; }
     };
+    using Outcome = std::variant<Study, Ending>;  ///< The complete study, or why there is none.
 
     Result<Study> run(const Approval& approval, const StudyOptions& options);
     /// Begins again whenever the leader announces a new attempt, until the study is complete or has to end.
-    std::variant<Study, Ending> makeAttempts(const Approval& approval, const StudyOptions& options);
-    /// Returns nullopt if the attempt was interrupted.
-    std::optional<std::variant<Study, Ending>> attemptOnce(const Approval& approval, const Scenario& own,
-                                                           const StudyOptions& given);
+    Outcome makeAttempts(const Approval& approval, const StudyOptions& given);
+    /// Returns nullopt if the attempt was interrupted, by a new attempt or by something that findEnding() reports. Any
+    /// other failure is a final ending.
+    std::optional<Outcome> attemptOnce(const Approval& approval, const Scenario& own, const StudyOptions& given);
     /// Returns why the study cannot go on now, or nullopt if it can.
     [[nodiscard]] std::optional<Ending> findEnding(const StudyOffer& offer, const StudyOptions& options) const;
     /// \param ending  Null if the study is complete.

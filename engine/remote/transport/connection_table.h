@@ -19,7 +19,8 @@ class ConnectionTable {
 public:
     /// A member needs two connections, and more while it tries several addresses or both sides connect at once.
     static constexpr std::size_t kMaxConnectionsPerMember = 32;
-    /// What ZeroMQ may hold of one member's data. A full queue of body frames and one frame of the largest size fit.
+    /// What ZeroMQ may hold of one member's data. A large WireMessage::body travels in frames of 64 KiB, of which a
+    /// connection queues 64, or 4 MiB. That and one frame of the largest size make 8 MiB; the limit is twice as much.
     static constexpr std::uint64_t kMaxUndeliveredBytes = 4 * Socket::kMaxFrameBytes;
 
     /// \param membership, silentS  Must outlive this object, which follows their changes; see EncryptedMesh::silentS.
@@ -56,7 +57,9 @@ public:
     std::map<std::pair<Socket*, std::string>, Connection> entries;  ///< By socket and routing id.
     int port = 0;                                                   ///< The port on which this process listens.
     std::optional<JoinRequest> joinRequest;  ///< Is part of every greeting until the leader has admitted this node.
-    /// Until this time every connection must show its own signs of life, within the short timeout.
+    /// Until this steadyS() time, a bulk connection may be silent no longer than a control connection. It is set after
+    /// a frame could not be decrypted: libzmq may then stop reading a connection without saying which, so only silence
+    /// reveals it.
     double strictLivenessUntilS = 0.0;
 
 private:

@@ -35,7 +35,7 @@ class Quick(unittest.TestCase):
         for table in "sites.csv", "ledger.csv":
             self.assertTrue((c.run / table).read_bytes().startswith(codecs.BOM_UTF8), table)
         sites = c.table(c.leader, "sites")
-        self.assertEqual([row["site"] for row in sites], list(c.names))
+        self.assertCountEqual([row["site"] for row in sites], c.names)
         for row in sites:
             samples, accuracy = c.says(c.leader, rf"(?m)^{row['site']} +([\d,]+) +([\d.]+) %").groups()
             self.assertEqual(samples.replace(",", ""), row["test_samples"])

@@ -2,7 +2,7 @@
 // Labels: threads
 #include "engine/report/comparison_report.h"
 #include "engine/scenario/parser.h"
-#include "tests/support/python_csv.h"
+#include "tests/ui/support/python_csv.h"
 #include "tests/ui/support/user.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"

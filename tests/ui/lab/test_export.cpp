@@ -2,7 +2,7 @@
 // Labels: threads
 #include "engine/learning/model_files/model_file.h"
 #include "tests/support/cluster_results.h"
-#include "tests/support/python_csv.h"
+#include "tests/ui/support/python_csv.h"
 #include "tests/ui/support/tiny_lab.h"
 #include "ui/lab/inspect/run_exporter.h"
 

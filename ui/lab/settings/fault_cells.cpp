@@ -144,8 +144,10 @@ QJsonObject withFaultCell(QJsonObject fault, FaultColumn column, const QString& 
 
 QJsonObject withFaultKind(const QJsonObject& fault, const FaultKindInfo& kind)
 {
-    // Only some kinds accept the server or several lists of workers.
-    QString workers = faultWorkersText(fault).section(u';', 0, 0).remove(QStringLiteral("server"));
+    // The cell reads like "0-3, server" or, with sides, "0-3; 4-7". Only some kinds accept the server or several sides,
+    // so only the workers of the first side carry over.
+    QString workers = faultWorkersText(fault).section(u';', 0, 0);
+    workers.remove(QStringLiteral("server"));
     if (workers.isEmpty()) {
         workers = QStringLiteral("0");
     }
