@@ -7494,7 +7494,11 @@
         <translation>待ち時間の割合</translation>
     </message>
     <message>
-        <source>%1: defect types that the site has never seen</source>
+        <source>%1: new classes</source>
+        <translation>%1：その拠点で未経験のクラス</translation>
+    </message>
+    <message>
+        <source>%1: defect types new to the site</source>
         <translation>%1：その拠点で未経験の不良の種類</translation>
     </message>
 </context>

@@ -64,7 +64,10 @@ LocalizedText studyChartTitle(const Study& study, ChartedKinds kinds)
     if (kinds == ChartedKinds::own) {
         return {GOSSIP_TEXT("%1: a site’s own kinds"), {translatable(metric)}};
     }
-    return {GOSSIP_TEXT("%1: defect types that the site has never seen"), {translatable(metric)}};
+    if (!study.data.goodClass) {
+        return {GOSSIP_TEXT("%1: new classes"), {translatable(metric)}};
+    }
+    return {GOSSIP_TEXT("%1: defect types new to the site"), {translatable(metric)}};
 }
 
 LocalizedText studyChartCaption(const Study& study)
