@@ -167,8 +167,10 @@ class Outages(Schedules):
                   {"at_s": 7.5, "kind": "partition", "groups": [[0, 1], [2]], "for_s": 1}]
         with Cluster("ABC", lines=True) as c:
             c.start({**SLOW_LEARNING, "protocol": GOSGD, "workers": {"count": 3, "step_ms": 20}, "faults": faults})
-            outcome_at(c, "C")
-            events = (c.part("C") / "events.csv").read_text(encoding="utf-8-sig").splitlines()
+            events = []
+            for member in "BC":  # Worker 2 runs on the one that happens to join last.
+                outcome_at(c, member)
+                events += (c.part(member) / "events.csv").read_text(encoding="utf-8-sig").splitlines()
         restarts = [line for line in events if ",rejoined," in line]
         self.assertEqual(["from" in line for line in restarts], [False, True], restarts)
 
