@@ -142,10 +142,8 @@ Result<void> RunEngine::restoreHistory(const Checkpoint& checkpoint)
     }
     GOSSIP_TRY_ASSIGN(const ScenarioDocument document, folderDocument(m_setup.scenario, m_options));
     GOSSIP_TRY(m_folder->resume(checkpoint.marks(), document));
-    GOSSIP_TRY_ASSIGN(RunFiles past, readRunFolder(folder));
-    for (const Event& event : past.events) {
-        m_faultHistory.add(event);
-    }
+    const auto addToFaultHistory = [this](const Event& event) { m_faultHistory.add(event); };
+    GOSSIP_TRY_ASSIGN(RunFiles past, readRunFolder(folder, addToFaultHistory));
     GOSSIP_TRY(writeManualFaults());
     if (!past.records.empty()) {
         m_recorder.resume(past.records);

@@ -40,12 +40,12 @@ public:
           m_maxRecords(std::clamp(kMaxWorkerRows / std::size_t(files.scenario.workers.count), kMinRecords, kMaxRecords))
     {}
 
-    Result<void> readAll()
+    Result<void> readAll(const std::function<void(const Event&)>& onEvent)
     {
         GOSSIP_TRY(readMetrics());
         readRows(workersTable(), [this](const WorkerRow& row) { return addWorkerRow(row); });
         readRows(groupsTable(), [this](const GroupRow& row) { return addGroupRow(row); });
-        readRows(eventsTable(), [this](const EventRow& row) { return addEvent(row); });
+        readRows(eventsTable(), [&](const EventRow& row) { return addEvent(row, onEvent); });
         readRows(exchangesTable(), [this](const ExchangeRow& row) { return addExchange(row); });
         return {};
     }
@@ -120,10 +120,14 @@ private:
         return true;
     }
 
-    bool addEvent(const EventRow& row)
+    bool addEvent(const EventRow& row, const std::function<void(const Event&)>& onEvent)
     {
+        const Event event = parseEvent(row.timeS, row.kind, row.subject, row.detail);
+        if (onEvent) {
+            onEvent(event);
+        }
         if (m_files.events.size() < kMaxEvents) {
-            m_files.events.push_back(parseEvent(row.timeS, row.kind, row.subject, row.detail));
+            m_files.events.push_back(event);
         }
         return true;
     }
@@ -317,14 +321,14 @@ Result<Scenario> readFolderScenario(const std::string& folder)
     return document.scenario();
 }
 
-Result<RunFiles> readRunFolder(const std::string& folder)
+Result<RunFiles> readRunFolder(const std::string& folder, const std::function<void(const Event&)>& onEvent)
 {
     GOSSIP_TRY_ASSIGN(ScenarioDocument document, readFolderDocument(folder));
     RunFiles files;
     files.document = std::move(document);
     files.scenario = files.document.scenario();
     files.scenario.workers.count = effectiveWorkerCount(files.scenario);
-    GOSSIP_TRY(RunCsvLoader(folder, files).readAll());
+    GOSSIP_TRY(RunCsvLoader(folder, files).readAll(onEvent));
     const auto isUnreadFault = [](const Event& event) { return findFaultKind(event.unknownKind).has_value(); };
     if (std::ranges::any_of(files.events, isUnreadFault)) {
         files.readWarnings.push_back(

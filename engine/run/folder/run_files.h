@@ -6,6 +6,7 @@
 #include "engine/run/metrics/records.h"
 #include "engine/scenario/scenario_document.h"
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -32,7 +33,8 @@ struct RunFiles {
 /// Reads scenario.json, the CSV files and summary.json. Memory use is limited to about 100 MB whatever the files
 /// contain. May block for seconds if the run has thousands of workers. Fails if scenario.json or metrics.csv is missing
 /// or invalid.
-Result<RunFiles> readRunFolder(const std::string& folder);
+/// \param onEvent  If set, it is called with every event, also with those for which RunFiles::events has no room.
+Result<RunFiles> readRunFolder(const std::string& folder, const std::function<void(const Event&)>& onEvent = {});
 
 /// Reads the scenario of a run or comparison directory and makes its dataset path absolute for this computer.
 Result<Scenario> readFolderScenario(const std::string& folder);

@@ -4,6 +4,7 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/folder/run_files.h"
 #include "engine/run/metrics/fault_history.h"
+#include "tests/support/faults.h"
 #include "tests/support/random_fault.h"
 #include "tests/support/run_files.h"
 #include "tests/support/seeds.h"
@@ -128,6 +129,30 @@ private Q_SLOTS:
         QVERIFY(ended.scenario().faults.size() > stopped.scenario().faults.size());
         QVERIFY(curvesOfRepeat(folder) == curvesIn(folder));
         QCOMPARE(ended.with({"protocol.id=downpour"})->scenario().protocol.parameters.at("tau"), 7.0);
+    }
+
+    void aResumedRunKeepsThoseAfterManyEvents()
+    {
+        constexpr std::size_t kLoadedEvents = 20'000;
+        const ScenarioDocument document = documentFrom(kScenario);
+        const QTemporaryDir dir;
+        const std::string folder = dir.filePath("run").toStdString();
+        auto run = startRun(document.scenario(), {.folder = folder, .horizonS = 0.0, .document = document});
+        run->runUntil(1.0);
+        for (std::size_t i = 0; i < kLoadedEvents; ++i) {
+            run->resume();  // This only logs an event.
+        }
+        run->post(faultOf(FaultKind::crash, {2}));
+        run->runUntil(2.0);
+        run->requestStop();
+        run->wait();
+
+        const RunFiles files = *readRunFolder(folder);
+        const ScenarioDocument& stopped = files.document;
+        QCOMPARE(files.events.size(), kLoadedEvents);
+        QCOMPARE(stopped.scenario().faults.size(), document.scenario().faults.size() + 1);
+        startRun(stopped.scenario(), {.folder = folder, .resume = true, .document = stopped})->wait();
+        QVERIFY(readFolderScenario(folder)->faults == stopped.scenario().faults);
     }
 };
 
