@@ -7,6 +7,7 @@
 #include "engine/core/platform/files.h"
 
 #include <filesystem>
+#include <optional>
 #include <system_error>
 #include <utility>
 
@@ -65,12 +66,16 @@ Result<ComparisonOutcome> readComparisonFolder(const std::string& folder)
 {
     ComparisonOutcome outcome;
     GOSSIP_TRY_ASSIGN(outcome.plan, compare::readPlan(folder));
+    compare::RowReader reader;
     // The folder stores only the first round of the plan. Each later round follows from the rows before it.
     bool hasUnreadRound = true;
     while (hasUnreadRound) {
-        const std::size_t first = outcome.rows.size();
-        GOSSIP_TRY_ASSIGN(const std::vector<TrialResult> rows, compare::readFinishedRows(outcome.plan, first, folder));
-        outcome.rows.insert(outcome.rows.end(), rows.begin(), rows.end());
+        for (std::size_t run = outcome.rows.size(); run < outcome.plan.runs.size(); ++run) {
+            GOSSIP_TRY_ASSIGN(std::optional<TrialResult> row, reader.read(outcome.plan, run, folder));
+            if (row) {
+                outcome.rows.push_back(std::move(*row));
+            }
+        }
         if (outcome.rows.size() != outcome.plan.runs.size()) {
             return outcome;
         }

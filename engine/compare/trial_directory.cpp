@@ -120,20 +120,6 @@ Result<std::optional<TrialResult>> RowReader::read(const ComparisonPlan& plan, s
     return row;
 }
 
-Result<std::vector<TrialResult>> readFinishedRows(const ComparisonPlan& plan, std::size_t first,
-                                                  const std::string& folder)
-{
-    std::vector<TrialResult> rows;
-    RowReader reader;
-    for (std::size_t run = first; run < plan.runs.size(); ++run) {
-        GOSSIP_TRY_ASSIGN(std::optional<TrialResult> row, reader.read(plan, run, folder));
-        if (row) {
-            rows.push_back(std::move(*row));
-        }
-    }
-    return rows;
-}
-
 Summary runToEnd(std::unique_ptr<Run> run, const std::function<void(Run&, const RunUpdate&)>& onProgress,
                  const std::stop_token& stop)
 {

@@ -12,7 +12,6 @@
 #include <optional>
 #include <stop_token>
 #include <string>
-#include <vector>
 
 /// Starts the single runs of a comparison in their folders, and reads their results back.
 namespace gossip::compare {
@@ -47,10 +46,6 @@ public:
 private:
     std::map<std::string, std::string> m_fingerprints;  ///< By dataset.
 };
-
-/// Reads the rows of the ended runs in a comparison's folder, starting at run index \p first. Fails like RowReader.
-Result<std::vector<TrialResult>> readFinishedRows(const ComparisonPlan& plan, std::size_t first,
-                                                  const std::string& folder);
 
 /// Advances a run that was started with a horizon of 0 until it has ended and released its folder.
 /// \param onProgress  Called at the start and then about ten times a second, until the final evaluation begins.

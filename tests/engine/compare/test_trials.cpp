@@ -55,6 +55,7 @@ private Q_SLOTS:
     void aResumedRunIsPolledFromTheStart();
     void otherRunsAndSpecificationsAreRefused();
     void runsOnChangedDataAreRefused();
+    void dataThatChangedBetweenTuningRoundsAreRefused();
     void anInvalidRunIsReportedAndTheOthersContinue();
 
 private:
@@ -236,6 +237,28 @@ void TestTrials::runsOnChangedDataAreRefused()
     const Result<ComparisonOutcome> merged = readComparisonFolder(at("before"));
     QVERIFY(!merged);
     QVERIFY(merged.error().str().find("2-gosgd-1 used different data") != std::string::npos);
+}
+
+void TestTrials::dataThatChangedBetweenTuningRoundsAreRefused()
+{
+    // The second seed is the only run of the second round.
+    const ComparisonPlan plan =
+        planOf(smallComparison(R"("protocols": ["gosgd"], "seeds": [1, 2], "learning_rates": [0.05, 0.1])"));
+    Dataset data = *gossip::test::stripes();
+    data.validation = data.test;
+    const auto loadCopy = [&data](const Scenario&) -> Result<DatasetPtr> {
+        return DatasetPtr(std::make_shared<Dataset>(data));
+    };
+    QVERIFY(run(plan, {}, "tuned", loadCopy).isComplete);
+    data.test.labels[0] = data.test.labels[0] == 0 ? 1 : 0;
+    const Trial last = run(plan, {}, "retuned", loadCopy).plan.runs.back();
+    QCOMPARE(last.round, 1);
+    QVERIFY(std::filesystem::remove_all(trialFolder(at("tuned"), last)) > 0);
+    std::filesystem::rename(trialFolder(at("retuned"), last), trialFolder(at("tuned"), last));
+
+    const Result<ComparisonOutcome> merged = readComparisonFolder(at("tuned"));
+    QVERIFY(!merged);
+    QVERIFY(merged.error().str().find(last.name + " used different data") != std::string::npos);
 }
 
 void TestTrials::anInvalidRunIsReportedAndTheOthersContinue()
