@@ -23,12 +23,12 @@
 #include <array>
 #include <cmath>
 #include <filesystem>
-#include <map>
 #include <optional>
 #include <sstream>
 #include <string_view>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 namespace gossip {
 
@@ -43,8 +43,8 @@ constexpr lxw_row_t kMaxSheetRows = LXW_ROW_MAX;
 /// Describes a worksheet that has been written.
 struct SheetInfo {
     std::string name;
-    std::map<std::string, lxw_col_t> columns;
-    lxw_row_t rows = 0;  ///< Including the header row.
+    std::vector<std::string> columns;  ///< Their names, which need not be distinct.
+    lxw_row_t rows = 0;                ///< Including the header row.
     bool isTruncated = false;
 };
 
@@ -91,7 +91,7 @@ SheetInfo writeTable(lxw_workbook* book, const fs::path& path, lxw_format* headi
     }
     for (const std::string& name : reader.fields()) {
         const auto column = lxw_col_t(written.columns.size());
-        written.columns.emplace(name, column);
+        written.columns.push_back(name);
         worksheet_write_string(sheet, 0, column, truncateForDisplay(name, kMaxCellLength - 1).c_str(), heading);
     }
     worksheet_set_column(sheet, 0, lxw_col_t(std::max<std::size_t>(written.columns.size(), 1) - 1), kWidth, nullptr);
@@ -180,11 +180,12 @@ void addChart(lxw_workbook* book, lxw_worksheet* page, int position, const Sheet
     constexpr int kRowsEach = 22;
     lxw_chart* chart = workbook_add_chart(book, LXW_CHART_SCATTER_STRAIGHT);
     for (const char* column : columns) {
-        const auto found = metrics.columns.find(column);
+        const auto found = std::ranges::find(metrics.columns, std::string_view(column));
         if (found != metrics.columns.end()) {
+            const auto index = lxw_col_t(found - metrics.columns.begin());
             lxw_chart_series* series = chart_add_series(chart, nullptr, nullptr);
             chart_series_set_categories(series, metrics.name.c_str(), 1, 0, metrics.rows - 1, 0);
-            chart_series_set_values(series, metrics.name.c_str(), 1, found->second, metrics.rows - 1, found->second);
+            chart_series_set_values(series, metrics.name.c_str(), 1, index, metrics.rows - 1, index);
             chart_series_set_name(series, column);
         }
     }

@@ -21,6 +21,7 @@ class TestCliExport : public QObject {
 private Q_SLOTS:
     void initTestCase();
     void everyTableIsASheetWithNumbersAndCharts();
+    void columnsOfTheSameNameKeepTheirPlaces();
     void tensorBoardGetsEveryMetric();
     void tensorsHaveTheirNames();
     void eachWorkerHasItsOwnModel();
@@ -105,6 +106,19 @@ void TestCliExport::everyTableIsASheetWithNumbersAndCharts()
     QCOMPARE(charts.size(), 2);
     QVERIFY(charts[0].toArray().contains(QStringLiteral("metrics!$F$2:$F$%1").arg(lines.size())));
     QVERIFY(book[QStringLiteral("comments")].toString().startsWith(QStringLiteral("{\"gossiplab\":")));
+}
+
+void TestCliExport::columnsOfTheSameNameKeepTheirPlaces()
+{
+    run("annotated", {"clock=simulated"});
+    QFile table(at("annotated/notes.csv"));
+    QVERIFY(table.open(QIODevice::WriteOnly));
+    table.write("x,x,y\n1,2,3\n");
+    table.close();
+    const QJsonObject book = exported("annotated", "annotated.xlsx");
+    const QJsonArray expected{QJsonObject{{"A", "x"}, {"B", "x"}, {"C", "y"}},
+                              QJsonObject{{"A", 1}, {"B", 2}, {"C", 3}}};
+    QCOMPARE(book["sheets"]["notes"].toArray(), expected);
 }
 
 void TestCliExport::tensorBoardGetsEveryMetric()
