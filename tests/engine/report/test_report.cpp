@@ -123,6 +123,7 @@ private Q_SLOTS:
     void averagingHasNoAccuracy();
     void oneWorkerOrVariantIsNotSpokenOfAsSeveral();
     void aComparisonIsReadBack();
+    void aComparisonWithoutParametersIsNotCalledARun();
     void runsThatEndAtTheTargetGetNoAccuracyInterval();
     void damagedComparisonsAreReadAsFarAsTheyGo();
     void twoVariedKeysGiveAHeatMap();
@@ -286,6 +287,15 @@ void TestReport::aComparisonIsReadBack()
     QCOMPARE(headingsOf(document), QStringList({"Results", "Setup", "Limitations"}));
     QCOMPARE(textsOf(document).filter("Only 2 seeds were run").size(), 1);
     QCOMPARE(textsOf(document).filter(QRegularExpression("test samples.$")).size(), 1);  // Without one run's interval.
+}
+
+void TestReport::aComparisonWithoutParametersIsNotCalledARun()
+{
+    const QTemporaryDir dir;
+    const Scenario scenario = scenarioFrom(kSmallScenario, {"protocol.id=isolated"});
+    const QStringList texts = textsOf(read(protocolsComparedIn(dir, {"isolated"}, {1}, scenario)));
+    QCOMPARE(texts.filter("reproduces the comparison").size(), 1);
+    QCOMPARE(texts.filter("repeats the run"), QStringList());
 }
 
 void TestReport::runsThatEndAtTheTargetGetNoAccuracyInterval()
