@@ -159,6 +159,10 @@ DemoPage::DemoPage(DatasetLoader& loader, const ScenarioDocument& scenario, cons
     m_views->addWidget(new ProblemView(m_demo.lab(DemoRun::alone)));
     m_views->addWidget(makeRunView());
     m_views->addWidget(m_result);
+    for (QPushButton* button : m_views->findChildren<QPushButton*>()) {
+        // A click must not give the button the focus, which would move on to Leave when the button is hidden.
+        button->setFocusPolicy(Qt::TabFocus);
+    }
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(44, 22, 44, 14);
     column->setSpacing(0);
@@ -170,12 +174,12 @@ DemoPage::DemoPage(DatasetLoader& loader, const ScenarioDocument& scenario, cons
     addShortcuts();
     connect(m_result, &DemoResultView::ownDataRequested, this, &DemoPage::ownDataRequested);
     connect(m_result, &DemoResultView::otherPcsRequested, this, &DemoPage::otherPcsRequested);
-    connect(&m_demo, &DemoSession::changed, this, &DemoPage::refresh);
+    connect(&m_demo, &DemoSession::changed, this, &DemoPage::showScene);
     connect(&m_demo, &DemoSession::failed, this, &DemoPage::failed);
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &DemoPage::refresh);
-    connect(&m_refreshTimer, &QTimer::timeout, this, &DemoPage::refresh);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &DemoPage::applyTheme);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &DemoPage::refreshFromRuns);
     m_refreshTimer.start(kDemoRefreshMs);
-    refresh();
+    applyTheme();
 }
 
 DemoPage::~DemoPage()
@@ -322,34 +326,90 @@ void DemoPage::advance(int scenes)
     m_demo.goTo(DemoScene(std::clamp(int(m_demo.scene()) + scenes, 0, int(DemoScene::result))));
 }
 
-void DemoPage::refresh()
+void DemoPage::applyTheme()
+{
+    m_headline->setFont(uiFont(32, true));
+    m_explanation->setFont(uiFont(19));
+    m_liveTitle->setFont(uiFont(18, true));
+    m_chartTitle->setFont(uiFont(18, true));
+    m_raceCounts->setFont(uiFont(16));
+    m_conditions->setFont(uiFont(14));
+    for (QPushButton* button : m_views->findChildren<QPushButton*>()) {
+        button->setFont(uiFont(16, true));
+        button->setMinimumHeight(Px(46).rounded());
+    }
+    showScene();
+}
+
+/// Shows the whole scene, including what stays the same until DemoSession::changed().
+void DemoPage::showScene()
 {
     const DemoScene scene = m_demo.scene();
     m_views->setCurrentIndex(viewOfScene(scene));
     // The pages of m_subjects are in the order of their scenes.
     m_subjects->setCurrentIndex(int(scene) - int(DemoScene::alone));
-    for (WorkerMap* map : m_maps) {
-        map->refresh();
-    }
-    const std::vector<LabRunPtr> runs = m_demo.shownLab().history().shownRuns();
-    if (scene == DemoScene::race) {
-        for (std::size_t i = 0; i < runs.size(); ++i) {
-            m_cards[i]->showRun(runs[i]);
-        }
-    }
-    m_timeline->setRuns(runs);
     m_timeline->setVisible(scene == DemoScene::breakIt);
     m_raceCounts->setVisible(scene == DemoScene::race);
     m_conditions->setVisible(scene == DemoScene::race);
+    m_network->setVisible(scene == DemoScene::race);
+    m_crash->setVisible(scene == DemoScene::breakIt);
+    m_disconnect->setVisible(scene >= DemoScene::breakIt);
+    m_again->setVisible(scene >= DemoScene::breakIt);
+    m_scenes->button(int(scene))->setChecked(true);
+    m_back->setEnabled(scene != DemoScene::problem);
+    m_next->setEnabled(scene != DemoScene::result);
+
+    const SceneTexts texts = sceneTexts();
+    m_headline->setText(texts.headline);
+    m_explanation->setText(texts.explanation);
     m_result->refresh();
-    refreshTexts();
-    refreshChart();
-    refreshButtons();
+    m_chart->setLabelsBeside(scene == DemoScene::race);
+    if (scene == DemoScene::race) {
+        showMeasuredRaces();
+    } else {
+        m_chartTitle->setText(tr("Correct answers [%]"));
+    }
+    refreshFromRuns();
 }
 
-void DemoPage::refreshButtons()
+void DemoPage::showMeasuredRaces()
+{
+    report::LineFigure figure = report::measuredRacesFigure(m_demo.races());
+    m_chartTitle->setText(engineText(figure.title));
+    m_chart->setFigure(std::move(figure));
+    m_raceCounts->setText(engineText(report::raceWinCounts(m_demo.races())));
+    m_conditions->setText(engineText(report::raceConditions(m_demo.races())));
+    m_network->setText(m_demo.hasLoss() ? tr("Without loss") : tr("With loss"));
+}
+
+/// Updates what changes while the runs go on.
+void DemoPage::refreshFromRuns()
 {
     const DemoScene scene = m_demo.scene();
+    if (viewOfScene(scene) != kRunView) {
+        return;
+    }
+    refreshFaultButtons();
+    const std::vector<LabRunPtr> runs = m_demo.shownLab().history().shownRuns();
+    if (scene == DemoScene::race) {
+        m_liveTitle->setText(liveRaceSentence());
+        for (std::size_t i = 0; i < runs.size(); ++i) {
+            m_cards[i]->showRun(runs[i]);
+        }
+        return;
+    }
+    for (WorkerMap* map : m_maps) {
+        map->refresh();
+    }
+    m_chart->setFigure(trainingFigure());
+    if (scene == DemoScene::breakIt) {
+        m_explanation->setText(faultSentence());
+        m_timeline->setRuns(runs);
+    }
+}
+
+void DemoPage::refreshFaultButtons()
+{
     const LabSession& lab = m_demo.shownLab();
     const LabRunPtr run = lab.runInProgress();
     const auto name = [&lab](int worker) { return RunTexts::replicaTitle(lab.shownScenario(), worker); };
@@ -359,22 +419,8 @@ void DemoPage::refreshButtons()
     const QString pcAction = isDown ? tr("Restart the PC of %1") : tr("Stop the PC of %1");
     m_disconnect->setText(linkAction.arg(name(kDemoCutWorker)));
     m_crash->setText(pcAction.arg(name(kStoppedFactory)));
-    m_network->setText(m_demo.hasLoss() ? tr("Without loss") : tr("With loss"));
-    for (QPushButton* button : m_views->findChildren<QPushButton*>()) {
-        // A click must not give the button the focus, which would move on to Leave when the button is hidden.
-        button->setFocusPolicy(Qt::TabFocus);
-        button->setFont(uiFont(16, true));
-        button->setMinimumHeight(Px(46).rounded());
-    }
-    m_network->setVisible(scene == DemoScene::race);
-    m_crash->setVisible(scene == DemoScene::breakIt);
-    m_disconnect->setVisible(scene >= DemoScene::breakIt);
-    m_again->setVisible(scene >= DemoScene::breakIt);
     m_disconnect->setEnabled(run != nullptr);
     m_crash->setEnabled(run != nullptr);
-    m_scenes->button(int(scene))->setChecked(true);
-    m_back->setEnabled(scene != DemoScene::problem);
-    m_next->setEnabled(scene != DemoScene::result);
 }
 
 QString DemoPage::faultSentence()
@@ -448,22 +494,6 @@ DemoPage::SceneTexts DemoPage::sceneTexts()
     return {engineText(summary.headline), engineText(summary.explanation)};
 }
 
-void DemoPage::refreshTexts()
-{
-    const SceneTexts texts = sceneTexts();
-    m_headline->setText(texts.headline);
-    m_explanation->setText(texts.explanation);
-    m_liveTitle->setText(liveRaceSentence());
-    m_raceCounts->setText(engineText(report::raceWinCounts(m_demo.races())));
-    m_conditions->setText(engineText(report::raceConditions(m_demo.races())));
-    m_headline->setFont(uiFont(32, true));
-    m_explanation->setFont(uiFont(19));
-    m_liveTitle->setFont(uiFont(18, true));
-    m_chartTitle->setFont(uiFont(18, true));
-    m_raceCounts->setFont(uiFont(16));
-    m_conditions->setFont(uiFont(14));
-}
-
 /// Returns the accuracy over time of the runs that the current scene is about.
 report::LineFigure DemoPage::trainingFigure()
 {
@@ -481,20 +511,6 @@ report::LineFigure DemoPage::trainingFigure()
         addFactoryCurves(figure, *shown);
     }
     return figure;
-}
-
-void DemoPage::refreshChart()
-{
-    const bool showsRaces = m_demo.scene() >= DemoScene::race;
-    m_chart->setLabelsBeside(showsRaces);
-    if (showsRaces) {
-        report::LineFigure figure = report::measuredRacesFigure(m_demo.races());
-        m_chartTitle->setText(engineText(figure.title));
-        m_chart->setFigure(std::move(figure));
-    } else {
-        m_chartTitle->setText(tr("Correct answers [%]"));
-        m_chart->setFigure(trainingFigure());
-    }
 }
 
 }  // namespace gossip::ui

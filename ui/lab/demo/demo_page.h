@@ -59,10 +59,11 @@ private:
     [[nodiscard]] QString liveRaceSentence();
     [[nodiscard]] report::LineFigure trainingFigure();
     void advance(int scenes);
-    void refresh();
-    void refreshButtons();
-    void refreshTexts();
-    void refreshChart();
+    void applyTheme();
+    void showScene();
+    void showMeasuredRaces();
+    void refreshFromRuns();
+    void refreshFaultButtons();
 
     DemoSession m_demo;
     QLabel* m_headline;

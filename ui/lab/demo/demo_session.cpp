@@ -149,6 +149,7 @@ void DemoSession::measureErrorsWhenDue(SceneRun& sceneRun)
         return [this, &sceneRun, tested = demoErrors(*engine)] {
             if (tested) {
                 sceneRun.errors = *tested;
+                Q_EMIT changed();
             } else {
                 Q_EMIT failed(engineText(tested.error()));
             }

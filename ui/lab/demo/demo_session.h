@@ -41,7 +41,7 @@ public:
     void saveHandout(const QString& path);
 
 Q_SIGNALS:
-    void changed();
+    void changed();                                ///< The scene, its run, races() or errors() have changed.
     void failed(const QString& message);           ///< The demo cannot go on.
     void handoutFinished(const QString& message);  ///< Says where the handout is, or why it could not be saved.
 
