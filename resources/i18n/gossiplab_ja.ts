@@ -138,10 +138,6 @@
         <translation>サーバー</translation>
     </message>
     <message>
-        <source>Worker %1</source>
-        <translation>PC %1</translation>
-    </message>
-    <message>
         <source>Factory %1</source>
         <translation>%1工場</translation>
     </message>
@@ -8453,13 +8449,6 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     </message>
 </context>
 <context>
-    <name>gossip::ui::FaultText</name>
-    <message>
-        <source>Worker %1</source>
-        <translation>PC %1</translation>
-    </message>
-</context>
-<context>
     <name>gossip::ui::FieldEditor</name>
     <message>
         <source>a whole number </source>
@@ -8625,6 +8614,10 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
     <message>
         <source>the server</source>
         <translation>サーバー</translation>
+    </message>
+    <message>
+        <source>Worker %1</source>
+        <translation>PC %1</translation>
     </message>
     <message>
         <source>, </source>

@@ -204,6 +204,12 @@ QString workerText(const gossip::Scenario& scenario, int worker)
     return QString::fromStdString(scenario.workerName(worker));
 }
 
+QString workerTitle(const gossip::Scenario& scenario, int worker)
+{
+    const QString name = workerText(scenario, worker);
+    return name.front().isDigit() ? FormatTr::tr("Worker %1").arg(name) : name;
+}
+
 QString workerListText(const gossip::Scenario& scenario, const std::vector<int>& workers)
 {
     QStringList names;

@@ -5,7 +5,6 @@
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 
-#include <QCoreApplication>
 #include <QStringList>
 
 namespace gossip::ui {
@@ -34,13 +33,10 @@ QString faultText(const gossip::Fault& fault, const gossip::Scenario& scenario)
     if (info.takes(gossip::FaultField::direction) && fault.workers.empty()) {
         return filledFaultText(text, {workerText(scenario, fault.from), workerText(scenario, fault.to)});
     }
-    const QString names = workerListText(scenario, fault.workers);
-    // A bare number, as in "3 down", would be taken for a count of workers.
-    const bool readsAsCount = fault.workers.size() == 1 && names.front().isDigit();
-    if (readsAsCount) {
-        return filledFaultText(text, {QCoreApplication::translate("gossip::ui::FaultText", "Worker %1").arg(names)});
+    if (fault.workers.size() == 1) {
+        return filledFaultText(text, {workerTitle(scenario, fault.workers.front())});
     }
-    return filledFaultText(text, {names});
+    return filledFaultText(text, {workerListText(scenario, fault.workers)});
 }
 
 }  // namespace gossip::ui

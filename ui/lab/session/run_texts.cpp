@@ -63,10 +63,7 @@ QString RunTexts::replicaTitle(const Scenario& scenario, int replica)
     if (replica == scenario.workers.count) {
         return tr("Server");
     }
-    const QString name = workerText(scenario, replica);
-    if (name.front().isDigit()) {
-        return tr("Worker %1").arg(name);
-    }
+    const QString name = workerTitle(scenario, replica);
     // The dataset "surface" has the synthetic inspection images, whose workers stand for factories.
     const bool isFactoryLetter = name.size() == 1 && scenario.dataset.id == "surface";
     return isFactoryLetter ? tr("Factory %1").arg(name) : name;
