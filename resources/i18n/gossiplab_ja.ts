@@ -9366,7 +9366,7 @@ No usage data leave this PC. In a study with other PCs, models and sums are sent
         <translation>すべてのPCを表示</translation>
     </message>
     <message>
-        <source>A saved run has no pictures of its models. Replay draws them again.</source>
+        <source>A saved run has no images of its models. Replay draws them again.</source>
         <translation>保存した実行にはモデルの図がありません。「再現」を押すと表示されます。</translation>
     </message>
     <message>

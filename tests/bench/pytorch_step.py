@@ -5,7 +5,7 @@
 usage: pytorch_step.py MODEL BATCH [--threads N]     MODEL: easgd-cnn | lenet5 | compact-cnn | resnet20
 
 Both memory layouts are tried; the faster one counts. The best of seven rounds of ten steps is printed as one JSON line:
-seconds a step, pictures a second. The pictures are already in memory as floats: PyTorch is spared gathering them.
+seconds a step, images a second. The images are already in memory as floats: PyTorch is spared gathering them.
 """
 import argparse
 import json
@@ -82,13 +82,13 @@ def best_step(model, batch, layout):
     """Least seconds a step."""
     shape, net = MODELS[model]()
     net = net.to(memory_format=layout)
-    pictures = torch.randn(batch, *shape).to(memory_format=layout)
+    images = torch.randn(batch, *shape).to(memory_format=layout)
     labels = torch.randint(0, 10, (batch,))
     optimizer = torch.optim.SGD(net.parameters(), lr=0.01, momentum=0.9)
 
     def step():
         optimizer.zero_grad()
-        loss = functional.cross_entropy(net(pictures), labels)
+        loss = functional.cross_entropy(net(images), labels)
         loss.backward()
         optimizer.step()
 
@@ -115,7 +115,7 @@ def main():
     layout = min(times, key=times.get)
     print(json.dumps({"peer": "PyTorch " + torch.__version__, "model": arguments.model, "batch": arguments.batch, "threads": arguments.threads,
                       "layout": layout, "step_s": times[layout],
-                      "pictures_per_second": arguments.batch / times[layout]}))
+                      "images_per_second": arguments.batch / times[layout]}))
 
 
 main()

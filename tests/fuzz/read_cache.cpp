@@ -26,7 +26,7 @@ std::vector<QByteArray> fuzz::seeds()
     datasets::DecodedImages images;
     images.shape = {1, 2, 2};
     images.metadata.resize(3);
-    images.metadata[1].rejection = error("%1 is no picture", {"b.png"}).message;
+    images.metadata[1].rejection = error("%1 is no image", {"b.png"}).message;
     images.metadata[2].pixels.isClipped = true;
     images.pixels.resize(12, 7);
     images.preprocessing = "{}";

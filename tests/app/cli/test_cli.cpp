@@ -125,15 +125,15 @@ void TestCli::badInputIsOneSentenceAndExitTwo_data()
     QTest::newRow("no workers") << withSetting("workers.count=0") << "workers.count: 0 is out of range";
     QTest::newRow("a million workers") << withSetting("workers.count=1000000")
                                        << "workers.count: 1000000 is out of range";
-    QTest::newRow("more workers than pictures")
+    QTest::newRow("more workers than images")
         << withSetting("dataset.train_limit=3") << "3 training samples are too few for 4 workers";
     QTest::newRow("setting without value") << withSetting("training.batch") << "training.batch";
     QTest::newRow("wrong type") << withSetting("training.batch=many") << "training.batch";
     QTest::newRow("unknown protocol") << withSetting("protocol.id=telepathy") << "telepathy";
     QTest::newRow("unknown data set") << withSetting("dataset.id=imagenet") << "imagenet";
-    QTest::newRow("crop larger than the pictures") << withSetting("training.augment.crop=13")
-                                                   << "training.augment.crop: 13 is too large for images of 12 × 12 "
-                                                      "pixels; it must be between 0 (no cropping) and 12";
+    QTest::newRow("crop larger than the images") << withSetting("training.augment.crop=13")
+                                                 << "training.augment.crop: 13 is too large for images of 12 × 12 "
+                                                    "pixels; it must be between 0 (no cropping) and 12";
     QTest::newRow("file that is no archive")
         << withSetting("dataset.path=small.json") << "small.json holds data in the format JSON";
     QTest::newRow("folder without data") << withSetting("dataset.path=.") << "holds neither images nor tables";

@@ -44,7 +44,7 @@ private:
 void TestCliData::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
-    m_data = m_folder->filePath(QStringLiteral("our pictures"));
+    m_data = m_folder->filePath(QStringLiteral("our images"));
     m_environment.insert(QStringLiteral("XDG_DATA_HOME"), m_folder->filePath(QStringLiteral("share")));
     m_environment.insert(QStringLiteral("XDG_CACHE_HOME"), m_folder->filePath(QStringLiteral("cache")));
     user_files::write(m_data, user_files::images("A/ok", 60, 1) + user_files::images("A/ng", 40, 2, 100) +
@@ -56,7 +56,7 @@ void TestCliData::theReportListsWarningsFirst()
     const QString csv = m_folder->filePath(QStringLiteral("where.csv"));
     const test::Ended ended = run({QStringLiteral("data"), m_data, QStringLiteral("--csv"), csv});
     QCOMPARE(ended.code, 0);
-    QVERIFY2(ended.out.startsWith("our pictures: 200 images in 2 classes\n"), qPrintable(ended.out));
+    QVERIFY2(ended.out.startsWith("our images: 200 images in 2 classes\n"), qPrintable(ended.out));
     const qsizetype warning = ended.out.indexOf("Brightness alone");
     QVERIFY2(warning > 0 && warning < ended.out.indexOf("\nClass "), qPrintable(ended.out));
     QVERIFY2(ended.out.contains("  ! Are these folders sites?"), qPrintable(ended.out));
@@ -75,7 +75,7 @@ void TestCliData::theProposedScenarioRunsAndResumes()
     const QString scenario = m_folder->filePath(QStringLiteral("ours.json"));
     QCOMPARE(run({QStringLiteral("data"), m_data, QStringLiteral("--scenario"), scenario}).code, 0);
     QCOMPARE(test::jsonFile(scenario)[QStringLiteral("dataset")].toObject()[QStringLiteral("path")].toString(),
-             QStringLiteral("our pictures"));
+             QStringLiteral("our images"));
     const QString folder = m_folder->filePath(QStringLiteral("run"));
     const QStringList first{QStringLiteral("run"),   scenario,
                             QStringLiteral("--out"), folder,

@@ -93,7 +93,7 @@ void TestCliPredict::initTestCase()
     QVERIFY(QDir::setCurrent(m_folder.path()));
     m_model = trained(stripes(), "mlp", m_folder.filePath(QStringLiteral("r")));
     for (int i = 0; i < kImages; ++i) {
-        write(QStringLiteral("pictures/%1/%2.pgm").arg(i % 3).arg(i, 3, 10, QLatin1Char('0')), pgm(std::size_t(i)));
+        write(QStringLiteral("images/%1/%2.pgm").arg(i % 3).arg(i, 3, 10, QLatin1Char('0')), pgm(std::size_t(i)));
     }
 }
 
@@ -101,7 +101,7 @@ void TestCliPredict::filePredictionsMatchDatasetPredictions()
 {
     const auto model = ModelFile::read(m_model.toStdString());
     QVERIFY2(bool(model), model ? "" : model.error().str().c_str());
-    const Ended ended = cli({"predict", m_model, "pictures", "--json", "--quiet"});
+    const Ended ended = cli({"predict", m_model, "images", "--json", "--quiet"});
     QCOMPARE(ended.err, QString());
     QCOMPARE(ended.code, 0);
     const QJsonObject document = QJsonDocument::fromJson(ended.out.toUtf8()).object();
@@ -123,14 +123,14 @@ void TestCliPredict::filePredictionsMatchDatasetPredictions()
 void TestCliPredict::aFolderGivesEveryImageAndNothingElse()
 {
     for (const char* strayFile : {"Thumbs.db", ".DS_Store", "read me.txt", "__MACOSX/._000.pgm", ".hidden/x.pgm"}) {
-        write(QStringLiteral("pictures/") + QLatin1String(strayFile), "no picture");
+        write(QStringLiteral("images/") + QLatin1String(strayFile), "no image");
     }
-    const Ended ended = cli({"predict", m_model, "pictures", "--csv", "--quiet"});
+    const Ended ended = cli({"predict", m_model, "images", "--csv", "--quiet"});
     QCOMPARE(ended.err, QString());
     const QStringList lines = linesOf(ended);
     QCOMPARE(lines.size(), kImages + 1);
     QVERIFY(lines[0].startsWith(QStringLiteral("file,row,class,probability,verdict,error,p(")));
-    QVERIFY(lines[1].startsWith(QStringLiteral("pictures/0/000.pgm,,")));
+    QVERIFY(lines[1].startsWith(QStringLiteral("images/0/000.pgm,,")));
     for (const QString& line : lines) {
         QCOMPARE(line.count(QLatin1Char(',')), lines[0].count(QLatin1Char(',')));
     }
@@ -145,12 +145,12 @@ void TestCliPredict::aFolderGivesEveryImageAndNothingElse()
 
 void TestCliPredict::archivesGiveTheSameOutputAsFolders()
 {
-    QCOMPARE(test::shell(QStringLiteral("tar czf pictures.tar.gz --exclude='[T.r_]*' pictures")).code, 0);
-    const Ended folder = cli({"predict", m_model, "pictures", "--quiet"});
-    const Ended archive = cli({"predict", m_model, "pictures.tar.gz", "--quiet"});
+    QCOMPARE(test::shell(QStringLiteral("tar czf images.tar.gz --exclude='[T.r_]*' images")).code, 0);
+    const Ended folder = cli({"predict", m_model, "images", "--quiet"});
+    const Ended archive = cli({"predict", m_model, "images.tar.gz", "--quiet"});
     QCOMPARE(archive.err, QString());
     QCOMPARE(linesOf(archive).size(), kImages);
-    QCOMPARE(QString(archive.out).replace(QStringLiteral("pictures.tar.gz/pictures/"), QStringLiteral("pictures/")),
+    QCOMPARE(QString(archive.out).replace(QStringLiteral("images.tar.gz/images/"), QStringLiteral("images/")),
              folder.out);
 }
 
@@ -185,7 +185,7 @@ void TestCliPredict::withoutAThresholdTheMostProbableClassDecides()
     const QString model = m_folder.filePath(QStringLiteral("plain.onnx"));
     QVERIFY(bool(gossip::test::copyWithRule(m_model.toStdString(), model.toStdString(), {stripes()->classNames[1]})));
     const auto answersOf = [](const QString& file) {
-        return QJsonDocument::fromJson(cli({"predict", file, "pictures", "--json"}).out.toUtf8())["answers"].toArray();
+        return QJsonDocument::fromJson(cli({"predict", file, "images", "--json"}).out.toUtf8())["answers"].toArray();
     };
     const QJsonArray plain = answersOf(m_model);
     const QJsonArray judged = answersOf(model);
@@ -200,12 +200,12 @@ void TestCliPredict::verdictsFollowTheThreshold()
 {
     const QString modelCopy = m_folder.filePath(QStringLiteral("own.onnx"));
     QVERIFY(QFile::copy(m_model, modelCopy));
-    const Ended without = cli({"predict", m_model, "pictures", "--threshold", "0.5"});
+    const Ended without = cli({"predict", m_model, "images", "--threshold", "0.5"});
     QCOMPARE(without.code, 2);
     QVERIFY(bool(gossip::test::copyWithRule(modelCopy.toStdString(), modelCopy.toStdString(),
                                             InspectionRule{stripes()->classNames[1], -0.8})));
     const auto count = [&](const QStringList& more, const char* verdict) {
-        return linesOf(cli(QStringList{"predict", modelCopy, "pictures", "--quiet"} + more))
+        return linesOf(cli(QStringList{"predict", modelCopy, "images", "--quiet"} + more))
             .filter(QLatin1String(verdict))
             .size();
     };
@@ -215,9 +215,9 @@ void TestCliPredict::verdictsFollowTheThreshold()
     QCOMPARE(count({}, "OK  "), kImages - asStored);
     QCOMPARE(count({"--threshold", "-0.8"}, "NG  "), asStored);
     QCOMPARE(count({}, ", threshold -0.8 "), kImages);
-    QCOMPARE(cli({"predict", modelCopy, "pictures", "--threshold", "30%"}).code, 2);
+    QCOMPARE(cli({"predict", modelCopy, "images", "--threshold", "30%"}).code, 2);
     QCOMPARE(count({"--threshold", "-1000"}, "NG  "), kImages);
-    const Ended json = cli({"predict", modelCopy, "pictures", "--json", "--threshold", "0.9"});
+    const Ended json = cli({"predict", modelCopy, "images", "--json", "--threshold", "0.9"});
     const QJsonObject document = QJsonDocument::fromJson(json.out.toUtf8()).object();
     QCOMPARE(document.value("threshold").toDouble(), 0.9);
     for (const auto& each : document.value("answers").toArray()) {
@@ -233,7 +233,7 @@ void TestCliPredict::aPartialModelIsUsedWithAWarning()
     TrainedModel model = *fromOnnx(test::contentOf(m_model).toStdString(), "model.onnx");
     model.missingSites = {"nagoya"};
     QVERIFY(bool(writeModel(model, "partial.onnx")));
-    const Ended ended = cli({"predict", "partial.onnx", "pictures/0/000.pgm", "--json", "--quiet"});
+    const Ended ended = cli({"predict", "partial.onnx", "images/0/000.pgm", "--json", "--quiet"});
     QCOMPARE(ended.code, 0);
     QVERIFY(ended.err.contains(QStringLiteral("Partial model: its final averaging did not include \"nagoya\"")));
     QCOMPARE(QJsonDocument::fromJson(ended.out.toUtf8()).object().value("missing_sites").toArray(),
@@ -285,7 +285,7 @@ void TestCliPredict::tableRowsArePredicted()
     QVERIFY2(strict.out.startsWith(QStringLiteral("NG  bad ")) && strict.out.contains(QStringLiteral(" score ")),
              qPrintable(strict.out));
     QVERIFY(linesOf(cli({"predict", model, "new.csv", "--threshold", "-1000", "--csv"}))[1].contains(",bad,"));
-    const Ended image = cli({"predict", model, "pictures/0/000.pgm", "--quiet"});
+    const Ended image = cli({"predict", model, "images/0/000.pgm", "--quiet"});
     QCOMPARE(image.code, 1);
     // Output that is redirected to a file starts with a byte order mark, so that spreadsheets read it as UTF-8.
     QProcess redirected;
@@ -304,12 +304,12 @@ void TestCliPredict::invalidModelOrEmptyInputIsRejected()
         return ended.code == 2 && ended.out.isEmpty() && ended.err.contains(QLatin1String(reason)) &&
                ended.err.count(QLatin1Char('\n')) == 1;
     };
-    QVERIFY(refused({"pictures/0/000.pgm", "pictures"}, "is not a Gossip Lab model"));
-    QVERIFY(refused({"none.onnx", "pictures"}, "none.onnx"));
+    QVERIFY(refused({"images/0/000.pgm", "images"}, "is not a Gossip Lab model"));
+    QVERIFY(refused({"none.onnx", "images"}, "none.onnx"));
     QVERIFY(refused({m_model}, "FILES is required"));
-    QVERIFY(refused({m_model, "pictures", "--json", "--csv"}, "--json"));
-    QVERIFY(refused({m_model, "pictures", "--threshold", "nan"}, "expected a score"));
-    QVERIFY(refused({m_model, "pictures", "--threshold", "35%"}, "expected a score"));
+    QVERIFY(refused({m_model, "images", "--json", "--csv"}, "--json"));
+    QVERIFY(refused({m_model, "images", "--threshold", "nan"}, "expected a score"));
+    QVERIFY(refused({m_model, "images", "--threshold", "35%"}, "expected a score"));
     QVERIFY(QDir().mkpath(QStringLiteral("empty/er")));
     QVERIFY(refused({m_model, "empty"}, "empty contains no files"));
 }

@@ -154,7 +154,7 @@ void TestOnnxRuntime::foreignRuntimeComputesOurOutputs_data()
 {
     QTest::addColumn<QString>("id");
     for (const char* id :
-         {"softmax", "mlp", "lenet5", "small-cnn", "easgd-cnn", "easgd-cnn on the centre of CIFAR-10's pictures",
+         {"softmax", "mlp", "lenet5", "small-cnn", "easgd-cnn", "easgd-cnn on the centre of CIFAR-10's images",
           "strided, average pooling, padding", "compact-cnn", "global average pooling", "global max pooling",
           "resnet20", "normalizations and odd residual blocks", "mlp on a table"}) {
         QTest::newRow(id) << QString::fromLatin1(id);

@@ -165,13 +165,13 @@ void TestIdxReader::hostileImagesAreOneSentence_data()
     QByteArray packed = gzip(good);
     QTest::newRow("empty") << QByteArray() << "is truncated";
     QTest::newRow("cut in the header") << good.left(13) << "is truncated";
-    QTest::newRow("cut in the pictures") << good.left(good.size() - 1) << "is truncated";
+    QTest::newRow("cut in the images") << good.left(good.size() - 1) << "is truncated";
     QTest::newRow("one byte more") << good + 'x' << "longer than its header says";
     QTest::newRow("labels instead") << labels(4) << "starts with 0x00000801 instead of 0x00000803";
-    QTest::newRow("a PNG picture") << QByteArray("\x89PNG\r\n\x1a\n0123456789") << "starts with 0x89504e47";
+    QTest::newRow("a PNG image") << QByteArray("\x89PNG\r\n\x1a\n0123456789") << "starts with 0x89504e47";
     QTest::newRow("floats") << header(0xD03, {1, 1, 1}) + "abcd"
                             << "starts with 0x00000d03";
-    QTest::newRow("no picture") << header(0x803, {0, 28, 28}) << "0 entries";
+    QTest::newRow("no image") << header(0x803, {0, 28, 28}) << "0 entries";
     QTest::newRow("no height") << header(0x803, {1, 0, 28}) << "28 × 0 pixels are not supported";
     QTest::newRow("no width") << header(0x803, {1, 28, 0}) << "0 × 28 pixels are not supported";
     QTest::newRow("too wide") << header(0x803, {1, 1, 1025}) + QByteArray(1025, 'x')
@@ -196,7 +196,7 @@ void TestIdxReader::hostileImagesAreOneSentence()
 {
     QFETCH(QByteArray, content);
     QFETCH(QString, reason);
-    const QString path = idxfiles::write(folder(), QStringLiteral("pictures"), content);
+    const QString path = idxfiles::write(folder(), QStringLiteral("images"), content);
     const auto images = readIdxImages(path.toStdString());
     QVERIFY(!images);
     const QString sentence = QString::fromStdString(images.error().str());
@@ -210,7 +210,7 @@ void TestIdxReader::hostileLabelsAreOneSentence_data()
     using namespace idxfiles;
     QTest::addColumn<QByteArray>("content");
     QTest::addColumn<QString>("reason");
-    QTest::newRow("pictures instead") << images(4, 3, 2) << "starts with 0x00000803 instead of 0x00000801";
+    QTest::newRow("images instead") << images(4, 3, 2) << "starts with 0x00000803 instead of 0x00000801";
     QTest::newRow("none") << header(0x801, {0}) << "0 entries";
     QTest::newRow("fewer than it says") << labels(9).left(16) << "is truncated";
     QTest::newRow("more than it says") << labels(9) + '\1' << "longer than its header says";
@@ -309,8 +309,8 @@ void TestIdxReader::foldersThatDoNotFitTogetherAreOneSentence_data()
     QTest::addColumn<QString>("reason");
     const auto testImages = QStringLiteral("t10k-images-idx3-ubyte");
     const auto testLabels = QStringLiteral("t10k-labels-idx1-ubyte");
-    QTest::newRow("missing pictures") << testImages << QByteArray()
-                                      << "There is no file t10k-images-idx3-ubyte or t10k-images-idx3-ubyte.gz";
+    QTest::newRow("missing images") << testImages << QByteArray()
+                                    << "There is no file t10k-images-idx3-ubyte or t10k-images-idx3-ubyte.gz";
     QTest::newRow("missing labels") << testLabels << QByteArray() << "There is no file t10k-labels-idx1-ubyte";
     QTest::newRow("another number of labels") << testLabels << labels(19) << "holds 20 images but";
     QTest::newRow("another size") << testImages << images(20, 5, 6) << "differ in size";

@@ -108,7 +108,7 @@ MemoryFiles mixedFiles()
     files.add("傷/not a jpeg.jpg", written(colourful(40, 30, 3), "bmp"));
     files.add("傷/d.png", written(colourful(30, 30, 4).convertToFormat(QImage::Format_Grayscale16), "png"));
     files.add("傷/e.tif", written(colourful(31, 17, 5).convertToFormat(QImage::Format_RGBA64), "tiff"));
-    files.add("傷/readme.png", "no picture");
+    files.add("傷/readme.png", "no image");
     files.add("傷/g.png", written(colourful(12, 12, 6).convertToFormat(QImage::Format_Grayscale8), "png"));
     return files;
 }

@@ -142,7 +142,7 @@ void TestUserImport::init()
 void TestUserImport::everyImageIsInExactlyOneSplit()
 {
     write(user_files::images("A/ok", 30, 1) + user_files::images("A/ng", 10, 2) + user_files::images("B/ok", 20, 3) +
-          user_files::images("B/ng", 10, 4) + Files{{"A/ok/broken.png", "no picture"}, {"logo.png", "x"}});
+          user_files::images("B/ng", 10, 4) + Files{{"A/ok/broken.png", "no image"}, {"logo.png", "x"}});
     const ImportResult import = inspected({"dataset.split.validation_share=0.1", kSitesAndClasses});
     const ImportReport& report = import.report;
     const Dataset& data = *import.data;
@@ -295,7 +295,7 @@ void TestUserImport::limitsKeepTheProportions()
 void TestUserImport::excludedSamplesAreNotReportedAgain()
 {
     write(user_files::images("ok", 10, 1) + user_files::images("ng", 10, 2) +
-          Files{{"ok/broken.png", "no picture"}, {"ng/broken.png", "none either"}});
+          Files{{"ok/broken.png", "no image"}, {"ng/broken.png", "none either"}});
     QVERIFY(warningTextOf(inspected().report, Kind::unusedSamples).startsWith("Samples that cannot be used: 2 of 22,"));
     const ImportReport none = inspected({R"(dataset.import.exclude=["ok/broken.png", "ng/broken.png"])"}).report;
     QVERIFY(warningTextOf(none, Kind::unusedSamples).isEmpty());
@@ -356,7 +356,7 @@ void TestUserImport::filesMayChangeWhileTheyAreRead_data()
     QTest::addColumn<QByteArray>("content");
     QTest::addColumn<QString>("sentence");
     const QString changed = QStringLiteral("it was changed while the folder was read; open the folder again");
-    QTest::newRow("another picture") << user_files::image(77) << changed;
+    QTest::newRow("another image") << user_files::image(77) << changed;
     QTest::newRow("half of it") << user_files::image(5).chopped(100) << changed;
     QTest::newRow("gone") << QByteArray() << QStringLiteral("it cannot be read: No such file or directory");
     QTest::newRow("a pipe, and nobody writes")
@@ -511,7 +511,7 @@ void TestUserImport::aReplacedFileWithTheOldSizeAndDateIsReadAgain()
 
 void TestUserImport::unusableDatasetsAreRefusedWithARemedy()
 {
-    write(user_files::images("ok", 5, 1) + Files{{"ng/1.png", "no picture"}});
+    write(user_files::images("ok", 5, 1) + Files{{"ng/1.png", "no image"}});
     const Result<ImportResult> single = inspectDataset(scenario());
     QVERIFY(!single);
     const QString why = QString::fromStdString(single.error().str());

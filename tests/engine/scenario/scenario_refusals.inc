@@ -79,7 +79,7 @@ row("no numbers", R"({"workload_options": {"start": []}})",
     "workload_options.start: [] is not valid; it must be one of random, spike, camps, ramp");
 row("a number too large", R"({"workers": {"count": 2}, "workload_options": {"start": [0, 1e4]}})",
     "workload_options.start[1]: 10000 is out of range; it must be between -1000 and 1000");
-row("too many pictures", R"({"training": {"batch": 4096}, "protocol": {"id": "pooled", "batch_multiple": 5}})",
+row("too many images", R"({"training": {"batch": 4096}, "protocol": {"id": "pooled", "batch_multiple": 5}})",
     "protocol.batch_multiple: 5 times a batch size of 4096 is too large; the limit is 16384 samples per step");
 row("unknown clock", R"({"clock": "sundial"})", "clock: \"sundial\" is not valid; it must be one of live, simulated, distributed");
 row("steps without time", R"({"clock": "simulated", "workers": {"step_ms": 0}})",
@@ -217,7 +217,7 @@ row("cut without groups", R"({"faults": [{"kind": "partition", "groups": ["B"]}]
     "faults[0].groups[0]: site \"B\" is unknown because workers.groups is empty; use lists of workers instead");
 row("both sides of a cut", R"({"faults": [{"kind": "partition", "groups": [[0, 1], [1]]}]})",
     "faults[0].groups[1]: worker 1 is in two groups; each worker can be in only one");
-row("pictures too small", R"({"dataset": {"import": {"size": [2, 64]}}})", "dataset.import.size[0]: 2 is out of range; it must be between 4 and 1024");
+row("images too small", R"({"dataset": {"import": {"size": [2, 64]}}})", "dataset.import.size[0]: 2 is out of range; it must be between 4 and 1024");
 row("size without width", R"({"dataset": {"import": {"size": 64}}})",
     "dataset.import.size: 64 is not valid; it must be \"auto\" or [height, width] in pixels");
 row("levels in the wrong order", R"({"dataset": {"import": {"pixel_range": [900, 900]}}})",

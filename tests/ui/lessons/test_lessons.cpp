@@ -408,7 +408,7 @@ void TestLessons::aMissedTargetIsDrawnAndNamed()
 
 void TestLessons::overlappingFaultsAreShadedOnce()
 {
-    const auto pictureWith = [](std::size_t faults) {
+    const auto imageWith = [](std::size_t faults) {
         TimeChart chart("Accuracy", 0);
         chart.resize(300, 200);
         report::LineFigure content;
@@ -417,8 +417,8 @@ void TestLessons::overlappingFaultsAreShadedOnce()
         const QImage image = chart.grab().toImage();
         return image.copy(image.width() / 2, image.height() / 4, 1, image.height() / 2);
     };
-    QVERIFY(pictureWith(1) != pictureWith(0));
-    QCOMPARE(pictureWith(4), pictureWith(1));
+    QVERIFY(imageWith(1) != imageWith(0));
+    QCOMPARE(imageWith(4), imageWith(1));
 }
 
 void TestLessons::theStatusStaysInViewBelowALongList()

@@ -168,7 +168,7 @@ QString MapPanel::playgroundCaption() const
         return m_map->problem();
     }
     if (run && !run->engine) {
-        return tr("A saved run has no pictures of its models. Replay draws them again.");
+        return tr("A saved run has no images of its models. Replay draws them again.");
     }
     if (m_map->enlargedWorker()) {
         if (m_lab.pcs().place() == LabPlace::following) {

@@ -239,10 +239,10 @@ void TestOnnx::parametersThatDoNotFitAreRefused_data()
     QTest::newRow("a value too many") << 1;
     QTest::newRow("a tensor is missing") << 2;
     QTest::newRow("another filter size") << 3;
-    QTest::newRow("linear layer for a larger picture") << 4;
+    QTest::newRow("linear layer for a larger image") << 4;
     QTest::newRow("more class names than outputs") << 5;
     QTest::newRow("scaling of one channel only") << 6;
-    QTest::newRow("kernel larger than the picture") << 7;
+    QTest::newRow("kernel larger than the image") << 7;
 }
 
 void TestOnnx::parametersThatDoNotFitAreRefused()

@@ -170,7 +170,7 @@ void TestNamedModels::unfittingLayersAreRefusedWithTheirPlace_data()
     LayerSpec dropAll = layerOf(LayerKind::dropout);
     dropAll.rate = 1.0;
     using Layers = std::vector<LayerSpec>;
-    QTest::newRow("kernel larger than picture")
+    QTest::newRow("kernel larger than image")
         << Layers{convolution(4, 29), linear(10)} << "model.layers[0].kernel: the 29 × 29 kernel";
     QTest::newRow("pooled to nothing") << Layers{pooling(LayerKind::maxPool, 20), pooling(LayerKind::maxPool, 2),
                                                  linear(10)}
