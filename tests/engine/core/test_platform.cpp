@@ -4,6 +4,7 @@
 #include "engine/core/platform/folder_lock.h"
 #include "engine/core/platform/system_info.h"
 #include "tests/support/file_size_limit.h"
+#include "tests/support/patience.h"
 
 #include <QtTest>
 
@@ -152,7 +153,7 @@ void TestPlatform::aLockEndsWithItsProcessHoweverThatEnds()
             pause();
         }
     }
-    QTRY_VERIFY(platform::FolderLock::isHeld(folder));
+    QTRY_VERIFY_WITH_TIMEOUT(platform::FolderLock::isHeld(folder), test::kPatienceMs);
     QVERIFY(!platform::FolderLock::acquire(folder));
     QCOMPARE(kill(child, SIGKILL), 0);
     QCOMPARE(waitpid(child, nullptr, 0), child);

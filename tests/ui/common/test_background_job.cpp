@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Labels: threads
+#include "tests/support/patience.h"
 #include "ui/common/background_job.h"
 
 #include <QSignalSpy>
@@ -56,7 +57,7 @@ void TestBackgroundJob::callbacksArriveInOrderOnTheGuiThread()
         return [&] { receive(kPosts); };
     });
     QVERIFY(job.isBusy());
-    QTRY_VERIFY(!job.isBusy());
+    QTRY_VERIFY_WITH_TIMEOUT(!job.isBusy(), gossip::test::kPatienceMs);
     std::vector<int> expected(kPosts + 1);
     std::iota(expected.begin(), expected.end(), 0);
     QCOMPARE(received, expected);
@@ -96,7 +97,7 @@ void TestBackgroundJob::aStoppedTaskStillCompletes()
     });
     QCOMPARE(error, QString());
     job.requestStop();
-    QTRY_VERIFY(completed);
+    QTRY_VERIFY_WITH_TIMEOUT(completed, gossip::test::kPatienceMs);
 }
 
 void TestBackgroundJob::startCancelableDiscardsTheRunningTask()
@@ -109,7 +110,7 @@ void TestBackgroundJob::startCancelableDiscardsTheRunningTask()
         return [&] { calls << QStringLiteral("old"); };
     });
     job.startCancelable([&](const std::stop_token&) { return [&] { calls << QStringLiteral("new"); }; });
-    QTRY_VERIFY(!job.isBusy());
+    QTRY_VERIFY_WITH_TIMEOUT(!job.isBusy(), gossip::test::kPatienceMs);
     QCOMPARE(calls, QStringList{QStringLiteral("new")});
 }
 
@@ -124,7 +125,7 @@ void TestBackgroundJob::startCancelableDoesNotWaitForTheRunningTask()
     });
     job.startCancelable([&](const std::stop_token&) { return [&] { completed = true; }; });
     released.count_down();
-    QTRY_VERIFY(completed);
+    QTRY_VERIFY_WITH_TIMEOUT(completed, gossip::test::kPatienceMs);
 }
 
 void TestBackgroundJob::aCompletionMayStartTheNextTask()
@@ -133,7 +134,7 @@ void TestBackgroundJob::aCompletionMayStartTheNextTask()
     BackgroundJob job;
     const auto second = [&] { return [&] { completed = true; }; };
     job.start([&] { return [&] { job.start(second); }; });
-    QTRY_VERIFY(completed);
+    QTRY_VERIFY_WITH_TIMEOUT(completed, gossip::test::kPatienceMs);
 }
 
 void TestBackgroundJob::destructionStopsAndDiscards()

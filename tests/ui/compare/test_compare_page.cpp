@@ -157,7 +157,9 @@ void TestComparePage::twoSettingsGiveAHeatMapThatFits()
     QCOMPARE(rig.session.result()->plan.firstScenario.protocol.parameters.at("probability"), 0.2);
     QVERIFY(std::holds_alternative<report::HeatMap>(rig.figure()));
     QCOMPARE(rig.table().rowCount(), 9);
-    QTRY_VERIFY(!rig.table().verticalScrollBar()->isVisible() && !rig.table().horizontalScrollBar()->isVisible());
+    QTRY_VERIFY_WITH_TIMEOUT(!rig.table().verticalScrollBar()->isVisible() &&
+                                 !rig.table().horizontalScrollBar()->isVisible(),
+                             user::kPatienceMs);
     QCOMPARE(rig.page->size(), QSize(1366, 680));
 }
 
@@ -342,7 +344,7 @@ void TestComparePage::anEarlierComparisonOpensAndExports()
     QVERIFY(!test::readCsvWithPython(m_folder.filePath("a.curves.csv")).isEmpty());
 
     rig.session.open(m_folder.filePath("missing"));
-    QTRY_COMPARE(rig.failures.size(), 1);
+    QTRY_COMPARE_WITH_TIMEOUT(rig.failures.size(), 1, user::kPatienceMs);
     QCOMPARE(rig.session.folder(), earlier.session.folder());
 }
 

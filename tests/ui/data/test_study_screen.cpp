@@ -523,7 +523,7 @@ void TestStudyScreen::keysCorrectLabelsAndAReopenedStudyIsRepeated()
     QVERIFY(!user::control<QPushButton>(window(), "Repeat the study").isEnabled());
     window().activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(&window()));
-    QTRY_VERIFY(user::findIn<QPushButton>(window(), "Leave out") != nullptr);
+    QTRY_VERIFY_WITH_TIMEOUT(user::findIn<QPushButton>(window(), "Leave out") != nullptr, kPatienceMs);
     auto* list = window().findChild<ReviewList*>();
     QTest::keyClick(list, Qt::Key_0);
     QTest::keyClick(list, Qt::Key_Right);

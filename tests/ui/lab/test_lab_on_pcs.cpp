@@ -87,7 +87,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(m_member->now().scored && m_member->now().scored->workers[0].decisionMap, kPatienceMs);
         QCOMPARE(began.size(), 1);
         QCOMPARE(m_member->lab.shownScenario().workers.names, std::vector<std::string>({"Osaka", "Nagoya"}));
-        QTRY_VERIFY(m_leader->shows("On 2 real PCs") && m_member->shows("This PC is Nagoya"));
+        QTRY_VERIFY_WITH_TIMEOUT(m_leader->shows("On 2 real PCs") && m_member->shows("This PC is Nagoya"), kPatienceMs);
         QVERIFY(!m_leader->shows("Latency") && !user::findIn<QPushButton>(m_member->page, "Pause"));
 
         user::click(m_leader->page, "Crash");

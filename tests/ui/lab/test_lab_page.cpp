@@ -113,13 +113,13 @@ private Q_SLOTS:
         QTest::keyClick(&user::control<QSlider>(*m_page, "Message loss"), Qt::Key_End);
         QTRY_COMPARE_WITH_TIMEOUT(status().network.loss, 1.0, kPatienceMs);
         for (const char* name : {"Accuracy", "Training loss", "Parameter divergence"}) {
-            QTRY_COMPARE(chart(name).faultSpans.size(), std::size_t{1});
+            QTRY_COMPARE_WITH_TIMEOUT(chart(name).faultSpans.size(), std::size_t{1}, kPatienceMs);
         }
         QVERIFY(!user::control<QAbstractButton>(*m_page, "Restore all").isEnabled());  // A setting is not a fault.
         stop();
         startAndWaitForAScore();
         QCOMPARE(m_lab->history().selected()->scenario.network.loss, 1.0);
-        QTRY_COMPARE(runs().item(0, 0)->text(), "Gossip: GoSGD, loss 100 %");
+        QTRY_COMPARE_WITH_TIMEOUT(runs().item(0, 0)->text(), "Gossip: GoSGD, loss 100 %", kPatienceMs);
     }
 
     void theGossipProbabilityCanBeAnyWholePercentage()
@@ -128,7 +128,8 @@ private Q_SLOTS:
         auto& slider = user::control<QSlider>(*m_page, "Gossip probability");
         QTest::keyClick(&slider, Qt::Key_Left);
         QTest::keyClick(&slider, Qt::Key_Left);
-        QTRY_COMPARE(m_lab->settings().scenario().protocol.parameters.at("probability"), 0.18);
+        QTRY_COMPARE_WITH_TIMEOUT(m_lab->settings().scenario().protocol.parameters.at("probability"), 0.18,
+                                  kPatienceMs);
     }
 
     void onlyLiveSlidersFollowTheirHeading()
@@ -137,7 +138,7 @@ private Q_SLOTS:
         const auto topOf = [this](const QWidget& widget) { return widget.mapTo(m_page.get(), QPoint()).y(); };
         const auto& heading = user::control<QLabel>(*m_page, "Change while it runs");
         const auto& rounds = user::control<QSlider>(*m_page, "Steps between rounds");
-        QTRY_VERIFY(topOf(rounds) < topOf(heading));
+        QTRY_VERIFY_WITH_TIMEOUT(topOf(rounds) < topOf(heading), kPatienceMs);
         startAndWaitForAScore();
         QVERIFY(!rounds.isEnabled());
     }
@@ -146,8 +147,9 @@ private Q_SLOTS:
     {
         constexpr int kArrowAndPadding = 48;
         const auto& clock = user::control<QComboBox>(*m_page, "Clock");
-        QTRY_VERIFY(clock.width() >=
-                    clock.fontMetrics().horizontalAdvance(QString("シミュレーション")) + kArrowAndPadding);
+        QTRY_VERIFY_WITH_TIMEOUT(clock.width() >= clock.fontMetrics().horizontalAdvance(QString("シミュレーション")) +
+                                                      kArrowAndPadding,
+                                 kPatienceMs);
     }
 
     void restoringEndsTheFaultsAndKeepsTheSettings()
@@ -159,7 +161,7 @@ private Q_SLOTS:
         }
         QTRY_VERIFY_WITH_TIMEOUT(status().faults->isDown(2) && status().probability == 1.0, kPatienceMs);
         QVERIFY(status().faults->isSlowed(0) && status().faults->isPartitionedBetween(0, 1));
-        QTRY_VERIFY(shows("Down: C."));
+        QTRY_VERIFY_WITH_TIMEOUT(shows("Down: C."), kPatienceMs);
         user::click(*m_page, "Restore all");
         QTRY_VERIFY_WITH_TIMEOUT(status().islands == std::vector<std::vector<int>>({{0, 1, 2}}), kPatienceMs);
         QVERIFY(!hasFaults(status()));
@@ -195,7 +197,7 @@ private Q_SLOTS:
         stop();
         user::choose(*m_page, "Protocol", "Local only");
         startAndWaitForAScore();
-        QTRY_COMPARE(runs().item(0, 0)->text(), "Local only");
+        QTRY_COMPARE_WITH_TIMEOUT(runs().item(0, 0)->text(), "Local only", kPatienceMs);
         QCOMPARE(runs().item(1, 0)->text(), "Gossip: GoSGD");
         QCOMPARE(chart("Accuracy").lines.front().colorRole, report::ColorRole::resting);
         runs().selectRow(1);

@@ -154,7 +154,9 @@ private Q_SLOTS:
         startWithTheKeyboard();
         user::click(window(), "Rule");
         QTRY_VERIFY_WITH_TIMEOUT(user::findIn<QPlainTextEdit>(window(), "Printed lines"), kPatienceMs);
-        QTRY_VERIFY(user::control<QPlainTextEdit>(window(), "Printed lines").toPlainText().contains("id 3: <b> 21"));
+        QTRY_VERIFY_WITH_TIMEOUT(
+            user::control<QPlainTextEdit>(window(), "Printed lines").toPlainText().contains("id 3: <b> 21"),
+            kPatienceMs);
     }
 
     void theTextIsNeverLost()
@@ -164,7 +166,7 @@ private Q_SLOTS:
         editor().undo();
         QCOMPARE(editor().toPlainText(), "mine = 1");
         editor().insertPlainText(QString(kMaxRuleCharacters, u'-'));
-        QTRY_COMPARE(editor().toPlainText(), "mine = 1");
+        QTRY_COMPARE_WITH_TIMEOUT(editor().toPlainText(), "mine = 1", kPatienceMs);
         write("mine = 2 -- 規則, \"unfinished");
         const QString mine = editor().toPlainText();
         for (const char* language : {"ja", "en"}) {

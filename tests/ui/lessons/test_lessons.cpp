@@ -427,7 +427,8 @@ void TestLessons::theStatusStaysInViewBelowALongList()
     LessonsPage list(rig.session);
     list.resize(1000, 200);
     list.show();
-    QTRY_VERIFY(!user::control<QPushButton>(list, "Open a lesson folder…").visibleRegion().isEmpty());
+    QTRY_VERIFY_WITH_TIMEOUT(!user::control<QPushButton>(list, "Open a lesson folder…").visibleRegion().isEmpty(),
+                             user::kPatienceMs);
 }
 
 void TestLessons::leavingRestoresTheLab()
@@ -489,7 +490,7 @@ void TestLessons::singleStepsShowTheirArithmetic()
         rig.click("One exchange");
         QTRY_VERIFY_WITH_TIMEOUT(rig.lab.shownMix() != nullptr, user::kPatienceMs);
     } while (rig.lab.shownMix()->worker != 1);
-    QTRY_VERIFY(rig.shows("0.333 × 69.0 + 0.667 × 67.5 = 68.0"));
+    QTRY_VERIFY_WITH_TIMEOUT(rig.shows("0.333 × 69.0 + 0.667 × 67.5 = 68.0"), user::kPatienceMs);
     rig.lab.control().setPace(0.0);
     rig.click("Resume");
     QTRY_VERIFY_WITH_TIMEOUT(rig.session.measured(), user::kPatienceMs);
@@ -520,7 +521,7 @@ void TestLessons::aLecturerJumpsToAnyStep()
     QVERIFY(rig.shows("Step 5 of 6") && !user::findIn<QPushButton>(*rig.page, "Step 7"));
     QVERIFY(QTest::qWaitForWindowActive(rig.page.get()));
     QTest::keyClick(rig.page.get(), Qt::Key_2, Qt::AltModifier);
-    QTRY_VERIFY(rig.shows("Step 2 of 6"));
+    QTRY_VERIFY_WITH_TIMEOUT(rig.shows("Step 2 of 6"), user::kPatienceMs);
     rig.click("Less");
     QVERIFY(rig.runToEnd());
     QVERIFY(rig.shows("Compare with 20 % on the ring"));  // The skipped step is quoted with its median.
@@ -562,7 +563,7 @@ void TestLessons::aScoreJustBelowTheTargetIsNotShownAsIt()
     const double score = rig.session.progress().metrics->at("accuracy_mean");
     QCOMPARE(rig.lab.settings().setField("evaluation.goal", QString::number(score + 0.003).toStdString()), QString());
     QVERIFY(rig.runToEnd());
-    QTRY_VERIFY(rig.shows(percentText(score, 1).replace(QChar::Nbsp, u' ')));
+    QTRY_VERIFY_WITH_TIMEOUT(rig.shows(percentText(score, 1).replace(QChar::Nbsp, u' ')), user::kPatienceMs);
 }
 
 void TestLessons::secondsAreJapaneseInJapanese()

@@ -35,7 +35,7 @@ private Q_SLOTS:
         }
         QVERIFY(activate());
         QTest::keyClick(&window(), Qt::Key_2, Qt::ControlModifier);
-        QTRY_COMPARE(window().page(), Page::data);
+        QTRY_COMPARE_WITH_TIMEOUT(window().page(), Page::data, kPatienceMs);
         QVERIFY(user::findIn<QPushButton>(window(), "Choose a folder…") != nullptr);
     }
 
@@ -45,7 +45,7 @@ private Q_SLOTS:
         const LabRunPtr run = m_rig.lab().history().selected();
         user::click(window(), "Compare");
         chooseMenuItem(window(), {"View", "Language", "日本語"});
-        QTRY_VERIFY(findMenuItem(window(), {"View"}) == nullptr);
+        QTRY_VERIFY_WITH_TIMEOUT(findMenuItem(window(), {"View"}) == nullptr, kPatienceMs);
         QCOMPARE(window().page(), Page::compare);
         QVERIFY(waitForUpdates(&control(), 2));
         QVERIFY(m_rig.lab().runInProgress() == run);

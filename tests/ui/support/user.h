@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "tests/support/patience.h"
+
 #include <QAbstractButton>
 #include <QComboBox>
 #include <QLabel>
@@ -11,7 +13,7 @@
 /// Lets tests find and operate controls as a user does: by what they say. A missing control ends the test program.
 namespace gossip::ui::user {
 
-inline constexpr int kPatienceMs = 60000;
+using test::kPatienceMs;
 
 /// Returns the visible control of this type whose text or accessible name is \p name, or null.
 template <class Control>

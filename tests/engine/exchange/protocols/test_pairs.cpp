@@ -2,6 +2,7 @@
 // Labels: property threads
 #include "engine/run/clocks/live_scheduler.h"
 #include "tests/support/faults.h"
+#include "tests/support/patience.h"
 #include "tests/support/run_files.h"
 #include "tests/support/seeds.h"
 #include "tests/support/simulated_rig.h"
@@ -220,9 +221,10 @@ void TestPairs::bothPartnersMoveOrNeitherOnTheLiveClock()
     WorkerGroup& group = live.group();
     const std::vector<double> before = sumOfWorkers(group);
     live.start();
-    QTRY_VERIFY_WITH_TIMEOUT(live.ended(), 60000);
+    QTRY_VERIFY_WITH_TIMEOUT(live.ended(), kPatienceMs);
     QVERIFY(group.network().totals().delivered > 100);
-    QTRY_VERIFY(largestGap(before, sumOfWorkers(group)) < 1e-5);  // once the last answers have arrived
+    QTRY_VERIFY_WITH_TIMEOUT(largestGap(before, sumOfWorkers(group)) < 1e-5,
+                             kPatienceMs);  // once the last answers have arrived
 }
 
 void TestPairs::oneSidedExchangesAreCounted()

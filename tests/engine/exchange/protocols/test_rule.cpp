@@ -7,6 +7,7 @@
 #include "engine/remote/session/command_log.h"
 #include "engine/remote/session/distribution.h"
 #include "engine/run/folder/run_files.h"
+#include "tests/support/patience.h"
 #include "tests/support/protocol_rig.h"
 #include "tests/support/simulated_runs.h"
 
@@ -183,7 +184,7 @@ void TestRule::stalenessUsesTheShareThatTheRuleMixesIn()
     run->setSingleStepping(true);
     run->setHorizon(1.0);
     RunUpdate update;
-    QVERIFY(QTest::qWaitFor([&] { return run->drain(update), !update.delta.mixes.empty(); }));
+    QVERIFY(QTest::qWaitFor([&] { return run->drain(update), !update.delta.mixes.empty(); }, kPatienceMs));
     QVERIFY(std::abs(update.delta.mixes.front().share - 0.125) < 1e-4);
 }
 

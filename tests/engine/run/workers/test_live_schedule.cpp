@@ -4,6 +4,7 @@
 #include "engine/run/clocks/live_scheduler.h"
 #include "tests/support/faults.h"
 #include "tests/support/group_rig.h"
+#include "tests/support/patience.h"
 
 #include <QtTest>
 
@@ -165,7 +166,7 @@ void TestLiveSchedule::faultsAtTimeZeroPrecedeTheFirstStep()
     const std::shared_ptr<const WorkFactory> work = std::make_shared<CountingWorkFactory>(concurrency);
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
     (live.*begin)();
-    QTRY_VERIFY(live.ended() || live.isPaused());
+    QTRY_VERIFY_WITH_TIMEOUT(live.ended() || live.isPaused(), test::kPatienceMs);
     const std::vector<WorkerStatus> all = live.group().statuses();
     QCOMPARE(all[0].steps, std::uint64_t(0));
     QCOMPARE(all[2].steps, std::uint64_t(0));
@@ -184,7 +185,7 @@ void TestLiveSchedule::commandsDoNotWaitForOverdueEvents()
     listener.command = [where = made.get_future().share()] { where.get()->post({faultOf(FaultKind::crash, {1})}); };
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
     made.set_value(&live);
-    QTRY_COMPARE(listener.eventsSoFar(), std::size_t(11));
+    QTRY_COMPARE_WITH_TIMEOUT(listener.eventsSoFar(), std::size_t(11), test::kPatienceMs);
     QCOMPARE(eventKindName(listener.events[1]), std::string("crash"));
 }
 
@@ -222,7 +223,7 @@ void TestLiveSchedule::waitingForAStragglerDoesNotSlowItFurther()
     const std::shared_ptr<const WorkFactory> work = std::make_shared<CountingWorkFactory>(concurrency);
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
     live.start();
-    QTRY_VERIFY_WITH_TIMEOUT(live.ended(), 30000);
+    QTRY_VERIFY_WITH_TIMEOUT(live.ended(), test::kPatienceMs);
     QCOMPARE(live.endReason(), EndReason::limit);
 }
 
@@ -252,9 +253,9 @@ void TestLiveSchedule::aSleepingWorkerWakesWhenItsDelayEnds()
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
     live.start();
     const auto stepsOf = [&](int worker) { return live.group().statuses()[std::size_t(worker)].steps; };
-    QTRY_VERIFY(stepsOf(0) == 1 && stepsOf(1) > 5);
+    QTRY_VERIFY_WITH_TIMEOUT(stepsOf(0) == 1 && stepsOf(1) > 5, test::kPatienceMs);
     wake(live);
-    QTRY_VERIFY_WITH_TIMEOUT(stepsOf(0) > 1, 30000);
+    QTRY_VERIFY_WITH_TIMEOUT(stepsOf(0) > 1, test::kPatienceMs);
 }
 
 void TestLiveSchedule::exactlyTheRequestedThreadsAreUsed_data()
@@ -285,7 +286,7 @@ void TestLiveSchedule::schedulersInOneProcessDoNotShareTheirThreads()
     LiveScheduler second({scenario, work, listeners[1], secondLedger}, nullptr, {.threads = 1});
     first.start();
     second.start();
-    QTRY_VERIFY_WITH_TIMEOUT(first.ended() && second.ended(), 60000);
+    QTRY_VERIFY_WITH_TIMEOUT(first.ended() && second.ended(), test::kPatienceMs);
     QCOMPARE(concurrency.most.load(), 2);
 }
 

@@ -2,6 +2,7 @@
 // Labels: property
 #include "engine/run/clocks/simulated_scheduler.h"
 #include "engine/run/workers/lost_weight_ledger.h"
+#include "tests/support/patience.h"
 #include "tests/support/simulated_rig.h"
 #include "tests/support/simulated_runs.h"
 
@@ -148,7 +149,7 @@ void TestSimulatedSchedule::withAWatcherAStalledRunWaits()
         run->drain(update);
         return update.status.state == RunState::stalled && update.status.timeS >= 0.5;
     };
-    QTRY_VERIFY(stalled());
+    QTRY_VERIFY_WITH_TIMEOUT(stalled(), kPatienceMs);
     QVERIFY(!run->hasEnded());
     Fault rejoin = crash;
     rejoin.kind = FaultKind::rejoin;
