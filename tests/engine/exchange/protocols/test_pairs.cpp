@@ -223,8 +223,8 @@ void TestPairs::bothPartnersMoveOrNeitherOnTheLiveClock()
     live.start();
     QTRY_VERIFY_WITH_TIMEOUT(live.ended(), kPatienceMs);
     QVERIFY(group.network().totals().delivered > 100);
-    QTRY_VERIFY_WITH_TIMEOUT(largestGap(before, sumOfWorkers(group)) < 1e-5,
-                             kPatienceMs);  // once the last answers have arrived
+    // The sum is whole again once the last answers have arrived.
+    QTRY_VERIFY_WITH_TIMEOUT(largestGap(before, sumOfWorkers(group)) < 1e-5, kPatienceMs);
 }
 
 void TestPairs::oneSidedExchangesAreCounted()

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Labels: threads
+#include "engine/exchange/protocols/registration.h"
+#include "tests/ui/support/user.h"
+#include "ui/common/session/dataset_loader.h"
+#include "ui/common/theme/theme.h"
+#include "ui/lab/lab_page.h"
+#include "ui/lab/session/lab_session.h"
+
+#include <QSettings>
+#include <QSlider>
+#include <QTemporaryDir>
+#include <QTest>
+
+namespace test_lab_controls {
+
+using namespace gossip;
+using namespace gossip::ui;
+
+namespace {
+
+/// A protocol whose τ can lose its effect, which that of no built-in protocol does.
+struct Timed : Protocol {
+    struct Options {
+        int tau = 4;
+        double interval = 0.0;
+
+        void describe(OptionKeys& keys)
+        {
+            OptionKey steps = localStepsKey();
+            steps.replacedBy = "interval";
+            keys.add(tau, steps);
+            keys.add(interval, {.key = "interval", .label = "Interval", .help = "The time between rounds."});
+        }
+    };
+    explicit Timed(const Options&) {}
+    void serialize(Archive&) override {}
+};
+
+}  // namespace
+
+class TestLabControls : public QObject {
+    Q_OBJECT
+
+    QTemporaryDir m_folder;
+    ThemeStore m_themes;
+    DatasetLoader m_loader;
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+        QCoreApplication::setOrganizationName("gossiplab");
+        QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_folder.path());
+        QVERIFY(registerProtocol(makeEntry<Timed>({.id = "timed", .label = "Timed", .help = "Does nothing."})));
+    }
+    void cleanup() { BackgroundJob::waitForPendingWork(); }
+
+    void aSliderWithoutEffectStaysDisabled()
+    {
+        LabSession lab(m_loader);
+        lab.load(*ScenarioDocument().with({"dataset.id=stripes", "model.id=softmax", "protocol.id=timed"}));
+        LabPage page(lab);
+        page.show();
+        const auto& rounds = user::control<QSlider>(page, "Steps between rounds");
+        QVERIFY(rounds.isEnabled());
+        QCOMPARE(lab.settings().setField("protocol.interval", "0.5"), QString());
+        QVERIFY(!rounds.isEnabled());
+    }
+};
+
+QTEST_MAIN(TestLabControls)
+
+}  // namespace test_lab_controls
+
+#include "test_lab_controls.moc"
