@@ -8,6 +8,7 @@
 #include "engine/lessons/lesson_markdown.h"
 #include "engine/lessons/lesson_metric_names.h"
 #include "engine/scenario/parser.h"
+#include "engine/scenario/rule_file.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -148,8 +149,7 @@ Result<ScenarioDocument> scenarioWithRule(const ScenarioDocument& document, cons
     if (!script) {
         return error(GOSSIP_TEXT("%1: the lesson's folder has no readable file %2"), {path, file});
     }
-    const Settings settings{jsonSetting("protocol.id", kRuleId),
-                            jsonSetting("protocol.script", scriptFromFile(*script))};
+    const Settings settings = ruleSettings(scriptFromFile(*script));
     GOSSIP_TRY_ASSIGN(const ScenarioDocument changed, withPlace(path, document.with(settings)));
     GOSSIP_TRY(withPlace(path, checkRuleOf(changed.scenario().protocol)));
     return changed;

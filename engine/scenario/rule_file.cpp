@@ -13,6 +13,15 @@ namespace gossip {
 
 namespace {
 
+constexpr const char* kRuleOverridePath = "protocol_overrides.rule.script";
+
+/// Returns the setting that gives \p key the rule \p text. Invalid UTF-8 is replaced.
+std::string scriptSetting(const std::string& key, const std::string& text)
+{
+    const Json script = text.empty() ? "\n" : text;  // A scenario refuses an empty text.
+    return key + "=" + script.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
 Error noRuleError(const std::string& path)
 {
     return error(GOSSIP_TEXT("%1 has no rule. A rule is plain text of at most %2 characters."),
@@ -46,15 +55,25 @@ Result<std::string> ruleInLuaFile(const std::string& text, const std::string& pa
 
 std::string ruleOf(const ScenarioDocument& document)
 {
+    // The window asks after every change of a setting, so the two common cases do not resolve the document again.
+    if (document.scenario().protocol.id == kRuleId) {
+        return scriptOf(document.scenario().protocol);
+    }
+    if (findValue(Json::parse(document.json()), kRuleOverridePath) == nullptr) {
+        return ruleExamples().front().text;
+    }
     const Result<ScenarioDocument> selected = document.with({std::string("protocol.id=") + kRuleId});
     return selected ? selected->scenario().protocol.script : ruleExamples().front().text;
 }
 
 Result<ScenarioDocument> withRule(const ScenarioDocument& document, const std::string& text)
 {
-    const Json script = text.empty() ? "\n" : text;  // A scenario refuses an empty text.
-    return document.with(
-        {"protocol_overrides.rule.script=" + script.dump(-1, ' ', false, Json::error_handler_t::replace)});
+    return document.with({scriptSetting(kRuleOverridePath, text)});
+}
+
+Settings ruleSettings(const std::string& text)
+{
+    return {std::string("protocol.id=") + kRuleId, scriptSetting("protocol.script", text)};
 }
 
 Result<std::string> readRuleFile(const std::string& path)

@@ -506,6 +506,9 @@ std::vector<std::string> ScenarioDocument::tunedKeys() const
 Result<void> refuseUnusedChoices(const std::vector<UnusedSetting>& unused, std::string_view json,
                                  const Settings& settings)
 {
+    if (unused.empty()) {
+        return {};
+    }
     Settings protocol = settings;
     std::erase_if(protocol, [](const std::string& setting) { return keyOfSetting(setting) != "protocol.id"; });
     const Result<ScenarioDocument> file = ScenarioDocument::parse(json, protocol);

@@ -4,7 +4,6 @@
 #include "cli/common/number_options.h"
 #include "cli/common/output.h"
 #include "cli/common/signals.h"
-#include "cli/json.h"
 #include "cli/mpi_module.h"
 #include "cli/poll_until_ended.h"
 #include "cli/result_text.h"
@@ -117,7 +116,8 @@ Result<Settings> allSettings(const RunArguments& arguments)
             return error("%1: %2", {*arguments.ruleFile, mistake->toError().message});
         }
         // These come first, so that --set with another protocol is refused and not overruled.
-        settings.insert(settings.begin(), {"protocol.id=rule", "protocol.script=" + Json(script).dump()});
+        const Settings ofRule = ruleSettings(script);
+        settings.insert(settings.begin(), ofRule.begin(), ofRule.end());
     }
     if (arguments.seed) {
         settings.push_back("seed=" + std::to_string(*arguments.seed));
