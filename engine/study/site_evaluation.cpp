@@ -168,20 +168,27 @@ Prediction SiteEvaluation::predict(const ModelFile& model, StudyArm arm, const F
     return model.predict(image, 0);
 }
 
-Result<void> SiteEvaluation::computeOutputs(StudyArm arm, std::size_t owner, Outputs& outputs) const
+Result<void> SiteEvaluation::computeOutputs(StudyArm arm, std::size_t owner, Outputs& outputs)
 {
     outputs.resize(m_tested.size());
+    ArmPredictions predictions;
+    predictions.bySample.resize(m_tested.size());
     for (int fold = 0; fold < m_study.data.folds; ++fold) {
         GOSSIP_TRY_ASSIGN(const ModelFilePtr model, load({arm, fold}, owner));
+        predictions.classesByFold.push_back(model->classNames());
         for (std::size_t i = 0; i < m_tested.size(); ++i) {
             const Folds::Member& sample = m_tested[i];
             if (sample.fold == fold) {
-                outputs[i] = outputOf(predict(*model, arm, sample), model->classNames(), m_study.data);
+                predictions.bySample[i] = predict(*model, arm, sample);
+                outputs[i] = outputOf(predictions.bySample[i], model->classNames(), m_study.data);
             }
         }
     }
     if (!std::ranges::all_of(outputs, [](double value) { return std::isfinite(value); })) {
         return divergedError();
+    }
+    if (owner == m_site) {
+        m_predictions[arm] = std::move(predictions);
     }
     return {};
 }
@@ -220,12 +227,12 @@ SiteOutputs SiteEvaluation::outputsByPart() const
 Result<void> SiteEvaluation::computeAllOutputs()
 {
     if (m_study.hasArm(StudyArm::centralized)) {
-        GOSSIP_TRY(computeOutputs(StudyArm::centralized, 0, m_outputs.centralized));
+        GOSSIP_TRY(computeOutputs(StudyArm::centralized, m_site, m_outputs.centralized));
     }
     if (!m_study.hasSites()) {
         return {};
     }
-    GOSSIP_TRY(computeOutputs(StudyArm::gossip, 0, m_outputs.gossip));
+    GOSSIP_TRY(computeOutputs(StudyArm::gossip, m_site, m_outputs.gossip));
     const StudyData& data = m_study.data;
     for (std::size_t owner = 0; owner < data.sites.size(); ++owner) {
         const bool isTestedOnUnseenKinds = data.sharesLocalModels && !data.lackedKinds(owner).empty();
@@ -318,16 +325,13 @@ double SiteEvaluation::mainThreshold() const
     return thresholdFor(m_study.falseAlarmRate, goodScores);
 }
 
-Result<void> SiteEvaluation::appendPredictions(std::vector<PredictedSample>& predictions) const
+void SiteEvaluation::appendPredictions(std::vector<PredictedSample>& predictions) const
 {
     const StudyData& data = m_study.data;
-    std::vector<ModelFilePtr> models;
-    for (int fold = 0; fold < data.folds; ++fold) {
-        GOSSIP_TRY_ASSIGN(const ModelFilePtr model, load({m_study.mainArm(), fold}, m_site));
-        models.push_back(model);
-    }
+    const ArmPredictions& answers = m_predictions.at(m_study.mainArm());
     const double threshold = mainThreshold();
     const std::size_t width = data.isTable ? m_folds.data().shape.size() : 0;
+    std::size_t tested = 0;  // m_tested has the members with a fold, in the same order.
     for (const Folds::Member& member : m_folds.site(m_siteInFolds).members) {
         const LabeledSamples& split = m_folds.data().*member.split;
         const std::span row = std::span(split.values).subspan(member.index * width, width);
@@ -341,22 +345,19 @@ Result<void> SiteEvaluation::appendPredictions(std::vector<PredictedSample>& pre
                                .threshold = threshold,
                                .values = {row.begin(), row.end()}};
         if (member.fold >= 0 && data.hasThreshold(m_site)) {
-            const ModelFile& model = *models[std::size_t(member.fold)];
-            setAnswer(sample, predict(model, m_study.mainArm(), member), model.classNames(), data);
+            setAnswer(sample, answers.bySample[tested], answers.classesByFold[std::size_t(member.fold)], data);
+            ++tested;
         }
         predictions.push_back(std::move(sample));
     }
-    return {};
 }
 
-StudyImage SiteEvaluation::exampleImage(const Folds::Member& sample, StudyImage::Outcome outcome) const
+StudyImage SiteEvaluation::exampleImage(std::size_t tested, StudyImage::Outcome outcome) const
 {
-    const StudyArm arm = m_study.mainArm();
+    const Folds::Member& sample = m_tested[tested];
     std::vector<float> heat;
     if (outcome != StudyImage::Outcome::missed) {
-        if (const Result<ModelFilePtr> model = load({arm, sample.fold}, m_site)) {
-            heat = predict(**model, arm, sample).heat;
-        }
+        heat = m_predictions.at(m_study.mainArm()).bySample[tested].heat;
     }
     const ImageShape shape = m_folds.data().shape;
     const LabeledSamples& split = m_folds.data().*sample.split;
@@ -399,7 +400,7 @@ StudyImages SiteEvaluation::examples() const
         int& count = countsByClass[{*outcome, sample.partLabel}];
         if (count < examplesPerOutcome(data) && images.size() < kMaxImages) {
             ++count;
-            images.push_back(exampleImage(sample, *outcome));
+            images.push_back(exampleImage(i, *outcome));
         }
     }
     return images;

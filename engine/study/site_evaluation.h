@@ -7,6 +7,8 @@
 #include "engine/study/predicted_samples.h"
 #include "engine/study/study_folder.h"
 
+#include <map>
+
 namespace gossip::study {
 
 /// Tests the models in a study's folder on the samples of one site, each model on the fold that it has not seen.
@@ -22,10 +24,16 @@ public:
     /// Returns a few images of each outcome, in an order that does not depend on how well they came out. Without
     /// defects, it returns the most unusual images.
     [[nodiscard]] StudyImages examples() const;
-    /// Appends all samples of the site, which must be of a user dataset, with the answers of Study::mainArm(). Blocks.
-    Result<void> appendPredictions(std::vector<PredictedSample>& predictions) const;
+    /// Appends all samples of the site, which must be of a user dataset, with the answers of Study::mainArm().
+    void appendPredictions(std::vector<PredictedSample>& predictions) const;
 
 private:
+    /// The whole answers of the models that one arm gives this site.
+    struct ArmPredictions {
+        std::vector<Prediction> bySample;                     ///< One entry for each of m_tested.
+        std::vector<std::vector<std::string>> classesByFold;  ///< A local model may know fewer than the study.
+    };
+
     /// Loads a model, and sets it up for this site.
     /// \param owner  The site that has trained it. It matters only for StudyArm::local.
     [[nodiscard]] Result<ModelFilePtr> load(Training training, std::size_t owner) const;
@@ -36,10 +44,12 @@ private:
     [[nodiscard]] SiteOutputs outputsByPart() const;
     [[nodiscard]] const Outputs& mainOutputs() const;  ///< Those of Study::mainArm().
     [[nodiscard]] double mainThreshold() const;        ///< At the study's rate, as SiteCurve::mistakes uses it.
-    /// Fills \p outputs with the out-of-fold answers of one arm. Fails if one is not finite.
-    Result<void> computeOutputs(StudyArm arm, std::size_t owner, Outputs& outputs) const;
+    /// Fills \p outputs with the out-of-fold answers of one arm, and m_predictions too if \p owner is this site.
+    /// Fails if an answer is not finite.
+    Result<void> computeOutputs(StudyArm arm, std::size_t owner, Outputs& outputs);
     Result<void> computeAllOutputs();
-    [[nodiscard]] StudyImage exampleImage(const Folds::Member& sample, StudyImage::Outcome outcome) const;
+    /// \param tested  An index into m_tested.
+    [[nodiscard]] StudyImage exampleImage(std::size_t tested, StudyImage::Outcome outcome) const;
 
     const Study& m_study;
     std::size_t m_site;
@@ -48,6 +58,8 @@ private:
     std::string m_folder;
     std::vector<Folds::Member> m_tested;  ///< The site's samples that a fold tests, with every view of a part.
     SiteOutputs m_outputs;                ///< One entry for each of m_tested.
+    /// Every arm is kept, because Study::mainArm() is known only after all sites have been tested.
+    std::map<StudyArm, ArmPredictions> m_predictions;
 };
 
 /// Returns the first line of kScoresFile.

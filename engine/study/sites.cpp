@@ -113,7 +113,7 @@ Result<void> Sites::keepForReview(Study& study)
     }
     PredictedSamples predictions{m_folds.data().preprocessing, {}};
     for (const SiteEvaluation& site : m_tests) {
-        GOSSIP_TRY(site.appendPredictions(predictions.samples));
+        site.appendPredictions(predictions.samples);
     }
     study.repeat = comparePredictions(m_before, predictions.samples, goodClassOf(study.data));
     return platform::writeFileAtomically(m_options.folder + kPredictionsFile, toBytes(predictions));
