@@ -320,7 +320,10 @@ struct Predictor::Source {
     }
 };
 
-Predictor::Predictor(ModelFilePtr model, const InspectionRule& rule) : m_model(std::move(model)), m_rule(rule)
+Predictor::Predictor(ModelFilePtr model, const InspectionRule& rule, const FeatureCache* features)
+    : m_model(std::move(model)),
+      m_rule(rule),
+      m_features(features)
 {
     const std::vector<std::string>& names = m_model->classNames();
     m_goodClass = findGoodClass(names, rule.goodClass);
@@ -405,10 +408,13 @@ SamplePrediction Predictor::predictSample(std::size_t file, const PreparedRows& 
     return prediction;
 }
 
-std::vector<SamplePrediction> Predictor::predict(std::size_t file, const Result<PreparedRows>& prepared) const
+std::vector<SamplePrediction> Predictor::predict(std::size_t file, Result<PreparedRows> prepared) const
 {
     if (!prepared) {
         return {{.file = file, .rejection = prepared.error().message}};
+    }
+    if (m_features != nullptr) {
+        prepared->samples.patches = {m_features->featuresOf(prepared->samples.pixels)};
     }
     std::vector<SamplePrediction> predictions;
     predictions.reserve(prepared->samples.count());

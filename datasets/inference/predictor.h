@@ -5,6 +5,7 @@
 #include "datasets/folders/name_rules.h"
 #include "datasets/tables/table_values.h"
 #include "engine/core/result.h"
+#include "engine/learning/backbone/feature_cache.h"
 #include "engine/learning/data/dataset.h"
 #include "engine/learning/model_files/model_file.h"
 #include "engine/learning/scores/inspection.h"
@@ -51,7 +52,9 @@ class Predictor {
 public:
     /// \param rule  If it names no good class, findGoodClass() detects one from the class names. A threshold other than
     /// the model's own applies to the rows of all sites.
-    Predictor(ModelFilePtr model, const InspectionRule& rule);
+    /// \param features  If not null, it supplies and keeps the features of the images. It must be made for the model's
+    /// backbone and shape, and outlive this object.
+    Predictor(ModelFilePtr model, const InspectionRule& rule, const FeatureCache* features = nullptr);
     ~Predictor();
 
     /// Adds a file, or all files of the model's input type in a folder or archive, skipping junk files. A path that is
@@ -89,12 +92,13 @@ private:
     using Bytes = std::vector<std::uint8_t>;
     /// An image is returned as one row with the number 0.
     [[nodiscard]] Result<PreparedRows> preprocess(const Bytes& content, const std::string& name) const;
-    [[nodiscard]] std::vector<SamplePrediction> predict(std::size_t file, const Result<PreparedRows>& prepared) const;
+    [[nodiscard]] std::vector<SamplePrediction> predict(std::size_t file, Result<PreparedRows> prepared) const;
     [[nodiscard]] SamplePrediction predictSample(std::size_t file, const PreparedRows& prepared,
                                                  std::size_t number) const;
 
     ModelFilePtr m_model;
     InspectionRule m_rule;
+    const FeatureCache* m_features;
     std::optional<int> m_goodClass;
     std::vector<std::unique_ptr<Source>> m_sources;
     std::vector<File> m_files;

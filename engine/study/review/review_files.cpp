@@ -3,9 +3,11 @@
 
 #include "datasets/images/image_sample.h"
 #include "datasets/inference/predictor.h"
+#include "engine/learning/backbone/feature_cache.h"
 
 #include <algorithm>
 #include <filesystem>
+#include <memory>
 
 namespace gossip {
 
@@ -74,7 +76,12 @@ Result<void> predictBatch(const Study& study, const std::string& folder, const N
 {
     GOSSIP_TRY_ASSIGN(TrainedModel loaded, loadStudyModel(study, folder, batch.model));
     GOSSIP_TRY_ASSIGN(const ModelFilePtr compiled, ModelFile::compile(std::move(loaded)));
-    datasets::Predictor predictor(compiled, compiled->inspection());
+    // The images may join a repeated study, which then finds their features in the cache.
+    std::unique_ptr<FeatureCache> features;
+    if (const BackbonePtr& backbone = compiled->description().backbone) {
+        features = std::make_unique<FeatureCache>(backbone, compiled->shape());
+    }
+    datasets::Predictor predictor(compiled, compiled->inspection(), features.get());
     std::vector<std::string> sources;  // For each file, the one of the batch's paths that holds it.
     for (const std::string& path : batch.paths) {
         // Adding files counts as no progress, so the call only asks whether to go on.
@@ -110,6 +117,11 @@ Result<void> predictBatch(const Study& study, const std::string& folder, const N
         std::ranges::for_each(newest, collect);
         return progress(double(done) / double(predictor.fileCount()));
     });
+    if (features) {
+        // The new images must not push those of a large study out of the cache.
+        const std::size_t studied = study::readPredictedSamples(folder + study::kPredictionsFile).samples.size();
+        features->trim(studied + result.predictions.samples.size());
+    }
     return {};
 }
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Labels: threads
 #include "datasets/catalog/catalog.h"
+#include "datasets/inference/predictor.h"
 #include "engine/core/platform/standard_folders.h"
 #include "engine/learning/backbone/backbone.h"
 #include "engine/learning/backbone/feature_cache.h"
 #include "engine/learning/backbone/pretrained.h"
 #include "engine/learning/nn/net.h"
+#include "tests/support/backbone_model.h"
 #include "tests/support/pretrained_weights.h"
 #include "tests/support/random_backbone.h"
 #include "tests/support/run_files.h"
@@ -232,6 +234,30 @@ private Q_SLOTS:
         fs::last_write_time(files[5], fs::file_time_type::clock::now() + std::chrono::hours(1));
         FeatureCache(m_backbone, m_images.shape).trim(0, fs::file_size(files[5]));
         QCOMPARE(cacheFiles(), std::vector{files[5]});
+    }
+
+    void aPredictorLeavesFeaturesInTheCacheThatItIsGiven()
+    {
+        const ImageShape shape{1, 16, 16};
+        const std::vector<std::uint8_t> image = patternImage(shape);
+        std::ofstream(path("new.pgm"), std::ios::binary) << "P5\n16 16\n255\n"
+                                                         << std::string(image.begin(), image.end());
+        const ModelFilePtr model = *ModelFile::compile(modelWithBackbone(path("random.safetensors"), shape));
+        const auto logitsWith = [&](const FeatureCache* features) {
+            datasets::Predictor predictor(model, model->inspection(), features);
+            predictor.add(path("new.pgm"));
+            std::vector<float> logits;
+            predictor.run([&logits](const std::vector<datasets::SamplePrediction>& newest, std::size_t) {
+                logits = newest.front().answer.logits;
+                return true;
+            });
+            return logits;
+        };
+        const FeatureCache cache(m_backbone, shape);
+        const std::vector<float> uncached = logitsWith(nullptr);
+        QVERIFY(cacheFiles().empty());
+        QCOMPARE(logitsWith(&cache), uncached);
+        QCOMPARE(cacheFiles().size(), std::size_t(1));
     }
 
     void worksWithoutACacheFolder()
