@@ -8,6 +8,7 @@
 #include "tests/ui/support/python_csv.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/recent_files.h"
+#include "ui/common/theme/theme.h"
 #include "ui/data/import/import_page.h"
 #include "ui/data/review/review_list.h"
 #include "ui/data/review/review_screen.h"
@@ -245,6 +246,8 @@ void TestStudyJourney::confirmNewImages()
     click("New images");
     window().findChild<ReviewList*>()->selectAll();
     click("Confirm (C)");
+    const QModelIndex confirmed = window().findChild<ReviewList*>()->model()->index(0, 0);
+    QCOMPARE(confirmed.data(Qt::ForegroundRole).value<QColor>(), theme().muted);  // A first label is not a change.
     QVERIFY(shows("2 of 6 defects missed"));
     const QRegularExpression path(".*/.*");  // It is shortened to the width of the window.
     m_record["review"] = user::visibleText(*window().findChild<ReviewScreen*>()).remove(path);

@@ -220,15 +220,13 @@ CorrectionCounts Review::correctionCounts() const
 {
     CorrectionCounts counts;
     for (const auto& [key, each] : m_corrections) {
-        const bool isLeftOut = each.label == kNone;
-        const bool isNewImage = !each.location.source.empty();
-        if (isNewImage && !isLeftOut) {
+        if (each.isForNewImage() && !each.leavesOut()) {
             ++counts.added;
         }
         if (!each.isChange()) {
             continue;
         }
-        if (isLeftOut) {
+        if (each.leavesOut()) {
             ++counts.leftOut;
         } else {
             ++counts.changed;

@@ -61,7 +61,7 @@ QString ReviewListModel::captionOf(std::size_t sample) const
     const datasets::Correction* correction = m_review->correctionOf(sample);
     const bool isLeftOut = m_review->labelOf(sample) == kNone;
     const QString label = isLeftOut ? tr("left out") : QString::fromStdString(m_review->labelOf(sample));
-    if (correction != nullptr && !correction->was.empty() && correction->was != correction->label) {
+    if (correction != nullptr && correction->isChange() && !correction->was.empty()) {
         return tr("%1 (was %2)").arg(label, QString::fromStdString(correction->was));
     }
     QString caption = label;
