@@ -88,6 +88,24 @@ std::string SiteConsent::approvedFolder(const NodeStatus& status) const
 
 Result<Study> SiteConsent::takePart(const Consent& consent, const StudyOptions& options)
 {
+    return unlessBusy([&]() -> Result<Study> {
+        GOSSIP_TRY_ASSIGN(const Approval approval, approve(consent, options));
+        return run(approval, options);
+    });
+}
+
+Result<Study> SiteConsent::unlessBusy(const std::function<Result<Study>()>& work)
+{
+    if (m_isRunning.exchange(true)) {
+        return error(GOSSIP_TEXT("The PCs are busy with a study. Wait for its end, or stop it."));
+    }
+    Result<Study> study = work();
+    m_isRunning = false;
+    return study;
+}
+
+Result<SiteConsent::Approval> SiteConsent::approve(const Consent& consent, const StudyOptions& options)
+{
     std::error_code unreadable;
     if (std::filesystem::exists(options.folder, unreadable) && !std::filesystem::is_empty(options.folder, unreadable)) {
         return error(GOSSIP_TEXT("%1 already exists and was not changed. Move it away, or choose another name."),
@@ -103,11 +121,9 @@ Result<Study> SiteConsent::takePart(const Consent& consent, const StudyOptions& 
                                           {"data", own.dataset.path},
                                           {"shares_lone_model", consent.sharesLocalModel}}}));
     GOSSIP_TRY(platform::writeFileAtomically(m_path, toBytes(approval), platform::FileReaders::owner));
-    {
-        const Lock lock(m_mutex);
-        m_approval = approval;
-    }
-    return run(approval, options);
+    const Lock lock(m_mutex);
+    m_approval = approval;
+    return approval;
 }
 
 Result<Study> SiteConsent::resume(const StudyOptions& options)
@@ -116,7 +132,7 @@ Result<Study> SiteConsent::resume(const StudyOptions& options)
     if (!approval || !isSameFolder(approval->folder, options.folder)) {
         return error(GOSSIP_TEXT("The consent to this study has ended. The leader has to ask for a new one."));
     }
-    return run(*approval, options);
+    return unlessBusy([&] { return run(*approval, options); });
 }
 
 void SiteConsent::decline()
@@ -154,9 +170,6 @@ void SiteConsent::forget()
 
 Result<Study> SiteConsent::run(const Approval& approval, const StudyOptions& options)
 {
-    if (m_isRunning.exchange(true)) {
-        return error(GOSSIP_TEXT("The PCs are busy with a study. Wait for its end, or stop it."));
-    }
     const StudyOffer& offer = approval.consent.offer;
     const bool isLeader = m_network.status().isLeader;
     m_network.setStudyState(offer, NodeState::preparing);
@@ -179,7 +192,6 @@ Result<Study> SiteConsent::run(const Approval& approval, const StudyOptions& opt
     if (isLeader) {
         withdrawOffer(offer, ending);
     }
-    m_isRunning = false;
     if (ending) {
         return ending->error;
     }

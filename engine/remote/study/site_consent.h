@@ -3,6 +3,8 @@
 
 #include "engine/remote/node/node_network.h"
 
+#include <functional>
+
 namespace gossip::remote {
 
 /// A PC's consent to one study, which is kept in a file so that it outlives the process. While it holds, this class
@@ -39,6 +41,10 @@ private:
     };
     using Outcome = std::variant<Study, Ending>;  ///< The complete study, or why there is none.
 
+    /// Fails without calling \p work while another study runs.
+    Result<Study> unlessBusy(const std::function<Result<Study>()>& work);
+    /// Records the consent in the audit log and in the file, in place of an earlier one.
+    Result<Approval> approve(const Consent& consent, const StudyOptions& options);
     Result<Study> run(const Approval& approval, const StudyOptions& options);
     /// Begins again whenever the leader announces a new attempt, until the study is complete or has to end.
     Outcome makeAttempts(const Approval& approval, const StudyOptions& given);

@@ -185,6 +185,21 @@ private Q_SLOTS:
         QCOMPARE(leader.insider.latest<StudyShare>()->step, 0U);
     }
 
+    void aSecondConsentLeavesThatOfTheRunningStudy()
+    {
+        PcRig rig;
+        Mirror leader(rig);
+        Site site(rig, "B", "wide");
+        QVERIFY(rig.until([&] { return leader.lead(), site.node.status().offer.has_value(); }));
+        site.takePart(leader.offer);
+        QVERIFY(rig.until([&] { return leader.insider.latest<StudyShare>() != nullptr; }));
+        StudyOptions elsewhere = site.options;
+        elsewhere.folder += "-2";
+        const Result<Study> second = site.node.takePart({leader.offer}, elsewhere);
+        QVERIFY(!second && second.error().str().find("busy") != std::string::npos);
+        QVERIFY(std::filesystem::path(site.node.status().approvedFolder) == site.options.folder);
+    }
+
     void anOfferCannotLieAboutItsMembers()
     {
         PcRig rig;
