@@ -60,6 +60,18 @@ void limitUnfinishedBodies(std::vector<Connection*> connections, Refusals& refus
     }
 }
 
+/// Connections that were opened together lead over several addresses or in both directions, and the first is likely the
+/// fastest. A later one means that one side has given up the others, although they may still seem open here.
+/// \param connections  Those to one process on one lane. There must be at least one.
+Connection& preferredConnection(std::vector<Connection*> connections)
+{
+    constexpr double kOpenedTogetherS = 1.0;
+    const double newestS = std::ranges::max(connections, {}, &Connection::openedS)->openedS;
+    std::erase_if(connections,
+                  [newestS](const Connection* each) { return newestS - each->openedS > kOpenedTogetherS; });
+    return *std::ranges::min(connections, {}, &Connection::openedS);
+}
+
 }  // namespace
 
 Connection& ConnectionTable::add(Socket& socket, const std::string& route, const std::string& key)
@@ -94,16 +106,16 @@ bool ConnectionTable::isOpen(const Connection& connection) const
 
 void ConnectionTable::send(ProcessId to, Lane lane, WireMessage message)
 {
-    Connection* oldest = nullptr;  // If both sides have connected to each other, all messages use the older connection.
+    std::vector<Connection*> usable;
     for (auto& [place, connection] : entries) {
         const bool isUsable = connection.peer.process == to && connection.peer.lane == lane && isOpen(connection) &&
                               peerInfoOf(connection);
-        if (isUsable && (oldest == nullptr || connection.openedS < oldest->openedS)) {
-            oldest = &connection;
+        if (isUsable) {
+            usable.push_back(&connection);
         }
     }
-    if (oldest != nullptr) {
-        oldest->send(std::move(message));
+    if (!usable.empty()) {
+        preferredConnection(std::move(usable)).send(std::move(message));
     }
 }
 

@@ -161,6 +161,31 @@ private Q_SLOTS:
         }
     }
 
+    void aReconnectionReplacesAConnectionThatStillSeemsOpen()
+    {
+        constexpr ProcessId kPeer = 7;
+        NodeMembership membership = NodeMembership::create();
+        const std::string key = NodeMembership::create().ownKey();
+        membership.members = {{"A", membership.ownKey()}, {"B", key}};
+        zmq::context_t context = makeZmqContext();
+        Socket unconnected(context, zmq::socket_type::dealer);
+        const double silentS = 60.0;
+        ConnectionTable table(membership, silentS);
+        const auto openAt = [&](double openedS) {
+            Connection& connection = table.add(unconnected, std::to_string(openedS), key);
+            connection.peer = KeepAlive{kPeer, Lane::bulk, 0};
+            connection.openedS = openedS;
+            return &connection;
+        };
+        const Connection* stale = openAt(0.0);
+        const Connection* renewed = openAt(5.0);
+        const Connection* slower = openAt(5.1);
+        table.send(kPeer, Lane::bulk, {"model"});
+        // The socket cannot send, so the connection that was chosen breaks.
+        QVERIFY(renewed->isBroken);
+        QVERIFY(!stale->isBroken && !slower->isBroken);
+    }
+
     void largeModelsAndHeadersPass()
     {
         Rig rig;
