@@ -3954,6 +3954,10 @@
         <translation>%1に接続できません（%2）。インターネット接続を確認してください。プロキシが必要なネットワークでは、環境変数HTTPS_PROXYを設定してください。</translation>
     </message>
     <message>
+        <source>%1 could not be reached (%2). Check the network and the proxy %3, which is set in the system settings.</source>
+        <translation>%1に接続できません（%2）。ネットワークと、システムに設定されたプロキシ%3を確認してください。</translation>
+    </message>
+    <message>
         <source>%1 could not be reached (%2). Check the network and the proxy %3, which is set in the environment variable %4.</source>
         <translation>%1に接続できません（%2）。ネットワークと、環境変数%4に設定されたプロキシ%3を確認してください。</translation>
     </message>

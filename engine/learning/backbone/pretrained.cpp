@@ -52,6 +52,7 @@ DownloadSetting proxyVariableFor(const std::string& url)
 }
 
 /// libcurl would choose the proxy by itself, but it ignores HTTP_PROXY in upper case. It still applies NO_PROXY.
+/// A proxy from the system's settings has no name.
 DownloadSetting proxyFor(const std::string& url)
 {
     DownloadSetting stated = proxyVariableFor(url);
@@ -60,11 +61,7 @@ DownloadSetting proxyFor(const std::string& url)
     if (!stated.value.empty() || usesMirror) {
         return stated;
     }
-    const std::string system = platform::systemProxy();
-    if (system.empty()) {
-        return {};
-    }
-    return {"Windows", system};
+    return {.name = {}, .value = platform::systemProxy()};
 }
 
 DownloadSetting certificateBundle()
@@ -257,6 +254,11 @@ Error connectionError(const HttpReply& reply)
                                  "requires a proxy, set the environment variable HTTPS_PROXY."),
                      {server, reason});
     }
+    if (proxy.name.empty()) {
+        return error(GOSSIP_TEXT("%1 could not be reached (%2). Check the network and the proxy %3, which is set in "
+                                 "the system settings."),
+                     {server, reason, serverOf(proxy.value)});
+    }
     return error(GOSSIP_TEXT("%1 could not be reached (%2). Check the network and the proxy %3, which is set in the "
                              "environment variable %4."),
                  {server, reason, serverOf(proxy.value), proxy.name});
@@ -273,9 +275,10 @@ Result<void> checkReply(const HttpReply& reply, const PretrainedBackbone& backbo
         return error(GOSSIP_TEXT("The download was canceled."));
     }
     if (!proxy.value.empty() && (reply.status == kProxyLoginRequired || reply.tunnelStatus == kProxyLoginRequired)) {
+        const std::string variable = proxy.name.empty() ? "HTTPS_PROXY" : proxy.name;
         return error(GOSSIP_TEXT("The proxy %1 requires a valid user name and password. Set the environment variable "
                                  "%2 to http://USER:PASSWORD@%1."),
-                     {serverOf(proxy.value), proxy.name});
+                     {serverOf(proxy.value), variable});
     }
     if (reply.tunnelStatus > kOk) {
         return error(GOSSIP_TEXT("The proxy %1 did not connect to %2 (HTTP status %3). Ask your network administrator "
