@@ -123,17 +123,23 @@ std::unique_ptr<void, decltype(&CloseHandle)> pinSocket(int descriptor)
 }
 
 /// Returns a hash of the addresses at both ends of a connection, or 0 if there is no connection.
+/// \param descriptor  Must be pinned.
 std::uint64_t identityOf(int descriptor)
 {
     std::array<sockaddr_storage, 2> ends{};
     int size = sizeof ends[0];
-    const auto pinned = pinSocket(descriptor);
-    const bool isOpen = pinned && getsockname(descriptor, reinterpret_cast<sockaddr*>(&ends[0]), &size) == 0 &&
+    const bool isOpen = getsockname(descriptor, reinterpret_cast<sockaddr*>(&ends[0]), &size) == 0 &&
                         getpeername(descriptor, reinterpret_cast<sockaddr*>(&ends[1]), &size) == 0;
     if (!isOpen) {
         return 0;
     }
     return std::hash<std::string_view>()({reinterpret_cast<const char*>(&ends), sizeof ends});
+}
+
+/// Returns true if the pinned \p descriptor still is the connection for which identityOf() gave \p identity.
+bool hasIdentity(int descriptor, std::uint64_t identity)
+{
+    return identity != 0 && identityOf(descriptor) == identity;
 }
 
 /// Returns the answer of a socket to a control code, or zeros.
@@ -468,11 +474,17 @@ bool canLimitRetransmissions()
     return result == 0;
 }
 
-TcpConnection::TcpConnection(int descriptor) : m_descriptor(descriptor), m_identity(identityOf(descriptor)) {}
+TcpConnection::TcpConnection(int descriptor) : m_descriptor(descriptor)
+{
+    if (const auto pinned = pinSocket(descriptor)) {
+        m_identity = identityOf(descriptor);
+    }
+}
 
 bool TcpConnection::exists() const
 {
-    return m_identity != 0 && identityOf(m_descriptor) == m_identity;
+    const auto pinned = pinSocket(m_descriptor);
+    return pinned && hasIdentity(m_descriptor, m_identity);
 }
 
 std::string TcpConnection::peerIp() const
@@ -481,7 +493,7 @@ std::string TcpConnection::peerIp() const
     int size = sizeof storage;
     auto* address = reinterpret_cast<sockaddr*>(&storage);
     const auto pinned = pinSocket(m_descriptor);
-    if (!pinned || getpeername(m_descriptor, address, &size) != 0 || !exists()) {
+    if (!pinned || getpeername(m_descriptor, address, &size) != 0 || !hasIdentity(m_descriptor, m_identity)) {
         return {};
     }
     return ipOf(*address);
@@ -495,7 +507,7 @@ std::uint64_t TcpConnection::bytesRead() const
     }
     const std::uint64_t received = askSocket<TCP_INFO_v0, DWORD>(m_descriptor, SIO_TCP_INFO, 0).BytesIn;
     u_long unread = 0;
-    if (ioctlsocket(m_descriptor, FIONREAD, &unread) != 0 || !exists()) {
+    if (ioctlsocket(m_descriptor, FIONREAD, &unread) != 0 || !hasIdentity(m_descriptor, m_identity)) {
         return 0;
     }
     return received - std::min<std::uint64_t>(received, unread);
@@ -505,7 +517,7 @@ std::uint64_t TcpConnection::bytesRead() const
 void TcpConnection::shutDown() const
 {
     const auto pinned = pinSocket(m_descriptor);
-    if (pinned && exists()) {
+    if (pinned && hasIdentity(m_descriptor, m_identity)) {
         shutdown(m_descriptor, SD_BOTH);
     }
 }

@@ -62,7 +62,7 @@ std::string absolutePath(const std::string& path, const std::string& folder)
     if (*expanded.begin() == "~") {  // No shell expands ~ inside a scenario file.
         expanded = homeFolder() / expanded.lexically_relative("~");
     }
-    return normalizedAbsolutePath(folder / expanded).string();
+    return normalizedAbsolutePath(folder / expanded).generic_string();
 }
 
 void makePathsAbsolute(Scenario& scenario, const std::string& folder)

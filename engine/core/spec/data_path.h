@@ -22,7 +22,7 @@ bool holdsPath(std::string_view key, const std::string& value);
 std::vector<std::pair<std::string, std::string*>> pathsOf(Scenario& scenario);
 
 /// Resolves a relative \p path against \p folder, and a leading ~ against the user's home directory. An empty path
-/// stays empty.
+/// stays empty. The result has forward slashes on every system.
 std::string absolutePath(const std::string& path, const std::string& folder);
 
 /// Makes all paths absolute, so that the scenario no longer depends on where it is read.

@@ -109,7 +109,7 @@ void TestComparisonPlan::aValueForAllProtocolsReplacesTheirOverrides()
 void TestComparisonPlan::pathsAreRelativeToTheFile()
 {
     const ComparisonPlan plan = planOf(smallComparison(R"("vary": {"dataset.path": ["a", "b"]})"));
-    QCOMPARE(plan.firstScenario.dataset.path, std::filesystem::absolute("/nowhere/a").string());
+    QCOMPARE(plan.firstScenario.dataset.path, std::filesystem::absolute("/nowhere/a").generic_string());
 }
 
 void TestComparisonPlan::everyReadyComparisonPlans()
