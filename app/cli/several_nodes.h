@@ -23,7 +23,8 @@ public:
     explicit WatchedNode(std::unique_ptr<Node> node);
 
     Node* operator->() const { return m_node.get(); }
-    /// Returns the node's status, after printing what is new in it.
+    /// Returns the node's status, after printing what is new in it. The watcher prints that too, but it might do so
+    /// only after the caller has acted on the status.
     NodeStatus report();
     /// Invites PCs until \p count are connected, including this one, and returns their names. Fails on Ctrl-C.
     Result<std::vector<std::string>> waitForNodes(std::size_t count);
