@@ -19,15 +19,32 @@ std::optional<std::size_t> leadingPlaceholder(std::string_view text)
 
 }  // namespace
 
+TextArgument::TextArgument(std::string literal) : text(std::move(literal)) {}
+
+TextArgument::TextArgument(const char* literal) : text(literal) {}
+
 TextArgument::TextArgument(const LocalizedText& message)
     : text(message.text),
       isTranslatable(true),
       arguments(message.arguments)
 {}
 
+TextArgument::TextArgument(const TextArgument& other) = default;
+TextArgument::TextArgument(TextArgument&& other) noexcept = default;
+TextArgument& TextArgument::operator=(const TextArgument& other) = default;
+TextArgument& TextArgument::operator=(TextArgument&& other) noexcept = default;
+TextArgument::~TextArgument() = default;
+
 std::string TextArgument::str() const
 {
     return LocalizedText{text, arguments}.str();
+}
+
+TextArgument translatable(std::string text)
+{
+    TextArgument argument(std::move(text));
+    argument.isTranslatable = true;
+    return argument;
 }
 
 std::string LocalizedText::str() const
@@ -45,6 +62,11 @@ std::string LocalizedText::str() const
         }
     }
     return filled;
+}
+
+Error error(std::string_view text, std::vector<TextArgument> arguments, FailureKind kind)
+{
+    return Error{LocalizedText{std::string(text), std::move(arguments)}, kind};
 }
 
 }  // namespace gossip

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
-#include <variant>
 #include <vector>
 
 /// Marks an English string for translation. `lupdate` collects it and the GUI translates it; the engine passes it on
@@ -45,9 +46,16 @@ struct LocalizedText;
 /// numbers, paths and the user's names must. A LocalizedText converts to an argument that is translated along with the
 /// message around it. Use translatable() for the program's own plain texts.
 struct TextArgument {
-    TextArgument(std::string literal = {}) : text(std::move(literal)) {}
-    TextArgument(const char* literal) : text(literal) {}
+    TextArgument(std::string literal = {});
+    TextArgument(const char* literal);
     TextArgument(const LocalizedText& message);
+
+    // The type is recursive, so inline versions of these would be expanded several levels deep at every message.
+    TextArgument(const TextArgument& other);
+    TextArgument(TextArgument&& other) noexcept;
+    TextArgument& operator=(const TextArgument& other);
+    TextArgument& operator=(TextArgument&& other) noexcept;
+    ~TextArgument();
 
     bool operator==(const TextArgument&) const = default;
 
@@ -61,12 +69,7 @@ struct TextArgument {
 
 /// Returns an argument that is translated along with its message. \p text is an English text that is marked with
 /// GOSSIP_TEXT somewhere, such as a protocol's label; any other text is shown unchanged.
-[[nodiscard]] inline TextArgument translatable(std::string text)
-{
-    TextArgument argument(std::move(text));
-    argument.isTranslatable = true;
-    return argument;
-}
+[[nodiscard]] TextArgument translatable(std::string text);
 
 /// A user-facing message, stored as an English template with the placeholders %1…%9 and their arguments.
 /// The command line prints str(); the GUI translates `text` and the translatable arguments first.
@@ -91,28 +94,28 @@ struct Error {
 };
 
 /// Creates an Error from a template marked with GOSSIP_TEXT and its arguments.
-[[nodiscard]] inline Error error(std::string text, std::vector<TextArgument> arguments = {},
-                                 FailureKind kind = FailureKind::other)
-{
-    return Error{LocalizedText{std::move(text), std::move(arguments)}, kind};
-}
+/// It is marked cold, so that the compiler spends no time on optimizing the branches that call it.
+[[nodiscard, gnu::cold]] Error error(std::string_view text, std::vector<TextArgument> arguments = {},
+                                     FailureKind kind = FailureKind::other);
 
-/// Holds either a value or an Error. Used for expected failures; contract violations abort instead.
+/// Holds either a value or the Error of an expected failure. Check it first: asking for the missing one throws.
 template <class T>
 class [[nodiscard]] Result {
 public:
-    Result(T value) : m_state(std::move(value)) {}
-    Result(Error error) : m_state(std::move(error)) {}
+    Result(T value) : m_value(std::move(value)) {}
+    Result(Error error) : m_error(std::move(error)) {}
 
-    explicit operator bool() const { return m_state.index() == 0; }
-    T& operator*() { return std::get<0>(m_state); }
-    const T& operator*() const { return std::get<0>(m_state); }
-    T* operator->() { return &std::get<0>(m_state); }
-    const T* operator->() const { return &std::get<0>(m_state); }
-    const Error& error() const { return std::get<1>(m_state); }
+    explicit operator bool() const { return m_value.has_value(); }
+    T& operator*() { return m_value.value(); }
+    const T& operator*() const { return m_value.value(); }
+    T* operator->() { return &m_value.value(); }
+    const T* operator->() const { return &m_value.value(); }
+    const Error& error() const { return m_error.value(); }
 
 private:
-    std::variant<T, Error> m_state;
+    // Exactly one is set. A std::variant would say so, but is much slower to compile, and there is one for every T.
+    std::optional<T> m_value;
+    std::optional<Error> m_error;
 };
 
 /// The Result of an operation that returns no value. A default-constructed object means success.

@@ -200,9 +200,9 @@ public:
     }
 
 private:
-    [[nodiscard]] Error errorAtLine(std::string format) const
+    [[nodiscard]] Error errorAtLine(std::string_view format) const
     {
-        return error(std::move(format), {m_file, std::to_string(m_line)});
+        return error(format, {m_file, std::to_string(m_line)});
     }
 
     /// Begins a step at a heading of the form "## id" or "## id: name".

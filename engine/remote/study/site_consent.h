@@ -4,6 +4,7 @@
 #include "engine/remote/node/node_network.h"
 
 #include <functional>
+#include <variant>
 
 namespace gossip::remote {
 
