@@ -92,7 +92,7 @@ double spotProfile(double dx, double dy, double radius)
 
 double pixelAt(const Plate& plate, double x, double y)
 {
-    return plate[std::size_t(y) * std::size_t(kPlateSide) + std::size_t(x)];
+    return plate[int(y) * kPlateSide + int(x)];
 }
 
 /// Returns smooth noise between -1 and 1, whose features are about \p width × \p height pixels large. This is value
@@ -110,15 +110,22 @@ Plate smoothNoise(int width, int height, SurfaceRandom& random)
     const auto blend = [](double from, double to, double share) {
         return from + (to - from) * share * share * (3.0 - 2.0 * share);
     };
+    // Interpolating each grid row first lets all pixel rows between two grid rows share that work.
+    std::vector<std::array<double, kPlateSide>> gridRows(rows);
+    for (int x = 0; x < kPlateSide; ++x) {
+        const int column = (left + x) / width;
+        const double right = double((left + x) % width) / width;
+        for (int row = 0; row < rows; ++row) {
+            const int corner = row * columns + column;
+            gridRows[row][x] = blend(grid[corner], grid[corner + 1], right);
+        }
+    }
     Plate noise{};
-    auto pixel = noise.begin();
-    for (int y = top; y < top + kPlateSide; ++y) {
-        const double down = double(y % height) / height;
-        for (int x = left; x < left + kPlateSide; ++x) {
-            const double right = double(x % width) / width;
-            const auto above = grid.begin() + (y / height * columns + x / width);
-            const auto below = above + columns;
-            *pixel++ = blend(blend(above[0], above[1], right), blend(below[0], below[1], right), down);
+    for (int y = 0; y < kPlateSide; ++y) {
+        const int row = (top + y) / height;
+        const double down = double((top + y) % height) / height;
+        for (int x = 0; x < kPlateSide; ++x) {
+            noise[y * kPlateSide + x] = blend(gridRows[row][x], gridRows[row + 1][x], down);
         }
     }
     return noise;
@@ -148,7 +155,9 @@ void addBrushedTexture(Plate& plate, SurfaceRandom& random)
     };
     for (const Grain& grain : {Grain{48, 1, 0.03}, {14, 1, 0.028}, {4, 1, 0.018}, {40, 7, 0.02}}) {
         const Plate noise = smoothNoise(grain.width, grain.height, random);
-        addBrightness(plate, [&](double x, double y) { return grain.contrast * pixelAt(noise, x, y); });
+        for (std::size_t pixel = 0; pixel < plate.size(); ++pixel) {
+            plate[pixel] += grain.contrast * noise[pixel];
+        }
     }
 }
 
@@ -232,6 +241,7 @@ void addStain(Plate& plate, SurfaceRandom& random)
 /// Adds scattered dark holes, each with a glint on its lower edge.
 void addPits(Plate& plate, SurfaceRandom& random)
 {
+    constexpr double kPitReach = 5.0;  // In pixels. It exceeds the largest radius plus the offset of the glint.
     const Plate roughness = smoothNoise(2, 2, random);
     const int pitCount = 9 + random.below(7);
     for (int pit = 0; pit < pitCount; ++pit) {
@@ -240,6 +250,9 @@ void addPits(Plate& plate, SurfaceRandom& random)
         const double size = random.between(1.4, 2.7);
         const double darkening = random.between(0.65, 0.85);
         addBrightness(plate, [&](double x, double y) {
+            if (std::abs(y - y0) > kPitReach) {
+                return 0.0;
+            }
             const double radius = size + 0.5 * pixelAt(roughness, x, y);
             const double hole = std::min(1.0, 1.4 * spotProfile(x - x0, y - y0, radius));
             const double glint = spotProfile(x - x0 - 0.5, y - y0 - 1.4, radius);
