@@ -15,6 +15,7 @@ set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)         # A unity build (see the presets) co
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)       # moc need not wait for the libraries that a target links.
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)   # Installing does not build the tests.
 
+include_directories(${PROJECT_SOURCE_DIR})
 include(CTest)
 include(GNUInstallDirs)
 include(app/cmake/compiler.cmake)
@@ -33,7 +34,6 @@ elseif(GOSSIP_GUI)
 endif()
 
 # The layers, from the lowest to the highest; see resources/docs/architecture.md.
-include_directories(${PROJECT_SOURCE_DIR})
 add_subdirectory(engine/core)
 add_subdirectory(engine/learning)
 add_subdirectory(engine/exchange)
@@ -47,10 +47,6 @@ add_subdirectory(engine/remote)
 add_subdirectory(engine/report)
 gossip_add_group(gossip_engine gossip_remote gossip_report)
 
-if(GOSSIP_SANITIZE)
-    # Optimizing instrumented code is slow, and pays only in the layers above, where the tests spend their time.
-    add_compile_options(-O0)
-endif()
 if(GOSSIP_GUI)
     add_subdirectory(ui)
 endif()

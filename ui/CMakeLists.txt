@@ -15,11 +15,18 @@ function(gossip_ui_module folder)
     string(REPLACE "/" "_" target gossip_ui_${folder})
     gossip_add_module(${target} ${folder} ${ARGN})
     set_target_properties(${target} PROPERTIES AUTOMOC ON)
+    if(CMAKE_UNITY_BUILD)
+        # CMake would compile the output of moc by itself, and so read all headers of the module a second time.
+        set(mocs ${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp)
+        set_source_files_properties(${mocs} PROPERTIES GENERATED ON SKIP_AUTOGEN ON)
+        target_sources(${target} PRIVATE ${mocs})
+    endif()
     if(folder STREQUAL "common")
         target_link_libraries(${target} PUBLIC Qt6::Widgets Qt6::Charts Qt6::Svg)
         target_precompile_headers(${target} PRIVATE
-            <QApplication> <QBoxLayout> <QComboBox> <QDir> <QKeyEvent> <QLabel> <QLocale> <QMenu> <QPainter> <QPushButton>
-            <QTimer> <filesystem> <functional> <map> <memory> <optional>)
+            <QApplication> <QBoxLayout> <QComboBox> <QDir> <QFileDialog> <QHeaderView> <QKeyEvent> <QLabel> <QLineEdit> <QLocale>
+            <QMenu> <QPainter> <QPushButton> <QSettings> <QTableWidget> <QTimer> <filesystem> <set> <thread>
+            <engine/remote/node/node.h> <engine/report/report.h> <engine/run/run.h>)
     else()
         target_precompile_headers(${target} REUSE_FROM gossip_ui_common)
     endif()

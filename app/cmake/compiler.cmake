@@ -14,6 +14,8 @@ elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     if(CMAKE_UNITY_BUILD)
         # A unity build includes .cpp files, so GCC takes their anonymous namespaces for those of headers.
         add_compile_options(-Wno-subobject-linkage)
+        # GCC collects garbage again and again in a large unit, and frees little. A larger heap [kB] saves that time.
+        add_compile_options($<$<COMPILE_LANGUAGE:CXX>:--param=ggc-min-heapsize=600000>)
     endif()
 endif()
 if(WIN32)
@@ -27,7 +29,11 @@ if(GOSSIP_WERROR)
 endif()
 
 # Most of the code handles settings, files, wording and widgets, where optimizing costs build time and gains nothing.
-if(NOT CMAKE_BUILD_TYPE STREQUAL "Debug")
+# Optimizing instrumented code costs several times as much, so the sanitizers get less of it.
+if(GOSSIP_SANITIZE)
+    add_compile_options(-O0)
+    set(GOSSIP_HOT_OPTIONS -O1)
+elseif(NOT CMAKE_BUILD_TYPE STREQUAL "Debug")
     add_compile_options(-Og)
     set(GOSSIP_HOT_OPTIONS -O3)
 endif()
@@ -40,8 +46,9 @@ endif()
 
 find_program(CCACHE_PROGRAM ccache)
 if(CCACHE_PROGRAM)
-    # These settings let ccache work with precompiled headers and share results between checkouts.
+    # These settings let ccache work with precompiled headers and share results between checkouts. In its depend
+    # mode, it does not run the preprocessor a second time for a source that it has not seen.
     set(CMAKE_CXX_COMPILER_LAUNCHER
-        ${CMAKE_COMMAND} -E env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_INODECACHE=1
+        ${CMAKE_COMMAND} -E env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_INODECACHE=1 CCACHE_DEPEND=1
         CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1 ${CCACHE_PROGRAM})
 endif()

@@ -6,10 +6,11 @@ foreach(level hot cold)
     add_library(gossip_headers_${level} OBJECT ${PROJECT_BINARY_DIR}/empty.cpp)
     target_link_libraries(gossip_headers_${level} PRIVATE nlohmann_json::nlohmann_json)
     target_precompile_headers(gossip_headers_${level} PRIVATE
-        <algorithm> <filesystem> <functional> <map> <memory> <mutex> <optional> <random> <set> <string> <thread> <vector>)
+        <algorithm> <charconv> <condition_variable> <deque> <filesystem> <fstream> <functional> <map> <memory> <mutex> <optional>
+        <random> <set> <span> <string> <thread> <variant> <vector> <nlohmann/json.hpp>
+        <engine/core/archive.h> <engine/core/spec/scenario.h>)
 endforeach()
 target_compile_options(gossip_headers_hot PRIVATE ${GOSSIP_HOT_OPTIONS})
-target_precompile_headers(gossip_headers_cold PRIVATE <nlohmann/json.hpp>)
 
 # gossip_add_module(<target> <folder>... [HOT] [MODULES <target>...] [LIBRARIES <library>...])
 #
