@@ -2,6 +2,7 @@
 #include "cli/help_text.h"
 
 #include "cli/common/terminal_format.h"
+#include "engine/core/text/string_utils.h"
 
 #include <CLI/CLI.hpp>
 

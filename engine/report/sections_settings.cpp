@@ -2,6 +2,7 @@
 #include "datasets/catalog/catalog.h"
 #include "engine/core/spec/data_path.h"
 #include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/report/report_format.h"
@@ -56,14 +57,11 @@ std::string speedsText(const std::vector<double>& speeds)
         const auto [slowest, fastest] = std::ranges::minmax(speeds);
         return formatShortest(slowest) + "–" + formatShortest(fastest);
     }
-    std::string text;
+    std::vector<std::string> texts;
     for (const double speed : speeds) {
-        if (!text.empty()) {
-            text += ", ";
-        }
-        text += formatShortest(speed);
+        texts.push_back(formatShortest(speed));
     }
-    return text;
+    return commaSeparated(texts);
 }
 
 /// Adds the protocol's parameters, without those that have no effect or are left at a default choice or a default of 0.

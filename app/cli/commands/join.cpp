@@ -9,6 +9,7 @@
 #include "cli/study_progress.h"
 #include "cli/study_text.h"
 #include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/run/folder/summary_writer.h"
 
 #include <CLI/CLI.hpp>

@@ -8,6 +8,7 @@
 #include "cli/scenario_file.h"
 #include "datasets/catalog/catalog.h"
 #include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/topology/topology.h"
 #include "engine/exchange/topology/topology_catalog.h"

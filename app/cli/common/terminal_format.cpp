@@ -103,18 +103,6 @@ std::string rowNameText(const std::string& name, int columnWidth, int tableWidth
 
 }  // namespace
 
-std::string commaSeparated(const std::vector<std::string>& parts)
-{
-    std::string text;
-    for (const std::string& part : parts) {
-        if (!text.empty()) {
-            text += ", ";
-        }
-        text += part;
-    }
-    return text;
-}
-
 int outputWidth(int otherwise)
 {
     constexpr int kMinWidth = 50;

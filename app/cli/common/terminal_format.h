@@ -8,9 +8,6 @@
 /// Layout of plain text for a terminal: padding, wrapping and tables.
 namespace gossip::cli {
 
-/// Joins \p parts with ", ".
-std::string commaSeparated(const std::vector<std::string>& parts);
-
 /// Returns the number of terminal columns that UTF-8 text takes. Japanese characters take two.
 int displayWidth(const std::string& text);
 

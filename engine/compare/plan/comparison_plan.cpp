@@ -4,6 +4,7 @@
 #include "engine/compare/plan/planning.h"
 #include "engine/compare/plan/varied_keys.h"
 #include "engine/core/text/format.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/protocol.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
@@ -89,7 +90,7 @@ std::string variantSettingsText(const ComparisonPlan& plan, const Variant& varia
             parts.push_back(plan.keys[i] + " " + truncateForDisplay(value, kMaxValueLength));
         }
     }
-    return join(parts);
+    return commaSeparated(parts);
 }
 
 double compare::roundedToDigits(double value, int digits)

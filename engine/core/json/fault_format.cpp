@@ -3,6 +3,7 @@
 
 #include "engine/core/json/fault_detail.h"
 #include "engine/core/spec/fault_kinds.h"
+#include "engine/core/text/string_utils.h"
 
 #include <algorithm>
 #include <set>
@@ -55,7 +56,7 @@ Result<std::vector<int>> readPartitionSide(const Json& json, const std::string& 
             {path, formatForError(json)});
     }
     return error(GOSSIP_TEXT("%1: site %2 is not in workers.groups; the sites are %3"),
-                 {path, formatForError(json), join(names)});
+                 {path, formatForError(json), commaSeparated(names)});
 }
 
 Result<void> requireDisjointSides(const std::vector<std::vector<int>>& sides, const std::string& path)

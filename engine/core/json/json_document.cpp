@@ -2,6 +2,7 @@
 #include "engine/core/json/json_document.h"
 
 #include "engine/core/text/csv_header.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 
 #include <algorithm>
@@ -283,18 +284,6 @@ std::string formatForError(const Json& value)
     return truncateForDisplay(value.dump(-1, ' ', false, Json::error_handler_t::replace), kShownValueLength);
 }
 
-std::string join(const std::vector<std::string>& parts)
-{
-    std::string text;
-    for (const std::string& part : parts) {
-        if (!text.empty()) {
-            text += ", ";
-        }
-        text += part;
-    }
-    return text;
-}
-
 std::string pathTo(const std::string& section, const std::string& key)
 {
     return section.empty() ? key : section + "." + key;
@@ -385,15 +374,15 @@ Error unknownKey(const std::string& path, const std::string& key, const std::vec
     const std::string suggestion = closestKey(key, allowed);
     if (!suggestion.empty()) {
         return error(GOSSIP_TEXT("%1: unknown key; did you mean %2? Valid keys are %3"),
-                     {shownPath, suggestion, join(allowed)});
+                     {shownPath, suggestion, commaSeparated(allowed)});
     }
-    return error(GOSSIP_TEXT("%1: unknown key; valid keys are %2"), {shownPath, join(allowed)});
+    return error(GOSSIP_TEXT("%1: unknown key; valid keys are %2"), {shownPath, commaSeparated(allowed)});
 }
 
 Error notAllowed(const std::string& path, const Json& value, const std::vector<std::string>& allowed)
 {
     return error(GOSSIP_TEXT("%1: %2 is not valid; it must be one of %3"),
-                 {path, formatForError(value), join(allowed)});
+                 {path, formatForError(value), commaSeparated(allowed)});
 }
 
 Error listedTwice(const std::string& path, const Json& value)

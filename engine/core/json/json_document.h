@@ -33,7 +33,6 @@ Result<std::optional<Json>> parseIfJson(std::string_view text);
 /// Formats a value for an error message: as JSON, truncated to 40 characters.
 std::string formatForError(const Json& value);
 std::string formatForError(double value);
-std::string join(const std::vector<std::string>& parts);  ///< Joins with commas: "a, b, c".
 /// Returns "section.key", or just "key" if \p section is empty.
 std::string pathTo(const std::string& section, const std::string& key);
 std::string pathTo(const std::string& list, std::size_t index);  ///< Returns "list[3]", for example.

@@ -36,6 +36,18 @@ bool startsLikeFormula(std::string_view text)
 
 }  // namespace
 
+std::string commaSeparated(const std::vector<std::string>& parts)
+{
+    std::string text;
+    for (const std::string& part : parts) {
+        if (!text.empty()) {
+            text += ", ";
+        }
+        text += part;
+    }
+    return text;
+}
+
 std::string formatNameList(std::span<const std::string> names)
 {
     constexpr std::size_t kShown = 20;

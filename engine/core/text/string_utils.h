@@ -5,9 +5,13 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 /// Small helpers for names and for the cells of CSV files.
 namespace gossip {
+
+/// Joins \p parts with ", ".
+std::string commaSeparated(const std::vector<std::string>& parts);
 
 /// Formats names as a quoted, comma-separated list for messages. Only the first twenty are shown.
 std::string formatNameList(std::span<const std::string> names);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/nn/model_catalog.h"
 
+#include "engine/core/text/string_utils.h"
 #include "engine/learning/nn/shapes.h"
 
 #include <algorithm>
@@ -187,11 +188,11 @@ const std::vector<NamedModel>& namedModels()
 
 std::string knownModels()
 {
-    std::string names;
+    std::vector<std::string> names;
     for (const ModelInfo& model : models()) {
-        names += (names.empty() ? "" : ", ") + model.id;
+        names.push_back(model.id);
     }
-    return names;
+    return commaSeparated(names);
 }
 
 /// Inserts a flatten layer before the first layer that reads a flat vector if the list has none there.

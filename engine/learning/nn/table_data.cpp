@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/learning/nn/table_data.h"
 
+#include "engine/core/text/string_utils.h"
 #include "engine/learning/data/augment.h"
 #include "engine/learning/nn/layer_descriptor.h"
 #include "engine/learning/nn/model_catalog.h"
@@ -27,13 +28,13 @@ bool supportsTabularData(const ModelInfo& model)
 
 std::string tabularModelNames()
 {
-    std::string names;
+    std::vector<std::string> names;
     for (const ModelInfo& model : models()) {
         if (supportsTabularData(model)) {
-            names += (names.empty() ? "" : ", ") + model.id;
+            names.push_back(model.id);
         }
     }
-    return names;
+    return commaSeparated(names);
 }
 
 bool isTabularModel(const std::string& id)

@@ -4,6 +4,7 @@
 #include "engine/learning/nn/weights.h"
 
 #include "engine/core/little_endian.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 
 #include <nlohmann/json.hpp>
@@ -156,11 +157,11 @@ std::size_t wrapperPrefixLength(const std::vector<TensorEntry>& entries)
 
 std::string formatDims(const std::vector<int>& dims)
 {
-    std::string text;
+    std::vector<std::string> sides;
     for (const int side : dims) {
-        text += (text.empty() ? "" : ", ") + std::to_string(side);
+        sides.push_back(std::to_string(side));
     }
-    return "[" + text + "]";
+    return "[" + commaSeparated(sides) + "]";
 }
 
 /// The scheme by which a file names the tensors of each layer.

@@ -2,6 +2,7 @@
 #include "engine/remote/study/study_offer.h"
 
 #include "engine/core/archive.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/learning/nn/model_catalog.h"
 #include "engine/study/study.h"
 
@@ -28,17 +29,14 @@ constexpr ConsentWording kImageWording{.title = GOSSIP_TEXT("%1 asks for a study
 /// Lists the sites other than \p self. A consent must name all of them, however many there are.
 std::string partnerNames(const StudyOffer& offer, const std::string& self)
 {
-    std::string names;
+    std::vector<std::string> names;
     for (const transport::Member& member : offer.members) {
         if (member.name == self) {
             continue;
         }
-        if (!names.empty()) {
-            names += ", ";
-        }
-        names += member.name;
+        names.push_back(member.name);
     }
-    return names;
+    return commaSeparated(names);
 }
 
 }  // namespace

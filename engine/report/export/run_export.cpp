@@ -106,14 +106,11 @@ const ExporterEntry* findExporter(const std::string& path)
 
 std::string listExportExtensions()
 {
-    std::string list;
+    std::vector<std::string> extensions;
     for (const ExporterEntry& format : exporterTable()) {
-        if (!list.empty()) {
-            list += ", ";
-        }
-        list += format.info.extension;
+        extensions.push_back(format.info.extension);
     }
-    return list;
+    return commaSeparated(extensions);
 }
 
 /// Returns true if \p path is an existing table or model directly in \p folder.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/scenario/keys/keys.h"
 
+#include "engine/core/text/string_utils.h"
 #include "engine/scenario/keys/rows.h"
 
 #include <algorithm>
@@ -14,7 +15,7 @@ Requirement keyIs(const std::string& path, const std::vector<std::string>& value
     };
     const char* reason = values.size() == 1 ? GOSSIP_TEXT("It applies only if %1 is %2.")
                                             : GOSSIP_TEXT("It applies only if %1 is one of these: %2.");
-    return {holds, {reason, {path, join(values)}}};
+    return {holds, {reason, {path, commaSeparated(values)}}};
 }
 
 Key& Key::texts(const char* label, const char* help, const char* unit)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/json/json_document.h"
+#include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/registration.h"
 #include "engine/exchange/protocols/rule/lua_errors.h"
@@ -251,7 +252,7 @@ private:
             const auto isDefined = [&](const std::string& hook) { return pushVariable(kCodeTable, hook.c_str()); };
             if (std::ranges::none_of(hookNames(), isDefined)) {
                 fail(GOSSIP_TEXT("The rule does nothing, because it has none of these functions: %1."),
-                     {join(hookNames())});
+                     {commaSeparated(hookNames())});
             }
         });
     }
