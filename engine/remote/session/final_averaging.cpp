@@ -3,7 +3,7 @@
 
 #include "engine/core/checksum.h"
 #include "engine/core/vector_ops.h"
-#include "engine/remote/session/rank_mask.h"
+#include "engine/run/workers/rank_mask.h"
 
 #include <algorithm>
 #include <bit>

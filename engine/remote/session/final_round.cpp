@@ -2,7 +2,7 @@
 #include "engine/remote/session/final_round.h"
 
 #include "engine/core/vector_ops.h"
-#include "engine/remote/session/rank_mask.h"
+#include "engine/run/workers/rank_mask.h"
 
 #include <algorithm>
 #include <bit>

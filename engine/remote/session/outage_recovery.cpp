@@ -2,7 +2,7 @@
 #include "engine/remote/session/outage_recovery.h"
 
 #include "engine/exchange/protocols/protocol_catalog.h"
-#include "engine/remote/session/rank_mask.h"
+#include "engine/run/workers/rank_mask.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/session/reliable_channel.h"
 
-#include "engine/remote/session/rank_mask.h"
+#include "engine/run/workers/rank_mask.h"
 
 #include <algorithm>
 #include <utility>

@@ -7,6 +7,7 @@
 #include "engine/exchange/topology/topology.h"
 #include "engine/run/workers/group_driver.h"
 #include "engine/run/workers/lost_weight_ledger.h"
+#include "engine/run/workers/rank_mask.h"
 #include "engine/run/workers/replica.h"
 #include "engine/run/workers/step_counter.h"
 #include "engine/run/workers/transport.h"
@@ -59,13 +60,13 @@ struct GroupState {
     /// Returns true if the node of \p replica receives from the node of \p other over the real network.
     [[nodiscard]] bool receivesFrom(int replica, int other) const
     {
-        return !isRankInMask(at(replica).unreachableRanks, placement.rank(other));
+        return !hasRank(at(replica).unreachableRanks, placement.rank(other));
     }
     [[nodiscard]] double epochsDone() const;
     /// Returns false if \p rejoiner has discarded its model, and that of \p peer is just as outdated.
     [[nodiscard]] bool mayAdoptFrom(const Replica& rejoiner, int peer) const GOSSIP_REQUIRES(rejoiner.mutex)
     {
-        return !rejoiner.keptWeight || !isRankInMask(outdatedRanks, placement.rank(peer));
+        return !rejoiner.keptWeight || !hasRank(outdatedRanks, placement.rank(peer));
     }
     /// Passes the replica's protocol one of the notices that only inform, and discards what it sends in response.
     void inform(Replica& replica, const Notice& notice, double nowS) GOSSIP_REQUIRES(replica.mutex);

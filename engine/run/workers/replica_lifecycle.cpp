@@ -4,6 +4,7 @@
 #include "engine/exchange/network/event_format.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/workers/islands.h"
+#include "engine/run/workers/rank_mask.h"
 
 #include <algorithm>
 #include <memory>
@@ -278,7 +279,7 @@ bool ReplicaLifecycle::prepareToAskAgain(Replica& replica, std::uint64_t changed
         return false;
     }
     const int asked = replica.askedPeers.back();
-    if (!m_shared.at(asked).isAlive() || isRankInMask(changedRanks, m_shared.placement.rank(asked))) {
+    if (!m_shared.at(asked).isAlive() || hasRank(changedRanks, m_shared.placement.rank(asked))) {
         replica.mustRepeatStateRequest = true;
     }
     if (!replica.mustRepeatStateRequest) {

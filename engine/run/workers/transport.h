@@ -3,7 +3,6 @@
 
 #include "engine/run/workers/routed_message.h"
 
-#include <cstdint>
 #include <vector>
 
 namespace gossip {
@@ -21,12 +20,6 @@ public:
 protected:
     ~Transport() = default;
 };
-
-/// Returns true if the bit mask \p ranks contains \p rank.
-[[nodiscard]] inline bool isRankInMask(std::uint64_t ranks, int rank)
-{
-    return (ranks >> rank & 1U) != 0;
-}
 
 /// The assignment of replicas to processes. By default, all replicas are in this process.
 struct Placement {

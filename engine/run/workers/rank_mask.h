@@ -6,7 +6,7 @@
 #include <cstdint>
 
 /// Sets of nodes as bit masks. Bit r stands for the node of rank r, which is its index in `nodes.hosts`.
-namespace gossip::remote {
+namespace gossip {
 
 /// Returns the mask that holds only \p rank. It is empty for Placement::kObserver.
 inline std::uint64_t rankBit(int rank)
@@ -14,9 +14,10 @@ inline std::uint64_t rankBit(int rank)
     return rank == Placement::kObserver ? 0 : std::uint64_t{1} << rank;
 }
 
+/// Returns true if \p mask contains \p rank. No mask contains Placement::kObserver.
 inline bool hasRank(std::uint64_t mask, int rank)
 {
     return (mask & rankBit(rank)) != 0;
 }
 
-}  // namespace gossip::remote
+}  // namespace gossip
