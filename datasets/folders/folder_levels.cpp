@@ -2,9 +2,9 @@
 #include "datasets/folders/folder_levels.h"
 
 #include "datasets/common/label_names.h"
-#include "datasets/io/ascii.h"
 #include "datasets/io/file_names.h"
 #include "engine/core/spec/enum_names.h"
+#include "engine/core/text/ascii.h"
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/string_utils.h"
 

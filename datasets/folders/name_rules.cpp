@@ -2,8 +2,8 @@
 #include "datasets/folders/name_rules.h"
 
 #include "datasets/common/label_names.h"
-#include "datasets/io/ascii.h"
 #include "datasets/io/file_names.h"
+#include "engine/core/text/ascii.h"
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"

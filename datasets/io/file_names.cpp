@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/file_names.h"
 
-#include "datasets/io/ascii.h"
 #include "datasets/io/text_encoding.h"
 #include "datasets/io/unicode_normalization.h"
+#include "engine/core/text/ascii.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 

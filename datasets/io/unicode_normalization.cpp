@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/unicode_normalization.h"
 
-#include "datasets/io/ascii.h"
+#include "engine/core/text/ascii.h"
 #include "engine/core/text/utf8.h"
 
 #include <utf8proc.h>

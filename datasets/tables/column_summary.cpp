@@ -2,8 +2,8 @@
 #include "datasets/tables/column_summary.h"
 
 #include "datasets/common/label_names.h"
-#include "datasets/io/ascii.h"
 #include "datasets/tables/table_preprocessing.h"
+#include "engine/core/text/ascii.h"
 #include "engine/core/text/class_names.h"
 
 #include <algorithm>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/csv_table.h"
 
-#include "datasets/io/ascii.h"
 #include "datasets/io/file_kind.h"
 #include "datasets/io/text_encoding.h"
 #include "datasets/tables/formats/text_grid.h"
 #include "datasets/tables/formats/workbook.h"
 #include "engine/core/inflate.h"
+#include "engine/core/text/ascii.h"
 #include "engine/core/text/csv_header.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"

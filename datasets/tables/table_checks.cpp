@@ -2,10 +2,10 @@
 #include "datasets/tables/table_checks.h"
 
 #include "datasets/common/label_names.h"
-#include "datasets/io/ascii.h"
 #include "datasets/tables/column_summary.h"
 #include "datasets/tables/table_preprocessing.h"
 #include "datasets/tables/target_leakage.h"
+#include "engine/core/text/ascii.h"
 #include "engine/core/text/key_hint.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"

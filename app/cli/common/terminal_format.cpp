@@ -4,6 +4,7 @@
 #include "cli/common/numbers.h"
 #include "engine/core/platform/standard_folders.h"
 #include "engine/core/platform/system_info.h"
+#include "engine/core/text/ascii.h"
 #include "engine/core/text/utf8.h"
 
 #include <utf8proc.h>
@@ -50,7 +51,7 @@ std::size_t unbreakableEnd(std::string_view text, std::size_t begin)
     while (end > begin && end < text.size()) {
         const std::string_view next = text.substr(end + 1, text.find_first_of(" ,.;:)", end + 1) - end - 1);
         const char last = text[end - 1];
-        const bool endsWithDigit = last >= '0' && last <= '9';
+        const bool endsWithDigit = isAsciiDigit(last);
         const bool unitFollows = std::ranges::find(kUnits, next) != kUnits.end();
         const bool isBesideEqualsSign = next == "=" || last == '=';
         const bool staysTogether = (endsWithDigit && unitFollows) || isBesideEqualsSign;

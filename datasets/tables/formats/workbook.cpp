@@ -2,11 +2,11 @@
 #include "datasets/tables/formats/workbook.h"
 
 #include "datasets/common/label_names.h"
-#include "datasets/io/ascii.h"
 #include "datasets/io/file_kind.h"
 #include "datasets/io/xml_reader.h"
 #include "datasets/io/zip_archive.h"
 #include "datasets/tables/formats/workbook_numbers.h"
+#include "engine/core/text/ascii.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
 

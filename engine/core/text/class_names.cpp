@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/text/class_names.h"
 
+#include "engine/core/text/ascii.h"
 #include "engine/core/text/string_utils.h"
 
 #include <utf8proc.h>
@@ -43,35 +44,15 @@ bool isInVocabulary(std::string_view vocabulary, std::string_view word)
     return !word.empty() && vocabulary.find(" " + std::string(word) + " ") != std::string_view::npos;
 }
 
-bool isAsciiDigit(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
-bool isLowerCaseLetter(char c)
-{
-    return c >= 'a' && c <= 'z';
-}
-
-bool isUpperCaseLetter(char c)
-{
-    return c >= 'A' && c <= 'Z';
-}
-
-bool isAsciiByte(char c)
-{
-    return static_cast<unsigned char>(c) < 0x80;
-}
-
 /// A word ends where the script changes. All characters beyond ASCII count as one script.
 enum class Script { none, latin, nonAscii };
 
 Script scriptOfFoldedByte(char c)
 {
-    if (!isAsciiByte(c)) {
+    if (!isAscii(c)) {
         return Script::nonAscii;
     }
-    return isLowerCaseLetter(c) ? Script::latin : Script::none;
+    return isAsciiLower(c) ? Script::latin : Script::none;
 }
 
 /// Returns the length of the longest known word with which \p text starts, or 0.
@@ -93,7 +74,7 @@ std::size_t knownWordLength(std::string_view text)
 /// "nondefective" does and "token" does not. Japanese is split at every known word.
 void appendWordsOfRun(std::string_view run, std::vector<std::string>& words)
 {
-    const bool isLatin = isAsciiByte(run.front());
+    const bool isLatin = isAscii(run.front());
     std::vector<std::string> parts;
     bool isInUnknownWord = false;
     for (std::string_view rest = run; !rest.empty();) {
@@ -123,7 +104,7 @@ std::string withCamelCaseSplit(std::string_view name)
 {
     std::string spaced;
     for (const char c : name) {
-        if (isUpperCaseLetter(c) && !spaced.empty() && isLowerCaseLetter(spaced.back())) {
+        if (isAsciiUpper(c) && !spaced.empty() && isAsciiLower(spaced.back())) {
             spaced += ' ';
         }
         spaced += c;
@@ -246,7 +227,7 @@ WordMeaning meaningOfWordAt(const std::vector<std::string>& words, std::size_t i
 
 std::string foldCaseAndWidth(std::string_view text)
 {
-    if (std::ranges::all_of(text, isAsciiByte)) {
+    if (std::ranges::all_of(text, isAscii)) {
         return toLowerAscii(text);
     }
     utf8proc_uint8_t* folded = nullptr;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/text/string_utils.h"
 
+#include "engine/core/text/ascii.h"
+
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -96,7 +98,7 @@ std::string toLowerAscii(std::string_view text)
 {
     std::string lower(text);
     for (char& c : lower) {
-        if (c >= 'A' && c <= 'Z') {
+        if (isAsciiUpper(c)) {
             c = char(c - 'A' + 'a');
         }
     }

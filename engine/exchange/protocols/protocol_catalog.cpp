@@ -2,6 +2,7 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 
 #include "engine/core/mutex.h"
+#include "engine/core/text/ascii.h"
 #include "engine/exchange/network/compression.h"
 #include "engine/exchange/network/network.h"
 #include "engine/exchange/protocols/registration.h"
@@ -49,9 +50,8 @@ const ProtocolEntry& entryOf(const ProtocolSpec& spec)
 bool isWellFormedName(const std::string& name, char separator)
 {
     constexpr std::size_t kMaxLength = 40;
-    const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
-    const auto isAllowed = [&](char c) { return isLetter(c) || (c >= '0' && c <= '9') || c == separator; };
-    return !name.empty() && name.size() <= kMaxLength && isLetter(name.front()) &&
+    const auto isAllowed = [&](char c) { return isAsciiLower(c) || isAsciiDigit(c) || c == separator; };
+    return !name.empty() && name.size() <= kMaxLength && isAsciiLower(name.front()) &&
            std::all_of(name.begin(), name.end(), isAllowed);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/transport/invitation.h"
 
+#include "engine/core/text/ascii.h"
 #include "engine/core/text/class_names.h"
 
 #include <algorithm>
@@ -39,7 +40,7 @@ char canonicalCodeDigit(char typed)
     if (typed == 'i' || typed == 'l') {
         return '1';
     }
-    const bool isLowercase = typed >= 'a' && typed <= 'z';
+    const bool isLowercase = isAsciiLower(typed);
     return isLowercase ? char(typed - 'a' + 'A') : typed;
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A part of the key table: the general keys, and those of the dataset and the model.
+#include "engine/core/text/ascii.h"
 #include "engine/core/text/utf8.h"
 #include "engine/learning/model_files/layers_format.h"
 #include "engine/learning/nn/model_catalog.h"
@@ -40,7 +41,7 @@ Result<void> requireFolderName(const std::string& name, const std::string&)
 
 Result<void> requireLanguageCodes(const TextsByLanguage& texts, const std::string& path)
 {
-    const auto isCodeCharacter = [](char c) { return (c >= 'a' && c <= 'z') || c == '-'; };
+    const auto isCodeCharacter = [](char c) { return isAsciiLower(c) || c == '-'; };
     for (const auto& [language, text] : texts) {
         if (language.size() < 2 || language.size() > 8 || !std::ranges::all_of(language, isCodeCharacter)) {
             return unknownKey(pathTo(path, language), language, {"en", "ja"});

@@ -2,7 +2,7 @@
 #pragma once
 
 /// Classifies the bytes of UTF-8 text. Unlike those of <cctype>, these functions do not depend on the locale.
-namespace gossip::datasets {
+namespace gossip {
 
 constexpr bool isAscii(char c)
 {
@@ -24,4 +24,4 @@ constexpr bool isAsciiUpper(char c)
     return c >= 'A' && c <= 'Z';
 }
 
-}  // namespace gossip::datasets
+}  // namespace gossip
