@@ -3,6 +3,7 @@
 
 #include "datasets/common/label_names.h"
 #include "datasets/io/file_names.h"
+#include "engine/core/list_search.h"
 #include "engine/core/spec/enum_names.h"
 #include "engine/core/text/ascii.h"
 #include "engine/core/text/class_names.h"
@@ -255,11 +256,7 @@ bool FolderLevels::namesVerdicts() const
 
 std::optional<std::size_t> FolderLevels::levelOf(FolderRole role) const
 {
-    const auto found = std::ranges::find(m_levels, role, &Level::role);
-    if (found == m_levels.end()) {
-        return std::nullopt;
-    }
-    return std::size_t(found - m_levels.begin());
+    return findIndex(m_levels, role, &Level::role);
 }
 
 std::vector<FolderLevel> FolderLevels::describe() const

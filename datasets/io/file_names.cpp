@@ -3,6 +3,7 @@
 
 #include "datasets/io/text_encoding.h"
 #include "datasets/io/unicode_normalization.h"
+#include "engine/core/list_search.h"
 #include "engine/core/text/ascii.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
@@ -13,12 +14,6 @@
 
 namespace gossip::datasets {
 namespace {
-
-template <std::size_t N>
-bool isOneOf(std::string_view word, const std::array<std::string_view, N>& words)
-{
-    return std::find(words.begin(), words.end(), word) != words.end();
-}
 
 std::string replaceNonAscii(std::string name)
 {
@@ -75,7 +70,7 @@ bool isJunkFileName(std::string_view name)
     static constexpr auto kNames = std::to_array<std::string_view>(
         {"thumbs.db", "desktop.ini", "$recycle.bin", "system volume information", "__macosx", "@eadir", "#recycle",
          "#snapshot", "@recycle", "@recently-snapshot", "@__thumb", "trashbox", "~snapshot", "lost+found"});
-    return name.empty() || name.front() == '.' || name.starts_with("~$") || isOneOf(toLowerAscii(name), kNames);
+    return name.empty() || name.front() == '.' || name.starts_with("~$") || contains(kNames, toLowerAscii(name));
 }
 
 bool looksLikeImage(std::string_view name)
@@ -89,7 +84,7 @@ bool looksLikeImage(std::string_view name)
     name = fileNameOf(name);
     // Some programs write images without an extension: "0012" counts as an image, "README" does not.
     const bool isNumber = std::ranges::all_of(name, isAsciiDigit);
-    return isNumber || isOneOf(lowercaseExtension(name), kExtensions);
+    return isNumber || contains(kExtensions, lowercaseExtension(name));
 }
 
 bool looksLikeTable(std::string_view name)
@@ -98,7 +93,7 @@ bool looksLikeTable(std::string_view name)
     if (lowercaseExtension(name) == "gz") {
         name.remove_suffix(std::string_view(".gz").size());
     }
-    return isOneOf(lowercaseExtension(name), kExtensions);
+    return contains(kExtensions, lowercaseExtension(name));
 }
 
 std::string_view folderPartOf(std::string_view path)

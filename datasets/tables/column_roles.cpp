@@ -4,6 +4,7 @@
 #include "datasets/common/label_names.h"
 #include "datasets/tables/column_summary.h"
 #include "datasets/tables/table_preprocessing.h"
+#include "engine/core/list_search.h"
 #include "engine/core/text/string_utils.h"
 
 #include <nlohmann/json.hpp>
@@ -590,11 +591,7 @@ std::vector<std::pair<const char*, std::string>> columnsNamedIn(const ImportSpec
 
 std::optional<std::size_t> ColumnRoles::find(Column::Role role) const
 {
-    const auto found = std::ranges::find(columns, role, &Column::role);
-    if (found == columns.end()) {
-        return std::nullopt;
-    }
-    return std::size_t(found - columns.begin());
+    return findIndex(columns, role, &Column::role);
 }
 
 std::vector<std::size_t> ColumnRoles::features(const ImportSpec& options) const

@@ -6,6 +6,7 @@
 #include "datasets/tables/formats/text_grid.h"
 #include "datasets/tables/formats/workbook.h"
 #include "engine/core/inflate.h"
+#include "engine/core/list_search.h"
 #include "engine/core/text/ascii.h"
 #include "engine/core/text/csv_header.h"
 #include "engine/core/text/string_utils.h"
@@ -203,11 +204,7 @@ LocalizedText CsvTable::problemOf(std::size_t row) const
 
 std::optional<std::size_t> CsvTable::columnNamed(std::string_view name) const
 {
-    const auto found = std::ranges::find(columns, name);
-    if (found == columns.end()) {
-        return std::nullopt;
-    }
-    return std::size_t(found - columns.begin());
+    return findIndex(columns, name);
 }
 
 Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string& source, const TextFormat& options)

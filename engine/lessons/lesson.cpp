@@ -2,6 +2,7 @@
 #include "engine/lessons/lesson.h"
 
 #include "engine/core/json/simple_values.h"
+#include "engine/core/list_search.h"
 #include "engine/core/platform/files.h"
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/rule/rule.h"
@@ -36,11 +37,6 @@ const NameList kTrainingMetrics = {lessons::kAccuracy,  lessons::kAccuracyMean, 
 const NameList kDatalessMetrics = {lessons::kDifferencesLeft, lessons::kMeanError, lessons::kStepsDone,
                                    lessons::kTrafficShare};
 const NameList kControls = {"exchange_rate", "loss", "faults", "links"};
-
-bool isOneOf(const NameList& names, const std::string& name)
-{
-    return std::find(names.begin(), names.end(), name) != names.end();
-}
 
 /// Returns the names of the metrics that the run of \p step has.
 const NameList& metricNamesOf(const LessonStep& step)
@@ -116,7 +112,7 @@ Result<NameList> readControls(const Json& json, const std::string& path)
     GOSSIP_TRY(requireList(json, path, kControls.size()));
     NameList names;
     for (const Json& name : json) {
-        if (!name.is_string() || !isOneOf(kControls, name.get<std::string>())) {
+        if (!name.is_string() || !contains(kControls, name.get<std::string>())) {
             return notAllowed(pathTo(path, names.size()), name, kControls);
         }
         names.push_back(name.get<std::string>());
@@ -206,7 +202,7 @@ Result<void> checkStep(const LessonStep& step, const std::string& path)
     }
     const NameList& metricNames = metricNamesOf(step);
     for (const auto& [key, metric] : {std::pair("observe", step.observed), std::pair("chart", step.charted)}) {
-        if (!metric.empty() && !isOneOf(metricNames, metric)) {
+        if (!metric.empty() && !contains(metricNames, metric)) {
             return notAllowed(pathTo(path, key), Json(metric), metricNames);
         }
     }
@@ -306,11 +302,11 @@ Result<std::vector<LessonStep>> readSteps(const std::vector<LocatedEntry>& entri
     std::map<std::string, NameList> idsByData;
     for (const LocatedEntry& entry : entries) {
         GOSSIP_TRY_ASSIGN(LessonStep step, readStep(entry.json, entry.location, common, folder));
-        if (isOneOf(ids, step.id)) {
+        if (contains(ids, step.id)) {
             return listedTwice(pathTo(entry.location, "id"), Json(step.id));
         }
         NameList& idsWithSameData = idsByData[dataKeyOf(step)];  // The two runs of a race share one dataset.
-        if (!step.rival.empty() && !isOneOf(idsWithSameData, step.rival)) {
+        if (!step.rival.empty() && !contains(idsWithSameData, step.rival)) {
             return notAllowed(pathTo(entry.location, "race"), Json(step.rival), idsWithSameData);
         }
         idsWithSameData.push_back(step.id);
@@ -327,7 +323,7 @@ Result<void> checkLessonHeader(const Json& json)
     const std::string prefix = std::string(kStepsFile) + ": ";
     GOSSIP_TRY(requireObject(json, kStepsFile));
     for (const auto& [key, value] : json.items()) {
-        if (!isOneOf(allowed, key)) {
+        if (!contains(allowed, key)) {
             return unknownKey(prefix + key, key, allowed);
         }
     }
@@ -368,7 +364,7 @@ std::optional<std::string> findUnknownPlaceholder(const std::vector<LessonStep>&
     }
     std::optional<std::string> unknown;
     fillPlaceholders(explanation, [&](const std::string& placeholder) {
-        if (!unknown && !isOneOf(known, placeholder)) {
+        if (!unknown && !contains(known, placeholder)) {
             unknown = placeholder;
         }
         return std::string();
@@ -389,7 +385,7 @@ Result<void> checkLimits(const LessonStep& step, std::size_t index, bool isOpenQ
             {pathTo(std::string(kStepsFile) + ": steps", index)});
     }
     const bool isGuessedAsNumber = !isOpenQuestion && !step.observed.empty() && step.limits.empty();
-    if (isGuessedAsNumber && !isOneOf(kAccuracyMetrics, step.observed)) {
+    if (isGuessedAsNumber && !contains(kAccuracyMetrics, step.observed)) {
         return error(GOSSIP_TEXT("%1: only accuracies can be predicted as a number; add limits between the answers, "
                                  "such as [0.1, 0.5]"),
                      {path});

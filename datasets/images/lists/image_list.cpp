@@ -5,6 +5,7 @@
 #include "datasets/folders/name_rules.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/unicode_normalization.h"
+#include "engine/core/list_search.h"
 #include "engine/core/text/class_names.h"
 #include "engine/core/text/string_utils.h"
 
@@ -111,11 +112,7 @@ void ListColumns::assignGivenRole(Role role, const std::string& columnName)
 
 std::optional<std::size_t> ListColumns::columnOf(Role role) const
 {
-    const auto found = std::ranges::find(m_columns, role, &Column::role);
-    if (found == m_columns.end()) {
-        return std::nullopt;
-    }
-    return std::size_t(found - m_columns.begin());
+    return findIndex(m_columns, role, &Column::role);
 }
 
 /// Returns the columns without a role that have this many distinct values, and fewer than there are rows.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/network/active_faults.h"
 
+#include "engine/core/list_search.h"
 #include "engine/core/spec/fault_kinds.h"
 
 #include <algorithm>
@@ -45,11 +46,6 @@ bool affectsLinks(FaultKind kind)
     return faultKindInfo(kind).target == FaultTarget::links;
 }
 
-bool containsReplica(const std::vector<int>& replicas, int replica)
-{
-    return std::find(replicas.begin(), replicas.end(), replica) != replicas.end();
-}
-
 /// Returns true for a change of a protocol setting that lists no workers.
 bool affectsAllWorkers(const Fault& fault)
 {
@@ -58,7 +54,7 @@ bool affectsAllWorkers(const Fault& fault)
 
 bool affectsReplica(const Fault& fault, int replica)
 {
-    return containsReplica(fault.workers, replica) || affectsAllWorkers(fault);
+    return contains(fault.workers, replica) || affectsAllWorkers(fault);
 }
 
 /// Returns true if \p before has no visible effect while \p later is active.
@@ -77,7 +73,7 @@ bool fullyOverrides(const Fault& later, const Fault& before)
     if (affectsAllWorkers(later)) {
         return true;
     }
-    const auto isListedLater = [&](int replica) { return containsReplica(later.workers, replica); };
+    const auto isListedLater = [&](int replica) { return contains(later.workers, replica); };
     return !before.workers.empty() && std::ranges::all_of(before.workers, isListedLater);
 }
 
@@ -283,7 +279,7 @@ void ActiveFaults::endIf(const Predicate& shouldEnd, double nowS, Change& change
 /// gets a new ID.
 void ActiveFaults::endFor(FaultKind kind, const std::vector<int>& workers, double nowS, Change& change)
 {
-    const auto staysAffected = [&](int worker) { return !containsReplica(workers, worker); };
+    const auto staysAffected = [&](int worker) { return !contains(workers, worker); };
     std::vector<std::pair<std::size_t, FaultInstance>> endedParts;  // Each has the index at which it is to be inserted.
     for (const std::size_t place : m_activeIndices) {
         FaultInstance& instance = m_all[place];
