@@ -5,6 +5,7 @@
 
 #include <cmath>
 #include <numbers>
+#include <utility>
 
 namespace gossip {
 
@@ -33,6 +34,13 @@ std::uint32_t RandomStream::below(std::uint32_t bound)
         }
     }
     return std::uint32_t(product >> 32);
+}
+
+void RandomStream::shuffle(std::span<std::uint32_t> values)
+{
+    for (std::size_t i = values.size(); i > 1; --i) {
+        std::swap(values[i - 1], values[below(std::uint32_t(i))]);
+    }
 }
 
 double RandomStream::normal()

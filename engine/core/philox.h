@@ -4,6 +4,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 
 namespace gossip {
 
@@ -58,6 +59,8 @@ public:
     }
     /// Returns an unbiased uniform integer in [0, bound). Requires bound ≥ 1.
     std::uint32_t below(std::uint32_t bound);
+    /// Shuffles \p values (Fisher–Yates). Unlike with std::shuffle, the result does not depend on the standard library.
+    void shuffle(std::span<std::uint32_t> values);
     double normal();    ///< Returns a standard normal deviate (Box–Muller, one value per call).
     void undoNormal();  ///< Rewinds the stream by one call of normal(), which must have been the last draw.
     void skipTo(std::uint64_t block);  ///< Moves to the start of the given 4-word block.

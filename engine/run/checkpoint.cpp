@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/checkpoint.h"
 
+#include "engine/core/elapsed.h"
 #include "engine/core/platform/files.h"
 #include "engine/core/spec/data_path.h"
 #include "engine/run/folder/run_files.h"
@@ -170,7 +171,7 @@ Result<void> Checkpointer::finish()
 
 double Checkpointer::wallSeconds() const
 {
-    return m_earlierS + std::chrono::duration<double>(Steady::now() - m_started).count();
+    return m_earlierS + secondsSince(m_started);
 }
 
 Checkpoint::Checkpoint(const std::string& folder, std::string bytes)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/study/study_driver.h"
 
+#include "engine/core/elapsed.h"
 #include "engine/core/executor.h"
 #include "engine/core/mutex.h"
 #include "engine/core/platform/atomic_file.h"
@@ -202,7 +203,7 @@ try {
     const double earlierS = study->seconds;
     const auto began = std::chrono::steady_clock::now();
     const auto save = [&] {
-        study->seconds = earlierS + std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
+        study->seconds = earlierS + secondsSince(began);
         return writeStudy(*study, options.folder);
     };
     GOSSIP_TRY_ASSIGN(const StudyData data, sites.open(study->scenario));

@@ -236,9 +236,7 @@ void BatchSampler::shuffle()
 {
     // Each pass uses its own counter range, so it does not depend on how many draws another pass consumed.
     RandomStream random(m_seed, RandomPurpose::shuffle, m_worker, m_pass << 32U);
-    for (std::size_t i = m_part.size(); i > 1; --i) {
-        std::swap(m_part[i - 1], m_part[random.below(std::uint32_t(i))]);
-    }
+    random.shuffle(m_part);
 }
 
 BalancedSampler::BalancedSampler(std::span<const std::uint32_t> part, std::span<const std::uint16_t> labels,

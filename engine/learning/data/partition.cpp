@@ -17,19 +17,11 @@ namespace {
 
 using SampleIndices = std::vector<std::uint32_t>;
 
-/// Fisher–Yates shuffle. std::shuffle is avoided because its results depend on the standard library.
-void shuffle(SampleIndices& indices, RandomStream& random)
-{
-    for (std::size_t i = indices.size(); i > 1; --i) {
-        std::swap(indices[i - 1], indices[random.below(std::uint32_t(i))]);
-    }
-}
-
 SampleIndices shuffledIndices(std::size_t count, RandomStream& random)
 {
     SampleIndices indices(count);
     std::iota(indices.begin(), indices.end(), 0U);
-    shuffle(indices, random);
+    random.shuffle(indices);
     return indices;
 }
 
@@ -41,7 +33,7 @@ std::vector<SampleIndices> indicesByClass(std::span<const std::uint16_t> labels,
         images[labels[i]].push_back(std::uint32_t(i));
     }
     for (SampleIndices& ofClass : images) {
-        shuffle(ofClass, random);
+        random.shuffle(ofClass);
     }
     return images;
 }
