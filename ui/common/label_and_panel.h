@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/common/theme/role.h"
+
 #include <QFrame>
 #include <QLabel>
 #include <QScrollArea>
 #include <QString>
 
-/// Factories for the basic widgets of a page. Roles are defined by the style sheet, window.css.
+/// The basic widgets of a page. Roles are defined by the style sheet, window.css.
 namespace gossip::ui {
 
 /// Creates an empty label that wraps its text.
@@ -16,6 +18,22 @@ inline QLabel* makeRoleLabel(const QString& role, QWidget* parent)
     label->setProperty("role", role);
     label->setWordWrap(true);
     return label;
+}
+
+/// Shows \p text in \p label, or hides the label if the text is empty.
+inline void showTextOrHide(QLabel* label, const QString& text)
+{
+    label->setText(text);
+    label->setVisible(!text.isEmpty());
+}
+
+/// Creates a thin horizontal line.
+inline QFrame* makeSeparatorLine()
+{
+    auto* line = new QFrame;
+    setRole(line, "rule");
+    line->setFixedHeight(1);
+    return line;
 }
 
 /// Wraps a page in a scroll area, for windows that are too small for it.

@@ -8,6 +8,7 @@
 #include "ui/common/cluster/node_session.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/session/common_protocols.h"
@@ -41,14 +42,6 @@ constexpr auto kBandwidthSliderKey = "network.bandwidth_mbps";
 std::string jsonString(const QString& text)
 {
     return '"' + text.toStdString() + '"';
-}
-
-QFrame* makeSeparatorLine()
-{
-    auto* line = new QFrame;
-    setRole(line, "rule");
-    line->setFixedHeight(1);
-    return line;
 }
 
 /// Returns true if \p run changes the values of the sliders by itself, as a replay or a schedule of faults does.

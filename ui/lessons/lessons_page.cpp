@@ -38,14 +38,6 @@ QLabel* makeLessonLabel(const QString& text, const char* role, int pixelSize, bo
     return label;
 }
 
-QFrame* makeLessonSeparator()
-{
-    auto* line = new QFrame;
-    setRole(line, "rule");
-    line->setFixedHeight(1);
-    return line;
-}
-
 /// Runs the experiments of \p lesson and writes their results as a PDF file. Blocks for up to a minute.
 Result<void> writeAnswerKey(const Lesson& lesson, const std::string& path, const std::string& language,
                             AnswerOptions options)
@@ -75,7 +67,7 @@ LessonsPage::LessonsPage(LessonSession& session, QWidget* parent)
     column->setContentsMargins({});
     column->setSpacing(0);
     column->addWidget(scrollable(sheet), 1);
-    column->addWidget(makeLessonSeparator());
+    column->addWidget(makeSeparatorLine());
     column->addLayout(makeStatusRow());  // It stays in view however long the list is.
 }
 
@@ -92,7 +84,7 @@ QWidget* LessonsPage::makeContent()
                                       "muted", 14));
     int number = 0;
     for (const std::filesystem::path& folder : lessonFolders()) {
-        column->addWidget(makeLessonSeparator());
+        column->addWidget(makeSeparatorLine());
         if (const Result<Lesson> lesson = readLesson(folder.string())) {
             column->addLayout(makeLessonRow(++number, *lesson));
         } else {

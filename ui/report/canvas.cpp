@@ -18,21 +18,9 @@ using gossip::report::ColorRole;
 
 constexpr double kMeasuringFontSize = 200.0;  // Pixels. Large enough that rounding to whole pixels is negligible.
 
-const QJsonObject& themes()
-{
-    static const QJsonObject all = [] {
-        QFile file(QStringLiteral(":/themes/theme.json"));
-        if (!file.open(QIODevice::ReadOnly)) {
-            qFatal("The theme is missing from the program's resources.");
-        }
-        return QJsonDocument::fromJson(file.readAll()).object();
-    }();
-    return all;
-}
-
 QJsonObject themeOf(bool isDark)
 {
-    return themes().value(isDark ? QLatin1String("dark") : QLatin1String("light")).toObject();
+    return themeFile().value(isDark ? QLatin1String("dark") : QLatin1String("light")).toObject();
 }
 
 QPolygonF toPainterUnits(const std::vector<QPointF>& points)
@@ -57,6 +45,18 @@ double leftEdgeFromAnchor(double width, Qt::AlignmentFlag alignment)
 }
 
 }  // namespace
+
+const QJsonObject& themeFile()
+{
+    static const QJsonObject all = [] {
+        QFile file(QStringLiteral(":/themes/theme.json"));
+        if (!file.open(QIODevice::ReadOnly)) {
+            qFatal("The theme is missing from the program's resources.");
+        }
+        return QJsonDocument::fromJson(file.readAll()).object();
+    }();
+    return all;
+}
 
 QColor Canvas::colorOf(const QString& name, double opacity)
 {
@@ -224,7 +224,7 @@ QPen penOf(const Stroke& stroke, double scale, bool isDark)
 
 QFont reportFont(double pixels, bool isBold)
 {
-    QFont font(themes().value(QLatin1String("font")).toString());
+    QFont font(themeFile().value(QLatin1String("font")).toString());
     font.setPixelSize(int(pixels + 0.5));
     font.setBold(isBold);
     font.setHintingPreference(QFont::PreferNoHinting);

@@ -14,11 +14,15 @@
 #include <functional>
 #include <vector>
 
+class QJsonObject;
 class QPainter;
 
 /// The drawing surface for figures and reports. All lengths are in points (1/72 inch). Colors are names from
 /// theme.json, so that a figure can be rendered in a light and a dark theme.
 namespace gossip::ui {
+
+/// Returns the contents of theme.json, which has the font and the colors of both the window and the reports.
+const QJsonObject& themeFile();
 
 /// The style of a line.
 struct Stroke {

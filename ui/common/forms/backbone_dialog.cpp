@@ -4,6 +4,7 @@
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/model/plain_label.h"
 #include "ui/common/theme/role.h"
 
 #include <QBoxLayout>
@@ -17,19 +18,6 @@
 
 namespace gossip::ui {
 
-namespace {
-
-QLabel* makeSelectableLabel(const QString& text, QWidget* parent)
-{
-    QLabel* label = makeRoleLabel(QString(), parent);
-    label->setTextFormat(Qt::PlainText);
-    label->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    label->setText(text);
-    return label;
-}
-
-}  // namespace
-
 BackboneDialog::BackboneDialog(QWidget* parent)
     : BackboneDialog(*gossip::findPretrainedBackbone(gossip::kDefaultBackbone), parent)
 {}
@@ -38,7 +26,7 @@ BackboneDialog::BackboneDialog(gossip::PretrainedBackbone backbone, QWidget* par
     : QDialog(parent),
       m_backbone(std::move(backbone)),
       m_progress(new QProgressBar(this)),
-      m_status(makeSelectableLabel(QString(), this)),
+      m_status(makePlainLabel(QString())),
       m_useFile(new QPushButton(tr("Use a file…"), this)),
       m_download(new QPushButton(tr("Download"), this))
 {
@@ -84,7 +72,7 @@ QLayout* BackboneDialog::makeDetails()
         heading->setWordWrap(false);
         heading->setText(name);
         details->addWidget(heading, row, 0, Qt::AlignTop);
-        details->addWidget(makeSelectableLabel(value, this), row, 1);
+        details->addWidget(makePlainLabel(value), row, 1);
         ++row;
     }
     return details;
@@ -102,14 +90,12 @@ void BackboneDialog::layOut(QPushButton* cancel)
     column->setSpacing(fontMetrics().height() * 2 / 3);
     column->addStrut(38 * fontMetrics().height());
     column->setSizeConstraint(QLayout::SetFixedSize);  // The dialog grows with its messages.
-    column->addWidget(makeSelectableLabel(tr("%1 has already learned from over a million photos, so training needs far "
-                                             "fewer of your images and finishes sooner.")
-                                              .arg(QString::fromStdString(m_backbone.label)),
-                                          this));
+    column->addWidget(makePlainLabel(tr("%1 has already learned from over a million photos, so training needs far "
+                                        "fewer of your images and finishes sooner.")
+                                         .arg(QString::fromStdString(m_backbone.label))));
     column->addLayout(details);
-    column->addWidget(makeSelectableLabel(tr("None of your data is sent. Without internet access, download the file on "
-                                             "another PC and click “Use a file…”."),
-                                          this));
+    column->addWidget(makePlainLabel(tr("None of your data is sent. Without internet access, download the file on "
+                                        "another PC and click “Use a file…”.")));
     column->addWidget(m_progress);
     column->addWidget(m_status);
     column->addLayout(buttons);

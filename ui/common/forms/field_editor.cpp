@@ -7,6 +7,7 @@
 #include "ui/common/forms/choice_box.h"
 #include "ui/common/forms/scenario_form.h"
 #include "ui/common/forms/value_text.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 
@@ -250,14 +251,12 @@ bool FieldEditor::hasRejectedText() const
 void FieldEditor::setUnavailable(const QString& reason)
 {
     m_entry->setEnabled(reason.isEmpty());
-    m_reason->setText(reason);
-    m_reason->setVisible(!reason.isEmpty());
+    showTextOrHide(m_reason, reason);
 }
 
 void FieldEditor::setErrorText(const QString& message)
 {
-    m_error->setText(message);
-    m_error->setVisible(!message.isEmpty());
+    showTextOrHide(m_error, message);
     editor()->setAccessibleDescription(message.isEmpty() ? engineText(m_field.help) : message);
 }
 

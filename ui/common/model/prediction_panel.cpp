@@ -4,6 +4,7 @@
 #include "engine/core/text/format.h"
 #include "ui/common/display_text.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/model/sample_grid.h"
 #include "ui/common/sample_image.h"
@@ -227,8 +228,7 @@ void PredictionPanel::showClassification()
 void PredictionPanel::showStatus(const QString& text, const char* role)
 {
     setRole(m_status, role);
-    m_status->setText(text);
-    m_status->setVisible(!text.isEmpty());
+    showTextOrHide(m_status, text);
 }
 
 }  // namespace gossip::ui

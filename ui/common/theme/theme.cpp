@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/theme/theme.h"
 
+#include "ui/report/canvas.h"
+
 #include <QApplication>
 #include <QFile>
 #include <QJsonArray>
-#include <QJsonDocument>
 #include <QJsonObject>
 #include <QProxyStyle>
 #include <QSettings>
@@ -24,15 +25,6 @@ constexpr double kDefaultTextSize = 13.0;  // px
 
 ThemeStore* g_themeStore = nullptr;
 double g_textScale = 1.0;
-
-QJsonObject themeFile()
-{
-    QFile file(QStringLiteral(":/themes/theme.json"));
-    if (!file.open(QIODevice::ReadOnly)) {
-        qFatal("The theme is missing from the program's resources.");
-    }
-    return QJsonDocument::fromJson(file.readAll()).object();
-}
 
 const QString& fontFamily()
 {

@@ -8,6 +8,7 @@
 #include "ui/common/forms/field_editor.h"
 #include "ui/common/forms/scenario_form.h"
 #include "ui/common/forms/value_text.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/theme/theme.h"
 #include "ui/data/import/import_session.h"
@@ -139,8 +140,7 @@ void TrainingDialog::refresh()
     m_editors.at(kBackbonePath)->setVisible(hasImages);
     m_editors.at(kTrainedModelKey)->setVisible(shown.model.backbone.empty());
     m_size->parentWidget()->setVisible(hasImages);
-    m_failure->setText(m_session.failure());
-    m_failure->setVisible(!m_session.failure().isEmpty());
+    showTextOrHide(m_failure, m_session.failure());
     showSizes();
     showMerging();
 }

@@ -5,6 +5,7 @@
 #include "engine/study/more_detail.h"
 #include "ui/common/cluster/node_list.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/report_dialog.h"
 #include "ui/common/step_layout.h"
@@ -104,8 +105,7 @@ void StudyScreen::refresh()
     } else {
         m_view->setQuestion(shown.isReading() ? tr("Reading the study…") : QString(), {});
     }
-    m_failure->setText(shown.failure());
-    m_failure->setVisible(!shown.failure().isEmpty());
+    showTextOrHide(m_failure, shown.failure());
     refreshPcs();
     m_watch->setVisible(!isOnPcs);  // The Lab has the data of one site only.
     m_watch->setEnabled(hasResults && !shown.isActive());

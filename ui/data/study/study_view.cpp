@@ -2,6 +2,7 @@
 #include "ui/data/study/study_view.h"
 
 #include "ui/common/engine_text.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/model/plain_label.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
@@ -73,12 +74,6 @@ public:
 private:
     const StudyImages& m_images;
 };
-
-void showStudyText(QLabel* label, const QString& text)
-{
-    label->setText(text);
-    label->setVisible(!text.isEmpty());
-}
 
 QString studyBarsText(const StudyPage::Chart& chart)
 {
@@ -211,8 +206,8 @@ void StudyView::setPage(const StudyPage& page, const StudyImages& images)
     m_page = page;
     m_images = images;
     m_headline->setText(engineText(page.headline));
-    showStudyText(m_explanation, engineText(page.explanation));
-    showStudyText(m_warning, engineText(page.warning));
+    showTextOrHide(m_explanation, engineText(page.explanation));
+    showTextOrHide(m_warning, engineText(page.warning));
     refresh();
 }
 
@@ -221,7 +216,7 @@ void StudyView::setQuestion(const QString& headline, const QString& explanation,
     m_showsEvidence = false;
     setPage({}, images);
     m_headline->setText(headline);
-    showStudyText(m_explanation, explanation);
+    showTextOrHide(m_explanation, explanation);
 }
 
 void StudyView::refresh()
@@ -230,16 +225,16 @@ void StudyView::refresh()
     m_explanation->setFont(uiFont(15));
     refreshCharts();
     m_factsTitle->setFont(uiFont(15, true));
-    showStudyText(m_factsTitle, engineText(m_page.factsTitle));
-    showStudyText(m_facts, studyFactsHtml(m_page));
+    showTextOrHide(m_factsTitle, engineText(m_page.factsTitle));
+    showTextOrHide(m_facts, studyFactsHtml(m_page));
     m_kinds->setFont(uiFont(14));
     m_kinds->setContentsMargins(0, 0, 0, 8);
-    showStudyText(m_kinds, studyTopicHtml(m_page.kinds));
+    showTextOrHide(m_kinds, studyTopicHtml(m_page.kinds));
     m_imageRow->setAccessibleName(engineText(m_page.imageTitles.front()));
     m_imageRow->setVisible(!m_images.empty());
     m_imageRow->updateGeometry();
     m_nextStep->setFont(uiFont(14));
-    showStudyText(m_nextStep, studyNextStepHtml(m_page));
+    showTextOrHide(m_nextStep, studyNextStepHtml(m_page));
     refreshEvidence();
     update();
 }
@@ -250,8 +245,8 @@ void StudyView::refreshCharts()
         const ChartColumn& column = m_charts[index];
         const StudyPage::Chart chart = index < m_page.charts.size() ? m_page.charts[index] : StudyPage::Chart();
         column.title->setFont(uiFont(15, true));
-        showStudyText(column.title, engineText(chart.title));
-        showStudyText(column.caption, engineText(chart.caption));
+        showTextOrHide(column.title, engineText(chart.title));
+        showTextOrHide(column.caption, engineText(chart.caption));
         column.bars->setAccessibleName(engineText(chart.title));
         column.bars->setAccessibleDescription(studyBarsText(chart));
         column.bars->setFixedHeight(int(kStudyChartHeight * kStudyChartTextSize) * int(chart.bars.size()) /
@@ -272,7 +267,7 @@ void StudyView::refreshEvidence()
     const QString arrow = m_showsEvidence ? QStringLiteral("▾ ") : QStringLiteral("▸ ");
     m_evidenceToggle->setText(arrow + m_evidenceToggle->accessibleName());
     m_evidenceToggle->setVisible(!html.isEmpty());
-    showStudyText(m_evidence, m_showsEvidence ? html : QString());
+    showTextOrHide(m_evidence, m_showsEvidence ? html : QString());
 }
 
 }  // namespace gossip::ui

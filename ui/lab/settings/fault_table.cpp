@@ -4,6 +4,7 @@
 #include "ui/common/engine_text.h"
 #include "ui/common/forms/choice_box.h"
 #include "ui/common/forms/value_text.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/settings/fault_cells.h"
@@ -101,8 +102,7 @@ void FaultTable::setValue(const std::string& json)
 
 void FaultTable::showError(const QString& message)
 {
-    m_error->setText(message);
-    m_error->setVisible(!message.isEmpty());
+    showTextOrHide(m_error, message);
 }
 
 bool FaultTable::hasError() const
