@@ -109,7 +109,6 @@ private:
         [[nodiscard]] ScoredModel resultOf(const PlannedModel& planned) const;  ///< The job must be done.
     };
     [[nodiscard]] GroupSnapshot snapshotAt(double nowS);
-    [[nodiscard]] double conservedMean(const GroupSnapshot& taken) const;
     [[nodiscard]] bool isDistributed() const { return m_scenario.clock == Clock::distributed; }
     void takeRecord(double nowS, Scope scope, const std::optional<RemoteSnapshot>& remote = {},
                     std::optional<FlatArray> finalOutput = {});
@@ -118,7 +117,6 @@ private:
                          const std::optional<RemoteSnapshot>& remote, const std::atomic<bool>& isStopped);
     void scheduleEvaluation(const MetricsRow& latest);
     [[nodiscard]] PlannedModel planModel(int worker, FlatArray parameters, PendingRecord& pending) const;
-    void listIslands(const GroupSnapshot& snapshot, Record& record) const;
     void planOutputModel(const GroupSnapshot& snapshot, PendingRecord& pending) const;
     void planWorkers(const GroupSnapshot& snapshot, PendingRecord& pending) const;
     void launch(const std::shared_ptr<EvaluationJob>& job, double intervalS);
@@ -128,7 +126,6 @@ private:
     void keepIfBest(const EvaluationJob& job, std::size_t model);
     void publish(bool wait);
     void write(const Record& record, bool evaluated);
-    [[nodiscard]] std::string nameOfIsland(const std::vector<int>& island) const;
 
     const Scenario& m_scenario;
     GroupView& m_group;
