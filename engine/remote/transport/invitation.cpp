@@ -27,8 +27,7 @@ std::uint64_t leadingDigits(const std::string& bytes, unsigned digits)
 /// ASCII.
 bool isCodeSeparator(char typed)
 {
-    const bool isAscii = static_cast<unsigned char>(typed) < 0x80;
-    return !isAscii || typed <= ' ' || typed == '-';
+    return !isAscii(typed) || typed <= ' ' || typed == '-';
 }
 
 /// Returns the character of kCodeDigits that \p typed stands for. Letters that look like digits count as those.
@@ -40,8 +39,7 @@ char canonicalCodeDigit(char typed)
     if (typed == 'i' || typed == 'l') {
         return '1';
     }
-    const bool isLowercase = isAsciiLower(typed);
-    return isLowercase ? char(typed - 'a' + 'A') : typed;
+    return isAsciiLower(typed) ? char(typed - 'a' + 'A') : typed;
 }
 
 /// Returns the lowest \p digits of \p number in Base32, the most significant one first.
