@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/remote/transport/invitation.h"
 
+#include "engine/core/text/ascii.h"
 #include "engine/core/text/class_names.h"
 
 #include <algorithm>
@@ -26,8 +27,7 @@ std::uint64_t leadingDigits(const std::string& bytes, unsigned digits)
 /// ASCII.
 bool isCodeSeparator(char typed)
 {
-    const bool isAscii = static_cast<unsigned char>(typed) < 0x80;
-    return !isAscii || typed <= ' ' || typed == '-';
+    return !isAscii(typed) || typed <= ' ' || typed == '-';
 }
 
 /// Returns the character of kCodeDigits that \p typed stands for. Letters that look like digits count as those.
@@ -39,8 +39,7 @@ char canonicalCodeDigit(char typed)
     if (typed == 'i' || typed == 'l') {
         return '1';
     }
-    const bool isLowercase = typed >= 'a' && typed <= 'z';
-    return isLowercase ? char(typed - 'a' + 'A') : typed;
+    return isAsciiLower(typed) ? char(typed - 'a' + 'A') : typed;
 }
 
 /// Returns the lowest \p digits of \p number in Base32, the most significant one first.
