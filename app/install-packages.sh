@@ -40,8 +40,6 @@ say() { printf '%s\n' "$*" >&2; }
 
 installed() { [[ "$(dpkg-query -W -f='${db:Status-Status}' "$1" 2>/dev/null || true)" == installed ]]; }
 
-known() { [[ -n "$(apt-cache show --no-all-versions "$1" 2>/dev/null || true)" ]]; }
-
 as_root() {
     if [[ $EUID -eq 0 ]]; then
         env DEBIAN_FRONTEND=noninteractive "$@"
@@ -115,9 +113,10 @@ fi
 say "Installing with apt-get: ${missing[*]}"
 as_root apt-get update -q || say "The package lists could not be renewed; going on with the old ones."
 
+known=$(apt-cache pkgnames)   # Without its cache, as in containers, each call of apt-cache takes a second.
 available=()
 for package in "${missing[@]}"; do
-    if known "$package"; then
+    if grep -qxF "$package" <<<"$known"; then
         available+=("$package")
     else
         say "This system has no package $package: left out. The build will tell if that matters."

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Installs what is missing, builds the two programs and nothing else, and opens the lab with its first scenario.
+# Installs what is missing, builds only the programs, and opens the lab with its first scenario.
 set -euo pipefail
 
 usage() {
@@ -8,7 +8,8 @@ usage() {
 usage: app/start.sh [--headless]
 
 Installs the packages that are missing (Debian, Ubuntu), builds Gossip Lab into build/release and opens it with the
-first scenario. Without a display, or with --headless, the scenario runs on the command line instead.
+first scenario. Without a display, or with --headless, it builds only the command line and runs the scenario there,
+until that reaches its target accuracy.
 The first build takes 10 to 25 minutes on two cores.
 HELP
 }
@@ -23,6 +24,10 @@ for argument in "$@"; do
 done
 if [[ -z ${DISPLAY:-}${WAYLAND_DISPLAY:-} ]]; then
     headless=yes
+fi
+programs=(gossiplab-cli)
+if [[ $headless == no ]]; then
+    programs+=(gossiplab)
 fi
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -77,7 +82,7 @@ if [[ ! -e $build/build.ninja || CMakePresets.json -nt $build/build.ninja ]]; th
     echo "Looking at this system…" >&2
     cmake --preset release >>$log 2>&1 || give_up
 fi
-NINJA_STATUS='[%f/%t] ' cmake --build $build --parallel "$(nproc)" --target gossiplab gossiplab-cli 2>&1 | tee -a $log | show_progress || give_up
+NINJA_STATUS='[%f/%t] ' cmake --build $build --parallel "$(nproc)" --target "${programs[@]}" 2>&1 | tee -a $log | show_progress || give_up
 
 if [[ $headless == no ]]; then
     exec $build/bin/gossiplab
@@ -86,8 +91,8 @@ fi
 echo "No window: running the first scenario on the command line (Ctrl-C stops it cleanly)." >&2
 results="runs/three-factories-$(date -u +%Y%m%dT%H%M%SZ)-$$"
 status=0
-$build/bin/gossiplab-cli run three-factories --out "$results" || status=$?
+$build/bin/gossiplab-cli run three-factories --set stop.target_accuracy=0.9 --out "$results" || status=$?
 if [[ -e $results/summary.json ]]; then
-    echo "The results lie in $PWD/$results: figures (*.csv, summary.json) and the trained model (model.onnx)." >&2
+    echo "The results lie in $PWD/$results: metrics (*.csv, summary.json) and the trained model (model.onnx)." >&2
 fi
 exit "$status"

@@ -71,15 +71,6 @@ download_backbone() {
     fi
 }
 
-check_format() {
-    heading "format"
-    if clang-format --version | grep -q 'version 14\.'; then
-        find app datasets engine tests ui \( -name '*.h' -o -name '*.cpp' \) -print0 | xargs -0 clang-format --dry-run -Werror
-    else
-        echo "Skipped: versions of clang-format other than 14 format differently."
-    fi
-}
-
 # build PRESET [CMAKE OPTION]...
 # A warning fails here and not through -Werror, so that users with other compilers can share the same build.
 build() {
@@ -157,7 +148,8 @@ fi
 selection=(-LE "$excluded")
 install_onnxruntime
 
-check_format
+heading "format"
+tests/lint.sh --format
 build release --target gossiplab "${targets[@]}"   # Naming the window makes a missing Qt an error.
 download_backbone
 run_tests release "${selection[@]}"
