@@ -44,6 +44,8 @@ Result<std::unique_ptr<RankLink>> openMpiLink()
         error("This process is one of %1 tasks that MPI has not connected. To train together, start "
               "them with OpenMPI's mpirun or with srun --mpi=pmix. To run each by itself, add --no-mpi.",
               {std::to_string(launched)});
+    // OpenMPI's mpirun sets the first variable, and srun --mpi=pmix sets the second. launchedRanks() also counts the
+    // tasks of other launchers, so that they get this error and do not each train alone unnoticed.
     if (std::getenv("OMPI_COMM_WORLD_SIZE") == nullptr && std::getenv("PMIX_RANK") == nullptr) {
         return unconnected;  // Without one of its launchers, OpenMPI might abort the process.
     }

@@ -166,6 +166,8 @@ std::optional<Consent> obtainConsent(const StudyOffer& offer, const std::string&
     if (!asks) {
         return Consent{.offer = offer, .sharesLocalModel = true};
     }
+    // In the second test, the other sites test the model that this site has trained alone, so that model leaves this
+    // PC. The two constants are indices into the choices below.
     constexpr std::size_t kYesWithSecondTest = 0;
     constexpr std::size_t kNo = 2;
     const std::optional<std::size_t> answer =

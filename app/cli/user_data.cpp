@@ -148,6 +148,9 @@ std::string decisionText(const ModelDecision& decision)
 Result<UserData> inspectUserData(const std::string& path, const Settings& settings, bool quiet,
                                  const UnusedFinder& findUnused)
 {
+    // The settings are applied in two stages. Those of the import and the model come first, because they decide how the
+    // data are read. The proposal then replaces the model and the training, so the settings of the model are applied
+    // again afterward, together with the remaining ones.
     Settings importSettings;
     Settings proposalSettings;
     for (const std::string& setting : settings) {
@@ -203,6 +206,7 @@ Result<UserData> inspectAfterQuestions(const std::string& path, Settings& settin
     GOSSIP_TRY(data);
     const datasets::ImportReport& report = data->import.report;
     if (!report.questions.empty()) {
+        // An answer can settle the other questions or raise new ones, so the data are inspected again after each.
         const datasets::Question& question = report.questions.front();
         if (const std::optional<std::size_t> answer = askImportQuestion(question)) {
             std::ranges::copy(question.choices[*answer].settings, std::back_inserter(settings));

@@ -66,7 +66,8 @@ MpiLink::~MpiLink()
     if (std::uncaught_exceptions() > 0) {
         return;  // The other ranks may never close. An exit without MPI_Finalize() makes the launcher end them.
     }
-    // MPI_Finalize() requires that every message has been received.
+    // MPI_Finalize() requires that every message has been received. Each rank therefore sends an empty message to all
+    // ranks, including itself. The messages of one sender stay in order, so nothing can follow that one.
     for (int to = 0; to < m_size; ++to) {
         send(to, {});
     }

@@ -35,6 +35,8 @@ double ringRadius(int label, double along)
     return along < 0.5 ? kInner : kOuter;
 }
 
+/// On the spiral and among the clusters, `0.5 * label` puts class 1 halfway between the turns or clusters of class 0.
+/// The radii leave room for the scatter within the plane, which reaches from -1 to 1.
 /// \param along  Where on its class's figure the point lies, from 0 to 1.
 PolarPlace placeOnFigure(PointsShape shape, int label, double along)
 {

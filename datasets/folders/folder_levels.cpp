@@ -165,6 +165,7 @@ void FolderLevels::proposePartLevels(std::span<const Sample> samples)
         return;
     }
     for (Level& level : m_levels) {
+        // Half as many names as parts suffice, as when OK and NG both number their parts from 1.
         if (2 * level.names.size() >= parts.size()) {
             level.role = FolderRole::part;
             level.isSettled = true;
@@ -199,6 +200,7 @@ std::optional<std::size_t> FolderLevels::proposeClassLevel() const
         if (level.isSettled || level.repeatsLabels || (level.names.size() < 2 && !isGoodOnly)) {
             continue;
         }
+        // Tuples compare from the left, so a name such as OK or NG outweighs the other two criteria.
         const std::tuple rank(hasVerdictName(level.names), level.isComplete, !areUnlikeClasses(level.names));
         if (rank >= bestRank) {
             best = i;

@@ -143,6 +143,8 @@ Result<std::regex> compilePattern(const std::string& pattern, const char* key, s
 /// occur. Defects are rare, so an example of each verdict is added to \p tried.
 void addVerdictPatterns(ImagePaths paths, std::vector<std::string>& patterns, std::vector<std::string_view>& tried)
 {
+    // A verdict is a word that means good or defective. `verdicts` collects them as "|OK|NG" for a regular expression,
+    // which this limit keeps short.
     constexpr std::size_t kMaxVerdictBytes = 150;
     std::set<std::string> seen;
     std::string verdicts;

@@ -108,6 +108,7 @@ ImageMetadata parseCachedMetadata(const nlohmann::json& file)
         argument.isTranslatable = stored.at(1);
         rejection.arguments.push_back(std::move(argument));
     }
+    // The remainder keeps the type among its enumerators, whatever number the file holds.
     const PixelProperties pixels{.type = PixelType(jsonUnsigned(file.at(7)) % enumeratorCount<PixelType>()),
                                  .hasUnusedContent = file.at(8),
                                  .hasMissingPixels = file.at(9),

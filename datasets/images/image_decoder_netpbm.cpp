@@ -78,6 +78,7 @@ std::optional<NetpbmHeader> readNetpbmHeader(Bytes file)
     const auto [width, height, maxValue] = numbers;
     header.size = {int(height), int(width)};
     header.maxValue = maxValue;
+    // The format puts exactly one whitespace character between the header and the pixels.
     header.pixelOffset = at + 1;
     return header;
 }

@@ -110,6 +110,8 @@ QSize decodedSizeOf(QSize size)
 /// Applies an EXIF orientation.
 QImage turnedUpright(QImage image, int orientation)
 {
+    // The codes are listed at swapsAxes(). Each is done as a mirroring, which for 5 to 8 is followed by a clockwise
+    // quarter turn.
     const bool flipsColumns = orientation == 2 || orientation == 3 || orientation == 7 || orientation == 8;
     const bool flipsRows = orientation == 3 || orientation == 4 || orientation == 5 || orientation == 8;
     image = std::move(image).mirrored(flipsColumns, flipsRows);

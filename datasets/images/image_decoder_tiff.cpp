@@ -128,6 +128,8 @@ double tiffNumberAt(const std::uint8_t* row, std::size_t index)
 /// Converts IEEE 754 binary16.
 double fromHalfPrecision(std::uint64_t bits)
 {
+    // There are 1 sign bit, 5 exponent bits with a bias of 15, and 10 fraction bits. The fraction is taken as a whole
+    // number, so its implicit leading one is 1024 and the exponent is lowered by 15 + 10.
     const bool isNegative = (bits & 0x8000U) != 0;
     const auto exponent = int((bits >> 10U) & 31U);
     const auto fraction = double(bits & 1023U);
@@ -212,6 +214,8 @@ void copyTiffBlock(const TiffBlock& block, const RasterLayout& layout, std::vect
     const std::size_t valuesPerRow = std::min(block.width, imageWidth - block.left) * block.channels;
     // The step is 1 for a block with all channels. A planar block fills only one channel of each interleaved pixel.
     const std::size_t step = layout.channels / block.channels;
+    // A Value of one or two bytes is an unsigned integer, as in the file. The wider ones are floating-point types,
+    // which may have to be converted from integers.
     const bool isPlainCopy = step == 1 && sizeof(Value) <= 2 && std::size_t(layout.bits) == 8 * sizeof(Value);
     for (std::size_t row = 0; row < rows; ++row) {
         const std::uint8_t* from = block.bytes.data() + row * block.rowBytes;
@@ -317,6 +321,7 @@ Error TiffDecoder::failure() const
     }
     TIFF* tiff = m_tiff.get();
     if (tiff != nullptr) {
+        // The file is truncated if its last block ends beyond it. "Strile" is libtiff's word for a strip or a tile.
         const std::uint32_t blocks = isTiled() ? TIFFNumberOfTiles(tiff) : TIFFNumberOfStrips(tiff);
         const std::uint32_t last = blocks - 1;
         if (TIFFGetStrileOffset(tiff, last) + TIFFGetStrileByteCount(tiff, last) > m_stream.file.size()) {
@@ -456,6 +461,8 @@ Result<void> TiffDecoder::open()
     GOSSIP_TRY(describeColors(layout));
     auto scratchBytes = double(blockBytes());
     if (m_isConverted) {
+        // readConverted() holds the whole image with four bytes per pixel. In addition, libtiff buffers one strip or
+        // tile for each of up to four planes.
         scratchBytes = 4.0 * (scratchBytes + double(layout.size.height) * layout.size.width);
     }
     return setLayout(std::move(layout), scratchBytes);

@@ -250,6 +250,7 @@ ImageFileFormat detectImageFormat(Bytes file)
     if (hasBytesAt(file, 0, "RIFF") && hasBytesAt(file, 8, "WEBP")) {
         return ImageFileFormat::webp;
     }
+    // The byte order is followed by the version, which is 42 ("*") for TIFF and 43 ("+") for BigTIFF.
     if (hasBytesAt(file, 0, "II*\0"sv) || hasBytesAt(file, 0, "MM\0*"sv) || hasBytesAt(file, 0, "II+\0"sv) ||
         hasBytesAt(file, 0, "MM\0+"sv)) {
         return ImageFileFormat::tiff;

@@ -32,6 +32,7 @@ double lumaOf(double red, double green, double blue, PixelType type)
         const std::uint32_t luma = std::uint32_t(299.0 * red + 587.0 * green + 114.0 * blue + 500.0) / 1000;
         return luma;
     }
+    // This is 0.299 R + 0.587 G + 0.114 B, rearranged so that equal channels cause no rounding error.
     return green + 0.299 * (red - green) + 0.114 * (blue - green);
 }
 
@@ -174,6 +175,7 @@ ScaledImage toScaledImage(Planes planes, PixelType type, const ImagePlacement& f
     std::ranges::transform(inner, inner.begin(), rounded);
     const std::vector<double> padded = padImage(inner, frame, whole);
     if (!isRoundedType(type)) {
+        // A float cannot hold small differences on a large offset, so the values are stored relative to their median.
         const auto median = inner.begin() + std::ssize(inner) / 2;
         std::ranges::nth_element(inner, median);
         scaled.origin = *median;

@@ -12,6 +12,7 @@ ImageScaler::Taps ImageScaler::interpolationTaps(double from, double step, int s
     if (sourceSize == 1) {
         return {0, {1.0}};
     }
+    // The center of source pixel i lies at i + 0.5, so subtracting 0.5 turns a position into a fractional index.
     const double middle = std::clamp(from + 0.5 * step - 0.5, 0.0, double(sourceSize - 1));
     const int first = std::min(int(middle), std::max(0, sourceSize - 2));
     const double secondWeight = middle - double(first);

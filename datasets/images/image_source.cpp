@@ -407,6 +407,8 @@ Result<void> ImageReading::readFolders()
         manifest.questions.push_back(std::move(*asked));
     }
     const bool lacksClasses = needsClasses && layout.classPattern.empty() && !hasClassFolders;
+    // Images without classes are taken as good parts only if nothing suggests that they have labels. A folder such as
+    // NG, or a table that could not be used as a list, does suggest that, and leads to an error below.
     const bool isUnsorted = lacksClasses && !levels.namesVerdicts() && m_scan.listProblem.text.empty();
     bool hasClasses = false;
     for (Sample& sample : manifest.samples) {
@@ -556,6 +558,8 @@ Result<void> ImageReading::readPartPattern()
         const bool isOriginal = captured[i].empty() && parts.contains(stem);
         manifest.samples[i].part = isOriginal ? std::string(stem) : captured[i];
     }
+    // The user is asked only about a guessed pattern. With views there is no such question, because the views of a part
+    // stay together whatever the answer is.
     if (isOpen && std::ranges::none_of(manifest.samples, &Sample::isView)) {
         const std::string_view firstNamedPart = *parts.upper_bound("");
         manifest.questions.push_back(

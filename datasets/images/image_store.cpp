@@ -203,6 +203,7 @@ void SampleCollector::write(std::size_t number, const ScaledImage& scaled)
 /// Writes an image of more than 8 bits, and completes the metadata that depend on the levels.
 void SampleCollector::writeWithLevels(std::size_t number, const ProcessedImage& image)
 {
+    // Contrasts are shares of the range from black to white, so the first is three gray levels of the 8-bit sample.
     constexpr double kMinContrast = 3.0 / 255.0;
     constexpr double kMinDominatingContrast = 0.25;
     write(number, image.scaled);

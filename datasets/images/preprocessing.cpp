@@ -216,6 +216,8 @@ LocalizedText describeIncompleteImage(ImageSize size, std::span<const std::uint8
 /// Returns true if an image of more than 8 bits has values far outside the \p levels of the training images.
 bool isFarOutsideLevels(const PixelExtremes& extremes, const PixelLevels& levels)
 {
+    // The dark peaks are stored negated. Either solid value can be the higher one, because they are swapped if every
+    // block of 2 × 2 pixels holds both dark and bright ones; see PixelPeaks.
     const bool isAllTooDark = std::max(extremes.bright.solid, -extremes.dark.solid) < levels.black;
     const bool isAllTooBright = std::min(extremes.bright.solid, -extremes.dark.solid) > levels.white;
     if (isAllTooDark || isAllTooBright) {

@@ -64,6 +64,8 @@ struct StoredLine {
 StoredLine storedLineOf(const RasterLayout& layout, ImageSize upright, int row)
 {
     const int orientation = layout.orientation;
+    // The codes are listed at swapsAxes(). The first flag reverses the pixels within a stored line, and the second
+    // reverses the order of the lines.
     const bool isBackward = orientation == 2 || orientation == 3 || orientation == 6 || orientation == 7;
     const bool isFromEnd = orientation == 3 || orientation == 4 || orientation == 7 || orientation == 8;
     auto pixelStep = std::ptrdiff_t(layout.channels);
@@ -140,6 +142,8 @@ ImageSize RasterDecoder::size() const
 
 Result<void> RasterDecoder::setLayout(RasterLayout layout, double scratchBytes)
 {
+    // The first value is an estimate: three row buffers of three doubles per pixel, and a few smaller ones. The second
+    // keeps the sum for an absurd header within the range of std::uint64_t.
     constexpr double kRowBytesPerPixel = 88.0;  // The buffers of processImage(), which matter for extreme shapes.
     constexpr double kMaxCountedBytes = 1e18;
     m_layout = std::move(layout);

@@ -202,6 +202,8 @@ std::vector<std::string> classesThatSeemGood(const std::vector<std::string>& nam
 void askAboutSeveralGoodClasses(ImportReport& report, const std::vector<std::string>& names, const ImportSpec& options)
 {
     const std::vector<std::string> good = classesThatSeemGood(names, report.goodClass);
+    // Both answers set the good class and rewrite `dataset.import.classes`, which would undo any merging or renaming by
+    // the user. There is no question either if all classes seem good, because merging them would leave only one.
     const bool isAnswered = !options.classes.empty() && !options.goodClass.empty();
     const bool hasRearrangedClasses =
         std::ranges::any_of(options.classes, [](const auto& each) { return each.second != std::vector{each.first}; });

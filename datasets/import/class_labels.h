@@ -18,9 +18,10 @@ void excludeSample(Sample& sample, const char* reason);
 /// If all samples have one class whose name says nothing, such as "images", renames it to kDefaultGoodClass.
 void takeOnlyClassAsGood(std::span<Sample> samples, const DatasetSpec& spec);
 
-/// Sets Sample::label and the names of the report's classes. Classes are merged and ordered as \p spec says, and those
-/// with a single sample are left out with a warning. Unless \p spec lists the classes, a name such as "unsorted" raises
-/// a question. Good images alone get an empty class for defects. Fails if \p spec does not fit the classes of the data.
+/// Sets Sample::label and the names of the report's classes. Classes are merged and ordered as \p spec says. If there
+/// is no good class, those with a single sample are left out with a warning. Unless \p spec lists the classes, a name
+/// such as "unsorted" raises a question. Good images alone get an empty class for defects. Fails if \p spec does not
+/// fit the classes of the data.
 Result<void> assignLabels(ImportReport& report, const DatasetSpec& spec);
 
 /// Sets the report's good class, or asks for it if neither \p options nor the names tell. The classes must have been

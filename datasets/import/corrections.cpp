@@ -18,7 +18,8 @@
 namespace gossip::datasets {
 namespace {
 
-/// Returns a cell as it was before csvField() guarded it, or an empty string if there is no such column.
+/// Returns a cell without the apostrophe that csvField() puts before text that looks like a spreadsheet formula.
+/// Returns an empty string if there is no such column.
 std::string correctionCell(const CsvTable& table, std::size_t row, const char* columnName)
 {
     const std::optional<std::size_t> column = table.columnNamed(columnName);
@@ -55,6 +56,7 @@ std::string foundClassFor(const std::string& label, MergedClasses& merged)
     if (entry != merged.end()) {
         return entry->second.front();
     }
+    // An empty list means that all found classes are used. A first entry would leave out all other classes.
     if (!merged.empty()) {
         merged.push_back({label, {label}});
     }
@@ -160,6 +162,8 @@ CorrectionApplier::CorrectionApplier(const Corrections& corrections, ImportSpec&
 
 void CorrectionApplier::correct(Sample& sample)
 {
+    // New images come after those of the source. If the source has the same content, its own image therefore takes the
+    // correction first, and the new one is dropped as a copy.
     const Corrections::value_type* entry = nullptr;
     if (sample.isUsable()) {
         entry = findCorrection(m_corrections, sample.contentHash, sample.name);

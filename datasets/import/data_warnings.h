@@ -7,8 +7,9 @@
 /// The checks that end every import, whether of images or of tables.
 namespace gossip::datasets {
 
-/// Adds the warnings about conflicting labels and too few samples, brings the warnings and questions into the order
-/// that ImportReport describes, and writes the summary.
+/// Adds the warnings about conflicting labels, too few samples, and sites that do not train, share no class or copy
+/// each other. It then brings the warnings and questions into the order that ImportReport describes, and writes the
+/// summary.
 void finishReport(ImportReport& report, bool hasGivenTest);
 
 /// Returns what casts doubt on a study of the data. The open questions that are not safe must be fixed. The warnings

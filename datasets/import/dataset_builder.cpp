@@ -91,6 +91,8 @@ bool splitReport(ImportReport& report, const PartNumbers& parts, SplitSpec spec)
     const auto isGivenTestSample = [](const Sample& sample) {
         return sample.split == Split::test && sample.givenSplit && *sample.givenSplit != Split::training;
     };
+    // The warning of splitSamples() is serious only if it has given up the split of the source. A test set in time
+    // order counts as given too, because folds would train on rows that are later than the tested ones.
     const bool isGivenSplitDiscarded = repair && repair->serious;
     const bool isGiven = !isGivenSplitDiscarded && std::ranges::any_of(report.samples, isGivenTestSample);
     appendIfAny(report.warnings, std::move(repair));
@@ -246,6 +248,7 @@ Dataset collectSamples(ImportReport& report, const PartNumbers& parts)
         target.labels.push_back(std::uint16_t(sample.label));
         target.names.push_back(sample.name);
         target.contents.push_back(sample.contentHash);
+        // A study assigns its folds by the keys. See Sample for the difference between the two hashes.
         target.keys.push_back(report.layout.kind == SourceKind::table ? sample.cellHash : sample.contentHash);
         if (hasParts) {
             target.parts.push_back(parts[i]);

@@ -73,6 +73,8 @@ Thumbnail smoothed(Thumbnail image, const std::array<int, N>& kernel)
 template <std::size_t N>
 Thumbnail clippedHighPass(const Thumbnail& image)
 {
+    // The limit is the 40 % quantile of the magnitudes. Most cells thus keep only their sign, so that strong edges
+    // count no more than faint texture.
     constexpr int kUnclippedCells = kDetailCells * 2 / 5;
     constexpr int kMinLimit = kStepsPerLevel / 4;  // Anything weaker is the rounding of the pixels.
     std::array<int, N> box{};
@@ -96,6 +98,8 @@ Thumbnail clippedHighPass(const Thumbnail& image)
 ImageSketch sketchOf(const Thumbnail& image)
 {
     constexpr std::size_t kBlock = kDetailSide / kSketchSide;
+    // The high-pass removes the lighting and, with its wide box, keeps coarser structure than that of the detail. The
+    // triangular blur keeps a small shift from changing the sums of the blocks much.
     const Thumbnail soft = smoothed(clippedHighPass<13>(image), std::array{1, 2, 3, 2, 1});
     ImageSketch sketch{};
     for (std::size_t i = 0; i < soft.size(); ++i) {

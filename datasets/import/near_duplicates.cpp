@@ -56,6 +56,7 @@ double unexplainedShare(std::span<const DetailWindow> windows)
     for (std::size_t i = 0; i < n; ++i) {
         for (std::size_t j = i; j < n; ++j) {
             const double product = dotProduct(windows[i], windows[j]);
+            // The added 1 keeps the pivot of a blank window, which is all zeros, positive as well.
             gram[i * n + j] = i == j ? kRidge * product + 1.0 : product;
         }
     }
@@ -279,6 +280,8 @@ std::size_t SimilarImageSearch::possibleCopies(std::size_t image, std::span<cons
     const auto distance = [&](std::size_t rank) { return kSketchNorm * kSketchNorm - nearest[rank].score; };
     const auto ofClass = m_referencesPerClass.find(classOf(image));
     const std::size_t longestSeries = ofClass == m_referencesPerClass.end() ? 0 : ofClass->second / 2;
+    // The nearest references are skipped even without a gap. Skipping too few lets copies explain the image and so
+    // hides them, while skipping too many leaves only unlike images. A small set therefore loses only a quarter here.
     std::size_t count = std::min(kAssumedCopies, (nearest.size() + 1) / 4);
     for (std::size_t k = 1; k <= longestSeries && k < nearest.size(); ++k) {
         if (classOf(nearest[k - 1].image) != classOf(image)) {

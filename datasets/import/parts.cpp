@@ -124,6 +124,8 @@ void blockGuessesThatJoinAClass(std::span<Question> questions, std::span<const S
         if (!question.isSafe || !isAboutParts) {
             continue;
         }
+        // Each question blocks only for its own classes. The one about parts has those that are joined even without the
+        // similar images, and the one about similar images has the rest.
         const std::set<std::string> byNames = findClassesInOnePart(samples, findParts(samples, {}));
         std::vector<std::string> joined;
         if (isAboutSimilarity) {

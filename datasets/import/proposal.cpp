@@ -46,6 +46,7 @@ void proposeWorkers(Scenario& scenario, const Dataset& data)
     workers.count = int(workers.names.size());
 }
 
+/// These values were tuned on real images; see resources/docs/results/recipe.md.
 /// The warm-up and the default clipping keep the first steps from killing the network. The decay lets the local models
 /// agree at the end, and balanced sampling keeps rare defects from being ignored. A site with few classes fits them
 /// within a few steps; label smoothing keeps its gradient from vanishing then, which gains ten points on very small
@@ -87,7 +88,8 @@ std::size_t proposedSteps(const Scenario& scenario, std::size_t samples)
     return stepsForEpochs > kMinStepsPerWorker ? kMaxStepsPerWorker : kMinStepsPerWorker;
 }
 
-/// Sets the length of the training to \p steps and \p pushes per worker.
+/// Sets the length of the training to \p steps and \p pushes per worker. A push is one message with the model, so the
+/// traffic does not depend on the number of steps.
 void setBudget(Scenario& scenario, std::size_t steps, std::size_t pushes)
 {
     constexpr double kStepMs = 10.0;  // In simulated time.

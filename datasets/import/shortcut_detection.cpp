@@ -15,7 +15,9 @@
 namespace gossip::datasets {
 namespace {
 
-constexpr std::size_t kMaxShortcutSamples = 1000;  ///< More samples would not change the result.
+/// Bounds the time of the check. The samples are drawn regardless of class, so in a large set a class of less than
+/// about 1 % is not checked; see dropRareClasses().
+constexpr std::size_t kMaxShortcutSamples = 1000;
 constexpr std::size_t kMaxTraitClasses = 50;
 constexpr int kFolds = 5;
 constexpr int kShortcutTrainingSteps = 150;

@@ -87,6 +87,7 @@ LocalizedText checkBrightness(const Bytes& pixels, const ModelFile& model)
 /// Returns a warning for an empty frame. It shows no defect, but it shows no part either.
 LocalizedText checkNotBlank(const Bytes& pixels, const ModelFile& model)
 {
+    // Nearly all training images exceed `leastContrast`, and halving it leaves a margin for those that do not.
     // An image of the wrong size cannot be measured. Predictor::preprocess() rejects it afterward.
     if (pixels.size() != model.shape().size() ||
         data::contrastOf(pixels, model.shape()) > double(model.description().leastContrast) / 2.0) {
@@ -474,6 +475,7 @@ std::vector<View> Predictor::views() const
     const ViewRule& rule = m_model->description().views;
     std::vector<std::string_view> paths(m_files.size());
     std::ranges::transform(m_files, paths.begin(), [](const File& file) { return std::string_view(file.name); });
+    // findViews() refuses an empty pattern, so a model without views also takes the early return below.
     const std::string pattern = rule.count > 1 ? rule.pattern : "";
     const auto found = findViews(paths, pattern, m_model->classNames());
     if (!found) {  // If a list gave the views in training, there is no pattern to find them with.

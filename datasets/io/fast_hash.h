@@ -10,6 +10,8 @@
 namespace gossip::datasets {
 
 /// A fast, non-cryptographic 64-bit hash. It detects duplicates and accidental changes, but not deliberate collisions.
+/// Each call seeds the next, so the value also depends on how the bytes are divided among the calls. Lists of
+/// corrections store these hashes, so another function would detach them from their images.
 class FastHash {
 public:
     void add(std::uint64_t bits) { add(std::as_bytes(std::span(&bits, 1))); }

@@ -103,6 +103,7 @@ bool looksLikeTable(std::string_view name)
 
 std::string_view folderPartOf(std::string_view path)
 {
+    // Without a slash, npos + 1 wraps around to 0. fileNameOf() relies on that too.
     return path.substr(0, path.rfind('/') + 1);
 }
 

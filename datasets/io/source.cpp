@@ -86,6 +86,8 @@ std::vector<std::string> examplesOfUnusedData(const FileListing& listing)
 
 Result<Source> openSource(const std::string& path, const LoadProgress& progress)
 {
+    // Tables come with a few stray images, such as a chart for each site, and images may come with a table of
+    // annotations each. So the majority decides only up to this number, and more images always count as the data.
     constexpr std::size_t kMaxSiteTables = 100;
     const Result<FileKind> kind = kindOfFile(path);
     if (kind && *kind == FileKind::table) {

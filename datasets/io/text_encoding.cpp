@@ -60,6 +60,8 @@ struct JapaneseRun {
     /// Returns a positive value if the run is more likely Japanese than Western.
     [[nodiscard]] int score() const
     {
+        // Japanese characters come in runs, whereas Western accents and signs mostly stand alone. So in a run, a rare
+        // character counts -1 and any other +1. A lone character counts +1 only if it cannot be Western.
         if (characters > 1) {
             return characters - 2 * rare;
         }

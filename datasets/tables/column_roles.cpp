@@ -148,6 +148,7 @@ void RoleChooser::summarize(std::optional<std::size_t> label)
             m_used.push_back(row);
         }
     }
+    // The second call can only drop rows. If it still uses all of them, so did the first.
     const bool isUpToDate = !m_cells.empty() && m_used.size() == m_rows.count();
     if (isUpToDate) {
         return;
@@ -341,6 +342,7 @@ bool RoleChooser::mayBeProduct(std::size_t column) const
 /// Returns true if nearly every value comes with only one class, as the values of a part or of a defect type do.
 bool RoleChooser::followsTheClass(std::size_t column) const
 {
+    // Without a class column, the column is compared with itself, and the result is true.
     const std::size_t label = m_roles.find(Role::label).value_or(column);
     std::set<std::array<std::string_view, 2>> valueClassPairs;
     for (const std::size_t row : m_used) {
@@ -380,6 +382,8 @@ double RoleChooser::scoreAsUnnamedProduct(std::size_t column) const
 {
     constexpr double kMinShareForNames = 1.0 / 3.0;
     constexpr double kMinShareForOthers = 0.9;  // For numbers, and for names that may be those of parts.
+    // A defect type also divides the measurements into ranges. A study centers each product on its own values, so such
+    // a column must not become the product.
     if (followsTheClass(column)) {
         return 0.0;
     }

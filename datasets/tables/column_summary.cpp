@@ -116,6 +116,7 @@ bool isNumericDate(double number)
 /// Returns true for one number with at most a sign or currency before it and a short unit after it.
 bool isAmountPattern(std::string_view pattern)
 {
+    // In UTF-8, these limits allow one sign such as € before the number, and three Japanese characters after it.
     constexpr std::size_t kMaxPrefixBytes = 3;
     constexpr std::size_t kMaxUnitBytes = 9;
     // The pattern is a result of digitPatternOf(), so "0" stands for any run of digits.
@@ -218,11 +219,13 @@ bool CellSummary::isNumeric() const
 
 bool CellSummary::isFreeText() const
 {
+    // Either most cells bring a new value, or most would end up in the shared category for all other values.
     return !isNumeric() && filled >= kMinCellsForEvidence && (2 * distinct > filled || 2 * inCategories < filled);
 }
 
 bool CellSummary::isRowCounter() const
 {
+    // At least 95 % of the steps from one cell to the next must be +1, which tolerates a few deleted rows.
     return numbers >= kMinCellsForEvidence && 20 * risesByOne >= 19 * (filled - 1);
 }
 

@@ -241,6 +241,7 @@ std::optional<double> parsePlainNumber(std::string_view cell, std::string_view d
 bool isDecimalSignAmbiguous(const CsvTable& table)
 {
     const bool isWorkbook = !table.sheets.empty();
+    // Spreadsheets separate cells with semicolons where the comma is the decimal sign. There, 1.152 can mean 1152.
     const bool isUsualPoint = table.format.decimal == "." && table.format.separator != ";";
     if (isWorkbook || isUsualPoint) {
         return false;

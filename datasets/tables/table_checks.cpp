@@ -41,6 +41,8 @@ Result<void> checkClassColumn(const TableRows& rows, std::span<const std::size_t
         return parsePlainNumber(each, file.table.format.decimal).has_value();
     };
     const auto hasNameAsClass = [&](std::size_t row) { return rows.cell(row, label) == name; };
+    // Columns can have numbers as names. So the header counts as a sample only if the name of the class column also
+    // occurs as a class.
     const bool headerHoldsData =
         std::ranges::any_of(rows.columns(), isNumber) && std::ranges::any_of(used, hasNameAsClass);
     if (headerHoldsData) {
@@ -218,6 +220,8 @@ std::vector<std::size_t> rowsWithErrorCodes(const TableRows& rows, std::size_t c
         return {};
     }
     const double middle = (low + high) / 2.0;
+    // A code must lie more than 1.5 times the range beyond either end of it. A smaller margin would blank real values,
+    // and a larger one would let codes into the training.
     const double maxDistance = 2.0 * (high - low);
     std::erase_if(found, [&](std::size_t row) { return std::abs(*rows.number(row, column) - middle) <= maxDistance; });
     return found;

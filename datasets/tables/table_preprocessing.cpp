@@ -45,6 +45,7 @@ FeatureColumn featureColumnFromJson(const Json& document)
 
 bool isValidFeatureColumn(const FeatureColumn& column)
 {
+    // encode() converts a number minus the offset to a float. The factor of 2 leaves room for the number of any cell.
     const bool fitsInFloat =
         std::abs(column.usual) + std::abs(column.offset) <= double(std::numeric_limits<float>::max()) / 2.0;
     if (column.isNumeric()) {
@@ -99,6 +100,7 @@ bool isErrorCode(double number)
 
 std::optional<double> FeatureColumn::read(std::string_view cell, std::string_view decimal) const
 {
+    // An empty cell of a category takes this branch too, because it is no number and so gives nullopt.
     if (isNumeric() || cell.empty()) {
         return parsePlainNumber(cell, decimal);
     }

@@ -172,6 +172,7 @@ Result<void> readRoleCells(Sample& sample, const TableRows& rows, std::size_t ro
 void readFeatureCells(std::vector<Sample>& samples, const TableRows& rows, const ColumnRoles& roles,
                       const ImportSpec& options)
 {
+    // With this many equally likely combinations per row, about 1 % of the rows would equal another one by chance.
     constexpr double kCombinationsPerRow = 100.0;
     std::vector<FastHash> hashes(samples.size());
     // For each row, this is the product of the numbers of distinct values in the columns that it fills.

@@ -79,6 +79,7 @@ std::optional<CellProblem> findCellProblem(const FeatureColumn& column, std::str
                            .isRejection = true};
     }
     if (!column.isNumeric()) {
+        // An unknown category has the index categories.size(), which equals width() unless there is a slot for others.
         const bool hasNoSlot = *value == double(column.width());
         if (hasNoSlot) {
             return CellProblem{GOSSIP_TEXT("\"%1\" is \"%2\", which did not occur in training")};
@@ -117,6 +118,7 @@ public:
             m_rows.rowNumbers.push_back(m_table.rowNumber(row));
             m_rows.rejections.push_back(m_table.problemOf(row));
             m_rows.warnings.emplace_back();
+            // Only a study's model has sites. Any other has one set of statistics for all rows.
             if (defaultSite == training.sites.end()) {
                 appendValues(row, training);
                 continue;

@@ -196,6 +196,7 @@ void addAdjoiningFlags(std::set<std::size_t>& suspects, const std::set<std::size
         for (std::size_t column = start; flags.contains(column); ++column) {
             suspects.insert(column);
         }
+        // Below column 0, the index wraps around to a number that is no flag, which ends the loop.
         for (std::size_t column = start; flags.contains(column); --column) {
             suspects.insert(column);
         }
@@ -238,6 +239,8 @@ TargetLeakage findTargetLeakage(const TableRows& rows, const ColumnRoles& roles,
             suspects.insert(column);
         }
     }
+    // Several suspects suggest a block of result columns, such as one flag per defect type. The flag of a rare type can
+    // have too few rows to be found by itself.
     if (suspects.size() > 1) {
         addAdjoiningFlags(suspects, flags);
     }

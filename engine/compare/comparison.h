@@ -48,7 +48,7 @@ struct ComparisonOutcome {
     std::vector<TrialResult> rows;  ///< One per ended run, in the order of the plan.
     std::vector<ComparisonProblem> problems;
     bool isComplete = false;       ///< True if every run of the plan has a row.
-    std::optional<Error> failure;  ///< Set if the folder could not be written. No run was started after that.
+    std::optional<Error> failure;  ///< Set after an error of the folder or in a run. No run was started after that.
 };
 
 /// Executes the runs of a ComparisonPlan on background threads and writes the comparison's folder.

@@ -174,6 +174,7 @@ Result<void> Comparison::Impl::checkDataUnchanged()
 Result<void> Comparison::Impl::checkFirstRun()
 {
     const std::vector<std::size_t> waiting = waitingRuns();
+    // A complete comparison is resumed without loading its data; see ComparisonOptions::resume.
     if (waiting.empty() && m_options.resume) {
         return {};
     }
@@ -184,6 +185,7 @@ Result<void> Comparison::Impl::checkFirstRun()
     GOSSIP_TRY_ASSIGN(const Scenario scenario, trialScenario(*plan(), plan()->runs[waiting.front()]));
     GOSSIP_TRY_ASSIGN(const DatasetPtr data, m_datasetCache.get(scenario));
     const int threads = m_options.threads > 0 ? m_options.threads : platform::coreCount();
+    // If parallelRuns is 0, this setup gets all threads, which automaticParallelRuns() then divides among the runs.
     const int threadsPerRun = std::max(1, threads / std::max(1, m_options.parallelRuns));
     GOSSIP_TRY_ASSIGN(const RunSetup setup, prepareRun(scenario, data, threadsPerRun));
     GOSSIP_TRY_ASSIGN(ComparisonPlan measured, compare::withMeasuredSettings(*plan(), setup.scenario));
@@ -361,6 +363,8 @@ void Comparison::Impl::recordProgress(std::size_t run, Run& running, const RunUp
 /// Reads the row from the run's folder, exactly as a resumed comparison would.
 void Comparison::Impl::recordResult(std::size_t run, const Summary& summary)
 {
+    // A run that ends with an error, such as a full disk, fails the whole comparison. A run that diverges has a row
+    // like any other, and one that the user has stopped has none yet.
     Result<bool> hasRow = Error{summary.reason};
     if (summary.stoppedBy != StoppedBy::error) {
         const Lock folderLock(m_folderMutex);

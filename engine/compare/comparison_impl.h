@@ -21,6 +21,8 @@ namespace gossip {
 
 /// Executes the remaining runs of a comparison. One control thread steps through the rounds. For each round it starts
 /// m_parallelRuns threads, each of which claims and executes one run after another.
+/// A row is the TrialResult of a run, and plan/planning.h explains rounds. A run that cannot start is a "problem", and
+/// the others go on. A "failure" stops them all.
 struct Comparison::Impl {
     Impl(ComparisonPlan wanted, DataLoader load, ComparisonOptions given)
         : m_options(std::move(given)),

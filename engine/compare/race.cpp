@@ -57,6 +57,7 @@ std::vector<LocalizedText> raceNotes(const std::array<Scenario, 2>& racers)
 
 void Race::advance(const std::array<const RunStatus*, 2>& statuses)
 {
+    // A larger lead lets the runs go further between two calls, but lets them drift apart and delays commands.
     constexpr double kMaxLeadS = 0.15;
     constexpr double kRoundingS = 1e-10;
     double slowestS = HUGE_VAL;

@@ -55,6 +55,7 @@ void addTrialPerVariant(ComparisonPlan& plan, std::uint64_t seed, std::optional<
 bool variantSetsParameter(const ComparisonPlan& plan, const Variant& variant, const ParameterInfo& parameter)
 {
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+        // This matches both "protocol.<key>" and "protocol_overrides.<id>.<key>".
         const bool isParameter = plan.keys[i].starts_with("protocol") && plan.keys[i].ends_with("." + parameter.key);
         if (isParameter && !variant.values[i].empty()) {
             return true;
@@ -79,6 +80,8 @@ Result<Trial> searchStart(const ComparisonPlan& plan, std::size_t variant)
 /// Returns true if two rates are too close to be worth trying both. Either both are set, or neither is.
 bool areCloseRates(std::optional<double> a, std::optional<double> b)
 {
+    // This is about √2, or half of the search's smallest step on a logarithmic scale. A step there and back thus counts
+    // as tried, even if rounding has changed the rate.
     constexpr double kMinRatio = 1.4;
     return a == b || std::max(*a, *b) < kMinRatio * std::min(*a, *b);
 }

@@ -45,6 +45,7 @@ inline constexpr double kMaxTimeS = 1e12;
 /// Loading treats the bytes as untrusted: values are range-checked, nothing is read past the end, and no more elements
 /// are created than the input has bytes. The first failure is remembered and all later values load as zero or empty.
 /// The caller therefore checks only once, with end(), and discards the loaded objects if that fails.
+/// As an exception, float fields and the values passed to floats() keep their contents after a failure.
 ///
 /// The format is a header with the version, the values in little-endian order without names or type tags, and a CRC-32.
 /// An integer takes as many bytes as its type, so changing the type of a field changes the format.

@@ -45,6 +45,7 @@ inline SinCos sinCosOfTurns(float turns)
     const auto quarter = std::int32_t(turns * 4.0F + 0.5F);
     const float x = (turns - float(quarter) * 0.25F) * (2.0F * std::numbers::pi_v<float>);
     const float z = x * x;
+    // These are the polynomials of Cephes' sinf and cosf, which hold for |x| ≤ π/4.
     const float s = x + x * z * (-1.6666654611e-1F + z * (8.3321608736e-3F - z * 1.9515295891e-4F));
     const float c =
         1.0F - 0.5F * z + z * z * (4.166664568298827e-2F + z * (-1.388731625493765e-3F + z * 2.443315711809948e-5F));

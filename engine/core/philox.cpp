@@ -27,6 +27,7 @@ std::uint32_t RandomStream::below(std::uint32_t bound)
     // Lemire, "Fast random integer generation in an interval", 2019: reject the few values that would bias.
     std::uint64_t product = std::uint64_t{next()} * bound;
     if (std::uint32_t(product) < bound) {
+        // This is 2³² mod bound. The unsigned subtraction gives 2³² − bound, which has the same remainder.
         const std::uint32_t threshold = (0U - bound) % bound;
         while (std::uint32_t(product) < threshold) {
             product = std::uint64_t{next()} * bound;
@@ -37,6 +38,7 @@ std::uint32_t RandomStream::below(std::uint32_t bound)
 
 double RandomStream::normal()
 {
+    // 1 − uniform() is never 0, so the logarithm is finite.
     const double radius = std::sqrt(-2.0 * std::log(1.0 - uniform()));
     return radius * std::cos(2.0 * std::numbers::pi * uniform());
 }

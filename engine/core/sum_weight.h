@@ -82,6 +82,7 @@ private:
         if (std::abs(exponent) < kBias) {
             return value * std::bit_cast<double>((exponent + kBias) << kMantissaBits);
         }
+        // The clamp makes the exponent fit an int. Beyond it, the result is 0 or infinite anyway.
         return std::ldexp(value, int(std::clamp(exponent, -2 * kBias, 2 * kBias)));
     }
 

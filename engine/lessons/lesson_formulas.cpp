@@ -66,6 +66,7 @@ std::optional<double> predictedSteps(const Scenario& scenario, double timeS)
 
     // With a collective, all workers move at the pace of the slowest, and wait for a crashed one until the timeout.
     const std::map<std::string, double>& parameters = scenario.protocol.parameters;
+    // A "period" identifies Gossip-PGA, which also gossips between its collectives. The formula does not cover that.
     if (!parameters.contains("collective") || parameters.contains("period")) {
         return std::nullopt;
     }

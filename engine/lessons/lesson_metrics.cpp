@@ -68,6 +68,7 @@ double uncompressedModelBytes(const Summary& summary)
 /// Returns the number of decimals that shows a percentage with about two significant digits.
 int decimalsForPercent(double percent)
 {
+    // The two limits are the values from which rounding gives 0.1 and 10.
     if (percent < 0.095) {
         return 2;
     }

@@ -101,6 +101,7 @@ void styleCurves(const std::vector<CurveGroup>& groups, std::vector<Line>& lines
     for (Line* line : repeated) {
         if (taken.size() == kColors.size()) {  // The colors are used again, now with dashes.
             taken.clear();
+            // This is dash, dot, dot: the lengths of strokes and gaps alternate, in line widths.
             dashes = {4, 2, 1, 2, 1, 2};
         }
         giveFreeColor(*line);
@@ -133,6 +134,7 @@ std::optional<double> divergedAxisLimit(const std::vector<Line>& lines, CurveMet
     }
     std::ranges::sort(peaks);
     // All losses start alike, but the distances of synchronous protocols are close to zero and must not set the scale.
+    // For distances, the search for a jump between two peaks therefore begins at the median.
     auto first = peaks.begin();
     if (metric != CurveMetric::loss) {
         first += std::ssize(peaks) / 2;

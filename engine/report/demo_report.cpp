@@ -64,6 +64,8 @@ LocalizedText raceHeadline(const MeasuredRaces& races)
     return {GOSSIP_TEXT("At %1 message loss, update gossip does not beat %2 or %3."), arguments};
 }
 
+// These fixed sentences describe the demo's races, which were measured beforehand. Unlike the headline, they do not
+// follow the results, so check them whenever the races are measured again.
 LocalizedText raceCause(const MeasuredRaces& races)
 {
     if (races.typicalRace.scenario().network.loss > 0.0) {
@@ -108,6 +110,7 @@ LineFigure measuredRacesFigure(const MeasuredRaces& races)
     std::ranges::stable_sort(racers, {}, &MeasuredRaces::Racer::timeToTargetS);
     figure.x.maximum = 1.05 * racers.back().timeToTargetS();
     for (const MeasuredRaces::Racer& racer : racers) {
+        // GoSGD belongs to the same family as update gossip, and would otherwise have the same color.
         const ColorRole color =
             racer.protocol == races.goSgd.protocol ? ColorRole::resting : colorRoleOf(racer.protocol);
         const double arrivalS = racer.timeToTargetS();

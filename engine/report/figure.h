@@ -13,7 +13,9 @@
 /// element has an `item` of 0 or more, the window lets the user point at it.
 namespace gossip::report {
 
-/// The semantic color of a chart element.
+/// The semantic color of a chart element. `ink`, `muted` and `primary` are the theme's colors for text, secondary text
+/// and accents, and `gossip` to `centralized` are the families of protocols. The others are states of workers and
+/// links, where `resting` means rejoining or not started, and `cut` a network partition.
 enum class ColorRole {
     ink,
     muted,

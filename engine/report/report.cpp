@@ -75,6 +75,7 @@ LocalizedText datasetCaption(const Scenario& scenario)
 /// Names the dataset and the model for the caption of a chart, except those that one of \p variedKeys changes.
 std::vector<LocalizedText> dataAndModelLabels(const Scenario& scenario, const std::vector<std::string>& variedKeys = {})
 {
+    // A varied key may be a whole section, such as "model", which changes all keys that begin with it.
     const auto isShared = [&](const std::string& key) {
         return scenario.workload == Workload::training &&
                std::ranges::none_of(variedKeys, [&key](const std::string& varied) { return key.starts_with(varied); });

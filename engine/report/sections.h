@@ -20,7 +20,7 @@ struct RunReportData {
     std::string folder;
     RunFiles files;
     Summary summary;                    ///< For a run that has not ended, it covers the records so far.
-    std::vector<FaultSpan> faultSpans;  ///< Unlike the scenario, these include the faults that were injected by hand.
+    std::vector<FaultSpan> faultSpans;  ///< The faults and the outages of real PCs, as the run's events record them.
     std::optional<ClusterResult> clusterResult;  ///< Set for a run on several PCs that has a result per site.
 
     [[nodiscard]] const Scenario& scenario() const { return files.scenario; }

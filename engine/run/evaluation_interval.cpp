@@ -46,6 +46,7 @@ double evaluationIntervalS(const Scenario& scenario, const MetricsRow& latest, d
     // The pace of the first steps says little, so the interval never exceeds the time that has passed.
     double seconds = latest.timeS;
     if (const double done = shareDone(scenario.stop, progress); done > 0.0) {
+        // timeS / done is the length of the whole run at its pace so far.
         seconds = std::min(seconds, latest.timeS / done / kEvaluationsPerRun);
     }
     if (scenario.clock == Clock::live) {

@@ -125,6 +125,8 @@ void offerLongerTraining(const StopSpec& stop, const Summary& summary, std::vect
     }
 }
 
+/// The order matters, because only the first kMaxRemedies are shown. Causes for which the run gives evidence come
+/// first: a tiny learning rate, a rare class and few steps. The general remedies follow.
 std::vector<Remedy> notLearnedRemedies(const Scenario& scenario, const Summary& summary)
 {
     constexpr std::uint64_t kFewStepsPerWorker = 100;
@@ -160,6 +162,7 @@ std::vector<Remedy> divergenceRemedies(const Scenario& scenario)
     std::vector<Remedy> remedies;
     remedies.push_back(lowerLearningRate(training));
     offerClipping(training, remedies);
+    // With momentum μ, a steady gradient adds up to 1 + μ + μ² + … = 1 / (1 − μ) times itself.
     if (training.momentum > 0.0 && training.optimizer == Optimizer::sgd) {
         remedies.push_back(
             {RemedyAction::change,

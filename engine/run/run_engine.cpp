@@ -57,6 +57,7 @@ EventKind endEventKind(RunState outcome)
 
 }  // namespace
 
+// Rethrowing the current exception lets the handlers below tell its type. It must be called within a catch block.
 Error errorOfCurrentException()
 try {
     throw;
@@ -68,6 +69,7 @@ try {
             "There is not enough memory for this run. Use fewer workers, a smaller batch size or a smaller model."),
         {}, FailureKind::memory);
 } catch (const std::exception& failure) {
+    // std::thread reports with this error code (EAGAIN) that the system allows no more threads.
     const auto* ofSystem = dynamic_cast<const std::system_error*>(&failure);
     if (ofSystem != nullptr && ofSystem->code() == std::errc::resource_unavailable_try_again) {
         return threadLimitError();

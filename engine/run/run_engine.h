@@ -63,6 +63,7 @@ public:
     void finish(RunEnding ending);
     /// Takes the place of the remaining stages after one has thrown. The workers may be in the middle of a change, so
     /// nothing more is saved, and the run can be resumed from its last checkpoint as if it had been killed.
+    /// The exception is an error in the user's rule, which is a result of the run and gets a summary.json.
     void fail(const Error& why);
     [[nodiscard]] Recorder& recorder() { return m_recorder; }
 

@@ -29,6 +29,7 @@ void addInitialModelWarnings(const RunSetup& setup, Summary& summary)
     }
     summary.assumedClasses = setup.initial.assumedClasses;
     // The classes of a built-in dataset have the same order in every program.
+    // For a user's folders, torchvision's ImageFolder sorts the names by character code, so any other order is suspect.
     if (!setup.scenario.dataset.path.empty() && !std::ranges::is_sorted(summary.assumedClasses)) {
         summary.warnings.push_back(RunWarning::classOrder);
     }
@@ -141,6 +142,7 @@ void setOutcome(const RunSetup& setup, const History& history, const FinalModels
     summary.outcome = end.outcome;
     summary.stoppedBy = end.stoppedBy;
     summary.reason = std::move(end.reason);
+    // Without a Byzantine fault, a diverged worker would have failed the run above; see History::hasFailed().
     if (history.divergedWorkers > 0) {
         summary.reason = {
             GOSSIP_TEXT("%1 However, the training of %2 of %3 workers diverged under the Byzantine fault."),

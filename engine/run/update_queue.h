@@ -30,7 +30,7 @@ public:
     void onRecord(const Record& record);
     void onPreview(const Record& record);  ///< See RunDelta::previews.
     /// Prepends the history of a resumed run for observers; it is not written to the folder again. Call it before any
-    /// other member.
+    /// call of drain().
     void prependHistory(std::vector<Record> records, std::vector<Event> events);
 
     /// Moves all buffered data into \p update.

@@ -136,6 +136,8 @@ std::string toEffectiveJson(const Scenario& scenario)
 {
     const Scenario defaults;
     Json document = scenario::documentOf(scenario, [&](const Key& key) {
+        // This predicate says whether a key is written. A value that is left to the protocol is not, because it would
+        // be read back as the user's choice.
         if (scenario::isLeftToProtocol(key, scenario)) {
             return false;
         }
@@ -177,6 +179,7 @@ std::vector<EffectiveSettings> effectiveSettings(const Scenario& common, std::ve
         std::vector<std::string> keys = differing;
         const std::vector<std::string> parameters = activeParameterKeys(variant.protocol);
         keys.insert(keys.end(), parameters.begin(), parameters.end());
+        // The timeout is not among the parameters, and is listed only if it differs from the protocol's default.
         const ProtocolSpec withDefaultTimeout{variant.protocol.id, {}, variant.protocol.parameters};
         if (effectiveTimeout(variant.protocol) != effectiveTimeout(withDefaultTimeout)) {
             keys.emplace_back("protocol.timeout_s");

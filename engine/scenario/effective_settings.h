@@ -35,7 +35,7 @@ std::vector<UnusedSetting> unusedSettings(const Scenario& scenario);
 /// Returns \p scenario without the faults that cannot change its run.
 Scenario withoutUnusedFaults(const Scenario& scenario);
 
-/// Returns the values of \p scenario that differ from their defaults in the sections or keys \p paths.
+/// Returns the paths of the keys that differ from their defaults, within the sections or keys \p paths.
 std::vector<std::string> changedKeysWithin(const Scenario& scenario, const std::vector<std::string>& paths);
 
 /// The sentence with which the result of a comparison or race names a protocol and the settings that it cannot use.

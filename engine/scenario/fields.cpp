@@ -17,6 +17,7 @@ const std::vector<FieldInfo>& scenarioFields()
     static const std::vector<FieldInfo> fields = [] {
         std::vector<FieldInfo> all;
         for (const Key& key : scenario::keys()) {
+            // Having a help text is what marks a key as one that forms and the manual offer; see Key::texts().
             if (!key.info.help.empty() && !key.info.isList()) {
                 all.push_back(key.info);
             }

@@ -234,6 +234,8 @@ Result<void> applyChange(Json& document, const Change& change)
     }
     GOSSIP_TRY(removeConflictingValues(document, change));
     GOSSIP_TRY(setValue(document, path, value));
+    // An override would hide the new general value. The change may set a whole section, so this looks at every key
+    // within it.
     for (const Keys* table : {&keys(), &parameterKeys()}) {
         for (const Key& key : *table) {
             if (key.isPerProtocol && isWithin(key.info.path, path) && findValue(document, key.info.path) != nullptr) {
@@ -283,6 +285,8 @@ std::vector<Change> withFollowingChanges(const Scenario& before, const std::vect
 /// omitted() stands for a key that has to be erased.
 std::vector<Change> changesBetween(const Scenario& from, const Scenario& to)
 {
+    // The protocol's parameters are compared one by one. The row "protocol" writes only them, so as a change it would
+    // replace the whole section, and lose the id and the timeout.
     std::vector<const Key*> compared;
     for (const Key& key : keys()) {
         if (key.info.path != "protocol") {
@@ -304,7 +308,8 @@ std::vector<Change> changesBetween(const Scenario& from, const Scenario& to)
     return changes;
 }
 
-/// Returns the path of what \p setting (KEY=VALUE, or only KEY) gives to the key or section \p path, if anything.
+/// Returns the longer of \p path and the key of \p setting (KEY=VALUE, or only KEY) if one lies within the other. A
+/// setting that gives a whole section, such as network={"loss": 0.1}, overlaps only the keys that its value contains.
 std::optional<std::string> overlapOf(const std::string& setting, const std::string& path)
 {
     const std::string key = keyOfSetting(setting);
@@ -509,6 +514,8 @@ Result<void> refuseUnusedChoices(const std::vector<UnusedSetting>& unused, std::
     if (unused.empty()) {
         return {};
     }
+    // The file is resolved with only the choice of protocol applied. A value that has an effect there has lost it
+    // through the other settings, and is accepted.
     Settings protocol = settings;
     std::erase_if(protocol, [](const std::string& setting) { return keyOfSetting(setting) != "protocol.id"; });
     const Result<ScenarioDocument> file = ScenarioDocument::parse(json, protocol);

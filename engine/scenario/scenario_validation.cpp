@@ -217,6 +217,7 @@ Result<void> checkDistributed(const Scenario& s)
         return error(GOSSIP_TEXT("network: a run on multiple PCs uses the real network; set latency, jitter, "
                                  "bandwidth, loss and server time to 0"));
     }
+    // The factor turns the interval in milliseconds into two intervals in seconds.
     if (s.nodes.silentS < 2e-3 * s.nodes.heartbeatMs || s.nodes.silentS > s.nodes.deadAfterS) {
         return error(GOSSIP_TEXT("nodes.silent_s: %1 is out of range; it must be between two heartbeat intervals and "
                                  "nodes.dead_after_s"),

@@ -203,6 +203,8 @@ struct PairedTest {
             for (std::size_t i = 0; i < models.size(); ++i) {
                 models[i].addTo(&all.values[replicate * stride], i % kStudyArms.size(), weights, rate);
             }
+            // For a uniform u, -log(1 - u) is exponential. Divided by their sum, such draws are the Dirichlet weights
+            // of the Bayesian bootstrap. summarizeTest() divides only after all sites have been added up.
             std::ranges::generate(weights, [&random] { return -std::log1p(-random.uniform()); });
         }
         return all;
@@ -332,6 +334,8 @@ std::optional<TestEstimates> summarizeSites(const StudyData& data, const std::ve
         }
         all.parts += parts;
     }
+    // In the first replicate, each tested sample weighs 1. A smaller total thus means that nothing was tested, whatever
+    // number of parts a site claims.
     if (all.parts > 0 && firstReplicateTotal >= 1.0) {
         return summarizeTest(all);
     }
@@ -360,11 +364,13 @@ bool isUnusable(const StudyData& data, const TestEstimates& lenient)
     return 1.0 - errorRange.high <= accuracyOfGuessing;
 }
 
+/// Returns true if the interval rules out that there is no gain, and does not rule out a worthwhile one.
 bool isClearGain(const Estimate& gain)
 {
     return gain.interval->low > 0.0 && gain.interval->high >= kWorthwhileGain;
 }
 
+/// The first condition that applies decides; see "The verdict" in resources/docs/comparisons.md.
 /// \param lenient  The test at 20 % false alarms.
 StudyVerdict verdictOf(const Study& study, const TestEstimates& lenient)
 {
@@ -384,6 +390,8 @@ StudyVerdict verdictOf(const Study& study, const TestEstimates& lenient)
     if (isClearGain(study.ownGain)) {
         return StudyVerdict::together;
     }
+    // A gain on unseen kinds counts unless the sites clearly lose kWorthwhileGain on their own kinds. Training alone is
+    // not advised if a site has declined the test on unseen kinds, because that test might have shown a gain.
     const double bestOwnGain = study.ownGain.interval->high;
     if (study.unseenGain && isClearGain(*study.unseenGain) && bestOwnGain > -kWorthwhileGain) {
         return StudyVerdict::togetherForUnseenKinds;

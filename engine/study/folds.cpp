@@ -125,6 +125,8 @@ public:
         for (std::size_t fold = 0; fold < loads.size(); ++fold) {
             double classLoad = 0.0;
             for (const Folds::Member* each : part) {
+                // The aim is the least sum of (samples in the fold / size of the class)² over all folds and classes.
+                // This term is proportional to the part of that sum's growth that depends on the chosen fold.
                 classLoad += m_samplesByClass[fold][each->label] / std::pow(m_classSizes[each->label], 2);
             }
             loads[fold] = {classLoad, m_partCounts[fold]};
@@ -221,6 +223,8 @@ Result<Folds> Folds::make(const Scenario& scenario, const DatasetPtr& data, Colu
         }
         folds.labelParts(site);
         folds.describe(site, counts);
+        // The first part is dealt to fold 0, where a given test set lies too. If no sample is anywhere else, the model
+        // of that fold has nothing to train on.
         const bool isAllInFirstFold =
             std::ranges::all_of(site.members, [](const Member& each) { return each.fold == 0; });
         if (isAllInFirstFold) {
@@ -430,6 +434,7 @@ data::SiteScaling Folds::siteScaling(std::size_t site, int fold) const
     constexpr std::size_t kMinRowsForDeviation = 20;
     std::vector<Member> training = m_sites[site].members;
     std::erase_if(training, [fold](const Member& row) { return row.fold == fold; });
+    // The mean of the good rows stands for the site's nominal values, which its defects must not shift.
     data::SiteScaling scaling = scalingOf(training, fold, m_description.goodClass);
     if (m_data->train.products.empty()) {
         return scaling;
@@ -459,7 +464,8 @@ data::SiteScaling Folds::siteScaling(std::size_t site, int fold) const
 }
 
 /// Appends the raw sample to \p samples, and the model's input to \p features. The input for a table's row is the row
-/// twice: as it is, and standardized by \p scaling.
+/// twice; see TrainedModel::repeatsRows(). The first copy stays raw until the run applies Dataset::tableScaling, and
+/// the second is standardized here by \p scaling, which is that of the row's site and product.
 void Folds::appendSample(const Member& member, const data::Standardization& scaling, LabeledSamples& samples,
                          LabeledSamples& features) const
 {

@@ -15,7 +15,8 @@ using ColumnStatistics = std::array<double, 2> (*)(std::vector<double> numbers);
 std::array<double, 2> exactStatistics(std::vector<double> numbers);
 
 /// A dataset, divided into sites and folds. A site's folds and the order of its samples follow from their contents
-/// alone: not from names, from the order of rows or files, or from other sites.
+/// and the split's seed: not from names, from the order of rows or files, or from other sites. The exceptions are a
+/// given test set and KeptFolds.
 /// Threading: immutable.
 class Folds {
 public:

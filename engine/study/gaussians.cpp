@@ -85,6 +85,8 @@ CovarianceSum Gaussians::sum(int fold) const
 
 bool Gaussians::setPooled(int fold, CovarianceSum pooled)
 {
+    // This fit only tests the sum, so any mean of the right size will do. fit() relies on the test, and does not expect
+    // a failure.
     const std::span<const float> mean = meanOf(m_sites.front().images.front().features);
     if (pooled.images > 0 && !fitGaussian({mean.begin(), mean.end()}, pooled)) {
         return false;

@@ -108,6 +108,8 @@ std::optional<RepeatComparison> comparePredictions(std::span<const PredictedSamp
         if (!each.answer.empty() && earlier.contains(each.content)) {
             now.push_back(each);
             then.push_back(*earlier[each.content]);
+            // Both studies are counted with the corrected labels. Users mostly correct the samples that a model got
+            // wrong, so the corrections alone would otherwise look like a better model.
             then.back().label = each.label;
             then.back().part = each.part;
         }

@@ -211,6 +211,8 @@ std::vector<std::size_t> SiteEvaluation::worstViews(const Outputs& outputs) cons
 SiteOutputs SiteEvaluation::outputsByPart() const
 {
     const auto worstOutputs = [this](const Outputs& outputs) { return valuesAtIndices(outputs, worstViews(outputs)); };
+    // Each model has its own worst view of a part. The rows still line up, because worstViews() always lists the parts
+    // in the same order, and all tested views of a part share its label, part number and fold.
     const std::vector<std::size_t> views = worstViews(m_outputs.together());
     SiteOutputs byPart;
     byPart.labels = valuesAtIndices(m_outputs.labels, views);

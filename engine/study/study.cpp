@@ -156,6 +156,8 @@ bool Study::isLinear() const
 
 int Study::exportedFold() const
 {
+    // Without a good class, there is no threshold that a new training could invalidate. A single fold is a given test
+    // set, which is never trained on.
     const bool canTrainAgain = isLinear() || !data.goodClass;
     return data.folds > 1 && canTrainAgain ? kAllData : 0;
 }
@@ -203,6 +205,7 @@ std::optional<double> Study::costAt(StudyArm which, std::size_t point) const
         return std::nullopt;
     }
     const OperatingPoint rates = overAllSites(which, point);
+    // With one more missed defect, misses still have a cost at a threshold at which the test happened to see none.
     const double missRate = (rates.error * defects + 1.0) / (defects + 1.0);
     return yearlyCost(prices, missRate, rates.falseAlarms);
 }

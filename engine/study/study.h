@@ -33,6 +33,8 @@ struct EnumNames<StudyArm> {
         {{StudyArm::local, "local"}, {StudyArm::gossip, "gossip"}, {StudyArm::centralized, "centralized"}}};
 };
 
+/// It also serves as the least number of parts that count as enough, which is one per fold: for a site's threshold, and
+/// for a kind to be known or tested at a site.
 inline constexpr int kStudyFolds = 5;
 inline constexpr int kAllData = kStudyFolds;  ///< As a fold, it leaves no sample out of the training.
 inline constexpr double kDefaultFalseAlarmRate = 0.05;

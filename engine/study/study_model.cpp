@@ -84,6 +84,8 @@ Result<TrainedModel> loadStudyModel(const Study& study, const std::string& folde
     const std::string goodClass = data.goodClass ? data.classes[std::size_t(*data.goodClass)] : kNone;
     const bool isThresholdChanged = model.point != study.defaultPoint();
     trained->inspection = {goodClass, 0.0, isThresholdChanged};  // selectSite() sets the threshold.
+    // The model warns of a part with fewer views than this. A site that takes fewer views than the others would
+    // otherwise get that warning for every part.
     trained->views.count = int(std::min(std::uint32_t(trained->views.count), data.sites[model.site].views));
     trained->sites.clear();
     for (const StudyModel& each : studyModels(study, folder)) {

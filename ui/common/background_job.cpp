@@ -102,6 +102,7 @@ void BackgroundJob::start(const Work& work)
 QString BackgroundJob::startCancelable(const CancelableWork& work)
 {
     requestStop();
+    // This makes a new stop state, which has not been stopped. The earlier tasks keep the old one.
     m_stop = {};
     m_replaced = m_unfinished;
     const bool isLaunched = launch([mailbox = m_mailbox, own = work, stop = m_stop.get_token()]() mutable {
@@ -165,6 +166,8 @@ void BackgroundJob::customEvent(QEvent* event)
 
 void BackgroundJob::receive(const std::function<void()>& callback, bool isCompletion)
 {
+    // Tasks run one after the other, and each delivers its completion last. A callback therefore belongs to a replaced
+    // task until the completions of all those have arrived.
     const bool isWanted = m_replaced == 0;
     if (isCompletion) {
         if (!isWanted) {

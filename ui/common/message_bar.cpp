@@ -58,6 +58,7 @@ void MessageBar::showWithRole(const QString& text, QAnyStringView role)
     m_choices.clear();
     m_text->setText(text);
     setRole(m_text, role);
+    // In window.css, "offer" has a stripe in the accent color, and "message" one in the color of errors.
     setRole(this, role.isEmpty() ? "offer" : "message");
     QFrame::show();
 }

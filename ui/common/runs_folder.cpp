@@ -111,6 +111,7 @@ void releaseUnsavedRun(const QString& folder)
         }
     });
     for (const auto& [ended, path] : surplus) {
+        // A folder that the user has changed counts as saved, so it only leaves the list.
         if (!hasChangedSince(path, ended)) {
             QDir(path).removeRecursively();
         }

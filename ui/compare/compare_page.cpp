@@ -188,6 +188,8 @@ void ComparePage::showResult(const ComparisonResult& result)
     }
     const Scenario& common = result.plan.scenario.scenario();
     if (common.name == experiment.name) {
+        // The varied keys appear in the names of the variants. The clock and the limits are left out because the
+        // comparison changes them itself.
         std::vector<std::string> namedElsewhere = result.plan.keys;
         namedElsewhere.insert(namedElsewhere.end(),
                               {"clock", "stop.seconds", "stop.steps", "stop.epochs", "stop.target_accuracy"});

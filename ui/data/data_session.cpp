@@ -58,6 +58,7 @@ void DataSession::setStep(Step next)
         m_study.close();
     }
     m_step = next;
+    // The user may have corrected labels in the review, and the next study must start with them.
     if (!showsStudy() && !m_study.isActive()) {
         m_import.refreshCorrections();
     }
@@ -123,6 +124,8 @@ void DataSession::followPcs()
         return;
     }
     followOfferOfLeader();
+    // A member resumes a study that its user has already consented to, without asking again. While a study of its own
+    // runs, the approval is not noted, so that it still counts as new afterwards.
     const bool runsLocalStudy = m_study.isActive() && !m_study.isActiveOnPcs();
     if (!runsLocalStudy && noteApproval()) {
         resumeOnPcs();

@@ -227,6 +227,7 @@ void LabControls::addSliders()
         probabilities.push_back(percent / 100.0);
     }
     addSlider(tr("Gossip probability"), kProbabilitySliderKey, probabilities, compactPercentText);
+    // The two sliders above are not in m_rows, because they also depend on the protocol; refreshSliders() shows them.
     m_rows[LabControl::loss] =
         addSlider(tr("Message loss"), kLossSliderKey,
                   {0.0, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 1.0}, compactPercentText);

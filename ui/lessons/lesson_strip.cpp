@@ -124,6 +124,7 @@ QLayout* LessonStrip::makeHeadingRow()
         setRole(step, "step");
         step->setCheckable(true);
         step->setAccessibleName(tr("Step %1").arg(index + 1));
+        // The tenth step gets Alt+0, the key that follows 9.
         step->setShortcut(QKeySequence(QStringLiteral("Alt+%1").arg((index + 1) % 10)));
         m_steps->addButton(step, index);
         row->addWidget(step);

@@ -196,6 +196,7 @@ void Axes::fit(const report::LineFigure& figure)
         }
     }
     if (highestInFront > 0.0) {  // Lines in the background may extend the y axis only by a limited factor.
+        // A larger factor shows more of an earlier run that went far higher, but flattens the lines in front.
         const double factor = figure.y.scale == AxisScale::logarithmic ? 100.0 : 3.0;
         const double limit = highestInFront * factor;
         std::ranges::replace_if(
@@ -232,6 +233,7 @@ void drawAxes(const report::LineFigure& figure, const Axes& axes, const TickLabe
     const auto drawAcross = [&](double y, const Stroke& stroke) {
         canvas.drawPolyline({{plot.left(), y}, {plot.right(), y}}, stroke);
     };
+    // The ticks go upward, toward a smaller y. A label is left out if it would overlap the one below it.
     double freeBelow = plot.bottom() + 1.0;
     for (const TickLabel& tick : ticksOf(figure.y, axes.y, text)) {
         const double y = axes.y.position(tick.value);

@@ -213,6 +213,7 @@ QPen penOf(const Stroke& stroke, double scale, bool isDark)
     pen.setJoinStyle(Qt::RoundJoin);
     pen.setCapStyle(Qt::FlatCap);
     if (!stroke.dashes.empty()) {
+        // QPen measures dashes in multiples of its width, whereas a Stroke gives them in points.
         QList<qreal> pattern;
         for (const double dash : stroke.dashes) {
             pattern << dash / stroke.width;

@@ -94,6 +94,7 @@ double labelWidth(const QString& text)
 void drawLabel(const QPointF& at, const QString& text, double width, Qt::AlignmentFlag alignment, Canvas& canvas,
                const char* color, bool isBold)
 {
+    // Callers often pass the measured width of the text. The extra 0.1 keeps a rounding error from shortening it.
     if (!text.isEmpty()) {
         canvas.drawText(
             at + QPointF(0.0, kBaselineBelowMiddle * kFigureFontSize), elideToWidth(text, kFigureFontSize, width + 0.1),

@@ -44,6 +44,8 @@ HeatMargins heatMarginsOf(const report::HeatMap& figure, double width, const Tex
     const double maxCellWidth = figure.hasSquareCells ? kMaxSquareCell : kMaxHeatCell.width();
     margins.cellWidth = std::clamp((width - margins.left - 1.0) / columns, 0.01, maxCellWidth);
 
+    // Column names are rotated only above narrow cells; above wide ones they are shortened. Names of up to 20 points
+    // always stay horizontal, because drawHeatNames() makes room for them by skipping columns.
     const bool areCellsNarrow = margins.cellWidth < 45.0;
     const bool areNamesTooLong = margins.columnNames > std::max(margins.cellWidth - 2.0, 20.0);
     margins.areNamesUpright = areCellsNarrow && areNamesTooLong;
@@ -63,6 +65,9 @@ bool fillHeatCell(const report::HeatMap::Cell& cell, const QRectF& rect, Canvas&
         return false;
     }
     if (cell.isMistake) {
+        // The score is the share of a class that got this wrong answer. The base opacity keeps a single mistake
+        // visible, and the factor 1.6 tells small shares apart at the cost of the largest, which all get the full
+        // color.
         const double opacity = 0.12 + 0.88 * std::min(1.0, 1.6 * *cell.score);
         canvas.fillRect(rect, QStringLiteral("failed"), opacity);
         return *cell.score > 0.3;

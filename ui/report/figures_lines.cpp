@@ -236,6 +236,8 @@ FigureHeight bodyHeight(const report::LineFigure& figure, double width, const Te
 {
     const std::size_t lines = labeledLines(figure).size();
     if (lines > kMaxLinesPerPanel) {
+        // This estimates the grid of drawPanels(). A panel of 115 × 64 points has the aspect ratio that it aims for,
+        // and the 28 points are for the margins and for the labels and the title of the x axis.
         const double rows = std::ceil(double(lines) / std::max(2.0, std::floor(width / 115.0)));
         return {.preferred = 28.0 + 64.0 * rows, .minimum = 28.0 + 52.0 * rows};
     }

@@ -61,6 +61,7 @@ FormulaBox wordBox(const QString& text, double size)
     QFont font = reportFont(std::max(size, 1.0));
     font.setFamilies({QStringLiteral("Cambria"), QStringLiteral("DejaVu Serif"), font.family()});
     font.setItalic(isFormulaVariable(text));
+    // Every word gets the same nominal ascent and descent, whatever its letters and whichever font is installed.
     const FormulaBox::Word word{.at = {}, .text = text, .font = font};
     return {.words = {word},
             .width = QFontMetricsF(font).horizontalAdvance(text),
@@ -74,6 +75,8 @@ FormulaBox takeFormulaPart(QString& rest, double size)
     static const QRegularExpression next(QStringLiteral(R"(^(\\?[A-Za-z][A-Za-z-]*|.))"));
     const QString token = next.match(rest).captured();
     rest.remove(0, std::max<qsizetype>(token.size(), 1));
+    // The factors below are fractions of the font size, and negative heights lie above the baseline. A bar is 0.05
+    // thick. It lies just above a lowercase letter, or for a fraction at about the height of a minus sign.
     FormulaBox box;
     if (token == u"{") {
         while (!rest.isEmpty() && !rest.startsWith(u'}')) {

@@ -75,6 +75,8 @@ public:
         const qsizetype begin = m_pdf.size();
         std::sort(m_offsets.begin(), m_offsets.end());
         m_pdf += "xref\n";
+        // Each object gets a subsection of one entry. PDF prescribes exactly 20 bytes for an entry: a ten-digit offset,
+        // the generation 00000, "n" for an object in use, and a space before the line feed.
         for (const auto& [number, place] : m_offsets) {
             m_pdf +=
                 QByteArray::number(number) + " 1\n" + QByteArray::number(place).rightJustified(10, '0') + " 00000 n \n";
@@ -184,6 +186,7 @@ QByteArray addPdfOutline(const QByteArray& pdf, const std::vector<Bookmark>& boo
                             " /Count " + QByteArray::number(count) + " >>");
     for (int number = first; number <= last; ++number) {
         const Bookmark& bookmark = bookmarks[std::size_t(number - first)];
+        // FEFF is the byte order mark that declares a PDF string to be UTF-16.
         QByteArray entry = "<< /Title <FEFF" + utf16Hex(bookmark.title) + "> /Parent " + pdfReference(outline);
         if (number > first) {
             entry += " /Prev " + pdfReference(number - 1);
@@ -191,6 +194,7 @@ QByteArray addPdfOutline(const QByteArray& pdf, const std::vector<Bookmark>& boo
         if (number < last) {
             entry += " /Next " + pdfReference(number + 1);
         }
+        // The numbers after /XYZ are the left edge, the top and the zoom, where 0 keeps the reader's zoom.
         entry += " /Dest [" + pdfReference(pages[std::size_t(bookmark.page)]) + " /XYZ 0 " +
                  QByteArray::number(bookmark.top, 'f', 1) + " 0] >>";
         update.add(number, entry);
@@ -204,6 +208,8 @@ QByteArray makePdfSearchable(const QByteArray& pdf)
     if (!update.isPossible()) {
         return pdf;
     }
+    // Each embedded font has a ToUnicode map, which tells a viewer the text of each glyph. Qt writes it as an
+    // uncompressed stream that begins with /CIDInit. Adding an object with the same number replaces it.
     static const QRegularExpression unicodeMap(
         QStringLiteral("\n(\\d+) 0 obj\n<< /Length \\d+ >>\nstream\n(/CIDInit.*?)\nendstream"),
         QRegularExpression::DotMatchesEverythingOption);

@@ -27,6 +27,7 @@ std::unique_ptr<QGuiApplication> ensureOffscreenApplication()
     if (QCoreApplication::instance() != nullptr) {
         return nullptr;
     }
+    // ui/CMakeLists.txt chooses "offscreen", except on Windows, where that platform has no fonts.
     qputenv("QT_QPA_PLATFORM", GOSSIP_TYPESETTING_PLATFORM);
     // Silence warnings about missing desktop directories.
     QLoggingCategory::setFilterRules(QStringLiteral("default.warning=false"));

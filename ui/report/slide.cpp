@@ -68,6 +68,7 @@ std::vector<double> preferredHeights(const Slide& slide)
 QSize slideSize(const Slide& slide)
 {
     const std::vector<double> heights = preferredHeights(slide);
+    // The top and the bottom take half a margin each. The other two margins are the room for the conditions.
     const double needed = std::reduce(heights.begin(), heights.end()) * kSlidePixelsPerPoint + 3.0 * kSlideMargin;
     return kSlideSize.expandedTo({0, int(needed)});
 }
@@ -124,6 +125,8 @@ QByteArray renderSvg(const Slide& slide, const std::string& provenance)
     generator.setViewBox(QRect(QPoint(), generator.size()));
     generator.setTitle(slide.conditions);
     paintSlide(slide, generator);
+    // QSvgGenerator cannot write metadata, so they are inserted before the <defs> that it always writes. The result of
+    // provenanceJson() needs no escaping.
     const QByteArray metadata = "<metadata id=\"gossiplab\">" + QByteArray::fromStdString(provenance) + "</metadata>\n";
     return bytes.insert(bytes.indexOf("<defs>"), metadata);
 }

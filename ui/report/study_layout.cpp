@@ -28,6 +28,7 @@ struct StudyPanel {
 
 void paintStudyFacts(QPainter& painter, const QRectF& rect, const StudyPage& page, const ReportLanguage& language)
 {
+    // A panel's painter works in points, but a Canvas needs its own finer units. drawStudyPanel() restores the scale.
     painter.scale(1.0 / kUnitsPerPoint, 1.0 / kUnitsPerPoint);
     Canvas canvas(painter);
     QPointF at = rect.topLeft() + QPointF(0.0, 18.0);

@@ -27,6 +27,7 @@ double minUnbrokenWidth(const QString& text, double size)
 {
     double least = 0.0;
     for (const QString& word : text.split(QLatin1Char(' '))) {
+        // Japanese punctuation begins at U+3000, and kana and kanji follow it.
         const bool isJapanese = std::any_of(word.begin(), word.end(), [](QChar c) { return c.unicode() >= 0x3000; });
         double width = reportTextWidth(word, size);
         if (isJapanese) {  // Japanese has no spaces, and can be broken almost anywhere.

@@ -79,6 +79,8 @@ void TextLayout::avoidWidow(double width)
     if (m_style.isBalanced) {
         return balance(width);
     }
+    // The widest setting wins whose last line fills 12% of the width. If that would take another line, or more than 15%
+    // of the width, the short last line is accepted.
     for (double share = 1.0; share > 0.85; share -= 0.02) {
         breakLines(share * width);
         if (m_layout->lineCount() > lines) {
@@ -105,6 +107,7 @@ void TextLayout::balance(double width)
         const double lastLineShare =
             m_layout->lineAt(m_layout->lineCount() - 1).naturalTextWidth() / (width * kUnitsPerPoint);
         const BreakQuality quality = worstBreak();
+        // Breaks after punctuation follow the sense of the heading, so they may leave the lines less even.
         const double minLastLineShare = quality == BreakQuality::afterPunctuation ? 0.25 : 0.4;
         // Any acceptable narrowing is better than the full width.
         const bool isBetter = quality > bestQuality || bestShare == 1.0;
@@ -143,6 +146,7 @@ TextLayout::BreakQuality TextLayout::worstBreak() const
 
 double TextLayout::height() const
 {
+    // The first line takes 1.15 font sizes: kBaseLine above its baseline, and the rest for descenders.
     return m_style.size * (1.15 + m_style.leading * double(std::max(1, m_layout->lineCount()) - 1));
 }
 

@@ -16,7 +16,8 @@ RunMessages::RunMessages(WindowSessions& sessions, MessageBar& bar) : QObject(&b
     const RunSession* control = &sessions.lab.control();
     connect(control, &RunSession::failed, this, &RunMessages::showFailure);
     connect(control, &RunSession::failureChanged, this, &RunMessages::showWarning);
-    // The offer is queued so that it replaces the note on a last line that the interruption has cut off.
+    // An interrupted run may have left half a line in a table, which RunSession reports with failed() after ended().
+    // The offer is queued so that it comes last and replaces that message.
     connect(control, &RunSession::ended, this, &RunMessages::offerToResume, Qt::QueuedConnection);
     connect(control, &RunSession::phaseChanged, this, [this](RunSession::Phase phase) {
         if (phase == RunSession::Phase::loading) {

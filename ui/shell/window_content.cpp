@@ -61,6 +61,7 @@ WindowContent::WindowContent(MainWindow& mainWindow, WindowSessions& sessions, L
 void WindowContent::makePages()
 {
     m_labPage = new LabPage(m_sessions.lab, m_pages);
+    // The strip adds itself to the Lab's page, which owns it.
     new LessonStrip(m_sessions.lessons, *m_labPage);
     m_dataPage = new DataPage(m_sessions.yourData, m_pages);
     m_comparePage = new ComparePage(m_sessions.compare, m_sessions.lab, m_pages);

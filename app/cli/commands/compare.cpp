@@ -85,6 +85,7 @@ struct RuleFiles {
 /// Fails only if none of the files holds a rule, so that one wrong file does not keep a teacher from grading the rest.
 Result<RuleFiles> readRuleFiles(const std::vector<std::string>& paths)
 {
+    // The name of a variant may have 100 characters, and truncateForDisplay() adds one for the ellipsis.
     constexpr std::size_t kMaxNameLength = 99;
     RuleFiles files;
     std::vector<NamedRule> namedByPath;

@@ -69,6 +69,8 @@ Result<AcceptedOffer> answerOffer(WatchedNode& node, const StudyOffer& offer, co
 /// Takes part in the study that \p status offers, and prints the result.
 Result<void> serveStudy(WatchedNode& node, const NodeStatus& status, const JoinArguments& arguments)
 {
+    // There is an approved folder only if this PC has already consented to this study. The study is then resumed there,
+    // and the user is not asked again.
     StudyOptions options{.folder = status.approvedFolder};
     std::optional<Consent> consent;
     FolderReservation reservation;

@@ -147,6 +147,7 @@ void printPartitionWarnings(const Scenario& scenario, const Dataset& data)
     if (const auto warning = unusedClassesWarning(*counts, data.train.labels, data.classNames)) {
         printDiagnostic("Warning: " + warning->str(), kExitDone);
     }
+    // Workers with very few samples harm the others only if their models are mixed in.
     if (!findProtocol(scenario.protocol.id)->exchanges) {
         return;
     }

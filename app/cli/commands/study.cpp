@@ -160,6 +160,8 @@ Result<Study> leadNewStudy(WatchedNode& node, const StudyOptions& options, const
 }
 
 /// Prints why a study has stopped and, if it can be continued, how. Returns the exit code.
+/// A study on this PC that has left nothing to continue counts as refused input. On several PCs, it can be continued
+/// only while this PC's consent to it is still on record.
 /// \param node  The leader's node, or null for a study on this PC alone.
 int printStudyFailure(const Error& failure, const std::string& folder, const WatchedNode* node)
 {

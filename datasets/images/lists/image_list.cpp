@@ -89,6 +89,8 @@ ListColumns::ListColumns(const ImageList& list, const ImportSpec& options) : m_l
             "site_column", repeatingColumns(2, kMaxListedSites));
     }
     if (options.partColumn.empty() && options.partPattern.empty() && !columnOf(Role::part)) {
+        // A column can name the parts if each of its values has at least 1.5 rows on average, as in
+        // findPartColumnFor().
         ask({Question::Kind::part, {GOSSIP_TEXT("Does a column of the list name the part or lot?"), {}}, {}, {}},
             "part_column", repeatingColumns(kMinListedParts, list.table.rowCount() * 2 / 3));
     }

@@ -245,6 +245,7 @@ private:
             return;
         }
         const std::size_t width = std::max(m_cells.size(), column + 1);
+        // CellGrid stores a 32-bit offset for each cell, including the empty ones that lie before this one.
         const std::size_t bytes = text.size() + sizeof(std::uint32_t) * (width - m_cells.size());
         if (bytes > m_context.cellBytesLeft || width > kMaxCsvColumns) {
             m_isTooLarge = true;

@@ -62,6 +62,7 @@ Result<void> equalizeTime(PlanDraft& draft)
     // The limit counts the steps of all workers. If none waits, they take totalSpeedOf() steps in each step_ms.
     const double stepsEach = std::ceil(stepLimit(common, data) / totalSpeedOf(common.workers));
     const double seconds = 1e-3 * common.workers.stepMs * stepsEach;
+    // The time is infinite if there is no limit to convert, or if it is in epochs and the planning has no data.
     if (!std::isfinite(seconds)) {
         return {};
     }

@@ -54,6 +54,7 @@ Result<void> normalizeVariantSettings(PlanDraft& draft, VariantDraft& variant)
         if (isSetByPlan) {
             return setInTwoWays(key);
         }
+        // settingsOf() writes "key=value", so anything after a "=" in the key would be read as a part of the value.
         if (item.key().find('=') != std::string::npos) {
             return unknownKey(item.key(), item.key(), {key});
         }
@@ -186,6 +187,7 @@ Result<void> checkEffects(PlanDraft& draft)
     if (draft.original) {
         draft.notes.findReplacedTuning(*draft.original, scenarios);
     }
+    // The variants of a stored plan are settled. Refusing or dropping a value now would part the plan from its runs.
     const bool isUnchangedStoredPlan =
         draft.isStoredPlan() && draft.commonSettings.empty() && !draft.file.contains("vary");
     if (isUnchangedStoredPlan) {

@@ -59,6 +59,7 @@ double stepsInTime(const Scenario& scenario, std::size_t parameters)
                                  {.threads = 1});
     scheduler.start();
     while (!scheduler.ended()) {
+        // Each call returns after a slice of real time. The bound lies well past the pilot's own limit, which ends it.
         scheduler.advance(2.0 * pilot.stop.seconds);
     }
     return double(scheduler.group().stepsDone()) * scenario.stop.seconds / pilot.stop.seconds;
@@ -121,6 +122,7 @@ struct RateSearch {
     [[nodiscard]] double fittedToRun(double period) const
     {
         constexpr double kFewRounds = 10.0;
+        // The number of steps is an estimate. The margin wastes a few of them rather than risk losing the last round.
         constexpr double kUsedShare = 0.96;
         const double stepsEach = stepsTaken(scenarioAt(period)) / scenario.workers.count;
         const double rounds = std::max(1.0, std::round(stepsEach / period));
@@ -197,6 +199,8 @@ void compare::preferLeastTraffic(Scenario& scenario)
     if (!isAutomatic || scenario.workers.count <= 2) {
         return;
     }
+    // The size of the model is not known here. A size of 0 favors the direct exchange most, so this finds every network
+    // on which it could be chosen.
     if (chosenCollective(Collective::fastest, runConstantsOf(scenario, 0)) == Collective::direct) {
         found->second = double(Collective::sharded);
     }
@@ -216,6 +220,7 @@ Result<double> compare::rateForTraffic(Scenario scenario, const DatasetPtr& data
     if (hasTimedSteps(scenario)) {
         steps = std::min(limit, 1e3 * scenario.stop.seconds / scenario.workers.stepMs * scenario.workers.count);
     }
+    // The zeros say that nothing has been sent yet, so the size can only come from the scenario and the data.
     const std::optional<double> model = modelBytes(scenario, data, 0, 0);
     if (!std::isfinite(steps) || !model) {
         return error(GOSSIP_TEXT("To match the traffic, the model must fit the data and the number of steps must be "

@@ -252,6 +252,7 @@ double timeToAccuracy(const std::vector<CurvePoint>& evaluations, double accurac
 /// from the start are left out. Some run must have reached the target.
 std::vector<std::array<double, 2>> meanTimesToAccuracy(const VariantResult& variant, double target)
 {
+    // The number of levels only sets how finely the chart draws the line.
     constexpr int kLevels = 18;
     std::vector<std::array<double, 2>> points(kLevels);
     for (std::vector<CurvePoint> run : variant.curves) {
@@ -362,6 +363,7 @@ void measureTarget(const ComparisonPlan& plan, const VariantRows& rows, VariantR
     if (result.reached > 0 && !evidence.timesS.empty()) {
         result.timeToTargetS = meanOverSeeds(evidence.timesS);
         result.timesToAccuracy = meanTimesToAccuracy(result, target);
+        // Each run's time is rounded up to an evaluation. In a mean of n runs, the spread of that error falls by √n.
         result.resolutionS = evidence.resolutionS / std::sqrt(double(rows.size()));
         result.bytesToTarget = meanOverSeeds(valuesBySeed(rows, bytesToTargetOrEnd));
     }

@@ -24,6 +24,7 @@ Difference logTimeRatio(const VariantEvidence& slower, const VariantEvidence& fa
         }
         return times;
     };
+    // The last argument below is one evaluation interval as a logarithmic ratio. A lead of that or less never wins.
     constexpr double kMargin = 1.001;  // A lead of exactly one evaluation must not depend on rounding.
     return pairedDifference(linearizedLogs(slower.timesS), linearizedLogs(faster.timesS), 0.0,
                             kMargin * std::log1p(faster.resolutionS / estimateMean(faster.timesS).mean));
@@ -166,6 +167,8 @@ private:
             return false;
         }
         const bool hasLeaderMissed = variant(m_leader).reached < variant(m_leader).runs;
+        // A rival that ranks lower can have the shorter time only if its runs ended without the target. The factor
+        // keeps times that are all but equal from counting as shorter.
         const bool hasRivalEndedEarlier =
             !variant(rival).hasLostTarget && meanTimeS(rival) < 0.999 * meanTimeS(m_leader);
         return hasLeaderMissed || hasRivalEndedEarlier;

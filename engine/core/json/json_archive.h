@@ -66,6 +66,7 @@ public:
             return;
         }
         Output json = encode(value, fields);
+        // For the JSON library, null and a list or object without entries are empty, but no string is.
         if (!json.empty() || std::is_arithmetic_v<T>) {
             m_output[key] = std::move(json);
         }

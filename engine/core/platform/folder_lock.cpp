@@ -88,6 +88,7 @@ Result<std::optional<FolderLock>> FolderLock::tryLockFile(const std::string& pat
         return fileError(path, lastError());
     }
     std::optional<FolderLock> lock = FolderLock({}, handle);
+    // openLocked() also succeeds on a file system without locks. Locks work only if a second attempt is now refused.
     if (!isLocked(path)) {
         return error(GOSSIP_TEXT("%1 is on a file system without working file locks; choose a folder on another one"),
                      {path}, FailureKind::folder);

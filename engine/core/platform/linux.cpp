@@ -200,6 +200,7 @@ bool close(Handle handle)
 
 std::shared_ptr<const char> mapFile(const std::string& path, std::size_t size)
 {
+    // Without O_NONBLOCK, a named pipe at this path would block the call until a process writes to it.
     const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
     if (file < 0) {
         return nullptr;

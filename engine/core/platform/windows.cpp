@@ -86,6 +86,7 @@ void* ownerOnlySecurity()
     if (OpenProcessToken(GetCurrentProcess(), TOKEN_QUERY, &token) &&
         GetTokenInformation(token, TokenUser, user.data(), size, &size) &&
         ConvertSidToStringSidA(reinterpret_cast<TOKEN_USER*>(user.data())->User.Sid, &name)) {
+        // In SDDL, this is an access list (D) that inherits nothing (P) and allows (A) the user all file access (FA).
         const std::string rule = std::string("D:P(A;;FA;;;") + name + ")";
         ConvertStringSecurityDescriptorToSecurityDescriptorA(rule.c_str(), SDDL_REVISION_1, &security, nullptr);
     }
@@ -362,6 +363,7 @@ void catchStopSignals(void (*handler)(int))
     static const auto onSignal = handler;
     const auto onEvent = [](DWORD event) -> BOOL {
         onSignal(event == CTRL_C_EVENT ? SIGINT : SIGTERM);
+        // These events are the closing of the console, logging off and shutting down.
         if (event >= CTRL_CLOSE_EVENT) {
             Sleep(INFINITE);  // Returning would end the process before it has saved. Windows grants five seconds.
         }
@@ -505,6 +507,7 @@ std::uint64_t TcpConnection::bytesRead() const
     if (!pinned) {
         return 0;
     }
+    // The 0 asks for version 0 of the answer.
     const std::uint64_t received = askSocket<TCP_INFO_v0, DWORD>(m_descriptor, SIO_TCP_INFO, 0).BytesIn;
     u_long unread = 0;
     if (ioctlsocket(m_descriptor, FIONREAD, &unread) != 0 || !hasIdentity(m_descriptor, m_identity)) {

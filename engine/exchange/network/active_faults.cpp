@@ -140,6 +140,7 @@ void ActiveFaults::pruneEnded()
 void ActiveFaults::begin(const Fault& fault, double nowS, Change& change)
 {
     if (!fault.forS) {
+        // Only a fault without a duration ends others, because the previous state must return after a timed one.
         endIf([&](const Fault& other) { return !other.forS && fullyOverrides(fault, other); }, nowS, change);
         refresh();
         if (isRedundant(fault)) {

@@ -34,6 +34,8 @@ void roundToBf16(std::span<float> values)
     for (float& value : values) {
         if (!std::isnan(value)) {
             const auto bits = std::bit_cast<std::uint32_t>(value);
+            // Adding 0x7FFF carries into the upper half if the lower half is above the midpoint. An odd upper half adds
+            // one more, so that a tie carries too and makes it even.
             const std::uint32_t toEven = 0x7FFFU + ((bits >> 16U) & 1U);
             value = std::bit_cast<float>((bits + toEven) & 0xFFFF0000U);
         }

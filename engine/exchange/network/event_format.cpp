@@ -61,6 +61,7 @@ std::string joinReplicas(const std::vector<int>& replicas)
 
 std::string subjectOf(const Fault& fault)
 {
+    // An unset end is kNoReplica, which lies below the server and all workers.
     const bool namesOneLink = fault.from >= kServerReplica;
     if (namesOneLink) {
         return replicaText(fault.from) + ">" + replicaText(fault.to);

@@ -79,6 +79,8 @@ Network::Departure Network::depart(int from, int to, std::size_t bytes, double n
         occupied.push_back(departure.leftS);
     }
     departure.firstBitS = startS + link.latencyMs * 1e-3 + jitterS;
+    // This models a sender that waits one round trip for an acknowledgment. The minimum keeps a link without delay from
+    // retrying forever at the same instant.
     departure.retryS = std::max(kMinRetryS, 2.0 * (link.latencyMs * 1e-3 + departure.durationS));
     departure.lost = isDropped || m_activeFaults->isPartitionedBetween(from, to);
 
@@ -103,6 +105,7 @@ double Network::arrive(int from, int to, const Departure& departure)
     if (to == m_server) {
         deliveredS = handleAtServer(departure.firstBitS, downlink.freeS);
     }
+    // The two times are equal if neither bandwidth nor a queue delays the message. Latency alone occupies no link.
     if (deliveredS > departure.firstBitS) {
         std::vector<double>& occupied = m_replicas[std::size_t(from)].occupiedUntilS;
         // The message now counts as in flight until it is delivered, rather than until it has left the uplink.

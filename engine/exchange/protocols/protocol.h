@@ -108,7 +108,8 @@ struct ProtocolFailure : std::runtime_error {
 /// For reproducible runs, take time and random numbers only from the Worker.
 ///
 /// Notation in this module: x is a worker's parameter vector, M the number of workers, η the learning rate, g the
-/// gradient and w a sum-weight (the push-sum weight of a model).
+/// gradient and w a sum-weight (the push-sum weight of a model). In a "matrix form", X and G have one row of parameters
+/// or of the gradient per replica, an exchange is X ← K X, and e_i is the i-th unit vector.
 ///
 /// Threading: hooks may be called on any engine thread, but calls for the same worker never overlap. A hook must not
 /// block; use Worker::wait().

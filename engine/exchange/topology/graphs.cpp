@@ -214,6 +214,7 @@ AdjacencyLists star(int workers)
 
 Result<AdjacencyLists> erdosRenyi(int workers, double probability, std::uint64_t seed)
 {
+    // This is twice the threshold ln(n)/n, above which a large random graph is almost surely connected.
     const double byDefault = std::min(1.0, 2.0 * std::log(double(workers)) / workers);
     const double effective = probability > 0.0 ? probability : byDefault;
     if (effective * double(workers) * double(workers - 1) > double(kMaxLinks)) {

@@ -44,6 +44,7 @@ Result<Topology> Topology::make(const TopologySpec& spec, int workers, std::uint
         return made;
     }
     GOSSIP_TRY_ASSIGN(const topology::AdjacencyLists links, linksOf(spec, workers, seed));
+    // Only an explicit list of edges can fail here, because the generators return connected graphs.
     if (const auto missingPath = topology::findUnreachablePair(links)) {
         return error(GOSSIP_TEXT("topology.edges: there is no path from worker %1 to worker %2. Add links until every "
                                  "worker can reach every other; [from, to] is one direction."),

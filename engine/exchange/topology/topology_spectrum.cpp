@@ -167,6 +167,7 @@ double pushDecayRateOfCirculant(const Topology& topology)
     Eigen::ArrayXd damping = Eigen::ArrayXd::Zero(n - 1);
     for (int k = 1; k < n; ++k) {
         for (const int hop : hops) {
+            // 2 sin²(θ/2) equals 1 − cos θ, but stays accurate for the small angles of a large graph.
             const double sine = std::sin(std::numbers::pi * double(std::int64_t(hop) * k % n) / n);
             damping(k - 1) += 2.0 * sine * sine / double(hops.size());
         }

@@ -123,6 +123,7 @@ private:
 /// convolution interpolation for digital image processing", 1981, with a = −0.75).
 double cubicWeight(double x)
 {
+    // The two pieces are (a + 2) x³ − (a + 3) x² + 1 and a (x³ − 5 x² + 8 x − 4).
     if (x <= 1.0) {
         return (1.25 * x - 2.25) * x * x + 1.0;
     }

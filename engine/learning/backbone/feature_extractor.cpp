@@ -203,6 +203,8 @@ private:
     [[nodiscard]] std::vector<PackedLayer> packLayers() const
     {
         using enum PackedLayer::Output;
+        // In the order of Backbone::Role, the projection and the contraction end the two residual branches, and GELU
+        // follows the expansion.
         constexpr std::array kOutputOfRole{stored, stored, stored, added, activated, added};
         const std::vector<Backbone::Dense> plain = backbone->layers();
         const int tokens = int(positions.size()) / backbone->grid.channels;

@@ -62,6 +62,7 @@ bool CovarianceSum::add(const CovarianceSum& other)
 
 std::size_t CovarianceSum::bytes(int features)
 {
+    // Each block of w = features/kTappedBlocks features has a triangle of w (w + 1)/2 values.
     return sizeof(float) * std::size_t(features) * (std::size_t(features) / kTappedBlocks + 1) / 2;
 }
 
@@ -136,6 +137,8 @@ std::optional<data::PatchGaussian> fitGaussian(std::vector<float> mean, const Co
             covariance(row, row) = std::max(covariance(row, row), kLeastVariance);
             gaussian.scaling.deviation.push_back(float(std::sqrt(covariance(row, row))));
         }
+        // The ridge keeps the matrix invertible, and keeps directions in which the good patches hardly vary from
+        // dominating the distance. A larger one makes the distance more like the Euclidean one.
         covariance.diagonal().array() += kRidge * covariance.diagonal().mean();
         // With covariance = L Lᵀ, the squared Mahalanobis distance is ‖L⁻¹ (x − mean)‖², so L⁻¹ whitens the features.
         const Eigen::LLT<Eigen::MatrixXd> cholesky(covariance);

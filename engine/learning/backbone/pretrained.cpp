@@ -242,6 +242,7 @@ Error connectionError(const HttpReply& reply)
     default:
         break;
     }
+    // A proxy would resolve the server's name itself, so this error means that NO_PROXY has bypassed it.
     const bool isDirect = proxy.value.empty() || reply.code == CURLE_COULDNT_RESOLVE_HOST;
     if (isDirect && server == serverOf(variableOrDefault("HF_ENDPOINT"))) {
         return error(
@@ -301,6 +302,7 @@ Result<void> checkReply(const HttpReply& reply, const PretrainedBackbone& backbo
                                  "the site. Open the address in a browser to find out."),
                      {server});
     }
+    // A write error means that the body was too long, which is a wrong file and not a broken connection.
     if (reply.code != CURLE_OK && reply.code != CURLE_WRITE_ERROR) {
         return error(
             GOSSIP_TEXT("The download from %1 stopped after %2 of %3 (%4). Check the connection and try again."),

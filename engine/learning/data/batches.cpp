@@ -136,6 +136,7 @@ float leastContrast(const LabeledSamples& images, const ImageShape& shape)
     }
     std::ranges::sort(contrasts);
     const double firstPercentile = contrasts[(contrasts.size() - 1) / 100];
+    // The value is stored in model files. Rounded down to a power of two, it tells little about any image.
     return float(std::exp2(std::floor(std::log2(firstPercentile))));
 }
 

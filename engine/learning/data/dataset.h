@@ -82,6 +82,7 @@ struct PatchGaussian {
 /// The features that a backbone extracts from one image. They are normalized to less than ±20, so they are kept as
 /// fixed-point numbers, which are more precise than floats of 16 bits.
 struct PatchFeatures {
+    /// With this unit, ±20 becomes ±32,000, which just fits into 16 bits.
     static constexpr float kUnit = 1.0F / 1600.0F;
 
     std::shared_ptr<const char> storage;   ///< It owns the memory that `moments` and `values` refer to.

@@ -19,7 +19,7 @@ namespace gossip::data {
 using WorkerParts = std::vector<std::vector<std::uint32_t>>;
 
 /// Partitions the training set among the workers as the scenario specifies. The result depends only on the seed, the
-/// labels, the sites of the samples and the workers.
+/// labels, the sites of the samples and the workers, or for `regions` on the positions of the points.
 ///
 /// - `iid`: random parts of equal size (± 1).
 /// - `dirichlet`: for each class, worker i gets the share q_i with q ~ Dir(alpha · 1), drawn once. A worker left

@@ -75,6 +75,7 @@ Description describeImagePreprocessing(const nlohmann::json& stored, const Train
 Description describeColumn(const nlohmann::json& stored, const TrainedModel& model, std::size_t input)
 {
     Description column{{"name", stored.at("name").get<std::string>()}};
+    // "usual" stands in for an empty cell. In a column with categories, it is the index of a category.
     const auto fill = stored.at("usual").get<double>();
     if (stored.contains("categories")) {
         column["categories"] = stored.at("categories").get<std::vector<std::string>>();

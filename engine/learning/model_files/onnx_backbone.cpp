@@ -210,6 +210,7 @@ void GraphBuilder::addPatchHead(const LayerSpec& head, std::span<const std::stri
         return;
     }
     // The heat map, N × 1 × rows × columns, is the score of the good class, plus the Gaussian's heat if there is one.
+    // Despite its name, that output scores a defect; see addGoodClassLogit(). goodUnit is counted from 1.
     addSlice(head.goodUnit - 1, head.goodUnit);
     if (!m_model.whitening.empty()) {
         const std::string correction = std::exchange(m_current, standardized);

@@ -236,6 +236,8 @@ std::string applyMetadata(const Metadata& metadata, TrainedModel& model, std::ve
 std::string checksumTrailer(std::string_view bytes)
 {
     // The wire encoding of metadata_props { key: "checksum" value: "0123abcd" }.
+    // Each pair of bytes is a tag, field number · 8 + 2, and a length: field 14 has 20 bytes, and within it the fields
+    // 1 and 2 have 8 each.
     return std::string("\x72\x14\x0A\x08"
                        "checksum"
                        "\x12\x08") +

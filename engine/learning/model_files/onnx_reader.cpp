@@ -95,6 +95,7 @@ OnnxTensorView parseTensor(std::string_view message)
 {
     OnnxTensorView tensor;
     for (ProtobufFieldReader fields(message); fields.next();) {
+        // One dimension too many is kept, so that isConsistentModel() refuses the tensor while memory stays bounded.
         if (fields.number == kTensorDims && tensor.dims.size() <= kMaxDims) {
             tensor.dims.push_back(int(fields.value));
         } else if (fields.number == kTensorFloats) {

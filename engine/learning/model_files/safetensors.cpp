@@ -26,6 +26,7 @@ Result<std::string> toSafetensors(const TrainedModel& model)
     GOSSIP_TRY_ASSIGN(const auto shapes, nn::layerShapes(model.layers, model.input));
     nlohmann::ordered_json header;
     header["__metadata__"] = metadataOf(model);
+    // By the convention of the Hugging Face libraries, "pt" marks tensors in PyTorch's layout.
     header["__metadata__"]["format"] = "pt";
     std::size_t offset = 0;
     for (const nn::ParameterShape& parameter : nn::parameterShapes(shapes)) {

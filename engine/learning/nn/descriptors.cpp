@@ -167,6 +167,7 @@ productBackwardWeights(const dnnl::engine& engine, const ProductShape& shape,
 dnnl::pooling_forward::primitive_desc averagePoolingForward(const dnnl::engine& engine, const PoolingShape& shape,
                                                             Pass pass, const Layout& src)
 {
+    // Here and in the backward pass, Dims{0, 0} is the dilation, which oneDNN counts from 0.
     return requireImplementation(describe<dnnl::pooling_forward>(
         engine, attributes(), forwardKind(pass), algorithm::pooling_avg_include_padding, src, anyLayout(shape.dst),
         shape.strides, shape.kernel, Dims{0, 0}, shape.padding, shape.padding));

@@ -80,6 +80,8 @@ double learningRateAt(const TrainingSpec& training, double epoch, double stepEpo
         rate *= (1.0 - progress) / schedule.decayShare;
     }
     const double warmupEpochs = schedule.warmupShare > 0.0 ? schedule.warmupShare * end : schedule.warmupEpochs;
+    // The warm-up counts to the end of the step, so that the first step's rate is not 0. A run with only a time limit
+    // has no length in epochs, so its warm-up share refers to the time.
     if (epoch + stepEpochs < warmupEpochs) {
         rate *= (epoch + stepEpochs) / warmupEpochs;
     } else if (end == 0.0 && progress < schedule.warmupShare) {

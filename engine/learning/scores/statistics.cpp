@@ -125,8 +125,8 @@ double marginOfSum(const std::vector<double>& distances, double normalMargin)
         squares += distance * distance;
         sum += distance;
     }
-    // The recovered variance alone is too small for many tiny classes. The margin never exceeds the case that all rates
-    // are at their limits together.
+    // `squares` is the "recovered variance" of the method that meanOfRatesInterval() cites. It alone is too small for
+    // many tiny classes. The margin never exceeds the case that all rates are at their limits together.
     return std::min(std::max(std::sqrt(squares), normalMargin), sum);
 }
 

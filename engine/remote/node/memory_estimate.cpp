@@ -141,6 +141,8 @@ double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const 
         const Dataset& dataset = *layout.data->dataset;
         const double classes = double(dataset.classNames.size());
         const double scored = double(dataset.test.count() + dataset.validation.count());
+        // Scoring a model gives probabilities (samples × classes) and a confusion matrix (classes × classes).
+        // kPerPrediction is the allowance in bytes for one entry of either.
         bytes += kPerPrediction * classes * (scored + classes) * double(replicas.size() + 1);
         bytes += kForExport * backboneBytes(dataset);
     }

@@ -220,7 +220,9 @@ void NodeNetwork::sendAsMember()
     if (const DistributedSession* lab = m_sessions.labSessionOf(m_member.runId())) {
         lab->fillByteCounts(heartbeat.metrics);
         heartbeat.metrics.residentBytes = platform::processUsage().residentBytes;
-        // A member and the recorder may each wait for all local models, a server's and a few pushes.
+        // A member and the recorder may each wait for all local models, a server's and a few pushes. On the leader, the
+        // two share one key and so one SendBudget. The rest is a margin: too low a limit breaks a healthy connection,
+        // and a higher one lets a member that does not read tie up more memory.
         mesh.maxQueuedBodies = 3 * (lab->share().workers.size() + 3);
     }
     m_sessions.setNodeStatus(statusOfMembers());

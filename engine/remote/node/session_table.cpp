@@ -8,6 +8,7 @@ namespace gossip::remote {
 
 bool SessionTable::Entry::mayTalkTo(const transport::PeerInfo& peer) const
 {
+    // The recorder may ask for whole models, so it must never reach a session that trains on a site's own data.
     if (peer.isRecorder && kind != SessionKind::lab) {
         return false;
     }

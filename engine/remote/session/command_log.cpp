@@ -101,6 +101,7 @@ Result<void> CommandLog::append(LogEntry entry)
         GOSSIP_TRY(validateFault(*fault));
     }
     m_ids.insert(entry.id);
+    // The ids are random, so their sum identifies the set of entries, in whatever order they have arrived.
     m_digest += entry.id;
     m_bytes += bytes;
     if (isFirstStop) {

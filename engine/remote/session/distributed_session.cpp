@@ -41,6 +41,8 @@ struct DistributedSession::Parts : AttachedRun {
           synchronizer(roster, *this),
           reports(roster, *this),
           recovery(roster, *this),
+          // Sketches last for half an interval, so that one evaluation's requests share them and the next gets new
+          // ones.
           snapshots(sender, group(), codec, evaluationIntervalS(roster.log.run.scenario, {}, 0.0) / 2),
           finalRound(roster, *this, sender)
     {}
@@ -76,6 +78,7 @@ void DistributedSession::attach(RunEngine& engine)
 {
     const Lock lock(m_mutex);
     m_run = std::make_unique<Parts>(engine, m_roster, m_sender);
+    // The replicas of a process that has joined late or restarted count as crashed until join() lets them rejoin.
     const bool isLate = !m_roster.isInitialNode();
     m_run->withChannelContext([isLate](const ReliableChannel::CallContext& context) {
         context.group.lifecycle().setAway(isLate, context.nowS, context.outbox);
@@ -551,6 +554,7 @@ std::optional<FlatArray> DistributedSession::averageFinalModels()
         waitUntil([this]() GOSSIP_REQUIRES(m_mutex) { return m_run->finalRound.averaging.isFinished(); },
                   deadlineS + finalTimeoutS());
     }
+    // This has an effect only if the averaging has not finished, as after leaving the run or after a timeout.
     m_run->finalRound.averaging.finishLocally();
     return m_run->finalRound.averaging.model();
 }

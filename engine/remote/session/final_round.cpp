@@ -106,6 +106,8 @@ bool FinalRound::isPossible(int rank, const Contribution& contribution) const
 FinalStatus FinalRound::referenceStatus() const
 {
     FinalStatus reference = averaging.status();
+    // `contributors` is an optional. It equals 0 if the averaging has finished without a model, and not while it is
+    // unset.
     if (m_roster.isObserver() && reference.contributors == 0) {
         for (const FinalAveraging::Peer& peer : finalPeers()) {
             if (std::popcount(peer.status.contributors.value_or(0)) > std::popcount(*reference.contributors)) {

@@ -53,6 +53,8 @@ void OutageRecovery::requestModelsIfDue()
             context.group.lifecycle().repeatStateRequests(changed, context.nowS, context.outbox);
         });
     }
+    // The request waits until a node that is up to date can hear it. If all of those are gone again, waiting is of no
+    // use, and the replicas rejoin without such a node.
     const bool canAskCurrentNode = (listening & ~m_outdatedRanks) != 0;
     const bool areAllOutdated = (up & ~m_outdatedRanks) == 0;
     if (m_outdatedRanks != 0 && (canAskCurrentNode || areAllOutdated)) {
@@ -68,6 +70,8 @@ void OutageRecovery::requestModelsIfDue()
 /// \param ourSide  Bit mask of this node and the others that it is already connected to.
 bool OutageRecovery::hasFallenBehind(const RemoteProcess& node, std::uint64_t ourSide, const StatusReport& report) const
 {
+    // This ratio of steps is a chosen margin. A lower one discards the work of a side that is nearly as far, and a
+    // higher one mixes in staler models.
     constexpr double kClearlyMore = 1.4;
     const Scenario& scenario = m_roster.log.run.scenario;
     const bool trainsTogether =

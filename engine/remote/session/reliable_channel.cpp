@@ -81,6 +81,9 @@ void ReliableChannel::processOutgoing(const CallContext& context)
     }
 }
 
+/// A message goes back unsent if its sender has since discarded the model in it. So does a push in training that would
+/// put more sum-weight on a link that is not keeping up: the weight would be lost if the link has failed, and would
+/// otherwise arrive with a stale model.
 bool ReliableChannel::mustReturnToSender(const Destination& node, const RoutedMessage& message,
                                          const CallContext& context)
 {
@@ -195,6 +198,8 @@ void ReliableChannel::resendControlMessages()
         if (!node.isUp) {
             continue;
         }
+        // A push is never repeated here. The fence draws an Ack that settles it as delivered or undeliverable. If
+        // nothing is unacknowledged, a queued message can only be waiting for a grant.
         if (!m_links[node.process].unacknowledged.empty()) {
             sendFence(node.process);
         } else if (!node.queue.empty()) {
@@ -284,7 +289,8 @@ RejectReason ReliableChannel::receivePush(int rank, ProcessId from, const Push& 
     link.ack.seen = push.number;
     std::erase_if(accepted, [&push](std::uint64_t number) { return number < push.oldestUnacknowledged; });
     std::optional<RoutedMessage> message = context.codec.decodeMessage(push.message, body, context.group.arrays());
-    // The push counts as seen by now, so the acknowledgment of a rejected one returns it to its sender.
+    // The push counts as seen by now, so the acknowledgment of a rejected one returns it to its sender. Only a sender
+    // that ignores the flow control can exceed kWindowPushes, and it must not make the list grow without bound.
     if (!message || m_rankOf[std::size_t(message->from)] != rank || accepted.size() >= kWindowPushes ||
         !context.group.isValidMessage(*message)) {
         return kMalformed;

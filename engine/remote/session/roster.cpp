@@ -73,6 +73,8 @@ bool Roster::mayJoin(double waitedS, bool isRunEnding) const
     bool isLowerRankHeard = false;
     for (int rank = 0; rank < nodeCount(); ++rank) {
         const RemoteProcess& node = nodeAt(rank);
+        // A node counts only if both have the same commands, so that this process does not begin without a fault or a
+        // pause that is in effect there.
         const bool isHeard = node.isUp() && node.report.logDigest == log.digest();
         if (isHeard) {
             hasAnotherBegun = hasAnotherBegun || node.report.phase != SessionPhase::waiting;
@@ -84,6 +86,7 @@ bool Roster::mayJoin(double waitedS, bool isRunEnding) const
     if (isInitialNode()) {
         return allAreHeard || waitedS > kInitialNodeTimeoutFactor * spec().silentS;
     }
+    // This process is late or the observer. It needs a node that has begun, from which a late one gets its models.
     const bool hasTimedOut = waitedS > spec().silentS;
     if (hasAnotherBegun) {
         return allAreHeard || hasTimedOut;

@@ -33,6 +33,7 @@ bool RunSynchronizer::isLeaving() const
 bool RunSynchronizer::catchUpWith(const StatusReport& report)
 {
     applyNewEntries();
+    // With different logs, catching up could move the clock past the time of a command that has not arrived yet.
     if (report.logDigest != m_roster.log.digest() || !isValidMessageTime(report.timeS) || m_run.isEnding()) {
         return false;
     }

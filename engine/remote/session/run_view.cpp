@@ -88,6 +88,7 @@ void serializeViewFaults(Archive& archive, std::shared_ptr<const ActiveFaults>& 
 {
     std::vector<FaultInstance> all = faults->all();
     archive.sequence(all, [&](FaultInstance& each) {
+        // A fault travels as the event of its beginning, so that the parser of events also checks it.
         Event begun = makeFaultBeginEvent(each.fault, each.fault.atS, each.id);
         serializeViewEvent(archive, begun);
         if (archive.flag(!each.isActive())) {
@@ -96,6 +97,7 @@ void serializeViewFaults(Archive& archive, std::shared_ptr<const ActiveFaults>& 
         archive.require(begun.fault && faults->restrictedToExistingReplicas(*begun.fault) == begun.fault);
         each = {begun.id, begun.fault.value_or(Fault()), each.endedS};
     });
+    // The list holds about kMaxEnded ended faults at most. As many again are allowed for the active ones.
     archive.require(all.size() <= 2 * ActiveFaults::kMaxEnded);
     if (archive.isLoading() && !archive.failed()) {
         const auto restored = std::make_shared<ActiveFaults>(*faults);

@@ -57,6 +57,8 @@ void SnapshotCollector::answerRequest(ProcessId to, const SnapshotRequest& reque
         return;  // The previous answer is still queued. The requester will ask again.
     }
     answered.requestId = request.id;
+    // The saved state also stands for the cuts that this process has skipped; see recordCut(). A repeated request gets
+    // only the final reply again, so that a slow link does not fill with copies of the models.
     const bool isOfCut = request.cut > m_cut.previousNumber && request.cut <= m_cut.number;
     if (isNew && request.wantsModels) {
         std::map<int, MessageBody> bodies;
@@ -89,6 +91,8 @@ void SnapshotCollector::beginCollecting(const std::set<ProcessId>& from, bool wa
     for (const ProcessId process : from) {
         m_balances.ask(process, *m_request);
     }
+    // The local workers' sketches complete the collection. They never mix with whole models, because only an observer
+    // asks for those, and it has no workers.
     m_collected = sketches();
 }
 

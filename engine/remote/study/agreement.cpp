@@ -248,6 +248,8 @@ ImageShape agreeOnImages(ImportSpec& import, const std::vector<SiteOutline>& sit
     return shape;
 }
 
+/// Returns true if the images are scored with a data::PatchGaussian, the distribution of the site's good patches. The
+/// patch head then standardizes with that, so the sites need no common scaling.
 bool usesGaussian(const Dataset& trainingSet)
 {
     const std::vector<PatchFeatures>& images = trainingSet.modelInputs().train.patches;
@@ -429,7 +431,8 @@ std::optional<DatasetProfile> poolProfiles(const Dataset& trainingSet, const std
         }
         pooled.samples += site.samples;
     }
-    // The second copy of a table's row needs no scaling, and neither do the features that a Gaussian has scored.
+    // A study reads a table's row twice (see TrainedModel::repeatsRows()), and only the first copy gets the pooled
+    // scaling. The second keeps mean 0 and deviation 1 here, and so do the features that a Gaussian has scored.
     pooled.scaling.mean.assign(std::size_t(trainingSet.modelInputs().shape.channels), 0.0F);
     pooled.scaling.deviation.assign(pooled.scaling.mean.size(), 1.0F);
     for (std::size_t i = 0; i < std::max(inputs, own.columns.size()); ++i) {

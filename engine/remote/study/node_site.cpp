@@ -16,6 +16,7 @@ namespace {
 struct SiteDescription {
     std::string study;  ///< The study.json of a study that has only this site, and no results or warnings.
     bool hasWarnings = false;
+    /// True if something in the site's data gives the class away, so that the result may look better than it is.
     bool hasShortcut = false;
 
     void serialize(Archive& archive) { archive(study, hasWarnings, hasShortcut); }
@@ -48,6 +49,8 @@ std::optional<TrainedModel> withLocalModel(TrainedModel own, const LocalModel& s
     if (!hasValidClassCount || good.has_value() != study.data.goodClass.has_value()) {
         return std::nullopt;
     }
+    // A model with `whitening` has a Gaussian (data::PatchGaussian), to which its mean and deviation belong. That is
+    // never sent, so the other site's parameters are combined with this site's Gaussian.
     const bool hasScaling = own.whitening.empty();
     if (hasScaling) {
         if (shared.scaling.mean.size() != own.mean.size() || shared.scaling.deviation.size() != own.mean.size()) {
@@ -255,6 +258,7 @@ Result<void> NodeSite::checkOwnData(const Scenario& own, const DatasetPtr& data)
     }
     GOSSIP_TRY_ASSIGN(const study::Folds folds, study::Folds::make(own, data));
     for (int fold = 0; fold < folds.description().folds; ++fold) {
+        // The limit applies to what remains without the tested fold, so the message asks for more than kMinParts.
         if (countTrainingParts(folds, fold) < kMinParts) {
             return shareFailure(
                 error(GOSSIP_TEXT("%1 has too few good parts to take part without showing them. Have at least ten "
@@ -296,7 +300,8 @@ Result<StudyData> NodeSite::describeAllSites()
 
 Result<void> NodeSite::prepare(Study& study)
 {
-    // A site may have been stopped before it had recorded a training that the others have.
+    // A training counts as finished once it has its entry in bytesSent. A site may have been stopped before it had
+    // recorded a training that the others have, so all go back to the first one that any site lacks.
     const auto unfinished = std::ranges::find(study.bytesSent, std::optional<double>());
     GOSSIP_TRY_ASSIGN(const std::vector<std::uint32_t> finished,
                       gather("progress", std::uint32_t(unfinished - study.bytesSent.begin())));
@@ -343,6 +348,7 @@ Result<double> NodeSite::trainByGossip(const Study& study, int fold)
             return shareFailure(study::divergedError());
         }
         if (std::ranges::all_of(all, &RunOutcome::isComplete)) {
+            // Gossip is also charged for the covariance sums that prepare() has exchanged for this fold.
             std::size_t sumBytes = 0;
             if (m_folds.gaussians()) {
                 sumBytes = CovarianceSum::bytes(m_folds.data().features->shape.channels);

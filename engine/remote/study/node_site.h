@@ -11,8 +11,9 @@ namespace gossip::remote {
 Scenario withDataOnly(const Scenario& scenario);
 
 /// One attempt at a study on several PCs, at one of its sites. All sites run this same program on their own data, and
-/// meet only in gather() and in the gossip runs. Every call of gather() is something that leaves this PC, and nothing
-/// that arrives can choose samples, rates or a model. All that arrives is untrusted.
+/// meet in the gossip runs and in exchange(), which carries every gather() and the covariance sums of prepare(). Every
+/// such call is something that leaves this PC; all that arrives is untrusted, and cannot choose samples, rates or a
+/// model.
 /// Threading: use from one thread at a time.
 class NodeSite final : public study::Sites {
 public:

@@ -6,9 +6,9 @@
 
 namespace gossip::remote {
 
-/// The one way in which the sites of a study talk: an all-gather, in which each site sends its share and gets all
-/// shares. The leader only collects and returns them. It asks for nothing, so a site sends only what its own program
-/// decides. A share is repeated until it is answered, so any message may be lost.
+/// How the sites of a study talk outside their gossip runs: an all-gather, in which each site sends its share and gets
+/// all shares, or only their total if they are sums. The leader asks for nothing, so a site sends only what its own
+/// program decides. A share is repeated until it is answered, so any message may be lost.
 /// Threading: thread-safe; only handleShare() and tick() send.
 class StudyExchange {
 public:

@@ -17,6 +17,7 @@ ProcessId deriveProcessId(const std::string& key, std::uint64_t nonce)
 {
     ProcessId process = 0;
     std::memcpy(&process, keyedHash(std::to_string(nonce), key).data(), sizeof process);
+    // An odd id is never 0, and leaves the even id below it for the recorder; see remote::Multiplexer.
     return process | 1U;
 }
 

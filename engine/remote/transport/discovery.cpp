@@ -79,6 +79,7 @@ bool BroadcastSchedule::takeTurn(double nowS)
 {
     constexpr int kFirstBroadcasts = 4;
     constexpr double kFirstIntervalS = 1.0;
+    // With just over half a minute between them, no minute holds three broadcasts.
     constexpr double kLaterIntervalS = 31.0;
     if (nowS < m_nextS) {
         return false;

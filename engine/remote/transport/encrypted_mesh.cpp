@@ -319,6 +319,8 @@ void EncryptedMesh::handleSocketEvent(Socket& socket, const Socket::Event& event
     // After a frame that it cannot decrypt, libzmq may stop reading a connection while keeping it open and writing to
     // it. It does not report which connection is affected.
     if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
+        // The strict timeout must last until that connection has been silent for silentS, and sendKeepAlives(), which
+        // runs once per heartbeat, has noticed it.
         m_connections.strictLivenessUntilS = steadyS() + silentS + 2.0 * kHeartbeatS;
         const char* reason = event.value == ZMQ_PROTOCOL_ERROR_ZMTP_INVALID_SEQUENCE ? "replayed" : "unreadable";
         ++refused[reason];
@@ -361,6 +363,8 @@ void EncryptedMesh::runMaintenance()
     m_responder->answer({m_ownKey, invitation.salt()});
     searchForLeader();
     m_dialer.update();
+    // A broken accepted connection keeps its entry until it is silent. Otherwise connectionFor() would take the frames
+    // that ZeroMQ still holds of it for a new connection.
     std::erase_if(m_connections.entries, [&](const auto& each) {
         const Socket* socket = each.first.first;
         const Connection& connection = each.second;

@@ -42,6 +42,8 @@ LeaderSearch::LeaderSearch(const NodeMembership& membership, std::optional<JoinC
 std::vector<Finder::Found> LeaderSearch::collectAnswers()
 {
     if (m_givenAddress.empty()) {
+        // Broadcasts reach every device, so they stop once the leader has answered, or once the user has to enter
+        // another code.
         if (!m_leaderAddress.empty()) {
             m_finder.keepAsking(m_leaderAddress);
         } else if (!problem({}).needsCode && m_broadcasts.takeTurn(steadyS())) {

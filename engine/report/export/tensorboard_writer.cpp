@@ -64,6 +64,7 @@ std::string tfRecord(const std::string& data)
 {
     const auto masked = [](std::string_view bytes) {
         const std::uint32_t crc = crc32c(bytes);
+        // The format prescribes this mask (TensorFlow's crc32c::Mask): rotate right by 15 bits and add a constant.
         return littleEndian(((crc >> 15U) | (crc << 17U)) + 0xA282EAD8U);
     };
     const std::string length = littleEndian(std::uint64_t(data.size()));

@@ -36,6 +36,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
+// Texts are cut to one character less than their limit, because truncateForDisplay() then appends "…".
 constexpr std::size_t kMaxCellLength = 32767;  // In characters. This and the next two are limits of Excel.
 constexpr std::size_t kMaxSheetNameLength = 31;
 constexpr lxw_row_t kMaxSheetRows = LXW_ROW_MAX;
@@ -211,6 +212,7 @@ void writeSettings(lxw_workbook* book, const Scenario& scenario, lxw_format* hea
         if (!hasEffect(scenario, key)) {
             return;
         }
+        // The value is JSON text, in which a string has quotation marks.
         std::erase(value, '"');
         ++row;
         writeCell(sheet, row, 0, key);

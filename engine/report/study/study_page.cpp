@@ -238,6 +238,8 @@ LocalizedText cheapestRateText(const Study& study, StudyArm arm)
     if (!cost) {
         return {};
     }
+    // The model competes with two policies that need none: passing every part misses all defects, and rejecting every
+    // part makes each good one a false alarm.
     const double passAll = *yearlyCost(study.prices, 1.0, 0.0);
     const double rejectAll = *yearlyCost(study.prices, 0.0, 1.0);
     const double least = std::min({*cost, passAll, rejectAll});

@@ -105,6 +105,7 @@ GossipDrawing gossipDrawingOf(const StudyData& data)
     GossipDrawing drawing{{},
                           {data.isTable ? GOSSIP_TEXT("The rows stay here") : GOSSIP_TEXT("The images stay here"), {}},
                           {GOSSIP_TEXT("Models and sums travel"), {}}};
+    // The drawing has a fixed number of sites, so it shows the real names only if the study has just as many.
     const bool hasNames = data.sites.size() == drawing.sites.size();
     for (std::size_t i = 0; i < drawing.sites.size(); ++i) {
         if (hasNames) {

@@ -105,6 +105,9 @@ LocalizedText warningAboutSite(const Study& study, std::size_t site)
 
 // --- The explanation ---
 
+/// A site's own kinds are the kinds of defect in its own data, and the gain is how much training together lowers the
+/// error on them. No gain has been shown when this is called, so the upper end of the interval tells whether a
+/// worthwhile one is still possible.
 const char* ownKindsSentence(const Study& study)
 {
     const double bestGain = study.ownGain.interval->high;
@@ -205,6 +208,7 @@ LocalizedText falseAlarmRangeText(const Study& study)
     if (!study.data.goodClass) {
         return {};
     }
+    // The range starts out empty, with its ends swapped, so that the first site sets both.
     ConfidenceInterval range{1.0, 0.0};
     std::vector<std::uint32_t> goodSamples;
     for (std::size_t site = 0; site < study.data.sites.size(); ++site) {

@@ -149,6 +149,7 @@ bool EventCalendar::mayLeadToDelivery(const SimEvent& entry) const
     case EventType::timer:
         return m_group.isAlive(int(entry.subject));
     case EventType::rejoinTimeout:
+        // The timeout leads to another state request only if the replica has not rejoined meanwhile.
         return !m_group.isAlive(int(entry.subject));
     case EventType::resend:
         return m_group.router().couldArrive(m_flights[entry.subject].message);
@@ -172,6 +173,8 @@ void EventCalendar::serialize(Archive& archive)
     std::vector<std::pair<Ticks, Fault>> timeline(m_timeline.begin(), m_timeline.end());
     const int replicas = m_group.workers() + (m_group.server() ? 1 : 0);
 
+    // Loading checks the name of the section, so it keeps this class's former name for the sake of existing
+    // checkpoints.
     archive.section("agenda");
     archive.bounded(m_order, 0, kMaxStoredOrder);
     archive.sequence(entries, [&](SimEvent& entry) { serializeEntry(archive, entry, replicas); });
@@ -207,6 +210,7 @@ void EventCalendar::serializeEntry(Archive& archive, SimEvent& entry, int replic
 {
     archive.bounded(entry.time, 0, kNever);
     archive(entry.order);
+    // The only type after `timer` is the time limit, which is never saved.
     archive.bounded(entry.kind, 0, std::uint32_t(EventType::timer));
     if (!carriesMessage(entry)) {
         const EventType kind = eventTypeOf(entry);

@@ -112,6 +112,7 @@ public:
 
 private:
     // Order values within an instant: timeline entries come first, then fault expiries, then all other events.
+    // The two constants only divide the range: they leave room for the index of a timeline entry and for a fault's ID.
     static constexpr std::uint64_t kFirstExpiryOrder = std::uint64_t{1} << 20U;
     static constexpr std::uint64_t kFirstOrder = std::uint64_t{1} << 50U;
 

@@ -44,6 +44,7 @@ struct SimEvent {
 };
 
 /// A priority queue with the earliest event on top, which can also visit and remove its other events.
+/// For that it uses the protected members of std::priority_queue: the container `c` and the comparison `comp`.
 class EventQueue : public std::priority_queue<SimEvent, std::vector<SimEvent>, std::greater<>> {
 public:
     /// Removes and returns the earliest event. The queue must not be empty.

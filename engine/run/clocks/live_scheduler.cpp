@@ -182,6 +182,8 @@ void LiveScheduler::setClockStopped(bool stopped)
     }
 }
 
+/// The scheduler's own threads do all the work, so this and runPendingWork() only pass on their exceptions and set how
+/// often the caller polls.
 void LiveScheduler::advance(double)
 {
     m_executor.throwIfFailed();
@@ -509,6 +511,8 @@ void LiveScheduler::runStep(int worker)
     if (ticket && !stepped) {
         scheduleAll();  // Any worker may now take over the dropped step.
     }
+    // The end of the last step in progress may end the run or release runQuiesced(), and a dropped step may mean that
+    // all workers have diverged. Other steps skip the check and the notification.
     const bool wasLastStep = m_running == 0 && (m_quiescing || m_group.reachedLimit() || !m_group.anyWorkerCanStep());
     if (wasLastStep || !stepped) {
         checkEnd();
@@ -526,6 +530,7 @@ std::optional<float> LiveScheduler::compute(const StepTicket& ticket)
         const ScopedUnlock meanwhile(m_mutex);
         attempt([&] { loss = m_group.computeStep(ticket, m_slots.at(Executor::threadIndex())); });
     }
+    // runFrozen() does not wait for steps that count as computing, so this one must not go on to change its parameters.
     while (m_frozen) {
         m_wake.wait(m_mutex);
     }

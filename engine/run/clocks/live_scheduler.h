@@ -19,6 +19,8 @@ namespace gossip {
 
 /// Runs a worker group in real time. Ready workers share TBB threads first come, first served, and other jobs take
 /// turns with them. A control thread handles timed events: paced steps, messages in flight and the timeline.
+/// That thread belongs to this class, and is not the control thread of the Run, which calls advance(). A step is paced
+/// if it has to wait for minStepInterval(), because the computation is faster than the scenario's step time.
 class LiveScheduler : public Scheduler {
 public:
     LiveScheduler(const GroupSetup& setup, std::shared_ptr<const nn::Net> net, const SchedulerOptions& options);

@@ -295,6 +295,7 @@ void SimulatedScheduler::flushOutbox()
 }
 
 /// Lets an idle worker that can step start its next step at the end of the current instant.
+/// The step thus sees all messages that arrive at this instant.
 void SimulatedScheduler::schedule(int worker)
 {
     WorkerSchedule& entry = m_schedules[std::size_t(worker)];
@@ -323,6 +324,7 @@ void SimulatedScheduler::updateSlowFactors()
 void SimulatedScheduler::drawJitter(WorkerSchedule& entry) const
 {
     if (m_jitterSigma > 0.0) {
+        // The mean of exp(σZ) is exp(σ²/2), which the second term cancels.
         entry.jitterFactor = std::exp(m_jitterSigma * entry.jitter.normal() - 0.5 * m_jitterSigma * m_jitterSigma);
     }
 }

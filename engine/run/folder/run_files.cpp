@@ -208,6 +208,7 @@ private:
         }
         records = std::move(kept);
         m_stride *= 2;
+        // This is called just after a row has opened a bucket, and that bucket goes on at the new stride.
         m_rowsInBucket = 1;
     }
 
@@ -288,6 +289,7 @@ bool clearForNewRun(const std::string& folder)
     if (!fs::exists(folder, failure) || fs::is_empty(folder, failure)) {
         return true;
     }
+    // A run that ends normally removes its lock file. This must be checked before acquire() creates a new one.
     const fs::path lockFile = fs::path(folder) / platform::FolderLock::kLockFileName;
     const bool wasKilled = fs::exists(lockFile, failure) || runFolderState(folder) == RunFolderState::unsaved;
     const Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder);
@@ -329,6 +331,8 @@ Result<RunFiles> readRunFolder(const std::string& folder, const std::function<vo
     files.scenario = files.document.scenario();
     files.scenario.workers.count = effectiveWorkerCount(files.scenario);
     GOSSIP_TRY(RunCsvLoader(folder, files).readAll(onEvent));
+    // An event that could not be parsed keeps its name in `unknownKind`. If that names a fault, its details are
+    // damaged.
     const auto isUnreadFault = [](const Event& event) { return findFaultKind(event.unknownKind).has_value(); };
     if (std::ranges::any_of(files.events, isUnreadFault)) {
         files.readWarnings.push_back(
@@ -350,6 +354,7 @@ Result<RunFiles> readRunFolder(const std::string& folder, const std::function<vo
 Result<void> requireWholeRunFolder(const Scenario& scenario, const std::string& folder)
 {
     std::error_code ignored;
+    // Only the nodes write checkpoints. The observer, which records the whole run, does not.
     if (scenario.clock == Clock::distributed && std::filesystem::exists(folder + "/checkpoint", ignored)) {
         return error(GOSSIP_TEXT("%1 holds only one PC's part of a run. Use the folder that the leader has written."),
                      {folder});

@@ -44,6 +44,7 @@ struct ConfusionTotals {
         }
     }
 
+    /// The recalls of K classes sum to 1 for guessing and to K for a perfect model.
     [[nodiscard]] double gain() const { return (recallSum - 1.0) / double(classes - 1); }
     [[nodiscard]] double majority() const { return *std::max_element(samples.begin(), samples.end()); }
 

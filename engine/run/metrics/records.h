@@ -245,7 +245,7 @@ struct Summary {
     std::size_t modelParameters = 0;
     double expectedMessages = 0.0;  ///< Computed: the messages that the same number of steps would send without faults.
     double expectedBytes = 0.0;
-    /// Computed: singleSiteAccuracyLimit(), if the classes are partitioned by groups.
+    /// Computed: singleSiteAccuracyLimit(), if the data are partitioned by groups or sites.
     std::optional<double> groupLimit;
     /// Fingerprint of the dataset (sizes and checksums), independent of its location. Empty without a dataset.
     std::string data;

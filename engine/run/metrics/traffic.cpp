@@ -29,6 +29,7 @@ double linkSeconds(const NetworkSpec& network, double bytes)
 /// Returns the size of a model in the messages of \p scenario, relative to its size in f32.
 double compressedShare(Scenario scenario)
 {
+    // This is only a sample size at which to take the ratio, and not the size of the model.
     constexpr std::size_t kValues = 1024;
     adaptToProtocol(scenario);  // Some protocols ignore network.compression.
     return double(wireBytes(kValues, scenario.network.compression)) / double(wireBytes(kValues, Compression::none));

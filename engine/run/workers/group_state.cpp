@@ -224,6 +224,8 @@ void GroupState::updateTimeout(const ActiveFaults& faults)
         2.0 * serializationS(slowest, constants.modelBytes + kHeaderBytes) + 1e-3 * slowest.serverMs;
     answerS = 4.0 * delayS + workers() * perWorkerS;
     const double givenS = effectiveTimeout(scenario.protocol);
+    // A protocol's default timeout grows with the network's delays, so that a slow link is not taken for a failure. A
+    // timeout that the user has chosen is kept even if it is too short.
     const bool isSetByScenario = scenario.protocol.timeoutS.has_value();
     const bool waitsForever = givenS == 0.0;
     if (isSetByScenario || waitsForever) {

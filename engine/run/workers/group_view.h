@@ -61,7 +61,8 @@ public:
     /// identical to one with a higher limit.
     [[nodiscard]] bool isInLastSteps() const { return m_shared.steps.mayRunOut(workers()); }
 
-    /// Returns the status, consistent with one set of active faults. The caller fills in state, time and pace from the
+    /// Returns the status, consistent with one set of active faults. The caller fills in the state and the time from
+    /// the
     /// scheduler.
     [[nodiscard]] RunStatus status(double nowS) const;
     [[nodiscard]] std::vector<WorkerStatus> statuses() const;

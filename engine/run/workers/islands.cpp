@@ -23,6 +23,7 @@ class Reachability {
 public:
     explicit Reachability(const GroupState& shared)
         : m_shared(shared),
+          // A worker group has no clock, so the time of its latest step or message stands for the present.
           m_topology(shared.topologyAt(shared.lastProgressS)),
           m_faults(shared.activeFaults()),
           m_living(std::size_t(shared.workers()))

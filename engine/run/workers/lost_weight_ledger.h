@@ -10,6 +10,9 @@
 namespace gossip {
 
 /// Accounts for the sum-weight that no live worker holds, so that Σ w + ledger = 1 at all times.
+/// That sum includes the weight in messages. On several PCs, it holds only together with the weight that has gone with
+/// a lost process, which no ledger records; see WeightAccount. The parameters x are passed for the ledger of the tests,
+/// which also tracks Σ w·x.
 /// Threading: thread-safe.
 class WeightLedger {
 public:
@@ -17,7 +20,8 @@ public:
     /// Records that \p weight was lost or rejected, or that its holder crashed. \p x holds the parameters to which it
     /// belonged and is valid only during the call.
     virtual void add(const SumWeight& weight, std::span<const float> x) = 0;
-    /// Reverses add() for a crashed worker that restarts from its own state because it found no peer.
+    /// Reverses add() when a worker gets weight back: it restarts from its own state because it found no peer, or it
+    /// has replaced a discarded model (see Replica::keptWeight).
     virtual void restore(const SumWeight& weight, std::span<const float> x) = 0;
     virtual void serialize(Archive& archive) = 0;
 };

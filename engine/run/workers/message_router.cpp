@@ -70,6 +70,9 @@ void MessageRouter::onLost(RoutedMessage&& message, double nowS)
         message.deadlineS = 0.0;  // The receiver no longer waits for it, but weight is valid whenever it arrives.
         message.mergePolicy = MergePolicy::byWeight;
     }
+    // The sender of a lost message learns of the loss only with reliable delivery, so otherwise its weight is written
+    // off. After a random loss, a retransmission will soon arrive. Only if the receiver is cut off could the wait be so
+    // long that perishable weight had better return to the sender.
     const bool isCutOff =
         !m_shared.at(message.to).isAlive() || !m_shared.activeFaults()->canDeliver(message.from, message.to);
     const bool shouldReclaim = m_reliable && isCutOff && isWeightPerishable(message, nowS);
@@ -96,6 +99,8 @@ void MessageRouter::onUndeliverable(RoutedMessage&& message, double nowS)
     if (message.content == MessageContent::stateRequest) {
         m_shared.at(message.from).mustRepeatStateRequest = true;
     }
+    // Unlike in onLost(), the sender knows for certain that nobody has the weight, whatever the delivery mode. It takes
+    // the weight back unless reliable delivery would retransmit it and a late arrival does no harm.
     const bool shouldReclaim = !m_reliable || isWeightPerishable(message, nowS);
     if (shouldReclaim && reclaim(message, nowS)) {
         countLost(message);
@@ -130,6 +135,7 @@ bool MessageRouter::reclaim(RoutedMessage& message, double nowS)
         return isSameIncarnation && !sender.corruption && m_shared.returnMessage(sender, message, nowS);
     }
     if (sender.keptWeight) {  // The sender is replacing its model, and gets the weight when it has rejoined.
+        // The ledger holds the weight until ReplicaLifecycle::finishRejoin() takes it out again.
         m_shared.ledger.add(message.weight, message.values());
         *sender.keptWeight += message.weight.value();
         return true;
@@ -137,6 +143,9 @@ bool MessageRouter::reclaim(RoutedMessage& message, double nowS)
     return sender.isAlive() && m_shared.returnWeight(sender, message.weight, nowS);
 }
 
+/// The receiver may have accepted the weight and passed it on, so resending or reclaiming it could count it twice. It
+/// does not enter the ledger either, because ReliableChannel already reports all weight that went to a process that is
+/// gone, as WeightAccount::vanished.
 void MessageRouter::onReceiverLost(RoutedMessage&& message, double nowS)
 {
     if (message.weight.isZero()) {
@@ -174,6 +183,7 @@ bool MessageRouter::parkAtSender(RoutedMessage& message)
     if (!isFirst) {
         kept.merge(message);
         kept.to = message.to;
+        // Merging has produced values at full precision, which a compressed message could not carry.
         quantizeInPlace(*kept.parameters, m_shared.scenario.network.compression);
         return false;
     }

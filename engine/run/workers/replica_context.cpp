@@ -24,6 +24,7 @@ void corrupt(std::span<float> x, CorruptMode mode, RandomStream& noise)
         std::ranges::fill(x, std::numeric_limits<float>::quiet_NaN());
         break;
     case CorruptMode::noise: {
+        // The noise is as large as the values themselves, so the attack has the same relative strength for any model.
         const double rms = std::sqrt(squaredNorm(x) / double(x.size()));
         for (float& value : x) {
             value += float(rms * noise.normal());

@@ -195,6 +195,8 @@ void ReplicaLifecycle::dropStaleModel(Replica& worker, double nowS)
     }
     if (mostStepsInReach(worker, Sources::liveOrReturning) > m_progress.stepsOf(worker.id)) {
         takeDown(worker, ReplicaState::crashed, nowS);
+        // Messages that are still on their way carry the stale model too. This makes their receivers refuse them; see
+        // MessageRouter::isOutdated().
         worker.firstCurrentIncarnation = worker.incarnation.load();
     }
 }
@@ -208,6 +210,7 @@ std::uint64_t ReplicaLifecycle::mostStepsInReach(const Replica& worker, Sources 
             continue;
         }
         const bool isSource = !faults->isDown(peer->id) && (peer->isAlive() || sources == Sources::liveOrReturning);
+        // Receivers reject non-finite values, so a rejoiner that insisted on such a peer's model would ask forever.
         const bool sendsUsableModels = faults->corruption(peer->id) != CorruptMode::nan;
         if (isSource && sendsUsableModels && m_shared.mayAdoptFrom(worker, peer->id) &&
             networkConnects(m_shared, *faults, worker.id, peer->id)) {
@@ -366,6 +369,8 @@ bool ReplicaLifecycle::isWorthAsking(const Replica& rejoiner, int peer, std::uin
     if (!m_shared.network.connected(rejoiner.id, peer) || !m_shared.mayAdoptFrom(rejoiner, peer)) {
         return false;
     }
+    // A kept weight means that this rejoin follows a real outage; see discardModels(). The peer's node may not be
+    // receiving from this one yet, and would then miss the request.
     if (rejoiner.keptWeight && !m_shared.receivesFrom(peer, rejoiner.id)) {
         return false;
     }

@@ -83,6 +83,8 @@ bool WorkerGroup::finishStep(const StepTicket& ticket, float loss, double nowS, 
                 worker.newestLoss = loss;
                 m_lifecycle.diverge(worker, nowS);
             } else if (worker.pendingRestore) {
+                // The worker crashed during this step, and a peer's model has had to wait until the step stopped
+                // reading x.
                 m_lifecycle.restoreState(worker, *worker.pendingRestore, context);
                 worker.pendingRestore.reset();
             }

@@ -67,7 +67,8 @@ struct Key {
     [[nodiscard]] bool staysWithProtocol() const { return belongsToProtocol() && info.path != kProbabilityKey; }
     /// Returns the first requirement that \p scenario does not meet, or null if the key has an effect.
     [[nodiscard]] const Requirement* unmetIn(const Scenario& scenario) const;
-    /// Returns true if the key meets all requirements but those that let a scenario keep its value.
+    /// Returns true if a file of \p scenario may hold a value for the key. That is so if the key has an effect, or if
+    /// each requirement that fails has Requirement::isKept.
     [[nodiscard]] bool isKeptIn(const Scenario& scenario) const;
 
     FieldInfo info;

@@ -85,6 +85,8 @@ bool anyWorkerWaits(const Scenario& s)
 {
     // A protocol that waits for messages has them retransmitted by default, and so does one whose messages expire.
     const bool retransmits = findProtocol(s.protocol.id)->reliable || isReliable(s.network.delivery, s.protocol);
+    // With any protocol, a worker that rejoins waits for the state of a peer. On several PCs, that needs no scheduled
+    // crash, because a process can restart or join late.
     const bool hasCrash = std::ranges::count(s.faults, FaultKind::crash, &Fault::kind) > 0;
     return retransmits || hasCrash || s.clock == Clock::distributed;
 }

@@ -201,6 +201,7 @@ void addRoleKeys(const Rows& rows)
     rows.text("dataset.import.split_column", GOSSIP_MEMBER(dataset.import.splitColumn), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("Split column"),
                GOSSIP_TEXT("The column that marks each row as train, validation or test, or (none)."));
+    // A built-in dataset can have a good class too, so this key does without the hasUserData() of the other rows.
     rows.unconditional()
         .text("dataset.import.good_class", GOSSIP_MEMBER(dataset.import.goodClass), 0, kMaxColumnNameLength)
         .texts(GOSSIP_TEXT("Good class"),

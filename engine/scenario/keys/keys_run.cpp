@@ -188,6 +188,7 @@ void addEvaluationKeys(const Rows& rows)
 
 void addNodesKeys(const Rows& rows)
 {
+    // A scenario for one PC leaves out the whole section, unless it holds values for a later start on several PCs.
     const Condition isUnused = [](const Scenario& s) {
         return s.clock != Clock::distributed && s.nodes == NodesSpec();
     };

@@ -95,7 +95,8 @@ private:
 
 Requirement trainsModel();  ///< Rules out the workloads without data.
 Requirement hasUserData();  ///< Rules out the built-in datasets.
-/// Returns a requirement that depends on the protocol, for a key that the protocols of a comparison share.
+/// Returns a requirement that depends on the protocol. A scenario may keep a value that fails it, because a comparison
+/// runs the same scenario with other protocols, which may use the value.
 Requirement protocolUsesIt(Condition holds, const char* reason);
 Requirement dividesData();  ///< Rules out centralized training.
 

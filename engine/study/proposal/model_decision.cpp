@@ -35,6 +35,8 @@ ImportSpec suggestedImageSize(const datasets::ImportReport& report, const std::s
 Scenario requestModel(Scenario asked, const datasets::ImportReport& report, const std::string& backbone)
 {
     ImportSpec& import = asked.dataset.import;
+    // The scenario does not record which values the user has chosen. One that equals the suggestion for the old
+    // backbone counts as not chosen, and follows the new backbone.
     const ImportSpec before = suggestedImageSize(report, asked.model.backbone);
     const ImportSpec after = suggestedImageSize(report, backbone);
     if (import.fit == before.fit) {

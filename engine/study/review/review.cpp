@@ -103,6 +103,7 @@ datasets::FileLocation Review::locationOf(std::size_t index) const
 const datasets::Correction* Review::correctionOf(std::size_t index) const
 {
     const PredictedSample& each = sample(index);
+    // A correction without a hash names a sample of the study's data, and must not match a new image of that name.
     const std::string nameInStudy = each.source.empty() ? each.name : "";
     const auto* entry = datasets::findCorrection(m_corrections, each.content, nameInStudy);
     return entry == nullptr ? nullptr : &entry->second;
@@ -358,6 +359,8 @@ Result<std::size_t> Review::addNew(PredictedSamples added)
         if (place == m_predictions.samples.size()) {
             m_predictions.samples.push_back(each);
         }
+        // A sample without a source belongs to the study's data even beyond m_studied, where those are that a
+        // correction has left out.
         if (sample(place).source.empty() || place < m_studied) {
             ++studied;
             continue;
@@ -370,6 +373,7 @@ Result<std::size_t> Review::addNew(PredictedSamples added)
         m_predictions.samples[place] = std::move(each);
     }
     m_predictions.preprocessing = added.preprocessing;
+    // The file is replaced as a whole, so `added` is refilled with all new samples, including the earlier ones.
     added.samples.clear();
     for (const std::size_t i : list({ReviewFilter::List::newSamples})) {
         added.samples.push_back(sample(i));

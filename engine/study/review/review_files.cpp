@@ -19,6 +19,7 @@ ReviewImages::Original decodeOriginal(std::span<const std::uint8_t> file, std::u
                                       datasets::ImagePreprocessing preprocessing, int side)
 {
     const auto header = datasets::ImageDecoder::open(file);
+    // This size stays only if the header is unreadable. Decoding then fails too, and the file counts as changed.
     datasets::ImageSize size{1, 1};
     if (header) {
         size = (*header)->size();
@@ -102,6 +103,8 @@ Result<void> predictBatch(const Study& study, const std::string& folder, const N
         if (isTableRow) {  // It gets no site, because it may name another one than the batch has.
             sample.name = "row " + std::to_string(each.row);
             sample.source = path;
+            // The review tells samples apart by `content`. A new row cannot join a study, so its file and number
+            // suffice in place of a hash of its values.
             sample.content = std::hash<std::string>()(path) + each.row;
         } else {
             sample.name = nameWithinSource(path, sources[each.file]);

@@ -41,6 +41,7 @@ QString ChoiceBox::withoutRemark(const QString& text) const
 {
     constexpr char16_t kFullWidthParenthesis = u'\uFF08';
     const QString name = text.section(u'(', 0, 0).section(kFullWidthParenthesis, 0, 0).trimmed();
+    // The search stops after 2 hits, which suffice to tell whether the name is unique.
     const QModelIndexList matches = model()->match(model()->index(0, 0), Qt::DisplayRole, name, 2, Qt::MatchStartsWith);
     return matches.size() == 1 ? name : text;
 }

@@ -313,6 +313,7 @@ void FieldEditor::commit()
 /// The range is checked here, because the engine's error would state a percentage as a fraction.
 void FieldEditor::commitNumber(const QString& text)
 {
+    // A key for a number may also take an object, as dataset.label_noise does. The engine validates that.
     const bool isCompoundValue = text.startsWith(u'{');
     if (isCompoundValue) {
         Q_EMIT edited(m_field.path, text.toStdString());

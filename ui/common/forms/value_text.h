@@ -12,7 +12,8 @@
 #include <string>
 
 /// Converts between the JSON values of scenario keys and the text that the user edits. Nothing is validated here:
-/// unreadable text is passed on, so that the engine reports the error.
+/// unreadable text is passed on, so that the engine reports the error. Typed numbers are normalized to Unicode's form
+/// KC, which turns the full-width characters of Japanese input methods into ASCII.
 namespace gossip::ui {
 
 /// These convert any JSON value, even a bare number or string, from and to compact text. Invalid text gives an

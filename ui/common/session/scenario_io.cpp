@@ -50,6 +50,7 @@ std::optional<ScenarioDocument> readScenario(const QString& path, QString* error
                      .arg(QDir::toNativeSeparators(file.fileName()), file.errorString());
         return std::nullopt;
     }
+    // With one byte more than the limit, the parser reports a file that is too large, instead of reading its start.
     const QByteArray json = file.read(kMaxScenarioFileBytes + 1);
     const std::string folder = QFileInfo(file).absolutePath().toStdString();
     const std::string_view text(json.constData(), std::size_t(json.size()));

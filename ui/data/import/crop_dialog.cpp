@@ -140,6 +140,7 @@ protected:
 private:
     [[nodiscard]] QTransform stepsToPixels() const
     {
+        // The margin leaves room for the outer half of the outline, which is 4 pixels wide.
         const QSizeF shown = m_image.size().scaled(size().shrunkBy({2, 2, 2, 2}), Qt::KeepAspectRatio);
         return QTransform::fromTranslate((width() - shown.width()) / 2, (height() - shown.height()) / 2)
             .scale(shown.width() / kCropSteps, shown.height() / kCropSteps);

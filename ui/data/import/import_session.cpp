@@ -76,6 +76,7 @@ void ImportSession::openPath(const QString& path, const QStringList& folders)
     settings.pendingBackbone = m_backbone;
     DatasetSpec& dataset = settings.requested.dataset;
     dataset.path = QDir::cleanPath(QFileInfo(path).absoluteFilePath()).toStdString();
+    // Once `classes` lists any class, the import leaves out all others. Mapping each folder to itself thus selects it.
     for (const QString& folder : folders) {
         const std::string name = folder.toStdString();
         dataset.import.classes.push_back({name, {name}});
@@ -207,6 +208,7 @@ void ImportSession::setBackbone(const std::string& backbone)
 {
     ImportSettings next = m_settings;
     next.requested = requestModel(requested(), m_found->report, backbone);
+    // The model that the user chose for the earlier recipe gives way to the one that is proposed for the new recipe.
     next.choices.erase("model.id");
     next.pendingBackbone.clear();
     change(std::move(next));

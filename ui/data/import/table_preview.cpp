@@ -233,6 +233,7 @@ void TablePreview::setFormat(const TextFormat& format)
         return;
     }
     // Every option but the decimal sign changes the names of the columns and classes, which the roles refer to.
+    // Each call changes one option, so an equal decimal sign means that another one has changed.
     if (format.decimal == import.text.decimal) {
         for (const auto& [role, setting] : kSingleColumnRoles) {
             (import.*setting).clear();

@@ -82,6 +82,7 @@ QIcon ReviewListModel::thumbnailOf(std::size_t sample) const
     }
     std::erase(m_wanted, sample);
     m_wanted.push_back(sample);
+    // The timer lets all requests of one repaint arrive first. The cast is needed because Qt makes data() const.
     QTimer::singleShot(0, this, [this] { const_cast<ReviewListModel*>(this)->readWanted(); });
     QPixmap blank(kReviewThumbnailSide, kReviewThumbnailSide);
     blank.fill(theme().background);
@@ -133,6 +134,7 @@ void ReviewListModel::readWanted()
             });
             return !stop.stop_requested();
         });
+        // Requests that came during this batch found the job busy. One more repaint makes the view repeat them.
         return [this] { Q_EMIT thumbnailRead(); };
     });
 }

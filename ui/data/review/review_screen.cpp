@@ -31,6 +31,7 @@ using ReviewListKind = ReviewFilter::List;
 /// The samples of other PCs cannot be reviewed here, so their misses are left out.
 std::vector<KindResult> missesOnThisNode(Study study)
 {
+    // This copy of the study is cut down to the own site, in the two lists that missesByKind() goes through.
     const StudyArm arm = study.mainArm();
     if (const std::optional<int> own = study.data.ownSite) {
         std::vector<SiteCurve>& curves = study.arms[std::size_t(arm)]->bySite;

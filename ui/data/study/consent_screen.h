@@ -42,6 +42,7 @@ private:
     QVBoxLayout* m_imageRow;
     QWidget* m_images = nullptr;
     QLabel* m_terms;
+    /// Sets Consent::sharesLocalModel: whether the other sites may test the model that this site trains alone.
     QCheckBox* m_secondTest;
     QPushButton* m_decline;
     QPushButton* m_accept;

@@ -35,7 +35,7 @@ QString suggestedModelFileName(const QString& folder, const Study& study, const 
     return name + QLatin1String(".onnx");
 }
 
-/// Blocks.
+/// Loads \p model from the study's folder and writes it to \p path. It blocks, so it runs on a background thread.
 Result<void> writeChosenModel(const Study& study, const std::string& folder, const StudyModel& model, bool hasHeatMap,
                               const QString& path)
 {

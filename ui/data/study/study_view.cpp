@@ -182,6 +182,8 @@ StudyView::StudyView()
     facts->addWidget(m_factsTitle);
     facts->addWidget(m_facts);
     facts->addStretch();
+    // The facts span the rows of the charts and one spare row. That row takes any extra height, so that a long list of
+    // facts does not pull a chart's title, caption and bars apart.
     m_grid->addLayout(facts, 0, 2, kBarsRow + 2, 1);
     m_grid->setRowStretch(kBarsRow + 1, 1);
     m_grid->setColumnStretch(2, 1);
@@ -254,6 +256,7 @@ void StudyView::refreshCharts()
         showStudyText(column.caption, engineText(chart.caption));
         column.bars->setAccessibleName(engineText(chart.title));
         column.bars->setAccessibleDescription(studyBarsText(chart));
+        // A chart is always painted with one row for each arm. With fewer bars, the widget cuts off the empty rows.
         column.bars->setFixedHeight(int(kStudyChartHeight * kStudyChartTextSize) * int(chart.bars.size()) /
                                     int(kStudyArms.size()));
         column.bars->setVisible(!chart.bars.empty());

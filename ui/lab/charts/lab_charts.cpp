@@ -64,6 +64,8 @@ QString rivalAtZeroHtml(const LabRunPtr& run)
 /// Formats \p score in whole percent. Just below \p target, it gets a decimal, so that it is not rounded up to it.
 QString headlineScoreText(std::optional<double> score, double target)
 {
+    // Rounding to whole percent adds up to 0.005. Rounding to one decimal could still reach the target, so the score is
+    // shown at least one such digit (0.001) below it.
     const bool isJustBelow = score && *score < target - 1e-9 && *score >= target - 0.005;
     if (isJustBelow) {
         return percentText(std::min(*score, target - 0.001), 1);

@@ -243,6 +243,7 @@ void TimeChart::drawLineLabel(QPainter& painter, const report::Line& line, doubl
     }
     const double rowHeight = scaled(kLineLabelHeight);
     const QRectF place(left, centerY - rowHeight, viewport()->width() - left, 2.0 * rowHeight);
+    // The pen's width stands for the importance of a line, so only the thinnest lines have a name in regular type.
     const bool isBold = pen.widthF() > scaled(1.0);
     painter.setFont(uiFont(int(kChartTextSize * m_magnification), isBold));
     painter.setPen(isDashed || isGray ? theme().muted : pen.color());

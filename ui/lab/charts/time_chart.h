@@ -17,7 +17,8 @@ namespace gossip::ui {
 QColor curveColor(report::ColorRole role);
 
 /// A live chart of values over time. Qt Charts draws the lines, which must have no gaps, in front of the axes that all
-/// charts share. The names of the lines follow their ends. If names collide, those of later lines and faults stay.
+/// charts share. The names of the lines follow their ends, and move apart if they collide. If the plot is too low for
+/// all names, those of the last lines are left out.
 class TimeChart : public QChartView {
     Q_OBJECT
 public:

@@ -91,6 +91,7 @@ double accuracyPercentOf(const Record& record, int worker)
 /// Returns the accuracy of one worker in percent, with a gap while its PC is off.
 SeriesBuffer workerCurve(const LabRun& run, int worker)
 {
+    // A LabRun keeps no score curve per worker, so this one is rebuilt from evenly spaced moments of the run.
     constexpr int kPoints = 240;
     SeriesBuffer curve;
     if (!run.hasStarted()) {

@@ -94,6 +94,7 @@ std::vector<QRectF> imageCardPlaces(int workers, const QRectF& bounds)
     const double scale =
         std::min(bounds.width() / extent.width() / unit.width(), bounds.height() / extent.height() / unit.height());
     const QSizeF card = unit * scale;
+    // In a very wide or high map, these limits keep the cards together instead of pushing them to the edges.
     const QSizeF used(std::min(bounds.width(), 3.0 * card.width()),
                       std::min(bounds.height(), 1.1 * extent.height() * card.height()));
     const QRectF area = centeredAt(bounds.center(), used - card);
@@ -221,6 +222,7 @@ std::vector<QPointF> ringCenters(int count)
     for (int card = 0; card < count; ++card) {
         ring << unitCirclePoint(card, count);
     }
+    // A few points on a circle need not reach all four sides of the square, so they are stretched until they do.
     const QRectF extent = ring.boundingRect();
     std::vector<QPointF> centers;
     for (const QPointF& place : ring) {

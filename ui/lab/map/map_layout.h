@@ -30,7 +30,7 @@ struct MapLayout {
 };
 
 /// Arranges up to six image cards in rows, and up to 24 other workers in a ring, a star or two sites. A torus and
-/// larger numbers form a grid, as do more than twelve cards of the playground.
+/// larger numbers form a grid, as do more than twelve cards of the playground or workers on real PCs.
 /// \param nameHeight  The height that a name needs, in pixels.
 MapLayout layOutMap(const Scenario& scenario, MapLayout::Shape shape, const QRectF& bounds, double nameHeight);
 

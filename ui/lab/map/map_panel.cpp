@@ -24,7 +24,8 @@ namespace gossip::ui {
 namespace {
 
 /// An open menu normally swallows a click outside it. If such a click hits a button of the window, this menu triggers
-/// its own item with the same text instead.
+/// its own item with the same text instead. A user who clicks a worker and then the sidebar's "Crash" thus crashes that
+/// worker.
 class ReplicaMenu : public QMenu {
 public:
     using QMenu::QMenu;

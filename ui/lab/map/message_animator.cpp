@@ -14,7 +14,8 @@ constexpr std::size_t kMaxDotsPerBatch = 4;  // Spreads the dots of many workers
 
 void MessageAnimator::add(const std::vector<MessageTrace>& traces, double nowS)
 {
-    // A batch is in the order of the senders, so only an even sample of it is considered.
+    // A batch is in the order of the senders, so taking its first messages would favor the first workers. An even
+    // sample is considered instead. It has up to four candidates per new dot, because the checks below reject some.
     const std::size_t stride = traces.size() / (4 * kMaxDotsPerBatch) + 1;
     const std::size_t limit = std::min(kMaxDots, m_dots.size() + kMaxDotsPerBatch);
     for (std::size_t i = 0; i < traces.size(); ++i) {

@@ -190,6 +190,8 @@ ReplicaPainter::ReplicaPainter(const Scenario& scenario, const DatasetPtr& datas
         m_boundaries.emplace(scenario, dataset);
         return;
     }
+    // What is prepared here decides shape(). A few workers with images get image cards, up to kMaxClassCards workers
+    // with known class counts get class cards, and all others are circles.
     const int workers = effectiveWorkerCount(scenario);
     if (!dataset || workers > MapLayout::kMaxClassCards) {
         return;
@@ -364,6 +366,7 @@ void ReplicaPainter::paintEnlarged(QPainter& painter, const std::array<QRect, 2>
 void ReplicaPainter::paintImageCard(QPainter& painter, int worker, const Appearance& appearance) const
 {
     const double width = MapLayout::kImageCardSize.width();
+    // A factor below 100 makes darker() lighten the color, so the outline gains contrast in both themes.
     const QColor healthyOutline = theme().grid.darker(theme().dark ? 70 : 108);
     painter.setPen(appearance.isHealthy() ? QPen(healthyOutline, 1.0) : QPen(appearance.faultColor, 1.8));
     painter.setBrush(theme().panel);
@@ -431,6 +434,7 @@ void ReplicaPainter::paintClassCard(QPainter& painter, int worker, const Appeara
 
 void ReplicaPainter::paintTile(QPainter& painter, const QRectF& place, const Tile& tile, const WorkerRow* scored) const
 {
+    // The image is painted as a brush, so that it gets the rounded corners of the tile.
     QBrush brush(tile.image);
     brush.setTransform(QTransform::fromTranslate(place.left(), place.top())
                            .scale(place.width() / tile.image.width(), place.height() / tile.image.height()));

@@ -319,6 +319,7 @@ void WorkerMap::paintLinks(QPainter& painter) const
     const LabMoment* shown = moment();
     const Scenario& scenario = m_lab.shownScenario();
     const double latencyMs = shown != nullptr ? shown->status.network.latencyMs : scenario.network.latencyMs;
+    // The links count as slow if a message takes longer than a training step.
     const bool isSlow = scenario.workers.stepMs > 0.0 && latencyMs > scenario.workers.stepMs;
     for (const auto& [a, b] : m_links) {
         const bool isCut = isLinkCut(a, b, shown);

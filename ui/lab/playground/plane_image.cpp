@@ -18,6 +18,8 @@ QList<QRgb> cellColors()
 {
     QList<QRgb> colors;
     for (int cell = 0; cell < 256; ++cell) {
+        // A cell is one byte that holds the log-odds of class 1 in fixed steps. A nat is one unit of their natural
+        // logarithm.
         const double logOdds = (cell - DecisionMap::kUndecided) / DecisionMap::kStepsPerNat;
         const double confidence = std::tanh(std::abs(logOdds) / 2.0);  // The difference of the two probabilities.
         const std::size_t predicted = logOdds > 0.0 ? 1 : 0;
@@ -26,7 +28,7 @@ QList<QRgb> cellColors()
     return colors;
 }
 
-/// The log-odds are enlarged before they get their colors, which keeps the boundary sharp.
+/// Scales the map up to \p side pixels. Interpolating the log-odds, and not their colors, keeps the boundary sharp.
 QImage colorsOfMap(const DecisionMap& map, int side)
 {
     const QImage cells(map.cells.data(), map.side, map.side, map.side, QImage::Format_Grayscale8);

@@ -113,7 +113,8 @@ int firstTarget(LabFault fault, int workerCount)
     return 0;
 }
 
-/// Returns \p worker and those that are disconnected together with it, or none if it is the only worker.
+/// Returns \p worker and those that are disconnected together with it, or none if it is the only worker. A site is cut
+/// off as a whole. Without sites, the first target, which is the middle worker, may take the upper half with it.
 std::vector<int> workersToDisconnect(const Scenario& scenario, int worker, int workerCount, bool isFirstTarget)
 {
     for (const auto& [site, members] : scenario.workers.groups) {

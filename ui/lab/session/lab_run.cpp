@@ -54,6 +54,7 @@ void LabRun::add(const RunUpdate& update)
             addRecord(record);
         }
     }
+    // A preview is a record whose evaluation is still under way. It comes again later, with its scores.
     for (const Record& preview : update.delta.previews) {
         addMeasurements(preview);
     }
@@ -158,6 +159,7 @@ void LabRun::addScores(const Record& record)
     const Metric metric = scenario.evaluation.metric;
     std::optional<double> highest = scoreOf(row, metric);
     for (const WorkerRow& worker : record.workers) {
+        // An empty optional compares below every value, so workers without a score are ignored.
         highest = std::max(highest, scoreOf(worker, metric));
     }
     appendPercent(m_curves.score, row.timeS, scoreOf(row, metric));

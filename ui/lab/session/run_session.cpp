@@ -73,6 +73,7 @@ Result<ScenarioDocument> documentForPcs(const ScenarioDocument& document, const 
 RunSession::RunSession(DatasetLoader& loader, QObject* parent)
     : QObject(parent),
       m_loader(loader),
+      // A SavedSource that is never loaded serves as the empty source: it has one run and ignores all commands.
       m_source(std::make_shared<SavedSource>(QString()))
 {
     m_pollTimer.setInterval(kRunPollMs);

@@ -77,6 +77,7 @@ void setFaultValues(QJsonObject& fault, const QString& text)
     for (const QString& key : faultValueKeys(fault)) {
         fault.remove(key);
     }
+    // NFKC turns the full-width letters, digits and colons of a Japanese input method into ASCII.
     for (const QString& entry : splitEntries(text.normalized(QString::NormalizationForm_KC))) {
         const QString key = entry.section(u':', 0, 0).trimmed();
         const QString value = entry.section(u':', 1).trimmed();

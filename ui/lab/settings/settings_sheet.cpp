@@ -32,6 +32,7 @@ constexpr auto kScheduledFaultsPath = "faults";
 /// Returns true if every word of \p query occurs in one of \p texts.
 bool matchesSettingsQuery(const QString& query, const QStringList& texts)
 {
+    // NFKC makes the full-width and half-width forms of a character match, which both occur in Japanese input.
     const QString all = texts.join(u' ').normalized(QString::NormalizationForm_KC);
     const QStringList words = splitEntries(query.normalized(QString::NormalizationForm_KC), u" ");
     return std::ranges::all_of(words, [&all](const QString& word) { return all.contains(word, Qt::CaseInsensitive); });
@@ -243,6 +244,7 @@ void SettingsSheet::updateEditors(Section& section, const std::vector<FieldInfo>
         }
         return isObsolete;
     });
+    // The remaining editors are in the order of the fields, so a mismatch means that an editor is missing there.
     for (std::size_t i = 0; i < fields.size(); ++i) {
         if (i == section.editors.size() || section.editors[i]->field() != fields[i]) {
             FieldEditor* editor = makeEditor(fields[i]);

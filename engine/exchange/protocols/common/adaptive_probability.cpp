@@ -118,6 +118,7 @@ void AdaptiveProbability::adaptToNetwork(const Worker& worker)
     }
     m_lastStepS = nowS;
     m_pushed = false;
+    // The mean stays 0 until a push outlasts a step. Until then, the link sets no limit.
     if (m_messageS > 0.0) {
         setClamped(kLinkUtilization * m_stepS / m_messageS);
     } else {
@@ -162,6 +163,7 @@ void AdaptiveProbability::onPush(const Worker& worker)
 {
     if (m_options.kind == Kind::network) {
         m_pushed = true;
+        // A message reaches the network only after the protocol's hook has returned, so this excludes the push itself.
         m_queueS = worker.uplinkBusyS();
     }
 }

@@ -285,7 +285,8 @@ void GlobalAverage::gatherMeans(const Worker& worker, std::span<const Message> m
         const std::span<const float> mean = message.rawValues().first(message.valueCount());
         std::ranges::copy(mean, workChunk(collective, message.from, worker.id()).begin());
     }
-    // Compression can leave negative zeros in this worker's own chunk. Adding zero makes them positive.
+    // Compression can leave negative zeros in this worker's own chunk, but an 8-bit integer on the wire has none.
+    // Adding zero makes them positive, as they are for receivers on other PCs.
     for (float& value : workChunk(collective, worker.id(), worker.id())) {
         value += 0.0F;
     }
@@ -445,6 +446,7 @@ void GlobalAverage::announce(Worker& worker)
 
 bool GlobalAverage::isNewer(const Membership& other) const
 {
+    // The sets only break a tie between equal versions, so that all workers choose the same membership.
     return std::tie(m_members->version, m_members->workers) < std::tie(other.version, other.workers);
 }
 

@@ -100,6 +100,7 @@ bool NeighborRounds::tryMix(Worker& worker)
     }
     const std::span<float> x = worker.parameters();
     if (worker.timeoutS() > 0.0) {
+        // Only a timeout lets workers skip late neighbors, which shifts the global mean; see MixingBalance.
         m_balance.begin(x);
     }
     for (const Topology::Weight& column : row) {

@@ -152,6 +152,8 @@ void PairExchange::resolveOffer(Worker& worker, const Message& message)
 {
     if (m_offerOpen && message.from == m_partner && pairHeaderOf(message).round == m_round) {
         if (worker.timeoutS() > 0.0) {
+            // The factor 2 is a margin for varying response times. A larger one would delay the next offer after a
+            // loss, and a smaller one would let more offers overlap with a late answer.
             const double responseS = worker.nowS() - m_offeredS;
             m_offerLifetimeS = std::max(worker.timeoutS(), 2.0 * responseS);
         } else {

@@ -18,7 +18,7 @@ namespace gossip {
 /// the workers apart. That period adapts to the observed response times.
 ///
 /// The sum is not preserved if an answer is lost permanently (best-effort delivery, non-finite values, a crash of the
-/// sender). WorkerGroup::incompleteExchanges() counts these cases.
+/// sender). GroupView::incompleteExchanges() counts these cases.
 class PairExchange : public Protocol {
 public:
     /// The first kind is that of Protocol::sendState(), which sends no header.

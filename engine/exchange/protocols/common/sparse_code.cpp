@@ -268,6 +268,7 @@ double expectedSparseBytes(std::size_t count, std::size_t size)
     // The gaps are about geometric, so their unary part continues with a fixed probability.
     const double continues = std::pow(1.0 - double(count) / double(size), std::ldexp(1.0, int(lowBits)));
     const double gapBits = lowBits + 1.0 / (1.0 - continues);
+    // The gamma code of n takes 2 · highestBit(n) + 1 bits. Every level is assumed to be 1, which takes one bit.
     constexpr double kSignAndLevelBits = 2.0;
     const double headerBits = kStepBits + 2.0 * highestBit(count + 1) + 1.0;
     return std::ceil((headerBits + double(count) * (gapBits + kSignAndLevelBits)) / 8.0);

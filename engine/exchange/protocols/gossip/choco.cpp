@@ -271,6 +271,7 @@ void Choco::applyDifferences(NeighborState& neighbor) const
         const bool isNewerThanCopy = header.round > neighbor.round;
         if (isNewerThanCopy) {
             const bool fitsCopy = !neighbor.copy.empty() && header.baseRound == neighbor.round;
+            // The copy stops at this worker's round, because mixing with a later copy would make the mean drift.
             if (!fitsCopy || neighbor.round >= m_round) {
                 break;
             }

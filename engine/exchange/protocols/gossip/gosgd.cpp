@@ -70,6 +70,7 @@ void GoSgd::handle(Worker&, const Notice& notice)
 
 void GoSgd::sendState(Worker& worker, int rejoiner)
 {
+    // The answer is an ordinary push, so it gives the rejoiner a sum-weight and counts against a traffic budget.
     if (m_probability.hasToken(worker)) {
         push(worker, {.to = rejoiner});
     }

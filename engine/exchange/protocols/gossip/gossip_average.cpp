@@ -62,6 +62,7 @@ public:
         }
         constexpr std::size_t kMaxKept = 64;  // Older messages have no measurable share in the staleness.
         if (m_inbox.size() > kMaxKept) {
+            // The first message must stay, because it holds the merged values.
             m_inbox.erase(m_inbox.begin() + 1);
         }
     }

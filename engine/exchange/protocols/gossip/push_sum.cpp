@@ -167,6 +167,8 @@ void PushSum::pushToNextPeer(Worker& worker)
     if (to == worker.id()) {
         return;
     }
+    // Without a timeout, the receiver would wait forever for a skipped push. Otherwise skipping is harmless, because
+    // the sender keeps the weight.
     const bool shouldSend = waitsForever(worker) || (worker.canReach(to) && worker.linkIsFree());
     if (!shouldSend) {
         return;

@@ -66,6 +66,8 @@ public:
             if (pushPeriod > 0) {
                 return 1.0 / pushPeriod;
             }
+            // Below the default density, the pushes become rarer in proportion, so that their traffic shrinks along
+            // with that of the updates.
             return std::min(1.0, density / kDefaultDensity) / kDefaultPushPeriod;
         }
     };
@@ -105,6 +107,7 @@ private:
 
     /// Returns the number of steps after which a gap in a peer's updates, or its silence, counts as a loss. Until then,
     /// the updates may just have overtaken each other.
+    /// It is one round trip plus a chosen margin, which trades needless repairs against late ones.
     [[nodiscard]] float lossTimeoutSteps() const { return 20.0F + 2.0F * delaySteps(); }
 
     [[nodiscard]] bool wantsModels() const { return !m_recent.empty(); }
@@ -333,6 +336,8 @@ void UpdateGossip::noteMissedUpdates(Worker& worker)
 
 void UpdateGossip::askForModels(Worker& worker, std::uint32_t missedSteps)
 {
+    // bit_width() is the log₂ of rule 3. The added 2 asks for one halving even if no gap is known, as with a peer that
+    // is merely silent.
     m_modelsWanted = std::max(m_modelsWanted, 2 * std::uint32_t(std::bit_width(missedSteps)) + 2);
     m_recent.resize(worker.parameters().size());
 }

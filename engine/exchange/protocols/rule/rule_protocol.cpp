@@ -156,6 +156,7 @@ public:
             }
         }
         if (m_weight && (notice.kind == Notice::crashed || notice.kind == Notice::rejoined)) {
+            // The notice of a crash has the weight 0, so this also discards the weight of a crashed worker.
             m_weight = std::min(notice.weight.value(), kMaxWeight);
         } else if (notice.kind == Notice::returned) {
             // Without its header, the message is mixed by weight and not shown to the rule.
@@ -244,6 +245,7 @@ private:
             lua_newtable(lua());
             luaL_setfuncs(lua(), kAccess.data(), 0);
             lua_setmetatable(lua(), -2);
+            // The mode "t" accepts only source text. Lua does not verify bytecode, which could escape the sandbox.
             if (luaL_loadbufferx(lua(), m_source.data(), m_source.size(), kChunkName, "t") != LUA_OK) {
                 lua_error(lua());
             }
@@ -435,6 +437,8 @@ private:
                              "missing brackets."),
                  {name});
         }
+        // Lua calls the outer local variables that a function uses its upvalues. _ENV is the one through which it
+        // reaches the global variables.
         for (int i = 1; const char* kept = lua_getupvalue(lua(), 3, i); ++i) {
             lua_pop(lua(), 1);
             if (std::string_view(kept) != "_ENV") {

@@ -74,6 +74,7 @@ void* Sandbox::allocate(void* sandbox, void* block, std::size_t oldBytes, std::s
     }
     const bool isNewText = block == nullptr && oldBytes == LUA_TSTRING;
     self.m_hasRefusedText = isNewText && bytes > kMaxTextBytes;
+    // m_bytes includes garbage, so the factor leaves a margin within which checkMemory() can collect it first.
     const bool isFarOverLimit = bytes > held && self.m_bytes + bytes > 3 * self.memoryLimit();
     if (self.m_hasRefusedText || isFarOverLimit) {
         return nullptr;

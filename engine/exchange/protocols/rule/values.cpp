@@ -251,6 +251,7 @@ int sortedPairs(Sandbox& sandbox)
         lua_rawseti(lua, 2, ++position);
     }
     lua_pushinteger(lua, 0);
+    // The table, its sorted keys and the position 0 become the three upvalues (captured variables) of nextPair().
     lua_pushcclosure(lua, nextPair, 3);
     return 1;
 }

@@ -68,6 +68,7 @@ private:
         const std::span<const float> x = worker.parameters();
         m_sum.assign(x.begin(), x.end());
         addScaled(m_sum, m_base, -1.0F);
+        // The base moves even if the push is later lost or dropped. Those steps then never reach the server.
         setBase(x);
         return m_sum;
     }

@@ -44,6 +44,7 @@ public:
     void handle(Worker& worker, const Notice& notice) override
     {
         if (notice.kind == Notice::driftEnded && sharesGradients(worker)) {
+            // This worker's model may now differ from the others, and only a new group averages its parameters.
             requestNewGroup();
         }
         GlobalAverage::handle(worker, notice);

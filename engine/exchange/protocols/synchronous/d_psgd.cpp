@@ -9,6 +9,7 @@ namespace gossip {
 
 namespace {
 
+/// The version is always 0, because D-PSGD compares groups only by their precedence and their workers.
 std::shared_ptr<const Membership> groupOf(const WorkerSet& workers)
 {
     return Membership::make(0, Membership::precedenceOf(workers), workers);

@@ -17,6 +17,7 @@ namespace {
 /// A multiplicative hash. The rotation keeps two changes of sign from canceling out.
 std::uint32_t checksumOfModel(std::span<const float> x)
 {
+    // This is the usual prime near 2³² divided by the golden ratio (Knuth's multiplicative hashing).
     constexpr std::uint32_t kMultiplier = 0x9E3779B1U;
     std::uint32_t checksum = 1;
     for (const float value : x) {
@@ -122,7 +123,9 @@ private:
 void SparseBroadcast::beforeStep(Worker& worker)
 {
     startIfNew(worker);
-    // A separate gradient point also lets a newer model be adopted during the step.
+    // If all residuals had been sent, the model would be s + Σ_j e_j/M. A worker knows only its own term, and adds it
+    // so that its gradient takes account of the progress that it has not sent yet. A separate gradient point also lets
+    // a newer model be adopted during the step.
     worker.setGradientPoint(worker.parameters(), m_residual, 1.0F / float(worker.workers()));
 }
 
@@ -248,6 +251,8 @@ void SparseBroadcast::receive(Worker& worker, Message message)
     } else if (kind == Kind::modelRequest && version < m_version && hasRoomToSend(worker)) {
         sendState(worker, message.from);
     } else if (message.isWhole() && version > m_version && checksumOfModel(message.rawValues()) == version.checksum) {
+        // The checksum has ruled out a corrupt model. This worker's pending q is dropped without returning to e; it is
+        // part of the progress that the older model loses.
         std::ranges::copy(message.rawValues(), m_shared.begin());
         beginVersion(worker, version);
     }

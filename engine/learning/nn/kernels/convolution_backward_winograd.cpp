@@ -151,6 +151,8 @@ private:
 ConvolutionSizes transposedSizes(const ConvolutionSizes& s)
 {
     FusedConvolution::FusedLayers parts;
+    // An input pixel affects outputs up to kernel − 1 away, and the forward padding already supplies a part of that
+    // border.
     parts.convolution = {.kind = LayerKind::convolution, .kernel = s.kernel, .padding = s.kernel - 1 - s.padding};
     parts.shape.in = {s.convOut.channels, s.convOut.height, s.convOut.width};
     parts.shape.out = parts.out = {s.in.channels, s.in.height, s.in.width};

@@ -165,7 +165,9 @@ GOSSIP_KERNEL void sumSomeWeights(const WeightGradientArgs& s, const float* src,
     }
 }
 
-/// Builds the dispatch table of sumSomePixels(), indexed by (pixels − 1) × kBlocks + blocks − 1.
+/// Builds the dispatch table of sumSomePixels(), indexed by (pixels − 1) × kBlocks + blocks − 1. Here and in
+/// placeTable(), entries whose sums would not fit into the registers are never called. std::min() fills them with an
+/// existing kernel, so that no code is generated for them.
 template <std::size_t N, std::size_t... Index>
 constexpr auto pixelTable(std::index_sequence<Index...>)
 {

@@ -124,6 +124,7 @@ void copyTransposed(const float* from, std::size_t fromStep, float* to, std::siz
 template <class T = float>
 Tensor allocateScratch(ProgramBuilder& builder, std::size_t count)
 {
+    // The tensor is measured in floats. The additional one rounds the division up, and keeps it from being empty.
     return builder.allocate(plainLayout({Dims::value_type(count * sizeof(T) / sizeof(float) + 1)}));
 }
 

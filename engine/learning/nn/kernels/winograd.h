@@ -76,6 +76,7 @@ GOSSIP_KERNEL void transformSquares(std::size_t count, const float* from, TileSt
             for (std::size_t x = 0; x < Matrix.size(); ++x) {
                 Floats sum;
                 combine(Matrix[x], row, sum);
+                // Subtracting a zero vector broadcasts the scalar to all lanes. The comparison preserves NaN.
                 *reinterpret_cast<Floats*>(to + y * written.row + x * written.column) =
                     sum < lowerBound ? lowerBound - Floats{} : sum;
             }
@@ -99,6 +100,7 @@ void transform(std::size_t lanes, std::size_t count, const float* from, TileStri
 /// the same cache set.
 constexpr std::size_t paddedStride(std::size_t floats)
 {
+    // kMaxLanes floats are one cache line of 64 bytes, and `| 1U` raises an even number of lines to the next odd one.
     return ((floats + kMaxLanes - 1) / kMaxLanes | 1U) * kMaxLanes;
 }
 

@@ -28,6 +28,7 @@ GOSSIP_KERNEL void drawMask(DropoutKey key, std::uint64_t first, std::size_t blo
             {std::uint32_t(key.seed), std::uint32_t(key.seed >> 32)});
         GOSSIP_UNROLL
         for (std::size_t k = 0; k < kPhiloxWords; ++k) {
+            // The threshold is rate · 2³², so a uniform 32-bit word lies below it with the probability `rate`.
             mask[i * kPhiloxWords + k] = words[k] < threshold ? 0.0F : scale;
         }
     }

@@ -86,6 +86,8 @@ public:
         const auto blocks = std::size_t(out.blocks());
         std::fill_n(frame.at(m_locations.diffWeights), blocks * m_sizes.terms() * n, 0.0F);
         if (m_diffBias) {
+            // Whole vectors may reach past the last bias. That is safe, because ParameterTable pads every tensor to a
+            // cache line.
             std::fill_n(frame.at(*m_diffBias), blocks * n, 0.0F);
         }
         for (std::size_t image = 0; image < std::size_t(m_sizes.images); ++image) {

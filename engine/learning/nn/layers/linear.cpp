@@ -85,6 +85,8 @@ Tensor Linear::forwardTraining(ProgramBuilder& builder, const Tensor& src)
     m_sizes = sizes(src);
     const Layout anyWeights = anyLayout(m_sizes.weights);
     const Layout anyDst = anyLayout(m_sizes.dst);
+    // Here and in backward(), each triple is a candidate for the layouts of the input, the weights and the output.
+    // Those that keep the present layouts come first, because they need no reorder step.
     m_forward = productForward(builder.engine(), m_sizes, Pass::training, m_relu,
                                {{src.layout, anyWeights, anyDst}, {anyLayout(m_sizes.src), anyWeights, anyDst}});
     builder.recordImplementation(m_name + " forward", m_forward.impl_info_str());
@@ -107,6 +109,7 @@ Tensor Linear::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wan
     builder.recordImplementation(m_name + " backward weights", weightsPass.impl_info_str());
     appendProductBackwardWeights<dnnl::inner_product_backward_weights>(builder, weightsPass, m_src, diffDst,
                                                                        m_parameters);
+    // Dropping the tensor lets later steps reuse its memory in the arena.
     m_src = {};
     if (!wantsDiffSrc) {
         return {};

@@ -56,7 +56,8 @@ GOSSIP_KERNEL void scaleColumn(ChannelColumn column, const float* x, const float
             *reinterpret_cast<NormVector*>(to + i) =
                 value + t.diffScale * *reinterpret_cast<const NormVector*>(diff + i);
         } else {
-            // The comparison preserves NaN, so that divergence is detected.
+            // The comparison preserves NaN, so that divergence is detected. Subtracting a zero vector broadcasts the
+            // scalar to all lanes.
             *reinterpret_cast<NormVector*>(to + i) = value < lowerBound ? lowerBound - NormVector{} : value;
         }
     }
@@ -121,6 +122,8 @@ private:
     void forEachColumn(const Frame& frame, std::size_t image, Visit visit) const
     {
         for (std::size_t c = 0; c < m_paddedChannels; c += kNormLanes) {
+            // A tensor is stored as [image][block of `step` channels][pixel][channel within the block], and c − lane is
+            // the first channel of the block.
             const std::size_t lane = c % m_column.step;
             visit((image * m_paddedChannels + c - lane) * m_column.pixels + lane,
                   frame.at<ChannelTerms>(m_terms) + c / kNormLanes);

@@ -89,6 +89,8 @@ public:
             }
             const float total = logSumOfExponentials(logits);
             for (std::size_t k = 0; k < m_classes; ++k) {
+                // The exponentials of the defect types now add up to 1. A softmax over all logits therefore gives
+                // P(good), and P(defect) · P(type given a defect) for each type.
                 logits[k] = k == m_goodClass ? -defectLogOdds : logits[k] - total;
             }
             if (m_isTraining) {

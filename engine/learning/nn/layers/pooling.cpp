@@ -18,7 +18,7 @@ std::vector<LayerField> poolingFields()
 
 Result<LayerShape> poolingShape(const LayerContext& context)
 {
-    // With padding of more than half the kernel, some windows would cover no input pixel.
+    // As in PyTorch, the padding is at most half the kernel. Every window then covers an input pixel.
     GOSSIP_TRY_ASSIGN(const ImageShape out, context.slideWindow(context.in.channels, context.spec.kernel / 2));
     return LayerShape{context.in, out};
 }

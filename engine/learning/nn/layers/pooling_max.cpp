@@ -20,6 +20,7 @@ GOSSIP_KERNEL void takeLarger(const float* pixel, int position, typename Lanes<N
 {
     const auto values = *reinterpret_cast<const typename Lanes<N>::Floats*>(pixel);
     const auto isLarger = values > largest;
+    // Adding a scalar to a zero vector broadcasts it to all lanes. Unlike in global pooling, NaN never wins here.
     from = isLarger ? typename Lanes<N>::Ints{} + position : from;
     largest = isLarger ? values : largest;
 }

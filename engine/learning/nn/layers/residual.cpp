@@ -167,6 +167,7 @@ ResidualBranches residualBranches(const LayerSpec& block, const ImageShape& in, 
         }
     };
     ResidualBranches branches;
+    // The names are those of torchvision, so that its weights can be imported. Hence "bn" for a group normalization.
     append(branches.main, 3, ".conv1", ".bn1");
     branches.main.layers.push_back({.kind = LayerKind::relu});
     branches.main.shapes.push_back({out, out});

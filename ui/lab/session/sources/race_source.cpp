@@ -11,6 +11,7 @@ namespace {
 /// Returns the pace for a race of \p scenario. A short race is shown in slow motion.
 double racePace(const Scenario& scenario)
 {
+    // The pace is in simulated seconds per real second. It stretches a race to kMinShownS, as far as kMinPace allows.
     constexpr double kMinShownS = 15.0;
     constexpr double kMinPace = 0.2;
     const double limitS = scenario.stop.seconds;

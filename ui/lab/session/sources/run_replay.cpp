@@ -79,6 +79,8 @@ WorkerState RunReplay::stateOf(const WorkerRow& row) const
     if (m_diverged.contains(row.worker)) {
         return WorkerState::diverged;
     }
+    // The row says only that the worker is not alive, so the cause is inferred. A real PC can be down without an
+    // injected fault. On one PC, a worker whose crash has ended is still rejoining.
     if (m_activeFaults.isDown(row.worker) || m_files.scenario.clock == Clock::distributed) {
         return WorkerState::crashed;
     }
