@@ -225,7 +225,7 @@ Result<ProcessedImage> decodeAndProcess(std::span<const std::uint8_t> file, Imag
         GOSSIP_TRY(image->decode());
         return processImage(*image, size, fit, crop);
     } catch (const std::bad_alloc&) {
-        return error(GOSSIP_TEXT("There is not enough memory for this image"));
+        return error(GOSSIP_TEXT("There is not enough memory for this image"), {}, FailureKind::memory);
     }
 }
 

@@ -8,6 +8,7 @@
 #include "engine/core/mutex.h"
 
 #include <algorithm>
+#include <atomic>
 #include <bit>
 #include <chrono>
 #include <cmath>
@@ -258,9 +259,10 @@ DecodedImages SampleCollector::finish()
     return std::move(m_images);
 }
 
-/// \param allRead  Set to false if a file could not be read; that may be temporary, so the result must not be cached.
+/// \param allRead  Set to false if a file could not be read, or not be decoded for lack of memory. That may be
+/// temporary, so the result must not be cached.
 Result<DecodedImages> decodeAllImages(const ImageFiles& files, const ImportSpec& options, const LoadProgress& progress,
-                                      bool& allRead)
+                                      std::atomic<bool>& allRead)
 {
     GOSSIP_TRY_ASSIGN(const ImageSize size, chooseSampleSize(files, options));
     const std::size_t count = files.files().size();
@@ -274,6 +276,9 @@ Result<DecodedImages> decodeAllImages(const ImageFiles& files, const ImportSpec&
             samples.add(number, std::move(*processed));
         } else {
             samples.reject(number, processed.error());
+            if (processed.error().kind == FailureKind::memory) {
+                allRead = false;
+            }
         }
     });
     const Result<void> visited = files.visit(all, [&](std::size_t number, ImageContent content) {
@@ -329,7 +334,7 @@ Result<DecodedImages> decodeImages(const ImageFiles& files, const std::string& s
     if (std::optional<DecodedImages> kept = readImageCache(entry, key, files.files().size())) {
         return std::move(*kept);
     }
-    bool allRead = true;
+    std::atomic<bool> allRead = true;
     GOSSIP_TRY_ASSIGN(DecodedImages images, decodeAllImages(files, options, progress, allRead));
     if (allRead) {
         const Result<void> written = writeImageCache(entry, key, images);

@@ -51,19 +51,18 @@ private:
             return {};
         }
         fs::directory_iterator entries(m_root / folder, failure);
-        if (failure) {
-            if (folder.empty()) {
-                return error(GOSSIP_TEXT("Cannot read %1: %2"), {m_root.string(), failure.message()});
-            }
-            builder.addFolderError(
-                {GOSSIP_TEXT("The folder %1 cannot be read: %2"), {folder.string(), failure.message()}});
-            return {};
-        }
         m_ancestors.push_back(real);
         for (; !failure && entries != fs::directory_iterator(); entries.increment(failure)) {
             GOSSIP_TRY(addEntry(*entries, folder / entries->path().filename()));
         }
         m_ancestors.pop_back();
+        if (!failure) {
+            return {};
+        }
+        if (folder.empty()) {
+            return error(GOSSIP_TEXT("Cannot read %1: %2"), {m_root.string(), failure.message()});
+        }
+        builder.addFolderError({GOSSIP_TEXT("The folder %1 cannot be read: %2"), {folder.string(), failure.message()}});
         return {};
     }
 

@@ -63,7 +63,9 @@ std::string usualClass(std::span<const Sample> samples, const ImportSpec& option
 {
     std::map<std::string, std::size_t> counts;
     for (const Sample& sample : samples) {
-        ++counts[sample.foundClass];
+        if (sample.isUsable()) {
+            ++counts[sample.foundClass];
+        }
     }
     std::vector<std::string> names;
     for (const auto& [name, count] : counts) {

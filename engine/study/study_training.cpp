@@ -56,6 +56,15 @@ StopSpec trainingBudgetOf(const Scenario& scenario)
     return {.steps = std::uint64_t(stepsInTime)};
 }
 
+/// Returns one of \p parts equal shares of a step limit. A limit never becomes 0, which would mean that there is none.
+std::uint64_t shareOfSteps(std::uint64_t steps, int parts)
+{
+    if (steps == 0) {
+        return 0;
+    }
+    return std::max<std::uint64_t>(steps / std::uint64_t(parts), 1);
+}
+
 /// Returns a scenario in which one worker trains the model of \p scenario, with one worker's share of the steps.
 Scenario withSingleWorker(const Scenario& scenario)
 {
@@ -71,8 +80,7 @@ Scenario withSingleWorker(const Scenario& scenario)
     single.protocol.id = "isolated";
     single.workers.count = 1;
     single.workers.stepMs = 1.0;
-    single.stop = {.epochs = scenario.stop.epochs,
-                   .steps = scenario.stop.steps / std::uint64_t(scenario.workers.count)};
+    single.stop = {.epochs = scenario.stop.epochs, .steps = shareOfSteps(scenario.stop.steps, scenario.workers.count)};
     return single;
 }
 
@@ -239,7 +247,7 @@ Scenario armScenario(Scenario scenario, StudyArm arm, bool hasSites)
         constexpr int kMaxBatch = 512;
         const int batches = std::clamp(kMaxBatch / scenario.training.batch, 1, scenario.workers.count);
         single.training.batch *= batches;
-        single.stop.steps = scenario.stop.steps / std::uint64_t(batches);
+        single.stop.steps = shareOfSteps(scenario.stop.steps, batches);
     }
     return single;
 }

@@ -50,7 +50,7 @@ std::optional<int> randomNeighbor(Worker& worker)
 
 std::optional<int> randomNeighbor(Worker& worker, double probability)
 {
-    // Draw even if p is 0 or 1, so that a worker's choice of peers does not depend on the history of p.
+    // Draw even if p is 0 or 1, so that these limits use the random stream just as the values next to them do.
     if (worker.random().uniform() < probability) {
         return randomNeighbor(worker);
     }

@@ -62,8 +62,7 @@ public:
     [[nodiscard]] bool isInLastSteps() const { return m_shared.steps.mayRunOut(workers()); }
 
     /// Returns the status, consistent with one set of active faults. The caller fills in the state and the time from
-    /// the
-    /// scheduler.
+    /// the scheduler.
     [[nodiscard]] RunStatus status(double nowS) const;
     [[nodiscard]] std::vector<WorkerStatus> statuses() const;
     [[nodiscard]] std::vector<std::vector<int>> islands() const;  ///< See islandsOf().

@@ -217,6 +217,18 @@ private Q_SLOTS:
                  std::string(R"(dataset.import.leave_out=["wear","heat","random"])"));
     }
 
+    void rowsWithoutAClassDoNotHideALeak()
+    {
+        // The flag tells the most frequent class from the three others, but not those from each other.
+        const QByteArray csv = table("x,reworked,class", [](int i) {
+            const QByteArrayList endings{",0,", ",0,", ",0,", ",0,a", ",0,a", ",1,b", ",1,c", ",1,d"};
+            return QByteArray(text(i * 37 % 101) + endings[i % 8]);
+        });
+        const std::vector<Question> questions = manifestFor(csv)->questions;
+        QCOMPARE(questions.size(), std::size_t(1));
+        QCOMPARE(questions[0].choices.at(1).settings.at(0), std::string("dataset.import.leave_out=[\"reworked\"]"));
+    }
+
     void aCommaThatMaySeparateThousandsIsAskedAbout()
     {
         const QByteArray csv = table("force\tresult", [](int i) {

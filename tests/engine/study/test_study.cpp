@@ -7,6 +7,7 @@
 #include "engine/scenario/parser.h"
 #include "engine/study/more_detail.h"
 #include "engine/study/study_driver.h"
+#include "engine/study/study_training.h"
 #include "tests/support/sample_studies.h"
 
 #include <QTemporaryDir>
@@ -26,6 +27,15 @@ using namespace gossip::test;
 class TestStudy : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void fewerStepsThanWorkersStillLimitEveryArm()
+    {
+        Scenario scenario;
+        scenario.workers.count = 3;
+        scenario.stop = {.steps = 2};
+        QCOMPARE(study::armScenario(scenario, StudyArm::local).stop.steps, std::uint64_t(1));
+        QCOMPARE(study::armScenario(scenario, StudyArm::centralized, false).stop.steps, std::uint64_t(1));
+    }
+
     void theVerdictFollowsFromTheAnswersAndTheHeadlineFromItsBar()
     {
         for (const SampleStudyKind& kind : kSampleStudyKinds) {

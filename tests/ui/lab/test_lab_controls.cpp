@@ -2,6 +2,7 @@
 // Labels: threads
 #include "engine/exchange/protocols/registration.h"
 #include "tests/ui/support/user.h"
+#include "ui/common/forms/scenario_form.h"
 #include "ui/common/session/dataset_loader.h"
 #include "ui/common/theme/theme.h"
 #include "ui/lab/lab_page.h"
@@ -52,6 +53,17 @@ private Q_SLOTS:
         QCoreApplication::setOrganizationName("gossiplab");
         QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_folder.path());
         QVERIFY(registerProtocol(makeEntry<Timed>({.id = "timed", .label = "Timed", .help = "Does nothing."})));
+    }
+
+    void aBackboneCanBeChosenAndRemovedAgain()
+    {
+        Scenario scenario;
+        scenario.stop.seconds = 1.0;
+        const auto chosen = withField(ScenarioDocument(scenario), "model.backbone", "\"dinov2-small\"");
+        QVERIFY(chosen);
+        const auto removed = withField(*chosen, "model.backbone", "\"\"");
+        QVERIFY(removed);
+        QCOMPARE(removed->scenario().model.id, scenario.model.id);
     }
     void cleanup() { BackgroundJob::waitForPendingWork(); }
 

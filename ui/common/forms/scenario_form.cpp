@@ -86,7 +86,7 @@ Settings ringOfLinks(Scenario scenario)
     return {"topology.edges=" + fieldValue(scenario, "topology.edges")};
 }
 
-/// Returns the settings that must change along with the backbone: no augmentation, and a head that fits.
+/// Returns the settings that must change along with the backbone: no augmentation, and a model that fits.
 Settings adaptToBackbone(Scenario scenario, const std::string& backbone)
 {
     Settings settings;
@@ -96,7 +96,8 @@ Settings adaptToBackbone(Scenario scenario, const std::string& backbone)
         settings.emplace_back("training.augment={}");
     }
     if (!checkHeadCompatibility(scenario)) {
-        settings.push_back(std::string("model.id=") + kPatchHead);
+        const std::string model = backbone.empty() ? ModelSpec().id : kPatchHead;
+        settings.push_back("model.id=" + model);
         settings.emplace_back("model.init=");
     }
     return settings;

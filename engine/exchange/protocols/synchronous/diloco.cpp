@@ -17,8 +17,8 @@ namespace {
 /// θ − x. Each worker keeps its own inner optimizer state. Messages: as for local SGD.
 ///
 /// A worker that adopts another worker's parameters starts without outer momentum; the gap between its θ and the
-/// others' then shrinks by a factor of about √(γ (1 − η)) per round. All get the same mean x, so the gap follows d ← (1
-/// − η)((1 + γ) d − γ d_before), and that factor is the modulus of this recurrence's complex roots.
+/// others' then shrinks by a factor of about √(γ (1 − η)) per round. All get the same mean x, so the gap follows
+/// d ← (1 − η)((1 + γ) d − γ d_before), and that factor is the modulus of this recurrence's complex roots.
 class Diloco : public GlobalAverage {
 public:
     struct Options {

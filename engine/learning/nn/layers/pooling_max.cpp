@@ -103,8 +103,8 @@ struct OutputRange {
 OutputRange outputsInsideInput(const MaxPoolingShape& s, int kx)
 {
     const int before = s.padding - kx;  // How far this column of the first window lies left of the input.
-    return {before > 0 ? (before + s.stride - 1) / s.stride : 0,
-            std::min(s.outWidth, (s.inWidth - 1 + before) / s.stride + 1)};
+    const auto outputsLeftOf = [&](int x) { return (std::max(x + before, 0) + s.stride - 1) / s.stride; };
+    return {outputsLeftOf(0), std::min(s.outWidth, outputsLeftOf(s.inWidth))};
 }
 
 /// \tparam Adds  true if windows overlap or skip pixels. The gradient is then added to a zeroed diffSrc instead of

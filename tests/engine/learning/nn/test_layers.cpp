@@ -101,6 +101,7 @@ const std::vector<Case>& cases()
         {"max pooling", {convolution(6, 3), maxPool(2), linear(4)}, {1, 10, 10}, 3},
         {"max pooling with a rest", {convolution(10, 3), maxPool(2), linear(4)}, {3, 11, 9}, 2},
         {"max pooling overlapping, padded", {convolution(5, 3), maxPool(3, 2, 1), linear(4)}, {2, 11, 11}, 3},
+        {"max pooling of one column", {convolution(16, 3), maxPool(3, 2, 1), linear(4)}, {1, 6, 3}, 2},
         {"max pooling behind relu", {convolution(6, 3), kRelu, maxPool(2), linear(4)}, {1, 10, 10}, 5},
         {"max pooling overlapping behind relu", {convolution(8, 3), kRelu, maxPool(3, 1, 1), linear(4)}, {1, 8, 8}, 4},
         {"max pooling of 3 with a rest", {convolution(12, 3), maxPool(3), linear(4)}, {1, 13, 12}, 2},
