@@ -62,6 +62,7 @@ void RunMessages::addRemedies()
     constexpr int kMaxButtons = 2;
     int count = 0;
     for (const Remedy& remedy : m_sessions.lab.control().failure()->remedies) {
+        // A button starts the run anew, which neither resumes it nor finds its data.
         const bool isOffered = remedy.action == Remedy::Action::change || remedy.action == Remedy::Action::chooseFolder;
         if (isOffered && count < kMaxButtons) {
             ++count;

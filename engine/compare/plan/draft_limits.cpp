@@ -15,7 +15,7 @@ namespace gossip::compare {
 
 namespace {
 
-/// Makes runs with faults go on to their end and only time the target, because a fault can take it away again.
+/// Makes runs with faults go on past their target accuracy, because a later fault can take it away again.
 Result<void> runThroughFaults(PlanDraft& draft)
 {
     const StopSpec& stop = draft.common().stop;

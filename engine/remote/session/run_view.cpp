@@ -79,6 +79,7 @@ void serializeViewEvent(Archive& archive, Event& event)
     archive(kind, event.subject, event.detail);
     if (archive.isLoading()) {
         event = parseEvent(event.timeS, kind, event.subject, event.detail);
+        // Only a rule prints, and rules do not run on several PCs.
         archive.require(event.kind != EventKind::unknown && event.kind != EventKind::printed);
     }
 }

@@ -221,8 +221,9 @@ private Q_SLOTS:
     {
         // The flag tells the most frequent class from the three others, but not those from each other.
         const QByteArray csv = table("x,reworked,class", [](int i) {
-            const QByteArrayList endings{",0,", ",0,", ",0,", ",0,a", ",0,a", ",1,b", ",1,c", ",1,d"};
-            return QByteArray(text(i * 37 % 101) + endings[i % 8]);
+            const QByteArrayList endings{",0,",  ",0,",  ",0,",  ",0,",  ",0,",  ",0,a",
+                                         ",0,a", ",0,a", ",0,a", ",1,b", ",1,c", ",1,d"};
+            return QByteArray(text(i * 37 % 101) + endings[i % 12]);
         });
         const std::vector<Question> questions = manifestFor(csv)->questions;
         QCOMPARE(questions.size(), std::size_t(1));

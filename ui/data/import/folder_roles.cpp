@@ -157,6 +157,7 @@ void FolderRoles::chooseRole(std::size_t level)
     }
     const FolderRole before = import.levels[level];
     const FolderRole chosen = m_boxes[level]->role();
+    // Several levels can name the part or be ignored. Any other role is swapped with the level that has it.
     if (chosen != FolderRole::part && chosen != FolderRole::ignore) {
         std::ranges::replace(import.levels, chosen, before);
     }

@@ -60,6 +60,7 @@ bool suitsClassImages(const Scenario& scenario, const Dataset& dataset)
     constexpr std::size_t kMaxClassImages = 10;
     const PartitionKind kind = scenario.dataset.partition.kind;
     const bool isDividedByClass = kind == PartitionKind::groups || kind == PartitionKind::labels;
+    // With IID data, all cards look alike. Digits still say at a glance what is being learned.
     const bool isIidDigits = kind == PartitionKind::iid && scenario.dataset.id == "digits";
     return (isDividedByClass || isIidDigits) && dataset.classNames.size() <= kMaxClassImages;
 }

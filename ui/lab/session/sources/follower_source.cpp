@@ -42,6 +42,7 @@ bool FollowerSource::drain()
         m_nextFrameDeadline.setRemainingTime(kFrameTimeoutMs);
     }
     const RunState shownState = run.latest.status.state;
+    // The other outcomes wait for the timeout: a stalled run may go on, and a failed one may lack a final record.
     const bool hasLastFrame = shownState == RunState::finished || shownState == RunState::stopped;
     const bool isOver = hasEnded && (hasLastFrame || m_hasLeft || m_nextFrameDeadline.hasExpired());
     // The leader's last frame will not come, so the view ends with this PC's own final record.
