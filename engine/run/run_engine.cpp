@@ -319,6 +319,7 @@ void RunEngine::halt()
 EndReason RunEngine::finalEndReason(const FinalModels& models) const
 {
     const EndReason reason = m_scheduler->endReason();
+    // Divergence is a result even without an evaluation, so it is kept.
     if (models.isBrief && reason != EndReason::diverged) {
         return EndReason::requested;  // Without its whole evaluation, a run at its limit is not finished.
     }

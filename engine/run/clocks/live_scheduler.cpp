@@ -258,7 +258,9 @@ void LiveScheduler::controlLoop(const std::stop_token& stop)
 /// \return False if there was nothing to do.
 bool LiveScheduler::processNext()
 {
-    const bool hasFailed = m_end == EndReason::diverged;  // A worker revived now would never step.
+    // Once all workers have diverged, reviving one would make it look healthy in the result, although it never steps
+    // again. After any other end, faults still apply, because the final averaging must know which workers are left.
+    const bool hasFailed = m_end == EndReason::diverged;
     if (hasFailed) {
         m_commands.clear();
     }
