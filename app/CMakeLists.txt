@@ -10,7 +10,6 @@ target_precompile_headers(gossip_cli_common REUSE_FROM gossip_headers_cold)
 file(GLOB cli_sources CONFIGURE_DEPENDS cli/*.cpp cli/*.h cli/commands/*.cpp cli/commands/*.h)
 add_executable(gossiplab-cli ${cli_sources})
 target_link_libraries(gossiplab-cli PRIVATE gossip_cli_common gossip_datasets gossip_engine nlohmann_json::nlohmann_json)
-target_precompile_headers(gossiplab-cli REUSE_FROM gossip_headers_cold)
 
 # gossiplab-cli loads this module when mpirun or srun has started it, so that the programs work without MPI.
 set(MPI_CXX_SKIP_MPICXX ON)
@@ -33,7 +32,6 @@ if(GOSSIP_GUI)
     add_executable(gossiplab WIN32 gui/main.cpp)
     target_compile_definitions(gossiplab PRIVATE QT_NO_KEYWORDS QT_NO_CAST_FROM_ASCII GOSSIP_VERSION="${PROJECT_VERSION}")
     target_link_libraries(gossiplab PRIVATE gossip_ui_shell)
-    target_precompile_headers(gossiplab REUSE_FROM gossip_ui_common)
 endif()
 
 # The programs find the bundled files relative to themselves, so the build folder mimics an installation.
