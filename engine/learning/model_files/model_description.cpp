@@ -167,7 +167,9 @@ Description describeTablePreprocessing(const nlohmann::json& stored, const Train
           "A row with a cell in site_column takes that site's entries of scaling and site_score_thresholds.",
           "Within scaling, take the entry of products at the index of the row's category in product_column, or "
           "overall.",
-          "The second halves of its mean and deviation replace the columns' mean, deviation and fill, less offset.",
+          "For a row of n values, that entry's lists mean and deviation have 2n numbers each.",
+          "If value i is from a column without categories, use offset + mean[n + i] as that column's mean and fill, "
+          "and deviation[n + i] as its deviation.",
           "If takes_scaling is true, pass both lists as the inputs mean and deviation. Products require this."}}};
 }
 
