@@ -323,7 +323,8 @@ EndReason RunEngine::finalEndReason(const FinalModels& models) const
     if (models.isBrief && reason != EndReason::diverged) {
         return EndReason::requested;  // Without its whole evaluation, a run at its limit is not finished.
     }
-    // On several PCs, no process can tell whether a message for its workers is on the way.
+    // A run that has only waited for its time limit counts as stalled. Several PCs are exempt, because no process can
+    // tell whether a message for its workers is on the way.
     if (reason == EndReason::seconds && m_scheduler->isStalled() && m_setup.scenario.clock != Clock::distributed) {
         return EndReason::stalled;
     }
@@ -492,6 +493,7 @@ void RunEngine::applyFlow(FlowCommand flow)
         leave();
         break;
     case FlowCommand::reached:
+        // Unlike leave(), this does not mark the run as stopped, so it gets its whole final evaluation.
         m_scheduler->requestStop();
         break;
     }

@@ -137,6 +137,8 @@ private:
     double m_settledS GOSSIP_GUARDED_BY(m_mutex) = 0.0;  // Everything due by this time has been handled and recorded.
     bool m_hasEnded GOSSIP_GUARDED_BY(m_mutex) = false;
     Summary m_summary;  // Written by the control thread before it sets m_hasEnded.
+    // Set by markAsStopped(). It cuts the final evaluation short, and it also tells a user's stop from a reached
+    // target, which are both EndReason::requested to the scheduler.
     std::atomic<bool> m_stopRequested{false};
 };
 

@@ -247,6 +247,7 @@ void DataSession::resumeOnPcs()
     if (m_pcs.status().approvedFolder.empty() || m_study.isActive()) {
         return;
     }
+    // The approved study is about to replace what is shown, and the checked data may not be its data.
     if (!m_study.isApproved()) {
         m_import.close();
     }

@@ -76,9 +76,11 @@ private:
     Step m_step = Step::check;
     /// The study that the leader proposes. An empty error means that there is none.
     Result<StudyOffer> m_offer = Error();
-    std::vector<std::string> m_confirmedPcs;  ///< The PCs that the leader will ask, until its own user has consented.
-    std::uint64_t m_shownOffer = 0;           ///< The ID of the latest offer shown, so that each is shown only once.
-    std::string m_seenApproval;  ///< The latest approved folder, so that a failed study is not resumed forever.
+    /// The PCs that the leader will ask, until its own user has consented. It also tells whose offer m_offer is: this
+    /// PC's own if it has entries, and otherwise one that this PC has received as a member.
+    std::vector<std::string> m_confirmedPcs;
+    std::uint64_t m_shownOffer = 0;  ///< The ID of the latest offer shown, so that each is shown only once.
+    std::string m_seenApproval;      ///< The latest approved folder, so that a failed study is not resumed forever.
 };
 
 }  // namespace gossip::ui

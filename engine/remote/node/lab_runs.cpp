@@ -302,6 +302,8 @@ Result<void> LabRunService::prepare()
     if (const Result<void> harmless = checkUsesOnlyBuiltIns(scenario); !harmless) {
         return errorOfNode(name, harmless.error());
     }
+    // This function is called for the proposal and again for the start, because a late node gets only the start. The
+    // data are loaded once for both.
     if (m_preparedScenario != m_log->manifest.scenario) {
         m_preparedScenario.clear();
         GOSSIP_TRY(loadDataset(name));
@@ -413,6 +415,7 @@ void LabRunService::leave()
     if (m_run) {
         m_run->leave();
         m_session->hurry();
+        // Once the run has ended, pollRun() reports that and resets m_run.
         m_run->wait();
         pollRun();
     }

@@ -43,6 +43,8 @@ void LeaderRole::invite(const std::string& ownKey, double nowS)
 
 void LeaderRole::syncWithMesh(transport::EncryptedMesh& mesh)
 {
+    // Both copies can change: this one through invite() and announceStudy(), and the mesh's when the mesh lets the code
+    // expire, as after the removal of a member. The flag says which copy wins.
     if (m_hasChangedInvitation) {
         mesh.invitation = m_invitation;
         m_hasChangedInvitation = false;

@@ -317,6 +317,8 @@ std::vector<std::string> NodeNetwork::takeShown()
 LeaderHeartbeat NodeNetwork::leaderHeartbeat() const
 {
     const Lock lock(m_mutex);
+    // The leader hears its own heartbeat only in a later poll(). Until then, SiteConsent would miss the offer that it
+    // has just announced, and would take the study for stopped.
     return m_isLeader ? m_leader.announcedStudy() : m_member.leaderHeartbeat();
 }
 

@@ -78,6 +78,8 @@ private:
     void sendAsMember() GOSSIP_REQUIRES(m_mutex);
     void sendAsLeader(bool isHeartbeatDue) GOSSIP_REQUIRES(m_mutex);
     /// Makes the thread send the heartbeats now instead of at their next regular time.
+    /// Call it after a change that another node waits for, or that takes effect only with a heartbeat, such as a new
+    /// code or a new session's send limit. Progress is only displayed, so it waits for the regular heartbeat.
     void requestHeartbeats() GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] std::vector<ClusterNodeStatus> statusOfMembers() const GOSSIP_REQUIRES(m_mutex);
 

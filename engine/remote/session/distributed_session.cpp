@@ -41,8 +41,8 @@ struct DistributedSession::Parts : AttachedRun {
           synchronizer(roster, *this),
           reports(roster, *this),
           recovery(roster, *this),
-          // Sketches last for half an interval, so that one evaluation's requests share them and the next gets new
-          // ones.
+          // Sketches last for half an interval, so the requests of one evaluation share them and the next
+          // gets new ones.
           snapshots(sender, group(), codec, evaluationIntervalS(roster.log.run.scenario, {}, 0.0) / 2),
           finalRound(roster, *this, sender)
     {}
@@ -113,6 +113,8 @@ void DistributedSession::join()
     setPhase(SessionPhase::running);
     m_lastFullyConnectedS = steadyS();
     for (int rank = 0; rank < m_roster.nodeCount(); ++rank) {
+        // setPresence() logs nothing before the run begins, so the missing nodes are logged here. A node that the
+        // leader hears is not missing; it only has no link to this one.
         const bool isHeardAnywhere = m_roster.nodeAt(rank).isUp() || m_roster.isHeardByLeader(rank);
         if (rank != m_role.rank && !isHeardAnywhere) {
             m_run->logEvent(EventKind::nodeSilent, m_roster.nameOf(rank));
@@ -236,6 +238,8 @@ void DistributedSession::handleObserverReport(ProcessId from, const StatusReport
     m_run->synchronizer.catchUpWith(report);
     RemoteProcess& observer = m_roster.observers[from];
     observer.lastReportS = steadyS();
+    // An observer's report is not validated, and only two of its fields are needed: the stamp for the echo, and the
+    // source, by which it asks this node for the common model.
     observer.report.stampS = report.stampS;
     observer.report.final.source = report.final.source;
 }
@@ -254,6 +258,7 @@ void DistributedSession::handleNodeReport(int rank, ProcessId from, const Status
         return;
     }
     const double arrivedS = steadyS();
+    // Before join() has finished, a first report ends no outage. A late process gets its models by rejoining.
     if (m_phase != SessionPhase::waiting) {
         m_run->recovery.handleReport(rank, from, report, arrivedS);
     }
@@ -280,6 +285,7 @@ void DistributedSession::recordCut(std::uint64_t number)
 {
     if (number > m_channel.cutNumber) {
         m_channel.cutNumber = number;
+        // A push can cause the cut before the observer's request arrives, so this predicts what it will ask for.
         const bool withModels = !m_roster.observers.empty() && spec().evaluation == Evaluator::observer;
         m_run->snapshots.recordCut(number, computeBalance(), withModels);
     }
@@ -361,9 +367,11 @@ void DistributedSession::setPresence(int rank, Presence state)
             context.group.directory().markRankDown(rank);
             m_channel.onNodeDown(rank, context);
         } else if (!isObserver()) {
+            // An observer has no replicas, so it has no pushes. The nodes would reject the Fence that this sends.
             m_channel.onNodeUp(rank, node.process, context);
         }
     });
+    // This matters when the node goes down, because a snapshot would wait for its reply until the timeout.
     m_run->snapshots.removeProcess(node.process);
     if (isObserver()) {  // Otherwise a run without any remaining node would appear to reach its end.
         m_run->scheduler.setClockStopped(std::ranges::none_of(m_roster.nodes, &RemoteProcess::isUp));
@@ -377,6 +385,8 @@ void DistributedSession::setPresence(int rank, Presence state)
 bool DistributedSession::isEvaluatedElsewhere() const
 {
     const Lock lock(m_mutex);
+    // A collection that began while no observer was connected is still finished here, since only
+    // pollSnapshot() ends it.
     return !m_roster.observers.empty() && spec().evaluation == Evaluator::observer && !m_run->snapshots.isCollecting();
 }
 
@@ -496,6 +506,9 @@ void DistributedSession::waitForOthers(SessionPhase phase, double untilS)
 void DistributedSession::drain()
 {
     const Lock lock(m_mutex);
+    // The final balances are computed between two barriers. Once all nodes are `drained`, their pushes are settled, and
+    // once all are `ended`, their balances have arrived. A process that leaves skips both, because the others go on
+    // training, and only tries briefly to settle its own pushes.
     const bool leaves = m_run->synchronizer.isLeaving();
     double untilS = steadyS() + (leaves ? spec().silentS : spec().deadAfterS);
     waitUntil([this] { return m_channel.isIdle(); }, untilS);
@@ -537,6 +550,7 @@ std::optional<FlatArray> DistributedSession::averageFinalModels()
         return std::nullopt;
     }
     if (!isObserver()) {
+        // A node that has left does this too, because finishLocally() makes the contribution its result.
         m_run->finalRound.contribute(m_run->recovery.endsBehind());
     }
     if (m_phase == SessionPhase::ended) {

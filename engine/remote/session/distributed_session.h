@@ -130,7 +130,8 @@ private:
     MessageSender m_sender GOSSIP_GUARDED_BY(m_mutex);
     Roster m_roster GOSSIP_GUARDED_BY(m_mutex);
     std::unique_ptr<Parts> m_run GOSSIP_GUARDED_BY(m_mutex) GOSSIP_PT_GUARDED_BY(m_mutex);
-    /// The status of the final averaging as the last tick() has reported it.
+    /// The status of the final averaging as the last tick() has reported it. A difference from the current status makes
+    /// a report due, and keeps exchangeTestCounts() waiting until that report has been sent.
     FinalStatus m_reportedFinal GOSSIP_GUARDED_BY(m_mutex);
     std::optional<double> m_lastWaitEndsS GOSSIP_GUARDED_BY(m_mutex);  ///< See hurry().
     SessionPhase m_phase GOSSIP_GUARDED_BY(m_mutex) = SessionPhase::waiting;

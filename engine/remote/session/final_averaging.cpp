@@ -31,6 +31,8 @@ void FinalAveraging::setOwnContribution(const Contribution& contribution, const 
         m_own = contribution;
         m_ownModel = m_codec.encodeModel(model);
     }
+    // Every node begins a total, since any may become the collector. Without a usable model, m_own is still empty, and
+    // this only marks the node as received.
     add(m_rank, m_own, model);
 }
 
@@ -147,6 +149,7 @@ void FinalAveraging::finish(std::uint64_t contributors, MessageBody model)
     m_status.modelChecksum = m_common ? checksum(*m_common) : 0;
     m_ownModel.reset();
     m_mean = {};
+    // From now on the transfers carry the common model, which must not inherit the delays of the contribution.
     m_transfers.clear();
 }
 
@@ -167,6 +170,8 @@ void FinalAveraging::transmit(ProcessId to, Payload payload, const MessageBody& 
 
 RejectReason FinalAveraging::handleMessage(int rank, const Contribution& contribution, const MessageBody& body)
 {
+    // A contribution is kept even while this node follows another. The sender may have noticed first that the collector
+    // is gone, or may have no link to it.
     if (isFinished() || hasRank(m_status.received, rank)) {
         return nullptr;
     }

@@ -31,6 +31,8 @@ std::vector<FinalAveraging::Peer> FinalRound::finalPeers() const
     std::vector<FinalAveraging::Peer> peers;
     for (int rank = 0; rank < m_roster.nodeCount(); ++rank) {
         const RemoteProcess& node = m_roster.nodeAt(rank);
+        // A `drained` node is about to contribute, so it is waited for. One that is still running has already been
+        // waited for in DistributedSession::drain().
         if (!node.isUp() || node.report.phase < SessionPhase::drained) {
             continue;
         }

@@ -20,6 +20,8 @@ void OutageRecovery::handleReport(int rank, ProcessId from, const StatusReport& 
         return;
     }
     m_fellBehindS = arrivedS;
+    // Replacing the models takes a request and an answer between two running nodes. Otherwise they are kept, and only
+    // left out of the final averaging.
     m_endsBehind = report.phase != SessionPhase::running || m_run.isEnding();
     if (!m_endsBehind) {
         m_run.withChannelContext(
@@ -76,6 +78,8 @@ bool OutageRecovery::hasFallenBehind(const RemoteProcess& node, std::uint64_t ou
     const Scenario& scenario = m_roster.log.run.scenario;
     const bool trainsTogether =
         m_run.engine.setup().net && !m_roster.isObserver() && !m_run.group().isLocalOnlyTraining();
+    // The nodes of the other side return one by one. If the models were found outdated after the last report of `node`,
+    // its return ends the same outage, and must not discard the models that have been adopted since.
     const bool isAlreadyHandled = m_fellBehindS > node.lastReportS;
     if (!trainsTogether || isAlreadyHandled) {
         return false;

@@ -48,12 +48,15 @@ void ReliableChannel::onNodeUp(int rank, ProcessId process, const CallContext& c
     }
     node.process = process;
     node.isUp = true;
+    // The fence settles the pushes from before an outage. It also creates the entry of m_links that isIdle() reads.
     sendFence(process);
 }
 
 void ReliableChannel::onNodeDown(int rank, const CallContext& context)
 {
     Destination& node = m_nodes[std::size_t(rank)];
+    // Only the queued messages go back. The unacknowledged ones may have been accepted, so they stay until the process
+    // answers a fence or is replaced.
     node.isUp = false;
     flush(node, context);
     std::erase_if(m_offers, [&node](const PendingOffer& offer) { return offer.from == node.process; });
@@ -102,7 +105,7 @@ bool ReliableChannel::hasTooMuchUnsettled(const Destination& node, int sender)
     const auto isSendersWeight = [sender](const RoutedMessage& each) {
         return each.from == sender && !each.weight.isZero();
     };
-    if (!node.isUp) {
+    if (!node.isUp) {  // flush() returns the message anyway.
         return false;
     }
     if (std::ranges::any_of(node.queue, isSendersWeight)) {
@@ -249,6 +252,7 @@ RejectReason ReliableChannel::handleMessage(int rank, ProcessId from, const Chan
     if (hasMissedPushes) {  // One of them may have been a model that a replica is waiting for.
         context.group.lifecycle().repeatStateRequests(rankBit(rank), context.nowS, context.outbox);
     }
+    // An Ack or a Grant may let queued messages go. A Push or a Fence may free a slot, and an Offer may take one.
     flush(node, context);
     sendGrants(false);
     return refusal;
@@ -256,6 +260,8 @@ RejectReason ReliableChannel::handleMessage(int rank, ProcessId from, const Chan
 
 void ReliableChannel::handleOffer(const Destination& node, ProcessId from, const Offer& offer)
 {
+    // A grant occupies one of few slots, and onNodeDown() frees only that of the current process. An offer that is
+    // ignored here is repeated with its sender's heartbeats.
     const bool isFromCurrentProcess = node.isUp && node.process == from;
     const bool hasPendingOffer = std::ranges::find(m_offers, from, &PendingOffer::from) != m_offers.end();
     if (isFromCurrentProcess && !hasPendingOffer) {
@@ -267,6 +273,8 @@ void ReliableChannel::handleGrant(const Destination& node, ProcessId from, const
 {
     PeerState& link = m_links[from];
     link.granted = grant.number;
+    // A grant is obsolete if an outage has returned the offered message to its sender, or if it is a repetition that
+    // has crossed the push.
     const bool isStillNeeded = !node.queue.empty() && link.granted > link.sent;
     if (isStillNeeded) {
         return;

@@ -92,6 +92,8 @@ bool Roster::mayJoin(double waitedS, bool isRunEnding) const
         return allAreHeard || hasTimedOut;
     }
     // If all nodes restart at once, the one with the lowest rank goes first.
+    // An observer has nothing to record until a node has begun. In a run that is ending, no replica rejoins, so there
+    // is no order to keep.
     const bool mayBeFirst = (!isObserver() && !isLowerRankHeard) || isRunEnding;
     return hasTimedOut && mayBeFirst;
 }
@@ -107,6 +109,7 @@ std::map<ProcessId, WeightBalance> Roster::finalBalances(const WeightBalance& ow
 {
     std::map<ProcessId, WeightBalance> balances{{role.process, own}};
     for (const RemoteProcess& node : nodes) {
+        // The node need not be up. It may have exited after its end, and its final balance still holds.
         if (node.report.balance) {
             balances[node.process] = *node.report.balance;
         }

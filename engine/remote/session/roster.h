@@ -22,7 +22,8 @@ struct SessionRole {
     int rank = Placement::kObserver;  ///< The index of its node in `nodes.hosts`.
 };
 
-/// Whether the reports of another process arrive.
+/// Whether the reports of another process arrive. `silent` and `dead` differ only in the event that is logged, and a
+/// new report makes either `up` again.
 enum class Presence : std::uint8_t {
     unheard,  ///< None has arrived yet.
     up,

@@ -9,10 +9,13 @@ void RunSynchronizer::applyNewEntries()
 {
     for (const LogEntry& entry : m_roster.log.entries(m_appliedCount)) {
         ++m_appliedCount;
+        // Once the run is ending, m_isStopped must keep its value. A later entry must not clear it, and a later stop
+        // must not set it in a process that is already leaving.
         if (m_run.isEnding()) {
             continue;
         }
-        // A checkpoint may already contain the effect of a command. Flow commands are always applied again.
+        // A checkpoint may already contain the effect of a command. It holds no pause or stop, so flow commands are
+        // always applied again.
         if (!std::holds_alternative<FlowCommand>(entry.command)) {
             const bool isNew = m_appliedIds.insert(entry.id).second;
             if (!isNew) {

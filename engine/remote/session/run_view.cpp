@@ -201,6 +201,7 @@ std::optional<std::string> RunViewWriter::add(const RunUpdate& update, Time now)
         kept.records.push_back(record);
     }
     std::ranges::copy(update.delta.events, std::back_inserter(kept.events));
+    // The map starts no dot for a `delivered` trace (see MessageAnimator), so those would only fill the frame.
     std::ranges::copy_if(update.delta.messages, std::back_inserter(kept.messages),
                          [](const MessageTrace& trace) { return trace.status != MessageStatus::delivered; });
     const bool hasStateChanged = update.status.state != m_frame.status.state;
@@ -212,6 +213,8 @@ std::optional<std::string> RunViewWriter::add(const RunUpdate& update, Time now)
     kept.messages.resize(std::min(kept.messages.size(), kMaxFrameItems));
     Archive archive = Archive::forSaving();
     serializeViewFrame(archive, m_frame);
+    // The records stay, so that the next frame makes up for a lost one. The reader recognizes a repeated record by its
+    // time, but would show events and messages twice.
     kept.events.clear();
     kept.messages.clear();
     std::string bytes = archive.finish();

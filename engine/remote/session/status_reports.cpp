@@ -44,6 +44,8 @@ std::optional<double> echoFor(const RemoteProcess& partner, double stampS)
 
 void StatusReports::forwardToObservers(const RunDelta& delta)
 {
+    // The latest accuracies are kept even without an observer, for one that connects later. Events and messages are
+    // shown as they arrive, so old ones are of no use to it.
     for (const Record& record : delta.records) {
         for (const WorkerRow& row : record.workers) {
             if (row.testAccuracy && row.balancedAccuracy) {
@@ -118,6 +120,7 @@ void StatusReports::sendReports(MessageSender& sender, const std::map<ProcessId,
         sender.send(to, outgoing);
     };
     if (isDueForNodes) {
+        // This goes by the connections and not by the roster, because a node comes up only through a report.
         for (const auto& [process, peer] : peers) {
             const std::optional<int> rank = m_roster.log.findRank(peer.name);
             if (!peer.isRecorder && rank && *rank != m_roster.role.rank) {

@@ -21,6 +21,8 @@ public:
     /// Buffers what a node's run has produced, for the next report to observers.
     void forwardToObservers(const RunDelta& delta);
     /// Makes the next call of sendReports() report to all processes.
+    /// The session calls it at every heartbeat, and when something changes that the others wait for: its phase, the
+    /// nodes that it hears, or its FinalStatus.
     void reportSoon() { m_reportedLiving.clear(); }
     /// Reports to the other nodes after reportSoon() and whenever a local replica comes or goes. Observers get reports
     /// more often.

@@ -433,6 +433,8 @@ Result<NodeSite::RunOutcome> NodeSite::runOnce(const Study& study, int fold)
     RunOutcome outcome = watchRun(*run);
     if (!run->hasEnded()) {
         session->abandon();
+        // A divergence is returned as an outcome, so that this site still reaches the gather() in trainByGossip() and
+        // all sites fail for the same reason.
         if (outcome.hasDiverged) {
             return outcome;
         }

@@ -206,6 +206,8 @@ void SiteConsent::withdrawOffer(const StudyOffer& offer, const Ending* ending)
     if (ending) {
         m_network.announceStudy(std::nullopt, ending->shared);
     } else {
+        // A site may still lack the answer to its last share, which the leader repeats only while the offer stands. A
+        // study that has failed or is paused needs no more answers.
         waitUntil([&] { return haveAllSitesEnded(offer, m_network.status().nodes); }, kLastSharesS);
         m_network.announceStudy(std::nullopt);
     }
@@ -297,6 +299,8 @@ std::optional<SiteConsent::Ending> SiteConsent::findEnding(const StudyOffer& off
                  {site.name}});
         }
         const NodeMetrics reported = nodeNamed(status.nodes, site.name).metrics;
+        // Only the leader acts on a refusal. It withdraws the offer, and the members learn the reason
+        // below, from whyStudyEnded.
         if (status.isLeader && reported.state == NodeState::refused) {
             return Ending::finalFor(reported.problem);
         }

@@ -78,6 +78,7 @@ RejectReason StudyExchange::handleShare(transport::Wire& wire, const transport::
     if (share.attempt != m_attempt) {
         return nullptr;
     }
+    // A restarted site is back at step 0. Only the latest answer is kept, so it cannot catch up, and all begin again.
     const bool hasSiteRestarted = site.pass != 0 && site.pass != share.pass;
     if (hasSiteRestarted) {
         beginAttempt();

@@ -147,6 +147,7 @@ bool EventCalendar::mayLeadToDelivery(const SimEvent& entry) const
     case EventType::arrival:
         return true;
     case EventType::timer:
+        // WorkerGroup::fireTimer() ignores the timers of a replica that is down.
         return m_group.isAlive(int(entry.subject));
     case EventType::rejoinTimeout:
         // The timeout leads to another state request only if the replica has not rejoined meanwhile.
@@ -163,6 +164,7 @@ void EventCalendar::serialize(Archive& archive)
     std::vector<SimEvent> entries;
     m_queue.visit([&](const SimEvent& entry) {
         const EventType kind = eventTypeOf(entry);
+        // Timeline events are left out too, because loading creates them again from the faults that are saved below.
         if (kind != EventType::timeLimit && kind != EventType::timeline && kind != EventType::stepDue) {
             entries.push_back(entry);
         }

@@ -240,6 +240,7 @@ void LiveScheduler::controlLoop(const std::stop_token& stop)
     while (!stop.stop_requested()) {
         const bool didWork = !m_frozen && processNext();
         checkEnd();
+        // In these two states, runQuiesced() or finishInstant() may be waiting for this thread to finish its work.
         if (m_quiescing || isClockStopped()) {
             m_wake.notifyAll();
         }
@@ -358,6 +359,8 @@ void LiveScheduler::checkEnd()
     if (m_end == EndReason::none && m_group.reachedLimit()) {
         m_end = EndReason::limit;
     }
+    // Unlike the simulated clock, this one ends a stalled run even if it has a time limit, because waiting would cost
+    // real time. Recorder::finish() then dates the last record at that limit.
     if (m_end == EndReason::none && m_mode == Mode::running && !m_options.waitWhenStalled && cannotProgress()) {
         m_end = EndReason::stalled;
     }
@@ -365,6 +368,7 @@ void LiveScheduler::checkEnd()
 
 bool LiveScheduler::cannotProgress() const
 {
+    // An event or a step in progress may hold messages that are not in the calendar yet.
     return !m_handlingEvent && m_running == 0 && !m_group.anyWorkerCanStep() && !m_calendar.mayDeliverMessage() &&
            !m_calendar.hasPendingFaultEvents();
 }
@@ -387,6 +391,8 @@ void LiveScheduler::schedule(int worker)
     entry.phase = WorkerPhase::waiting;
     double dueS = 0.0;
     if (entry.startedS) {
+        // Only the first call after a step measures the suspension. A later one, as from reschedulePacedWorkers(),
+        // would count the wait for the paced start too, and so delay the step further.
         if (!entry.suspendedS) {
             entry.suspendedS = m_clock.now() - *entry.startedS - entry.computeS;
         }
@@ -467,6 +473,8 @@ bool LiveScheduler::tryStartStep(int worker)
 {
     const Lock lock(m_mutex);
     WorkerSchedule& entry = m_schedules[std::size_t(worker)];
+    // The run may have been paused, quiesced or ended since this step was queued. If it continues, scheduleAll() picks
+    // up the idle worker again.
     if (!mayStartSteps()) {
         entry.phase = WorkerPhase::idle;
         return false;
@@ -509,6 +517,8 @@ void LiveScheduler::runStep(int worker)
     entry.computeS = m_clock.now() - *entry.startedS;
     entry.phase = WorkerPhase::idle;
     --m_running;
+    // This is needed even if no step was done: onRunnable() has had no effect while the phase was `running`, and the
+    // worker may have resumed or rejoined meanwhile.
     schedule(worker);
     if (ticket && !stepped) {
         scheduleAll();  // Any worker may now take over the dropped step.

@@ -32,6 +32,7 @@ SimulatedScheduler::SimulatedScheduler(const GroupSetup& setup, std::shared_ptr<
     }
     if (options.saved) {
         SimulatedScheduler::serialize(*options.saved);
+        // Neither the end nor a stall is saved, and the checkpoint may have been taken at either.
         m_mayHaveEnded = true;
     } else {
         m_calendar.addTimeline(setup.scenario.faults);
@@ -76,6 +77,7 @@ bool SimulatedScheduler::processNext(Ticks until)
     const Ticks next = m_calendar.nextTime();
     const bool isInstantOver = next > m_now.load(std::memory_order_relaxed);
     if (isInstantOver) {
+        // A pending command may revive workers, so the end is judged only after all commands have been applied.
         if (m_pendingCommands.empty() && checkEnd()) {
             return false;
         }
@@ -158,6 +160,8 @@ EndReason SimulatedScheduler::currentEndReason() const
 
 bool SimulatedScheduler::cannotProgress() const
 {
+    // An idle calendar proves nothing while the clock is stopped: a run gets its first step events only when
+    // pollRequests() starts the clock.
     const bool hasRunOutOfEvents = m_calendar.isIdle() && !m_clockStopped;
     const bool isBlocked = hasRunOutOfEvents || (!m_group.anyWorkerCanStep() && !m_calendar.mayDeliverMessage());
     return isBlocked && !m_calendar.hasPendingFaultEvents();
@@ -191,6 +195,9 @@ void SimulatedScheduler::handleEvent(const SimEvent& entry)
     case EventType::resend:
     case EventType::timer:
         gossip::dispatch(entry, m_group, now(), m_outbox, m_withCalendar);
+        // These three kinds of event can recur forever, as a resend to a crashed worker does, so a stalled run might
+        // never get an idle calendar. A firstBit or an arrival does not recur by itself, and needs no check: a stall
+        // after it is found at the next of these events or changes of faults, or once the calendar is idle.
         if (!m_mayHaveEnded) {
             m_mayHaveEnded = !m_group.anyWorkerCanStep();
         }
@@ -246,6 +253,8 @@ void SimulatedScheduler::finishStep(int worker, float loss)
     entry.phase = WorkerPhase::idle;
     if (!stepped) {
         m_mayHaveEnded = true;
+        // Workers start in the order in which they are scheduled. If this one has already restarted, it thus comes
+        // first, and gets its own step back when the step limit leaves only that one.
         schedule(worker);
         scheduleAll();  // Any worker may now take over the dropped step.
         return;
@@ -253,6 +262,8 @@ void SimulatedScheduler::finishStep(int worker, float loss)
     if (!m_mayHaveEnded) {
         m_mayHaveEnded = m_group.reachedLimit() || !m_group.anyWorkerCanStep();
     }
+    // Sending comes first, because a message without latency adds an event to this instant, which must precede the
+    // worker's next step.
     flushOutbox();
     if (isMidInstant()) {
         schedule(worker);
@@ -434,9 +445,12 @@ void SimulatedScheduler::pollRequests()
         m_clockStopped = m_mode == Mode::paused || m_mode == Mode::fresh || m_end != EndReason::none;
         m_paceNow = m_pace;
     }
+    // cannotProgress() depends on m_clockStopped and on the steps that are scheduled below. Both change here without an
+    // event, so a stall that was found earlier has to be confirmed.
     if (m_stalled) {
         m_mayHaveEnded = true;
     }
+    // Pacing starts anew, so that the run neither makes up for a pause nor applies a new pace to the time before it.
     m_paceSince = Steady::now();
     m_paceFrom = m_now.load();
     if (wasStopped && !m_clockStopped) {
@@ -471,6 +485,8 @@ bool SimulatedScheduler::keepsPace(Ticks goal)
 void SimulatedScheduler::waitForRequest(std::chrono::duration<double> timeout)
 {
     const Lock lock(m_mutex);
+    // A pause is acknowledged here and not in pollRequests(), because the rest of the current instant and the pending
+    // commands are still handled after that.
     m_stopAcknowledged = m_clockStopped;
     if (!m_hasRequests) {
         m_wake.waitFor(m_mutex, timeout);

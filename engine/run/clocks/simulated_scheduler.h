@@ -43,6 +43,7 @@ public:
     [[nodiscard]] int threads() const override { return m_pool.threads(); }
     [[nodiscard]] bool isPaused() const override;
     [[nodiscard]] EndReason endReason() const override;
+    /// Also asks the workers, because m_stalled is updated only between instants and may be out of date.
     [[nodiscard]] bool isStalled() const override { return m_stalled && !m_group.anyWorkerCanStep(); }
     [[nodiscard]] bool ended() const override { return endReason() != EndReason::none; }
     /// Returns the future events. Call only between calls of advance().
@@ -112,7 +113,10 @@ private:
     Outbox m_outbox;
     std::deque<PostedCommand> m_pendingCommands;  // Applied between this instant and the next.
     bool m_clockStopped = true;
-    bool m_mayHaveEnded = false;  // Set by whatever could end the run, so that checkEnd() is cheap otherwise.
+    // Asks checkEnd() for its full check, which takes linear time and otherwise runs only if the calendar is idle. It
+    // is set by a loaded checkpoint, a change of faults, a dropped step, the step and time limits, and any request
+    // during a stall. A completed step, a timer, a resend and a rejoin timeout set it if no worker can step afterward.
+    bool m_mayHaveEnded = false;
     bool m_timeIsOver = false;
     bool m_inLastSteps = false;      // Set when advance() has returned at the start of the last steps.
     double m_paceNow = 0.0;          // This thread's copy of m_pace.

@@ -25,6 +25,7 @@ void StepPool::add(const StepTicket& ticket)
     {
         const Lock lock(m_mutex);
         stepOf(ticket) = {Stage::queued, ticket, 0.0F};
+        // Without helpers, take() computes each step directly and never looks at the queue, which would keep growing.
         if (m_helpers.threads() > 0) {
             m_queue.push_back(ticket.worker);
         }

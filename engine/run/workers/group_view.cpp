@@ -65,6 +65,7 @@ bool GroupView::allDiverged() const
 
 bool GroupView::anyWorkerCanStep() const
 {
+    // A rejoining worker counts, because it runs again without any command: with a peer's model, or else with its own.
     return std::ranges::any_of(m_shared.workerReplicas(), [](const auto& worker) {
         return (worker->state == ReplicaState::running && !worker->suspended) ||
                worker->state == ReplicaState::rejoining;

@@ -140,6 +140,7 @@ bool MessageRouter::reclaim(RoutedMessage& message, double nowS)
         *sender.keptWeight += message.weight.value();
         return true;
     }
+    // Unlike above, neither a restart nor a corruption matters, because the message's values are not used.
     return sender.isAlive() && m_shared.returnWeight(sender, message.weight, nowS);
 }
 

@@ -72,8 +72,10 @@ struct alignas(64) Replica {
     std::atomic<bool> suspended{false};  ///< True while the worker waits for other replicas and starts no step.
     bool stepping GOSSIP_GUARDED_BY(mutex) = false;  ///< True from the start of a step to its end.
     mutable Mutex mutex;
-    std::atomic<std::uint64_t> incarnation{0};  ///< Incremented at every crash, which invalidates the step in progress.
-    std::atomic<std::uint64_t>& steps;          ///< An element of GroupState::stepsByReplica; read by receivers.
+    /// Incremented whenever the replica goes down: by a crash, by divergence or to replace its model. That invalidates
+    /// its step in progress, its timers and its retransmissions. Rejoining does not change it.
+    std::atomic<std::uint64_t> incarnation{0};
+    std::atomic<std::uint64_t>& steps;  ///< An element of GroupState::stepsByReplica; read by receivers.
 
     FlatArray x GOSSIP_GUARDED_BY(mutex);   ///< The parameters.
     const std::unique_ptr<LocalWork> work;  ///< Its compute() runs without the lock; its other members need it.
@@ -102,6 +104,8 @@ struct alignas(64) Replica {
     /// Messages of earlier incarnations carry a model that was discarded; see ReplicaLifecycle.
     std::atomic<std::uint64_t> firstCurrentIncarnation{0};
     /// While the replica replaces a discarded model: the sum-weight that it gets back afterward.
+    /// Having a value, even 0, also marks the rejoin as one after ReplicaLifecycle::discardModels(), which must not
+    /// copy from an outdated node; see GroupState::mayAdoptFrom().
     std::optional<double> keptWeight GOSSIP_GUARDED_BY(mutex);
     std::vector<int> askedPeers GOSSIP_GUARDED_BY(mutex);  ///< Peers asked for their state during the current rejoin.
     /// The latest state request was refused, or its peer has been down since. It is repeated when a peer is available.

@@ -49,6 +49,7 @@ ActiveFaults::Change ReplicaLifecycle::changeFaults(const Mutate& mutate, const 
     if (!change.isEmpty()) {
         m_shared.setActiveFaults(std::move(next));
     }
+    // This is needed even if no fault has changed, because divergence is not a fault and reviving a replica ends none.
     syncReplicasWithFaults(revived, nowS, outbox);
     return change;
 }
@@ -138,6 +139,8 @@ void ReplicaLifecycle::syncReplicasWithFaults(const std::vector<int>& revived, d
             dropStaleModel(*worker, nowS);
         }
         const bool isRevived = std::ranges::find(revived, m_shared.scenarioId(worker->id)) != revived.end();
+        // The state `crashed` also covers the replicas that dropStaleModel(), discardModels() or setAway() has stopped.
+        // No fault keeps a diverged replica down, so without isRevived any change of faults would restart it.
         const bool wantsToRejoin =
             worker->state == ReplicaState::crashed || (worker->state == ReplicaState::diverged && isRevived);
         if (!isDown && wantsToRejoin) {
@@ -162,6 +165,7 @@ void ReplicaLifecycle::applyFaultsTo(Replica& worker, const ActiveFaults& faults
 double ReplicaLifecycle::takeDown(Replica& worker, ReplicaState newState, double nowS)
 {
     double held = 0.0;
+    // A rejoining or diverged replica can crash too, but its weight entered the ledger when it first went down.
     if (worker.state == ReplicaState::running) {
         const ProtocolState last = worker.protocol->state();
         if (last.weight) {
@@ -182,6 +186,7 @@ double ReplicaLifecycle::takeDown(Replica& worker, ReplicaState newState, double
         m_shared.ledger.add(worker.pendingRestore->weight, worker.pendingRestore->values());
         worker.pendingRestore.reset();
     }
+    // A crash during the replacement of a discarded model is an ordinary crash, so the kept weight stays in the ledger.
     worker.keptWeight.reset();
     worker.state = newState;
     ++worker.incarnation;
@@ -194,6 +199,8 @@ void ReplicaLifecycle::dropStaleModel(Replica& worker, double nowS)
     if (!worker.isAlive() || !m_progress.isBehind(worker.id)) {
         return;
     }
+    // Returning peers count, because this check runs only in syncReplicasWithFaults(), and is not repeated when such a
+    // peer completes its rejoin.
     if (mostStepsInReach(worker, Sources::liveOrReturning) > m_progress.stepsOf(worker.id)) {
         takeDown(worker, ReplicaState::crashed, nowS);
         // Messages that are still on their way carry the stale model too. This makes their receivers refuse them; see
@@ -223,6 +230,8 @@ std::uint64_t ReplicaLifecycle::mostStepsInReach(const Replica& worker, Sources 
 
 bool ReplicaLifecycle::mayAdopt(const Replica& rejoiner, int peer) const
 {
+    // Only live peers set the standard, as in nextPeerToAsk(). Otherwise the rejoiner could refuse the very reply that
+    // it has asked for.
     return m_shared.mayAdoptFrom(rejoiner, peer) &&
            m_progress.stepsOf(peer) >= mostStepsInReach(rejoiner, Sources::live);
 }

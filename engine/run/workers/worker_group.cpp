@@ -165,6 +165,8 @@ bool WorkerGroup::receive(RoutedMessage& message, double nowS, Outbox& outbox)
 bool WorkerGroup::canAccept(const Replica& receiver, const RoutedMessage& message) const
 {
     if (receiver.state == ReplicaState::rejoining) {
+        // A reply to a state request is an ordinary model message, so any good enough model ends the rejoin, even one
+        // that was not asked for. Other contents cannot replace the parameters.
         return message.content == MessageContent::model && m_lifecycle.mayAdopt(receiver, message.from);
     }
     if (!receiver.isAlive()) {

@@ -106,6 +106,8 @@ private:
     bool m_hasEarlierSettings = false;
     std::optional<EarlierStudy> m_correctedStudy;
     std::shared_ptr<Importer> m_importer;  ///< Only the running task may call it.
+    /// True while a result for the current settings is due. It differs from m_job.isBusy() after close(), when the
+    /// stopped task may still be running.
     bool m_isInspecting = false;
     ImportPtr m_found;
     datasets::Layout m_layout;

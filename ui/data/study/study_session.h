@@ -98,6 +98,8 @@ private:
 
     DatasetLoader& m_loader;
     NodeSession& m_pcs;
+    /// True if the study was last started or resumed on several PCs. It outlasts the run for hasFailedOnPcs(), so
+    /// open() resets it: an unreadable folder is no failure of the PCs.
     bool m_usesPcs = false;
     QString m_folder;
     QString m_failure;

@@ -39,6 +39,7 @@ void LabSession::connectSettings()
 {
     connect(&m_settings, &LabSettings::replaced, this, [this] {
         m_hasNewSettings = true;
+        // Without a selection, the map shows the new settings. A run that is still under way stays in view.
         if (!m_recorder.isRecording()) {
             m_history.deselect();
         }
@@ -235,6 +236,7 @@ void LabSession::restart()
 
 void LabSession::nextExchange()
 {
+    // An exchange is shown only once the run has paused. One that has arrived before that must not be dropped unseen.
     if (shownMix() != nullptr) {
         m_pendingMixes.pop_front();
     }

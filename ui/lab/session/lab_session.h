@@ -132,8 +132,10 @@ private:
     RunHistory m_history;
     DatasetPreview m_preview;
     RunRecorder m_recorder{m_history, m_lesson, m_rules};
-    std::deque<Mix> m_pendingMixes;      ///< The exchanges of one instant, which nextExchange() shows one by one.
-    bool m_hasNewSettings = false;       ///< True if the settings have changed since a run was last selected.
+    std::deque<Mix> m_pendingMixes;  ///< The exchanges of one instant, which nextExchange() shows one by one.
+    /// True if the settings have changed since a run was last selected, so that shownSetup() prefers them to that run.
+    /// Every change sets it, except one that the run in progress takes over. Each new run is selected, which clears it.
+    bool m_hasNewSettings = false;
     std::function<void()> m_nextAction;  ///< Waits for the active run to end.
 };
 

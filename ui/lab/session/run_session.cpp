@@ -264,6 +264,8 @@ void RunSession::followRunStates(bool isOver)
         m_source->requestStop();  // The user wants to mend the rule, and not to wait for its opponent.
         setPhase(Phase::stopping);
     } else if (isAny(RunState::paused)) {
+        // A pause takes precedence because single stepping pauses only the first run of a race. Its opponent is held
+        // back by the Race, but still counts as running.
         setPhase(Phase::paused);
     } else if (isAny(RunState::running) || (isAny(RunState::stalled) && !isOver)) {
         setPhase(Phase::running);  // A stalled run waits for the user to restart a worker.
@@ -306,6 +308,8 @@ void RunSession::resume()
 
 void RunSession::stop()
 {
+    // Stopping and leaving differ only for a run in progress. Otherwise leave() cancels the loading, or ends a member's
+    // wait for its leader.
     if (isInProgress()) {
         m_source->requestStop();
         setPhase(Phase::stopping);
@@ -330,6 +334,7 @@ void RunSession::leave()
 bool RunSession::releaseEndingRuns()
 {
     // Without polling, `stopping` means that loading is being canceled, and there are no runs to release.
+    // A run on several PCs is polled to its end, because drain() carries the leader's last frames to the members.
     if (m_phase != Phase::stopping || !m_pollTimer.isActive() || isDistributed()) {
         return false;
     }

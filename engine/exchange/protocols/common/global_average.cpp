@@ -154,6 +154,7 @@ void GlobalAverage::beforeStep(Worker& worker)
 void GlobalAverage::afterStep(Worker& worker)
 {
     processDeferred(worker);
+    // The state that has just been adopted may be that of a worker in an average, which this worker has then joined.
     if (m_isAveraging) {
         return;
     }
@@ -369,6 +370,8 @@ void GlobalAverage::receive(Worker& worker, Message message)
         return;
     }
     const bool isAboutState = message.header.is<StateHeader>();
+    // A state is judged by its priority, whatever its membership. A request with a newer membership is answered by
+    // adoptMembership(), and only if this worker is ahead; keepChunk() then ignores it.
     if (isAboutState && message.hasValues()) {
         m_deferredState = std::move(message);
         processDeferred(worker);
@@ -478,6 +481,7 @@ void GlobalAverage::adoptMembership(Worker& worker, const Message& message)
     } else if (theirs < ours) {
         sendState(worker, message.from);
     }
+    // Chunks count only under the membership with which they were sent, so this worker has to send its own again.
     if (m_isAveraging) {
         startAttempt(worker);
     }
@@ -508,10 +512,12 @@ void GlobalAverage::adoptState(Worker& worker, const Message& message)
     m_askNext.reset();
     const auto [round, phase] = message.header.as<StateHeader>();
     m_round = round;
+    // The precedence belongs to the state, so it is the sender's even if this worker's membership is the newer one.
     const Membership& newest = isNewer(*message.members) ? *message.members : *m_members;
     m_members = Membership::make(newest.version, message.members->precedence, newest.workers);
     // Use a new version, so that other lagging workers notice the change instead of buffering these chunks as early.
     setMembership(nextVersion(worker), m_members->workers);
+    // An average in progress has the replaced values. resumeAtPhase() begins a new one if the sender is averaging.
     m_isAveraging = false;
     worker.resume();
     resumeAtPhase(worker, phase);
@@ -527,6 +533,8 @@ void GlobalAverage::onTimer(Worker& worker, std::uint32_t token)
         return;
     }
     WorkerSet reachable = reachableWorkers(worker);
+    // A stalled attempt restarts even if all members are reachable. The new version makes them compare their states
+    // (see adoptMembership()), which helps if they are waiting in different rounds.
     const bool isStalled = m_stage == m_stageAtTimer;
     if (isStalled || reachable != m_members->workers) {
         ++m_restarts;

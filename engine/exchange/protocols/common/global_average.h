@@ -142,8 +142,10 @@ private:
     [[nodiscard]] std::uint32_t timerToken() const { return std::uint32_t(2 * m_attempts); }
 
     std::uint32_t m_period;
-    Collective m_collective;    ///< As the scenario gives it.
-    std::uint32_t m_phase = 0;  ///< Local steps since the last average.
+    Collective m_collective;  ///< As the scenario gives it.
+    /// Local steps since the last average. It stays at m_period during an average, which tells a worker that adopts
+    /// this state to join the average at once.
+    std::uint32_t m_phase = 0;
     std::shared_ptr<const Membership> m_members;
     std::uint32_t m_round = 0;  ///< Number of completed averages.
     bool m_isAveraging = false;
@@ -161,7 +163,9 @@ private:
     FlatArray m_previous;
     std::vector<Message> m_bufferedChunks;   ///< Chunks whose stage is not complete yet.
     std::optional<Message> m_deferredState;  ///< Another worker's state, deferred until the current step ends.
-    std::optional<int> m_askNext;            ///< The worker to ask next, after a newer state has arrived corrupt.
+    /// The worker to ask next, after a newer state has arrived corrupt. While it is set, this worker knows that it is
+    /// behind, and asks one member after another until it adopts a state or completes an average.
+    std::optional<int> m_askNext;
 };
 
 }  // namespace gossip

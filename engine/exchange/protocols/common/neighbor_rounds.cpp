@@ -58,6 +58,8 @@ void NeighborRounds::send(Worker& worker, int to, Kind kind)
     if (worker.timeoutS() > 0.0 && !worker.canReach(to)) {
         return;  // The neighbor will time out, so the message need not be kept for it.
     }
+    // The model is marked as a part so that a rejoining worker does not restore its state from it. That worker needs
+    // the header that the protocol's sendState() sends.
     worker.send({.to = to,
                  .values = m_sentParameters,
                  .content = MessageContent::part,
@@ -181,6 +183,7 @@ void NeighborRounds::announceRestart(Worker& worker, std::uint32_t round, std::s
     const std::span<const float> x = worker.parameters();
     m_sentParameters.assign(x.begin(), x.end());
     m_members = std::move(members);
+    // Out-neighbors may be waiting for this worker's parameters, and in-neighbors have to send theirs again.
     for (const int peer : inAndOutNeighbors(worker)) {
         send(worker, peer, Kind::greeting);
     }

@@ -24,6 +24,7 @@ void PairExchange::offer(Worker& worker, int to)
     if (mayStillBeAnswered(worker) || !worker.linkIsFree()) {
         return;
     }
+    // The silence of an unreachable partner says nothing about response times, so it does not extend the lifetime.
     if (m_offerOpen && worker.canReach(m_partner)) {  // The last offer expired, so the next one gets more time.
         m_offerLifetimeS = std::min(2.0 * offerLifetimeS(worker), kMaxOfferLifetimeS);
     }
@@ -64,6 +65,7 @@ void PairExchange::receive(Worker& worker, Message message)
     if (pairHeaderOf(message).kind == Kind::rejoinState) {
         return;  // The state was already restored from another peer's reply.
     }
+    // Offers and answers change the parameters. A refusal has no values, so it need not wait for the end of the step.
     if (message.hasValues() && worker.isStepping() && !changesDuringSteps()) {
         defer(std::move(message));
     } else {
@@ -172,6 +174,8 @@ void PairExchange::closeOffer(Worker& worker)
 
 void PairExchange::handle(Worker& worker, const Notice& notice)
 {
+    // A timeout ends only the wait; the offer stays open for mayStillBeAnswered(). A corrupt offer is refused so that
+    // its sender stops waiting, and a corrupt answer closes the offer because no other answer will come.
     if (notice.kind == Notice::timer && m_waiting && notice.token == m_round) {
         m_waiting = false;
         worker.resume();

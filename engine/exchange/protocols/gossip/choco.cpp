@@ -344,6 +344,7 @@ void Choco::adoptFullCopy(NeighborState& neighbor, const Message& message)
     const Header header = headerOf(message);
     const bool hasRestarted = header.kind == Kind::greeting;
     const bool hasNewerCopy = !neighbor.copy.empty() && header.round < neighbor.round;
+    // A greeting counts whatever its round: its sender has replaced its x̂, so no later difference fits the old copy.
     if (hasNewerCopy && !hasRestarted) {
         return;
     }
@@ -416,6 +417,7 @@ void Choco::onRejected(Worker& worker, const Message& message)
     neighbor.senderStep = std::max({neighbor.senderStep, message.senderStep, newest.senderStep});
     neighbor.copy.clear();  // The next difference will not apply, which triggers a request for the full copy.
     neighbor.buffered.clear();
+    // Even a corrupt greeting is answered, because its sender has lost its copies in the crash.
     if (headerOf(message).kind == Kind::greeting && !m_publicCopy.empty()) {
         sendOrQueueFullCopy(worker, message.from);
     }

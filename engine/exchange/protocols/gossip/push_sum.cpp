@@ -190,12 +190,16 @@ void PushSum::receive(Worker& worker, Message message)
         return;
     }
     markReceived(message);
+    // A push is held until its round ends, so that an early one cannot enter the gradient or the push of that round. A
+    // late reply to a rejoin belongs to no round, but must be mixed too, because it carries sum-weight.
     const bool canMixAtOnce = m_overlap || round < m_round || kind == Kind::rejoinState;
     if (canMixAtOnce) {
         GoSgd::receive(worker, std::move(message));
     } else {
         m_heldPushes.push_back(std::move(message));
     }
+    // A worker that was left behind jumps to the sender's round. It must not if its peers wait without a timeout,
+    // because they would never get the pushes of the skipped rounds.
     if (!waitsForever(worker) && round > maxExpectedRound(worker)) {
         advanceToRound(worker, round);
     }

@@ -181,6 +181,8 @@ void UpdateGossip::afterStep(Worker& worker)
     m_steppedS = worker.nowS();
     moveUpdateToResidual(worker);
     noteMissedUpdates(worker);
+    // m_recent is also the flag behind wantsModels(), so clearing it ends the repair. With a fixed push period, models
+    // keep arriving, and it is always needed.
     if (m_options.pushPeriod > 0 || m_modelsWanted > 0) {
         m_recent.resize(worker.parameters().size());
     } else {
@@ -256,6 +258,7 @@ void UpdateGossip::applyUpdate(Worker& worker, const SparseVector& update)
 {
     const float share = 1.0F / float(worker.workers());
     update.addTo(worker.parameters(), share);
+    // Otherwise moveUpdateToResidual() would mistake what arrives during a step for this worker's own update.
     update.addTo(m_model, share);
     if (wantsModels()) {
         update.addTo(m_recent, share);

@@ -76,6 +76,8 @@ private:
             m_gradient = Gradient::sent;
             return {optimizer.gradient(), optimizer.learningRate()};
         }
+        // A gradient that is merely computed gets its average after this one; see hasMoreToAverage(). One whose average
+        // was interrupted is applied locally, and reaches the others through the mean of the parameters.
         if (m_gradient == Gradient::sent) {
             // Training has to go on even if a short timeout interrupts every average of gradients.
             optimizer.applyDeferred(worker.parameters(), optimizer.learningRate());

@@ -124,6 +124,8 @@ void DPsgd::updateGroup(Worker& worker)
         return;
     }
     WorkerSet reachable = reachableWorkers(worker);
+    // Workers that become reachable again do not enlarge the group. Both sides of a healed partition would otherwise
+    // name the same group, and mix their states instead of choosing one.
     if (!reachable.includes(m_reachable)) {
         m_group = groupOf(reachable);
     }
@@ -152,6 +154,7 @@ void DPsgd::joinSendersGroup(Worker& worker, Message message)
     m_round = message.header.as<NeighborRounds::Header>().round;
     m_pendingState.assign(message.rawValues().begin(), message.rawValues().end());
     m_rounds.restart(m_round);
+    // The message is also the sender's contribution to the adopted round, and will not be sent again.
     m_rounds.receive(worker, std::move(message));
     if (!worker.isStepping()) {
         adoptPendingState(worker);
@@ -195,6 +198,8 @@ void DPsgd::onRejected(Worker& worker, Message message)
 
 void DPsgd::rejoin(Worker& worker, const Message* reply)
 {
+    // A peer's state belongs to that peer's group, so workers that were lost during the downtime must not make
+    // updateGroup() replace it. Without a reply, the worker keeps its own state, for which those losses do count.
     if (reply != nullptr) {
         m_round = reply->header.as<StateHeader>().round;
         if (reply->members) {

@@ -63,6 +63,8 @@ void RunSource::submit(const Command& command)
     }
 }
 
+/// Unlike the other commands, this and setSingleStepping() are called in every phase. They may therefore meet a run
+/// without an engine: a saved one, or one that releaseTemporaryRuns() has let go.
 void RunSource::setPace(double timesRealTime)
 {
     for (const SourceRun& run : m_runs) {
