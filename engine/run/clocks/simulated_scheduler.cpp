@@ -366,13 +366,12 @@ void SimulatedScheduler::scheduleRejoinTimeout(const RejoinTicket& ticket, doubl
 
 void SimulatedScheduler::start()
 {
-    {
-        const Lock lock(m_mutex);
-        if (m_mode != Mode::fresh) {
-            return;
-        }
+    const Lock lock(m_mutex);
+    if (m_mode == Mode::fresh) {
+        m_mode = Mode::running;
+        m_stopAcknowledged = false;
+        announceRequest();
     }
-    resume();
 }
 
 void SimulatedScheduler::pause()

@@ -37,6 +37,7 @@ std::optional<StepTicket> WorkerGroup::beginStep(int id, double nowS, Outbox& ou
 {
     Replica& worker = m_shared.at(id);
     ReplicaContext context(m_shared, worker, nowS, outbox);
+    std::uint64_t incarnation = 0;
     {
         const Lock lock(worker.mutex);
         if (!worker.isAlive() || worker.suspended) {
@@ -54,9 +55,10 @@ std::optional<StepTicket> WorkerGroup::beginStep(int id, double nowS, Outbox& ou
         worker.gradientPoint = worker.usesSeparatePoint ? worker.separatePoint : worker.x;
         worker.usesSeparatePoint = false;
         worker.stepping = true;
+        incarnation = worker.incarnation;
     }
     context.flush();
-    return StepTicket{id, worker.incarnation.load()};
+    return StepTicket{id, incarnation};
 }
 
 float WorkerGroup::computeStep(const StepTicket& ticket, nn::ExecutionSlot* slot)
