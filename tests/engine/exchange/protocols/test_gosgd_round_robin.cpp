@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Labels: property
 #include "engine/exchange/topology/topology_catalog.h"
+#include "tests/engine/exchange/protocols/matrix_forms.h"
 #include "tests/support/drifting_rig.h"
-#include "tests/support/matrix_forms.h"
 
 #include <QTest>
 

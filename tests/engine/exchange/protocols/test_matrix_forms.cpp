@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/network/event_format.h"
-#include "tests/support/matrix_forms.h"
+#include "tests/engine/exchange/protocols/matrix_forms.h"
 
 #include <QTest>
 

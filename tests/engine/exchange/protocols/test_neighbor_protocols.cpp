@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/exchange/network/compression.h"
 #include "engine/exchange/topology/topology_catalog.h"
-#include "tests/support/matrix_forms.h"
+#include "tests/engine/exchange/protocols/matrix_forms.h"
 
 #include <QTest>
 

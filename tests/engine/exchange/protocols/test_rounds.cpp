@@ -2,8 +2,8 @@
 // Labels: property
 #include "engine/exchange/topology/topology_catalog.h"
 #include "engine/run/clocks/simulated_scheduler.h"
+#include "tests/engine/exchange/protocols/matrix_forms.h"
 #include "tests/support/group_rig.h"
-#include "tests/support/matrix_forms.h"
 #include "tests/support/run_files.h"
 #include "tests/support/seeds.h"
 

@@ -2,7 +2,7 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/learning/data/batches.h"
 #include "engine/learning/data/partition.h"
-#include "tests/support/labeled_dataset.h"
+#include "tests/engine/learning/data/labeled_dataset.h"
 
 #include <QTest>
 
