@@ -40,6 +40,7 @@ std::vector<std::uint32_t> examplesOfRun(const RunSetup& setup)
 /// Returns how many workers an evaluation during the run covers at most.
 std::size_t maxScoredWorkersDuringRun(const Scenario& scenario)
 {
+    // Every card of the playground and every real PC shows its own score, so more workers are covered there.
     if (hasDecisionMaps(scenario) || scenario.clock == Clock::distributed) {
         return DecisionMap::kMaxWorkers;
     }
@@ -129,6 +130,7 @@ bool Recorder::isEvaluationDue(double nowS) const
 {
     const bool evaluationRuns = std::any_of(m_pending.begin(), m_pending.end(),
                                             [](const PendingRecord& p) { return p.job && !p.job->isDone(); });
+    // Simulated evaluations must not depend on the speed of the PC. Live ones give way to the training.
     const bool mayEvaluate = m_scheduler.isCallerDriven() || (nowS >= m_cooldownUntilS && !evaluationRuns);
     return m_scheduler.endReason() == EndReason::none && nowS >= m_nextEvaluationS && mayEvaluate;
 }
@@ -288,6 +290,7 @@ void Recorder::takeRecord(double nowS, Scope scope, const std::optional<RemoteSn
         launch(pending.job, evaluationIntervalS(m_scenario, snapshot.metrics, m_lastCostS));
     }
     const bool mustWait = pending.job || !m_pending.empty();
+    // Real time passes during the evaluation, so the live charts get the record at once, without its scores.
     if (mustWait && !m_scheduler.isCallerDriven()) {
         m_updates.onPreview(pending.record);
     }

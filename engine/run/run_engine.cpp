@@ -490,19 +490,22 @@ void RunEngine::applyFlow(FlowCommand flow)
         m_scheduler->resume();
         break;
     case FlowCommand::stop:
-        leave();
+        stopLocally();
         break;
     case FlowCommand::reached:
-        // Unlike leave(), this does not mark the run as stopped, so it gets its whole final evaluation.
+        // Unlike stopLocally(), this does not mark the run as stopped, so it gets its whole final evaluation.
         m_scheduler->requestStop();
         break;
     }
 }
 
-void RunEngine::leave()
+/// Ends the run in this process, for FlowCommand::stop.
+void RunEngine::stopLocally()
 {
     const Lock lock(m_mutex);
-    // A run that has reached its end here is left to finish. On several PCs, the session may have asked for the end.
+    // A run that has reached its end here is left to finish. On several PCs, it is marked all the same, because
+    // DistributedSession::abandon() may have ended it, which would otherwise be reported as a reached target. The mark
+    // does not shorten the final evaluation there; see Recorder::canEndBriefly().
     if (m_scheduler->endReason() == EndReason::none || m_setup.scenario.clock == Clock::distributed) {
         markAsStopped();
     }

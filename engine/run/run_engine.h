@@ -104,7 +104,7 @@ private:
     [[nodiscard]] EndReason finalEndReason(const FinalModels& models) const;
     void addCommunicationTo(History& history) const;
     void applyFlow(FlowCommand flow);
-    void leave();
+    void stopLocally();
     void releaseFolderAndWaiters();
     void logRun(EventKind kind, const std::string& detail = {});
     void logEnd();  ///< Logs how the run ended, according to m_summary.

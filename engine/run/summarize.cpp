@@ -172,7 +172,8 @@ void addCommunication(const RunSetup& setup, const History& history, Summary& su
 void accountForTransfers(const RunSetup& setup, const History& history, const FinalModels& models, Summary& summary)
 {
     const Scenario& scenario = setup.scenario;
-    // Centralized training passes this check, because its single worker neither counts as local-only nor has a server.
+    // Centralized training does not return here, because its single worker neither counts as local-only nor has a
+    // server.
     if (!setup.data || !history.needsAveraging) {
         return;
     }
@@ -181,6 +182,7 @@ void accountForTransfers(const RunSetup& setup, const History& history, const Fi
         return;
     }
     summary.averagedWorkers = history.largestIsland;
+    // The mean of equal models is rounded, so their consensus distance need not be exactly 0.
     const auto equalsFirst = [&](const ScoredModel& each) {
         return each.parameters == models.local.front().parameters;
     };
