@@ -477,7 +477,8 @@ std::vector<Figure> variantFigures(const ComparisonResult& result, const std::ve
         const VariantResult& variant = result.variants[i];
         curves.groups.push_back({variant.name, variant.variant.protocol, variant.curves});
     }
-    // The chart of the race ends soon after the last arrival, and would hide that the target was lost again.
+    // The chart of the race ends soon after the last arrival, so it can hide that the target was lost again. The full
+    // curves therefore follow it, unless the runs end at the target.
     if (isDecidedByArrival(result)) {
         figures.emplace_back(raceFigure(curves, result));
     }

@@ -275,7 +275,9 @@ Result<void> LabRunService::loadDataset(const std::string& ownName)
 {
     const Scenario& scenario = m_log->run.scenario;
     m_dataset.reset();
-    platform::releaseFreedMemory();  // Otherwise what earlier runs have freed would count against this one.
+    // enforceLimits() measures this run's growth from m_residentBytesBefore. If memory that earlier runs have freed
+    // stayed resident, this run could reuse it without being seen to grow.
+    platform::releaseFreedMemory();
     m_residentBytesBefore = double(platform::processUsage().residentBytes);
     const PretrainedBackbone* backbone = findPretrainedBackbone(scenario.model.backbone);
     if (backbone != nullptr && installedPath(*backbone).empty()) {

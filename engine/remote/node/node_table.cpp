@@ -82,7 +82,8 @@ std::vector<ClusterNodeStatus> NodeTable::statusOf(const std::vector<transport::
         node.host = entry.peer.host;
         node.metrics = entry.heartbeat.metrics;
         const bool isAsked = offer && std::ranges::count(offer->members, member) > 0;
-        // The heartbeat predates the offer. Its `refused` from an earlier run or study would end this study.
+        // The heartbeat predates the offer. SiteConsent would take its `refused` from an earlier run or study for a
+        // refusal of this study, and end it.
         if (isAsked && entry.heartbeat.study != offer->id) {
             node.metrics = {NodeState::asked};
         }

@@ -176,7 +176,7 @@ Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<st
     }
     dropSimulatedSettings(scenario);
     // Even a perfect network returns a message whose receiver has not begun the run. Workers that wait for that
-    // message without a timeout would never continue.
+    // message without a timeout would never continue, so the protocol's default of reliable delivery is restored.
     if (protocol.reliable && effectiveTimeout(scenario.protocol) == 0.0) {
         scenario.network.delivery = Delivery::protocolDefault;
     }
