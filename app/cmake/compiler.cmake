@@ -30,10 +30,12 @@ endif()
 
 # Most of the code handles settings, files, wording and widgets, where optimizing costs build time and gains nothing.
 # Optimizing instrumented code costs several times as much, so the sanitizers get less of it.
-if(GOSSIP_SANITIZE)
+if(CMAKE_BUILD_TYPE STREQUAL "Debug")
+    set(GOSSIP_HOT_OPTIONS "")
+elseif(GOSSIP_SANITIZE)
     add_compile_options(-O0)
     set(GOSSIP_HOT_OPTIONS -O1)
-elseif(NOT CMAKE_BUILD_TYPE STREQUAL "Debug")
+else()
     add_compile_options(-Og)
     set(GOSSIP_HOT_OPTIONS -O3)
 endif()
