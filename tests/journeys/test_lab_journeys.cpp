@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Follows a user through the real window and the command line, across restarts, and states what must stay equal.
-// Labels: threads
+// Labels: threads long
 #include "engine/lessons/lesson_catalog.h"
 #include "engine/report/report.h"
 #include "tests/support/programs.h"
@@ -165,6 +165,7 @@ void TestLabJourneys::whatWasDoneByHandTravelsWithTheRace()
     click(window(), "Start");
     waitForStart();
     interfere(random);
+    endSlowMotion(lab());
     waitForEnd();
     const std::vector<LabRunPtr> race = lab().history().shownRuns();
     const std::array curves{curvesIn(race[0]->folder), curvesIn(race[1]->folder)};
@@ -177,6 +178,7 @@ void TestLabJourneys::whatWasDoneByHandTravelsWithTheRace()
     click(window(), "Lab");
     click(window(), "Replay");
     waitForStart();
+    endSlowMotion(lab());
     waitForEnd();
     for (std::size_t side = 0; side < race.size(); ++side) {
         QVERIFY(lab().history().shownRuns()[side]->isReplay);

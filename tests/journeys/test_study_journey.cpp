@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Takes the window through a whole study, and checks that quitting and restarting between any two steps loses nothing.
-// Labels: threads
+// Labels: threads long
 #include "engine/learning/model_files/onnx_reader.h"
 #include "engine/study/review/review.h"
 #include "tests/datasets/support/user_files.h"

@@ -4,6 +4,7 @@
 #include "engine/scenario/parser.h"
 #include "tests/support/programs.h"
 #include "tests/ui/support/user.h"
+#include "tests/ui/support/waiting.h"
 #include "ui/common/display_text.h"
 #include "ui/common/language.h"
 #include "ui/common/runs_folder.h"
@@ -124,7 +125,8 @@ struct LessonRig {
     [[nodiscard]] bool runToEnd(const QString& start = "Start")
     {
         QSignalSpy ended(&lab, &LabSession::runEnded);
-        lab.control().setPace(0.0);
+        const QObject receiver;
+        QObject::connect(&lab.control(), &RunSession::updated, &receiver, [this] { endSlowMotion(lab); });
         click(start);
         return ended.wait(user::kPatienceMs);
     }
@@ -507,7 +509,7 @@ void TestLessons::aStepCanRaceAnEarlierOne()
     QTRY_COMPARE_WITH_TIMEOUT(rig.labelsOf("Share of all possible steps [%]"),
                               QStringList({"Ring all-reduce", "Local SGD", "formula"}), user::kPatienceMs);
     QVERIFY(rig.lab.history().selected()->color == report::ColorRole::localSgd);  // As in reports.
-    rig.lab.control().setPace(0.0);
+    endSlowMotion(rig.lab);
     QTRY_VERIFY_WITH_TIMEOUT(rig.session.measured(), user::kPatienceMs);
     rig.click("Back");  // The race has also measured the step that was skipped.
     QVERIFY(rig.session.measured() && rig.isEnabled("Start"));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/lab/session/run_session.h"
+#include "ui/lab/session/lab_session.h"
 
 #include <QCoreApplication>
 #include <QEvent>
@@ -34,6 +34,16 @@ inline void processPendingEvents()
     const QObject receiver;
     QObject::connect(run, &RunSession::updated, &receiver, [&seen] { ++seen; });
     return QTest::qWaitFor([&] { return seen >= count; }, 60000);
+}
+
+/// Lets the shown runs go at full speed. RunSession::setPace() cannot do that for a race, which has its own pace.
+inline void endSlowMotion(LabSession& lab)
+{
+    for (const LabRunPtr& run : lab.history().shownRuns()) {
+        if (run->engine) {
+            run->engine->setPace(0.0);
+        }
+    }
 }
 
 }  // namespace gossip::ui
