@@ -58,8 +58,11 @@ Result<LayerSpec> readLayer(const Json& json, const std::string& path)
                          {pathTo(path, field.key), descriptor.name, formatForError(field.minimum),
                           formatForError(field.maximum)});
         }
-        if (field.lessThan != nullptr && value >= layer.*field.lessThan) {
-            return outOfRange(pathTo(path, field.key), int(value), field.minimum, layer.*field.lessThan - 1);
+        if (field.atMostHalfOf != nullptr) {
+            const int half = layer.*field.atMostHalfOf / 2;
+            if (value > half) {
+                return outOfRange(pathTo(path, field.key), int(value), field.minimum, half);
+            }
         }
     }
     // The defaults are spelled out, so that a scenario survives a write/read round trip unchanged.

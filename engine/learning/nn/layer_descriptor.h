@@ -68,13 +68,15 @@ struct LayerContext {
 
 /// A key of a layer in a scenario, with the member that it sets and the range that a scenario may state. The key is
 /// required if the member's default is below `minimum`.
+/// Its range is what a file may hold. A layer that is made in code is not parsed, so the function for its shape checks
+/// the limits of the implementation, which may be wider.
 struct LayerField {
     const char* key;
     std::variant<int LayerSpec::*, double LayerSpec::*> member;
     double minimum;
     double maximum;
-    int LayerSpec::*defaultsTo = nullptr;  ///< For an integer: a missing key or 0 means the value of this member.
-    int LayerSpec::*lessThan = nullptr;    ///< For an integer: it must also be less than this member.
+    int LayerSpec::*defaultsTo = nullptr;    ///< For an integer: a missing key or 0 means the value of this member.
+    int LayerSpec::*atMostHalfOf = nullptr;  ///< For an integer: it must not exceed half of this member.
 };
 
 /// The form of input that a layer works on.

@@ -163,6 +163,8 @@ row("initialization without parameters", R"({"model": {"layers": [{"kind": "relu
     "model.layers[0].init: unknown key; valid keys are kind");
 row("layer lacks a key", R"({"model": {"layers": [{"kind": "linear"}]}})",
     "model.layers[0].units: this key is required for a linear layer; it must be between 1 and 65536");
+row("pool padding above half", R"({"model": {"layers": [{"kind": "max-pool", "kernel": 4, "padding": 3}]}})",
+    "model.layers[0].padding: 3 is out of range; it must be between 0 and 2");
 row("pool padding", R"({"model": {"layers": [{"kind": "max-pool", "kernel": 2, "padding": 2}]}})",
     "model.layers[0].padding: 2 is out of range; it must be between 0 and 1");
 row("epochs fall", R"({"training": {"schedule": {"at_epochs": [3, 2]}}})",

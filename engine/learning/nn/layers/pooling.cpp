@@ -13,7 +13,11 @@ std::vector<LayerField> poolingFields()
     return {
         {.key = "kernel", .member = &LayerSpec::kernel, .minimum = 1, .maximum = 64},
         {.key = "stride", .member = &LayerSpec::stride, .minimum = 0, .maximum = 64, .defaultsTo = &LayerSpec::kernel},
-        {.key = "padding", .member = &LayerSpec::padding, .minimum = 0, .maximum = 64, .lessThan = &LayerSpec::kernel}};
+        {.key = "padding",
+         .member = &LayerSpec::padding,
+         .minimum = 0,
+         .maximum = 64,
+         .atMostHalfOf = &LayerSpec::kernel}};
 }
 
 Result<LayerShape> poolingShape(const LayerContext& context)
