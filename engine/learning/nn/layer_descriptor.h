@@ -68,8 +68,8 @@ struct LayerContext {
 
 /// A key of a layer in a scenario, with the member that it sets and the range that a scenario may state. The key is
 /// required if the member's default is below `minimum`.
-/// Its range is what a file may hold. A layer that is made in code is not parsed, so the function for its shape checks
-/// the limits of the implementation, which may be wider.
+/// A layer that is made in code is not parsed, so the function for its shape also checks the limits of the
+/// implementation, which may be wider.
 struct LayerField {
     const char* key;
     std::variant<int LayerSpec::*, double LayerSpec::*> member;
