@@ -21,8 +21,12 @@ std::optional<double> contractionPerStep(const Scenario& scenario)
     const bool mixesPairs =
         scenario.protocol.parameters.contains("rho") && initialExchangeProbability(scenario.protocol);
     if (mixesPairs && scenario.topology.id == "complete") {
+        // Two workers that differ by d each move by rho d, which takes 2 rho (1 - rho) d² from the sum S of squared
+        // deviations. The mean of d² over all pairs is 2 S / (n - 1).
         // An exchange between a random pair removes 4 rho (1 - rho) / (n - 1) of the variance on average, and a step
         // has p n exchanges. The distance is the square root of the variance, which halves the exponent.
+        // The number of exchanges is approximated as Poisson: if m are expected and each removes the share c, then
+        // exp(-c m) remains on average.
         const double rho = scenario.protocol.parameters.at("rho");
         return std::exp(-2.0 * rho * (1.0 - rho) * scenario.protocol.parameters.at("probability") * n / (n - 1));
     }

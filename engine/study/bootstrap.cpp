@@ -91,6 +91,7 @@ public:
                 // the next one. With random weights, j is n times the share of the weight that outscores the defect.
                 const double rateToCatch =
                     (good * topWeights[m_outscoredBy[k]] / topWeights.back() + 0.5) / (good + 1.0);
+                // Of the rates from 0.5 r to 1.5 r, the share (rateToCatch - 0.5 r) / r is too low to catch the defect.
                 error = std::clamp(rateToCatch / actualFalseAlarmRate(rate, m_good.size()) - 0.5, 0.0, 1.0);
             }
             ofClass[arm] += error * weight;

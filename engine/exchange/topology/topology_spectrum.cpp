@@ -152,14 +152,26 @@ SpectralGap gapByIteration(const Topology& topology)
 }
 
 /// Converts the rate at which the squared distance decays into the gap of the distance: 1 − exp(−rate/2).
+///
+/// Push gossip is modeled in continuous time: each worker pushes as a Poisson process with a rate of 1 per round. The
+/// second moments D of the differences between workers then follow a linear equation dD/dt = G D, so a round multiplies
+/// them by exp(G). This is the E[W ⊗ W] of topology.h, because x → Wx takes x ⊗ x to (W ⊗ W)(x ⊗ x). If −rate is the
+/// largest real part of an eigenvalue of G, the spectral radius ρ is exp(−rate), and the result is 1 − √ρ.
 double gapOfDecayRate(double rate)
 {
     return -std::expm1(-0.5 * rate);
 }
 
-/// Returns the decay rate μ of push gossip on a circulant graph. Mixing damps the power in Fourier mode k at the rate
-/// aₖ = mean over the hops h of (1 − cos 2πkh/n), and the randomness of the pushes spreads half of what is damped
-/// evenly over all n modes. Hence μ is the root of Σ aₖ/(aₖ − μ) = 2n, summed over k ≠ 0, that lies below all aₖ.
+/// Returns the decay rate μ of push gossip on a circulant graph. Let Pₖ be the expected power in mode k of the unitary
+/// Fourier transform of x, and aₖ the mean over the hops h of 1 − cos(2πkh/n). Sums omit mode 0, which is the mean.
+///
+/// 1. A push from i to j adds δ = (xᵢ − xⱼ)/2 to xⱼ. On average, pushes pull xⱼ toward the mean of its senders at the
+///    rate 1/2, which damps the amplitude of mode k at the rate aₖ/2, and its power at the rate aₖ.
+/// 2. Besides this term linear in δ, a push adds δ²/n to every Pₖ, because a spike at one worker has a flat spectrum.
+/// 3. A difference across a hop h scales Pₖ by 2(1 − cos(2πkh/n)). By Parseval's theorem, the δ² therefore add up at
+///    the rate S/2, where S = Σ aₖPₖ is all that step 1 damps. Together, dPₖ/dt = −aₖPₖ + S/(2n).
+/// 4. In the long run, dPₖ/dt = −μPₖ, so Pₖ = S/(2n(aₖ − μ)). Inserting this into S = Σ aₖPₖ gives Σ aₖ/(aₖ − μ) = 2n.
+///    Powers are positive, so μ is the root below all aₖ.
 double pushDecayRateOfCirculant(const Topology& topology)
 {
     const int n = topology.workers();
@@ -172,6 +184,7 @@ double pushDecayRateOfCirculant(const Topology& topology)
             damping(k - 1) += 2.0 * sine * sine / double(hops.size());
         }
     }
+    // The sum rises monotonically from n − 1 at μ = 0 to infinity at the smallest aₖ, so it crosses 2n exactly once.
     double low = 0.0;
     double high = damping.minCoeff();
     constexpr int kBisections = 50;
@@ -194,8 +207,9 @@ int workerPairIndex(int j, int k)
     return row * (row - 1) / 2 + std::min(j, k);
 }
 
-/// Returns the expected change in one round of the second moments Dⱼₖ = E(xⱼ − xₖ)² of all pairs j > k. A push from i
-/// to j sets xⱼ to (xᵢ + xⱼ)/2, which changes Dⱼₖ by (Dᵢₖ − Dⱼₖ)/2 − Dᵢⱼ/4.
+/// Returns the derivative G D, with time in rounds, of the second moments Dⱼₖ = E(xⱼ − xₖ)² of all pairs j > k. A push
+/// from i to j sets xⱼ to (xᵢ + xⱼ)/2, which changes Dⱼₖ by (Dᵢₖ − Dⱼₖ)/2 − Dᵢⱼ/4. This follows from
+/// ((u + v)/2)² = u²/2 + v²/2 − (u − v)²/4 with u = xᵢ − xₖ and v = xⱼ − xₖ.
 Eigen::VectorXd momentChangePerRound(const Topology& topology, const Eigen::VectorXd& moments)
 {
     const int n = topology.workers();
@@ -221,6 +235,7 @@ SpectralGap pushGapByIteration(const Topology& topology)
     const int n = topology.workers();
     const auto changeOf = [&](const Eigen::VectorXd& moments) { return momentChangePerRound(topology, moments); };
     const auto gapsOf = [](const Eigen::VectorXcd& eigenvalues) -> Eigen::VectorXd {
+        // A round multiplies a mode of G by exp(λ), whose modulus is exp(Re λ); see gapOfDecayRate().
         return eigenvalues.real().unaryExpr([](double growth) { return gapOfDecayRate(-growth); });
     };
     return smallestGap(Eigen::VectorXd::Ones(n * (n - 1) / 2), changeOf, gapsOf);
@@ -248,7 +263,9 @@ std::optional<SpectralGap> pushSpectralGap(const Topology& topology)
     if (n < 2) {
         return std::nullopt;
     }
-    if (topology.isComplete()) {  // Every aₖ of pushDecayRateOfCirculant() is n/(n − 1).
+    if (topology.isComplete()) {
+        // Every aₖ of pushDecayRateOfCirculant() is a = n/(n − 1), so its equation becomes n/(a − μ) = 2n. This gives
+        // μ = a − 1/2 = (n + 1)/(2(n − 1)).
         return SpectralGap{.gap = gapOfDecayRate(0.5 * (n + 1) / (n - 1))};
     }
     if (topology.isCirculant()) {

@@ -37,6 +37,8 @@ std::optional<double> predictedContraction(const Scenario& scenario, const Topol
     case MixingModel::neighbors:
         return 1.0 - gap.gap;
     case MixingModel::pushes:
+        // The gap is that of one push per worker, and a step has p of them on average. This approximates the pushes,
+        // which are drawn once per step, by a Poisson process whose messages arrive at once.
         return std::pow(1.0 - gap.gap, initialExchangeProbability(scenario.protocol).value_or(0.0));
     case MixingModel::neighborsInPart:
     case MixingModel::pushesInTurn:
