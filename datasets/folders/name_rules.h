@@ -56,19 +56,22 @@ struct View {
 
 /// Returns the view of each path: what the one group of \p pattern captures in its last match, regardless of case and
 /// width. The part is the rest of the path. It leaves out the names of \p classes, because the views of a part may be
-/// labeled one by one, unless the part would then have a view twice. predict.py does the same.
+/// labeled one by one, unless the part would then have a view twice. predict.py does the same. For example,
+/// OK/12_cam1.png and NG/12_cam2.png can be the views cam1 and cam2 of one part.
 Result<std::vector<View>> findViews(ImagePaths paths, const std::string& pattern, std::span<const std::string> classes);
 
-/// Returns a pattern for findViews() if nearly all paths name a camera or side, and many differ in nothing else.
+/// Returns a pattern for findViews() if nearly all paths name a camera or side, and many differ in nothing else, as
+/// top/12.png and bottom/12.png do.
 std::string proposeViewPattern(ImagePaths paths);
 
-/// Returns a pattern that groups the copies or views of a part, such as 12_flip.png and 12_cam2.png, or an empty string
-/// if the names show none.
+/// Returns a pattern that groups the copies or views of a part, such as OK/12_flip.png and OK/12_cam2.png, or an empty
+/// string if the names show none.
 std::string proposePartPattern(ImagePaths paths);
 
 /// Splits the file names at _ - . and blanks, and returns a pattern for the field that forms the most small groups
 /// of images, or an empty string if none forms many. A group lies within one folder and class,
-/// because counters usually restart in each. A field that holds a word of a class name is no part number.
+/// because counters usually restart in each. A field that holds a word of a class name is no part number. For example,
+/// the second field groups OK/img_12_a.png with OK/img_12_b.png.
 std::string proposePartField(std::span<const Sample> samples);
 
 }  // namespace gossip::datasets

@@ -20,7 +20,9 @@ namespace gossip {
 /// Settings for Comparison::start().
 struct ComparisonOptions {
     std::string folder = {};  ///< Must be new or empty, or hold this comparison, which is then continued.
-    bool resume = false;      ///< Accepts a complete comparison without loading its data to check that it is the same.
+    /// Permits adding seeds to the comparison in the folder. It also accepts a complete comparison without loading its
+    /// data to check that they are the same.
+    bool resume = false;
     /// Number of runs that execute in parallel. 0 means one per thread on the simulated clock, as far as memory allows,
     /// and otherwise one.
     int parallelRuns = 0;
@@ -57,8 +59,8 @@ struct ComparisonOutcome {
 class Comparison {
 public:
     /// Checks the first run against its data, prepares the folder and starts. Fails if the folder has no file locks,
-    /// holds other files, or belongs to another plan or to other data. With "measure", the step time is measured once
-    /// for all runs.
+    /// holds other files, or belongs to another plan or to other data. If the scenario's `workers.step_ms` is
+    /// "measure", the step time is measured once for all runs.
     /// \param plan  This may also be the plan from readComparisonFolder() or from an earlier Comparison.
     static Result<std::unique_ptr<Comparison>> start(ComparisonPlan plan, DataLoader load,
                                                      const ComparisonOptions& options);

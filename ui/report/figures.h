@@ -47,7 +47,7 @@ FigureLayout drawFigure(const report::Figure& figure, const QRectF& rect, const 
 /// Returns what drawFigure() would, without drawing.
 FigureLayout layoutFigure(const report::Figure& figure, const QSizeF& size, const TextOf& text);
 
-/// Shortens \p text to fit into \p width, with "…" in place of what was removed.
+/// Shortens \p text to fit into \p width at the font size \p size, with "…" in place of what was removed.
 QString elideToWidth(const QString& text, double size, double width);
 
 }  // namespace gossip::ui

@@ -11,7 +11,7 @@ namespace gossip {
 
 /// Keeps the features of images in the user's cache folder, and maps them from there, so that they need not fit into
 /// memory. Each image has a file that is named after its pixels, so nothing is computed again with additional images or
-/// after a canceled attempt. A checksum detects damaged files.
+/// after a cancellation. A checksum detects damaged files.
 /// Threading: any number of threads and processes may use the cache at once.
 class FeatureCache {
 public:

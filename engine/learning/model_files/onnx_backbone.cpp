@@ -103,7 +103,7 @@ void GraphBuilder::addBackbonePreprocessing()
                        std::array{1.0F, 1.0F, factor(rows, images.height), factor(columns, images.width)});
         onnx::NodeProto& resize = addNode("Resize", {"", "enlargement"});
         addTextAttribute(resize, "mode", "linear");
-        // Interpolating between pixel centers is the default, but OpenCV refuses a node that does not say so.
+        // Interpolating between pixel centers is the default, but OpenCV refuses an ONNX node that does not say so.
         addTextAttribute(resize, "coordinate_transformation_mode", "half_pixel");
     }
 }
@@ -175,9 +175,9 @@ void GraphBuilder::addGaussian()
 /// Returns the name of the softmax of N × \p values, and continues with the logarithm of the sum of their exponentials,
 /// N × 1.
 ///
-/// With the shares p = softmax(x), every i satisfies x[i] − log p[i] = log Σ exp(x). The nodes take the mean of these
-/// equal terms, weighted by p, so a term whose share has underflowed to 0 does no harm. Unlike Σ exp(x), this cannot
-/// overflow. The product with a column of ones is the sum.
+/// With the shares p = softmax(x), every i satisfies x[i] − log p[i] = log Σ exp(x). The ONNX nodes take the mean of
+/// these equal terms, weighted by p, so a term whose share has underflowed to 0 does no harm. Unlike Σ exp(x), this
+/// cannot overflow. The product with a column of ones is the sum.
 std::string GraphBuilder::addLogSumExp(int values)
 {
     constexpr float kLeastShare = 1e-30F;  // It keeps the logarithm finite.

@@ -18,8 +18,9 @@ void declareFloatTensor(onnx::ValueInfoProto& value, const char* name, const Dim
 
 /// Builds the ONNX graph as a chain in which every layer consumes the output of the previous one.
 ///
-/// Tensors are known by their names. The current tensor, m_current, is the implicit first input of the next node, and a
-/// function "continues with" the tensor that it leaves there. To branch, save m_current and assign it again later.
+/// Tensors are known by their names. The current tensor, m_current, is the implicit first input of the next ONNX node,
+/// and a function "continues with" the tensor that it leaves there. To branch, save m_current and assign it again
+/// later.
 class GraphBuilder {
 public:
     GraphBuilder(onnx::GraphProto& graph, const TrainedModel& model)

@@ -235,7 +235,7 @@ void GraphBuilder::addLayer(const LayerSpec& layer, const nn::LayerShape& shape)
 void GraphBuilder::addNodes(const LayerSpec& layer, const ImageShape& in, std::span<const std::string> parameters)
 {
     if (layer.kind == LayerKind::averagePool && layer.padding > 0) {
-        // OpenCV ignores count_include_pad, so the zeros are added by a node of their own.
+        // OpenCV ignores count_include_pad, so the zeros are added by an ONNX node of their own.
         const std::string pads = constantName();
         addInitializer(pads, {0, 0, layer.padding, layer.padding, 0, 0, layer.padding, layer.padding});
         addNode("Pad", {pads});

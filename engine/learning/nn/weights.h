@@ -32,8 +32,9 @@ Result<StoredWeights> parseSafetensors(std::string_view bytes, const std::string
 int storedOutputCount(const StoredWeights& stored, const std::vector<LayerSpec>& layers);
 
 /// Returns the parameters of \p layers as row-major tensors in the order of parameterShapes(), each taken from the
-/// stored tensor of the same name. The names may all lack "layer", as in a torch.nn.Sequential ("3.weight"), and their
-/// indices need not count the flatten layer. A convolution or linear layer whose bias is not stored gets zeros.
+/// stored tensor of the same name, such as "layer3.weight". The file may omit the prefix "layer" from all names, as a
+/// torch.nn.Sequential does ("3.weight"). The file may also number its layers without counting the flatten layer. A
+/// convolution or linear layer whose bias is not stored gets zeros.
 ///
 /// Frozen batch normalization, if it is stored, is folded into the convolution before it: with a = γ / √(σ² + ε), the
 /// weights become a · W and the bias β + a · (b − μ).

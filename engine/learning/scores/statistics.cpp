@@ -111,7 +111,7 @@ double varianceOfRate(double rate, double trials)
 {
     constexpr double kLargestVariance = 0.25;
     if (trials <= 1.0) {
-        return kLargestVariance;  // One trial says nothing about the variance.
+        return kLargestVariance;  // One observation says nothing about the variance.
     }
     return rate * (1.0 - rate) / (trials - 1.0);
 }

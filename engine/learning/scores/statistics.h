@@ -50,7 +50,7 @@ ConfidenceInterval wilsonInterval(double rate, double samples);
 /// accuracy. It combines the rates' Clopper-Pearson intervals by the method of variance estimates recovery (Zou, Huang
 /// and Zhang, Computational Statistics & Data Analysis 53, 2009), and is widened to the normal approximation where that
 /// is wider. It stays within 0 and 1 and is never a point.
-/// \param counts  For each rate, the successes and the trials, of which there must be at least one.
+/// \param counts  For each rate, the successes and the observations, of which there must be at least one.
 ConfidenceInterval meanOfRatesInterval(const std::vector<std::pair<double, double>>& counts);
 
 /// The paired difference between two methods: the first minus the second, seed by seed.

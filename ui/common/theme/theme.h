@@ -21,7 +21,7 @@ struct Theme {
     QColor primary, primaryText;  ///< The accent color, and text on top of it.
     /// The states of workers and links. "resting" means rejoining or not started.
     QColor running, slow, slowText, failed, failedText, cut, resting;
-    QColor gauge;                                 ///< The fill color of a node.
+    QColor gauge;                                 ///< Fills a worker's circle from the bottom as its score rises.
     std::array<QColor, 2> classPoint, classArea;  ///< The playground's two classes, and where a model answers them.
     std::array<QColor, 6> heat;                   ///< Heat map color stops, from lowest to highest.
 };
@@ -62,7 +62,8 @@ QColor heatColor(double share);
 /// Returns black or white, whichever has the higher contrast on \p background.
 QColor heatTextColor(const QColor& background);
 
-/// Returns the current text size relative to the default. It depends on the window size; see ThemeStore::setTextSize().
+/// Returns the current text size relative to the default. MainWindow::chooseTextSize() sets the text size from the size
+/// of the window.
 double textScale();
 
 /// Lays out and repaints \p widget whenever the colors or the text size change.

@@ -25,7 +25,7 @@ public:
     /// Shows the session's runs as they are now.
     /// \param momentS  The time that the user points at, or nullopt for the present.
     void refresh(std::optional<double> momentS);
-    /// Names the metric that a lesson asks about; see LessonStep::observed. Unless it is empty or can be read from the
+    /// Names the metric that a lesson asks about; see LessonStep::charted. Unless it is empty or can be read from the
     /// accuracy, one chart of its time series in all runs replaces the two lower charts at the next refresh().
     void setObservedMetric(const std::string& metric) { m_observedMetric = metric; }
 
