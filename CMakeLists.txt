@@ -47,6 +47,10 @@ add_subdirectory(engine/remote)
 add_subdirectory(engine/report)
 gossip_add_group(gossip_engine gossip_remote gossip_report)
 
+if(GOSSIP_SANITIZE)
+    # Optimizing instrumented code is slow, and pays only in the layers above, where the tests spend their time.
+    add_compile_options(-O0)
+endif()
 if(GOSSIP_GUI)
     add_subdirectory(ui)
 endif()

@@ -29,13 +29,7 @@ if(GOSSIP_WERROR)
 endif()
 
 # Most of the code handles settings, files, wording and widgets, where optimizing costs build time and gains nothing.
-# Optimizing instrumented code costs several times as much, so the sanitizers get less of it.
-if(CMAKE_BUILD_TYPE STREQUAL "Debug")
-    set(GOSSIP_HOT_OPTIONS "")
-elseif(GOSSIP_SANITIZE)
-    add_compile_options(-O0)
-    set(GOSSIP_HOT_OPTIONS -O1)
-else()
+if(NOT CMAKE_BUILD_TYPE STREQUAL "Debug")
     add_compile_options(-Og)
     set(GOSSIP_HOT_OPTIONS -O3)
 endif()
