@@ -11,7 +11,8 @@ namespace gossip {
 /// The communication protocol and its parameters (`protocol`).
 struct ProtocolSpec {
     std::string id = "gosgd";
-    /// Timeout for waiting on other replicas; 0 waits forever. If unset, the protocol's default applies.
+    /// Timeout for waiting on other replicas, and for retransmitting to them; 0 means never. If unset, the protocol's
+    /// default applies.
     std::optional<double> timeoutS;
     /// For example {"probability", 0.02}. A resolved scenario has all of the protocol's parameters.
     std::map<std::string, double> parameters;

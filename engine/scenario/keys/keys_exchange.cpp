@@ -80,15 +80,18 @@ Result<void> checkOverrides(const Json& json, const std::string& path, Scenario&
     return {};
 }
 
-/// Returns true if a worker can come to wait for a message, so that the timeout matters.
-bool anyWorkerWaits(const Scenario& s)
+/// Returns true if the timeout can matter. It ends a worker's wait for a message, and protocols also pass it as
+/// OutgoingMessage::deliveryTimeoutS, which ends the retransmission of a lost one.
+bool usesTimeout(const Scenario& s)
 {
-    // A protocol that waits for messages has them retransmitted by default, and so does one whose messages expire.
-    const bool retransmits = findProtocol(s.protocol.id)->reliable || isReliable(s.network.delivery, s.protocol);
+    // The protocols that wait are among those that are reliable by default, and they wait with any delivery.
+    const bool mayWait = findProtocol(s.protocol.id)->reliable;
+    // The catalog does not say which protocols limit their retransmissions, so all of them are assumed to.
+    const bool retransmits = isReliable(s.network.delivery, s.protocol);
     // With any protocol, a worker that rejoins waits for the state of a peer. On several PCs, that needs no scheduled
     // crash, because a process can restart or join late.
     const bool hasCrash = std::ranges::count(s.faults, FaultKind::crash, &Fault::kind) > 0;
-    return retransmits || hasCrash || s.clock == Clock::distributed;
+    return mayWait || retransmits || hasCrash || s.clock == Clock::distributed;
 }
 
 Requirement exchangesModels()
@@ -371,7 +374,7 @@ void addExchangeKeys(const Rows& rows)
                            "The default of 1 s grows with the delay of the network."),
                "s")
         .onlyIf(exchangesModels())
-        .onlyIf(protocolUsesIt(anyWorkerWaits,
+        .onlyIf(protocolUsesIt(usesTimeout,
                                GOSSIP_TEXT("With this protocol, a worker waits only when it rejoins after a crash.")))
         .variableDefault()
         .perProtocol();
