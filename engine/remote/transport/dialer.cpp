@@ -36,7 +36,7 @@ void Dialer::update()
     for (auto& [key, targets] : m_targets) {
         const bool isMember = m_membership.find(key) != nullptr;
         for (auto& [address, target] : targets) {
-            if (!isMember || hasClosed(target.control.get()) || hasClosed(target.bulk.get())) {
+            if (!isMember || hasFailedLane(target)) {
                 disconnect(target);
             }
             if (isMember) {
@@ -47,9 +47,13 @@ void Dialer::update()
     std::erase_if(m_targets, [this](const auto& each) { return !m_membership.find(each.first); });
 }
 
-bool Dialer::hasClosed(Socket* socket) const
+/// A lane has failed if it is marked as broken or has fallen silent. Its TCP connection may still exist.
+bool Dialer::hasFailedLane(const Target& target) const
 {
-    return socket != nullptr && !m_connections.isOpen(m_connections.outgoing(*socket));
+    const auto hasFailed = [this](Socket* socket) {
+        return socket != nullptr && !m_connections.isOpen(m_connections.outgoing(*socket));
+    };
+    return hasFailed(target.control.get()) || hasFailed(target.bulk.get());
 }
 
 /// The control lane comes first. The bulk lane follows once the member has greeted at this address.
@@ -100,25 +104,36 @@ std::unique_ptr<Socket> Dialer::connect(const std::string& key, const std::strin
 
 void Dialer::disconnect(Target& target)
 {
+    // libzmq leaks the parts of an unfinished multipart message unless the connection ends before its socket is closed.
+    // A hostile member could repeat that until the memory is full, by making either lane fail. Healthy lanes are closed
+    // by our own decision, and ending them first could cut off our last messages.
+    if (hasFailedLane(target)) {
+        endConnection(target.control.get());
+        endConnection(target.bulk.get());
+    }
     closeLane(target.control);
     closeLane(target.bulk);
 }
 
-/// libzmq leaks the parts of an unfinished multipart message if the socket is closed first, which a hostile member
-/// could repeat until the memory is full. It frees them if the connection ends first.
-void Dialer::closeLane(std::unique_ptr<Socket>& socket)
+/// Shuts the TCP connection down, and waits briefly until libzmq has noticed that.
+void Dialer::endConnection(Socket* socket)
 {
     constexpr double kMaxWaitS = 0.2;
-    if (!socket) {
+    if (socket == nullptr) {
         return;
     }
-    if (hasClosed(socket.get())) {
-        const platform::TcpConnection& tcp = m_connections.outgoing(*socket).tcp;
-        tcp.shutDown();
-        const double deadlineS = steadyS() + kMaxWaitS;
-        while (tcp.exists() && steadyS() < deadlineS) {
-            std::this_thread::sleep_for(std::chrono::milliseconds(1));
-        }
+    const platform::TcpConnection& tcp = m_connections.outgoing(*socket).tcp;
+    tcp.shutDown();
+    const double deadlineS = steadyS() + kMaxWaitS;
+    while (tcp.exists() && steadyS() < deadlineS) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(1));
+    }
+}
+
+void Dialer::closeLane(std::unique_ptr<Socket>& socket)
+{
+    if (!socket) {
+        return;
     }
     m_connections.entries.erase({socket.get(), {}});
     socket.reset();

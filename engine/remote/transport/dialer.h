@@ -36,10 +36,11 @@ private:
         std::unique_ptr<Socket> bulk;
     };
 
-    [[nodiscard]] bool hasClosed(Socket* socket) const;
+    [[nodiscard]] bool hasFailedLane(const Target& target) const;
     void openNextLane(const std::string& key, const std::string& address, Target& target);
     [[nodiscard]] std::unique_ptr<Socket> connect(const std::string& key, const std::string& address, Lane lane);
     void disconnect(Target& target);
+    void endConnection(Socket* socket);
     void closeLane(std::unique_ptr<Socket>& socket);
 
     zmq::context_t& m_context;
