@@ -33,9 +33,11 @@ struct Sample {
     LocalizedText reason = {};      ///< Why the sample is not used; empty if it is.
     std::uint64_t contentHash = 0;  ///< Equal for duplicates. Images get it when they are decoded.
     std::uint64_t bytes = 0;        ///< The size of the file, or a row's share of its table.
-    std::uint64_t cellHash = 0;     ///< Equal for rows with the same inputs, even if they are not duplicates.
-    std::string view = {};          ///< The camera or side that the image shows; empty unless its part has several.
-    std::string viewOf = {};        ///< Equal for the views of one part, which get one verdict. Empty without a view.
+    /// Equal for rows with the same inputs. Such rows are duplicates, and share `contentHash`, only if their columns
+    /// have so many values that a match by chance is unlikely. Rows of three yes/no columns, for example, are not.
+    std::uint64_t cellHash = 0;
+    std::string view = {};    ///< The camera or side that the image shows; empty unless its part has several.
+    std::string viewOf = {};  ///< Equal for the views of one part, which get one verdict. Empty without a view.
 
     // The remaining members are set by buildDataset().
     int label = -1;  ///< Index into ImportReport::classes, or -1 if the sample is not used.
@@ -57,7 +59,8 @@ struct FolderLevel {
 
 /// One column of a table or list, and its role.
 struct Column {
-    /// A product is a category whose values have their own nominal values.
+    /// A product column names the type of a part, such as "M6" or "M8". A study measures the numeric columns from the
+    /// nominal values of that type, which are the means of its good parts.
     /// The roles of the model's inputs come first, which isInput() relies on.
     enum class Role { number, category, product, label, file, site, part, split, unused };
     std::string name;

@@ -108,7 +108,7 @@ struct ImportSpec {
     std::string siteColumn;
     std::string partColumn;
     std::string splitColumn;
-    std::string productColumn;  ///< For tables: the category whose values have their own nominal values in a study.
+    std::string productColumn;  ///< For tables: the column that names the type of each part, such as "M6" or "M8".
     std::vector<std::string> leaveOut;  ///< Table columns that are not used as features.
     /// Table columns that the user has confirmed as legitimate features, although they look like a leak or an ID.
     std::vector<std::string> confirmed;
