@@ -8,8 +8,15 @@
 #include <cstddef>
 
 /// The transforms of Winograd's minimal filtering algorithm (Lavin and Gray, Fast Algorithms for Convolutional Neural
-/// Networks, 2016, equation 8). An output tile is Aᵀ [Σ over channels of (G filter Gᵀ) ⊙ (Bᵀ input B)] A. The three
-/// matrices evaluate and interpolate polynomials at a few points and, last, at infinity.
+/// Networks, 2016, equation 8). An output tile is Aᵀ [Σ over channels of (G filter Gᵀ) ⊙ (Bᵀ input B)] A.
+///
+/// The matrices come from Toom–Cook multiplication. The product of two polynomials g and h is B [(G g) ⊙ (A h)]: G and
+/// A evaluate them at a few points, and B interpolates the products of the values with Lagrange's polynomials, whose
+/// divisors are moved into G. Sliding the filter g over an input is the transpose of that linear map of h, so Bᵀ acts
+/// on the input and Aᵀ gives the output.
+///
+/// The last point is "infinity", where the value of a polynomial means its highest coefficient. A single 1 in G and in
+/// A picks that coefficient. Its polynomial in B is the product over all finite points, which is 0 at each of them.
 namespace gossip::nn::winograd {
 
 inline constexpr std::size_t kOutputSide = 4;
@@ -139,6 +146,7 @@ struct Tiling {
                 if (other == j) {
                     continue;
                 }
+                // This multiplies the polynomial by (x − point) in place, from its highest coefficient down.
                 for (std::size_t power = kInputSide; power-- > 0;) {
                     matrix[j][power] = (power > 0 ? matrix[j][power - 1] : 0.0) - kPoints[other] * matrix[j][power];
                 }
