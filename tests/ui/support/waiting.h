@@ -39,9 +39,10 @@ inline void processPendingEvents()
 /// Lets the shown runs go at full speed. RunSession::setPace() cannot do that for a race, which has its own pace.
 inline void endSlowMotion(LabSession& lab)
 {
+    constexpr double kPace = 1000.0;  // Without any pace, the clock of a stalled run would wait for the user.
     for (const LabRunPtr& run : lab.history().shownRuns()) {
         if (run->engine) {
-            run->engine->setPace(0.0);
+            run->engine->setPace(kPace);
         }
     }
 }
