@@ -263,7 +263,8 @@ Dataset collectSamples(ImportReport& report, const PartNumbers& parts)
 }
 
 /// Numbers the parts that have several views, and sets the number of views of a complete part. That is the smallest
-/// of the sites' medians, not counting sites with one view per part.
+/// of the sites' medians, not counting sites with one view per part. A model warns about parts with fewer views,
+/// so a larger number would warn about every part of some site. A number of 1 would turn off the grouping of views.
 void collectViews(Dataset& data, const ImportReport& report)
 {
     std::map<std::string_view, std::uint32_t> numbers;
