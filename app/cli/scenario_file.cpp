@@ -173,7 +173,7 @@ std::vector<UnusedSetting> unusedOnSeveralNodes(Scenario scenario)
     std::vector<UnusedSetting> unused = unusedSettings(scenario);
     for (const std::string& key :
          changedKeysWithin(scenario, {"network.latency_ms", "network.jitter_ms", "network.bandwidth_mbps",
-                                      "network.loss", "network.server_ms"})) {
+                                      "network.packet_loss", "network.loss", "network.server_ms"})) {
         // The final `true` is UnusedSetting::isKept: a scenario file may keep these values for its runs on one PC.
         unused.push_back({key, {"A run on several PCs uses the real network.", {}}, true});
     }

@@ -24,7 +24,7 @@ struct HeaderType;
 
 /// Version of the format that Archive writes and accepts. Increment it whenever the serialized form of any object
 /// changes other than by a new Archive::optionalSection().
-inline constexpr std::uint32_t kStateVersion = 25;
+inline constexpr std::uint32_t kStateVersion = 26;
 
 /// Upper bound on any time in a run, in seconds.
 inline constexpr double kMaxTimeS = 1e12;

@@ -24,6 +24,7 @@ enum class RandomPurpose : std::uint32_t {
     scheduler,
     topology,
     speed,
+    packet,
     search = 15  ///< The numbers select the streams, so they must not change.
 };
 

@@ -62,6 +62,15 @@ struct Line {
     bool isBackground = false;         ///< If true, the line may leave the chart instead of flattening the others.
 };
 
+/// A dot on a chart, such as one setting of a protocol.
+struct Marker {
+    Point point;  ///< Its interval is drawn as a vertical bar.
+    ColorRole colorRole = ColorRole::ink;
+    LocalizedText label = {};  ///< Drawn beside the dot if there is room.
+    bool isRinged = false;     ///< True if a ring sets it off from the others.
+    int item = -1;             ///< Identifies the dot when the user points at it; -1 if it does not react.
+};
+
 /// The time span of a fault, drawn as a shaded band, or as a vertical line if it is only a moment.
 struct FaultSpan {
     LocalizedText name;
@@ -90,6 +99,7 @@ struct LineFigure {
     std::vector<Line> lines;
     std::vector<FaultSpan> faultSpans = {};
     std::optional<TargetLine> targetLine = {};
+    std::vector<Marker> markers = {};
 };
 
 /// A matrix of colored cells.

@@ -66,8 +66,11 @@ LocalizedText linkSettingsText(const Fault& fault)
     } else if (fault.bandwidthMbps) {
         add({GOSSIP_TEXT("bandwidth %1 Mbit/s"), {formatSignificant(*fault.bandwidthMbps, 7)}});
     }
+    if (fault.packetLoss) {
+        add({GOSSIP_TEXT("packet loss %1"), {formatCompactPercent(*fault.packetLoss)}});
+    }
     if (fault.loss) {
-        add({GOSSIP_TEXT("message loss %1"), {formatCompactPercent(*fault.loss)}});
+        add({GOSSIP_TEXT("dropped messages %1"), {formatCompactPercent(*fault.loss)}});
     }
     return all;
 }

@@ -213,7 +213,13 @@ Result<void> checkDistributed(const Scenario& s)
         return outOfRange("workers.count", s.workers.count, 1, kMaxDistributedWorkers);
     }
     const NetworkSpec& network = s.network;
-    if (network.latencyMs + network.jitterMs + network.bandwidthMbps + network.loss + network.serverMs > 0.0) {
+    if (network.modelMb > 0.0) {
+        return error(GOSSIP_TEXT("network.model_mb is not available on several PCs, because they send the model that "
+                                 "they train. Set it to 0, or run on one PC."));
+    }
+    const bool delays = network.latencyMs + network.jitterMs + network.bandwidthMbps + network.serverMs > 0.0;
+    const bool loses = network.packetLoss + network.loss > 0.0;
+    if (delays || loses) {
         return error(GOSSIP_TEXT("network: a run on multiple PCs uses the real network; set latency, jitter, "
                                  "bandwidth, loss and server time to 0"));
     }

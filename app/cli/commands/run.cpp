@@ -64,7 +64,8 @@ struct KeyOption {
 constexpr std::array kKeyOptions{
     KeyOption{"--workers", "workers.count", "N", "Number of workers; sites and faults are adapted to it"},
     KeyOption{"-p,--probability", "protocol.probability", "P", "Gossip probability per step, from 0 to 1"},
-    KeyOption{"--loss", "network.loss", "P", "Probability that a message is lost, from 0 to 1"},
+    KeyOption{"--packet-loss", "network.packet_loss", "P", "Fraction of packets lost in one direction, from 0 to 1"},
+    KeyOption{"--loss", "network.loss", "P", "Fraction of whole messages that are dropped, from 0 to 1"},
     KeyOption{"--latency", "network.latency_ms", "MS", "Latency of every link, in milliseconds"},
     KeyOption{"--clock", "clock", "live|simulated", "Run in real time, or reproducibly on the simulated clock"}};
 

@@ -48,6 +48,7 @@ bool setsKey(const Fault& fault, const std::string& key)
                                             {"network.latency_ms", fault.latencyMs.has_value()},
                                             {"network.jitter_ms", fault.jitterMs.has_value()},
                                             {"network.bandwidth_mbps", fault.bandwidthMbps.has_value()},
+                                            {"network.packet_loss", fault.packetLoss.has_value()},
                                             {"network.loss", fault.loss.has_value()}};
     return isSet.contains(key) && isSet.at(key);
 }

@@ -105,6 +105,7 @@ ObjectFields<Fault> faultKeysOf(FaultField field, const FaultKindInfo& info, con
         return {{"latency_ms", &Fault::latencyMs, optionalOf(numberIn<double>(0, kMaxDelayMs))},
                 {"jitter_ms", &Fault::jitterMs, optionalOf(numberIn<double>(0, kMaxDelayMs))},
                 {"bandwidth_mbps", &Fault::bandwidthMbps, optionalOf<double>({readBandwidth})},
+                {"packet_loss", &Fault::packetLoss, optionalOf(numberIn<double>(0, 1))},
                 {"loss", &Fault::loss, optionalOf(numberIn<double>(0, 1))}};
     case FaultField::probability:
         return {{"probability", &Fault::probability, numberIn<double>(0, 1)}};
@@ -170,10 +171,12 @@ Result<Fault> readFault(const Json& json, const std::string& path, const FaultSc
     if (info.takes(FaultField::direction)) {
         GOSSIP_TRY(requireFaultyLink(fault, path));
     }
-    const bool hasLinkSetting = fault.latencyMs || fault.jitterMs || fault.bandwidthMbps || fault.loss;
+    const bool hasLinkSetting =
+        fault.latencyMs || fault.jitterMs || fault.bandwidthMbps || fault.packetLoss || fault.loss;
     if (info.takes(FaultField::linkSettings) && !hasLinkSetting) {
         return error(
-            GOSSIP_TEXT("%1: a %2 fault requires at least one of latency_ms, jitter_ms, bandwidth_mbps and loss"),
+            GOSSIP_TEXT(
+                "%1: a %2 fault requires at least one of latency_ms, jitter_ms, bandwidth_mbps, packet_loss and loss"),
             {path, info.name});
     }
     // The server is always listed after the workers.

@@ -36,6 +36,7 @@ struct Fault {
     std::optional<double> latencyMs;  ///< For `link` and `network`: only the values that are set are changed.
     std::optional<double> jitterMs;
     std::optional<double> bandwidthMbps;
+    std::optional<double> packetLoss;
     std::optional<double> loss;
     double probability = 0.0;  ///< For `probability`: the new exchange probability.
     CorruptMode mode = CorruptMode::nan;

@@ -105,7 +105,7 @@ const std::vector<FaultKindInfo>& faultKinds()
 FaultTexts faultTextsOf(const Fault& fault)
 {
     FaultTexts texts = faultKindInfo(fault.kind).texts;
-    const bool isCut = fault.loss && *fault.loss >= 1.0;
+    const bool isCut = fault.packetLoss >= 1.0 || fault.loss >= 1.0;
     if (fault.kind == FaultKind::slow && isRecovery(fault)) {
         texts.mark = GOSSIP_TEXT("%1 at normal speed");
         texts.began = GOSSIP_TEXT("Back to normal speed");

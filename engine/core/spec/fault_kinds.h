@@ -18,7 +18,7 @@ enum class FaultField {
     direction,  ///< `from` and `to`, which name a single link as an alternative to `workers`.
     groups,
     factor,
-    linkSettings,  ///< Latency, jitter, bandwidth and loss, of which at least one must be set.
+    linkSettings,  ///< Latency, jitter, bandwidth and both kinds of loss, of which at least one must be set.
     probability,
     mode,
     duration  ///< `forS`. A kind without it cannot be timed.

@@ -33,11 +33,19 @@ struct NetworkSpec {
     /// The scale j of the extra delay |N(0, j²)|, which has mean 0.80 j and standard deviation 0.60 j.
     double jitterMs = 0.0;
     double bandwidthMbps = 0.0;  ///< Of each replica's uplink and downlink, in 10^6 bit/s; 0 is unlimited.
-    double loss = 0.0;           ///< Probability that a message is lost.
+    /// Probability that a packet is lost, in one direction. TCP sends it again, so it delays messages and drops none,
+    /// unless it is 1.
+    double packetLoss = 0.0;
+    double loss = 0.0;  ///< Probability that a whole message is dropped.
     Delivery delivery = Delivery::protocolDefault;
     /// Applies to all parameters in transit. Sum-weights are not compressed.
     Compression compression = Compression::none;
     double serverMs = 0.0;  ///< Time that a server needs to handle one message.
+    /// If positive, every payload is charged as if the model had this size in 32-bit floats [10^6 bytes].
+    double modelMb = 0.0;
+
+    /// Returns true if no message can arrive.
+    [[nodiscard]] bool losesEverything() const { return packetLoss >= 1.0 || loss >= 1.0; }
 };
 
 }  // namespace gossip

@@ -20,9 +20,10 @@ struct LinkField {
 };
 
 /// The fields in the order of ActiveFaults::LinkSettings.
-constexpr std::array<LinkField, 4> kLinkFields = {{{&Fault::latencyMs, &NetworkSpec::latencyMs},
+constexpr std::array<LinkField, 5> kLinkFields = {{{&Fault::latencyMs, &NetworkSpec::latencyMs},
                                                    {&Fault::jitterMs, &NetworkSpec::jitterMs},
                                                    {&Fault::bandwidthMbps, &NetworkSpec::bandwidthMbps},
+                                                   {&Fault::packetLoss, &NetworkSpec::packetLoss},
                                                    {&Fault::loss, &NetworkSpec::loss}}};
 
 bool changesLinkSettings(const Fault& fault, const NetworkSpec& spec)

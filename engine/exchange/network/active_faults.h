@@ -98,10 +98,11 @@ public:
     {
         return m_sides[std::size_t(a)] != m_sides[std::size_t(b)];
     }
-    /// Returns true if a message could arrive: the replicas are not partitioned and the loss rate is below 1.
+    /// Returns true if a message could arrive: the replicas are not partitioned and their link does not lose
+    /// everything.
     [[nodiscard]] bool canDeliver(int from, int to) const
     {
-        return !isPartitionedBetween(from, to) && link(from, to).loss < 1.0;
+        return !isPartitionedBetween(from, to) && !link(from, to).losesEverything();
     }
     /// Returns true if faults affect individual links, so that links, and the two directions of a link, may differ.
     [[nodiscard]] bool hasLinkFaults() const { return !m_links.empty(); }
@@ -128,7 +129,7 @@ private:
         std::size_t precedence = 0;
         double value = 0.0;
     };
-    using LinkSettings = std::array<LinkSetting, 4>;  ///< Latency, jitter, bandwidth, loss.
+    using LinkSettings = std::array<LinkSetting, 5>;  ///< Latency, jitter, bandwidth, packet loss, message loss.
     static constexpr int kAnyReplica = -1;
     /// Returns the map key of one link or, if \p to is kAnyReplica, of all links to and from a replica.
     static std::uint64_t keyOf(int from, int to)

@@ -14,7 +14,7 @@ void serializeFault(Archive& archive, Fault& fault, int replicas, bool hasServer
     archive.enumeration(fault.kind, faultKinds().back().kind);
     // kMaxTimeS also serves as a generous bound for the settings that are not times.
     for (std::optional<double>* setting :
-         {&fault.forS, &fault.latencyMs, &fault.jitterMs, &fault.bandwidthMbps, &fault.loss}) {
+         {&fault.forS, &fault.latencyMs, &fault.jitterMs, &fault.bandwidthMbps, &fault.packetLoss, &fault.loss}) {
         archive.paddedOptional(*setting, [&](double& value) { archive.bounded(value, 0.0, kMaxTimeS); });
     }
     archive.boundedSequence(fault.workers, lowestReplica, replicas - 1);

@@ -85,6 +85,7 @@ std::vector<std::string> dropSimulatedSettings(Scenario& scenario)
     drop("network.latency_ms", scenario.network.latencyMs);
     drop("network.jitter_ms", scenario.network.jitterMs);
     drop("network.bandwidth_mbps", scenario.network.bandwidthMbps);
+    drop("network.packet_loss", scenario.network.packetLoss);
     drop("network.loss", scenario.network.loss);
     drop("network.server_ms", scenario.network.serverMs);
     if (scenario.clock == Clock::simulated) {

@@ -62,7 +62,7 @@ static void serialize(Archive& a, EndFaults& v) { a(v.faultIds); }
 static void serialize(Archive& a, Event& v) { a(v.kind, v.worker, v.from); }
 static void serialize(Archive& a, ExchangeRow& v) { a(v.from, v.to, v.sent, v.delivered, v.lost, v.bytes); }
 static void serialize(Archive& a, Fault& v) { a(v.atS, v.kind, v.forS, v.workers, v.from, v.to, v.groups, v.factor,
-    v.latencyMs, v.jitterMs, v.bandwidthMbps, v.loss, v.probability, v.mode); }
+    v.latencyMs, v.jitterMs, v.bandwidthMbps, v.packetLoss, v.loss, v.probability, v.mode); }
 static void serialize(Archive& a, MessageTrace& v) { a(v.id, v.from, v.to, v.status, v.sentS, v.arrivesS, v.resent,
     v.request); }
 static void serialize(Archive& a, ReplicaReport& v) { a(v.replica, v.state, v.suspended, v.waitedS, v.newestLoss,

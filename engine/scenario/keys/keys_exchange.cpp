@@ -300,7 +300,8 @@ void addTopologyKeys(const Rows& rows)
 void addNetworkKeys(const Rows& rows)
 {
     rows.number("network.latency_ms", GOSSIP_MEMBER(network.latencyMs), 0, 60000)
-        .texts(GOSSIP_TEXT("Latency"), GOSSIP_TEXT("Minimum one-way delay of each message."), "ms")
+        .texts(GOSSIP_TEXT("Latency"),
+               GOSSIP_TEXT("Delay in one direction, which is half of the round trip that ping prints."), "ms")
         .reported(Reported::always);
     rows.number("network.jitter_ms", GOSSIP_MEMBER(network.jitterMs), 0, 60000)
         .texts(GOSSIP_TEXT("Jitter"),
@@ -313,10 +314,17 @@ void addNetworkKeys(const Rows& rows)
                GOSSIP_TEXT("Upload and download bandwidth of each worker. 0 means unlimited."), GOSSIP_TEXT("Mbit/s"))
         .labels({{"0", GOSSIP_TEXT("unlimited")}})
         .reported(Reported::always);
-    rows.number("network.loss", GOSSIP_MEMBER(network.loss), 0, 1)
-        .texts(GOSSIP_TEXT("Message loss"), GOSSIP_TEXT("Fraction of messages that are lost in transit."))
+    rows.number("network.packet_loss", GOSSIP_MEMBER(network.packetLoss), 0, 1)
+        .texts(GOSSIP_TEXT("Packet loss"),
+               GOSSIP_TEXT("Fraction of packets that are lost in one direction, which is about half of the loss that "
+                           "ping prints. TCP sends them again and slows down, so messages arrive late."))
         .percent()
         .reported(Reported::always);
+    rows.number("network.loss", GOSSIP_MEMBER(network.loss), 0, 1)
+        .texts(GOSSIP_TEXT("Dropped messages"),
+               GOSSIP_TEXT("Fraction of whole messages that are dropped. TCP drops none; this shows how a protocol "
+                           "copes without it."))
+        .percent();
     rows.custom("network.delivery", readDelivery, writeDelivery)
         .takes(deliveryNames())
         .texts(
@@ -341,6 +349,12 @@ void addNetworkKeys(const Rows& rows)
                "ms")
         .onlyIf(protocolUsesIt([](const Scenario& s) { return findProtocol(s.protocol.id)->hasServer; },
                                GOSSIP_TEXT("This protocol has no server.")));
+    rows.number("network.model_mb", GOSSIP_MEMBER(network.modelMb), 0, 1e6)
+        .texts(GOSSIP_TEXT("Model size"),
+               GOSSIP_TEXT("Charges every message as if the model had this size, at 4 bytes per parameter. The model "
+                           "that is trained stays the same. 0 uses its real size."),
+               "MB")
+        .labels({{"0", GOSSIP_TEXT("as trained")}});
 }
 
 /// The key has no help text, because a rule needs an editor and not a field in a form.
