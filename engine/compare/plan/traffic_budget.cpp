@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Finds the exchange rate at which a protocol sends a given amount of data.
 #include "engine/compare/plan/planning.h"
+#include "engine/exchange/network/transfer_time.h"
 #include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/run/clocks/simulated_scheduler.h"
@@ -21,8 +22,8 @@ struct SilentListener : GroupListener {
     void onMessage(const MessageTrace&) override {}
 };
 
-/// Returns a cheap stand-in for \p pilot, whose model has \p parameters values. It has no data and a tiny model, and
-/// its links are slowed down until a message takes as long as before. A long run is cut short.
+/// Returns a cheap stand-in for \p pilot, whose model has \p parameters values. It has no data and a tiny model, whose
+/// messages are charged at their real size. A long run is cut short.
 Scenario pilotScenario(Scenario pilot, std::size_t parameters)
 {
     constexpr double kMaxStepsPerWorker = 2000.0;
@@ -34,13 +35,13 @@ Scenario pilotScenario(Scenario pilot, std::size_t parameters)
     pilot.dimension = kPilotDimension;
     pilot.clock = Clock::simulated;
     pilot.stop = {.seconds = std::min(limitS, kMaxStepsPerWorker * 1e-3 * pilot.workers.stepMs)};
-    const double scale = bytes > 0.0 ? expectedTraffic(pilot, std::size_t(pilot.dimension)).bytes / bytes : 1.0;
-    pilot.network.bandwidthMbps *= scale;
+    pilot.network.modelMb = 1e-6 * chargedModelBytes(pilot.network, double(sizeof(float) * parameters));
+    if (bytes > 0.0) {
+        // A sparse update of so few values cannot have the real density.
+        pilot.network.modelMb *= bytes / expectedTraffic(pilot, kPilotDimension).bytes;
+    }
     const ActiveFaults replicas(pilot, findProtocol(pilot.protocol.id)->hasServer);
-    for (Fault& fault : std::exchange(pilot.faults, {})) {
-        if (fault.bandwidthMbps) {
-            *fault.bandwidthMbps *= scale;
-        }
+    for (const Fault& fault : std::exchange(pilot.faults, {})) {
         if (const std::optional<Fault> kept = replicas.restrictedToExistingReplicas(fault)) {
             pilot.faults.push_back(*kept);
         }
@@ -201,7 +202,7 @@ void compare::preferLeastTraffic(Scenario& scenario)
     }
     // The size of the model is not known here. A size of 0 favors the direct exchange most, so this finds every network
     // on which it could be chosen.
-    if (chosenCollective(Collective::fastest, runConstantsOf(scenario, 0)) == Collective::direct) {
+    if (chosenCollective(Collective::fastest, runConstantsOf(scenario, 0), 1.0) == Collective::direct) {
         found->second = double(Collective::sharded);
     }
 }

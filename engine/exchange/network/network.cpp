@@ -11,7 +11,9 @@ namespace gossip {
 namespace {
 
 constexpr std::size_t kMaxReplicasForPairCounts = 1024;  ///< Above this, a table of all pairs would be too large.
-constexpr double kMinRetryS = 0.01;
+/// On real PCs, the operating system buffers whatever the send windows admit. With thousands of workers in one process,
+/// that would fill the memory, so all uplinks together buffer only this much. The rest counts as queued.
+constexpr double kUplinkBufferBytes = 64e6;
 
 // Loss and jitter consume their random numbers for every message, so that one setting never shifts the other's draws.
 
@@ -33,16 +35,12 @@ double drawJitterS(const NetworkSpec& link, RandomStream& random)
     return 0.0;
 }
 
-}  // namespace
-
-double serializationS(const NetworkSpec& link, std::size_t bytes)
+bool isInstant(const NetworkSpec& link)
 {
-    const bool isLimited = link.bandwidthMbps > 0.0;
-    if (!isLimited) {
-        return 0.0;
-    }
-    return 8.0 * double(bytes) / (link.bandwidthMbps * 1e6);
+    return link.latencyMs == 0.0 && link.jitterMs == 0.0 && link.bandwidthMbps == 0.0 && link.packetLoss == 0.0;
 }
+
+}  // namespace
 
 Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer)
     : m_activeFaults(std::make_shared<const ActiveFaults>(base, workers, hasServer)),
@@ -57,11 +55,12 @@ Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool 
     m_replicas.reserve(std::size_t(replicas));
     for (int replica = 0; replica < replicas; ++replica) {
         m_replicas.push_back({.random = {seed, RandomPurpose::link, std::uint32_t(replica)},
+                              .packetRandom = {seed, RandomPurpose::packet, std::uint32_t(replica)},
                               .sent = {.from = replica, .to = kAllPeers}});
     }
 }
 
-Network::Departure Network::depart(int from, int to, std::size_t bytes, double nowS, bool isRemote)
+Departure Network::depart(int from, int to, std::size_t bytes, double nowS, bool isRemote)
 {
     const Lock lock(m_mutex);
     const NetworkSpec link = m_activeFaults->link(from, to);
@@ -69,20 +68,13 @@ Network::Departure Network::depart(int from, int to, std::size_t bytes, double n
     const bool isDropped = drawLoss(link, sender.random);
     const double jitterS = drawJitterS(link, sender.random);
 
-    Departure departure;
-    departure.durationS = serializationS(link, bytes);
-    const double startS = sender.uplink.serve(nowS, departure.durationS);
-    departure.leftS = startS + departure.durationS;
-    std::vector<double>& occupied = sender.occupiedUntilS;
-    std::erase_if(occupied, [nowS](double endS) { return endS <= nowS; });
-    if (departure.leftS > nowS) {
-        occupied.push_back(departure.leftS);
+    // A dropped message is transmitted like any other, but nothing can be transmitted over a cut link.
+    const bool isCut = link.losesEverything() || m_activeFaults->isPartitionedBetween(from, to);
+    Departure departure{.lastByteS = nowS + 1e-3 * link.latencyMs};
+    if (!isCut) {
+        departure = plan(from, to, link, double(bytes), jitterS, nowS);
     }
-    departure.firstBitS = startS + link.latencyMs * 1e-3 + jitterS;
-    // This models a sender that waits one round trip for an acknowledgment. The minimum keeps a link without delay from
-    // retrying forever at the same instant.
-    departure.retryS = std::max(kMinRetryS, 2.0 * (link.latencyMs * 1e-3 + departure.durationS));
-    departure.lost = isDropped || m_activeFaults->isPartitionedBetween(from, to);
+    departure.lost = isDropped || isCut;
 
     ExchangeRow& pair = row(from, to);
     ++m_totals.sent;
@@ -96,48 +88,148 @@ Network::Departure Network::depart(int from, int to, std::size_t bytes, double n
     return departure;
 }
 
+Departure Network::plan(int from, int to, const NetworkSpec& link, double bytes, double jitterS, double nowS)
+{
+    if (isInstant(link) && to != m_server) {
+        return {.bytes = bytes, .firstByteS = nowS, .lastByteS = nowS, .reachS = nowS};
+    }
+    ReplicaLinks& sender = m_replicas[std::size_t(from)];
+    ModeledConnection& connection = connectionsOf(from, to).open(from, to, nowS);
+    const double latencyS = 1e-3 * link.latencyMs;
+
+    double admittedS = connection.window.opensS(nowS);
+    if (bytes > double(kWindowBytes)) {
+        admittedS += 2.0 * latencyS;  // The sender first asks whether the receiver has room.
+    }
+    const TcpConnection::Arrival overTcp = connection.tcp.send(admittedS, bytes, link, sender.packetRandom);
+    // The turn on the uplink is taken now, even if TCP sends later, so that a slow connection holds up no other.
+    const double turnS = sender.uplink.serve(nowS, accessS(from, link, bytes));
+    const double leftS = sender.uplink.freeS;
+    connection.tcp.keepBusyUntil(leftS);
+
+    Departure departure{.bytes = bytes,
+                        .firstByteS = std::max(overTcp.firstByteS, turnS + latencyS) + jitterS,
+                        .lastByteS = std::max(overTcp.lastByteS, leftS + latencyS) + jitterS,
+                        .downlinkS = accessS(to, link, bytes)};
+    // Jitter cannot make a message overtake the one before it.
+    departure.lastByteS = std::max(departure.lastByteS, connection.lastByteS);
+    departure.reachS = std::max({departure.lastByteS - departure.downlinkS, departure.firstByteS, connection.reachS});
+    connection.lastByteS = departure.lastByteS;
+    connection.reachS = departure.reachS;
+
+    const double acknowledgedS = departure.lastByteS + latencyS;
+    connection.window.add({bytes, departure.lastByteS, acknowledgedS}, admittedS, nowS);
+    connection.expiryS = std::max({connection.expiryS, acknowledgedS, connection.tcp.expiryS(link)});
+
+    const double bufferS = accessS(from, link, kUplinkBufferBytes / double(m_replicas.size()));
+    const double queuedUntilS = std::max(admittedS, turnS - bufferS);
+    std::erase_if(sender.queuedUntilS, [nowS](double untilS) { return untilS <= nowS; });
+    if (queuedUntilS > nowS) {
+        sender.queuedUntilS.push_back(queuedUntilS);
+    }
+    return departure;
+}
+
+double Network::accessS(int replica, const NetworkSpec& link, double bytes) const
+{
+    const double linkS = serializationS(link.bandwidthMbps, bytes);
+    if (!m_activeFaults->hasLinkFaults()) {
+        return linkS;
+    }
+    // The link from a replica to itself has the faults on all of its links, and none of those on a single one.
+    const double ownMbps = m_activeFaults->link(replica, replica).bandwidthMbps;
+    return std::min(linkS, serializationS(ownMbps, bytes));
+}
+
+/// Each worker also keeps the server's connection to it, so that the server's list does not grow with the workers.
+ConnectionList& Network::connectionsOf(int from, int to)
+{
+    const int owner = from == m_server ? to : from;
+    return m_replicas[std::size_t(owner)].connections;
+}
+
 double Network::arrive(int from, int to, const Departure& departure)
 {
     const Lock lock(m_mutex);
-    SerialResource& downlink = m_replicas[std::size_t(to)].downlink;
-    downlink.serve(departure.firstBitS, departure.durationS);
-    double deliveredS = downlink.freeS;
-    if (to == m_server) {
-        deliveredS = handleAtServer(departure.firstBitS, downlink.freeS);
+    double deliveredS = departure.lastByteS;
+    if (departure.downlinkS > 0.0) {
+        SerialResource& downlink = m_replicas[std::size_t(to)].downlink;
+        downlink.serve(departure.firstByteS, departure.downlinkS);
+        deliveredS = std::max(deliveredS, downlink.freeS);
     }
-    // The two times are equal if neither bandwidth nor a queue delays the message. Latency alone occupies no link.
-    if (deliveredS > departure.firstBitS) {
-        std::vector<double>& occupied = m_replicas[std::size_t(from)].occupiedUntilS;
-        // The message now counts as in flight until it is delivered, rather than until it has left the uplink.
-        // Erase only one entry: synchronous workers may have several messages that leave at the same instant.
-        const auto uplink = std::find(occupied.begin(), occupied.end(), departure.leftS);
-        if (uplink != occupied.end()) {
-            occupied.erase(uplink);
-        }
-        occupied.push_back(deliveredS);
+    if (to == m_server) {
+        deliveredS = handleAtServer(departure.reachS, deliveredS);
+    }
+    if (deliveredS <= departure.lastByteS) {
+        return deliveredS;
+    }
+    // A busy receiver acknowledges late, which is what holds its senders back.
+    if (ModeledConnection* connection = connectionsOf(from, to).find(from, to, departure.firstByteS)) {
+        const double acknowledgedS = deliveredS + 1e-3 * m_activeFaults->link(from, to).latencyMs;
+        connection->window.postpone(departure.lastByteS, acknowledgedS);
+        connection->expiryS = std::max(connection->expiryS, acknowledgedS);
     }
     return deliveredS;
 }
 
+void Network::cancelAfter(double nowS)
+{
+    const Lock lock(m_mutex);
+    for (ReplicaLinks& replica : m_replicas) {
+        replica.connections.cancelAfter(nowS);
+        replica.uplink.cancelAfter(nowS);
+        replica.downlink.cancelAfter(nowS);
+        replica.queuedUntilS.clear();
+    }
+    m_handling.cancelAfter(nowS);
+    m_serverDueS.clear();
+}
+
+Departure Network::replan(int from, int to, double bytes, double nowS)
+{
+    const Lock lock(m_mutex);
+    return plan(from, to, m_activeFaults->link(from, to), bytes, 0.0, nowS);
+}
+
+double Network::retryS(int from, int to, std::size_t bytes) const
+{
+    // The minimum keeps a link without delay from retrying forever at the same instant.
+    constexpr double kMinRetryS = 0.01;
+    const Lock lock(m_mutex);
+    const NetworkSpec link = m_activeFaults->link(from, to);
+    const double oneWayS = 1e-3 * link.latencyMs + serializationS(link.bandwidthMbps, double(bytes));
+    return std::max(kMinRetryS, 2.0 * oneWayS);
+}
+
+bool Network::isBackedUp(int from, int to, std::size_t limit, double nowS)
+{
+    const Lock lock(m_mutex);
+    const ModeledConnection* connection = connectionsOf(from, to).find(from, to, nowS);
+    if (connection == nullptr) {
+        return false;
+    }
+    return connection->window.hasQueue(nowS) || connection->window.unacknowledgedCount(nowS) >= limit;
+}
+
 /// Queues a message that the server has completely received at \p receivedS, and returns when it will be handled.
-double Network::handleAtServer(double firstBitS, double receivedS)
+double Network::handleAtServer(double reachS, double receivedS)
 {
     double handledS = receivedS;
     if (m_serverS > 0.0) {
         m_handling.serve(receivedS, m_serverS);
         handledS = m_handling.freeS;
     }
-    while (!m_serverDueS.empty() && m_serverDueS.front() <= firstBitS) {
+    while (!m_serverDueS.empty() && m_serverDueS.front() <= reachS) {
         m_serverDueS.pop_front();
     }
-    m_serverDueS.push_back(handledS);
+    m_serverDueS.insert(std::ranges::upper_bound(m_serverDueS, handledS), handledS);
     return handledS;
 }
 
-int Network::messagesInFlight(int replica, double nowS) const
+int Network::queuedCount(int replica, double nowS) const
 {
     const Lock lock(m_mutex);
-    const std::vector<double>& untilS = m_replicas[std::size_t(replica)].occupiedUntilS;
+    const std::vector<double>& untilS = m_replicas[std::size_t(replica)].queuedUntilS;
     return int(std::count_if(untilS.begin(), untilS.end(), [nowS](double endS) { return endS > nowS; }));
 }
 
@@ -281,6 +373,12 @@ double Network::SerialResource::serve(double fromS, double durationS)
     freeS = beginS + durationS;
     busyS += durationS;
     return beginS;
+}
+
+void Network::SerialResource::cancelAfter(double nowS)
+{
+    busyS = std::max(0.0, busyUntil(nowS));
+    freeS = std::min(freeS, nowS);
 }
 
 double Network::SerialResource::busyUntil(double nowS) const

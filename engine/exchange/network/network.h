@@ -5,6 +5,7 @@
 #include "engine/core/mutex.h"
 #include "engine/core/philox.h"
 #include "engine/exchange/network/active_faults.h"
+#include "engine/exchange/network/connection_list.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -19,46 +20,56 @@ namespace gossip {
 /// The per-message overhead on the wire [bytes].
 inline constexpr std::size_t kHeaderBytes = 64;
 
-/// Returns the time for which \p bytes occupy a link [s].
-double serializationS(const NetworkSpec& link, std::size_t bytes);
+/// The timing and outcome of one transmission. Times are in seconds on the run's clock.
+struct Departure {
+    bool lost = false;
+    double bytes = 0.0;       ///< What is left to transmit.
+    double firstByteS = 0.0;  ///< The time at which the first byte can be at the receiver.
+    double lastByteS = 0.0;   ///< The time at which the last byte is there, unless the receiver's downlink is busy.
+    double downlinkS = 0.0;   ///< How long the message occupies that downlink.
+    /// The time at which to call Network::arrive(). It is as late as possible, because the downlink serves messages in
+    /// that order, and one that trickles in must not hold up the others.
+    double reachS = 0.0;
+
+    void serialize(Archive& archive);
+};
 
 /// The modeled network between the replicas: links with latency, jitter, bandwidth and loss, network partitions, and
 /// traffic counters.
 ///
-/// Every replica has one uplink and one downlink, each of which carries one message at a time. A message leaves when
-/// the uplink is free, its first bit arrives after latency and jitter, and it is delivered once it has occupied the
-/// downlink for its serialization time. The caller passes in times in seconds of the run's clock, so both clocks share
-/// this class. Random draws are keyed by sender and message count, so a fault of strength 0 is exactly equivalent to no
-/// fault.
-/// Threading: thread-safe.
+/// A message travels over the TcpConnection from its sender to its receiver, as soon as the SendWindow admits it. The
+/// connections of a replica share its uplink and its downlink, so a message also takes its turn on both, and arrives
+/// when all three are done with it. The caller passes in times in seconds of the run's clock, so both clocks share this
+/// class. Random draws are keyed by sender and message count, so a fault of strength 0 is exactly equivalent to no
+/// fault. Threading: thread-safe.
 class Network {
 public:
     /// \param hasServer  Adds a replica numbered \p workers that handles one message at a time (`server_ms`).
     Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer = false);
 
-    /// The timing and outcome of one transmission.
-    struct Departure {
-        bool lost = false;       ///< True if the message is dropped; it occupies the uplink regardless.
-        double firstBitS = 0.0;  ///< Time at which the first bit reaches the receiver's downlink.
-        double durationS = 0.0;  ///< Serialization time.
-        double leftS = 0.0;      ///< Time at which the last bit has left the sender.
-        /// Retransmission delay for reliable delivery: 2 × (latency + serialization), at least 10 ms.
-        double retryS = 0.0;
-    };
     /// Transmits a message at \p nowS and counts it as sent.
     /// \param isRemote  True if a Transport carries the message. Unless it is lost here, the Transport then counts its
     /// bytes when they are really sent.
     Departure depart(int from, int to, std::size_t bytes, double nowS, bool isRemote = false);
-    /// Handles the arrival of a message's first bit by occupying the downlink and, if it is the receiver, the server.
-    /// Calls must be made in order of first-bit time.
+    /// Lets a message occupy the downlink and, if it is the receiver, the server. Calls must be made in the order of
+    /// Departure::reachS.
     /// \return The delivery time.
     double arrive(int from, int to, const Departure& departure);
+    /// Withdraws all plans for the time after \p nowS, because links have changed. The caller then passes what is left
+    /// of each unfinished message to replan(), the oldest first.
+    void cancelAfter(double nowS);
+    /// Plans the transmission of \p bytes under the current conditions, without counting or dropping them.
+    Departure replan(int from, int to, double bytes, double nowS);
+
+    /// Returns how long a sender waits for the acknowledgment of a message before it sends it again [s].
+    [[nodiscard]] double retryS(int from, int to, std::size_t bytes) const;
+    /// Returns true if a message waits for the window from \p from to \p to, or \p limit messages are unacknowledged.
+    [[nodiscard]] bool isBackedUp(int from, int to, std::size_t limit, double nowS);
     /// Returns how long the replica's uplink remains busy with messages already sent [s].
     [[nodiscard]] double uplinkBusyS(int replica, double nowS) const;
-    /// Returns the number of the replica's messages that occupy a bandwidth-limited link, or are queued for one or for
-    /// the server.
-    [[nodiscard]] int messagesInFlight(int replica, double nowS) const;
-    /// Returns the number of messages whose first bit has reached the server but which it has not handled by \p nowS.
+    /// Returns the number of the replica's messages that wait to be sent.
+    [[nodiscard]] int queuedCount(int replica, double nowS) const;
+    /// Returns the number of messages that have reached the server but which it has not handled by \p nowS.
     /// For display only; it does not affect the run.
     [[nodiscard]] int waitingAtServer(double nowS) const;
     /// Counts a message as delivered. Returns false, and counts nothing, if a partition separates the replicas.
@@ -92,7 +103,12 @@ public:
     void serialize(Archive& archive);
 
 private:
-    double handleAtServer(double firstBitS, double receivedS) GOSSIP_REQUIRES(m_mutex);
+    Departure plan(int from, int to, const NetworkSpec& link, double bytes, double jitterS, double nowS)
+        GOSSIP_REQUIRES(m_mutex);
+    /// Returns how long \p bytes on \p link occupy the uplink or the downlink of \p replica [s].
+    [[nodiscard]] double accessS(int replica, const NetworkSpec& link, double bytes) const GOSSIP_REQUIRES(m_mutex);
+    ConnectionList& connectionsOf(int from, int to) GOSSIP_REQUIRES(m_mutex);
+    double handleAtServer(double reachS, double receivedS) GOSSIP_REQUIRES(m_mutex);
     /// Returns the counters for the messages from \p from to \p to.
     ExchangeRow& row(int from, int to) GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] std::vector<ExchangeRow> countedRows() const GOSSIP_REQUIRES(m_mutex);
@@ -103,6 +119,7 @@ private:
         double busyS = 0.0;  ///< Total duration of all accepted work.
         /// Reserves the resource from \p fromS or as soon as it is free, and returns the start time.
         double serve(double fromS, double durationS);
+        void cancelAfter(double nowS);
         /// Returns how long the resource has been in use up to \p nowS [s].
         [[nodiscard]] double busyUntil(double nowS) const;
         void serialize(Archive& archive);
@@ -117,12 +134,13 @@ private:
     std::deque<double> m_serverDueS GOSSIP_GUARDED_BY(m_mutex);
     /// The per-replica state, kept together for cache locality.
     struct ReplicaLinks {
-        RandomStream random;
+        RandomStream random;        ///< Decides on dropped messages and jitter.
+        RandomStream packetRandom;  ///< Decides on lost packets.
+        ConnectionList connections = {};
         SerialResource uplink = {};
         SerialResource downlink = {};
-        std::uint64_t bytes = 0;  ///< Bytes sent plus bytes received.
-        /// For each of its messages, the time at which it leaves its current link.
-        std::vector<double> occupiedUntilS = {};
+        std::uint64_t bytes = 0;                ///< Bytes sent plus bytes received.
+        std::vector<double> queuedUntilS = {};  ///< One entry for each of its messages that has had to wait.
         ExchangeRow sent;  ///< Total outgoing traffic; used only if there are too many replicas to count per pair.
     };
     std::vector<ReplicaLinks> m_replicas GOSSIP_GUARDED_BY(m_mutex);

@@ -5,9 +5,18 @@
 
 namespace gossip {
 
+void Departure::serialize(Archive& archive)
+{
+    archive.bounded(bytes, 0.0, kMaxMessageBytes);
+    for (double* timeS : {&firstByteS, &lastByteS, &downlinkS, &reachS}) {
+        archive.bounded(*timeS, 0.0, kMaxPlannedS);
+    }
+}
+
 void Network::SerialResource::serialize(Archive& archive)
 {
-    archive.seconds(freeS, busyS);
+    archive.bounded(freeS, 0.0, kMaxPlannedS);
+    archive.bounded(busyS, 0.0, kMaxPlannedS);
 }
 
 void Network::serialize(Archive& archive)
@@ -17,10 +26,11 @@ void Network::serialize(Archive& archive)
     const int replicas = int(m_replicas.size());
     archive(m_handling);
     for (ReplicaLinks& replica : m_replicas) {
-        archive(replica.random, replica.uplink, replica.downlink, replica.bytes);
-        archive.boundedSequence(replica.occupiedUntilS, 0.0, kMaxTimeS);
+        archive(replica.random, replica.packetRandom, replica.uplink, replica.downlink, replica.bytes);
+        replica.connections.serialize(archive, replicas);
+        archive.boundedSequence(replica.queuedUntilS, 0.0, kMaxPlannedS);
     }
-    archive.boundedSequence(m_serverDueS, 0.0, kMaxTimeS);
+    archive.boundedSequence(m_serverDueS, 0.0, kMaxPlannedS);
     std::vector<ExchangeRow> rows = countedRows();
     archive.sequence(rows, [&](ExchangeRow& pair) {
         archive.bounded(pair.from, 0, replicas - 1);

@@ -5,6 +5,7 @@
 #include "engine/core/text/ascii.h"
 #include "engine/exchange/network/compression.h"
 #include "engine/exchange/network/network.h"
+#include "engine/exchange/network/transfer_time.h"
 #include "engine/exchange/protocols/registration.h"
 
 #include <algorithm>
@@ -159,11 +160,17 @@ void adaptToProtocol(Scenario& scenario)
 
 RunConstants runConstantsOf(const Scenario& scenario, std::size_t parameterCount)
 {
-    return {.workers = scenario.workers.count,
-            .parameterCount = parameterCount,
-            .modelBytes = wireBytes(parameterCount, scenario.network.compression),
-            .network = scenario.network,
-            .isDistributed = scenario.clock == Clock::distributed};
+    RunConstants run{.workers = scenario.workers.count,
+                     .parameterCount = parameterCount,
+                     .network = scenario.network,
+                     .isDistributed = scenario.clock == Clock::distributed,
+                     .stepS = 1e-3 * scenario.workers.stepMs};
+    if (parameterCount > 0) {
+        const auto realBytes = double(wireBytes(parameterCount, Compression::none));
+        run.payloadScale = chargedModelBytes(scenario.network, realBytes) / realBytes;
+    }
+    run.modelBytes = run.chargedBytes(wireBytes(parameterCount, scenario.network.compression));
+    return run;
 }
 
 ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParameters)
@@ -178,8 +185,7 @@ ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParam
     adaptToProtocol(effective);
     const double allNeighbors = double(topology->linkCount()) / workers;
     const double neighborsPerRound = allNeighbors / topology->period();
-    const double stepS = scenario.workers.stepMs * 1e-3;
-    const TrafficInputs inputs{runConstantsOf(effective, modelParameters), neighborsPerRound, allNeighbors, stepS};
+    const TrafficInputs inputs{runConstantsOf(effective, modelParameters), neighborsPerRound, allNeighbors};
     ExpectedTraffic sent = entry.traffic(effective.protocol, inputs);
     sent.bytes += sent.messages * double(kHeaderBytes);
     return sent;

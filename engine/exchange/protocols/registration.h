@@ -22,7 +22,6 @@ namespace gossip {
 struct TrafficInputs : RunConstants {
     double neighbors;     ///< Mean number of out-neighbors in one round.
     double allNeighbors;  ///< Mean number of out-neighbors over all rounds together.
-    double stepS;         ///< Duration of a step [s]; 0 if unknown.
 };
 
 /// Returns the traffic of so many equally large messages per step.

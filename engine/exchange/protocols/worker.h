@@ -7,6 +7,7 @@
 #include "engine/exchange/topology/topology.h"
 
 #include <atomic>
+#include <cmath>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -24,6 +25,14 @@ struct RunConstants {
     std::size_t modelBytes = 0;      ///< Size of one model on the wire, without the header.
     NetworkSpec network = {};        ///< The modeled network without faults.
     bool isDistributed = false;      ///< True if messages also cross a real network, whose speed is unknown.
+    double stepS = 0.0;              ///< Duration of a step [s]; 0 if unknown.
+    double payloadScale = 1.0;  ///< The factor by which `network.model_mb` enlarges payloads. `modelBytes` includes it.
+
+    /// Returns the size on the wire of a payload whose real size is \p bytes.
+    [[nodiscard]] std::size_t chargedBytes(std::size_t bytes) const
+    {
+        return std::size_t(std::llround(payloadScale * double(bytes)));
+    }
 };
 
 /// Returns the constants of a run of \p scenario, to which adaptToProtocol() must have been applied.
@@ -91,7 +100,7 @@ public:
     /// Returns true if \p replica is alive and not separated from this worker by a network partition. The model assumes
     /// that a failed connection is detected immediately.
     [[nodiscard]] virtual bool canReach(int replica) const = 0;
-    /// Returns true if the link has capacity for one more message to each of \p receivers replicas. Check this before
+    /// Returns true unless two messages for each of \p receivers replicas already wait to be sent. Check this before
     /// starting an exchange: every queued message holds a copy of the parameters, so memory would otherwise grow
     /// without bound on slow links. Protocols that wait indefinitely for everything they send need not check. Each call
     /// counts as an attempt to send in the run's diagnostics.

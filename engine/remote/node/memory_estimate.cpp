@@ -37,7 +37,8 @@ double simultaneousPeers(const Scenario& scenario, int replica)
 {
     const auto collective = Collective(protocolParameter(scenario, "collective", double(Collective::ring)));
     // The chunks of the other collectives add up to one model.
-    if (replica == kServerReplica || chosenCollective(collective, runConstantsOf(scenario, 0)) == Collective::direct) {
+    if (replica == kServerReplica ||
+        chosenCollective(collective, runConstantsOf(scenario, 0), 1.0) == Collective::direct) {
         return scenario.workers.count;
     }
     if (!findProtocol(scenario.protocol.id)->needsFixedLinks) {
@@ -133,7 +134,7 @@ double estimateRunBytes(const Scenario& scenario, const RunSetup& layout, const 
     for (const int replica : replicas) {
         copies += modelCopiesOfReplica(layout.effective, replica);
     }
-    double bytes = copies * modelBytes + kPerLink * otherNodes * double(ReliableChannel::kWindowBytes);
+    double bytes = copies * modelBytes + kPerLink * otherNodes * double(kWindowBytes);
     if (layout.net) {
         // One more slot is used to time steps and to score models.
         const double slots = (threads == 0 ? platform::coreCount() : threads) + 1;

@@ -113,7 +113,7 @@ bool ReliableChannel::hasTooMuchUnsettled(const Destination& node, int sender)
     }
     const auto unacknowledged = std::ranges::count_if(m_links[node.process].unacknowledged,
                                                       [&](const auto& push) { return isSendersWeight(push.second); });
-    return unacknowledged >= kMaxUnsettledPushes;
+    return std::size_t(unacknowledged) >= kMaxUnsettledPushes;
 }
 
 void ReliableChannel::enqueue(Destination& node, RoutedMessage&& message, const CallContext& context)
@@ -175,7 +175,7 @@ bool ReliableChannel::canSendNext(const Destination& node, PeerState& link)
     for (const auto& [push, message] : link.unacknowledged) {
         bytes += message.payloadBytes;
     }
-    if (bytes >= kWindowBytes || link.unacknowledged.size() >= kWindowPushes) {
+    if (bytes >= kWindowBytes || link.unacknowledged.size() >= kWindowMessages) {
         return false;
     }
     const std::uint64_t next = link.sent + 1;
@@ -298,8 +298,8 @@ RejectReason ReliableChannel::receivePush(int rank, ProcessId from, const Push& 
     std::erase_if(accepted, [&push](std::uint64_t number) { return number < push.oldestUnacknowledged; });
     std::optional<RoutedMessage> message = context.codec.decodeMessage(push.message, body, context.group.arrays());
     // The push counts as seen by now, so the acknowledgment of a rejected one returns it to its sender. Only a sender
-    // that ignores the flow control can exceed kWindowPushes, and it must not make the list grow without bound.
-    if (!message || m_rankOf[std::size_t(message->from)] != rank || accepted.size() >= kWindowPushes ||
+    // that ignores the flow control can exceed kWindowMessages, and it must not make the list grow without bound.
+    if (!message || m_rankOf[std::size_t(message->from)] != rank || accepted.size() >= kWindowMessages ||
         !context.group.isValidMessage(*message)) {
         return kMalformed;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/exchange/network/send_window.h"
 #include "engine/remote/session/model_codec.h"
 #include "engine/run/workers/worker_group.h"
 
@@ -23,10 +24,6 @@ namespace gossip::remote {
 /// Threading: the members of Transport may be called from any thread, all others from one thread at a time.
 class ReliableChannel final : public Transport {
 public:
-    static constexpr std::size_t kWindowBytes = std::size_t{2} << 20U;
-    static constexpr std::size_t kWindowPushes = 64;
-    static constexpr std::ptrdiff_t kMaxUnsettledPushes = 4;
-
     /// \param rankOf  The rank of each replica's node; see Placement.
     /// \param inboxModels  Maximum number of large pushes that are granted at the same time.
     ReliableChannel(MessageSender sender, std::vector<int> rankOf, int inboxModels);

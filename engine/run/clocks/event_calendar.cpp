@@ -4,6 +4,7 @@
 #include "engine/exchange/network/fault_state.h"
 
 #include <algorithm>
+#include <cmath>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -15,7 +16,11 @@ namespace {
 constexpr std::uint64_t kAfterAll = std::uint64_t{1} << 63U;  // Order flag that sorts an event last within its instant.
 constexpr std::uint64_t kMaxStoredOrder = std::uint64_t{1} << 62U;  // Keeps a loaded counter far below kAfterAll.
 constexpr unsigned kTokenBits = 40;  // Low bits of a timer event's detail; the high bits hold the incarnation.
-constexpr double kLastTickS = 9e9;   // Largest time that fits into Ticks [s].
+
+bool hasSameSpeed(const NetworkSpec& a, const NetworkSpec& b)
+{
+    return a.latencyMs == b.latencyMs && a.bandwidthMbps == b.bandwidthMbps && a.packetLoss == b.packetLoss;
+}
 
 }  // namespace
 
@@ -65,6 +70,56 @@ void EventCalendar::scheduleExpiries(const std::vector<std::uint64_t>& begun, Ti
                           .detail = id});
         }
     }
+}
+
+void EventCalendar::replanTransfers(Network& network, const ActiveFaults& before, double nowS)
+{
+    const std::shared_ptr<const ActiveFaults> after = m_group.activeFaults();
+    const auto isUnfinished = [&](const SimEvent& entry) { return bytesLeft(entry, before, nowS) > 0.0; };
+    const auto isAffected = [&](const SimEvent& entry) {
+        if (!isUnfinished(entry)) {
+            return false;
+        }
+        const RoutedMessage& message = m_flights[entry.subject].message;
+        return !hasSameSpeed(before.link(message.from, message.to), after->link(message.from, message.to));
+    };
+    if (!m_queue.anyOf(isAffected)) {
+        return;
+    }
+    // Transfers share uplinks and downlinks, so a change to one of them can move all others.
+    std::vector<SimEvent> unfinished;
+    m_queue.visit([&](const SimEvent& entry) {
+        if (isUnfinished(entry)) {
+            unfinished.push_back(entry);
+        }
+    });
+    m_queue.remove(isUnfinished);
+    std::ranges::sort(unfinished, {}, [this](const SimEvent& entry) { return m_flights[entry.subject].message.id; });
+    network.cancelAfter(nowS);
+    for (const SimEvent& entry : unfinished) {
+        Flight& flight = m_flights[entry.subject];
+        flight.departure = network.replan(flight.message.from, flight.message.to, bytesLeft(entry, before, nowS), nowS);
+        add(toTicks(flight.departure.reachS), EventType::downlink, entry.subject);
+    }
+}
+
+/// Returns the bytes that the sender has yet to send for \p entry, which are none unless it is a message in transit.
+double EventCalendar::bytesLeft(const SimEvent& entry, const ActiveFaults& faults, double nowS) const
+{
+    const EventType type = eventTypeOf(entry);
+    if (type != EventType::downlink && type != EventType::arrival) {
+        return 0.0;
+    }
+    const auto& [message, departure] = m_flights[entry.subject];
+    const double arrivalS = std::max(departure.lastByteS, toSeconds(entry.time));
+    const double latencyS = 1e-3 * faults.link(message.from, message.to).latencyMs;
+    const double leftS = toSeconds(toTicks(arrivalS - latencyS - nowS));  // Rounding removes the error of the sums.
+    if (leftS <= 0.0) {
+        return 0.0;
+    }
+    const double durationS = departure.lastByteS - departure.firstByteS;
+    const double share = leftS < durationS ? leftS / durationS : 1.0;
+    return std::ceil(share * departure.bytes);
 }
 
 void EventCalendar::addTimeline(const std::vector<Fault>& faults)
@@ -143,7 +198,7 @@ bool EventCalendar::mayDeliverMessage() const
 bool EventCalendar::mayLeadToDelivery(const SimEvent& entry) const
 {
     switch (eventTypeOf(entry)) {
-    case EventType::firstBit:
+    case EventType::downlink:
     case EventType::arrival:
         return true;
     case EventType::timer:
@@ -228,9 +283,7 @@ void EventCalendar::serializeEntry(Archive& archive, SimEvent& entry, int replic
     }
     Flight& flight = m_flights[entry.subject];
     flight.message.serialize(archive);
-    for (double* value : {&flight.departure.firstBitS, &flight.departure.durationS, &flight.departure.leftS}) {
-        archive.bounded(*value, 0.0, kLastTickS);
-    }
+    flight.departure.serialize(archive);
 }
 
 }  // namespace gossip

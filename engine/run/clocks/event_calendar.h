@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <limits>
 #include <map>
+#include <memory>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -19,7 +20,7 @@ enum class EventType : std::uint32_t {
     stepStart,  ///< stepStart and stepEnd are used by the simulated clock only.
     stepEnd,
     stepDue,        ///< Live clock only: a paced worker may start its next step.
-    firstBit,       ///< The first bit of a message reaches the receiver's downlink.
+    downlink,       ///< A message takes its turn on the receiver's downlink; see Departure::reachS.
     arrival,        ///< A message is delivered.
     resend,         ///< A lost message is retransmitted.
     timeline,       ///< A fault on the timeline starts.
@@ -70,6 +71,11 @@ public:
     /// Schedules the expiry of those faults in \p begun that have a duration.
     void scheduleExpiries(const std::vector<std::uint64_t>& begun, Ticks now);
 
+    /// If faults have changed the speed of a link that is in use, plans the rest of all unfinished transfers again. A
+    /// backlog would otherwise keep the speed of a fault that is long over.
+    /// \param before  The faults under which the transfers were planned.
+    void replanTransfers(Network& network, const ActiveFaults& before, double nowS);
+
     [[nodiscard]] Ticks nextTime() const { return m_queue.empty() ? kNever : m_queue.top().time; }
     /// Returns true if no event remains other than the time limit.
     [[nodiscard]] bool isIdle() const
@@ -119,8 +125,9 @@ private:
     static bool carriesMessage(const SimEvent& entry)
     {
         const EventType type = eventTypeOf(entry);
-        return type == EventType::firstBit || type == EventType::arrival || type == EventType::resend;
+        return type == EventType::downlink || type == EventType::arrival || type == EventType::resend;
     }
+    [[nodiscard]] double bytesLeft(const SimEvent& entry, const ActiveFaults& faults, double nowS) const;
     [[nodiscard]] bool mayLeadToDelivery(const SimEvent& entry) const;
     [[nodiscard]] int subjectCount(EventType type, int replicas) const;
     std::uint32_t storeFlight(Flight&& flight);
@@ -154,13 +161,17 @@ struct UnlockedCalendarAccess {
 template <class With>
 void apply(const PostedCommand& command, WorkerGroup& group, double nowS, Outbox& outbox, const With& withCalendar)
 {
+    const std::shared_ptr<const ActiveFaults> before = group.activeFaults();
     const ActiveFaults::Change change = group.lifecycle().apply(command.action, nowS, outbox);
-    withCalendar([&](EventCalendar& calendar) { calendar.scheduleExpiries(change.begun, toTicks(nowS)); });
+    withCalendar([&](EventCalendar& calendar) {
+        calendar.scheduleExpiries(change.begun, toTicks(nowS));
+        calendar.replanTransfers(group.network(), *before, nowS);
+    });
 }
 
-/// Handles an EventType::firstBit event: the message occupies the receiver's downlink, and is delivered now or later.
+/// Handles an EventType::downlink event: the message occupies the receiver's downlink, and is delivered now or later.
 template <class With>
-void dispatchFirstBit(const SimEvent& entry, WorkerGroup& group, double nowS, Outbox& outbox, const With& withCalendar)
+void dispatchDownlink(const SimEvent& entry, WorkerGroup& group, double nowS, Outbox& outbox, const With& withCalendar)
 {
     const auto [from, to, departure] = withCalendar([&](EventCalendar& calendar) {
         const Flight& flight = calendar.flight(entry);
@@ -180,8 +191,8 @@ void dispatch(const SimEvent& entry, WorkerGroup& group, double nowS, Outbox& ou
 {
     const auto releaseMessage = [&](EventCalendar& calendar) { return calendar.release(entry); };
     switch (eventTypeOf(entry)) {
-    case EventType::firstBit:
-        dispatchFirstBit(entry, group, nowS, outbox, withCalendar);
+    case EventType::downlink:
+        dispatchDownlink(entry, group, nowS, outbox, withCalendar);
         break;
     case EventType::arrival:
         group.deliver(withCalendar(releaseMessage), nowS, outbox);
@@ -197,7 +208,9 @@ void dispatch(const SimEvent& entry, WorkerGroup& group, double nowS, Outbox& ou
     case EventType::expiry: {
         const std::vector<std::uint64_t> faultIds =
             withCalendar([&](EventCalendar& calendar) { return calendar.popExpiries(entry); });
+        const std::shared_ptr<const ActiveFaults> before = group.activeFaults();
         group.lifecycle().expire(faultIds, nowS, outbox);
+        withCalendar([&](EventCalendar& calendar) { calendar.replanTransfers(group.network(), *before, nowS); });
         break;
     }
     case EventType::rejoinTimeout:

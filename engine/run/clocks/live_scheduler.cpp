@@ -571,8 +571,8 @@ void LiveScheduler::advanceFlight(Flight&& flight, double nowS, Outbox& answers)
     const auto postpone = [&](double atS, EventType type) {
         withCalendar([&](EventCalendar& calendar) { calendar.add(toTicks(atS), type, std::move(flight)); });
     };
-    if (flight.departure.firstBitS > nowS) {
-        postpone(flight.departure.firstBitS, EventType::firstBit);
+    if (flight.departure.reachS > nowS) {
+        postpone(flight.departure.reachS, EventType::downlink);
         return;
     }
     const double deliveredS = m_group.network().arrive(flight.message.from, flight.message.to, flight.departure);

@@ -196,8 +196,8 @@ void SimulatedScheduler::handleEvent(const SimEvent& entry)
     case EventType::timer:
         gossip::dispatch(entry, m_group, now(), m_outbox, m_withCalendar);
         // These three kinds of event can recur forever, as a resend to a crashed worker does, so a stalled run might
-        // never get an idle calendar. A firstBit or an arrival does not recur by itself, and needs no check: a stall
-        // after it is found at the next of these events or changes of faults, or once the calendar is idle.
+        // never get an idle calendar. A downlink event or an arrival does not recur by itself, and needs no check: a
+        // stall after it is found at the next of these events or changes of faults, or once the calendar is idle.
         if (!m_mayHaveEnded) {
             m_mayHaveEnded = !m_group.anyWorkerCanStep();
         }
@@ -299,8 +299,8 @@ void SimulatedScheduler::flushOutbox()
         if (!flight) {
             continue;
         }
-        const Ticks firstBit = toTicks(flight->departure.firstBitS);
-        m_calendar.add(firstBit, EventType::firstBit, std::move(*flight));
+        const Ticks reach = toTicks(flight->departure.reachS);
+        m_calendar.add(reach, EventType::downlink, std::move(*flight));
     }
     m_outbox.clear();
 }

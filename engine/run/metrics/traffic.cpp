@@ -4,6 +4,7 @@
 #include "engine/core/text/format.h"
 #include "engine/exchange/network/compression.h"
 #include "engine/exchange/network/network.h"
+#include "engine/exchange/network/transfer_time.h"
 #include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
@@ -16,15 +17,6 @@
 namespace gossip {
 
 namespace {
-
-/// Returns the time until \p bytes have arrived over one link.
-double linkSeconds(const NetworkSpec& network, double bytes)
-{
-    constexpr double kMegabitsPerByte = 8e-6;
-    const bool isLimited = network.bandwidthMbps > 0.0;
-    const double sendingS = isLimited ? bytes * kMegabitsPerByte / network.bandwidthMbps : 0.0;
-    return network.latencyMs * 1e-3 + sendingS;
-}
 
 /// Returns the size of a model in the messages of \p scenario, relative to its size in f32.
 double compressedShare(Scenario scenario)
@@ -61,7 +53,8 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
 
 double allReduceBytes(const Scenario& scenario, int workers, double modelBytes, std::uint64_t steps)
 {
-    return 2.0 * (workers - 1.0) * (compressedShare(scenario) * modelBytes / workers + kHeaderBytes) * double(steps);
+    const double wholeBytes = compressedShare(scenario) * chargedModelBytes(scenario.network, modelBytes);
+    return 2.0 * (workers - 1.0) * (wholeBytes / workers + kHeaderBytes) * double(steps);
 }
 
 bool averagesAroundRing(const Scenario& scenario)
@@ -69,7 +62,7 @@ bool averagesAroundRing(const Scenario& scenario)
     const auto wanted = scenario.protocol.parameters.find(collectiveKey().key);
     // The size of the model decides only between the other two algorithms.
     return wanted != scenario.protocol.parameters.end() &&
-           chosenCollective(Collective(wanted->second), runConstantsOf(scenario, 0)) == Collective::ring;
+           chosenCollective(Collective(wanted->second), runConstantsOf(scenario, 0), 1.0) == Collective::ring;
 }
 
 Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t modelParameters)
@@ -79,17 +72,17 @@ Transfer finalAveraging(const NetworkSpec& network, int workers, std::size_t mod
         return {};
     }
     // There are two phases of equal cost, one that sums the models and one that distributes the result. In a ring, a
-    // phase is M−1 consecutive hops of 1/M of the model. In a star, M−1 whole models share the link of one worker. With
-    // a loss rate p, a message needs 1 / (1 − p) attempts on average. The bytes are always those of the star.
-    const auto others = std::uint64_t(workers - 1);
-    const std::uint64_t model = wireBytes(modelParameters, Compression::none);
-    const std::uint64_t oneWay = others * (model + kHeaderBytes);
-    const double chunk = double(model) / workers + kHeaderBytes;
-    const double ringS = double(others) * linkSeconds(network, chunk);
+    // phase is M−1 consecutive hops of 1/M of the model. In a star, M−1 whole models share the link of one worker. If a
+    // share p of the messages is dropped, each needs 1 / (1 − p) attempts on average. The bytes are always those of the
+    // star.
+    const int others = workers - 1;
+    const double model = chargedModelBytes(network, double(wireBytes(modelParameters, Compression::none)));
+    const double hopS = transferS(network, model / workers + kHeaderBytes, {.total = workers, .pauseS = 0.0});
+    const double ringS = others * hopS;
+    const double starS = transferS(network, model + kHeaderBytes, {.perReplica = others, .total = others});
     const double attempts = 1.0 / (1.0 - std::min(network.loss, kMaxLoss));
-    const double starS = linkSeconds(network, double(oneWay));
-    return {.seconds = 2.0 * attempts * std::min(ringS, starS),
-            .bytes = std::uint64_t(std::llround(2.0 * attempts * double(oneWay)))};
+    const double bytes = 2.0 * attempts * others * (model + kHeaderBytes);
+    return {.seconds = 2.0 * attempts * std::min(ringS, starS), .bytes = std::uint64_t(std::llround(bytes))};
 }
 
 Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset)
@@ -99,7 +92,7 @@ Transfer dataUpload(const NetworkSpec& network, const Dataset& dataset)
     };
     const std::uint64_t bytes =
         dataset.sourceBytes > 0 ? dataset.sourceBytes : rawBytes(dataset.train) + rawBytes(dataset.validation);
-    return {linkSeconds(network, double(bytes)), bytes};
+    return {transferS(network, double(bytes)), bytes};
 }
 
 }  // namespace gossip

@@ -3,6 +3,7 @@
 
 #include "engine/core/rounding.h"
 #include "engine/core/vector_ops.h"
+#include "engine/exchange/network/transfer_time.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/protocols/rule/rule.h"
 #include "engine/exchange/topology/topology_catalog.h"
@@ -36,7 +37,7 @@ bool protocolHasServer(const Scenario& scenario)
     return findProtocol(scenario.protocol.id)->hasServer;
 }
 
-/// Returns the worst latency, jitter and bandwidth that any link has under the active faults.
+/// Returns the worst latency, jitter, bandwidth and packet loss that any working link has under the active faults.
 NetworkSpec slowestLinkOf(const ActiveFaults& faults)
 {
     NetworkSpec slowest = faults.network();
@@ -46,6 +47,10 @@ NetworkSpec slowestLinkOf(const ActiveFaults& faults)
             slowest.latencyMs = fault.latencyMs.value_or(slowest.latencyMs);
             slowest.jitterMs = fault.jitterMs.value_or(slowest.jitterMs);
             slowest.bandwidthMbps = fault.bandwidthMbps.value_or(slowest.bandwidthMbps);
+            slowest.packetLoss = fault.packetLoss.value_or(slowest.packetLoss);
+        }
+        if (fault.packetLoss && *fault.packetLoss < 1.0) {
+            slowest.packetLoss = std::max(slowest.packetLoss, *fault.packetLoss);
         }
         slowest.latencyMs = std::max(slowest.latencyMs, fault.latencyMs.value_or(0.0));
         slowest.jitterMs = std::max(slowest.jitterMs, fault.jitterMs.value_or(0.0));
@@ -54,6 +59,9 @@ NetworkSpec slowestLinkOf(const ActiveFaults& faults)
         if (limitMbps > 0.0 && (isUnlimitedSoFar || limitMbps < slowest.bandwidthMbps)) {
             slowest.bandwidthMbps = limitMbps;
         }
+    }
+    if (slowest.packetLoss >= 1.0) {
+        slowest.packetLoss = 0.0;  // No answer will come, so there is no reason to wait longer for it.
     }
     return slowest;
 }
@@ -218,10 +226,11 @@ std::shared_ptr<const ActiveFaults> GroupState::activeFaults() const
 void GroupState::updateTimeout(const ActiveFaults& faults)
 {
     const NetworkSpec slowest = slowestLinkOf(faults);
-    // A question and its answer take two delays, and a retransmission two more. Both may queue behind all other models.
-    const double delayS = 1e-3 * (slowest.latencyMs + 2.0 * slowest.jitterMs);
-    const double perWorkerS =
-        2.0 * serializationS(slowest, constants.modelBytes + kHeaderBytes) + 1e-3 * slowest.serverMs;
+    // A question and its answer take two transfers, and a retransmission two more. Each may be the unluckiest of all
+    // workers, and may queue behind all other models.
+    const auto bytes = double(constants.modelBytes + kHeaderBytes);
+    const double delayS = transferS(slowest, bytes, {.total = workers()}) + 2e-3 * slowest.jitterMs;
+    const double perWorkerS = 2.0 * serializationS(slowest.bandwidthMbps, bytes) + 1e-3 * slowest.serverMs;
     answerS = 4.0 * delayS + workers() * perWorkerS;
     const double givenS = effectiveTimeout(scenario.protocol);
     // A protocol's default timeout grows with the network's delays, so that a slow link is not taken for a failure. A

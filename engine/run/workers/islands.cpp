@@ -14,8 +14,10 @@ bool isLinkOpen(const GroupState& shared, const ActiveFaults& faults, int from, 
 {
     // Beyond this loss, a connection that tries 16 times, as TCP does, fails more often than it succeeds.
     constexpr double kMaxUsableLoss = 0.958;
-    return !faults.isPartitionedBetween(from, to) && faults.link(from, to).loss <= kMaxUsableLoss &&
-           shared.receivesFrom(from, to) && shared.receivesFrom(to, from);
+    const NetworkSpec link = faults.link(from, to);
+    const bool isUsable = std::max(link.packetLoss, link.loss) <= kMaxUsableLoss;
+    return isUsable && !faults.isPartitionedBetween(from, to) && shared.receivesFrom(from, to) &&
+           shared.receivesFrom(to, from);
 }
 
 /// Reachability between workers at one instant.

@@ -16,12 +16,12 @@ constexpr double kMaxRetryDelayS = 2.0;  // Between two attempts to send a relia
 constexpr std::uint32_t kMaxBackoffAttempts = 20;
 
 /// Returns the time from a lost attempt to the next. It doubles with every attempt (exponential backoff) up to
-/// kMaxRetryDelayS, but is never below the message's base delay.
-double backoffDelayS(const RoutedMessage& message)
+/// kMaxRetryDelayS, but is never below \p firstDelayS.
+double backoffDelayS(const RoutedMessage& message, double firstDelayS)
 {
     const int doublings = int(std::min(message.attempts, kMaxBackoffAttempts)) - 1;
-    const double doubledS = std::ldexp(message.retryS, doublings);
-    return std::max(message.retryS, std::min(doubledS, kMaxRetryDelayS));
+    const double doubledS = std::ldexp(firstDelayS, doublings);
+    return std::max(firstDelayS, std::min(doubledS, kMaxRetryDelayS));
 }
 
 }  // namespace
@@ -45,15 +45,16 @@ std::optional<Flight> MessageRouter::send(RoutedMessage&& message, double nowS)
             return std::nullopt;
         }
     }
+    if (returnIfBackedUp(message, nowS)) {
+        return std::nullopt;
+    }
     ++message.attempts;
     message.id = m_ids.add(1) + 1;
     message.sentS = nowS;
     const bool isRemote = !m_shared.placement.isLocal(message.to);
-    const Network::Departure departure =
-        m_shared.network.depart(message.from, message.to, message.payloadBytes + kHeaderBytes, nowS, isRemote);
-    message.retryS = departure.retryS;
-    trace(message, departure.lost ? MessageStatus::lost : MessageStatus::inFlight,
-          departure.firstBitS + departure.durationS);
+    const std::size_t bytes = message.payloadBytes + kHeaderBytes;
+    const Departure departure = m_shared.network.depart(message.from, message.to, bytes, nowS, isRemote);
+    trace(message, departure.lost ? MessageStatus::lost : MessageStatus::inFlight, departure.lastByteS);
     if (departure.lost) {
         onLost(std::move(message), nowS);
         return std::nullopt;
@@ -61,10 +62,29 @@ std::optional<Flight> MessageRouter::send(RoutedMessage&& message, double nowS)
     return Flight{std::move(message), departure};
 }
 
+/// As on real PCs, a push of sum-weight does not join a queue, in which its model would grow stale. Its sender keeps
+/// the weight, and can still push to others.
+bool MessageRouter::returnIfBackedUp(RoutedMessage& message, double nowS)
+{
+    if (message.mergePolicy != MergePolicy::byWeight || message.attempts > 0) {
+        return false;
+    }
+    const std::size_t limit = isWeightPerishable(message, nowS) ? kMaxUnsettledPushes : kWindowMessages;
+    if (!m_shared.network.isBackedUp(message.from, message.to, limit, nowS) || !reclaim(message, nowS)) {
+        return false;
+    }
+    Replica& sender = m_shared.at(message.from);
+    const Lock lock(sender.mutex);
+    // A push that answers a state request has not counted as an attempt.
+    sender.sendAttempts.blocked = std::min(sender.sendAttempts.blocked + 1, sender.sendAttempts.all);
+    return true;
+}
+
 void MessageRouter::onLost(RoutedMessage&& message, double nowS)
 {
     countLost(message);
-    const double atS = std::max(nowS, message.sentS + backoffDelayS(message));
+    const double retryS = m_shared.network.retryS(message.from, message.to, message.payloadBytes + kHeaderBytes);
+    const double atS = std::max(nowS, message.sentS + backoffDelayS(message, retryS));
     const bool missesDeadline = message.deadlineS > 0.0 && atS > message.deadlineS;
     if (missesDeadline && !message.weight.isZero()) {
         message.deadlineS = 0.0;  // The receiver no longer waits for it, but weight is valid whenever it arrives.

@@ -12,7 +12,7 @@ namespace gossip {
 /// A message in flight and its timing.
 struct Flight {
     RoutedMessage message;
-    Network::Departure departure;
+    Departure departure;
 };
 
 /// Hands messages to the modeled network and deals with loss, retransmission and expiry.
@@ -21,8 +21,8 @@ class MessageRouter {
 public:
     explicit MessageRouter(GroupState& shared);
 
-    /// Hands a message to the network. Returns nullopt if it is lost, in which case it has been accounted for or
-    /// scheduled for retransmission.
+    /// Hands a message to the network. Returns nullopt if it goes back to its sender, or if it is lost, in which case
+    /// it has been accounted for or scheduled for retransmission.
     std::optional<Flight> send(RoutedMessage&& message, double nowS);
     /// Handles a message that did not arrive: schedules its retransmission with the driver, or drops it.
     void onLost(RoutedMessage&& message, double nowS);
@@ -49,6 +49,7 @@ public:
     void serialize(Archive& archive) { archive(m_ids); }
 
 private:
+    bool returnIfBackedUp(RoutedMessage& message, double nowS);
     void countLost(const RoutedMessage& message);
     bool reclaim(RoutedMessage& message, double nowS);
     bool parkAtSender(RoutedMessage& message);

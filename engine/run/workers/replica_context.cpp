@@ -70,7 +70,7 @@ Compression ReplicaContext::compressionOf(const OutgoingMessage& outgoing) const
 std::size_t ReplicaContext::payloadSize(const OutgoingMessage& outgoing) const
 {
     if (outgoing.bytes) {
-        return *outgoing.bytes;
+        return run().chargedBytes(*outgoing.bytes);
     }
     // The padding in the flat array does not count as payload.
     const double share = double(outgoing.values.size()) / double(m_shared.work->flatSize());
@@ -79,6 +79,7 @@ std::size_t ReplicaContext::payloadSize(const OutgoingMessage& outgoing) const
     if (outgoing.code) {
         bytes += outgoing.code->size();
     }
+    bytes = run().chargedBytes(bytes);
     if (!outgoing.weight.isZero()) {
         bytes += kWeightBytes;
     }
@@ -93,11 +94,12 @@ bool ReplicaContext::canReach(int replica) const
 
 bool ReplicaContext::linkIsFree(std::size_t receivers) const
 {
-    constexpr std::size_t kMaxInFlight = 2;  // Per receiver: one message on the link and one queued behind it.
-    const Transport* transport = m_shared.placement.transport;
-    const int queued = transport ? transport->queuedCount(id()) : 0;
-    const int inFlight = m_shared.network.messagesInFlight(id(), nowS());
-    const bool isFree = std::size_t(inFlight + queued) < kMaxInFlight * receivers;
+    constexpr std::size_t kMaxQueuedPerReceiver = 2;
+    int queued = m_shared.network.queuedCount(id(), nowS());
+    if (const Transport* transport = m_shared.placement.transport) {
+        queued += transport->queuedCount(id());
+    }
+    const bool isFree = std::size_t(queued) < kMaxQueuedPerReceiver * receivers;
     m_replica.mutex.assertHeld();
     ++m_replica.sendAttempts.all;
     if (!isFree) {

@@ -21,7 +21,6 @@ struct RoutedMessage : Message {
     std::uint64_t id = 0;    ///< Assigned at each transmission attempt.
     double sentS = 0.0;      ///< Time of the latest attempt [s].
     double deadlineS = 0.0;  ///< No retransmission after this time [s]; 0 means no deadline.
-    double retryS = 0.0;     ///< Base delay before the next attempt [s].
 
     /// Returns the values that the message carries, or an empty span.
     [[nodiscard]] std::span<const float> values() const
@@ -36,7 +35,7 @@ struct RoutedMessage : Message {
         Message::serialize(archive);
         archive.enumeration(mergePolicy, MergePolicy::bySum);
         archive(payloadBytes, senderIncarnation, id, attempts);
-        archive.seconds(sentS, deadlineS, retryS);
+        archive.seconds(sentS, deadlineS);
     }
 };
 

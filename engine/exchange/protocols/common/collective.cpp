@@ -2,6 +2,7 @@
 #include "engine/exchange/protocols/common/collective.h"
 
 #include "engine/exchange/network/network.h"
+#include "engine/exchange/network/transfer_time.h"
 
 namespace gossip {
 
@@ -16,7 +17,7 @@ OptionKey collectiveKey()
             .choices = {"auto", "ring", "sharded", "direct"}};
 }
 
-Collective chosenCollective(Collective wanted, const RunConstants& run)
+Collective chosenCollective(Collective wanted, const RunConstants& run, double steps)
 {
     // Without a ring, n² messages are under way at once, and one process may have to hold them all.
     constexpr std::size_t kMaxWorkersWithoutRing = 128;
@@ -35,11 +36,14 @@ Collective chosenCollective(Collective wanted, const RunConstants& run)
     }
     // By the times in collective.h, the ring is never faster than the sharded exchange. That leaves one stage with the
     // whole array against two stages with one n-th of it.
-    const auto stageS = [&](std::size_t bytes) {
-        return 1e-3 * (run.network.latencyMs + run.network.jitterMs) +
-               double(n - 1) * serializationS(run.network, bytes + kHeaderBytes);
+    const auto stageS = [&run](std::size_t bytes, double pauseS) {
+        const int peers = run.workers - 1;
+        const TransferBatch allToAll{.perReplica = peers, .total = run.workers * peers, .pauseS = pauseS};
+        return transferS(run.network, double(bytes + kHeaderBytes), allToAll) + 1e-3 * run.network.jitterMs;
     };
-    const bool isDirectFaster = stageS(run.modelBytes) < 2.0 * stageS(run.modelBytes / n);
+    const double computingS = steps * run.stepS;
+    const double shardedS = stageS(run.modelBytes / n, computingS) + stageS(run.modelBytes / n, 0.0);
+    const bool isDirectFaster = stageS(run.modelBytes, computingS) < shardedS;
     const bool doesDirectFitInMemory = n * n * run.parameterCount <= kMaxValuesInFlight;
     return isDirectFaster && doesDirectFitInMemory ? Collective::direct : Collective::sharded;
 }
@@ -47,7 +51,7 @@ Collective chosenCollective(Collective wanted, const RunConstants& run)
 ExpectedTraffic collectiveTraffic(Collective wanted, const RunConstants& run, double steps)
 {
     const double peers = run.workers - 1;
-    const Collective collective = chosenCollective(wanted, run);
+    const Collective collective = chosenCollective(wanted, run, steps);
     if (collective == Collective::direct) {
         return {.messages = peers / steps, .bytes = peers / steps * double(run.modelBytes), .messagesAtOnce = peers};
     }

@@ -25,7 +25,8 @@ enum class Collective : std::uint8_t {
 OptionKey collectiveKey();
 
 /// Returns \p wanted, or the algorithm that Collective::fastest stands for in this run.
-Collective chosenCollective(Collective wanted, const RunConstants& run);
+/// \param steps  From one average to the next. After a long pause, TCP starts slowly, which favors small chunks.
+Collective chosenCollective(Collective wanted, const RunConstants& run, double steps);
 
 /// Returns the traffic of one average every \p steps steps.
 ExpectedTraffic collectiveTraffic(Collective wanted, const RunConstants& run, double steps);

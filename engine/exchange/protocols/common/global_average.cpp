@@ -199,9 +199,16 @@ void GlobalAverage::startAttempt(Worker& worker)
     processBufferedChunks(worker);
 }
 
+Collective GlobalAverage::collectiveOf(const Worker& worker)
+{
+    // The choice takes a small simulation, so it is made only once.
+    m_collective = chosenCollective(m_collective, worker.run(), m_period);
+    return m_collective;
+}
+
 void GlobalAverage::sendStage(Worker& worker)
 {
-    const Collective collective = chosenCollective(m_collective, worker.run());
+    const Collective collective = collectiveOf(worker);
     const WorkerSet& members = m_members->workers;
     const int chunkCount = chunksPerStage(collective, members);
     std::span<float> values;
@@ -295,7 +302,7 @@ void GlobalAverage::gatherMeans(const Worker& worker, std::span<const Message> m
 
 void GlobalAverage::processBufferedChunks(Worker& worker)
 {
-    const Collective collective = chosenCollective(m_collective, worker.run());
+    const Collective collective = collectiveOf(worker);
     const auto isOfOtherStage = [this](const Message& message) {
         return chunkHeaderOf(message).round != m_round || chunkHeaderOf(message).stage != m_stage;
     };
@@ -398,8 +405,8 @@ void GlobalAverage::keepChunk(Worker& worker, Message message)
     if (!isOfThisGroup || chunk.round < m_round) {
         return;
     }
-    const bool isWellFormed = chunk.collective == chosenCollective(m_collective, worker.run()) &&
-                              isUsableChunk(message, worker.parameters().size());
+    const bool isWellFormed =
+        chunk.collective == collectiveOf(worker) && isUsableChunk(message, worker.parameters().size());
     if (!isWellFormed || std::ranges::any_of(m_bufferedChunks, isRepeated)) {
         return;
     }

@@ -87,6 +87,7 @@ private:
     void beginAverage(Worker& worker);
     /// Starts the average from its first stage. A timeout or a change of the membership leads to another attempt.
     void startAttempt(Worker& worker);
+    Collective collectiveOf(const Worker& worker);
     void sendStage(Worker& worker);
     /// Completes every stage whose chunks have all arrived.
     void processBufferedChunks(Worker& worker);
@@ -142,7 +143,7 @@ private:
     [[nodiscard]] std::uint32_t timerToken() const { return std::uint32_t(2 * m_attempts); }
 
     std::uint32_t m_period;
-    Collective m_collective;  ///< As the scenario gives it.
+    Collective m_collective;  ///< As the scenario gives it, until collectiveOf() has made its choice.
     /// Local steps since the last average. It stays at m_period during an average, which tells a worker that adopts
     /// this state to join the average at once.
     std::uint32_t m_phase = 0;

@@ -71,8 +71,8 @@ struct SparseOptions {
     /// Returns the traffic of one update to all other workers.
     [[nodiscard]] ExpectedTraffic updateTraffic(const RunConstants& run) const
     {
-        ExpectedTraffic updates =
-            trafficOf(run.workers - 1, expectedSparseBytes(valueCount(run.parameterCount), run.parameterCount));
+        const double realBytes = expectedSparseBytes(valueCount(run.parameterCount), run.parameterCount);
+        ExpectedTraffic updates = trafficOf(run.workers - 1, run.payloadScale * realBytes);
         updates.modelsAtOnce = 0.0;  // All receivers share one code.
         return updates;
     }

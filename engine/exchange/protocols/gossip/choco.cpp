@@ -468,7 +468,7 @@ void Choco::serialize(Archive& archive)
 ProtocolEntry chocoEntry()
 {
     const auto traffic = [](const Choco::Options& options, const TrafficInputs& run) {
-        return trafficOf(run.allNeighbors, double(options.messageBytes(run.parameterCount)));
+        return trafficOf(run.allNeighbors, double(run.chargedBytes(options.messageBytes(run.parameterCount))));
     };
     ProtocolEntry entry = makeEntry<Choco>(
         {.id = "choco",

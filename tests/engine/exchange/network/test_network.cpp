@@ -12,6 +12,21 @@ using namespace gossip;
 using gossip::test::activeFaultsOf;
 using gossip::test::faultOf;
 
+/// At this bandwidth, a full packet with its headers takes 1 ms.
+constexpr double kPacketPerMsMbps = 1514 * 8e-3;
+constexpr std::size_t kPacket = 1448;
+
+NetworkSpec linkWith(double latencyMs, double bandwidthMbps)
+{
+    return {.latencyMs = latencyMs, .bandwidthMbps = bandwidthMbps};
+}
+
+/// Returns the time at which a message is delivered if no later one gets in its way.
+double deliveryS(Network& network, int from, int to, std::size_t bytes, double nowS)
+{
+    return network.arrive(from, to, network.depart(from, to, bytes, nowS));
+}
+
 /// Tests the link model of Network against closed-form results.
 class TestNetwork : public QObject {
     Q_OBJECT
@@ -22,7 +37,14 @@ private Q_SLOTS:
     void latencyAndBandwidthAddUp();
     void anUplinkSendsOneMessageAtATime();
     void aDownlinkReceivesOneMessageAtATime();
-    void messagesInFlightAreCounted();
+    void aFullWindowQueuesMessages();
+    void aBusyReceiverHoldsItsSendersBack();
+    void thousandsOfWorkersBufferLittle();
+    void aSlowConnectionHoldsUpNoOther();
+    void aWorkersSlowLinksShareItsBandwidth();
+    void packetLossDelaysButKeepsOrder();
+    void totalPacketLossCutsTheLink();
+    void idleConnectionsAreForgotten();
     void lossHasItsRateAndStillOccupiesTheUplink();
     void jitterIsHalfNormal();
     void aFaultOfZeroStrengthChangesNothing();
@@ -37,81 +59,156 @@ void TestNetwork::withoutSettingsAMessageArrivesAtOnce()
     Network network({}, 2, 1);
     const auto departure = network.depart(0, 1, 1000, 5.0);
     QVERIFY(!departure.lost);
-    QCOMPARE(departure.firstBitS, 5.0);
+    QCOMPARE(departure.reachS, 5.0);
     QCOMPARE(network.arrive(0, 1, departure), 5.0);
 }
 
 void TestNetwork::latencyAndBandwidthAddUp()
 {
-    NetworkSpec spec;
-    spec.latencyMs = 20.0;
-    spec.bandwidthMbps = 100.0;
-    Network network(spec, 2, 1);
-    const auto departure = network.depart(0, 1, 250000, 1.0);  // 2 Mbit at 100 Mbit/s: 20 ms
-    QCOMPARE(departure.durationS, 0.02);
-    QCOMPARE(departure.firstBitS, 1.02);
-    QCOMPARE(network.arrive(0, 1, departure), 1.04);
+    Network network(linkWith(20.0, kPacketPerMsMbps), 2, 1);
+    QCOMPARE(deliveryS(network, 0, 1, 10 * kPacket, 1.0), 1.03);
 }
 
 void TestNetwork::anUplinkSendsOneMessageAtATime()
 {
-    NetworkSpec spec;
-    spec.bandwidthMbps = 8.0;  // 1 MB/s
-    Network network(spec, 3, 1);
-    QCOMPARE(network.depart(0, 1, 1000000, 0.0).firstBitS, 0.0);
-    QCOMPARE(network.depart(0, 2, 1000000, 0.0).firstBitS, 1.0);
-    QCOMPARE(network.depart(1, 2, 1000000, 0.0).firstBitS, 0.0);  // another replica's uplink is free
+    Network network(linkWith(0.0, kPacketPerMsMbps), 4, 1);
+    QCOMPARE(deliveryS(network, 0, 1, 1000 * kPacket, 0.0), 1.0);
+    QCOMPARE(deliveryS(network, 0, 2, 1000 * kPacket, 0.0), 2.0);
+    QCOMPARE(deliveryS(network, 1, 3, 1000 * kPacket, 0.0), 1.0);  // Another replica's uplink is free.
 }
 
 void TestNetwork::aDownlinkReceivesOneMessageAtATime()
 {
-    NetworkSpec spec;
-    spec.bandwidthMbps = 8.0;
-    Network network(spec, 3, 1);
-    const auto first = network.depart(0, 2, 1000000, 0.0);
-    const auto second = network.depart(1, 2, 1000000, 0.0);
-    QCOMPARE(network.arrive(0, 2, first), 1.0);
-    QCOMPARE(network.arrive(1, 2, second), 2.0);
+    Network network(linkWith(0.0, kPacketPerMsMbps), 3, 1);
+    QCOMPARE(deliveryS(network, 0, 2, 1000 * kPacket, 0.0), 1.0);
+    QCOMPARE(deliveryS(network, 1, 2, 1000 * kPacket, 0.0), 2.0);
 }
 
-void TestNetwork::messagesInFlightAreCounted()
+void TestNetwork::aFullWindowQueuesMessages()
+{
+    Network network(linkWith(1000.0, 0.0), 3, 1);
+    for (std::size_t i = 0; i < kWindowMessages; ++i) {
+        network.depart(0, 1, 100, 0.0);
+    }
+    QCOMPARE(network.queuedCount(0, 0.0), 0);
+    QVERIFY(!network.isBackedUp(0, 1, kWindowMessages + 1, 0.0));
+    QVERIFY(network.isBackedUp(0, 1, kWindowMessages, 0.0));
+
+    network.depart(0, 1, 100, 0.0);
+    QCOMPARE(network.queuedCount(0, 1.9), 1);
+    QVERIFY(network.isBackedUp(0, 1, 1000, 1.9));
+    QVERIFY(!network.isBackedUp(0, 2, 1, 1.9));
+    QCOMPARE(network.queuedCount(0, 2.0), 0);  // The first acknowledgment takes a round trip.
+}
+
+void TestNetwork::aBusyReceiverHoldsItsSendersBack()
 {
     NetworkSpec spec;
-    spec.bandwidthMbps = 8.0;
-    spec.latencyMs = 5000.0;
+    spec.serverMs = 1000.0;
+    Network network(spec, 2, 1, true);
+    constexpr int kServer = 2;
+    QCOMPARE(deliveryS(network, 0, kServer, kWindowBytes, 0.0), 1.0);
+    QCOMPARE(network.depart(0, kServer, 100, 0.0).firstByteS, 1.0);
+    QCOMPARE(network.queuedCount(0, 0.5), 1);
+}
+
+void TestNetwork::thousandsOfWorkersBufferLittle()
+{
+    const auto queuedAfterPushes = [](int workers) {
+        Network network(linkWith(0.0, 1.0), workers, 1);
+        for (int to = 1; to < 8; ++to) {
+            network.depart(0, to, 100'000, 0.0);
+        }
+        return network.queuedCount(0, 0.0);
+    };
+    QCOMPARE(queuedAfterPushes(8), 0);
+    QCOMPARE(queuedAfterPushes(10'000), 6);
+}
+
+void TestNetwork::aSlowConnectionHoldsUpNoOther()
+{
+    const NetworkSpec spec = linkWith(0.0, kPacketPerMsMbps);
     Network network(spec, 3, 1);
-    const auto first = network.depart(0, 2, 1000000, 0.0);
-    const auto second = network.depart(0, 2, 1000000, 0.0);
-    QCOMPARE(network.messagesInFlight(0, 0.5), 2);
-    QCOMPARE(network.messagesInFlight(0, 1.5), 1);
-    QCOMPARE(network.messagesInFlight(0, 2.0), 0);  // Latency does not occupy the link.
-    QCOMPARE(network.messagesInFlight(1, 0.5), 0);
-    const auto other = network.depart(1, 2, 3000000, 1.0);
-    QCOMPARE(network.arrive(0, 2, first), 6.0);
-    QCOMPARE(network.arrive(1, 2, other), 9.0);
-    QCOMPARE(network.arrive(0, 2, second), 10.0);
-    QCOMPARE(network.messagesInFlight(0, 6.5), 1);  // waits for the receiver's downlink
-    QCOMPARE(network.messagesInFlight(0, 10.0), 0);
-    Network unlimited({}, 3, 1);
-    const auto quick = unlimited.depart(0, 2, 1000000, 0.0);
-    (void)unlimited.arrive(0, 2, quick);
-    QCOMPARE(unlimited.messagesInFlight(0, 0.0), 0);
+    Fault slow = faultOf(FaultKind::link);
+    slow.from = 0;
+    slow.to = 2;
+    slow.bandwidthMbps = kPacketPerMsMbps / 1000.0;
+    network.setActiveFaults(activeFaultsOf(spec, 3, {slow}));
+    const Departure trickling = network.depart(0, 2, 10 * kPacket, 0.0);
+    QCOMPARE(deliveryS(network, 0, 1, 10 * kPacket, 0.0), 0.02);
+    QCOMPARE(deliveryS(network, 1, 2, 10 * kPacket, 0.0), 0.01);
+    QCOMPARE(trickling.reachS, 9.99);
+    QCOMPARE(network.arrive(0, 2, trickling), 10.0);
+}
+
+void TestNetwork::aWorkersSlowLinksShareItsBandwidth()
+{
+    Network network({}, 4, 1);
+    Fault slow = faultOf(FaultKind::link);
+    slow.workers = {0};
+    slow.bandwidthMbps = kPacketPerMsMbps;
+    network.setActiveFaults(activeFaultsOf({}, 4, {slow}));
+    QCOMPARE(deliveryS(network, 0, 1, 10 * kPacket, 0.0), 0.01);
+    QCOMPARE(deliveryS(network, 0, 2, 10 * kPacket, 0.0), 0.02);
+    QCOMPARE(deliveryS(network, 1, 0, 10 * kPacket, 0.0), 0.01);
+    QCOMPARE(deliveryS(network, 2, 0, 10 * kPacket, 0.0), 0.02);
+    QCOMPARE(deliveryS(network, 1, 3, 10 * kPacket, 1.0), 1.0);
+}
+
+void TestNetwork::packetLossDelaysButKeepsOrder()
+{
+    const NetworkSpec spec{.latencyMs = 10.0, .jitterMs = 30.0, .packetLoss = 0.05};
+    Network network(spec, 2, 1);
+    double previousS = 0.0;
+    int afterTimer = 0;
+    for (int i = 0; i < 1000; ++i) {
+        const double nowS = 0.05 * i;
+        const Departure departure = network.depart(0, 1, 100, nowS);
+        QVERIFY(!departure.lost);
+        QVERIFY(departure.reachS >= previousS);
+        previousS = departure.reachS;
+        if (departure.lastByteS - nowS > 0.2) {
+            ++afterTimer;
+        }
+    }
+    QVERIFY2(afterTimer > 25, qPrintable(QString::number(afterTimer)));
+}
+
+void TestNetwork::totalPacketLossCutsTheLink()
+{
+    Network network({.bandwidthMbps = 1.0, .packetLoss = 1.0}, 2, 1);
+    QVERIFY(network.depart(0, 1, 1'000'000, 0.0).lost);
+    QCOMPARE(network.uplinkBusyS(0, 0.0), 0.0);
+}
+
+void TestNetwork::idleConnectionsAreForgotten()
+{
+    const auto savedBytesAfter = [](int peers) {
+        Network network({.latencyMs = 10.0, .packetLoss = 0.1}, 1500, 1);
+        for (int to = 1; to <= peers; ++to) {
+            network.depart(0, to, 100'000, 1000.0 * to);
+        }
+        Archive archive = Archive::forSaving();
+        network.serialize(archive);
+        return archive.finish().size();
+    };
+    QCOMPARE(savedBytesAfter(1000), savedBytesAfter(1));
 }
 
 void TestNetwork::lossHasItsRateAndStillOccupiesTheUplink()
 {
     NetworkSpec spec;
     spec.loss = 0.2;
-    spec.bandwidthMbps = 8.0;
+    spec.bandwidthMbps = kPacketPerMsMbps;
     Network network(spec, 2, 1);
     int lost = 0;
     constexpr int kMessages = 20000;
     for (int i = 0; i < kMessages; ++i) {
-        lost += network.depart(0, 1, 1000, 0.0).lost ? 1 : 0;
+        lost += network.depart(0, 1, kPacket, 0.0).lost ? 1 : 0;
     }
     QVERIFY2(std::abs(lost - 0.2 * kMessages) < 5.0 * std::sqrt(kMessages * 0.2 * 0.8),
              qPrintable(QString::number(lost)));
-    QVERIFY(std::abs(network.depart(0, 1, 1000, 0.0).firstBitS - kMessages * 0.001) < 1e-6);
+    QVERIFY(std::abs(network.uplinkBusyS(0, 0.0) - kMessages * 0.001) < 1e-6);
 }
 
 void TestNetwork::jitterIsHalfNormal()
@@ -122,7 +219,7 @@ void TestNetwork::jitterIsHalfNormal()
     double sum = 0.0;
     constexpr int kMessages = 20000;
     for (int i = 0; i < kMessages; ++i) {
-        const double delay = network.depart(0, 1, 1, 0.0).firstBitS;
+        const double delay = network.depart(0, 1, 1, i).lastByteS - i;
         QVERIFY(delay >= 0.0);
         sum += delay;
     }
@@ -145,7 +242,7 @@ void TestNetwork::aFaultOfZeroStrengthChangesNothing()
         }
         const auto a = plain.depart(0, 1, 100, i);
         const auto b = faulted.depart(0, 1, 100, i);
-        QCOMPARE(b.firstBitS, a.firstBitS);
+        QCOMPARE(b.lastByteS, a.lastByteS);
         QVERIFY(i == 100 || b.lost == a.lost);
     }
 }
@@ -175,10 +272,10 @@ void TestNetwork::aLinkFaultTouchesOnlyItsLink()
     allOfReplica.workers = {2};
     allOfReplica.latencyMs = 500.0;
     network.setActiveFaults(activeFaultsOf({}, 3, {oneWay, allOfReplica}));
-    QCOMPARE(network.depart(0, 1, 1, 0.0).firstBitS, 1.0);
-    QCOMPARE(network.depart(1, 0, 1, 0.0).firstBitS, 0.0);
-    QCOMPARE(network.depart(2, 0, 1, 0.0).firstBitS, 0.5);
-    QCOMPARE(network.depart(1, 2, 1, 0.0).firstBitS, 0.5);
+    QCOMPARE(network.depart(0, 1, 1, 0.0).lastByteS, 1.0);
+    QCOMPARE(network.depart(1, 0, 1, 0.0).lastByteS, 0.0);
+    QCOMPARE(network.depart(2, 0, 1, 0.0).lastByteS, 0.5);
+    QCOMPARE(network.depart(1, 2, 1, 0.0).lastByteS, 0.5);
 }
 
 void TestNetwork::everyMessageIsCounted()
@@ -206,19 +303,20 @@ void TestNetwork::everyMessageIsCounted()
 void TestNetwork::busyTimeIsThatOfTheBusiestPart()
 {
     NetworkSpec spec;
-    spec.bandwidthMbps = 8.0;  // 1000 bytes take 1 ms
+    spec.bandwidthMbps = kPacketPerMsMbps;
     spec.latencyMs = 10.0;
     spec.serverMs = 5.0;
     Network network(spec, 2, 1, true);
-    const auto first = network.depart(0, 2, 1000, 0.0);
-    const auto second = network.depart(0, 2, 3000, 0.0);  // waits for the first: 1 to 4 ms
-    QCOMPARE(network.busyByReplica(0.002), (std::vector<double>{0.002, 0.0, 0.0}));
-    QCOMPARE(network.busyByReplica(1.0), (std::vector<double>{0.004, 0.0, 0.0}));
+    const auto first = network.depart(0, 2, kPacket, 0.0);
+    const auto second = network.depart(0, 2, 3 * kPacket, 0.0);  // waits for the first: 1 to 4 ms
+    QCOMPARE(network.busyByReplica(0.002)[0], 0.002);
+    QCOMPARE(network.busyByReplica(1.0)[0], 0.004);
+    QCOMPARE(network.busyByReplica(1.0)[2], 0.0);
     QCOMPARE(network.arrive(0, 2, first), 0.016);   // Transfer until 11 ms, then 5 ms of handling.
     QCOMPARE(network.arrive(0, 2, second), 0.021);  // Transfer until 14 ms, then it waits for the server.
     QVERIFY(std::abs(network.busyByReplica(1.0)[2] - 0.010) < 1e-12);    // handling; the downlink only 4 ms
     QVERIFY(std::abs(network.busyByReplica(0.018)[2] - 0.007) < 1e-12);  // 11 to 18 ms, without a pause
-    network.depart(1, 0, 7000, 0.5);
+    network.depart(1, 0, 7 * kPacket, 0.5);
     QCOMPARE(network.busyByReplica(1.0)[1], 0.007);
 }
 

@@ -69,7 +69,7 @@ void TestFairRivals::realPcsDoNotPayTheLatenciesOfARing()
         Scenario scenario = scenarioOf("allreduce", {}, Workload::averaging, 1, workers);
         scenario.clock = Clock::distributed;
         const RunConstants run = runConstantsOf(scenario, 1000);
-        QCOMPARE(chosenCollective(Collective::fastest, run), Collective::sharded);
+        QCOMPARE(chosenCollective(Collective::fastest, run, 1.0), Collective::sharded);
         QCOMPARE(collectiveTraffic(Collective::fastest, run, 1.0).bytes,
                  collectiveTraffic(Collective::ring, run, 1.0).bytes);
     }

@@ -394,8 +394,8 @@ void TestCheckpointState::aNetworkResumesUnderItsFaults()
         const auto expected = network.depart(i % 4, (i + 2) % 4, 500, 0.05);
         const auto departure = again.depart(i % 4, (i + 2) % 4, 500, 0.05);
         QCOMPARE(departure.lost, expected.lost);
-        QCOMPARE(departure.firstBitS, expected.firstBitS);
-        QCOMPARE(departure.durationS, expected.durationS);
+        QCOMPARE(departure.lastByteS, expected.lastByteS);
+        QCOMPARE(departure.downlinkS, expected.downlinkS);
         QCOMPARE(again.arrive(i % 4, (i + 2) % 4, departure), network.arrive(i % 4, (i + 2) % 4, expected));
     }
     QCOMPARE(again.totals().sent, network.totals().sent);

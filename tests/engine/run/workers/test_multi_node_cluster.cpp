@@ -16,7 +16,7 @@ using namespace gossip::test;
 
 namespace {
 
-constexpr int kLarge = int(ReliableChannel::kWindowBytes / sizeof(float)) + 1;
+constexpr int kLarge = int(kWindowBytes / sizeof(float)) + 1;
 
 Scenario averaging(const QString& settings, quint64 seed = 1)
 {
@@ -218,7 +218,7 @@ private Q_SLOTS:
         rig.parts[1]->serial.applyCommand(faultOf(FaultKind::crash, {1}));
         rig.rounds(100);
         const double held = rig.balances().at(rig.parts[0]->id).held.weight;
-        QCOMPARE(held, std::ldexp(0.5, -ReliableChannel::kMaxUnsettledPushes));
+        QCOMPARE(held, std::ldexp(0.5, -kMaxUnsettledPushes));
         rig.rest();
         QCOMPARE(rig.account().living, 0.5);
     }

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/core/archive.h"
+
+#include <cstddef>
+#include <vector>
+
+namespace gossip {
+
+// The flow control between two PCs. remote::ReliableChannel applies it on real links, and SendWindow on modeled ones.
+
+/// No further message is sent while this many bytes or messages are unacknowledged. A message that is larger than the
+/// window also waits until its receiver has agreed to take it.
+inline constexpr std::size_t kWindowBytes = std::size_t{2} << 20U;
+inline constexpr std::size_t kWindowMessages = 64;
+/// In training, a worker keeps its sum-weight rather than put more pushes than this on their way to one receiver.
+inline constexpr std::size_t kMaxUnsettledPushes = 4;
+
+/// The unacknowledged messages of one modeled connection, which decide when the next one may be sent. All times are in
+/// seconds on the run's clock.
+/// Threading: not thread-safe.
+class SendWindow {
+public:
+    /// Returns the time, \p nowS or later, at which the window admits the next message.
+    [[nodiscard]] double opensS(double nowS) const;
+    [[nodiscard]] std::size_t unacknowledgedCount(double nowS) const;
+    /// Returns true if a message still waits to be admitted.
+    [[nodiscard]] bool hasQueue(double nowS) const { return m_admittedS > nowS; }
+
+    /// A message in the window.
+    struct Entry {
+        double bytes = 0.0;
+        double plannedArrivalS = 0.0;
+        double acknowledgedS = 0.0;
+    };
+    /// Adds the newest message, and forgets those that were acknowledged by \p nowS.
+    void add(const Entry& entry, double admittedS, double nowS);
+    /// Postpones the acknowledgments of the message that was to arrive at \p plannedArrivalS, and of all later ones.
+    void postpone(double plannedArrivalS, double acknowledgedS);
+    /// Empties the window, and keeps its memory.
+    void clear();
+
+    void serialize(Archive& archive);
+
+private:
+    std::vector<Entry> m_entries;  ///< The oldest first.
+    double m_admittedS = 0.0;      ///< The time at which the newest message is admitted.
+};
+
+}  // namespace gossip
