@@ -44,7 +44,7 @@ TextArgument formatReplicaNames(const std::vector<int>& replicas, const Scenario
     return names;
 }
 
-/// Lists the values that \p fault gives to links, such as "latency 20 ms, message loss 5 %".
+/// Lists the values that \p fault gives to links, such as "latency 20 ms, packet loss 5 %".
 LocalizedText linkSettingsText(const Fault& fault)
 {
     LocalizedText all;

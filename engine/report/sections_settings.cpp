@@ -221,7 +221,7 @@ LocalizedText describeTimingLimits(const Scenario& scenario)
 {
     if (scenario.clock == Clock::simulated) {
         return {GOSSIP_TEXT("The training was really computed, but the durations of steps and transfers are "
-                            "simulated. Use them to compare protocols, not to predict the time on your PCs."),
+                            "simulated. They hold only for PCs and links like those that were assumed."),
                 {}};
     }
     return {GOSSIP_TEXT("The workers shared one PC's processor, so the times cannot be used to compare protocols."),
@@ -338,10 +338,11 @@ Section limitationsSection(const LimitationsInput& input)
         add(GOSSIP_TEXT("Faults."),
             {GOSSIP_TEXT("No worker or link failed here. To test fault tolerance, run a scenario with faults."), {}});
     }
-    if (scenario.network.loss > 0.0) {
-        add(GOSSIP_TEXT("Message loss."), {GOSSIP_TEXT("Every message is lost with the same probability, whatever its "
-                                                       "size. On real links, large messages are affected more."),
-                                           {}});
+    if (scenario.network.packetLoss > 0.0) {
+        add(GOSSIP_TEXT("Packet loss."),
+            {GOSSIP_TEXT("The links are modeled as TCP with CUBIC, the default of Linux and Windows, and lose single "
+                         "packets at random. With BBR or bursts of loss, times differ."),
+             {}});
     }
     return section;
 }

@@ -43,7 +43,7 @@ inline std::vector<std::uint64_t> activeIdsOf(const ActiveFaults& faults)
 inline std::vector<Fault> recoveryFaults(int workers, bool server)
 {
     Fault good = faultOf(FaultKind::network);
-    good.latencyMs = good.jitterMs = good.bandwidthMbps = good.loss = 0.0;
+    good.latencyMs = good.jitterMs = good.bandwidthMbps = good.packetLoss = good.loss = 0.0;
     Fault rejoinAll = faultOf(FaultKind::rejoin);
     for (int worker = server ? kServerReplica : 0; worker < workers; ++worker) {
         rejoinAll.workers.push_back(worker);

@@ -43,6 +43,7 @@ inline Fault randomFault(RandomStream& random, bool corrupts, bool server = fals
         fault.jitterMs = 2000.0 * random.uniform();
         fault.bandwidthMbps = 0.001 + 0.001 * random.uniform();
         fault.loss = 0.5 * random.uniform();
+        fault.packetLoss = 0.2 * *fault.loss;
         break;
     case FaultKind::slow:
         fault.factor = 4.0;

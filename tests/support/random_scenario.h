@@ -212,6 +212,7 @@ private:
         maybe(json, "latency_ms", real(0, 500));
         maybe(json, "jitter_ms", real(0, 50));
         maybe(json, "bandwidth_mbps", coin() ? 0.0 : real(0.01, 1000));
+        maybe(json, "packet_loss", real(0, 1));
         maybe(json, "loss", real(0, 1));
         maybe(json, "server_ms", real(0, 10));
         maybe(json, "delivery", pick({"best-effort", "reliable"}));

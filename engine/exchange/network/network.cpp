@@ -44,7 +44,8 @@ bool isInstant(const NetworkSpec& link)
 
 Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer)
     : m_activeFaults(std::make_shared<const ActiveFaults>(base, workers, hasServer)),
-      m_serverS(base.serverMs * 1e-3)
+      m_serverS(base.serverMs * 1e-3),
+      m_connections(workers)
 {
     int replicas = workers;
     if (hasServer) {
@@ -94,7 +95,7 @@ Departure Network::plan(int from, int to, const NetworkSpec& link, double bytes,
         return {.bytes = bytes, .firstByteS = nowS, .lastByteS = nowS, .reachS = nowS};
     }
     ReplicaLinks& sender = m_replicas[std::size_t(from)];
-    ModeledConnection& connection = connectionsOf(from, to).open(from, to, nowS);
+    ModeledConnection& connection = m_connections.open(from, to, nowS);
     const double latencyS = 1e-3 * link.latencyMs;
 
     double admittedS = connection.window.opensS(nowS);
@@ -141,13 +142,6 @@ double Network::accessS(int replica, const NetworkSpec& link, double bytes) cons
     return std::min(linkS, serializationS(ownMbps, bytes));
 }
 
-/// Each worker also keeps the server's connection to it, so that the server's list does not grow with the workers.
-ConnectionList& Network::connectionsOf(int from, int to)
-{
-    const int owner = from == m_server ? to : from;
-    return m_replicas[std::size_t(owner)].connections;
-}
-
 double Network::arrive(int from, int to, const Departure& departure)
 {
     const Lock lock(m_mutex);
@@ -164,7 +158,7 @@ double Network::arrive(int from, int to, const Departure& departure)
         return deliveredS;
     }
     // A busy receiver acknowledges late, which is what holds its senders back.
-    if (ModeledConnection* connection = connectionsOf(from, to).find(from, to, departure.firstByteS)) {
+    if (ModeledConnection* connection = m_connections.find(from, to, departure.firstByteS)) {
         const double acknowledgedS = deliveredS + 1e-3 * m_activeFaults->link(from, to).latencyMs;
         connection->window.postpone(departure.lastByteS, acknowledgedS);
         connection->expiryS = std::max(connection->expiryS, acknowledgedS);
@@ -176,11 +170,11 @@ void Network::cancelAfter(double nowS)
 {
     const Lock lock(m_mutex);
     for (ReplicaLinks& replica : m_replicas) {
-        replica.connections.cancelAfter(nowS);
         replica.uplink.cancelAfter(nowS);
         replica.downlink.cancelAfter(nowS);
         replica.queuedUntilS.clear();
     }
+    m_connections.cancelAfter(nowS);
     m_handling.cancelAfter(nowS);
     m_serverDueS.clear();
 }
@@ -204,7 +198,7 @@ double Network::retryS(int from, int to, std::size_t bytes) const
 bool Network::isBackedUp(int from, int to, std::size_t limit, double nowS)
 {
     const Lock lock(m_mutex);
-    const ModeledConnection* connection = connectionsOf(from, to).find(from, to, nowS);
+    const ModeledConnection* connection = m_connections.find(from, to, nowS);
     if (connection == nullptr) {
         return false;
     }

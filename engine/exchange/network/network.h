@@ -5,7 +5,7 @@
 #include "engine/core/mutex.h"
 #include "engine/core/philox.h"
 #include "engine/exchange/network/active_faults.h"
-#include "engine/exchange/network/connection_list.h"
+#include "engine/exchange/network/connection_pool.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -107,7 +107,6 @@ private:
         GOSSIP_REQUIRES(m_mutex);
     /// Returns how long \p bytes on \p link occupy the uplink or the downlink of \p replica [s].
     [[nodiscard]] double accessS(int replica, const NetworkSpec& link, double bytes) const GOSSIP_REQUIRES(m_mutex);
-    ConnectionList& connectionsOf(int from, int to) GOSSIP_REQUIRES(m_mutex);
     double handleAtServer(double reachS, double receivedS) GOSSIP_REQUIRES(m_mutex);
     /// Returns the counters for the messages from \p from to \p to.
     ExchangeRow& row(int from, int to) GOSSIP_REQUIRES(m_mutex);
@@ -136,7 +135,6 @@ private:
     struct ReplicaLinks {
         RandomStream random;        ///< Decides on dropped messages and jitter.
         RandomStream packetRandom;  ///< Decides on lost packets.
-        ConnectionList connections = {};
         SerialResource uplink = {};
         SerialResource downlink = {};
         std::uint64_t bytes = 0;                ///< Bytes sent plus bytes received.
@@ -144,6 +142,7 @@ private:
         ExchangeRow sent;  ///< Total outgoing traffic; used only if there are too many replicas to count per pair.
     };
     std::vector<ReplicaLinks> m_replicas GOSSIP_GUARDED_BY(m_mutex);
+    ConnectionPool m_connections GOSSIP_GUARDED_BY(m_mutex);
     bool m_countsPairs = true;  ///< False if there are too many replicas to count the traffic of each pair.
     std::unordered_map<std::uint64_t, ExchangeRow> m_byPair GOSSIP_GUARDED_BY(m_mutex);
     Totals m_totals GOSSIP_GUARDED_BY(m_mutex);

@@ -27,9 +27,9 @@ void Network::serialize(Archive& archive)
     archive(m_handling);
     for (ReplicaLinks& replica : m_replicas) {
         archive(replica.random, replica.packetRandom, replica.uplink, replica.downlink, replica.bytes);
-        replica.connections.serialize(archive, replicas);
         archive.boundedSequence(replica.queuedUntilS, 0.0, kMaxPlannedS);
     }
+    m_connections.serialize(archive, replicas);
     archive.boundedSequence(m_serverDueS, 0.0, kMaxPlannedS);
     std::vector<ExchangeRow> rows = countedRows();
     archive.sequence(rows, [&](ExchangeRow& pair) {

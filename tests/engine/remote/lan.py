@@ -66,6 +66,7 @@ class Switch(threading.Thread):
         super().__init__(daemon=True)
         self.delay, self.loss, self.mbps = 0.0, 0.0, float("inf")
         self.cuts = set()  # (from, to)
+        self.observers = set()  # The PCs whose packets are neither delayed nor dropped.
         self.firewalls = {}  # The protocols in which each PC receives only answers.
         self.translations = {}  # The private and the public address of each PC behind NAT.
         self.flows = set()  # The addresses and ports of the answers that datagrams have asked for.
@@ -158,9 +159,18 @@ class Switch(threading.Thread):
                 if self.capture is not None:
                     self.capture.append(packet)
                 packet = self.sent(packet, names[tap])
-                if not (left := packet and chance.random() >= self.loss and served((tap, "up"), time.monotonic(), packet)):
+                if not packet:
                     continue
-                for name, to in [ports[packet[5]]] if packet[0] == 2 and packet[5] in ports else ports.values():
+                is_unicast = packet[0] == 2 and packet[5] in ports
+                receivers = [ports[packet[5]]] if is_unicast else ports.values()
+                if names[tap] in self.observers or (is_unicast and receivers[0][0] in self.observers):
+                    for _, to in receivers:
+                        if to != tap:
+                            os.write(to, packet)
+                    continue
+                if not (left := chance.random() >= self.loss and served((tap, "up"), time.monotonic(), packet)):
+                    continue
+                for name, to in receivers:
                     arrived = to != tap and (names[tap], name) not in self.cuts and self.received(packet, name)
                     if arrived and (at := served(to, left + self.delay, packet)):
                         heapq.heappush(due, (at, count := count + 1, to, arrived))

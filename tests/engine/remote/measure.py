@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measures the "Several PCs" results in resources/docs/results/speed.md. Not a test; needs an idle computer for five minutes."""
+"""Measures the "Several PCs" results in resources/docs/results/speed.md. Not a test; needs an idle computer for two minutes."""
 import json
 import time
 
@@ -32,18 +32,6 @@ def speed():
             print("| one process |", rates(in_one_process(c)), "|", flush=True)
 
 
-def model_and_line():
-    print("| protocol | loss | modelled steps/s | MB/s | measured steps/s | MB/s |")
-    for protocol in {"id": "gosgd", "probability": 0.1}, {"id": "easgd", "tau": 10}, {"id": "allreduce"}:
-        hosts = {"A": [0], "B": [1], "C": [2], "D": [3], **({"S": ["server"]} if "tau" in protocol else {})}
-        with Cluster(list(hosts), lines=True) as c:
-            for loss in 0, 0.01:
-                c.switch.delay, c.switch.loss, c.switch.mbps = 0.02, loss, 100
-                measured = on_pcs(c, f"loss{loss}", {**LENET, "protocol": protocol}, f"nodes.hosts={json.dumps(hosts)}")
-                modelled = in_one_process(c, "clock=simulated", "network.latency_ms=20", "network.bandwidth_mbps=100", f"network.loss={loss}")
-                print(f"| {protocol['id']} | {loss} | {rates(modelled)} | {rates(measured)} |", flush=True)
-
-
 def noticing():
     with Cluster("AB", lines=True) as c:
         c.start({"workload": "averaging", "workers": {"count": 2, "step_ms": 10}, "stop": {"seconds": 600}})
@@ -62,7 +50,6 @@ def noticing():
 lan.enter_own_network()
 speed()
 if lan.HAS_NAMESPACES:
-    model_and_line()
     noticing()
 else:
     print("Lines were not measured: no right to make network namespaces")

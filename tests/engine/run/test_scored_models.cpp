@@ -387,13 +387,15 @@ void TestScoredModels::theConfusionMatrixIsThatOfTheAveragedModel()
 
 void TestScoredModels::theFinalAveragingTakesTheFasterWay()
 {
-    // At 8 Mbit/s a byte takes 1 µs. The ring has six rounds of a quarter of the model.
+    // At 8 Mbit/s a byte takes 1 µs, and a packet has 66 bytes of headers. The ring has six rounds of a quarter of the
+    // model, and the star two of three whole ones.
     Scenario scenario = smallScenario({"network.bandwidth_mbps=8"});
-    QVERIFY(isClose(finalAveraging(scenario.network, 4, 1'000'000).seconds, 6 * (0.002 + 1.000064)));
+    QVERIFY(isClose(finalAveraging(scenario.network, 4, 1'000'000).seconds, 6 * (0.002 + 1.000064 + 691 * 66e-6)));
     scenario.network.latencyMs = 5000;
-    QVERIFY(isClose(finalAveraging(scenario.network, 4, 1'000'000).seconds, 2 * (5.0 + 3 * 4.000064)));
+    QVERIFY(isClose(finalAveraging(scenario.network, 4, 1000).seconds, 2 * (5.0 + 3 * (4064 + 3 * 66) * 1e-6)));
+    // Slow start sends the 28 packets of this model in two round trips, which the star also pays twice.
     scenario.network.bandwidthMbps = 0;
-    QVERIFY(isClose(finalAveraging(scenario.network, 4, 1'000'000).seconds, 10.0));
+    QVERIFY(isClose(finalAveraging(scenario.network, 8, 10'000).seconds, 2 * 15.0));
 }
 
 void TestScoredModels::centralizedTrainingPaysForTheUpload()
@@ -401,7 +403,7 @@ void TestScoredModels::centralizedTrainingPaysForTheUpload()
     const SmallRun run({"protocol.id=pooled"});
     QCOMPARE(run.summary.totalBytes(), std::uint64_t{(96 + 64) * 16});
     QCOMPARE(run.summary.bytesToTarget, std::optional(run.summary.totalBytes()));
-    QVERIFY(isClose(run.summary.dataUpload.seconds, 0.002 + 2560 * 8e-6));
+    QVERIFY(isClose(run.summary.dataUpload.seconds, 0.002 + (2560 + 2 * 66) * 8e-6));
     Dataset fromFiles = *brightDefects();
     fromFiles.sourceBytes = 12345;
     QCOMPARE(dataUpload({}, fromFiles).bytes, std::uint64_t{12345});

@@ -212,7 +212,7 @@ row("no link", R"({"faults": [{"kind": "link", "loss": 1}]})", "faults[0]: a lin
 row("link to itself", R"({"faults": [{"kind": "link", "from": 1, "to": 1, "loss": 1}]})",
     "faults[0]: from and to are both 1; a link must connect two different workers");
 row("network without a change", R"({"faults": [{"kind": "network"}]})",
-    "faults[0]: a network fault requires at least one of latency_ms, jitter_ms, bandwidth_mbps and loss");
+    "faults[0]: a network fault requires at least one of latency_ms, jitter_ms, bandwidth_mbps, packet_loss and loss");
 row("group of a cut", R"({"workers": {"groups": {"A": [0]}}, "faults": [{"kind": "partition", "groups": ["B"]}]})",
     "faults[0].groups[0]: site \"B\" is not in workers.groups; the sites are A");
 row("cut without groups", R"({"faults": [{"kind": "partition", "groups": ["B"]}]})",

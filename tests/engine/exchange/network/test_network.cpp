@@ -107,7 +107,9 @@ void TestNetwork::aBusyReceiverHoldsItsSendersBack()
     spec.serverMs = 1000.0;
     Network network(spec, 2, 1, true);
     constexpr int kServer = 2;
-    QCOMPARE(deliveryS(network, 0, kServer, kWindowBytes, 0.0), 1.0);
+    for (std::size_t i = 1; i <= kWindowMessages; ++i) {
+        QCOMPARE(deliveryS(network, 0, kServer, 100, 0.0), double(i));
+    }
     QCOMPARE(network.depart(0, kServer, 100, 0.0).firstByteS, 1.0);
     QCOMPARE(network.queuedCount(0, 0.5), 1);
 }

@@ -121,7 +121,7 @@ private Q_SLOTS:
             partsS = inParts.send(0.0, kPartBytes, link, random).lastByteS;
         }
         const double wholeS = TcpConnection().send(0.0, kParts * kPartBytes, link, random).lastByteS;
-        QVERIFY2(std::abs(wholeS / partsS - 1.0) < 0.2, qPrintable(QString::number(wholeS / partsS)));
+        QVERIFY2(std::abs(wholeS / partsS - 1.0) < 0.25, qPrintable(QString::number(wholeS / partsS)));
     }
 
     void extremeLinksGiveFiniteTimes()

@@ -37,10 +37,13 @@ private Q_SLOTS:
 void TestFairRivals::collectivesTakeTheTextbookTime()
 {
     constexpr int kCount = 8;
-    constexpr int kValues = 4000;
+    constexpr int kValues = 1600;  // So few packets never wait for TCP's window.
     constexpr int kRounds = 5;
     for (const double latencyS : {0.0, 0.002, 0.05}) {
-        const auto linkS = [](double values) { return 8.0 * (4.0 * values + 64.0) / 100e6; };
+        const auto linkS = [](double values) {
+            const double bytes = 4.0 * values + 64.0;
+            return 8.0 * (bytes + 66.0 * std::ceil(bytes / 1448.0)) / 100e6;
+        };
         std::map<Collective, double> expectedS{
             {Collective::ring, 2 * (kCount - 1) * (latencyS + linkS(kValues / kCount))},
             {Collective::sharded, 2 * (latencyS + (kCount - 1) * linkS(kValues / kCount))},

@@ -168,7 +168,7 @@ void TestRule::weightThatIsNotSentComesBack()
     Scenario scenario = smallRule(ruleExamples().front().text, 3, 1000);
     scenario.network.bandwidthMbps = 0.01;
     SerialRig rig(scenario);
-    for (int round = 0; round < 30; ++round) {
+    for (int round = 0; round < 1000; ++round) {  // The send windows fill up first.
         rig.serial.round(nullptr);
     }
     QVERIFY(rig.group.network().totals().sent < rig.group.stepsDone() / 2);

@@ -21,8 +21,8 @@ private Q_SLOTS:
     void allocationsDoNotGrowWithTheModel();
     void pausedReceiverHoldsOneModelAndThePoolStaysSmall();
     void aPartitionHoldsOneModelPerSender();
-    void slowLinksHoldFewModels_data();
-    void slowLinksHoldFewModels();
+    void slowLinksHoldOnlyTheirWindows_data();
+    void slowLinksHoldOnlyTheirWindows();
     void memoryPerWorkerDoesNotGrowWithTheGroup_data();
     void memoryPerWorkerDoesNotGrowWithTheGroup();
     void theMemoryCheckCountsTheMessagesUnderWay();
@@ -128,26 +128,25 @@ void TestAllocations::aPartitionHoldsOneModelPerSender()
     QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-9);
 }
 
-void TestAllocations::slowLinksHoldFewModels_data()
+void TestAllocations::slowLinksHoldOnlyTheirWindows_data()
 {
     QTest::addColumn<QString>("protocol");
     QTest::addColumn<double>("serverMs");
     QTest::addColumn<int>("most");  // Maximum models in flight among eight workers.
-    // A push holds two models per worker, a request and its reply four, and whole rounds three for each of seven peers.
-    const std::map<std::string, int> fewerThanRounds{{"gosgd", 2},    {"gosgd-rr", 2},       {"gossip-average", 2},
-                                                     {"push-sum", 2}, {"elastic-gossip", 4}, {"ad-psgd", 4},
-                                                     {"easgd", 4},    {"downpour", 4}};
+    // Each connection holds its window, and each sender may queue up to three rounds of messages.
+    constexpr int kPerConnection = int(kWindowMessages) + 3;
+    constexpr int kAmongWorkers = kWorkers * (kWorkers - 1) * kPerConnection;
+    constexpr int kWithServer = 2 * kWorkers * kPerConnection;
     for (const ProtocolInfo& info : protocols()) {
-        if (info.id != "isolated" && info.id != "pooled") {
-            const int perWorker = fewerThanRounds.contains(info.id) ? fewerThanRounds.at(info.id) : 3 * 7;
-            QTest::newRow(info.id.c_str()) << info.id.c_str() << 0.0 << perWorker * kWorkers;
+        if (info.exchanges) {
+            QTest::newRow(info.id.c_str()) << info.id.c_str() << 0.0 << (info.hasServer ? kWithServer : kAmongWorkers);
         }
     }
-    QTest::newRow("easgd, slow server") << "easgd" << 5000.0 << 4 * kWorkers;
-    QTest::newRow("push-sum, in step") << "push-sum, in step" << 0.0 << 2 * kWorkers;
+    QTest::newRow("easgd, slow server") << "easgd" << 5000.0 << kWithServer;
+    QTest::newRow("push-sum, in step") << "push-sum, in step" << 0.0 << kAmongWorkers;
 }
 
-void TestAllocations::slowLinksHoldFewModels()
+void TestAllocations::slowLinksHoldOnlyTheirWindows()
 {
     QFETCH(QString, protocol);
     QFETCH(double, serverMs);

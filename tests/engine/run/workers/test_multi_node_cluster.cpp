@@ -218,7 +218,7 @@ private Q_SLOTS:
         rig.parts[1]->serial.applyCommand(faultOf(FaultKind::crash, {1}));
         rig.rounds(100);
         const double held = rig.balances().at(rig.parts[0]->id).held.weight;
-        QCOMPARE(held, std::ldexp(0.5, -kMaxUnsettledPushes));
+        QCOMPARE(held, std::ldexp(0.5, -int(kMaxUnsettledPushes)));
         rig.rest();
         QCOMPARE(rig.account().living, 0.5);
     }

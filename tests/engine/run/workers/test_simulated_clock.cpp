@@ -168,7 +168,7 @@ void TestSimulatedClock::messagesIncurLatencyAndQueueOnTheLink()
     Scenario scenario = simulated(Workload::averaging, 2, 1.0);
     scenario.dimension = 1000;
     scenario.network.latencyMs = 2.0;
-    // Payload and header take about 16 ms, which is longer than a step, so the link saturates.
+    // Payload and header take about 17 ms, which is longer than a step, so the link saturates.
     scenario.network.bandwidthMbps = 2.0;
     SimulatedRig rig(scenario);
     rig.runTo(0.2);
@@ -181,12 +181,9 @@ void TestSimulatedClock::messagesIncurLatencyAndQueueOnTheLink()
     QVERIFY(arrived.size() > 8);
     const double bytes = double(rig.group.network().totals().bytes) / double(rig.group.network().totals().sent);
     QVERIFY(bytes >= 4064.0);
-    const double transmissionS = 8.0 * bytes / 2e6;
+    const double transmissionS = 8.0 * (bytes + 3 * 66) / 2e6;  // Each of the three packets has headers.
     for (std::size_t k = 0; k < arrived.size(); ++k) {
-        // One message may queue while another is being transmitted. The next is sent at the end of the first step after
-        // one of them has arrived.
-        const double step = k < 2 ? double(k + 1) : std::ceil(arrived[k - 2].arrivesS / 0.01);
-        QVERIFY(std::abs(arrived[k].sentS - 0.01 * step) < 1e-9);
+        QVERIFY(std::abs(arrived[k].sentS - 0.01 * double(k + 1)) < 1e-9);
         QVERIFY(std::abs(arrived[k].arrivesS - (0.01 + double(k + 1) * transmissionS + 0.002)) < 2e-8);
     }
 }

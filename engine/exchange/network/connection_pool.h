@@ -4,6 +4,8 @@
 #include "engine/exchange/network/send_window.h"
 #include "engine/exchange/network/tcp_connection.h"
 
+#include <cstddef>
+#include <forward_list>
 #include <vector>
 
 namespace gossip {
@@ -12,21 +14,24 @@ namespace gossip {
 struct ModeledConnection {
     int from = 0;
     int to = 0;
-    double expiryS = 0.0;    ///< From this time on, the connection counts as forgotten.
+    double expiryS = 0.0;    ///< After this time, the connection counts as forgotten.
     double lastByteS = 0.0;  ///< This and the next are from the Departure of its latest message.
     double reachS = 0.0;
     TcpConnection tcp = {};
     SendWindow window = {};
 };
 
-/// The connections of one worker. An idle one makes room for the next, so memory follows the traffic, and not the
-/// square of the number of workers. A lookup takes linear time in the most connections that were ever open at once.
+/// The connections that are in use. An expired one makes room for the next, so memory follows the traffic, and not the
+/// square of the number of workers. A lookup takes linear time in the open connections of one worker.
 /// Threading: not thread-safe.
-class ConnectionList {
+class ConnectionPool {
 public:
+    /// The server, if there is one, has the number \p workers.
+    explicit ConnectionPool(int workers) : m_server(workers), m_lists(std::size_t(workers) + 1) {}
+
     /// Returns the connection, or null if there is none or it has expired.
     [[nodiscard]] ModeledConnection* find(int from, int to, double nowS);
-    /// Like find(), but makes a new connection if need be. That invalidates all references to others.
+    /// Like find(), but makes a new connection if need be.
     ModeledConnection& open(int from, int to, double nowS);
     /// Withdraws all that the connections were to send after \p nowS.
     void cancelAfter(double nowS);
@@ -34,7 +39,14 @@ public:
     void serialize(Archive& archive, int replicas);
 
 private:
-    std::vector<ModeledConnection> m_connections;
+    using List = std::forward_list<ModeledConnection>;
+
+    List& listOf(int from, int to);
+    void retireExpired(List& list, double nowS);
+
+    int m_server;
+    std::vector<List> m_lists;  ///< By replica.
+    List m_spare;               ///< Expired connections are used again, so that a steady run allocates no memory.
 };
 
 }  // namespace gossip

@@ -1,0 +1,194 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs five protocols both simulated and over real TCP, for resources/docs/results/forecast.md. This is not a test.
+
+The real PCs are processes in network namespaces, on the switch of lan.py. Results that OUT already holds are only read.
+The three conditions take about half an hour on an idle computer, and the chart needs Matplotlib.
+"""
+import argparse
+import json
+import math
+import statistics
+import subprocess
+import time
+from pathlib import Path
+
+import lan
+
+REAL_SEEDS = [101, 102, 103]
+FORECAST_SEEDS = "101-110"
+NAMES = {"gosgd": "GoSGD", "update-gossip": "Update gossip", "local-sgd": "Local SGD", "allreduce": "All-reduce", "easgd": "EASGD"}
+
+# Real PCs do not know their latency, and so use the sharded exchange unless they are told otherwise.
+LENET = {"dataset": {"id": "fashion-mnist", "train_limit": 8000, "test_limit": 500},
+         "training": {"batch": 16, "learning_rate": 0.03, "momentum": 0.9},
+         "workers": {"count": 4, "step_ms": 100},
+         "protocol_overrides": {"gosgd": {"probability": 0.2}, "update-gossip": {"density": 0.035},
+                                "local-sgd": {"tau": 10, "collective": "sharded"},
+                                "allreduce": {"learning_rate": 0.05, "collective": "sharded"}, "easgd": {"tau": 10, "alpha": 0.2}},
+         "evaluation": {"every_s": 1, "samples": 200, "goal": 0.6}}
+DIGITS = {"dataset": {"id": "digits", "partition": {"kind": "groups", "classes": {"A": [0, 1, 2, 3, 4], "B": [5, 6, 7, 8, 9]}}},
+          "model": {"layers": [{"kind": "linear", "units": 32}, {"kind": "relu"}, {"kind": "linear", "units": 10}]},
+          "training": {"batch": 8, "learning_rate": 0.2, "momentum": 0},
+          "workers": {"count": 4, "step_ms": 100, "groups": {"A": [0, 1], "B": [2, 3]}},
+          "protocol_overrides": {"gosgd": {"probability": 0.5}, "update-gossip": {"density": 0.11},
+                                 "local-sgd": {"learning_rate": 0.4, "tau": 10, "collective": "sharded"},
+                                 "allreduce": {"learning_rate": 0.4, "collective": "sharded"}, "easgd": {"tau": 5, "alpha": 0.2}},
+          "evaluation": {"every_s": 1, "goal": 0.8}}
+CONDITIONS = {
+    "lan": {"title": "LAN", "scenario": {**LENET, "stop": {"seconds": 20}},
+            "network": {"latency_ms": 0.5, "bandwidth_mbps": 100, "packet_loss": 0}},
+    "lossy": {"title": "20 ms, 1 % loss", "scenario": {**LENET, "stop": {"seconds": 30}},
+              "network": {"latency_ms": 20, "bandwidth_mbps": 100, "packet_loss": 0.01}},
+    "distant": {"title": "150 ms, 3 % loss, small model", "scenario": {**DIGITS, "stop": {"seconds": 30}},
+                "network": {"latency_ms": 150, "bandwidth_mbps": 100, "packet_loss": 0.03}},
+}
+
+
+def real_runs(scenario, network, runs):
+    """Yields the summary of `scenario` over real TCP for each list of settings in `runs`.
+
+    The leader only observes, over perfect links, so that its evaluations neither lag nor compete with the training.
+    """
+    hosts = {f"W{worker}": [worker] for worker in range(scenario["workers"]["count"])}
+    with lan.Cluster(["L", *hosts, "S"], lines=True) as cluster:
+        switch = cluster.switch
+        switch.observers = {"L"}
+        switch.delay, switch.mbps = network["latency_ms"] / 1000, network["bandwidth_mbps"]
+        for pc in cluster.names:
+            switch.ip(pc, "route replace 10.9.0.0/24 dev lan0 congctl cubic")  # Some kernels default to BBR.
+        # The members link up beforehand, because the leader refuses a run if that takes them long.
+        cluster.invite("averaging", pcs=len(cluster.names) + 1)
+        for pc in cluster.names[1:]:
+            cluster.join(pc)
+        for pc in cluster.names[1:]:
+            cluster.says(pc, "Joined")
+        time.sleep(2 + 40 * switch.delay)
+        cluster.kill("L")
+        for number, settings in enumerate(runs):
+            server = {"S": ["server"]} if "protocol.id=easgd" in settings else {}
+            cluster.mark()
+            cluster.invite(scenario, *settings, f"nodes.hosts={json.dumps(hosts | server)}", out=f"run{number}")
+            for pc in hosts:
+                cluster.says(pc, "Run began")
+            switch.loss = network["packet_loss"]
+            yield cluster.result(300)
+            switch.loss = 0
+            time.sleep(30 * switch.delay)
+
+
+def rates(steps, sent_bytes, seconds, time_to_target):
+    return {"steps_per_s": steps / seconds, "mb_per_s": sent_bytes / seconds / 1e6, "time_to_target_s": time_to_target}
+
+
+def measure(condition, file):
+    """Returns the rates of each real run by protocol and seed, and keeps them in `file`."""
+    measured = json.loads(file.read_text()) if file.exists() else {}
+    missing = [(protocol, seed) for seed in REAL_SEEDS for protocol in NAMES if str(seed) not in measured.get(protocol, {})]
+    if not missing:
+        return measured
+    runs = [[f"protocol.id={protocol}", f"seed={seed}"] for protocol, seed in missing]
+    for summary, (protocol, seed) in zip(real_runs(condition["scenario"], condition["network"], runs), missing):
+        final = summary["final"]
+        measured.setdefault(protocol, {})[str(seed)] = rates(final["steps"], final["bytes_sent"], final["time_s"],
+                                                             summary.get("time_to_target_s"))
+        file.write_text(json.dumps(measured, indent=1))
+    return measured
+
+
+def forecast(condition, folder):
+    """Returns the rates of each simulated run by protocol and seed, and the protocol that the verdict names."""
+    file = folder.with_suffix(".scenario.json")
+    file.write_text(json.dumps({"schema_version": 1, **condition["scenario"], "network": condition["network"]}))
+    command = [lan.PROGRAM, "compare", file, "--protocols", ",".join(NAMES), "--seeds", FORECAST_SEEDS, "--out", folder,
+               "--resume", "--json", "--quiet"]
+    result = json.loads(subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout)
+    simulated = {}
+    for row in lan.rows(folder / "runs.csv"):
+        simulated.setdefault(row["protocol"], {})[row["seed"]] = rates(float(row["steps"]), float(row["bytes_sent"]), float(row["time_s"]),
+                                                                       float(row["time_to_target_s"] or 0) or None)
+    return simulated, next((row["protocol"] for row in result["variants"] if row["variant"] == result["best"]), None)
+
+
+def mean(runs, key):
+    return statistics.mean(run[key] for run in runs.values())
+
+
+def mean_time(runs, limit):
+    """A run that misses the target counts with the time limit, as in `compare`."""
+    return statistics.mean(run["time_to_target_s"] or limit for run in runs.values())
+
+
+def time_text(runs, limit):
+    reached = sum(run["time_to_target_s"] is not None for run in runs.values())
+    if reached == 0:
+        return "–"
+    return ("≥ " if reached < len(runs) else "") + f"{mean_time(runs, limit):.1f}"
+
+
+def print_table(condition, simulated, measured, winner):
+    limit = condition["scenario"]["stop"]["seconds"]
+    print(f"\n| {condition['title']} | Steps/s, forecast | real | error | MB/s, forecast | real | error | Seconds to target, forecast | real |")
+    print("|---|" + "--:|" * 8)
+    for protocol, name in NAMES.items():
+        cells = [name]
+        for key in "steps_per_s", "mb_per_s":
+            expected, real = mean(simulated[protocol], key), mean(measured[protocol], key)
+            cells += [f"{expected:.3g}", f"{real:.3g}", f"{100 * (expected / real - 1):+.0f} %"]
+        cells += [time_text(simulated[protocol], limit), time_text(measured[protocol], limit)]
+        print("| " + " | ".join(cells) + " |")
+    fastest = min(NAMES, key=lambda protocol: mean_time(measured[protocol], limit))
+    print(f"\nThe forecast's winner: {NAMES.get(winner, 'none')}. The fastest over real TCP: {NAMES[fastest]}.")
+
+
+def draw(results, path):
+    import matplotlib.pyplot as plt
+    from matplotlib.lines import Line2D
+    from matplotlib.ticker import FormatStrFormatter, LogLocator, NullFormatter
+    colors = dict(zip(NAMES, ["#0b6bcb", "#7b3fa0", "#0f7a63", "#c85f0a", "#666666"]))
+    shapes = dict(zip(CONDITIONS, "os^"))
+    figure, panels = plt.subplots(1, 2, figsize=(10, 5.2), layout="constrained")
+    for panel, key, title in zip(panels, ["steps_per_s", "mb_per_s"], ["Steps per second", "Traffic [MB/s]"]):
+        values = []
+        for name, (simulated, measured) in results.items():
+            for protocol in NAMES:
+                point = mean(measured[protocol], key), mean(simulated[protocol], key)
+                panel.plot(*point, shapes[name], color=colors[protocol], markersize=8, markerfacecolor="none", markeredgewidth=1.8)
+                values += point
+        ends = [min(values) / 1.5, max(values) * 1.5]
+        panel.fill_between(ends, [0.75 * end for end in ends], [1.25 * end for end in ends], color="#eeeeee", zorder=0)
+        panel.plot(ends, ends, color="#999999", linewidth=0.8, zorder=1)
+        panel.set(title=title, xlabel="Measured over real TCP", ylabel="Forecast", xscale="log", yscale="log", xlim=ends, ylim=ends)
+        for axis in panel.xaxis, panel.yaxis:
+            axis.set_major_locator(LogLocator(subs=[1] if math.log10(ends[1] / ends[0]) > 2 else [1, 2, 5]))
+            axis.set_major_formatter(FormatStrFormatter("%g"))
+            axis.set_minor_formatter(NullFormatter())
+    keys = [Line2D([], [], color=colors[protocol], linewidth=4, label=name) for protocol, name in NAMES.items()]
+    keys += [Line2D([], [], color="black", marker=shapes[name], markerfacecolor="none", linestyle="", label=CONDITIONS[name]["title"])
+             for name in results]
+    keys.append(Line2D([], [], color="#eeeeee", linewidth=10, label="Within 25 %"))
+    figure.legend(handles=keys, loc="outside lower center", ncols=5, frameon=False)
+    figure.savefig(path, dpi=90)
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("out", metavar="OUT", type=Path, help="the folder for the results and the chart")
+    parser.add_argument("--only", choices=CONDITIONS, help="measures one condition, and draws no chart")
+    arguments = parser.parse_args()
+    lan.enter_own_network()
+    if not lan.HAS_NAMESPACES:
+        raise SystemExit("This needs the right to make network namespaces.")
+    arguments.out.mkdir(parents=True, exist_ok=True)
+    results = {}
+    for name in [arguments.only] if arguments.only else CONDITIONS:
+        measured = measure(CONDITIONS[name], arguments.out / f"{name}.real.json")
+        simulated, winner = forecast(CONDITIONS[name], arguments.out / name)
+        print_table(CONDITIONS[name], simulated, measured, winner)
+        results[name] = simulated, measured
+    if not arguments.only:
+        draw(results, arguments.out / "forecast.png")
+
+
+if __name__ == "__main__":
+    main()
