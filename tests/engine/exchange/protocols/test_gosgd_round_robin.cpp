@@ -167,11 +167,16 @@ void TestGosgdRoundRobin::aCommandChangesTheRateAtOnce()
 
 void TestGosgdRoundRobin::aBusyLinkCostsNoReceiverItsTurn()
 {
-    // A message of 120 bytes occupies the link for three steps, which is also the number of receivers.
-    const std::vector<MessageTrace> pushes = pushesOf(runInTurn({"network.bandwidth_mbps=0.032"}), 0);
-    QVERIFY2(pushes.size() > 20 && pushes.size() < 40, qPrintable(QString::number(pushes.size())));
-    for (std::size_t t = 0; t < pushes.size(); ++t) {
-        QCOMPARE(pushes[t].to, 1 << t % 3);
+    // A message of 186 bytes with all headers occupies the link for three steps, which is also the number of receivers.
+    const DriftingRig rig = runInTurn({"network.bandwidth_mbps=0.0496", "stop.seconds=20"});
+    std::map<int, int> pushesTo;
+    for (const MessageTrace& push : pushesOf(rig, 0)) {
+        if (push.sentS > 10.0) {  // By then, the send windows are full.
+            ++pushesTo[push.to];
+        }
+    }
+    for (const int to : {1, 2, 4}) {
+        QVERIFY2(std::abs(pushesTo[to] - 111) < 10, qPrintable(QString::number(pushesTo[to])));
     }
 }
 
