@@ -185,7 +185,8 @@ Result<std::unique_ptr<Run>> startLabRun(NodeNetwork& network, const Scenario& s
     constexpr double kLinkingS = 5.0;
     // A link that a new member is still opening is not yet reported as missing, so checkLinks() would pass too early.
     waitUntil([&] { return network.table().areLinksKnown(steadyS()) || !shouldContinue(); }, kLinkingS);
-    GOSSIP_TRY_ASSIGN(const Scenario distributed, distributeOverNodes(scenario, network.status()));
+    const Scenario forecast = withForecastCollective(scenario, dataset);
+    GOSSIP_TRY_ASSIGN(const Scenario distributed, distributeOverNodes(forecast, network.status()));
     GOSSIP_TRY_ASSIGN(const NodeNetwork::CommandLogPtr proposal, makeRunProposal(distributed, dataset));
 
     network.announceRun(proposal);

@@ -2,9 +2,11 @@
 #include "engine/remote/session/distribution.h"
 
 #include "engine/core/text/string_utils.h"
+#include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/topology/topology.h"
 #include "engine/learning/backbone/pretrained.h"
+#include "engine/run/metrics/traffic.h"
 #include "engine/scenario/effective_settings.h"
 #include "engine/scenario/parser.h"
 
@@ -189,6 +191,27 @@ Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<st
         placeServerOnNode(scenario.nodes.hosts);
     }
     return checkScenario(scenario);
+}
+
+Scenario withForecastCollective(Scenario scenario, const DatasetPtr& dataset)
+{
+    std::map<std::string, double>& parameters = scenario.protocol.parameters;
+    const auto collective = parameters.find(collectiveKey().key);
+    const std::optional<double> bytes = modelBytes(scenario, dataset, 0, 0);
+    if (collective == parameters.end() || !bytes || scenario.network.latencyMs == 0.0) {
+        return scenario;
+    }
+    double stepsPerAverage = 1.0;
+    for (const char* period : {"tau", "period"}) {
+        if (parameters.contains(period)) {
+            stepsPerAverage = parameters.at(period);
+        }
+    }
+    Scenario running = scenario;
+    adaptToProtocol(running);
+    const RunConstants run = runConstantsOf(running, std::size_t(*bytes) / sizeof(float));
+    collective->second = double(chosenCollective(Collective(collective->second), run, stepsPerAverage));
+    return scenario;
 }
 
 std::vector<LocalizedText> distributionNotes(const Scenario& scenario, std::size_t nodeCount)

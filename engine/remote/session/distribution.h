@@ -3,6 +3,7 @@
 
 #include "engine/core/result.h"
 #include "engine/core/spec/scenario.h"
+#include "engine/learning/data/dataset.h"
 #include "engine/remote/session/cluster_node_status.h"
 
 /// How a scenario is spread over the nodes of a cluster or the ranks of an MPI job.
@@ -14,6 +15,11 @@ namespace gossip {
 /// \param nodes  Their names, unless `nodes.hosts` already has them. If the worker groups and the nodes match one to
 /// one by name, each group goes to its node. Otherwise the nodes get contiguous blocks of equal size.
 Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<std::string>& nodes);
+
+/// Real PCs do not know their links. If \p scenario describes links with a latency, this fixes the collective that a
+/// simulation would choose for them, so that the real run is the one that was forecast.
+/// \param dataset  Null for workloads without data.
+Scenario withForecastCollective(Scenario scenario, const DatasetPtr& dataset);
 
 /// Returns notes on what will differ from \p scenario on this number of nodes: the settings that the real network and
 /// clock replace, and the nodes for which it has no worker.

@@ -19,37 +19,39 @@ REAL_SEEDS = [101, 102, 103]
 FORECAST_SEEDS = "101-110"
 NAMES = {"gosgd": "GoSGD", "update-gossip": "Update gossip", "local-sgd": "Local SGD", "allreduce": "All-reduce", "easgd": "EASGD"}
 
-# Real PCs do not know their latency, and so use the sharded exchange unless they are told otherwise.
 LENET = {"dataset": {"id": "fashion-mnist", "train_limit": 8000, "test_limit": 500},
          "training": {"batch": 16, "learning_rate": 0.03, "momentum": 0.9},
          "workers": {"count": 4, "step_ms": 100},
          "protocol_overrides": {"gosgd": {"probability": 0.2}, "update-gossip": {"density": 0.035},
-                                "local-sgd": {"tau": 10, "collective": "sharded"},
-                                "allreduce": {"learning_rate": 0.05, "collective": "sharded"}, "easgd": {"tau": 10, "alpha": 0.2}},
+                                "local-sgd": {"tau": 10},
+                                "allreduce": {"learning_rate": 0.05}, "easgd": {"tau": 10, "alpha": 0.2}},
          "evaluation": {"every_s": 1, "samples": 200, "goal": 0.6}}
 DIGITS = {"dataset": {"id": "digits", "partition": {"kind": "groups", "classes": {"A": [0, 1, 2, 3, 4], "B": [5, 6, 7, 8, 9]}}},
           "model": {"layers": [{"kind": "linear", "units": 32}, {"kind": "relu"}, {"kind": "linear", "units": 10}]},
           "training": {"batch": 8, "learning_rate": 0.2, "momentum": 0},
           "workers": {"count": 4, "step_ms": 100, "groups": {"A": [0, 1], "B": [2, 3]}},
           "protocol_overrides": {"gosgd": {"probability": 0.5}, "update-gossip": {"density": 0.11},
-                                 "local-sgd": {"learning_rate": 0.4, "tau": 10, "collective": "sharded"},
-                                 "allreduce": {"learning_rate": 0.4, "collective": "sharded"}, "easgd": {"tau": 5, "alpha": 0.2}},
+                                 "local-sgd": {"learning_rate": 0.4, "tau": 10},
+                                 "allreduce": {"learning_rate": 0.4}, "easgd": {"tau": 5, "alpha": 0.2}},
           "evaluation": {"every_s": 1, "goal": 0.8}}
-CONDITIONS = {
-    "lan": {"title": "LAN", "scenario": {**LENET, "stop": {"seconds": 20}},
-            "network": {"latency_ms": 0.5, "bandwidth_mbps": 100, "packet_loss": 0}},
-    "lossy": {"title": "20 ms, 1 % loss", "scenario": {**LENET, "stop": {"seconds": 30}},
-              "network": {"latency_ms": 20, "bandwidth_mbps": 100, "packet_loss": 0.01}},
-    "distant": {"title": "150 ms, 3 % loss, small model", "scenario": {**DIGITS, "stop": {"seconds": 30}},
-                "network": {"latency_ms": 150, "bandwidth_mbps": 100, "packet_loss": 0.03}},
-}
 
 
-def real_runs(scenario, network, runs):
-    """Yields the summary of `scenario` over real TCP for each list of settings in `runs`.
+def make_condition(title, task, seconds, latency_ms, packet_loss):
+    network = {"latency_ms": latency_ms, "bandwidth_mbps": 100, "packet_loss": packet_loss}
+    return {"title": title, "scenario": {**task, "network": network, "stop": {"seconds": seconds}}}
+
+
+CONDITIONS = {"lan": make_condition("LAN", LENET, 20, 0.5, 0),
+              "lossy": make_condition("20 ms, 1 % loss", LENET, 30, 20, 0.01),
+              "distant": make_condition("150 ms, 3 % loss, small model", DIGITS, 30, 150, 0.03)}
+
+
+def real_runs(scenario, runs):
+    """Yields the summary of `scenario` for each list of settings in `runs`, over real TCP on links like those of the scenario.
 
     The leader only observes, over perfect links, so that its evaluations neither lag nor compete with the training.
     """
+    network = scenario["network"]
     hosts = {f"W{worker}": [worker] for worker in range(scenario["workers"]["count"])}
     with lan.Cluster(["L", *hosts, "S"], lines=True) as cluster:
         switch = cluster.switch
@@ -88,7 +90,7 @@ def measure(condition, file):
     if not missing:
         return measured
     runs = [[f"protocol.id={protocol}", f"seed={seed}"] for protocol, seed in missing]
-    for summary, (protocol, seed) in zip(real_runs(condition["scenario"], condition["network"], runs), missing):
+    for summary, (protocol, seed) in zip(real_runs(condition["scenario"], runs), missing):
         final = summary["final"]
         measured.setdefault(protocol, {})[str(seed)] = rates(final["steps"], final["bytes_sent"], final["time_s"],
                                                              summary.get("time_to_target_s"))
@@ -99,7 +101,7 @@ def measure(condition, file):
 def forecast(condition, folder):
     """Returns the rates of each simulated run by protocol and seed, and the protocol that the verdict names."""
     file = folder.with_suffix(".scenario.json")
-    file.write_text(json.dumps({"schema_version": 1, **condition["scenario"], "network": condition["network"]}))
+    file.write_text(json.dumps({"schema_version": 1, **condition["scenario"]}))
     command = [lan.PROGRAM, "compare", file, "--protocols", ",".join(NAMES), "--seeds", FORECAST_SEEDS, "--out", folder,
                "--resume", "--json", "--quiet"]
     result = json.loads(subprocess.run(command, check=True, stdout=subprocess.PIPE).stdout)

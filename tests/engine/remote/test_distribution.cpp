@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/core/platform/files.h"
+#include "engine/exchange/protocols/common/collective.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/remote/session/command_log.h"
 #include "engine/remote/session/distribution.h"
@@ -42,6 +43,21 @@ private Q_SLOTS:
                 QVERIFY2(CommandLog::create(1, {toJson(*sent)}), qPrintable(file));
             }
         }
+    }
+
+    void realPcsUseTheCollectiveOfTheForecast()
+    {
+        const auto collectiveWith = [](std::vector<std::string> settings) {
+            settings.insert(settings.end(), {"workload=averaging", "protocol.id=local-sgd"});
+            const Scenario forecast = withForecastCollective(withSettings(settings), nullptr);
+            return Collective(makeDistributedScenario(forecast, {"A", "B"})->protocol.parameters.at("collective"));
+        };
+        QCOMPARE(collectiveWith({}), Collective::fastest);
+        QCOMPARE(collectiveWith({"network.latency_ms=100"}), Collective::direct);
+        QCOMPARE(
+            collectiveWith({"network.latency_ms=1", "network.bandwidth_mbps=0.01", "workload_options.dimension=1000"}),
+            Collective::sharded);
+        QCOMPARE(collectiveWith({"network.latency_ms=100", "protocol.collective=ring"}), Collective::ring);
     }
 
     void aRefusedScenarioNamesTheInvalidKey()
