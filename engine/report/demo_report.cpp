@@ -50,26 +50,26 @@ LocalizedText raceHeadline(const MeasuredRaces& races)
     // The weaker rival is the one against which gossip did better. After equal verdicts, it is all-reduce.
     const auto [weaker, stronger] =
         std::ranges::minmax(races.allReduce, races.localSgd, std::greater(), verdictAgainst);
-    const std::string loss = formatCompactPercent(races.typicalRace.scenario().network.loss);
+    const std::string loss = formatCompactPercent(races.typicalRace.scenario().network.packetLoss);
     if (verdictAgainst(stronger) == GossipVerdict::lost) {
-        return {GOSSIP_TEXT("At %1 message loss, update gossip loses to %2."), {loss, racerName(stronger)}};
+        return {GOSSIP_TEXT("At %1 packet loss, update gossip loses to %2."), {loss, racerName(stronger)}};
     }
     const std::vector<TextArgument> arguments{loss, racerName(weaker), racerName(stronger)};
     if (verdictAgainst(stronger) == GossipVerdict::won) {
-        return {GOSSIP_TEXT("At %1 message loss, update gossip beats %2 and %3."), arguments};
+        return {GOSSIP_TEXT("At %1 packet loss, update gossip beats %2 and %3."), arguments};
     }
     if (verdictAgainst(weaker) == GossipVerdict::won) {
-        return {GOSSIP_TEXT("At %1 message loss, update gossip beats %2 but not %3."), arguments};
+        return {GOSSIP_TEXT("At %1 packet loss, update gossip beats %2 but not %3."), arguments};
     }
-    return {GOSSIP_TEXT("At %1 message loss, update gossip does not beat %2 or %3."), arguments};
+    return {GOSSIP_TEXT("At %1 packet loss, update gossip does not beat %2 or %3."), arguments};
 }
 
 // These fixed sentences describe the demo's races, which were measured beforehand. Unlike the headline, they do not
 // follow the results, so check them whenever the races are measured again.
 LocalizedText raceCause(const MeasuredRaces& races)
 {
-    if (races.typicalRace.scenario().network.loss > 0.0) {
-        return {GOSSIP_TEXT("All-reduce waits for the others at every step, so lost messages slow it most. Local SGD "
+    if (races.typicalRace.scenario().network.packetLoss > 0.0) {
+        return {GOSSIP_TEXT("All-reduce waits for the others at every step, so lost packets slow it most. Local SGD "
                             "waits only now and then."),
                 {}};
     }
@@ -91,9 +91,10 @@ LocalizedText raceWinCounts(const MeasuredRaces& races)
 LocalizedText raceConditions(const MeasuredRaces& races)
 {
     const NetworkSpec& network = races.typicalRace.scenario().network;
-    return {GOSSIP_TEXT("Simulated with %1 ms of latency and %2 loss, each protocol tuned. Update gossip sends to all "
-                        "peers and relays nothing. GoSGD, the original gossip, sends to one peer at a time."),
-            {formatShortest(network.latencyMs), formatCompactPercent(network.loss)}};
+    return {GOSSIP_TEXT(
+                "Simulated with %1 ms of latency and %2 packet loss, each protocol tuned. Update gossip sends to all "
+                "peers and relays nothing. GoSGD, the original gossip, sends to one peer at a time."),
+            {formatShortest(network.latencyMs), formatCompactPercent(network.packetLoss)}};
 }
 
 LineFigure measuredRacesFigure(const MeasuredRaces& races)

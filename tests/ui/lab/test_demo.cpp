@@ -84,7 +84,7 @@ private Q_SLOTS:
         user::click(page, "Without loss");
         QVERIFY(showsRaces(races.withoutLoss));
         user::click(page, "Run again");
-        QCOMPARE(demo.shownLab().settings().scenario().network.loss, 0.0);
+        QCOMPARE(demo.shownLab().settings().scenario().network.packetLoss, 0.0);
         QVERIFY(demo.shownLab().settings().scenario().seed != races.withoutLoss.typicalRace.scenario().seed);
         QTRY_VERIFY_WITH_TIMEOUT(shows("this race"), kSceneMs);
         const auto timeS = [&demo](std::size_t side) {
