@@ -68,6 +68,11 @@ std::shared_ptr<const ComparisonPlan> Comparison::plan() const
     return m_impl->plan();
 }
 
+ComparisonOutcome Comparison::outcomeSoFar() const
+{
+    return m_impl->outcome();
+}
+
 bool Comparison::hasEnded() const
 {
     const Lock lock(m_impl->m_mutex);

@@ -75,6 +75,9 @@ public:
     [[nodiscard]] std::vector<TrialResult> rows() const;
     /// Returns the current plan. With tuning it grows with each round.
     [[nodiscard]] std::shared_ptr<const ComparisonPlan> plan() const;
+    /// Returns the plan and the rows so far, for comparisonResult(). A search has hundreds of runs, so this is much
+    /// faster than readComparisonFolder().
+    [[nodiscard]] ComparisonOutcome outcomeSoFar() const;
     [[nodiscard]] bool hasEnded() const;
     /// Blocks until the comparison has ended and all files are written.
     const ComparisonOutcome& wait();

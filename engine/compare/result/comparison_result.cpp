@@ -555,6 +555,11 @@ ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::s
     return result;
 }
 
+Settings settingsOfPoint(const ComparisonResult& /*result*/, int /*item*/)
+{
+    return {};
+}
+
 LocalizedText targetText(const VariantResult& variant, const LocalizedText& amount)
 {
     if (variant.reached == 0) {

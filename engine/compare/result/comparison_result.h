@@ -92,6 +92,10 @@ struct ComparisonResult {
 /// whose predictions are unreadable gets a warning and no score.
 ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::string& folder);
 
+/// Returns the settings ("key=value") that give the Lab's scenario the protocol and tuned values of a point
+/// (Marker::item), or of the overall recommendation if \p item is -1. Empty if there is none yet.
+Settings settingsOfPoint(const ComparisonResult& result, int item);
+
 /// Qualifies the time or traffic \p amount that \p variant needed for the target, if some or all of its runs missed
 /// or lost that.
 LocalizedText targetText(const VariantResult& variant, const LocalizedText& amount);
