@@ -17,6 +17,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <numeric>
 #include <optional>
 #include <set>
 #include <thread>
@@ -48,7 +49,8 @@ public:
         // The plan can grow, so it is read last. It then has all of these runs.
         const std::shared_ptr<const ComparisonPlan> plan = m_comparison.plan();
         for (const TrialResult& row : rows) {
-            if (m_reportedRuns.insert(row.run).second) {
+            // The hundreds of tuning runs of a search are no results, and only count in the progress.
+            if (m_reportedRuns.insert(row.run).second && !plan->runs[row.run].isTuning) {
                 m_status.printLine(plan->runs[row.run].name + ": " +
                                    resultText(row, plan->firstScenario.evaluation.metric));
             }
@@ -61,7 +63,8 @@ public:
 private:
     static std::string progressText(const ComparisonProgress& progress, const ComparisonPlan& plan)
     {
-        std::string line = std::to_string(progress.ended) + " of " + std::to_string(progress.total) + " runs";
+        const char* const outOf = progress.total > plan.runs.size() ? " of about " : " of ";
+        std::string line = std::to_string(progress.ended) + outOf + std::to_string(progress.total) + " runs";
         if (!progress.active.empty()) {
             const TrialResult& first = progress.active.front();
             line += ", " + plan.runs[first.run].name + " at " + formatFixed(100.0 * first.progress, 0) + " %";
@@ -124,11 +127,12 @@ bool printSyntaxErrors(const ComparisonPlan& plan)
 int printPlannedRuns(const ComparisonPlan& plan, const std::vector<TrialResult>& ended,
                      const ComparisonArguments& arguments)
 {
-    std::vector<std::size_t> runs = executionOrder(plan);
+    std::vector<std::size_t> runs(plan.runs.size());
+    std::iota(runs.begin(), runs.end(), 0);
     std::erase_if(runs, [&](std::size_t run) {
         return std::any_of(ended.begin(), ended.end(), [run](const TrialResult& row) { return row.run == run; });
     });
-    const std::size_t later = plan.totalRuns - plan.runs.size();  // These are planned only after the tuning.
+    const std::size_t later = plan.totalRuns - plan.runs.size();  // A search can only estimate these.
     Json document{{"runs", Json::array()}, {"all_runs", runs.size() + later}};
     std::string text;
     for (const std::size_t run : runs) {
@@ -142,7 +146,7 @@ int printPlannedRuns(const ComparisonPlan& plan, const std::vector<TrialResult>&
         document["runs"].push_back(Json{{"run", trial.name}, {"setting", setting}});
     }
     if (later > 0) {
-        text += "and " + std::to_string(later) + " more runs with the best settings\n";
+        text += "and about " + std::to_string(later) + " more runs, which depend on the results of those\n";
     }
     if (arguments.json) {
         return printOutput(document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n");
@@ -209,7 +213,8 @@ void addSeedsOption(CLI::App& command, std::vector<std::uint64_t>& seeds)
     };
     command
         .add_option_function<std::vector<std::string>>(
-            "--seeds", setSeeds, "Seeds to run, e.g. 1,2,5-8 (default: five, from the scenario's seed on)")
+            "--seeds", setSeeds,
+            "Seeds to run, e.g. 1,2,5-8 (default: five, or ten with --tune, from the scenario's seed on)")
         ->type_name("N,...")
         ->delimiter(',')
         ->allow_extra_args(false);

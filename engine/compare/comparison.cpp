@@ -2,6 +2,7 @@
 #include "engine/compare/comparison.h"
 
 #include "engine/compare/comparison_impl.h"
+#include "engine/compare/plan/planning.h"
 #include "engine/core/json/json_document.h"
 #include "engine/core/platform/process.h"
 
@@ -26,6 +27,29 @@ Result<void> checkComparisonOptions(const ComparisonPlan& plan, const Comparison
     return {};
 }
 
+DatasetPtr withoutValidationSet(const Dataset& data)
+{
+    auto copy = std::make_shared<Dataset>(data);
+    copy->validation = {};
+    if (data.features) {
+        copy->features = withoutValidationSet(*data.features);
+    }
+    return copy;
+}
+
+/// The user's data may bring a validation set of their own. The result runs of a search ask for none, and must not get
+/// one, because they would judge their target on it instead of the test set.
+DataLoader withValidationOnlyOnRequest(DataLoader load)
+{
+    return [load = std::move(load)](const Scenario& scenario) -> Result<DatasetPtr> {
+        GOSSIP_TRY_ASSIGN(const DatasetPtr data, load(scenario));
+        if (data && data->validation.count() > 0 && scenario.dataset.split.validationShare <= 0.0) {
+            return withoutValidationSet(*data);
+        }
+        return data;
+    };
+}
+
 }  // namespace
 
 Comparison::Comparison(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
@@ -35,8 +59,10 @@ Result<std::unique_ptr<Comparison>> Comparison::start(ComparisonPlan plan, DataL
                                                       const ComparisonOptions& options)
 try {
     GOSSIP_TRY(checkComparisonOptions(plan, options));
-    // Later rounds are derived from the rows again.
-    std::erase_if(plan.runs, [](const Trial& run) { return run.round > 0; });
+    GOSSIP_TRY(compare::planFirstRound(plan));  // Later rounds are derived from the rows again.
+    if (plan.searches) {
+        load = withValidationOnlyOnRequest(std::move(load));
+    }
     auto impl = std::make_unique<Impl>(std::move(plan), std::move(load), options);
     GOSSIP_TRY(impl->prepare());
     impl->startControlThread();
@@ -86,19 +112,6 @@ const ComparisonOutcome& Comparison::wait()
         m_impl->m_changed.wait(m_impl->m_mutex);
     }
     return m_impl->m_outcome;
-}
-
-std::vector<std::size_t> executionOrder(const ComparisonPlan& plan)
-{
-    std::vector<std::size_t> order;
-    for (const std::uint64_t seed : plan.seeds) {
-        for (std::size_t run = 0; run < plan.runs.size(); ++run) {
-            if (plan.runs[run].seed == seed) {
-                order.push_back(run);
-            }
-        }
-    }
-    return order;
 }
 
 }  // namespace gossip

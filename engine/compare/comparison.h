@@ -31,8 +31,8 @@ struct ComparisonOptions {
 
 /// The progress of a running comparison.
 struct ComparisonProgress {
-    std::size_t ended = 0;  ///< Ended runs, including those of other processes and from before a resume.
-    std::size_t total = 0;
+    std::size_t ended = 0;              ///< Ended runs, including those of other processes and from before a resume.
+    std::size_t total = 0;              ///< See ComparisonPlan::totalRuns.
     std::vector<TrialResult> active;    ///< The runs in progress and, after a stop, those that it interrupted.
     double fraction = 0.0;              ///< Of all work, from 0 to 1.
     std::optional<double> secondsLeft;  ///< Estimated real time remaining, or nullopt if it is too early to estimate.
@@ -59,9 +59,9 @@ struct ComparisonOutcome {
 class Comparison {
 public:
     /// Checks the first run against its data, prepares the folder and starts. Fails if the folder has no file locks,
-    /// holds other files, or belongs to another plan or to other data. If the scenario's `workers.step_ms` is
-    /// "measure", the step time is measured once for all runs.
-    /// \param plan  This may also be the plan from readComparisonFolder() or from an earlier Comparison.
+    /// holds other files, or belongs to another plan, to other data or to version 3.0. If the scenario's
+    /// `workers.step_ms` is "measure", the step time is measured once for all runs. \param plan  This may also be the
+    /// plan from readComparisonFolder() or from an earlier Comparison.
     static Result<std::unique_ptr<Comparison>> start(ComparisonPlan plan, DataLoader load,
                                                      const ComparisonOptions& options);
     ~Comparison();
@@ -73,7 +73,7 @@ public:
     [[nodiscard]] ComparisonProgress progress() const;
     /// Returns the rows of the runs that have ended so far, in the order of the plan.
     [[nodiscard]] std::vector<TrialResult> rows() const;
-    /// Returns the current plan. With tuning it grows with each round.
+    /// Returns the current plan. In a search, it grows with each round.
     [[nodiscard]] std::shared_ptr<const ComparisonPlan> plan() const;
     /// Returns the plan and the rows so far, for comparisonResult(). A search has hundreds of runs, so this is much
     /// faster than readComparisonFolder().
@@ -97,9 +97,5 @@ std::string trialFolder(const std::string& folder, const Trial& run);
 /// Reads the plan and results from a comparison's folder without changing it. Fails if the folder has no readable plan
 /// or holds runs of another comparison.
 Result<ComparisonOutcome> readComparisonFolder(const std::string& folder);
-
-/// Returns the indices of the runs in execution order. They are ordered by seed, so that a comparison that is stopped
-/// early has tried every setting.
-std::vector<std::size_t> executionOrder(const ComparisonPlan& plan);
 
 }  // namespace gossip

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/compare/comparison_folder.h"
 
+#include "engine/compare/earlier_tuning.h"
 #include "engine/compare/plan/planning.h"
 #include "engine/compare/result/comparison_result.h"
+#include "engine/compare/search/search.h"
 #include "engine/compare/trial_directory.h"
 #include "engine/core/platform/files.h"
 
@@ -41,6 +43,12 @@ std::string trialFolder(const std::string& folder, const Trial& run)
     return (fs::path(folder) / "runs" / run.name).string();
 }
 
+bool compare::isOfEarlierVersion(const std::string& folder)
+{
+    const Result<Json> stored = parseStrictJson(readDocumentIn(folder, kPlanFile).value_or(""));
+    return stored && stored->contains("experiment") && !stored->contains(kNetworkModelKey);
+}
+
 Result<ComparisonPlan> compare::readPlan(const std::string& folder)
 {
     const auto text = readDocumentIn(folder, kPlanFile);
@@ -66,6 +74,9 @@ Result<ComparisonOutcome> readComparisonFolder(const std::string& folder)
 {
     ComparisonOutcome outcome;
     GOSSIP_TRY_ASSIGN(outcome.plan, compare::readPlan(folder));
+    if (outcome.plan.searches && compare::isOfEarlierVersion(folder)) {
+        compare::adoptEarlierTuning(outcome.plan, folder);
+    }
     compare::RowReader reader;
     // The folder stores only the first round of the plan. Each later round follows from the rows before it.
     bool hasUnreadRound = true;
@@ -79,9 +90,9 @@ Result<ComparisonOutcome> readComparisonFolder(const std::string& folder)
         if (outcome.rows.size() != outcome.plan.runs.size()) {
             return outcome;
         }
-        hasUnreadRound = compare::addTunedRound(outcome.plan, outcome.rows);
+        hasUnreadRound = outcome.plan.searches && compare::addSearchRound(outcome.plan, outcome.rows);
     }
-    outcome.isComplete = true;
+    outcome.isComplete = outcome.rows.size() == outcome.plan.totalRuns;
     return outcome;
 }
 

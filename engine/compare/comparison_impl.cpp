@@ -4,6 +4,7 @@
 #include "engine/compare/claims.h"
 #include "engine/compare/comparison_folder.h"
 #include "engine/compare/plan/planning.h"
+#include "engine/compare/search/search.h"
 #include "engine/compare/trial_directory.h"
 #include "engine/compare/trial_metrics.h"
 #include "engine/core/platform/process.h"
@@ -68,6 +69,12 @@ Result<void> Comparison::Impl::joinFolder(const ComparisonPlan& wanted)
 /// Continues with the plan in the folder. It must equal \p wanted, except that a resumed comparison may add seeds.
 Result<void> Comparison::Impl::adoptPlan(const ComparisonPlan& wanted)
 {
+    if (compare::isOfEarlierVersion(m_options.folder)) {
+        return error(
+            GOSSIP_TEXT("%1 holds a comparison of version 3.0, which simulated the network differently. It can "
+                        "be viewed and exported, but not continued; start it again in another folder."),
+            {m_options.folder});
+    }
     const Error otherSettings =
         error(GOSSIP_TEXT("%1 holds a comparison with other settings; choose another folder"), {m_options.folder});
     Result<ComparisonPlan> stored = compare::readPlan(m_options.folder);
@@ -102,10 +109,8 @@ Result<void> Comparison::Impl::adoptPlan(const ComparisonPlan& wanted)
 void Comparison::Impl::queueRuns(std::size_t first)
 {
     const Lock lock(m_mutex);
-    for (const std::size_t run : executionOrder(*m_plan)) {
-        if (run >= first) {
-            m_waiting.push_back(run);
-        }
+    for (std::size_t run = first; run < m_plan->runs.size(); ++run) {
+        m_waiting.push_back(run);
     }
 }
 
@@ -260,18 +265,17 @@ bool Comparison::Impl::addRound()
 {
     ComparisonOutcome now = outcome();
     const std::size_t first = now.plan.runs.size();
-    if (now.failure || now.rows.size() < first) {
+    if (!now.plan.searches || now.failure || now.rows.size() < first) {
         return false;
     }
-    if (!compare::addTunedRound(now.plan, now.rows)) {
-        return false;
-    }
+    // Even without a further round, the plan gains its last recommendations.
+    const bool hasNewRound = compare::addSearchRound(now.plan, now.rows);
     {
         const Lock lock(m_mutex);
         m_plan = std::make_shared<const ComparisonPlan>(std::move(now.plan));
     }
     queueRuns(first);
-    return true;
+    return hasNewRound;
 }
 
 void Comparison::Impl::workerLoop()
@@ -336,7 +340,8 @@ void Comparison::Impl::executeRun(std::size_t run)
     const auto onProgress = [&](Run& running, const RunUpdate& update) {
         recordProgress(run, running, update, target);
     };
-    recordResult(run, compare::runToEnd(std::move(*started), onProgress, m_stop.get_token()));
+    const std::optional<double> cutoffS = plan()->runs[run].cutoffS;
+    recordResult(run, compare::runToEnd(std::move(*started), onProgress, m_stop.get_token(), cutoffS));
 }
 
 /// Updates the row of an active run, and stops the run if the comparison has failed.
@@ -410,7 +415,8 @@ ComparisonOutcome Comparison::Impl::outcome() const
     ComparisonOutcome now;
     now.rows = rows();
     now.plan = *plan();  // Read second, so that it has every run of the rows.
-    now.isComplete = now.rows.size() == now.plan.totalRuns;
+    const bool hasAllRounds = std::ranges::count(now.plan.recommended, std::optional<TunedValues>()) == 0;
+    now.isComplete = hasAllRounds && now.rows.size() == now.plan.totalRuns;
     const Lock lock(m_mutex);
     now.problems = m_problems;
     now.failure = m_failure;

@@ -10,7 +10,8 @@
 
 namespace gossip::compare {
 
-/// Caches the most recently loaded dataset, so that consecutive runs on the same data load it only once.
+/// Caches the two most recently loaded datasets, so that runs on the same data load them only once. A search alternates
+/// between data with and without a validation set.
 /// Threading: thread-safe; callers block while a dataset is loading.
 class DatasetCache {
 public:
@@ -20,12 +21,15 @@ public:
     {
         const Lock lock(m_mutex);
         const std::string key = keyOf(scenario);
-        if (key != m_key) {
-            GOSSIP_TRY_ASSIGN(DatasetPtr loaded, m_load(scenario));
-            m_key = key;
-            m_data = std::move(loaded);
+        if (key == m_earlier.key) {
+            return m_earlier.data;
         }
-        return m_data;
+        if (key != m_latest.key) {
+            m_earlier = {};  // This frees its memory for the new one.
+            GOSSIP_TRY_ASSIGN(DatasetPtr loaded, m_load(scenario));
+            m_earlier = std::exchange(m_latest, {key, std::move(loaded)});
+        }
+        return m_latest.data;
     }
 
     /// Returns the settings that decide what is loaded for \p scenario.
@@ -45,10 +49,15 @@ public:
     }
 
 private:
+    struct Entry {
+        std::string key;  ///< Empty until a dataset has been loaded.
+        DatasetPtr data;
+    };
+
     DataLoader m_load;
     Mutex m_mutex;
-    std::string m_key GOSSIP_GUARDED_BY(m_mutex);  // Empty until a dataset has been loaded.
-    DatasetPtr m_data GOSSIP_GUARDED_BY(m_mutex);
+    Entry m_latest GOSSIP_GUARDED_BY(m_mutex);
+    Entry m_earlier GOSSIP_GUARDED_BY(m_mutex);
 };
 
 }  // namespace gossip::compare

@@ -40,6 +40,21 @@ std::string scenarioIdentity(Scenario scenario)
     return toEffectiveJson(withoutFolders(std::move(scenario)));
 }
 
+/// Returns true if \p run was stopped because it had reached its cutoff, which is its regular end.
+bool wasCutOff(const Summary& summary, const Trial& run)
+{
+    constexpr double kRoundingS = 1e-6;
+    return summary.outcome == RunState::stopped && run.cutoffS &&
+           summary.final.metrics.timeS >= *run.cutoffS - kRoundingS;
+}
+
+/// Returns true if a failure to resume says nothing against the checkpoint, which must then be kept for a later
+/// attempt.
+bool isPassingObstacle(FailureKind kind)
+{
+    return kind == FailureKind::memory || kind == FailureKind::diskFull || kind == FailureKind::folder;
+}
+
 }  // namespace
 
 TrialDirectory::TrialDirectory(const std::string& comparisonFolder, const ComparisonPlan& plan, std::size_t run)
@@ -50,7 +65,11 @@ TrialDirectory::TrialDirectory(const std::string& comparisonFolder, const Compar
 
 Result<std::optional<TrialResult>> TrialDirectory::readRow(const Scenario& wanted) const
 {
-    const std::optional<SummaryFile> file = readSummaryFile(m_folder);
+    std::optional<SummaryFile> file = readSummaryFile(m_folder);
+    if (file && wasCutOff(file->summary, m_plan.runs[m_run])) {
+        file->summary.outcome = RunState::finished;
+        file->summary.stoppedBy = StoppedBy::seconds;
+    }
     // A run that was stopped or met an error has a summary too, but it is still to be resumed or repeated.
     if (!file || file->summary.outcome == RunState::stopped || file->summary.stoppedBy == StoppedBy::error) {
         return std::optional<TrialResult>();
@@ -75,7 +94,7 @@ Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, con
 {
     RunOptions options{.folder = m_folder,
                        .threads = threads,
-                       .writesPredictions = scenario.workload == Workload::training,
+                       .writesPredictions = scenario.workload == Workload::training && !m_plan.runs[m_run].isTuning,
                        .writesLocalModels = false,
                        .writesBackbone = false,
                        .horizonS = 0.0,
@@ -84,7 +103,7 @@ Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, con
     if (before == RunFolderState::interrupted || before == RunFolderState::finished) {
         options.resume = true;
         Result<std::unique_ptr<Run>> resumed = Run::start(scenario, data, options);
-        if (resumed) {
+        if (resumed || isPassingObstacle(resumed.error().kind)) {
             return resumed;
         }
         options.resume = false;
@@ -121,7 +140,7 @@ Result<std::optional<TrialResult>> RowReader::read(const ComparisonPlan& plan, s
 }
 
 Summary runToEnd(std::unique_ptr<Run> run, const std::function<void(Run&, const RunUpdate&)>& onProgress,
-                 const std::stop_token& stop)
+                 const std::stop_token& stop, std::optional<double> cutoffS)
 {
     const std::unique_ptr<Run> owned = std::move(run);
     const std::stop_callback onStop(stop, [&owned] { owned->requestStop(); });
@@ -133,8 +152,13 @@ Summary runToEnd(std::unique_ptr<Run> run, const std::function<void(Run&, const 
         owned->drain(update);
         onProgress(*owned, update);
         untilS = std::max(untilS, update.status.timeS) + slice;  // A resumed run does not start at time 0.
+        untilS = std::min(untilS, cutoffS.value_or(untilS));
         const Steady::time_point began = Steady::now();
         isRunning = owned->runUntil(untilS);
+        if (isRunning && untilS == cutoffS) {
+            owned->requestStop();
+            break;
+        }
         // The slice of simulated time grows or shrinks until it takes about one progress interval of real time.
         slice *= std::clamp(kProgressIntervalS / std::max(secondsSince(began), 1e-6), 0.5, 2.0);
     }

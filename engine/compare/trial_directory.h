@@ -25,7 +25,8 @@ public:
     /// Returns the run's result, or nullopt if it has not ended. Fails if the folder holds a run of a scenario other
     /// than \p wanted.
     [[nodiscard]] Result<std::optional<TrialResult>> readRow(const Scenario& wanted) const;
-    /// Starts the run, or resumes it from its newest checkpoint. A run that cannot be resumed starts from scratch.
+    /// Starts the run, or resumes it from its newest checkpoint. If that checkpoint is of no use, the run starts from
+    /// scratch. A lack of memory, disk space or access is an error that leaves the folder as it is.
     [[nodiscard]] Result<std::unique_ptr<Run>> start(const Scenario& scenario, const DatasetPtr& data,
                                                      int threads) const;
     /// Deletes the checkpoint, which an ended run no longer needs.
@@ -50,7 +51,8 @@ private:
 /// Advances a run that was started with a horizon of 0 until it has ended and released its folder.
 /// \param onProgress  Called at the start and then about ten times a second, until the final evaluation begins.
 /// \param stop  Stops the run at once, also during that evaluation.
+/// \param cutoffS  Stops the run at exactly this time on its clock.
 Summary runToEnd(std::unique_ptr<Run> run, const std::function<void(Run&, const RunUpdate&)>& onProgress,
-                 const std::stop_token& stop = {});
+                 const std::stop_token& stop = {}, std::optional<double> cutoffS = {});
 
 }  // namespace gossip::compare

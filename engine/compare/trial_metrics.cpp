@@ -80,11 +80,8 @@ std::vector<std::string> trialLabelNames(const ComparisonPlan& plan)
 {
     std::vector<std::string> names{"run", "variant", "protocol", "seed"};
     names.insert(names.end(), plan.keys.begin(), plan.keys.end());
-    if (plan.tunes()) {
-        names.insert(names.end(), {"chosen", compare::kLearningRateKey});
-    }
     if (plan.searches) {
-        names.emplace_back("exchange_rate");
+        names.insert(names.end(), {"tuning", "chosen", compare::kLearningRateKey, "exchange_rate", "coupling"});
     }
     return names;
 }
@@ -92,25 +89,23 @@ std::vector<std::string> trialLabelNames(const ComparisonPlan& plan)
 /// Returns the values of trialLabelNames() for each of \p rows.
 std::vector<CsvBuilder> trialLabels(const ComparisonPlan& plan, const std::vector<TrialResult>& rows)
 {
-    std::vector<ChosenTrials> chosen;
-    if (plan.tunes()) {
-        chosen = chosenTrials(plan, rows);
+    std::vector<std::string> variantNames;
+    for (const Variant& variant : plan.variants) {
+        variantNames.push_back(compare::variantName(plan, variant).str());
     }
     std::vector<CsvBuilder> labels;
     for (const TrialResult& row : rows) {
         const Trial& run = plan.runs[row.run];
         CsvBuilder& csv = labels.emplace_back();
-        csv.field(run.name).field(compare::variantName(plan, plan.variants[run.variant]).str());
+        csv.field(run.name).field(variantNames[run.variant]);
         csv.field(run.protocol).field(run.seed);
         for (std::size_t i = 0; i < plan.keys.size(); ++i) {
             csv.field(compare::valueText(plan.keys[i], plan.variants[run.variant].values[i]));
         }
-        if (plan.tunes()) {
-            const bool isChosen = std::ranges::count(chosen[run.variant].runs, row.run) > 0;
-            csv.field(int(isChosen)).field(run.learningRate);
-        }
         if (plan.searches) {
-            csv.field(run.exchangeRate);
+            const bool isChosen = !run.isTuning && plan.recommended[run.variant] == run.tuned;
+            csv.field(int(run.isTuning)).field(int(isChosen));
+            csv.field(run.tuned.learningRate).field(run.tuned.exchangeRate).field(run.tuned.coupling);
         }
     }
     return labels;
@@ -245,12 +240,31 @@ void addSummary(TrialResult& row, const SummaryFile& file, const Scenario& scena
     }
     row.notes = shortfallNotes(scenario, summary);
     row.data = summary.data;
+    if (summary.sendAttempts.all > 0) {
+        row.blockedShare = double(summary.sendAttempts.blocked) / double(summary.sendAttempts.all);
+    }
     const auto [busiest, busiestBytes] = busiestOf(summary.bytesByReplica, scenario);
     row.busiestReplica = busiest;
     row.busiestReplicaBytes = busiestBytes;
     const auto [bottleneck, busyS] = busiestOf(summary.busySByReplica, scenario);
     row.bottleneckReplica = bottleneck;
     row.bottleneckShare = shareOfTime(busyS, last.timeS);
+}
+
+std::optional<double> meanOfLastHalf(double CurvePoint::*metric, const TrialResult& row)
+{
+    double sum = 0.0;
+    int count = 0;
+    for (const CurvePoint& point : row.curve) {
+        if (point.timeS >= row.curve.back().timeS / 2.0 && std::isfinite(point.*metric)) {
+            sum += point.*metric;
+            ++count;
+        }
+    }
+    if (count == 0 || row.outcome == RunState::failed) {
+        return std::nullopt;
+    }
+    return sum / count;
 }
 
 }  // namespace compare

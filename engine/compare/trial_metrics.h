@@ -60,4 +60,7 @@ void addRecords(TrialResult& row, const std::vector<Record>& records, Metric met
 /// Sets everything but the curve, which must be there already, from the summary of a run of \p scenario.
 void addSummary(TrialResult& row, const SummaryFile& file, const Scenario& scenario);
 
+/// Returns the mean of \p metric over the second half of a run, or nullopt if it has no values there or has failed.
+std::optional<double> meanOfLastHalf(double CurvePoint::*metric, const TrialResult& row);
+
 }  // namespace gossip::compare

@@ -77,14 +77,12 @@ struct TrialResult {
     std::vector<LocalizedText> warnings;    ///< The other warnings of the summary.
     std::vector<LocalizedText> notes;       ///< See shortfallNotes().
     std::string data;                       ///< Summary::data
+    double blockedShare = 0.0;              ///< The fraction of the attempts to send for which the link had no room.
     std::string busiestReplica;             ///< The replica that handled the most bytes: a worker's index or "server".
     std::optional<double> busiestReplicaBytes;
     /// The replica whose busiest resource (uplink, downlink or a server's message handling) was in use the longest.
     std::string bottleneckReplica;
     std::optional<double> bottleneckShare;  ///< Fraction of the training time for which that resource was in use.
-
-    /// Returns true if the run has ended by itself, and was not stopped by the user.
-    [[nodiscard]] bool isDone() const { return state == State::ended && outcome != RunState::stopped; }
 };
 
 /// Returns the contents of runs.csv.
@@ -93,17 +91,5 @@ std::string trialsCsv(const ComparisonPlan& plan, const std::vector<TrialResult>
 
 /// Writes curves.csv of the comparison in \p folder: the metrics.csv of every run in \p rows.
 Result<void> writeCurves(const ComparisonPlan& plan, const std::vector<TrialResult>& rows, const std::string& folder);
-
-/// The runs that are one variant's results. The runs that lost the tuning are not among them.
-struct ChosenTrials {
-    bool isTuned = false;  ///< True if all tuning runs that are planned so far have ended.
-    /// Indices into ComparisonPlan::runs, in the order of the seeds. They need not have ended. Until `isTuned`, a plan
-    /// that tunes has only the first seed.
-    std::vector<std::size_t> runs;
-};
-
-/// Returns one entry per variant, in the order of the plan. The tuning runs are ranked by ranksBefore() on the
-/// validation set, and ties go to the earliest in the plan.
-std::vector<ChosenTrials> chosenTrials(const ComparisonPlan& plan, const std::vector<TrialResult>& rows);
 
 }  // namespace gossip

@@ -2,16 +2,15 @@
 #include "engine/report/comparison_report.h"
 
 #include "engine/core/text/format.h"
-#include "engine/report/curves.h"
+#include "engine/report/comparison_parts.h"
 #include "engine/report/report_format.h"
-#include "engine/run/metrics/primary_metric.h"
+#include "engine/report/search_report.h"
+#include "engine/report/sweep_figure.h"
 #include "engine/scenario/key_labels.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <functional>
-#include <string_view>
 #include <utility>
 
 namespace gossip::report {
@@ -20,78 +19,20 @@ namespace {
 
 constexpr std::size_t kMaxVariantCurves = 12;
 constexpr std::size_t kMaxHeatMapSide = 16;
-constexpr double kSingleRunWidth = 0.15;  // Points.
 
-/// Returns a variant's text in one column of the table, or nullopt if it has no value there.
-using VariantCell = std::function<std::optional<LocalizedText>(const VariantResult&)>;
-
-VariantCell meanCell(std::optional<Estimate> VariantResult::*metric, std::string (*format)(double))
-{
-    return [metric, format](const VariantResult& variant) -> std::optional<LocalizedText> {
-        const std::optional<Estimate>& estimate = variant.*metric;
-        if (!estimate) {
-            return std::nullopt;
-        }
-        return verbatim(format(estimate->mean));
-    };
-}
-
-/// Returns nullopt unless the comparison has chosen exchange rates. A search chooses one while it runs, so that rate is
-/// in the trial. A traffic budget sets one during planning, so that rate is among the variant's values.
+/// Returns nullopt unless the comparison has chosen the exchange rates to match a traffic budget.
 std::optional<LocalizedText> exchangeRateText(const ComparisonResult& result, const VariantResult& variant)
 {
     const std::string key = exchangeRateKey(variant.variant.protocol);
-    const auto labeled = [&](const std::string& json) {
-        return LocalizedText{"%1 %2", {settingLabel(variant.variant.protocol, key), valueLabel(key, json)}};
-    };
-    if (variant.firstRun.exchangeRate) {
-        return labeled(formatSignificant(*variant.firstRun.exchangeRate, 7));
-    }
     const auto index = std::size_t(std::ranges::find(result.plan.keys, key) - result.plan.keys.begin());
     if (variant.variant.trafficBudget > 0.0 && index < variant.variant.values.size()) {
-        return labeled(variant.variant.values[index]);
+        return LocalizedText{
+            "%1 %2", {settingLabel(variant.variant.protocol, key), valueLabel(key, variant.variant.values[index])}};
     }
     if (result.matchesTraffic()) {
         return LocalizedText{GOSSIP_TEXT("not matched"), {}};
     }
     return std::nullopt;
-}
-
-/// Returns the time or the traffic that \p variant needed to reach the target, whichever \p format writes.
-LocalizedText amountToTargetText(const VariantResult& variant, std::string (*format)(const VariantResult&))
-{
-    if (variant.hasRuleError) {
-        return {GOSSIP_TEXT("failed"), {}};
-    }
-    if (variant.runs == 0) {
-        return verbatim("–");
-    }
-    return targetText(variant, verbatim(format(variant)));
-}
-
-std::string formatBytesToTarget(const VariantResult& variant)
-{
-    return formatBytes(variant.bytesToTarget.value_or(Estimate()).mean);
-}
-
-LocalizedText timeTitle(const ComparisonResult& result)
-{
-    return {GOSSIP_TEXT("Time to %1 [s]"), {formatCompactPercent(result.plan.firstScenario.effectiveTargetAccuracy())}};
-}
-
-/// Returns 0 if \p scenario has no target.
-double targetAccuracyOrZero(const Scenario& scenario)
-{
-    return scenario.workload == Workload::training ? scenario.effectiveTargetAccuracy() : 0.0;
-}
-
-/// Returns curves without groups.
-CurveSet emptyCurveSet(const Scenario& scenario)
-{
-    return {.groups = {},
-            .metric = scenario.evaluation.metric,
-            .targetAccuracy = targetAccuracyOrZero(scenario),
-            .isSimulated = scenario.clock == Clock::simulated};
 }
 
 // What the report shows depends on what became of the target. A variant has "lost" it if it reached it and fell back.
@@ -114,82 +55,61 @@ bool endsAtTarget(const ComparisonResult& result)
     return isDecidedByArrival(result) && result.plan.firstScenario.stop.targetAccuracy > 0.0;
 }
 
-/// Draws one line through the variants of each series, which are consecutive variants with the same
-/// VariantResult::series. Points that are not finite are left out.
-LineFigure seriesFigure(const ComparisonResult& result, CurveMetric metric,
-                        const std::function<Point(const VariantResult&)>& pointOf)
-{
-    CurveSet series = emptyCurveSet(result.plan.firstScenario);
-    std::vector<std::vector<Point>> points;
-    for (const VariantResult& variant : result.variants) {
-        if (series.groups.empty() || series.groups.back().name.str() != variant.series.str()) {
-            series.groups.push_back({variant.series, variant.variant.protocol, {}});
-            points.emplace_back();
-        }
-        if (!result.qualityOf(variant)) {
-            continue;
-        }
-        const Point point = pointOf(variant);
-        if (std::isfinite(point.x) && std::isfinite(point.y)) {
-            points.back().push_back(point);
-        }
-    }
-    LineFigure figure = curveFigure(series, metric, CurveAxis::traffic);  // Supplies the axes and the line styles.
-    for (std::size_t i = 0; i < points.size(); ++i) {
-        std::ranges::sort(points[i], {}, &Point::x);
-        figure.lines[i].points = std::move(points[i]);
-    }
-    return figure;
-}
-
 /// Draws the quality of each protocol against its traffic. A protocol whose traffic was not matched is a single dot.
 LineFigure measureAgainstTraffic(const ComparisonResult& result, CurveMetric metric)
 {
-    LineFigure figure = seriesFigure(result, metric, [&](const VariantResult& variant) {
-        const Estimate& measure = *result.qualityOf(variant);
-        const double bytes = variant.bytesSent.value_or(Estimate()).mean;
-        // A variant that sends nothing has no place on the logarithmic axis.
-        return Point{bytes > 0.0 ? bytes : NAN, measure.mean, measure.interval};
-    });
+    CurveSet series = emptyCurveSet(result.plan.firstScenario);
+    const std::vector<std::vector<std::size_t>> lines = result.lines();
+    for (const std::vector<std::size_t>& line : lines) {
+        const VariantResult& first = result.variants[line.front()];
+        series.groups.push_back({first.line, first.variant.protocol, {}});
+    }
+    LineFigure figure = curveFigure(series, metric, CurveAxis::traffic);  // Supplies the axes and the line styles.
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        for (const std::size_t index : lines[i]) {
+            const std::optional<Estimate>& measure = result.qualityOf(result.variants[index]);
+            const double bytes = result.variants[index].bytesSent.value_or(Estimate()).mean;
+            if (measure && bytes > 0.0) {  // A variant that sends nothing has no place on the logarithmic axis.
+                figure.lines[i].points.push_back({bytes, measure->mean, measure->interval});
+            }
+        }
+        std::ranges::sort(figure.lines[i].points, {}, &Point::x);
+    }
     figure.title = {GOSSIP_TEXT("%1 against traffic"), {figure.y.title}};
     figure.x.scale = Axis::Scale::logarithmic;
     return figure;
 }
 
-/// Draws the value that ranks the variants against the network setting `plan.keys[key]`. Variants that miss the target
-/// are drawn at the time limit.
-LineFigure measureAgainstNetwork(const ComparisonResult& result, CurveMetric metric, std::size_t key)
+/// Returns the accuracy at which one \p end of the intervals of \p times passes \p timeS, or that of the nearest entry.
+double accuracyWhereBoundPasses(const std::vector<TimeToAccuracy>& times, double ConfidenceInterval::*end, double timeS)
 {
-    const FieldInfo field = describeKey(result.plan.keys[key]);
-    const double limitS = result.plan.firstScenario.stop.seconds;
-    const Estimate miss{.mean = limitS > 0.0 ? limitS : NAN, .interval = {}};
-    LineFigure figure = seriesFigure(result, metric, [&](const VariantResult& variant) {
-        const std::string& json = variant.variant.values[key];
-        double x = NAN;
-        std::from_chars(json.data(), json.data() + json.size(), x);
-        if (field.isPercent) {
-            x *= 100.0;
-        }
-        const Estimate y = result.rankedValueOf(variant).value_or(miss);
-        return Point{x, y.mean, y.interval};
-    });
-    const std::string unit = field.isPercent ? "%" : field.unit;
-    figure.x = {.title = {"%1 [%2]", {translatable(field.label), translatable(unit)}}};
-    if (result.ranksByTime) {
-        const auto hasKeptTarget = [](const VariantResult& variant) { return variant.timeToKeptTargetS().has_value(); };
-        const bool hasMiss = limitS > 0.0 && !std::ranges::all_of(result.variants, hasKeptTarget);
-        figure.y = {.title = timeTitle(result)};
-        // The axis now shows time, so the line cannot mark the target accuracy. It marks where the misses are drawn.
-        figure.targetLine.reset();
-        if (hasMiss) {
-            figure.targetLine = {{GOSSIP_TEXT("not reached"), {}}, limitS};
-            figure.y.maximum = 1.1 * limitS;  // This leaves room for the name.
+    const auto boundOf = [end](const TimeToAccuracy& each) { return (*each.timeS.interval).*end; };
+    const auto after = std::ranges::find_if(times, [&](const TimeToAccuracy& each) { return boundOf(each) > timeS; });
+    if (after == times.begin()) {
+        return times.front().accuracy;
+    }
+    const TimeToAccuracy& before = *(after - 1);
+    if (after == times.end()) {
+        return before.accuracy;
+    }
+    return std::lerp(before.accuracy, after->accuracy, (timeS - boundOf(before)) / (boundOf(*after) - boundOf(before)));
+}
+
+/// Returns the line of the mean \p times. Their intervals are horizontal, whereas a band is given by vertical ones, so
+/// each point gets the height of the same band at its time.
+std::vector<Point> raceLine(const std::vector<TimeToAccuracy>& times)
+{
+    const auto hasInterval = [](const TimeToAccuracy& each) { return each.timeS.interval.has_value(); };
+    const bool hasBand = std::ranges::all_of(times, hasInterval);
+    std::vector<Point> points;
+    for (const auto& [timeS, accuracy] : times) {
+        Point& point = points.emplace_back(Point{timeS.mean, accuracy});
+        if (hasBand) {
+            point.interval = {std::min(accuracy, accuracyWhereBoundPasses(times, &ConfidenceInterval::high, point.x)),
+                              std::max(accuracy, accuracyWhereBoundPasses(times, &ConfidenceInterval::low, point.x))};
         }
     }
-    const bool hasIntervals = int(result.plan.seeds.size()) >= kMinSeedsForClaim;
-    figure.title = {hasIntervals ? GOSSIP_TEXT("%1 (mean and 95 % confidence interval over seeds)") : "%1",
-                    {figure.y.title}};
-    return figure;
+    return points;
 }
 
 /// Draws the race to the target until soon after the last arrival, since a long plateau would squeeze it.
@@ -205,22 +125,15 @@ LineFigure raceFigure(CurveSet curves, const ComparisonResult& result)
         }
     }
     LineFigure figure = curveFigure(curves, CurveMetric::accuracy);
-    figure.title = {GOSSIP_TEXT("Mean time to each accuracy (thin lines: single runs)"), {}};
+    const bool hasBands = int(result.plan.seeds.size()) >= kMinSeedsForClaim;
+    figure.title = {hasBands ? GOSSIP_TEXT("Mean time to each accuracy (band: 95 % confidence interval)")
+                             : GOSSIP_TEXT("Mean time to each accuracy"),
+                    {}};
     figure.y.minimum.reset();
     for (std::size_t i = 0; i < curves.groups.size(); ++i) {
         // The mean accuracy at each time would not cross the target at the time that the verdict gives.
         if (result.variants[i].timeToTargetS) {
-            figure.lines[i].points.clear();
-            for (const auto& [timeS, accuracy] : result.variants[i].timesToAccuracy) {
-                figure.lines[i].points.push_back({timeS, accuracy});
-            }
-        }
-        for (const std::vector<CurvePoint>& run : curves.groups[i].seeds) {
-            const CurveGroup singleRun{.name = {}, .protocol = {}, .seeds = {run}};
-            figure.lines.push_back({.name = {},
-                                    .colorRole = figure.lines[i].colorRole,
-                                    .points = meanCurve(singleRun, CurveMetric::accuracy, CurveAxis::time),
-                                    .width = kSingleRunWidth});
+            figure.lines[i].points = raceLine(result.variants[i].timesToAccuracy);
         }
     }
     return figure;
@@ -277,11 +190,6 @@ std::vector<GridSide> gridSidesOf(const ComparisonPlan& plan)
     return sides;
 }
 
-LocalizedText measureTitle(const ComparisonResult& result)
-{
-    return {curveMetricTitle(curveMetricOf(result.quality()), result.plan.firstScenario.evaluation.metric), {}};
-}
-
 /// Shades the cells from the worst to the best mean.
 HeatMap gridHeatMap(const ComparisonResult& result, const GridSide& across, const GridSide& down)
 {
@@ -310,7 +218,7 @@ HeatMap gridHeatMap(const ComparisonResult& result, const GridSide& across, cons
         }
         // A variant that has missed or lost the target has no shade, but its cell still says what happened.
         if (result.ranksByTime) {
-            cell.text = amountToTargetText(result.variants[i], formatTimeToTarget);
+            cell.text = amountToTargetText(result.variants[i], verbatim(formatTimeToTarget(result.variants[i])));
         }
     }
     return map;
@@ -327,16 +235,6 @@ bool isSmallFullGrid(const std::vector<GridSide>& sides, std::size_t variantCoun
     return columns * rows == variantCount && std::max(columns, rows) <= kMaxHeatMapSide;
 }
 
-/// Returns true if the networks of the comparison differ only in the latency or only in the message loss.
-bool variesLatencyOrLoss(const ComparisonResult& result)
-{
-    if (result.networkKeys.size() != 1) {
-        return false;
-    }
-    const std::string& key = result.plan.keys[result.networkKeys[0]];
-    return key == "network.latency_ms" || key == "network.loss";
-}
-
 /// Returns the time to the target. If the table has no column for the final score, a variant that never reached the
 /// target shows that score here.
 LocalizedText timeToTargetCell(const VariantResult& variant, bool showsFinalValues)
@@ -344,7 +242,7 @@ LocalizedText timeToTargetCell(const VariantResult& variant, bool showsFinalValu
     if (!showsFinalValues && variant.reached == 0 && variant.score) {
         return {GOSSIP_TEXT("ends at %1"), {formatPercent(variant.score->mean)}};
     }
-    return amountToTargetText(variant, formatTimeToTarget);
+    return amountToTargetText(variant, verbatim(formatTimeToTarget(variant)));
 }
 
 std::optional<LocalizedText> qualityCell(const ComparisonResult& result, const VariantResult& variant)
@@ -358,14 +256,6 @@ std::optional<LocalizedText> qualityCell(const ComparisonResult& result, const V
     }
     const auto format = result.quality() == Quality::score ? formatPercentagePoints : formatDistance;
     return verbatim(formatEstimate(*quality, format));
-}
-
-std::optional<LocalizedText> learningRateCell(const VariantResult& variant)
-{
-    if (!variant.firstRun.learningRate) {
-        return std::nullopt;
-    }
-    return verbatim(formatSignificant(*variant.firstRun.learningRate, 3));
 }
 
 /// Says what the values in the table of variants are means of.
@@ -404,24 +294,13 @@ LocalizedText variantTableNote(const ComparisonResult& result)
     return note;
 }
 
-/// Appends a column of numbers to \p table, unless no variant has a value for it.
-void addVariantColumn(Table& table, const std::vector<VariantResult>& variants, LocalizedText title,
-                      const VariantCell& cellOf)
-{
-    const auto hasValue = [&cellOf](const VariantResult& variant) { return cellOf(variant).has_value(); };
-    if (std::ranges::none_of(variants, hasValue)) {
-        return;
-    }
-    table.columns.push_back({.title = std::move(title), .isNumber = true});
-    for (std::size_t i = 0; i < variants.size(); ++i) {
-        table.rows[i].cells.push_back(cellOf(variants[i]).value_or(verbatim("–")));
-    }
-}
-
 }  // namespace
 
 Table variantTable(const ComparisonResult& result)
 {
+    if (result.plan.searches) {
+        return recommendationTable(result);
+    }
     Table table{.title = {}, .columns = {{{GOSSIP_TEXT("Variant"), {}}}}, .rows = {}, .note = variantTableNote(result)};
     for (const VariantResult& variant : result.variants) {
         table.rows.push_back({{variant.name}});
@@ -434,15 +313,13 @@ Table variantTable(const ComparisonResult& result)
     if (hasTarget) {
         addColumn(timeTitle(result),
                   [&](const VariantResult& variant) { return timeToTargetCell(variant, showsFinalValues); });
-        addColumn({GOSSIP_TEXT("Traffic to target"), {}},
-                  [](const VariantResult& variant) { return amountToTargetText(variant, formatBytesToTarget); });
+        addColumn({GOSSIP_TEXT("Traffic to target"), {}}, trafficToTargetCell);
     }
     if (showsFinalValues) {
         const LocalizedText title{result.quality() == Quality::score ? "%1 [%]" : "%1", {measureTitle(result)}};
         addColumn(title, [&](const VariantResult& variant) { return qualityCell(result, variant); });
     }
-    addColumn({GOSSIP_TEXT("Idle time"), {}},
-              meanCell(&VariantResult::waitedShare, [](double share) { return formatPercent(share, 0); }));
+    addColumn({GOSSIP_TEXT("Idle time"), {}}, idleTimeCell);
     if (showsFinalValues) {
         addColumn({GOSSIP_TEXT("Averaged model"), {}}, meanCell(&VariantResult::averagedScore, formatPercentagePoints));
     }
@@ -455,19 +332,24 @@ Table variantTable(const ComparisonResult& result)
     }
     addColumn({GOSSIP_TEXT("Exchange rate"), {}},
               [&](const VariantResult& variant) { return exchangeRateText(result, variant); });
-    addColumn({GOSSIP_TEXT("Learning rate"), {}}, learningRateCell);
+    // Without a search, only the comparisons of version 3.0 have tuned values.
+    addColumn({GOSSIP_TEXT("Tuned setting"), {}},
+              [](const VariantResult& variant) { return tunedValuesLabel(variant.firstRun); });
     return table;
 }
 
 std::vector<Figure> variantFigures(const ComparisonResult& result, const std::vector<FaultSpan>& faults)
 {
+    if (result.plan.searches) {
+        return {searchFigure(result)};
+    }
     const CurveMetric measure = curveMetricOf(result.quality());
     std::vector<Figure> figures;
     const std::vector<GridSide> sides = gridSidesOf(result.plan);
     if (result.matchesTraffic()) {
         figures.emplace_back(measureAgainstTraffic(result, measure));
-    } else if (variesLatencyOrLoss(result)) {
-        figures.emplace_back(measureAgainstNetwork(result, measure, result.networkKeys[0]));
+    } else if (result.sweptKey) {
+        figures.emplace_back(sweepFigure(result));
     } else if (isSmallFullGrid(sides, result.variants.size())) {
         figures.emplace_back(gridHeatMap(result, sides[0], sides[1]));
     }
@@ -510,13 +392,14 @@ std::vector<LocalizedText> variantWarnings(const ComparisonResult& result)
 
 Blocks comparisonOverview(const ComparisonResult& result)
 {
+    const auto isMeasured = [](const VariantResult& variant) { return variant.runs > 0; };
     const bool hasRuns =
-        std::ranges::any_of(result.variants, [](const VariantResult& variant) { return variant.runs > 0; });
+        std::ranges::any_of(result.variants, isMeasured) || std::ranges::any_of(result.points, isMeasured);
     Figure chart = HeatMap();  // An empty heat map is blank.
     if (hasRuns) {
         chart = variantFigures(result).front();
     }
-    Blocks blocks{Paragraph{Paragraph::Kind::headline, {result.verdict}}, FigureRow{{chart}}, variantTable(result)};
+    Blocks blocks{Paragraph{Paragraph::Kind::headline, result.headline()}, FigureRow{{chart}}, variantTable(result)};
     addParagraph(blocks, Paragraph::Kind::warning, variantWarnings(result));
     addParagraph(blocks, Paragraph::Kind::note, result.notes);
     return blocks;

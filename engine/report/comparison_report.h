@@ -10,17 +10,19 @@
 namespace gossip::report {
 
 /// Returns one row per variant, in the order of the plan. Columns for which no variant has a value are left out.
+/// For a search, it is recommendationTable().
 Table variantTable(const ComparisonResult& result);
 
 /// Returns the charts, the most informative first. Depending on what was varied, that is the quality against the
-/// matched traffic, one line per protocol over the latency or the loss, or a heat map of a grid of two settings. The
+/// matched traffic, one line per protocol over the only varied number, or a heat map of a grid of two settings. The
 /// race to the target and the curves over time follow, for at most twelve variants. The curves show \p faults.
+/// A search has only searchFigure().
 std::vector<Figure> variantFigures(const ComparisonResult& result, const std::vector<FaultSpan>& faults = {});
 
 /// Returns the warnings and notes of all variants, in their order.
 std::vector<LocalizedText> variantWarnings(const ComparisonResult& result);
 
-/// Returns the verdict, the first chart, the table and the warnings. The chart is blank until a run has ended.
+/// Returns the verdict, the first chart, the table and the warnings. The chart is blank until there is a result.
 Blocks comparisonOverview(const ComparisonResult& result);
 
 }  // namespace gossip::report

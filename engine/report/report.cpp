@@ -6,6 +6,7 @@
 #include "engine/core/text/format.h"
 #include "engine/report/comparison_report.h"
 #include "engine/report/report_format.h"
+#include "engine/report/search_report.h"
 #include "engine/report/sections.h"
 #include "engine/report/sites_result.h"
 #include "engine/report/study/study_report.h"
@@ -195,7 +196,7 @@ Result<ComparisonResult> readComparisonResult(const std::string& folder)
 /// Returns the variant whose first run supplies the faults and the environment of a comparison's report.
 const VariantResult& featuredVariant(const ComparisonResult& result)
 {
-    return result.variants[result.leader.value_or(0)];
+    return result.variants[result.recommended.value_or(result.leader.value_or(0))];
 }
 
 /// Returns the settings in which the variants differ from the scenario, and the parameters of their protocols.
@@ -221,6 +222,9 @@ std::vector<Table::Row> variantSettingRows(const ComparisonResult& result)
 
 LocalizedText comparisonQuestion(const ComparisonResult& result)
 {
+    if (result.plan.searches) {
+        return {GOSSIP_TEXT("What should we use?"), {}};
+    }
     if (result.ranksByTime) {
         return {GOSSIP_TEXT("Which variant reaches the target accuracy first?"), {}};
     }
@@ -243,6 +247,15 @@ Section comparisonResultsSection(const ComparisonResult& result, const std::vect
         section.blocks.emplace_back(FigureRow{{std::move(figure)}});
     }
     return section;
+}
+
+/// Appends what a manager needs besides the headline. It fits on the first page.
+void addSearchResult(Blocks& blocks, const ComparisonResult& result)
+{
+    blocks.emplace_back(assumptionsTable(result));
+    blocks.emplace_back(FigureRow{{searchFigure(result)}});
+    blocks.emplace_back(recommendationTable(result));
+    addParagraph(blocks, Paragraph::Kind::note, result.notes);
 }
 
 /// Appends the text of each rule once, even if several variants run it.
@@ -305,13 +318,16 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     }
     Blocks& blocks = document.blocks;
     addParagraph(blocks, Paragraph::Kind::warning, warnings);
-    if (hasRivals) {
+    if (hasRivals || plan.searches) {
         addParagraph(blocks, Paragraph::Kind::question, {comparisonQuestion(result)});
     }
-    addParagraph(blocks, Paragraph::Kind::headline, {result.verdict});
-    blocks.emplace_back(Description{scenario.description});
-
-    addSection(blocks, comparisonResultsSection(result, faults));
+    addParagraph(blocks, Paragraph::Kind::headline, result.headline());
+    if (plan.searches) {
+        addSearchResult(blocks, result);
+    } else {
+        blocks.emplace_back(Description{scenario.description});
+        addSection(blocks, comparisonResultsSection(result, faults));
+    }
     addVariantRuleSections(blocks, result);
     addSection(blocks, comparisonSettingsSection(result, scenario, run));
     addSection(blocks, limitationsSection({.scenario = scenario,

@@ -12,6 +12,7 @@
 #include "engine/core/text/utf8.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/comparison_report.h"
+#include "engine/scenario/command_line.h"
 #include "engine/scenario/rule_file.h"
 
 #include <CLI/CLI.hpp>
@@ -226,7 +227,7 @@ Result<ComparisonPlan> planFromArguments(const CompareArguments& arguments, cons
     };
     const std::string json = file.dump(-1, ' ', false, Json::error_handler_t::replace);
     Result<ComparisonPlan> plan = readComparison(json, isPlainScenario ? "." : folder, resolve, load);
-    if (plan && isPlainScenario && !arguments.variesSomething()) {
+    if (plan && isPlainScenario && !arguments.variesSomething() && !arguments.tunes) {
         return error("Say what to compare with --protocols, --rule, --vary or --match-traffic");
     }
     return plan;
@@ -239,11 +240,14 @@ std::string comparisonText(const ComparisonResult& result, const std::string& fo
     std::string text = paragraphText(titleText(first) + clock + ", seeds: " + std::to_string(result.plan.seeds.size()));
     // The verdict follows the table, which could otherwise push it off the screen.
     report::Blocks blocks{report::variantTable(result)};
-    report::addParagraph(blocks, report::Paragraph::Kind::headline, {result.verdict});
+    report::addParagraph(blocks, report::Paragraph::Kind::headline, result.headline());
     report::addParagraph(blocks, report::Paragraph::Kind::warning, report::variantWarnings(result));
     report::addParagraph(blocks, report::Paragraph::Kind::note, result.notes);
     // The names of variants stay whole, because they can differ anywhere.
     text += blocksText(blocks, std::numeric_limits<int>::max());
+    if (const Settings settings = settingsOfPoint(result, -1); !settings.empty()) {
+        text += "To use it: " + formatSetOptions(settings) + "\n";
+    }
     if (!result.isComplete) {
         text += "To continue: gossiplab-cli compare " + folder + " --resume\n";
     }
@@ -292,7 +296,8 @@ constexpr const char* kCompareHelp =
     R"(
 Examples:
   gossiplab-cli compare slow-network --protocols gosgd,easgd,allreduce
-  gossiplab-cli compare uneven-data --vary network.loss=0,0.2,0.5 -o loss
+  gossiplab-cli compare playground --protocols gosgd,local-sgd --tune
+  gossiplab-cli compare uneven-data --vary network.packet_loss=0,0.01 -o loss
   gossiplab-cli compare uneven-data --protocols gosgd,easgd --match-traffic 50MB
   gossiplab-cli compare playground --protocols gosgd --rule homework/*.lua
   gossiplab-cli compare paper-consensus
@@ -306,7 +311,9 @@ void addCompareCommand(CLI::App& app, int& exitCode)
     CLI::App* command = app.add_subcommand("compare", "Compare protocols or settings on one scenario");
     addScenarioArgument(*command, arguments->source,
                         ". Or a comparison: a file, a name from list comparisons, or a folder to print its results");
-    command->add_option("--vary", arguments->vary, "Values to try for a key, e.g. network.loss=0,0.1; may be repeated")
+    command
+        ->add_option("--vary", arguments->vary,
+                     "Values to try for a key, e.g. network.latency_ms=5,50; may be repeated")
         ->type_name("KEY=A,...")
         ->allow_extra_args(false);
     command
@@ -328,8 +335,10 @@ void addCompareCommand(CLI::App& app, int& exitCode)
         ->allow_extra_args(false);
     addSeedsOption(*command, arguments->seeds);
     addSetOption(*command, arguments->settings, "protocol_overrides.easgd.tau=20");
-    command->add_flag("--tune", arguments->tunes,
-                      "Search for each variant's best learning rate and exchange rate on validation data");
+    command->add_flag(
+        "--tune", arguments->tunes,
+        "Find the protocol and setting to use: try each protocol at several exchange rates, each with its "
+        "best learning rate and coupling, and recommend the least traffic at about the best time");
     command
         ->add_option("--equal", arguments->equal,
                      "What all variants get: the time that the scenario takes without waiting (default), or its epochs "

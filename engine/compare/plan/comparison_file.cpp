@@ -97,11 +97,7 @@ Result<ComparisonPlan> compare::withMeasuredSettings(const ComparisonPlan& plan,
     const Json values = Json::parse(toJson(measured));
     const char* key = "workers.step_ms";
     setValueAtPath(document["scenario"], key, *findValue(values, key));
-    Result<ComparisonPlan> resolved = readComparison(document.dump(), ".");
-    if (resolved) {
-        resolved->runs = plan.runs;  // These may include a later round.
-    }
-    return resolved;
+    return readComparison(document.dump(), ".");
 }
 
 }  // namespace gossip

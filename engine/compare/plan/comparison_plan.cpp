@@ -3,6 +3,7 @@
 
 #include "engine/compare/plan/planning.h"
 #include "engine/compare/plan/varied_keys.h"
+#include "engine/compare/search/search.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/string_utils.h"
 #include "engine/core/text/utf8.h"
@@ -27,6 +28,27 @@ std::uint64_t stepsWithEqualSamples(const Scenario& scenario)
     return (scenario.stop.steps + multiple - 1) / multiple;
 }
 
+/// Gives a run of a search its data. A run judges its target on the validation set if it has one, so only the tuning
+/// runs may have one.
+void setDataOfSearch(DatasetSpec& dataset, bool isTuning)
+{
+    constexpr double kDefaultValidationShare = 0.1;
+    constexpr int kTuningTestSamples = 100;
+    if (!isTuning) {
+        dataset.split.validationShare = 0.0;
+        return;
+    }
+    if (dataset.split.validationShare <= 0.0) {
+        dataset.split.validationShare = kDefaultValidationShare;
+    }
+    // Testing can take longer than training, and tuning ignores it. The user's own data are left whole, because their
+    // import would warn of a small test set.
+    const bool hasLargeTestSet = dataset.testLimit == 0 || dataset.testLimit > kTuningTestSamples;
+    if (dataset.path.empty() && hasLargeTestSet) {
+        dataset.testLimit = kTuningTestSamples;
+    }
+}
+
 }  // namespace
 
 Settings compare::settingsOf(const Json& values)
@@ -49,26 +71,99 @@ Result<Scenario> compare::variantScenario(const ScenarioDocument& document, cons
     return scenario;
 }
 
-Result<Scenario> trialScenario(const ComparisonPlan& plan, const Trial& run)
+Json compare::trialValues(const ComparisonPlan& plan, const Trial& run)
 {
-    Json settings{{"protocol.id", run.protocol}, {"seed", run.seed}};
+    Json values{{"protocol.id", run.protocol}};
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
         const std::string& value = plan.variants[run.variant].values[i];
         if (!value.empty()) {
-            settings[plan.keys[i]] = Json::parse(value);
+            values[plan.keys[i]] = Json::parse(value);
         }
     }
-    if (run.learningRate) {
-        settings[compare::kLearningRateKey] = *run.learningRate;
+    if (run.tuned.exchangeRate) {
+        values[exchangeRateKey(run.protocol)] = Json::parse(canonicalJson(*run.tuned.exchangeRate));
     }
-    if (run.exchangeRate) {
-        settings[exchangeRateKey(run.protocol)] = Json::parse(compare::canonicalJson(*run.exchangeRate));
+    if (run.tuned.coupling) {
+        values["protocol." + couplingParameter(run.protocol)->key] = *run.tuned.coupling;
     }
-    Result<Scenario> own = compare::variantScenario(plan.scenario, settings);
-    if (own && plan.variants[run.variant].trafficBudget > 0.0) {
-        compare::preferLeastTraffic(*own);
+    if (run.tuned.learningRate) {
+        values[kLearningRateKey] = *run.tuned.learningRate;
+    }
+    return values;
+}
+
+Result<Scenario> trialScenario(const ComparisonPlan& plan, const Trial& run)
+{
+    Json values = compare::trialValues(plan, run);
+    values["seed"] = run.seed;
+    GOSSIP_TRY_ASSIGN(Scenario own, compare::variantScenario(plan.scenario, values));
+    if (plan.variants[run.variant].trafficBudget > 0.0) {
+        compare::preferLeastTraffic(own);
+    }
+    if (plan.searches && own.workload == Workload::training) {
+        setDataOfSearch(own.dataset, run.isTuning);
     }
     return own;
+}
+
+Trial compare::untunedTrial(const ComparisonPlan& plan, std::size_t variant)
+{
+    return {.protocol = plan.variants[variant].protocol, .seed = plan.seeds.front(), .variant = variant};
+}
+
+std::string compare::trialName(const ComparisonPlan& plan, const Trial& run)
+{
+    std::string name;
+    const bool variantsShareProtocols = plan.variants.size() > plan.protocols.size();
+    if (variantsShareProtocols) {
+        const std::string number = std::to_string(run.variant + 1);
+        const std::size_t digits = std::to_string(plan.variants.size()).size();
+        name = std::string(digits - number.size(), '0') + number + "-";
+    }
+    name += run.protocol + "-" + std::to_string(run.seed);
+    for (const auto& [prefix, value] :
+         {std::pair("-lr", run.tuned.learningRate), {"-x", run.tuned.exchangeRate}, {"-c", run.tuned.coupling}}) {
+        if (value) {
+            name += prefix + canonicalJson(*value);
+        }
+    }
+    return name;
+}
+
+void compare::addTrial(ComparisonPlan& plan, Trial run)
+{
+    run.name = trialName(plan, run);
+    plan.runs.push_back(std::move(run));
+}
+
+Result<void> compare::planFirstRound(ComparisonPlan& plan)
+{
+    plan.runs.clear();
+    GOSSIP_TRY_ASSIGN(plan.firstScenario, trialScenario(plan, untunedTrial(plan, 0)));
+    if (plan.searches) {
+        addSearchRound(plan, {});
+        return {};
+    }
+    for (const std::uint64_t seed : plan.seeds) {
+        for (std::size_t variant = 0; variant < plan.variants.size(); ++variant) {
+            addTrial(plan, {.protocol = plan.variants[variant].protocol, .seed = seed, .variant = variant});
+        }
+    }
+    plan.totalRuns = plan.runs.size();
+    return {};
+}
+
+const ParameterInfo* compare::couplingParameter(const std::string& protocol)
+{
+    // Elastic gossip calls its moving rate "rho". EASGD has both keys, and its "rho" is something else.
+    const std::vector<ParameterInfo>& parameters = findProtocol(protocol)->parameters;
+    for (const char* key : {"alpha", "rho"}) {
+        const auto found = std::ranges::find(parameters, key, &ParameterInfo::key);
+        if (found != parameters.end()) {
+            return &*found;
+        }
+    }
+    return nullptr;
 }
 
 std::string compare::valueText(const std::string& key, const std::string& json)

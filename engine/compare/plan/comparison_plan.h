@@ -23,6 +23,7 @@ namespace gossip {
 inline constexpr std::size_t kMaxVariants = 1000;
 inline constexpr std::size_t kMaxSeeds = 100;
 inline constexpr std::size_t kDefaultSeedCount = 5;
+inline constexpr std::size_t kDefaultSearchSeedCount = 10;
 /// Traffic meets its budget if it differs from it by at most this fraction.
 inline constexpr double kTrafficTolerance = 0.15;
 
@@ -39,41 +40,51 @@ struct Variant {
     double trafficBudget = 0.0;  ///< The bytes per run for which its exchange rate was set, or 0 if it was not.
 };
 
+/// The values that a search chooses. One that is not searched is unset, and stays as the scenario has it.
+struct TunedValues {
+    std::optional<double> exchangeRate = {};  ///< The value of exchangeRateKey().
+    std::optional<double> learningRate = {};
+    std::optional<double> coupling = {};  ///< The moving rate α of EASGD and its relatives.
+
+    bool operator==(const TunedValues&) const = default;
+};
+
 /// Identifies one run of a comparison. trialScenario() returns its full scenario.
 struct Trial {
     /// The name of its folder under runs/, such as "gosgd-2" for seed 2. The number of the variant comes first if
-    /// variants share a protocol ("07-gosgd-2"), and tuned values come last ("gosgd-2-lr0.03-x0.1").
+    /// variants share a protocol ("07-gosgd-2"), and tuned values come last ("easgd-2-lr0.03-x10-c0.5").
     std::string name = {};
     std::string protocol;
     std::uint64_t seed = 0;
-    std::size_t variant = 0;                  ///< Index into ComparisonPlan::variants.
-    std::optional<double> learningRate = {};  ///< Set if the plan tunes it.
-    int round = 0;  ///< Counted from 0. With tuning, each round depends on the results of the earlier ones.
-    std::optional<double> exchangeRate = {};  ///< The value of exchangeRateKey(), if the plan tunes it.
+    std::size_t variant = 0;  ///< Index into ComparisonPlan::variants.
+    TunedValues tuned = {};
+    bool isTuning = false;  ///< True if the run serves a search to choose values, and enters no result.
+    /// The time on the run's clock at which a tuning run is given up. Unlike `stop.seconds`, it changes neither the
+    /// learning rate schedule nor the times of the evaluations.
+    std::optional<double> cutoffS = {};
 };
 
 /// All runs of a comparison and what they have in common.
 struct ComparisonPlan {
-    /// If not empty, every variant tries these learning rates with the first seed, in this order. Its other seeds then
-    /// use the best one; see chosenTrials().
-    std::vector<double> learningRates;
-    /// If true, every variant instead searches for its best learning rate and exchange rate, starting from its own.
+    /// If true, each variant searches for the settings that it should use; see engine/compare/search/search.h.
     bool searches = false;
     ScenarioDocument scenario;           ///< What the variants share.
     std::vector<std::string> protocols;  ///< The distinct protocols of the variants.
     std::vector<std::string> keys;       ///< The other keys that any variant sets.
     std::vector<Variant> variants;
     std::vector<std::uint64_t> seeds;
-    std::vector<Trial> runs;    ///< By seed or learning rate, and then by variant. Only the rounds known so far.
-    std::size_t totalRuns = 0;  ///< Number of runs, including the fewest that future rounds can have.
-    Scenario firstScenario;  ///< The scenario of the first run; supplies the name, clock, target accuracy and metric.
+    /// In the order of execution. Without a search, that is by seed, so that a comparison that is stopped early has
+    /// tried every variant. A search has only the rounds that are known so far.
+    std::vector<Trial> runs;
+    std::size_t totalRuns = 0;  ///< The number of runs, including an estimate for the future rounds of a search.
+    /// Only in a search: for each variant, the values that it should use, once they are known.
+    std::vector<std::optional<TunedValues>> recommended;
+    Scenario firstScenario;     ///< That of the first variant; supplies the name, clock, target accuracy and metric.
     std::string specification;  ///< JSON with the scenario embedded, every variant listed, and absolute paths.
     /// Whole sentences on the settings that some variants cannot use, on the tuning that the user's values replace, and
     /// on the differences between the variants that their names do not show.
     std::vector<LocalizedText> notes;
 
-    /// Returns true if the first seed chooses the settings of the others, from a list or by a search.
-    [[nodiscard]] bool tunes() const { return searches || !learningRates.empty(); }
     [[nodiscard]] bool hasProtocol(const std::string& id) const { return std::ranges::count(protocols, id) > 0; }
 };
 
@@ -95,8 +106,8 @@ struct ComparisonRequest {
     std::vector<std::string> protocols = {};  ///< If empty, the scenario's protocol is used.
     std::vector<VariedKey> vary = {};
     std::vector<double> trafficBudgets = {};  ///< Bytes per run, which each protocol's exchange rate is set to meet.
-    std::vector<std::uint64_t> seeds = {};    ///< If empty, five seeds from the scenario's on.
-    /// See ComparisonPlan::searches. A scenario without a validation set gets one.
+    std::vector<std::uint64_t> seeds = {};    ///< If empty, five from the scenario's on, or ten for a search.
+    /// See ComparisonPlan::searches. Unless there are faults or traffic budgets, the runs then end at the target.
     bool tunes = false;
     /// Replaces a limit in epochs or steps by the time that it takes if no worker waits, provided that the step time is
     /// given and no variant has its own limit.

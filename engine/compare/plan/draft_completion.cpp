@@ -105,8 +105,8 @@ Result<void> writeSpecification(PlanDraft& draft, bool hasNotes)
     // protocol or a varied key may give such a setting an effect, however.
     const bool canOmitUnused = plan.keys.empty() && findProtocol(draft.common().protocol.id)->followsTopology;
     const Json document = Json::parse(canOmitUnused ? plan.scenario.fileText() : plan.scenario.json());
-    Json stored{{"schema_version", 1},       {"experiment", "comparison"}, {"scenario", document},
-                {"variants", Json::array()}, {"seeds", plan.seeds},        {"learning_rates", plan.learningRates},
+    Json stored{{"schema_version", 1},  {"experiment", "comparison"}, {kNetworkModelKey, kNetworkModel},
+                {"scenario", document}, {"variants", Json::array()},  {"seeds", plan.seeds},
                 {"tune", plan.searches}};
     for (const VariantDraft& variant : draft.variants) {
         stored["variants"].push_back(
@@ -124,21 +124,21 @@ Result<void> writeSpecification(PlanDraft& draft, bool hasNotes)
     return {};
 }
 
-/// Returns the keys that the plan varies or tunes. The table of results has a column for each.
+/// Returns the keys that the plan varies or tunes. The table of results shows each.
 std::vector<std::string> variedAndTunedKeys(const ComparisonPlan& plan)
 {
     std::vector<std::string> keys;
     for (const std::string& key : plan.keys) {
         keys.push_back(describeKey(key).path);
     }
-    if (plan.tunes()) {
-        keys.emplace_back(kLearningRateKey);
+    if (!plan.searches) {
+        return keys;
     }
-    if (plan.searches) {
-        for (const std::string& protocol : plan.protocols) {
-            const std::string rateKey = exchangeRateKey(protocol);
-            if (std::ranges::count(keys, rateKey) == 0) {
-                keys.push_back(rateKey);
+    keys.emplace_back(kLearningRateKey);
+    for (const std::string& protocol : plan.protocols) {
+        for (const ParameterInfo* tuned : {exchangeRateParameter(protocol), couplingParameter(protocol)}) {
+            if (tuned != nullptr && std::ranges::count(keys, "protocol." + tuned->key) == 0) {
+                keys.push_back("protocol." + tuned->key);
             }
         }
     }
@@ -188,7 +188,7 @@ Result<void> completePlan(PlanDraft& draft)
     GOSSIP_TRY(writeSpecification(draft, !plan.notes.empty()));
     // These notes follow from the variants whenever the plan is read, so they are not stored.
     addDifferenceNotes(plan, scenarios);
-    return addFirstRound(plan);
+    return planFirstRound(plan);
 }
 
 }  // namespace gossip::compare

@@ -15,14 +15,30 @@ namespace gossip::compare {
 
 namespace {
 
+bool hasFaults(const PlanDraft& draft)
+{
+    const auto setsFaults = [](const VariantDraft& variant) { return variant.settings.contains("faults"); };
+    return !draft.common().faults.empty() || std::ranges::any_of(draft.variants, setsFaults);
+}
+
+/// Makes the runs of a search end at the target, unless what happens after it counts too.
+Result<void> endSearchAtTarget(PlanDraft& draft)
+{
+    const Scenario& common = draft.common();
+    const bool isSearchInTraining = draft.plan.searches && common.workload == Workload::training;
+    const bool hasBudgets = !draft.file.value("match_traffic", Json::array()).empty();
+    if (!isSearchInTraining || draft.isStoredPlan() || hasFaults(draft) || hasBudgets) {
+        return {};
+    }
+    return draft.changeCommon({"stop.target_accuracy=" + Json(common.effectiveTargetAccuracy()).dump()});
+}
+
 /// Makes runs with faults go on past their target accuracy, because a later fault can take it away again.
 Result<void> runThroughFaults(PlanDraft& draft)
 {
     const StopSpec& stop = draft.common().stop;
-    const auto setsFaults = [](const VariantDraft& variant) { return variant.settings.contains("faults"); };
-    const bool hasFaults = !draft.common().faults.empty() || std::ranges::any_of(draft.variants, setsFaults);
     const bool hasOtherEnd = stop.seconds > 0.0 || stop.epochs > 0.0 || stop.steps > 0;
-    if (draft.isStoredPlan() || !hasFaults || !hasOtherEnd || stop.targetAccuracy == 0.0) {
+    if (draft.isStoredPlan() || !hasFaults(draft) || !hasOtherEnd || stop.targetAccuracy == 0.0) {
         return {};
     }
     return draft.changeCommon({"evaluation.goal=" + Json(stop.targetAccuracy).dump(), "stop.target_accuracy=0"});
@@ -153,6 +169,7 @@ Result<void> matchTraffic(PlanDraft& draft)
 
 Result<void> settleLimits(PlanDraft& draft)
 {
+    GOSSIP_TRY(endSearchAtTarget(draft));
     GOSSIP_TRY(runThroughFaults(draft));
     GOSSIP_TRY(equalizeTime(draft));
     return matchTraffic(draft);

@@ -4,7 +4,6 @@
 #include "engine/compare/plan/planning.h"
 #include "engine/compare/plan/varied_keys.h"
 #include "engine/core/json/simple_values.h"
-#include "engine/scenario/keys/keys.h"
 
 #include <utility>
 
@@ -12,12 +11,24 @@ namespace gossip::compare {
 
 namespace {
 
+/// Version 3.0 stored a list of learning rates to tune with. The search takes the place of one that is not empty.
+void replaceLearningRateList(PlanDraft& draft)
+{
+    if (!draft.isStoredPlan() || !draft.file.contains("learning_rates")) {
+        return;
+    }
+    if (!draft.file["learning_rates"].empty()) {
+        draft.file["tune"] = true;
+    }
+    draft.file.erase("learning_rates");
+}
+
 Result<void> checkFileHeader(const Json& file)
 {
     GOSSIP_TRY(
         requireObject(file, "",
-                      {"schema_version", "experiment", "description", "scenario", "set", "protocols", "vary", "random",
-                       "variants", "match_traffic", "seeds", "tune", "learning_rates", "equal", "notes"}));
+                      {"schema_version", "experiment", kNetworkModelKey, "description", "scenario", "set", "protocols",
+                       "vary", "random", "variants", "match_traffic", "seeds", "tune", "equal", "notes"}));
     if (file.value("schema_version", Json(1)) != 1) {
         return notAllowed("schema_version", file["schema_version"], {"1"});
     }
@@ -85,26 +96,10 @@ Result<void> readSeeds(PlanDraft& draft)
     };
     GOSSIP_TRY_ASSIGN(draft.plan.seeds, readDistinctList<std::uint64_t>(draft.file, "seeds", readSeed));
     if (draft.plan.seeds.empty()) {
-        for (std::size_t i = 0; i < kDefaultSeedCount; ++i) {
+        const std::size_t count = draft.plan.searches ? kDefaultSearchSeedCount : kDefaultSeedCount;
+        for (std::size_t i = 0; i < count; ++i) {
             draft.plan.seeds.push_back((draft.common().seed + i) % (std::uint64_t(kMaxSafeInteger) + 1));
         }
-    }
-    return {};
-}
-
-/// Reads how the variants are tuned. Tuning needs a validation set, so a scenario without one gets one.
-Result<void> readTuning(PlanDraft& draft)
-{
-    const auto readRate = [](const Json& rate, const std::string& path) {
-        const FieldInfo& range = scenario::findKey(kLearningRateKey)->info;
-        return readNumber(rate, path, range.minimum, range.maximum);
-    };
-    ComparisonPlan& plan = draft.plan;
-    GOSSIP_TRY_ASSIGN(plan.learningRates, readDistinctList<double>(draft.file, "learning_rates", readRate));
-    GOSSIP_TRY_ASSIGN(const bool tunes, readBoolean(draft.file.value("tune", Json(false)), "tune"));
-    plan.searches = tunes && plan.learningRates.empty();
-    if (plan.tunes() && draft.common().dataset.split.validationShare <= 0.0) {
-        return draft.changeCommon({"dataset.split.validation_share=" + Json(kDefaultValidationShare).dump()});
     }
     return {};
 }
@@ -194,10 +189,11 @@ Result<void> multiplyByVariedValues(PlanDraft& draft)
 
 Result<void> readIntoDraft(PlanDraft& draft, const ScenarioResolver& resolver)
 {
+    replaceLearningRateList(draft);
     GOSSIP_TRY(checkFileHeader(draft.file));
     GOSSIP_TRY(readCommonScenario(draft, resolver));
+    GOSSIP_TRY_ASSIGN(draft.plan.searches, readBoolean(draft.file.value("tune", Json(false)), "tune"));
     GOSSIP_TRY(readSeeds(draft));
-    GOSSIP_TRY(readTuning(draft));
     GOSSIP_TRY(readListedVariants(draft));
     GOSSIP_TRY(multiplyByProtocols(draft));
     return multiplyByVariedValues(draft);

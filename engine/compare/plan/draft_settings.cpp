@@ -50,7 +50,7 @@ Result<void> normalizeVariantSettings(PlanDraft& draft, VariantDraft& variant)
     Json kept{{"protocol.id", variant.protocol}};
     for (const auto& item : variant.settings.items()) {
         const std::string key = keyOfSetting(item.key());
-        const bool isSetByPlan = key == "seed" || (key == kLearningRateKey && draft.plan.tunes());
+        const bool isSetByPlan = key == "seed" || (key == kLearningRateKey && draft.plan.searches);
         if (isSetByPlan) {
             return setInTwoWays(key);
         }

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "engine/compare/plan/comparison_plan.h"
-#include "engine/compare/trial_result.h"
 #include "engine/core/json/json_document.h"
 #include "engine/core/spec/parameter_info.h"
 
@@ -11,14 +10,13 @@
 
 /// The steps of planning that several files share.
 ///
-/// A round is a batch of runs that can be planned without knowing each other's results. Without tuning, there is only
-/// one. With tuning (ComparisonPlan::tunes()), each variant first tries several learning rates with the first seed. A
-/// search also tries exchange rates, and goes on in further rounds around the best so far. The last round runs the
-/// other seeds with each variant's best rates.
+/// A round is a batch of runs that can be planned without knowing each other's results. Only a search has more than
+/// one.
 namespace gossip::compare {
 
-/// The validation set that a tuned comparison gets if its scenario has none, as a fraction of the training data.
-inline constexpr double kDefaultValidationShare = 0.1;
+/// A stored plan has this key since the network is modeled as TCP. The runs of one without it cannot be continued.
+inline constexpr const char* kNetworkModelKey = "network_model";
+inline constexpr const char* kNetworkModel = "tcp";
 inline constexpr const char* kLearningRateKey = "training.learning_rate";
 
 /// Returns the settings that an object such as {"network.loss": 0.1} stands for.
@@ -28,12 +26,20 @@ Settings settingsOf(const Json& values);
 /// \param values  An object with the variant's values by key, including `protocol.id`.
 Result<Scenario> variantScenario(const ScenarioDocument& document, const Json& values);
 
-/// Adds the runs of the first round to a plan that has its variants and seeds, and sets its first scenario.
-Result<void> addFirstRound(ComparisonPlan& plan);
+/// Returns the values by key that the variant and the search give \p run, beginning with `protocol.id`.
+Json trialValues(const ComparisonPlan& plan, const Trial& run);
 
-/// Once all tuning runs so far have ended, appends the next round: more rates to try or, if there are none, the other
-/// seeds. Returns false if it appends nothing.
-bool addTunedRound(ComparisonPlan& plan, const std::vector<TrialResult>& rows);
+/// Returns a run of `plan.variants[variant]` with the first seed, and without a name or tuned values.
+Trial untunedTrial(const ComparisonPlan& plan, std::size_t variant);
+
+/// See Trial::name.
+std::string trialName(const ComparisonPlan& plan, const Trial& run);
+
+/// Names \p run and appends it.
+void addTrial(ComparisonPlan& plan, Trial run);
+
+/// Replaces the runs of a plan that has its variants and seeds by the first round, and sets its first scenario.
+Result<void> planFirstRound(ComparisonPlan& plan);
 
 /// A scenario can give "measure" as its step time, to have it timed on this PC. Each run would then get a different
 /// value, so this returns \p plan with the step time of \p measured for all of them.
@@ -41,6 +47,9 @@ Result<ComparisonPlan> withMeasuredSettings(const ComparisonPlan& plan, const Sc
 
 /// Returns the description of exchangeRateKey(), or null if \p protocol has none.
 const ParameterInfo* exchangeRateParameter(const std::string& protocol);
+
+/// Returns the description of TunedValues::coupling, or null if \p protocol has none.
+const ParameterInfo* couplingParameter(const std::string& protocol);
 
 /// Returns the steps of all workers that stop.steps and stop.epochs allow, or infinity if that is unknown.
 double stepLimit(const Scenario& scenario, const DatasetPtr& data);
@@ -58,7 +67,7 @@ double roundedToDigits(double value, int digits);
 /// \param data  Null for workloads without data.
 Result<double> rateForTraffic(Scenario scenario, const DatasetPtr& data, double budget);
 
-/// Returns the name of a variant in all results, such as "GoSGD, Message loss 10 %".
+/// Returns the name of a variant in all results, such as "GoSGD, Latency 20 ms".
 LocalizedText variantName(const ComparisonPlan& plan, const Variant& variant);
 
 /// Returns a JSON value as it is shown in tables: strings lose their quotation marks, and a rule becomes its label.

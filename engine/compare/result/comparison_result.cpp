@@ -3,7 +3,10 @@
 
 #include "engine/compare/plan/planning.h"
 #include "engine/compare/result/measurement.h"
+#include "engine/compare/result/recommendation.h"
+#include "engine/compare/result/sweep.h"
 #include "engine/compare/result/verdict.h"
+#include "engine/compare/trial_metrics.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/joined_texts.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
@@ -87,7 +90,7 @@ bool isDistinguishingValue(const ComparisonPlan& plan, const Variant& variant, s
     });
 }
 
-/// Returns a key with its value as a part of the name of a variant of \p protocol, such as "Message loss 10 %".
+/// Returns a key with its value as a part of the name of a variant of \p protocol, such as "Latency 20 ms".
 LocalizedText settingInName(const std::string& protocol, const std::string& key, const std::string& json)
 {
     const LocalizedText label =
@@ -96,8 +99,9 @@ LocalizedText settingInName(const std::string& protocol, const std::string& key,
 }
 
 /// Names a variant by what distinguishes it from the others, apart from its traffic budget.
-/// \param namesNetwork  If false, the network's settings are left out too.
-LocalizedText seriesName(const ComparisonPlan& plan, const Variant& variant, bool namesNetwork)
+/// \param omittedKeys  Indices into `plan.keys` that are left out too.
+LocalizedText seriesName(const ComparisonPlan& plan, const Variant& variant,
+                         const std::vector<std::size_t>& omittedKeys)
 {
     const TextArgument protocol = translatable(findProtocol(variant.protocol)->label);
     LocalizedText name;
@@ -113,9 +117,9 @@ LocalizedText seriesName(const ComparisonPlan& plan, const Variant& variant, boo
     }
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
         const std::string& key = plan.keys[i];
-        const bool isOmittedNetwork = !namesNetwork && key.starts_with("network.");
+        const bool isOmitted = std::ranges::count(omittedKeys, i) > 0;
         const bool followsFromBudget = variant.trafficBudget > 0.0 && key == exchangeRateKey(variant.protocol);
-        if (!isOmittedNetwork && !followsFromBudget && isDistinguishingValue(plan, variant, i)) {
+        if (!isOmitted && !followsFromBudget && isDistinguishingValue(plan, variant, i)) {
             name = joinedName(name, settingInName(variant.protocol, key, variant.values[i]));
         }
     }
@@ -149,23 +153,6 @@ std::optional<Estimate> meanOverSeeds(const SeedValues& values, double maximum =
         estimate.interval->high = std::min(maximum, estimate.interval->high);
     }
     return estimate;
-}
-
-/// Returns the mean of \p metric over the second half of a run, or nullopt if it has no values there or has failed.
-std::optional<double> meanOfLastHalf(double CurvePoint::*metric, const TrialResult& row)
-{
-    double sum = 0.0;
-    int count = 0;
-    for (const CurvePoint& point : row.curve) {
-        if (point.timeS >= row.curve.back().timeS / 2.0 && std::isfinite(point.*metric)) {
-            sum += point.*metric;
-            ++count;
-        }
-    }
-    if (count == 0 || row.outcome == RunState::failed) {
-        return std::nullopt;
-    }
-    return sum / count;
 }
 
 /// Reads how the score of each run depends on the single test samples.
@@ -250,25 +237,28 @@ double timeToAccuracy(const std::vector<CurvePoint>& evaluations, double accurac
 
 /// See VariantResult::timesToAccuracy. The accuracies are evenly spaced below \p target, and those that every run has
 /// from the start are left out. Some run must have reached the target.
-std::vector<std::array<double, 2>> meanTimesToAccuracy(const VariantResult& variant, double target)
+std::vector<TimeToAccuracy> meanTimesToAccuracy(const VariantResult& variant, double target)
 {
     // The number of levels only sets how finely the chart draws the line.
     constexpr int kLevels = 18;
-    std::vector<std::array<double, 2>> points(kLevels);
-    for (std::vector<CurvePoint> run : variant.curves) {
+    std::vector<std::vector<CurvePoint>> runs = variant.curves;
+    for (std::vector<CurvePoint>& run : runs) {
         std::erase_if(run, [](const CurvePoint& point) { return !std::isfinite(point.accuracy); });
-        if (run.empty()) {
-            continue;
+    }
+    std::erase_if(runs, [](const std::vector<CurvePoint>& run) { return run.empty(); });
+    std::vector<TimeToAccuracy> times;
+    for (int level = 0; level < kLevels; ++level) {
+        const double accuracy = target * double(level) / kLevels;
+        SeedValues timesS;
+        for (std::size_t run = 0; run < runs.size(); ++run) {
+            timesS[run] = timeToAccuracy(runs[run], accuracy);
         }
-        for (std::size_t i = 0; i < points.size(); ++i) {
-            auto& [meanTimeS, accuracy] = points[i];
-            accuracy = target * double(i) / kLevels;
-            meanTimeS += timeToAccuracy(run, accuracy) / variant.runs;
+        if (const std::optional<Estimate> timeS = meanOverSeeds(timesS); timeS && timeS->mean > 0.0) {
+            times.push_back({*timeS, accuracy});
         }
     }
-    std::erase_if(points, [](const auto& point) { return point.front() <= 0.0; });
-    points.push_back({variant.timeToTargetS->mean, target});
-    return points;
+    times.push_back({*variant.timeToTargetS, target});
+    return times;
 }
 
 /// Returns when the output model of \p row first met \p target in two evaluations in a row.
@@ -369,31 +359,29 @@ void measureTarget(const ComparisonPlan& plan, const VariantRows& rows, VariantR
     }
 }
 
-/// Returns the result of the variant whose runs are \p chosen, and fills \p evidence with the values behind it.
-VariantResult measureVariant(const ComparisonOutcome& outcome, const ChosenTrials& chosen, const std::string& folder,
-                             bool crossesNetworks, VariantEvidence& evidence)
+/// Returns the result of \p rows, which are runs like \p firstRun, and fills \p evidence with the values behind it.
+/// \param comparison  Supplies the plan, and the keys that the names leave out.
+VariantResult measureVariant(const ComparisonResult& comparison, const Trial& firstRun, const VariantRows& rows,
+                             const std::string& folder, VariantEvidence& evidence)
 {
-    const ComparisonPlan& plan = outcome.plan;
+    const ComparisonPlan& plan = comparison.plan;
     VariantResult result;
-    result.firstRun = plan.runs[chosen.runs.front()];
-    result.variant = plan.variants[result.firstRun.variant];
-    result.series = seriesName(plan, result.variant, !crossesNetworks);
+    result.firstRun = firstRun;
+    result.variant = plan.variants[firstRun.variant];
     result.name = compare::variantName(plan, result.variant);
-    VariantRows rows;
-    for (const TrialResult& row : outcome.rows) {
-        if (std::ranges::count(chosen.runs, row.run) > 0) {
-            rows.push_back(&row);
-            result.curves.push_back(row.curve);
-            if (row.timeToTargetS) {
-                ++result.reached;
-            }
+    result.series = seriesName(plan, result.variant, comparison.networkKeys);
+    result.line = comparison.sweptKey ? seriesName(plan, result.variant, {*comparison.sweptKey}) : result.series;
+    for (const TrialResult* row : rows) {
+        result.curves.push_back(row->curve);
+        if (row->timeToTargetS) {
+            ++result.reached;
         }
     }
     result.runs = int(rows.size());
-    evidence.distances = valuesBySeed(rows, std::bind_front(meanOfLastHalf, &CurvePoint::consensusDistance));
+    evidence.distances = valuesBySeed(rows, std::bind_front(compare::meanOfLastHalf, &CurvePoint::consensusDistance));
     result.consensusDistance = meanOverSeeds(evidence.distances);
     if (plan.firstScenario.workload == Workload::averaging) {
-        evidence.distances = valuesBySeed(rows, std::bind_front(meanOfLastHalf, &CurvePoint::averagingError));
+        evidence.distances = valuesBySeed(rows, std::bind_front(compare::meanOfLastHalf, &CurvePoint::averagingError));
         result.averagingError = meanOverSeeds(evidence.distances);
     }
     result.lowestScore = meanOverSeeds(valuesBySeed(rows, &TrialResult::lowestLocalScore), 1.0);
@@ -415,6 +403,70 @@ VariantResult measureVariant(const ComparisonOutcome& outcome, const ChosenTrial
         }
     }
     return result;
+}
+
+/// Returns the ended runs that differ from \p firstRun only in their seed, and are no tuning runs.
+VariantRows rowsLike(const ComparisonOutcome& outcome, const Trial& firstRun)
+{
+    VariantRows rows;
+    for (const TrialResult& row : outcome.rows) {
+        const Trial& run = outcome.plan.runs[row.run];
+        if (!run.isTuning && run.variant == firstRun.variant && run.tuned == firstRun.tuned) {
+            rows.push_back(&row);
+        }
+    }
+    return rows;
+}
+
+/// Sets the variants of a comparison without a search. Returns the values behind each.
+std::vector<VariantEvidence> measureVariants(ComparisonResult& result, const ComparisonOutcome& outcome,
+                                             const std::string& folder)
+{
+    const ComparisonPlan& plan = outcome.plan;
+    std::vector<VariantEvidence> evidence(plan.variants.size());
+    for (std::size_t i = 0; i < plan.variants.size(); ++i) {
+        // A tuned comparison of version 3.0 that was stopped early may have no run of a variant.
+        const auto found = std::ranges::find(plan.runs, i, &Trial::variant);
+        const Trial firstRun = found != plan.runs.end() ? *found : compare::untunedTrial(plan, i);
+        result.variants.push_back(measureVariant(result, firstRun, rowsLike(outcome, firstRun), folder, evidence[i]));
+    }
+    return evidence;
+}
+
+/// Sets the points of a search. Returns the values behind each.
+std::vector<VariantEvidence> measurePoints(ComparisonResult& result, const ComparisonOutcome& outcome,
+                                           const std::string& folder)
+{
+    std::vector<VariantEvidence> evidence;
+    for (const Trial& run : outcome.plan.runs) {
+        if (run.isTuning || run.seed != outcome.plan.seeds.front()) {
+            continue;
+        }
+        VariantRows rows = rowsLike(outcome, run);
+        if (rows.size() < outcome.plan.seeds.size()) {
+            rows.clear();
+        }
+        result.points.push_back(measureVariant(result, run, rows, folder, evidence.emplace_back()));
+    }
+    return evidence;
+}
+
+/// Makes each variant of a search its recommended point. Returns the values behind each.
+std::vector<VariantEvidence> adoptRecommendedPoints(ComparisonResult& result,
+                                                    const std::vector<VariantEvidence>& pointEvidence)
+{
+    std::vector<VariantEvidence> evidence(result.plan.variants.size());
+    for (std::size_t i = 0; i < evidence.size(); ++i) {
+        result.variants.push_back(measureVariant(result, compare::untunedTrial(result.plan, i), {}, {}, evidence[i]));
+    }
+    for (std::size_t i = 0; i < result.points.size(); ++i) {
+        const VariantResult& point = result.points[i];
+        if (result.isRecommended(point)) {
+            result.variants[point.firstRun.variant] = point;
+            evidence[point.firstRun.variant] = pointEvidence[i];
+        }
+    }
+    return evidence;
 }
 
 /// Returns the variants that compete, the best first: those with a result and the largest traffic budget. If the
@@ -488,11 +540,55 @@ void addAveragedModelNote(ComparisonResult& result, const std::vector<VariantEvi
     }
 }
 
+/// See ComparisonResult::ranksByTime. While a search goes on, any of its points counts.
+bool isRankedByTime(const ComparisonResult& result)
+{
+    // A target that the untrained model meets says nothing about speed.
+    const auto takesTime = [](const VariantResult& variant) {
+        return variant.timeToKeptTargetS().value_or(Estimate()).mean > 0.0;
+    };
+    if (!result.isComplete && std::ranges::any_of(result.points, takesTime)) {
+        return true;
+    }
+    return result.leader && takesTime(result.variants[*result.leader]);
+}
+
+LocalizedText undecidedVerdict(const ComparisonOutcome& outcome)
+{
+    return {outcome.plan.searches ? GOSSIP_TEXT("Nothing is decided yet: %1 of about %2 runs have finished.")
+                                  : GOSSIP_TEXT("Nothing is decided yet: %1 of %2 runs have finished."),
+            {std::to_string(outcome.rows.size()), std::to_string(outcome.plan.totalRuns)}};
+}
+
+/// Sets the verdict of a complete comparison, and what goes with it.
+void decide(ComparisonResult& result, const std::vector<VariantEvidence>& evidence,
+            const std::vector<VariantEvidence>& pointEvidence)
+{
+    const compare::Verdict verdict = compare::verdictOf(result, evidence);
+    result.hasWinner = verdict.hasWinner;
+    result.verdict = verdict.text;
+    if (!result.leader) {
+        return;
+    }
+    if (result.plan.searches && compare::shareTestSet(result, evidence)) {
+        const compare::Recommendation advice = compare::recommendationOf(result, evidence, pointEvidence);
+        result.recommended = advice.variant;
+        result.verdict = advice.headline;
+        result.explanation = advice.explanation;
+    } else {
+        result.explanation = compare::bandwidthAdvice(result);
+    }
+    const LocalizedText condition = verdictCondition(result);
+    if (!condition.text.empty()) {
+        result.verdict = {GOSSIP_TEXT("%1 — %2"), {condition, result.verdict}};
+    }
+}
+
 }  // namespace
 
 LocalizedText compare::variantName(const ComparisonPlan& plan, const Variant& variant)
 {
-    const LocalizedText series = seriesName(plan, variant, true);
+    const LocalizedText series = seriesName(plan, variant, {});
     return variant.trafficBudget > 0.0 ? joinedName(series, formatBytes(variant.trafficBudget)) : series;
 }
 
@@ -514,6 +610,41 @@ std::optional<Estimate> ComparisonResult::rankedValueOf(const VariantResult& var
     return ranksByTime ? variant.timeToKeptTargetS() : qualityOf(variant);
 }
 
+const std::optional<Estimate>& ComparisonResult::trafficOf(const VariantResult& variant) const
+{
+    return ranksByTime ? variant.bytesToTarget : variant.bytesSent;
+}
+
+std::vector<std::size_t> ComparisonResult::pointsOf(std::size_t variant) const
+{
+    std::vector<std::size_t> own;
+    for (std::size_t i = 0; i < points.size(); ++i) {
+        if (points[i].firstRun.variant == variant && points[i].runs > 0) {
+            own.push_back(i);
+        }
+    }
+    std::ranges::sort(own, {}, [this](std::size_t i) { return points[i].firstRun.tuned.exchangeRate; });
+    const ParameterInfo* rate = compare::exchangeRateParameter(plan.variants[variant].protocol);
+    const bool isPeriod = rate != nullptr && rate->integer;
+    if (isPeriod) {
+        std::ranges::reverse(own);
+    }
+    return own;
+}
+
+bool ComparisonResult::isRecommended(const VariantResult& point) const
+{
+    return plan.recommended[point.firstRun.variant] == point.firstRun.tuned;
+}
+
+std::vector<LocalizedText> ComparisonResult::headline() const
+{
+    if (explanation.text.empty()) {
+        return {verdict};
+    }
+    return {verdict, explanation};
+}
+
 bool ComparisonResult::matchesTraffic() const
 {
     return std::ranges::any_of(plan.variants, [](const Variant& variant) { return variant.trafficBudget > 0.0; });
@@ -525,39 +656,28 @@ ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::s
     result.plan = outcome.plan;
     result.isComplete = outcome.isComplete;
     result.networkKeys = crossedNetworkKeys(outcome.plan);
+    result.sweptKey = compare::sweptKeyOf(outcome.plan);
+    std::vector<VariantEvidence> pointEvidence;
     std::vector<VariantEvidence> evidence;
-    for (const ChosenTrials& chosen : chosenTrials(outcome.plan, outcome.rows)) {
-        result.variants.push_back(
-            measureVariant(outcome, chosen, folder, !result.networkKeys.empty(), evidence.emplace_back()));
+    if (outcome.plan.searches) {
+        pointEvidence = measurePoints(result, outcome, folder);
+        evidence = adoptRecommendedPoints(result, pointEvidence);
+    } else {
+        evidence = measureVariants(result, outcome, folder);
     }
-    const std::vector<std::size_t> order = rankedVariants(result);
-    if (!order.empty()) {
-        result.leader = order.front();
-        // A target that the untrained model meets says nothing about speed.
-        result.ranksByTime = result.variants[order.front()].timeToKeptTargetS().value_or(Estimate()).mean > 0.0;
+    result.ranking = rankedVariants(result);
+    if (!result.ranking.empty()) {
+        result.leader = result.ranking.front();
     }
+    result.ranksByTime = isRankedByTime(result);
     result.notes = outcome.plan.notes;
     addAveragedModelNote(result, evidence);
-    if (!result.isComplete) {
-        result.verdict = {GOSSIP_TEXT("Nothing is decided yet: %1 of %2 runs have finished."),
-                          {std::to_string(outcome.rows.size()), std::to_string(outcome.plan.totalRuns)}};
-        return result;
-    }
-    const compare::Verdict verdict = compare::verdictOf(result, order, evidence);
-    result.hasWinner = verdict.hasWinner;
-    result.verdict = verdict.text;
-    if (result.leader) {
-        const LocalizedText condition = verdictCondition(result);
-        if (!condition.text.empty()) {
-            result.verdict = {GOSSIP_TEXT("%1 — %2"), {condition, verdict.text}};
-        }
+    if (result.isComplete) {
+        decide(result, evidence, pointEvidence);
+    } else {
+        result.verdict = undecidedVerdict(outcome);
     }
     return result;
-}
-
-Settings settingsOfPoint(const ComparisonResult& /*result*/, int /*item*/)
-{
-    return {};
 }
 
 LocalizedText targetText(const VariantResult& variant, const LocalizedText& amount)

@@ -6,7 +6,6 @@
 #include "engine/learning/scores/statistics.h"
 #include "engine/run/metrics/ranking.h"
 
-#include <array>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -16,13 +15,20 @@
 /// all show this one value; resources/docs/comparisons.md defines its numbers.
 namespace gossip {
 
-/// One variant, as means over its finished runs. A metric is nullopt unless all of them have it. Scores are fractions
-/// in the scenario's `evaluation.metric`.
+/// When the runs of a variant had an accuracy.
+struct TimeToAccuracy {
+    Estimate timeS;
+    double accuracy = 0.0;
+};
+
+/// One variant, or one point of a search, as means over its finished runs. A metric is nullopt unless all of them have
+/// it. Scores are fractions in the scenario's `evaluation.metric`.
 struct VariantResult {
     Variant variant;
-    LocalizedText name;          ///< Such as "GoSGD, Message loss 10 %". It includes the traffic budget.
+    LocalizedText name;          ///< Such as "GoSGD, Latency 20 ms". It includes the traffic budget.
     LocalizedText series;        ///< The name without the traffic budget and ComparisonResult::networkKeys.
-    Trial firstRun;              ///< With tuning, it has the chosen rates.
+    LocalizedText line;          ///< The name without the traffic budget and ComparisonResult::sweptKey.
+    Trial firstRun;              ///< In a search, it has the tuned values.
     int runs = 0;                ///< Number of its runs that have ended.
     int reached = 0;             ///< Number of runs that reached the target accuracy.
     bool hasLostTarget = false;  ///< True if those runs ended clearly below the target on average.
@@ -43,9 +49,9 @@ struct VariantResult {
     std::optional<Estimate> timeToTargetS;
     /// The same for the average of the workers' models, if it reached the target in every run.
     std::optional<Estimate> averagedTimeToTargetS;
-    /// Pairs of the mean seconds to an accuracy and that accuracy. Unlike the mean accuracy at each time, they meet the
-    /// target at `timeToTargetS`, where they end. Empty if no run reached the target.
-    std::vector<std::array<double, 2>> timesToAccuracy;
+    /// By rising accuracy. Unlike the mean accuracy at each time, they meet the target at `timeToTargetS`, where they
+    /// end. Empty if no run reached the target.
+    std::vector<TimeToAccuracy> timesToAccuracy;
     double resolutionS = 0.0;  ///< Of the mean time to the target, which every further seed makes finer.
     std::vector<std::vector<CurvePoint>> curves;  ///< One per run.
     std::vector<LocalizedText> warnings;          ///< Whole sentences that name the variant.
@@ -68,14 +74,23 @@ struct VariantResult {
 /// A comparison as far as it has run.
 struct ComparisonResult {
     ComparisonPlan plan;
-    std::vector<VariantResult> variants;  ///< In the order of the plan.
+    /// In the order of the plan. In a search, each is its recommended point, and has no runs until that is measured.
+    std::vector<VariantResult> variants;
+    /// Only in a search: the points that are planned so far, each without runs until all of them have ended. Later
+    /// results of the same search only append to this list.
+    std::vector<VariantResult> points;
     bool isComplete = false;
     /// True if a competing variant reached the target and kept it. Otherwise qualityOf() ranks the variants.
     bool ranksByTime = false;
     /// If each of several protocols runs on each of several networks, these indices into `plan.keys` describe them.
     std::vector<std::size_t> networkKeys;
-    LocalizedText verdict;              ///< It gives a factor only if there is a winner.
-    std::optional<std::size_t> leader;  ///< The variant with the best mean among those that compete.
+    /// The index into `plan.keys` of the only key that is varied, if its values are numbers.
+    std::optional<std::size_t> sweptKey;
+    LocalizedText verdict;                   ///< It gives a factor only if there is a winner.
+    LocalizedText explanation;               ///< A sentence that adds to the verdict. It may be empty.
+    std::vector<std::size_t> ranking;        ///< The variants that compete, the best first.
+    std::optional<std::size_t> leader;       ///< The first of `ranking`.
+    std::optional<std::size_t> recommended;  ///< The variant that a complete search advises to use.
     bool hasWinner = false;  ///< True if the leader has no warning and is significantly better than all its rivals.
     std::vector<LocalizedText> notes;  ///< Those of the plan, and those that follow from the results.
 
@@ -84,6 +99,19 @@ struct ComparisonResult {
     [[nodiscard]] const std::optional<Estimate>& qualityOf(const VariantResult& variant) const;
     /// Returns the time or the quality of \p variant, whichever ranks the variants.
     [[nodiscard]] std::optional<Estimate> rankedValueOf(const VariantResult& variant) const;
+    /// Returns the traffic that goes with rankedValueOf(): that to the target, or that of the whole runs.
+    [[nodiscard]] const std::optional<Estimate>& trafficOf(const VariantResult& variant) const;
+    /// Returns the value of `sweptKey`, which must be set, or nullopt if \p variant has no use for that key. An
+    /// unlimited bandwidth is infinite.
+    [[nodiscard]] std::optional<double> sweptValueOf(const VariantResult& variant) const;
+    /// Returns the indices of the variants, grouped by VariantResult::line.
+    [[nodiscard]] std::vector<std::vector<std::size_t>> lines() const;
+    /// Returns the indices of the measured points of a variant, from its lowest to its highest exchange rate.
+    [[nodiscard]] std::vector<std::size_t> pointsOf(std::size_t variant) const;
+    /// Returns true if \p point is the recommended one of its variant.
+    [[nodiscard]] bool isRecommended(const VariantResult& point) const;
+    /// Returns the verdict and, if there is one, the explanation.
+    [[nodiscard]] std::vector<LocalizedText> headline() const;
     /// Returns true if any variant has a traffic budget.
     [[nodiscard]] bool matchesTraffic() const;
 };
@@ -95,6 +123,12 @@ ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::s
 /// Returns the settings ("key=value") that give the Lab's scenario the protocol and tuned values of a point
 /// (Marker::item), or of the overall recommendation if \p item is -1. Empty if there is none yet.
 Settings settingsOfPoint(const ComparisonResult& result, int item);
+
+/// Returns the tuned exchange rate of \p run in short form, such as "p = 10 %".
+std::optional<LocalizedText> exchangeRateLabel(const Trial& run);
+
+/// Returns all tuned values of \p run, such as "τ = 10, α = 0.5, learning rate 0.4".
+std::optional<LocalizedText> tunedValuesLabel(const Trial& run);
 
 /// Qualifies the time or traffic \p amount that \p variant needed for the target, if some or all of its runs missed
 /// or lost that.
@@ -109,10 +143,11 @@ std::string formatTimeToTarget(const VariantResult& variant);
 /// Formats a mean with its interval, if it has one: "83.5 (81.9–85.0)".
 std::string formatEstimate(const Estimate& estimate, std::string (*format)(double));
 
-/// Returns the contents of comparison.csv, which has one row per variant.
+/// Returns the contents of comparison.csv, which has one row per variant or, in a search, per point.
 std::string comparisonCsv(const ComparisonResult& result);
 
-/// Returns the verdict and the rows of comparisonCsv() as JSON. Each row also has its `times_to_accuracy`.
+/// Returns the verdict, the variants and the points as JSON. Each is a row as in comparisonCsv(), with its
+/// `times_to_accuracy` and the `settings` that give the scenario its values.
 std::string comparisonJson(const ComparisonResult& result);
 
 }  // namespace gossip

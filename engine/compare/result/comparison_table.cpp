@@ -5,6 +5,8 @@
 #include "engine/core/text/csv_header.h"
 #include "engine/run/folder/csv_builder.h"
 
+#include <algorithm>
+
 namespace gossip {
 
 namespace {
@@ -17,6 +19,16 @@ Json variedValueCell(const std::string& key, const std::string& json)
     }
     const Json value = Json::parse(json);
     return value.is_string() ? Json(compare::valueText(key, json)) : value;
+}
+
+Json numberOrNull(std::optional<double> value)
+{
+    return value ? Json(*value) : Json();
+}
+
+bool hasTunedValues(const ComparisonPlan& plan)
+{
+    return std::ranges::any_of(plan.runs, [](const Trial& run) { return run.tuned != TunedValues(); });
 }
 
 /// Adds the columns \p name, \p name_low and \p name_high to \p row.
@@ -44,11 +56,12 @@ Json variantRowJson(const ComparisonPlan& plan, const VariantResult& result)
     for (std::size_t i = 0; i < result.variant.values.size(); ++i) {
         row[plan.keys[i]] = variedValueCell(plan.keys[i], result.variant.values[i]);
     }
-    if (result.firstRun.learningRate) {
-        row[compare::kLearningRateKey] = *result.firstRun.learningRate;
-    }
-    if (plan.searches) {
-        row["exchange_rate"] = result.firstRun.exchangeRate ? Json(*result.firstRun.exchangeRate) : Json();
+    if (hasTunedValues(plan)) {
+        const Trial& run = result.firstRun;
+        row["recommended"] = int(!plan.searches || plan.recommended[run.variant] == run.tuned);
+        row[compare::kLearningRateKey] = numberOrNull(run.tuned.learningRate);
+        row["exchange_rate"] = numberOrNull(run.tuned.exchangeRate);
+        row["coupling"] = numberOrNull(run.tuned.coupling);
     }
     row["traffic_budget"] =
         result.variant.trafficBudget > 0.0 ? Json(std::uint64_t(result.variant.trafficBudget)) : Json();
@@ -85,6 +98,30 @@ std::string csvCellText(const Json& value)
     return value.is_string() ? value.get<std::string>() : value.dump();
 }
 
+/// Returns the measured points of a search, variant by variant.
+std::vector<const VariantResult*> measuredPoints(const ComparisonResult& result)
+{
+    std::vector<const VariantResult*> points;
+    for (std::size_t variant = 0; variant < result.variants.size(); ++variant) {
+        for (const std::size_t point : result.pointsOf(variant)) {
+            points.push_back(&result.points[point]);
+        }
+    }
+    return points;
+}
+
+/// Returns variantRowJson() with the lists that a table cannot hold.
+Json variantJson(const ComparisonPlan& plan, const VariantResult& variant)
+{
+    Json row = variantRowJson(plan, variant);
+    row["settings"] = compare::settingsOf(compare::trialValues(plan, variant.firstRun));
+    row["times_to_accuracy"] = Json::array();
+    for (const auto& [timeS, accuracy] : variant.timesToAccuracy) {
+        row["times_to_accuracy"].push_back({timeS.mean, accuracy});
+    }
+    return row;
+}
+
 }  // namespace
 
 std::string comparisonCsv(const ComparisonResult& result)
@@ -95,9 +132,15 @@ std::string comparisonCsv(const ComparisonResult& result)
     for (const auto& column : header.items()) {
         columns.push_back(column.key());
     }
+    std::vector<const VariantResult*> rows = measuredPoints(result);
+    if (!result.plan.searches) {
+        for (const VariantResult& variant : result.variants) {
+            rows.push_back(&variant);
+        }
+    }
     CsvBuilder csv;
-    for (const VariantResult& variant : result.variants) {
-        for (const Json& value : variantRowJson(result.plan, variant)) {
+    for (const VariantResult* row : rows) {
+        for (const Json& value : variantRowJson(result.plan, *row)) {
             csv.field(csvCellText(value));
         }
         csv.endLine();
@@ -110,13 +153,20 @@ std::string comparisonJson(const ComparisonResult& result)
     Json document{{"schema_version", 1},
                   {"is_complete", result.isComplete},
                   {"verdict", result.verdict.str()},
+                  {"explanation", result.explanation.str()},
                   {"best", result.hasWinner ? Json(result.variants[*result.leader].name.str()) : Json()},
                   {"notes", Json::array()},
                   {"seeds", result.plan.seeds},
                   {"variants", Json::array()}};
     for (const VariantResult& variant : result.variants) {
-        document["variants"].push_back(variantRowJson(result.plan, variant));
-        document["variants"].back()["times_to_accuracy"] = variant.timesToAccuracy;
+        document["variants"].push_back(variantJson(result.plan, variant));
+    }
+    if (result.plan.searches) {
+        document["recommended"] = result.recommended ? Json(result.variants[*result.recommended].name.str()) : Json();
+        document["points"] = Json::array();
+        for (const VariantResult* point : measuredPoints(result)) {
+            document["points"].push_back(variantJson(result.plan, *point));
+        }
     }
     for (const LocalizedText& note : result.notes) {
         document["notes"].push_back(note.str());

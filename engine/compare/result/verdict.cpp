@@ -11,48 +11,39 @@ namespace gossip::compare {
 
 namespace {
 
-/// Returns the logarithm of the ratio of two positive mean times, with its interval by the delta method over the paired
-/// seeds.
-Difference logTimeRatio(const VariantEvidence& slower, const VariantEvidence& faster)
-{
-    // Around the mean m, log(t) is about log(m) + t / m - 1. The mean of these values is exactly log(m), so a paired
-    // t test on them tests the ratio of the means, and not the mean of the ratios.
-    const auto linearizedLogs = [](SeedValues times) {
-        const double mean = std::max(estimateMean(times).mean, 1e-9);
-        for (auto& [seed, time] : times) {
-            time = std::log(mean) + time / mean - 1.0;
-        }
-        return times;
-    };
-    // The last argument below is one evaluation interval as a logarithmic ratio. A lead of that or less never wins.
-    constexpr double kMargin = 1.001;  // A lead of exactly one evaluation must not depend on rounding.
-    return pairedDifference(linearizedLogs(slower.timesS), linearizedLogs(faster.timesS), 0.0,
-                            kMargin * std::log1p(faster.resolutionS / estimateMean(faster.timesS).mean));
-}
-
 LocalizedText twoSentences(const LocalizedText& first, const LocalizedText& second)
 {
     return {GOSSIP_TEXT("%1 %2"), {first, second}};
 }
 
+/// Returns by how much the variant with the evidence \p first is better than that with \p other.
+Difference leadOver(const ComparisonResult& result, const VariantEvidence& first, const VariantEvidence& other)
+{
+    if (result.ranksByTime) {
+        return logTimeRatio(other, first);
+    }
+    if (result.quality() == Quality::score) {
+        return differenceOverSeeds(first.scores, other.scores, first.testLabels);
+    }
+    return pairedDifference(other.distances, first.distances);
+}
+
 /// Compares the best variant with its rivals. Variants are given by their index in the result.
 class VerdictWriter {
 public:
-    VerdictWriter(const ComparisonResult& result, const std::vector<std::size_t>& order,
-                  const std::vector<VariantEvidence>& evidence)
+    VerdictWriter(const ComparisonResult& result, const std::vector<VariantEvidence>& evidence)
         : m_result(result),
-          m_order(order),
           m_evidence(evidence),
-          m_leader(order.front())
+          m_leader(*result.leader)
     {}
 
     [[nodiscard]] Verdict write() const
     {
-        if (m_order.size() == 1) {
+        if (m_result.ranking.size() == 1) {
             return {withoutRival()};
         }
-        const std::vector<std::size_t> unbeaten = unbeatenRivals();
-        const std::size_t closest = unbeaten.empty() ? m_order[1] : unbeaten.front();
+        const std::vector<std::size_t> unbeaten = rivalsTiedWithLeader(m_result, m_evidence);
+        const std::size_t closest = unbeaten.empty() ? m_result.ranking[1] : unbeaten.front();
         const std::size_t seeds = m_result.plan.seeds.size();
         if (areRunsTooShort(closest)) {
             return {noWinner({GOSSIP_TEXT("The runs are too short to name a winner"), {}}, closest)};
@@ -92,15 +83,7 @@ private:
         if (m_result.ranksByTime) {
             return {GOSSIP_TEXT("time to %1"), {target()}};
         }
-        switch (m_result.quality()) {
-        case Quality::score:
-            return {metricName(m_result.plan.firstScenario.evaluation.metric), {}};
-        case Quality::averagingError:
-            return {GOSSIP_TEXT("distance from the true mean"), {}};
-        case Quality::consensusDistance:
-            break;
-        }
-        return {GOSSIP_TEXT("consensus distance"), {}};
+        return qualityName(m_result);
     }
 
     [[nodiscard]] LocalizedText qualityText(std::size_t index) const
@@ -122,43 +105,6 @@ private:
         return own.reached < own.runs ? LocalizedText{GOSSIP_TEXT("at least %1"), {time}} : time;
     }
 
-    /// Returns by how much the leader is better than \p rival.
-    [[nodiscard]] Difference leadOver(std::size_t rival) const
-    {
-        const VariantEvidence& first = m_evidence[m_leader];
-        const VariantEvidence& other = m_evidence[rival];
-        if (m_result.ranksByTime) {
-            return logTimeRatio(other, first);
-        }
-        if (m_result.quality() == Quality::score) {
-            return differenceOverSeeds(first.scores, other.scores, first.testLabels);
-        }
-        return pairedDifference(other.distances, first.distances);
-    }
-
-    /// Returns the rivals that the leader has not been shown to beat, the best first.
-    [[nodiscard]] std::vector<std::size_t> unbeatenRivals() const
-    {
-        std::vector<std::size_t> rivals(m_order.begin() + 1, m_order.end());
-        if (m_result.ranksByTime) {  // A variant that has lost the target cannot tie with one that has kept it.
-            std::erase_if(rivals, [this](std::size_t rival) { return variant(rival).hasLostTarget; });
-        }
-        std::vector<Difference> leads;
-        for (const std::size_t rival : rivals) {
-            leads.push_back(leadOver(rival));
-        }
-        // The leader was picked after the results were seen, so every pair of variants counts as a test.
-        const std::size_t pairs = m_order.size() * (m_order.size() - 1) / 2;
-        applyHolmCorrection(leads, pairs);
-        std::vector<std::size_t> unbeaten;
-        for (std::size_t i = 0; i < rivals.size(); ++i) {
-            if (!leads[i].isSignificant || leads[i].mean <= 0.0) {
-                unbeaten.push_back(rivals[i]);
-            }
-        }
-        return unbeaten;
-    }
-
     /// Returns true if the times cannot be compared, because the leader missed the target in some runs or the runs of
     /// \p rival ended before the leader had reached it.
     [[nodiscard]] bool areRunsTooShort(std::size_t rival) const
@@ -177,10 +123,7 @@ private:
     /// Returns a sentence on the traffic of the leader and the rivals \p tied with it, if that differs clearly.
     [[nodiscard]] std::optional<LocalizedText> trafficDifference(std::vector<std::size_t> tied) const
     {
-        constexpr double kClearRatio = 1.5;
-        const auto trafficOf = [this](std::size_t index) {
-            return m_result.ranksByTime ? variant(index).bytesToTarget : variant(index).bytesSent;
-        };
+        const auto trafficOf = [this](std::size_t index) { return m_result.trafficOf(variant(index)); };
         tied.insert(tied.begin(), m_leader);
         // The traffic to a target that some runs have missed is only a lower bound.
         std::erase_if(tied, [&](std::size_t index) {
@@ -194,7 +137,7 @@ private:
         const Estimate least = *trafficOf(lightest);
         const Estimate most = *trafficOf(heaviest);
         const bool couldBeChance = least.interval && most.interval && least.interval->high >= most.interval->low;
-        if (most.mean <= kClearRatio * least.mean || couldBeChance) {
+        if (most.mean <= kClearTrafficRatio * least.mean || couldBeChance) {
             return std::nullopt;
         }
         return LocalizedText{GOSSIP_TEXT("%1 needs less traffic: %2, against %4 for %3."),
@@ -255,29 +198,84 @@ private:
     }
 
     const ComparisonResult& m_result;
-    const std::vector<std::size_t>& m_order;
     const std::vector<VariantEvidence>& m_evidence;
     const std::size_t m_leader;
 };
 
 }  // namespace
 
-Verdict verdictOf(const ComparisonResult& result, const std::vector<std::size_t>& order,
-                  const std::vector<VariantEvidence>& evidence)
+Difference logTimeRatio(const VariantEvidence& slower, const VariantEvidence& faster)
 {
-    if (order.empty()) {
+    // Around the mean m, log(t) is about log(m) + t / m - 1. The mean of these values is exactly log(m), so a paired
+    // t test on them tests the ratio of the means, and not the mean of the ratios.
+    const auto linearizedLogs = [](SeedValues times) {
+        const double mean = std::max(estimateMean(times).mean, 1e-9);
+        for (auto& [seed, time] : times) {
+            time = std::log(mean) + time / mean - 1.0;
+        }
+        return times;
+    };
+    // The last argument below is one evaluation interval as a logarithmic ratio. A lead of that or less never wins.
+    constexpr double kMargin = 1.001;  // A lead of exactly one evaluation must not depend on rounding.
+    return pairedDifference(linearizedLogs(slower.timesS), linearizedLogs(faster.timesS), 0.0,
+                            kMargin * std::log1p(faster.resolutionS / estimateMean(faster.timesS).mean));
+}
+
+LocalizedText qualityName(const ComparisonResult& result)
+{
+    switch (result.quality()) {
+    case Quality::score:
+        return {metricName(result.plan.firstScenario.evaluation.metric), {}};
+    case Quality::averagingError:
+        return {GOSSIP_TEXT("distance from the true mean"), {}};
+    case Quality::consensusDistance:
+        break;
+    }
+    return {GOSSIP_TEXT("consensus distance"), {}};
+}
+
+bool shareTestSet(const ComparisonResult& result, const std::vector<VariantEvidence>& evidence)
+{
+    return std::ranges::all_of(result.ranking, [&](std::size_t index) {
+        const VariantEvidence& first = evidence[*result.leader];
+        return evidence[index].testSet == first.testSet && evidence[index].testLabels == first.testLabels;
+    });
+}
+
+std::vector<std::size_t> rivalsTiedWithLeader(const ComparisonResult& result,
+                                              const std::vector<VariantEvidence>& evidence)
+{
+    std::vector<std::size_t> rivals(result.ranking.begin() + 1, result.ranking.end());
+    if (result.ranksByTime) {  // A variant that has lost the target cannot tie with one that has kept it.
+        std::erase_if(rivals, [&result](std::size_t rival) { return result.variants[rival].hasLostTarget; });
+    }
+    std::vector<Difference> leads;
+    for (const std::size_t rival : rivals) {
+        leads.push_back(leadOver(result, evidence[*result.leader], evidence[rival]));
+    }
+    // The leader was picked after the results were seen, so every pair of variants counts as a test.
+    const std::size_t pairs = result.ranking.size() * (result.ranking.size() - 1) / 2;
+    applyHolmCorrection(leads, pairs);
+    std::vector<std::size_t> tied;
+    for (std::size_t i = 0; i < rivals.size(); ++i) {
+        if (!leads[i].isSignificant || leads[i].mean <= 0.0) {
+            tied.push_back(rivals[i]);
+        }
+    }
+    return tied;
+}
+
+Verdict verdictOf(const ComparisonResult& result, const std::vector<VariantEvidence>& evidence)
+{
+    if (!result.leader) {
         return {{GOSSIP_TEXT("There is no verdict: no variant has a result."), {}}};
     }
-    const VariantEvidence& first = evidence[order.front()];
-    const auto hasOtherTestSet = [&](std::size_t index) {
-        return evidence[index].testSet != first.testSet || evidence[index].testLabels != first.testLabels;
-    };
-    if (std::ranges::any_of(order, hasOtherTestSet)) {
+    if (!shareTestSet(result, evidence)) {
         return {{GOSSIP_TEXT("Accuracy cannot be compared here: the models were tested on different data."), {}}};
     }
-    Verdict verdict = VerdictWriter(result, order, evidence).write();
+    Verdict verdict = VerdictWriter(result, evidence).write();
     const auto hasLostTarget = [&result](std::size_t index) { return result.variants[index].hasLostTarget; };
-    if (!result.ranksByTime && std::ranges::any_of(order, hasLostTarget)) {
+    if (!result.ranksByTime && std::ranges::any_of(result.ranking, hasLostTarget)) {
         const std::string target = formatCompactPercent(result.plan.firstScenario.effectiveTargetAccuracy());
         verdict.text = twoSentences({GOSSIP_TEXT("No variant keeps %1, so they are ranked by how they end."), {target}},
                                     verdict.text);

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/compare/search/search_space.h"
+
+#include "engine/compare/plan/planning.h"
+#include "engine/scenario/effective_settings.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace gossip::compare {
+
+namespace {
+
+/// Returns true if a search may choose the protocol's \p parameter, which is null if the protocol has none.
+bool isSearchable(const ComparisonPlan& plan, const Variant& variant, const Scenario& own,
+                  const ParameterInfo* parameter)
+{
+    if (parameter == nullptr || !hasEffect(own, "protocol." + parameter->key)) {
+        return false;
+    }
+    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+        // This matches both "protocol.<key>" and "protocol_overrides.<id>.<key>".
+        const bool isParameter = plan.keys[i].starts_with("protocol") && plan.keys[i].ends_with("." + parameter->key);
+        if (isParameter && !variant.values[i].empty()) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/// Returns the space of a protocol whose exchange \p rate has the value \p own in the scenario.
+SearchSpace ladderAround(const ParameterInfo& rate, double own)
+{
+    SearchSpace space;
+    if (rate.integer) {
+        space.ladder = {1.0, 3.0, 10.0, 30.0, 100.0, 300.0, 1000.0};
+        space.firstRung = 1;  // A period of one step is hardly ever the best.
+    } else {
+        space.ladder = {1.0, 0.3, 0.1, 0.03, 0.01, 0.003, 0.001};
+    }
+    space.lastRung = space.firstRung + 3;
+    space.isFrequency = rate.key != "density";
+    const auto distanceFromOwn = [&](std::size_t rung) { return std::abs(std::log(own / *space.ladder[rung])); };
+    space.startRung = space.firstRung;
+    for (std::size_t rung = space.firstRung; rung <= space.lastRung; ++rung) {
+        if (distanceFromOwn(rung) < distanceFromOwn(space.startRung)) {
+            space.startRung = rung;
+        }
+    }
+    space.start.exchangeRate = space.ladder[space.startRung];
+    return space;
+}
+
+void addScaledCopies(std::vector<TunedValues>& settings, const TunedValues& center,
+                     std::optional<double> TunedValues::*value, std::initializer_list<double> factors)
+{
+    if (!(center.*value)) {
+        return;
+    }
+    for (const double factor : factors) {
+        settings.emplace_back(center).*value = factor * *(center.*value);
+    }
+}
+
+}  // namespace
+
+SearchSpace searchSpaceOf(const ComparisonPlan& plan, std::size_t variant)
+{
+    // In a scenario, a coupling of 0 stands for the protocol's default, which cannot be halved or doubled.
+    constexpr double kStartCoupling = 0.25;
+    const Variant& searched = plan.variants[variant];
+    const Scenario own = *trialScenario(plan, untunedTrial(plan, variant));  // Planning has validated it.
+    SearchSpace space;
+    const ParameterInfo* rate = exchangeRateParameter(searched.protocol);
+    if (isSearchable(plan, searched, own, rate)) {
+        space = ladderAround(*rate, own.protocol.parameters.at(rate->key));
+    }
+    const ParameterInfo* coupling = couplingParameter(searched.protocol);
+    if (isSearchable(plan, searched, own, coupling)) {
+        const double given = own.protocol.parameters.at(coupling->key);
+        space.start.coupling = given > 0.0 ? given : kStartCoupling;
+    }
+    if (own.workload == Workload::training) {
+        space.start.learningRate = own.training.learningRate;
+    }
+    return space;
+}
+
+std::vector<TunedValues> neighborsOf(const TunedValues& center, bool isFarOff)
+{
+    // Powers of two scale exactly, so a step there and back arrives at the very same number.
+    std::vector<TunedValues> neighbors;
+    addScaledCopies(neighbors, center, &TunedValues::learningRate, {0.5, 2.0});
+    addScaledCopies(neighbors, center, &TunedValues::coupling, {0.5, 2.0});
+    if (isFarOff) {
+        addScaledCopies(neighbors, center, &TunedValues::learningRate, {1.0 / 64, 1.0 / 8, 8.0, 64.0});
+    }
+    return neighbors;
+}
+
+std::vector<std::uint64_t> tuningSeeds(const ComparisonPlan& plan, std::size_t count)
+{
+    // They do not follow the plan's seeds, so that adding seeds to a comparison keeps its tuning runs.
+    constexpr std::uint64_t kFirstSeed = 9001;
+    std::vector<std::uint64_t> seeds;
+    for (std::uint64_t seed = kFirstSeed; seeds.size() < count; ++seed) {
+        if (std::ranges::count(plan.seeds, seed) == 0) {
+            seeds.push_back(seed);
+        }
+    }
+    return seeds;
+}
+
+}  // namespace gossip::compare

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/compare/plan/comparison_plan.h"
+#include "engine/compare/trial_result.h"
+
+#include <cstddef>
+#include <optional>
+#include <vector>
+
+/// The search of one variant. search.h explains its words.
+namespace gossip::compare {
+
+/// What the search of one variant does next. It is over if there are no runs.
+struct SearchStep {
+    std::vector<Trial> runs;                 ///< They have no names yet.
+    std::size_t laterRuns = 0;               ///< An estimate of the runs after those. It is 0 if `runs` is empty.
+    std::optional<TunedValues> recommended;  ///< Set once no further tuning run is needed.
+};
+
+/// \param rows  One for each run of \p plan, in the same order.
+SearchStep nextSearchStep(const ComparisonPlan& plan, std::size_t variant, const std::vector<TrialResult>& rows);
+
+}  // namespace gossip::compare
