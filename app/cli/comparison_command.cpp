@@ -49,8 +49,7 @@ public:
         const std::shared_ptr<const ComparisonPlan> plan = m_comparison.plan();
         for (const TrialResult& row : rows) {
             if (m_reportedRuns.insert(row.run).second) {
-                m_status.printLine(plan->runs[row.run].name + ": " +
-                                   resultText(row, plan->firstScenario.evaluation.metric));
+                m_status.printLine(plan->runs[row.run].name + ": " + resultText(row, *plan));
             }
         }
         m_status.show(progressText(now, *plan));
@@ -75,17 +74,20 @@ private:
         return line;
     }
 
-    static std::string resultText(const TrialResult& row, Metric metric)
+    static std::string resultText(const TrialResult& row, const ComparisonPlan& plan)
     {
         if (row.outcome == RunState::failed) {
             return wasStoppedByRule(row) ? row.reason.str() : "diverged";
+        }
+        if (plan.hasLargerModel) {
+            return "idle time " + formatCompactPercent(row.waitedShare.value_or(0.0));
         }
         std::string text;
         if (row.timeToTargetS) {
             text = "target reached after " + formatFixed(*row.timeToTargetS, 1) + " s, ";
         }
         if (row.score) {
-            return text + metricName(metric) + " " + formatPercent(*row.score);
+            return text + metricName(plan.firstScenario.evaluation.metric) + " " + formatPercent(*row.score);
         }
         return text + "consensus distance " + formatFixed(row.consensusDistance.value_or(0.0), 4);
     }

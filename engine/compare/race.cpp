@@ -5,6 +5,7 @@
 #include "engine/compare/plan/setting_notes.h"
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/exchange/protocols/rule/rule.h"
+#include "engine/run/larger_model_run.h"
 #include "engine/scenario/key_labels.h"
 
 #include <algorithm>
@@ -17,14 +18,19 @@ namespace gossip {
 Result<std::array<Scenario, 2>> raceScenarios(const ScenarioDocument& scenario, const std::string& rival,
                                               const DatasetPtr& data)
 {
-    GOSSIP_TRY_ASSIGN(const ScenarioDocument simulated, scenario.with({"clock=simulated"}));
+    // A comparison with a larger model would not train, but a race does, like a single run.
+    GOSSIP_TRY_ASSIGN(const ScenarioDocument simulated, scenario.with({"clock=simulated", "network.model_mb=0"}));
     const Scenario& own = simulated.scenario();
     const ComparisonRequest request{.scenario = simulated, .protocols = {own.protocol.id, rival}, .seeds = {own.seed}};
     const DataLoader load = [&data](const Scenario&) { return data; };
     GOSSIP_TRY_ASSIGN(const ComparisonPlan plan, planComparison(request, load));
     GOSSIP_TRY_ASSIGN(const Scenario second, trialScenario(plan, plan.runs.back()));
     GOSSIP_TRY(checkRuleOf(second.protocol));
-    return std::array{plan.firstScenario, second};
+    std::array racers{plan.firstScenario, second};
+    for (Scenario& racer : racers) {
+        racer.network.modelMb = scenario.scenario().network.modelMb;
+    }
+    return racers;
 }
 
 std::vector<LocalizedText> raceNotes(const std::array<Scenario, 2>& racers)
@@ -47,6 +53,9 @@ std::vector<LocalizedText> raceNotes(const std::array<Scenario, 2>& racers)
     std::ranges::copy(compare::protocolDifferenceNotes({racers[0], racers[1]}), std::back_inserter(notes));
     if (racers[0].protocol.id == compare::kUpdateGossipId || racers[1].protocol.id == compare::kUpdateGossipId) {
         notes.push_back({compare::kUpdateGossipNote, {}});
+    }
+    if (const std::optional<LocalizedText> note = largerModelNote(racers[0])) {
+        notes.push_back(*note);
     }
     // A rival with a larger batch could take larger steps, so an equal rate does not show each protocol at its best.
     if (racers[0].dataset.isPoints() && racers[0].training.learningRate == racers[1].training.learningRate) {

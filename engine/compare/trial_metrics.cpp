@@ -216,6 +216,8 @@ void addSummary(TrialResult& row, const SummaryFile& file, const Scenario& scena
     row.epochs = last.epochs;
     row.steps = last.steps;
     row.messages = last.messagesSent;
+    row.messagesDelivered = last.messagesDelivered;
+    row.messagesLost = last.messagesLost;
     row.bytesSent = double(summary.totalBytes());
     row.waitedS = file.meanWaitedS;
     row.waitedShare = shareOfTime(file.meanWaitedS, last.timeS);

@@ -76,8 +76,10 @@ struct TrialResult {
     bool hasNotLearned = false;             ///< RunWarning::notLearned
     std::vector<LocalizedText> warnings;    ///< The other warnings of the summary.
     std::vector<LocalizedText> notes;       ///< See shortfallNotes().
-    std::string data;                       ///< Summary::data
-    std::string busiestReplica;             ///< The replica that handled the most bytes: a worker's index or "server".
+    std::uint64_t messagesDelivered = 0;
+    std::uint64_t messagesLost = 0;
+    std::string data;            ///< Summary::data
+    std::string busiestReplica;  ///< The replica that handled the most bytes: a worker's index or "server".
     std::optional<double> busiestReplicaBytes;
     /// The replica whose busiest resource (uplink, downlink or a server's message handling) was in use the longest.
     std::string bottleneckReplica;

@@ -3,6 +3,7 @@
 
 #include "engine/core/text/format.h"
 #include "engine/report/curves.h"
+#include "engine/report/pace_report.h"
 #include "engine/report/report_format.h"
 #include "engine/run/metrics/primary_metric.h"
 #include "engine/scenario/key_labels.h"
@@ -422,6 +423,9 @@ void addVariantColumn(Table& table, const std::vector<VariantResult>& variants, 
 
 Table variantTable(const ComparisonResult& result)
 {
+    if (result.plan.hasLargerModel) {
+        return paceTable(result);
+    }
     Table table{.title = {}, .columns = {{{GOSSIP_TEXT("Variant"), {}}}}, .rows = {}, .note = variantTableNote(result)};
     for (const VariantResult& variant : result.variants) {
         table.rows.push_back({{variant.name}});
@@ -461,6 +465,9 @@ Table variantTable(const ComparisonResult& result)
 
 std::vector<Figure> variantFigures(const ComparisonResult& result, const std::vector<FaultSpan>& faults)
 {
+    if (result.plan.hasLargerModel) {
+        return {paceFigure(result)};
+    }
     const CurveMetric measure = curveMetricOf(result.quality());
     std::vector<Figure> figures;
     const std::vector<GridSide> sides = gridSidesOf(result.plan);

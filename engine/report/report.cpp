@@ -221,6 +221,9 @@ std::vector<Table::Row> variantSettingRows(const ComparisonResult& result)
 
 LocalizedText comparisonQuestion(const ComparisonResult& result)
 {
+    if (result.plan.hasLargerModel) {
+        return {GOSSIP_TEXT("How long would the workers wait, and what bandwidth do they need?"), {}};
+    }
     if (result.ranksByTime) {
         return {GOSSIP_TEXT("Which variant reaches the target accuracy first?"), {}};
     }
@@ -317,7 +320,7 @@ Document buildComparisonReport(const ComparisonResult& result, const std::string
     addSection(blocks, limitationsSection({.scenario = scenario,
                                            .run = run ? &*run : nullptr,
                                            .seeds = std::max(1, featured.runs),
-                                           .settings = result.variants.size(),
+                                           .settings = plan.hasLargerModel ? 1 : result.variants.size(),
                                            .isSynthetic = isSynthetic(scenario)}));
     return document;
 }

@@ -6,6 +6,7 @@
 #include "engine/exchange/protocols/protocol_catalog.h"
 #include "engine/report/report_format.h"
 #include "engine/run/evaluation_interval.h"
+#include "engine/run/larger_model_run.h"
 #include "engine/run/metrics/derived_metrics.h"
 #include "engine/run/metrics/learning_check.h"
 #include "engine/run/metrics/primary_metric.h"
@@ -89,7 +90,7 @@ void addRunTarget(const Scenario& scenario, const Summary& summary, RankedMetric
         metrics.key.insert(metrics.key.begin(), namedValue(GOSSIP_TEXT("Result"), {GOSSIP_TEXT("not learned"), {}}));
         return;
     }
-    if (summary.target <= 0.0) {
+    if (summary.target <= 0.0 || scenario.network.modelMb > 0.0) {
         return;
     }
     const LocalizedText name{GOSSIP_TEXT("Time to %1"), {formatCompactPercent(summary.target)}};
@@ -190,6 +191,9 @@ void addRunTraffic(const Scenario& scenario, const Summary& summary, RankedMetri
 
 void addRunNotes(const Scenario& scenario, const Summary& summary, std::vector<LocalizedText>& notes)
 {
+    if (const std::optional<LocalizedText> note = largerModelNote(scenario)) {
+        notes.push_back(*note);
+    }
     if (const std::optional<LocalizedText> note = evaluatedWorkerNote(scenario, summary)) {
         notes.push_back(*note);
     }
@@ -225,6 +229,12 @@ void addRunNotes(const Scenario& scenario, const Summary& summary, std::vector<L
 
 LocalizedText runHeadline(const Scenario& scenario, const Summary& summary)
 {
+    const MetricsRow& last = summary.final.metrics;
+    if (scenario.network.modelMb > 0.0 && last.timeS > 0.0) {
+        const double stepsPerS = double(last.steps) / last.timeS / effectiveWorkerCount(scenario);
+        return {GOSSIP_TEXT("With a model of %1, a worker takes %2 steps per second."),
+                {formatBytes(1e6 * scenario.network.modelMb), formatSignificant(stepsPerS, 3)}};
+    }
     if (scenario.workload != Workload::training) {
         return {GOSSIP_TEXT("The final consensus distance is %1."), {finalDistanceText(summary)}};
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/run/evaluation_interval.h"
 
+#include "engine/run/larger_model_run.h"
 #include "engine/run/time_left.h"
 
 #include <algorithm>
@@ -34,10 +35,10 @@ double roundedDownInterval(double seconds)
 double evaluationIntervalS(const Scenario& scenario, const MetricsRow& latest, double lastCostS)
 {
     if (scenario.evaluation.everyS > 0.0) {
-        return std::max(scenario.evaluation.everyS, kShortestIntervalS);
+        return stretchedIntervalS(scenario, latest, std::max(scenario.evaluation.everyS, kShortestIntervalS));
     }
     if (scenario.clock == Clock::distributed || scenario.workload != Workload::training) {
-        return kFixedEvaluationIntervalS;
+        return stretchedIntervalS(scenario, latest, kFixedEvaluationIntervalS);
     }
     RunStatus progress;
     progress.timeS = latest.timeS;

@@ -2,6 +2,7 @@
 #include "engine/run/recorder.h"
 
 #include "engine/run/evaluation_interval.h"
+#include "engine/run/larger_model_run.h"
 #include "engine/run/metrics/consensus.h"
 #include "engine/run/metrics/primary_metric.h"
 #include "engine/run/record_metrics.h"
@@ -150,9 +151,10 @@ void Recorder::poll(DueEvaluation action, const std::optional<RemoteSnapshot>& r
     if (!isEnding && (evaluates || nowS >= recordDueS)) {
         takeRecord(nowS, evaluates ? Scope::subset : Scope::none, remote);
         // Missed records are skipped, because their instants have passed.
-        m_nextRecordS = nextMultiple(nowS, m_scenario.recordingEveryS);
+        const MetricsRow& latest = m_pending.back().record.metrics;
+        m_nextRecordS = nextMultiple(nowS, stretchedIntervalS(m_scenario, latest, m_scenario.recordingEveryS));
         if (nowS >= m_nextEvaluationS && !isPostponed) {
-            scheduleEvaluation(m_pending.back().record.metrics);
+            scheduleEvaluation(latest);
         }
     }
     publish(m_scheduler.isCallerDriven());

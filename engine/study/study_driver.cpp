@@ -38,6 +38,10 @@ Result<void> checkIsFitForStudy(const Scenario& scenario)
     if (!scenario.faults.empty()) {
         return error(GOSSIP_TEXT("faults: a study trains without faults. Remove them, or use a run or a comparison."));
     }
+    if (scenario.network.modelMb > 0.0) {
+        return error(GOSSIP_TEXT("network.model_mb: a study reports on the model that it trains. Set it to 0, or use a "
+                                 "comparison."));
+    }
     const StopSpec stop = studyScenario(scenario).stop;
     if (stop.epochs <= 0.0 && stop.steps == 0) {
         return error(GOSSIP_TEXT("A study needs a training budget; set stop.steps or stop.epochs."));

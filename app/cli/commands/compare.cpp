@@ -295,6 +295,8 @@ Examples:
   gossiplab-cli compare uneven-data --vary network.loss=0,0.2,0.5 -o loss
   gossiplab-cli compare uneven-data --protocols gosgd,easgd --match-traffic 50MB
   gossiplab-cli compare playground --protocols gosgd --rule homework/*.lua
+  gossiplab-cli compare slow-network --protocols gosgd,local-sgd \
+    --vary network.model_mb=100,4000 --set workers.step_ms=500
   gossiplab-cli compare paper-consensus
   gossiplab-cli compare loss --resume)";
 

@@ -20,6 +20,7 @@ Result<ComparisonPlan> planFromDraft(compare::PlanDraft& draft, const ScenarioRe
 {
     GOSSIP_TRY(compare::readIntoDraft(draft, resolver));
     GOSSIP_TRY(compare::settleSettings(draft));
+    GOSSIP_TRY(compare::settleLargerModel(draft));
     GOSSIP_TRY(compare::settleLimits(draft));
     GOSSIP_TRY(compare::completePlan(draft));
     return std::move(draft.plan);

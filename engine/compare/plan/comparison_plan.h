@@ -71,6 +71,9 @@ struct ComparisonPlan {
     /// Whole sentences on the settings that some variants cannot use, on the tuning that the user's values replace, and
     /// on the differences between the variants that their names do not show.
     std::vector<LocalizedText> notes;
+    /// True if a variant has `network.model_mb`. Nothing is then trained or ranked, each variant runs for as long as
+    /// its exchanges need, and the result is its VariantResult::pace.
+    bool hasLargerModel = false;
 
     /// Returns true if the first seed chooses the settings of the others, from a list or by a search.
     [[nodiscard]] bool tunes() const { return searches || !learningRates.empty(); }

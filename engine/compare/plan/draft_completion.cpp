@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The last step of planning: validates the drafted variants and completes the plan.
+#include "engine/compare/plan/larger_model.h"
 #include "engine/compare/plan/plan_draft.h"
 #include "engine/compare/plan/planning.h"
 #include "engine/compare/plan/varied_keys.h"
@@ -158,6 +159,7 @@ std::vector<LocalizedText> namedVariantNotes(const ComparisonPlan& plan, const s
     }
     std::vector<std::string> keys = plan.keys;
     std::erase(keys, "protocol.script");
+    std::erase_if(keys, [&plan](const std::string& key) { return isRunSizeKey(plan, key); });
     return differenceNotes(named, keys);
 }
 

@@ -188,9 +188,7 @@ Result<void> checkEffects(PlanDraft& draft)
         draft.notes.findReplacedTuning(*draft.original, scenarios);
     }
     // The variants of a stored plan are settled. Refusing or dropping a value now would part the plan from its runs.
-    const bool isUnchangedStoredPlan =
-        draft.isStoredPlan() && draft.commonSettings.empty() && !draft.file.contains("vary");
-    if (isUnchangedStoredPlan) {
+    if (draft.isUnchangedStoredPlan()) {
         return {};
     }
 

@@ -34,6 +34,11 @@ struct PlanDraft {
 
     /// Returns true if the file is the experiment.json of a folder. Its variants and limits are settled.
     [[nodiscard]] bool isStoredPlan() const { return file.contains("experiment"); }
+    /// Returns true if the file is a stored plan to which no value has been added.
+    [[nodiscard]] bool isUnchangedStoredPlan() const
+    {
+        return isStoredPlan() && commonSettings.empty() && !file.contains("vary");
+    }
     /// Returns the scenario that the variants share.
     [[nodiscard]] const Scenario& common() const { return plan.scenario.scenario(); }
     /// Applies \p settings to the scenario that the variants share.
@@ -64,6 +69,10 @@ Result<void> readIntoDraft(PlanDraft& draft, const ScenarioResolver& resolver);
 /// Gives each variant its protocol and the values that this protocol can use, and refuses the values that no variant
 /// can use. See draft_settings.cpp.
 Result<void> settleSettings(PlanDraft& draft);
+
+/// Sets ComparisonPlan::hasLargerModel and, if it is true, what the variants run and for how long. See
+/// larger_model.cpp.
+Result<void> settleLargerModel(PlanDraft& draft);
 
 /// Sets the limits on time and traffic that make the comparison fair. See draft_limits.cpp.
 Result<void> settleLimits(PlanDraft& draft);

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/compare/result/comparison_result.h"
 
+#include "engine/compare/plan/larger_model.h"
 #include "engine/compare/plan/planning.h"
 #include "engine/compare/result/measurement.h"
+#include "engine/compare/result/pace.h"
 #include "engine/compare/result/verdict.h"
 #include "engine/core/text/format.h"
 #include "engine/core/text/joined_texts.h"
@@ -76,7 +78,7 @@ bool isProtocolOverride(const std::string& key)
 /// Returns true if the value of \p variant for `plan.keys[key]` tells it from another variant of the same name.
 bool isDistinguishingValue(const ComparisonPlan& plan, const Variant& variant, std::size_t key)
 {
-    if (variant.values[key].empty()) {
+    if (variant.values[key].empty() || compare::isRunSizeKey(plan, plan.keys[key])) {
         return false;
     }
     // An override belongs to one protocol, and so only tells the variants of that protocol apart.
@@ -390,6 +392,13 @@ VariantResult measureVariant(const ComparisonOutcome& outcome, const ChosenTrial
         }
     }
     result.runs = int(rows.size());
+    result.waitedShare = meanOverSeeds(valuesBySeed(rows, &TrialResult::waitedShare), 1.0);
+    if (plan.hasLargerModel) {
+        addVariantWarnings(rows, result);
+        result.notes.clear();  // The steps per exchange already show that links were full.
+        result.pace = compare::measurePace(plan, rows, result);
+        return result;
+    }
     evidence.distances = valuesBySeed(rows, std::bind_front(meanOfLastHalf, &CurvePoint::consensusDistance));
     result.consensusDistance = meanOverSeeds(evidence.distances);
     if (plan.firstScenario.workload == Workload::averaging) {
@@ -402,7 +411,6 @@ VariantResult measureVariant(const ComparisonOutcome& outcome, const ChosenTrial
         meanOverSeeds(valuesBySeed(rows, [](const TrialResult& row) { return double(row.messages); }));
     result.bytesSent = meanOverSeeds(valuesBySeed(rows, &TrialResult::bytesSent));
     result.timeS = meanOverSeeds(valuesBySeed(rows, &TrialResult::timeS));
-    result.waitedShare = meanOverSeeds(valuesBySeed(rows, &TrialResult::waitedShare), 1.0);
     measureTarget(plan, rows, result, evidence);
     addVariantWarnings(rows, result);
     const bool hasAllScores = !valuesBySeed(rows, &TrialResult::score).empty();
@@ -541,6 +549,10 @@ ComparisonResult comparisonResult(const ComparisonOutcome& outcome, const std::s
     if (!result.isComplete) {
         result.verdict = {GOSSIP_TEXT("Nothing is decided yet: %1 of %2 runs have finished."),
                           {std::to_string(outcome.rows.size()), std::to_string(outcome.plan.totalRuns)}};
+        return result;
+    }
+    if (result.plan.hasLargerModel) {
+        result.verdict = compare::paceVerdict(result);
         return result;
     }
     const compare::Verdict verdict = compare::verdictOf(result, order, evidence);

@@ -16,6 +16,15 @@
 /// all show this one value; resources/docs/comparisons.md defines its numbers.
 namespace gossip {
 
+/// How fast a variant would train and exchange a larger model, over all its finished runs together.
+struct Pace {
+    std::optional<double> stepsPerS = {};         ///< Of one worker.
+    std::optional<double> stepsPerExchange = {};  ///< A worker's steps from one completed exchange to the next.
+    std::optional<double> bytesPerS = {};         ///< Of all replicas together.
+    /// The bandwidth with which the busiest link carries the exchanges of workers that never wait [10^6 bit/s].
+    std::optional<double> neededMbps = {};
+};
+
 /// One variant, as means over its finished runs. A metric is nullopt unless all of them have it. Scores are fractions
 /// in the scenario's `evaluation.metric`.
 struct VariantResult {
@@ -37,6 +46,7 @@ struct VariantResult {
     std::optional<Estimate> bytesSent;
     std::optional<Estimate> timeS;
     std::optional<Estimate> waitedShare;
+    Pace pace;  ///< With ComparisonPlan::hasLargerModel, this and `waitedShare` are the only metrics.
     /// These two are set if any run reached the target. A run that did not counts with all its time and traffic, which
     /// makes them lower bounds.
     std::optional<Estimate> bytesToTarget;

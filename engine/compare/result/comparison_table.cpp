@@ -37,12 +37,42 @@ void addEstimateColumns(Json& row, const std::string& name, const std::optional<
     row[name + "_high"] = high;
 }
 
+/// Adds the columns of a comparison with a larger model to \p row.
+void addPaceColumns(Json& row, const VariantResult& result)
+{
+    const auto cellOf = [](const std::optional<double>& value) { return value ? Json(*value) : Json(); };
+    row["runs"] = result.runs;
+    addEstimateColumns(row, "waited_share", result.waitedShare);
+    row["steps_per_s"] = cellOf(result.pace.stepsPerS);
+    row["steps_per_exchange"] = cellOf(result.pace.stepsPerExchange);
+    row["bytes_per_s"] = cellOf(result.pace.bytesPerS);
+    row["needed_mbps"] = cellOf(result.pace.neededMbps);
+}
+
+/// Returns the warnings and notes of a variant as one text.
+std::string remarksText(const VariantResult& result)
+{
+    std::string text;
+    for (const LocalizedText& remark : result.remarks()) {
+        if (!text.empty()) {
+            text += ' ';
+        }
+        text += remark.str();
+    }
+    return text;
+}
+
 /// Returns one row of comparison.csv as an object, in which a missing value is null.
 Json variantRowJson(const ComparisonPlan& plan, const VariantResult& result)
 {
     Json row{{"variant", result.name.str()}, {"protocol", result.variant.protocol}};
     for (std::size_t i = 0; i < result.variant.values.size(); ++i) {
         row[plan.keys[i]] = variedValueCell(plan.keys[i], result.variant.values[i]);
+    }
+    if (plan.hasLargerModel) {
+        addPaceColumns(row, result);
+        row["warnings"] = remarksText(result);
+        return row;
     }
     if (result.firstRun.learningRate) {
         row[compare::kLearningRateKey] = *result.firstRun.learningRate;
@@ -66,14 +96,7 @@ Json variantRowJson(const ComparisonPlan& plan, const VariantResult& result)
     addEstimateColumns(row, "bytes_to_target", result.bytesToTarget);
     addEstimateColumns(row, "time_to_target_s", result.timeToTargetS);
     addEstimateColumns(row, "averaged_time_to_target_s", result.averagedTimeToTargetS);
-    std::string warnings;
-    for (const LocalizedText& warning : result.remarks()) {
-        if (!warnings.empty()) {
-            warnings += ' ';
-        }
-        warnings += warning.str();
-    }
-    row["warnings"] = warnings;
+    row["warnings"] = remarksText(result);
     return row;
 }
 

@@ -399,6 +399,8 @@ void Choco::skipLateNeighbors(Worker& worker)
 {
     for (const Topology::Weight& column : neighborWeights(worker, m_round)) {
         NeighborState& neighbor = m_neighbors[column.worker];
+        // tryFinishRound() stops at the first late neighbor, so the differences of the others may still be buffered.
+        applyDifferences(neighbor);
         if (neighbor.round < m_round) {
             neighbor.absent = true;
             neighbor.buffered.clear();

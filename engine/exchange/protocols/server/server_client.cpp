@@ -32,9 +32,19 @@ void ServerClient::afterStep(Worker& worker)
     worker.wait(m_round);
 }
 
+bool ServerClient::accepts(const Message& message, std::size_t /*size*/) const
+{
+    const bool isRefusal = message.header.as<Header>().kind == Kind::refusal;
+    return isRefusal ? !message.hasValues() : message.isWhole();
+}
+
 void ServerClient::receive(Worker& worker, Message message)
 {
     const auto [kind, round] = message.header.as<Header>();
+    if (kind == Kind::refusal) {
+        stopWaitingFor(worker, round);
+        return;
+    }
     if (kind != Kind::answer) {
         return;  // A late reply to a rejoin that has already completed.
     }
@@ -53,15 +63,24 @@ void ServerClient::receive(Worker& worker, Message message)
 
 void ServerClient::handle(Worker& worker, const Notice& notice)
 {
-    if (notice.kind == Notice::timer && m_waiting && notice.token == m_round) {
-        m_waiting = false;
-        worker.resume();
+    if (notice.kind == Notice::timer) {
+        stopWaitingFor(worker, notice.token);
+    } else if (notice.kind == Notice::rejected) {  // No other answer will come.
+        stopWaitingFor(worker, notice.message->header.as<Header>().round);
     } else if (notice.kind == Notice::rejoined && notice.message != nullptr) {
         onStateRestored(worker.parameters());
     } else if (notice.kind == Notice::crashed) {
         m_waiting = false;
         m_sinceExchange = 0;
         m_lateReply.reset();
+    }
+}
+
+void ServerClient::stopWaitingFor(Worker& worker, std::uint32_t round)
+{
+    if (m_waiting && round == m_round) {
+        m_waiting = false;
+        worker.resume();
     }
 }
 
@@ -90,6 +109,19 @@ void ParameterServer::receive(Worker& worker, Message message)
                  .header = ServerClient::Header{ServerClient::Kind::answer, round},
                  .deliveryTimeoutS = canExpire ? worker.timeoutS() : 0.0,
                  .mergePolicy = m_replyMergePolicy});
+}
+
+void ParameterServer::handle(Worker& worker, const Notice& notice)
+{
+    if (notice.kind != Notice::rejected) {
+        return;
+    }
+    // Without a timeout, the sender of a corrupt push would otherwise wait forever.
+    const std::uint32_t round = notice.message->header.as<ServerClient::Header>().round;
+    worker.send({.to = notice.message->from,
+                 .content = MessageContent::headerOnly,
+                 .header = ServerClient::Header{ServerClient::Kind::refusal, round},
+                 .deliveryTimeoutS = worker.timeoutS()});
 }
 
 }  // namespace gossip

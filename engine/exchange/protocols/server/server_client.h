@@ -12,9 +12,10 @@ namespace gossip {
 /// Staleness counts the steps of a sender, and a server takes none, so these protocols report no staleness.
 class ServerClient : public Protocol {
 public:
-    /// The first kind is that of Protocol::sendState(), which sends no header.
-    enum class Kind : std::uint8_t { rejoinState, push, answer };
-    using Header = RoundHeader<Kind::answer>;  ///< An answer has the round of its push.
+    /// The first kind is that of Protocol::sendState(), which sends no header. A refusal has no values, and takes
+    /// the place of the answer to a corrupt push.
+    enum class Kind : std::uint8_t { rejoinState, push, answer, refusal };
+    using Header = RoundHeader<Kind::refusal>;  ///< An answer or a refusal has the round of its push.
     using Headers = HeaderTypes<Header>;
 
     /// \param replies  The merge policy with which the server replies.
@@ -22,6 +23,7 @@ public:
 
     void beforeStep(Worker& worker) override;
     void afterStep(Worker& worker) override;
+    [[nodiscard]] bool accepts(const Message& message, std::size_t size) const override;
     void receive(Worker& worker, Message message) override;
     void handle(Worker& worker, const Notice& notice) override;
     [[nodiscard]] ProtocolState state() const override { return {.inbox = m_lateReply ? 1 : 0}; }
@@ -40,6 +42,9 @@ protected:
     virtual void onStateRestored(std::span<const float> /*x*/) {}
 
 private:
+    /// Lets the worker go on without an answer, if it is waiting for that of \p round.
+    void stopWaitingFor(Worker& worker, std::uint32_t round);
+
     std::uint32_t m_tau;
     MergePolicy m_replyMergePolicy;
     std::uint32_t m_sinceExchange = 0;
@@ -56,6 +61,7 @@ public:
     explicit ParameterServer(MergePolicy replies) : m_replyMergePolicy(replies) {}
 
     void receive(Worker& worker, Message message) override;
+    void handle(Worker& worker, const Notice& notice) override;
     void serialize(Archive&) override {}
 
 private:

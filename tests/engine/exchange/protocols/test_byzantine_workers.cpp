@@ -25,6 +25,8 @@ class TestByzantineWorkers : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void downpourSurvivesAReplyBeforeItsFirstStep();
+    void theServerRefusesACorruptPush();
+    void aCorruptAnswerEndsTheWait();
     void byzantineWorkersSendAccordingToTheirMode();
     void swappedLabelsAreLearnedByAdamw();
 };
@@ -41,6 +43,37 @@ void TestByzantineWorkers::downpourSurvivesAReplyBeforeItsFirstStep()
     Outbox outbox;
     QVERIFY(rig.group.receive(reply, 0.0, outbox));
     QVERIFY(models(rig).front() == sent);
+}
+
+void TestByzantineWorkers::theServerRefusesACorruptPush()
+{
+    Scenario scenario = scenarioOf("easgd", {{"tau", 1.0}}, Workload::averaging, 1);
+    scenario.protocol.timeoutS = 0.0;
+    SerialRig rig(scenario);
+    rig.serial.applyCommand(faultOf(FaultKind::corrupt, {0}));
+    for (int round = 0; round < 10; ++round) {
+        rig.serial.round(nullptr);
+    }
+    QCOMPARE(rig.group.statuses().front().steps, std::uint64_t(10));
+}
+
+void TestByzantineWorkers::aCorruptAnswerEndsTheWait()
+{
+    Scenario scenario = scenarioOf("easgd", {{"tau", 1.0}}, Workload::averaging, 1);
+    scenario.protocol.timeoutS = 0.0;
+    scenario.network.latencyMs = 5000.0;
+    SerialRig rig(scenario);
+    rig.serial.round(nullptr);
+    QVERIFY(!rig.group.isRunnable(0));
+    RoutedMessage answer;
+    answer.from = kWorkers;
+    answer.header = ServerClient::Header{ServerClient::Kind::answer, 1};
+    answer.parameters = rig.group.arrays().acquire();
+    answer.count = answer.parameters->size();
+    answer.rawValues().front() = NAN;
+    Outbox outbox;
+    QVERIFY(rig.group.receive(answer, rig.serial.now(), outbox));
+    QVERIFY(rig.group.isRunnable(0));
 }
 
 void TestByzantineWorkers::byzantineWorkersSendAccordingToTheirMode()

@@ -144,6 +144,7 @@ private Q_SLOTS:
     void chocoMatchesItsMatrixForm();
     void chocoNeverSelectsPadding_data();
     void chocoNeverSelectsPadding();
+    void chocoSkipsOnlyTheLateNeighbor();
     void uncompressedChocoEqualsDPsgd_data() { addTopologies(); }
     void uncompressedChocoEqualsDPsgd();
     void pushSumMatchesItsMatrixForm_data() { addTopologies(); }
@@ -268,6 +269,24 @@ void TestNeighborProtocols::chocoNeverSelectsPadding()
     const Network::Totals after = serial.group().network().totals();
     QCOMPARE(after.sent - before.sent, std::uint64_t(kNodes * (kNodes - 1)));
     QCOMPARE((after.bytes - before.bytes) / (after.sent - before.sent), std::uint64_t(payload + kHeaderBytes));
+}
+
+void TestNeighborProtocols::chocoSkipsOnlyTheLateNeighbor()
+{
+    // On a complete graph, it cannot matter whether the late neighbor is the first or the last of them.
+    const auto messagesAfterCrashOf = [](int worker) {
+        Scenario scenario = on("complete", "choco", {}, Workload::averaging);
+        scenario.protocol.timeoutS = 2.0;
+        SerialRig rig(scenario);
+        for (int round = 0; round < 12; ++round) {
+            if (round == 3) {
+                rig.serial.applyCommand(faultOf(FaultKind::crash, {worker}));
+            }
+            rig.serial.round(nullptr);
+        }
+        return rig.group.network().totals().sent;
+    };
+    QCOMPARE(messagesAfterCrashOf(0), messagesAfterCrashOf(5));
 }
 
 void TestNeighborProtocols::uncompressedChocoEqualsDPsgd()

@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/compare/result/pace.h"
+
+#include "engine/compare/plan/larger_model.h"
+#include "engine/compare/plan/planning.h"
+#include "engine/compare/plan/varied_keys.h"
+#include "engine/core/text/format.h"
+#include "engine/exchange/protocols/protocol_catalog.h"
+#include "engine/scenario/effective_settings.h"
+#include "engine/scenario/fields.h"
+#include "engine/scenario/key_labels.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace gossip::compare {
+
+namespace {
+
+/// The sums over the runs of a variant.
+struct PaceTotals {
+    double timeS = 0.0;
+    double steps = 0.0;
+    double delivered = 0.0;  ///< Messages.
+    double bytes = 0.0;      ///< Without those that were still queued or under way at the end.
+
+    void add(const TrialResult& row)
+    {
+        timeS += row.timeS;
+        steps += double(row.steps);
+        delivered += double(row.messagesDelivered);
+        if (row.messages > 0) {
+            const double endedShare = double(row.messagesDelivered + row.messagesLost) / double(row.messages);
+            bytes += endedShare * row.bytesSent.value_or(0.0);
+        }
+    }
+};
+
+/// Returns true if the variants of \p plan have several values for `plan.keys[key]`, and all of them are numbers.
+bool isVariedNumber(const ComparisonPlan& plan, std::size_t key)
+{
+    std::set<std::string> values;
+    for (const Variant& variant : plan.variants) {
+        values.insert(variant.values[key]);
+    }
+    values.erase("");
+    const auto isNumber = [](const std::string& json) { return Json::parse(json).is_number(); };
+    return values.size() > 1 && std::ranges::all_of(values, isNumber);
+}
+
+std::string paceAxisKey(const ComparisonPlan& plan)
+{
+    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+        if (!isRunSizeKey(plan, plan.keys[i]) && isVariedNumber(plan, i)) {
+            return plan.keys[i];
+        }
+    }
+    return kModelSizeKey;
+}
+
+/// Returns the number that \p variant has for \p key, if it has one.
+std::optional<double> numberOfVariant(const ComparisonPlan& plan, const Variant& variant, const std::string& key)
+{
+    const auto index = std::size_t(std::ranges::find(plan.keys, key) - plan.keys.begin());
+    if (index == plan.keys.size()) {
+        return plan.scenario.scenario().network.modelMb;  // Only this setting is an axis without being varied.
+    }
+    if (variant.values[index].empty()) {
+        return std::nullopt;
+    }
+    return Json::parse(variant.values[index]).get<double>();
+}
+
+/// Returns a part of the verdict, such as "12 % of the time with GoSGD (needs 3.2 Gbit/s)".
+LocalizedText waitingText(const VariantResult& variant, const LocalizedText& name)
+{
+    const std::string idle = formatCompactPercent(variant.waitedShare->mean);
+    if (!variant.pace.neededMbps) {
+        return {GOSSIP_TEXT("%1 of the time with %2"), {idle, name}};
+    }
+    return {GOSSIP_TEXT("%1 of the time with %2 (needs %3)"), {idle, name, formatBandwidth(*variant.pace.neededMbps)}};
+}
+
+}  // namespace
+
+Pace measurePace(const ComparisonPlan& plan, const std::vector<const TrialResult*>& rows, VariantResult& variant)
+{
+    constexpr double kFewExchanges = 10.0;
+    Scenario scenario = *trialScenario(plan, variant.firstRun);  // Planning has validated it.
+    const ExchangeDemand demand = exchangeDemandOf(scenario);
+    // On a fast link, a global average may send more than it has to.
+    preferLeastTraffic(scenario);
+    Pace pace{.neededMbps = exchangeDemandOf(scenario).neededMbps()};
+    PaceTotals totals;
+    for (const TrialResult* row : rows) {
+        totals.add(*row);
+    }
+    if (totals.timeS <= 0.0) {
+        return pace;
+    }
+    const double workers = scenario.workers.count;
+    pace.stepsPerS = totals.steps / totals.timeS / workers;
+    pace.bytesPerS = totals.bytes / totals.timeS;
+    // Every message of a rule counts as an exchange, because only the rule knows which belong together.
+    const double exchanges = totals.delivered / std::max(1.0, demand.messages);
+    if (exchanges > 0.0) {
+        pace.stepsPerExchange = totals.steps / exchanges;
+    }
+    const double exchangesEach = exchanges / workers / double(rows.size());
+    if (exchangesEach < kFewExchanges && findProtocol(scenario.protocol.id)->exchanges) {
+        variant.warnings.push_back({GOSSIP_TEXT("%1: the numbers are rough, because a worker completed only %2 "
+                                                "exchanges in a run. Set stop.seconds for longer runs."),
+                                    {variant.name, formatFixed(exchangesEach, 1)}});
+    }
+    return pace;
+}
+
+PaceAxis paceAxisOf(const ComparisonResult& result)
+{
+    PaceAxis axis{.key = paceAxisKey(result.plan), .values = {}, .series = {}};
+    // A name has only the values in which the variants differ.
+    ComparisonPlan withoutKey = result.plan;
+    const auto index = std::size_t(std::ranges::find(withoutKey.keys, axis.key) - withoutKey.keys.begin());
+    for (Variant& variant : withoutKey.variants) {
+        axis.values.push_back(numberOfVariant(result.plan, variant, axis.key));
+        if (index < variant.values.size()) {
+            variant.values[index].clear();
+        }
+    }
+    for (const Variant& variant : withoutKey.variants) {
+        axis.series.push_back(variantName(withoutKey, variant));
+    }
+    return axis;
+}
+
+LocalizedText paceVerdict(const ComparisonResult& result)
+{
+    const PaceAxis axis = paceAxisOf(result);
+    std::vector<std::size_t> shown;
+    for (std::size_t i = 0; i < result.variants.size(); ++i) {
+        if (result.variants[i].waitedShare && axis.values[i]) {
+            shown.push_back(i);
+        }
+    }
+    if (shown.empty()) {
+        return {GOSSIP_TEXT("The run has no test result."), {}};
+    }
+    // Among variants that wait equally long, the one that needs more bandwidth is worse off.
+    const auto burdenOf = [&result](std::size_t i) {
+        return std::pair(result.variants[i].waitedShare->mean, result.variants[i].pace.neededMbps);
+    };
+    const std::size_t worst = std::ranges::max(shown, {}, burdenOf);
+    std::erase_if(shown, [&](std::size_t i) { return i == worst || axis.values[i] != axis.values[worst]; });
+    const LocalizedText most = waitingText(result.variants[worst], axis.series[worst]);
+    LocalizedText waiting{GOSSIP_TEXT("Workers wait %1."), {most}};
+    if (!shown.empty()) {
+        const std::size_t best = std::ranges::min(shown, {}, burdenOf);
+        waiting = {GOSSIP_TEXT("Workers wait %1 and %2."),
+                   {waitingText(result.variants[best], axis.series[best]), most}};
+    }
+    const LocalizedText value = valueLabel(axis.key, canonicalJson(*axis.values[worst]));
+    return {GOSSIP_TEXT("%1 — %2"), {LocalizedText{"%1 %2", {keyLabel(axis.key), value}}, waiting}};
+}
+
+std::string formatBandwidth(double mbps)
+{
+    const double bits = roundedToDigits(1e6 * mbps, 3);
+    const ByteUnit unit = byteUnit(bits);
+    std::string prefix = unit.name;
+    prefix.pop_back();  // This turns "MB" into "M".
+    return formatSignificant(bits / unit.bytes, 3) + " " + prefix + "bit/s";
+}
+
+}  // namespace gossip::compare

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/compare/result/comparison_result.h"
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// The result of a comparison with `network.model_mb`, which has only what carries over to a model of that size.
+namespace gossip::compare {
+
+/// Returns the pace of \p variant from its ended runs \p rows. Adds a warning to it if they completed few exchanges.
+Pace measurePace(const ComparisonPlan& plan, const std::vector<const TrialResult*>& rows, VariantResult& variant);
+
+/// The setting against which the variants are drawn: the first number that is varied, or else the model size.
+struct PaceAxis {
+    std::string key;
+    std::vector<std::optional<double>> values;  ///< By variant; nullopt if the setting has no effect on it.
+    std::vector<LocalizedText> series;          ///< By variant: its name without this setting.
+};
+PaceAxis paceAxisOf(const ComparisonResult& result);
+
+/// Says how long the workers wait and what bandwidth they need, at the value of the PaceAxis at which they wait most.
+LocalizedText paceVerdict(const ComparisonResult& result);
+
+/// Formats a bandwidth in 10^6 bit/s with a suitable unit: "640 kbit/s", "3.2 Gbit/s".
+std::string formatBandwidth(double mbps);
+
+}  // namespace gossip::compare

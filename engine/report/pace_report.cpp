@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/report/pace_report.h"
+
+#include "engine/compare/plan/larger_model.h"
+#include "engine/compare/result/pace.h"
+#include "engine/core/text/format.h"
+#include "engine/core/text/joined_texts.h"
+#include "engine/report/curves.h"
+#include "engine/report/report_format.h"
+#include "engine/scenario/fields.h"
+#include "engine/scenario/key_labels.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace gossip::report {
+
+namespace {
+
+constexpr const char* kIdleTimeTitle = GOSSIP_TEXT("Idle time");
+constexpr const char* kStepsBetweenTitle = GOSSIP_TEXT("Steps per exchange");
+
+/// Formats a number with three digits, or as a whole number if it has more.
+std::string formatSteps(double steps)
+{
+    return steps < 100.0 ? formatSignificant(steps, 3) : formatCount(std::uint64_t(std::round(steps)));
+}
+
+std::string formatBytesPerHour(double bytesPerS)
+{
+    return formatBytes(3600.0 * bytesPerS);
+}
+
+LocalizedText paceCell(const std::optional<double>& value, std::string (*format)(double))
+{
+    return verbatim(value ? format(*value) : "–");
+}
+
+std::optional<double> idleShareOf(const VariantResult& variant)
+{
+    if (!variant.waitedShare) {
+        return std::nullopt;
+    }
+    return variant.waitedShare->mean;
+}
+
+/// Lists the settings that decide the pace and that the names of the variants do not show.
+LocalizedText paceAssumptions(const ComparisonPlan& plan)
+{
+    std::vector<LocalizedText> settings;
+    for (const char* key : {compare::kModelSizeKey, "workers.step_ms", "workers.count", "network.bandwidth_mbps",
+                            "network.latency_ms", "network.packet_loss"}) {
+        if (std::ranges::count(plan.keys, key) == 0) {
+            settings.push_back({"%1 %2", {keyLabel(key), valueLabel(key, fieldValue(plan.scenario.scenario(), key))}});
+        }
+    }
+    if (settings.empty()) {
+        return verbatim("–");
+    }
+    return joinedTexts(GOSSIP_TEXT("%1, %2"), settings);
+}
+
+/// Returns the horizontal position of each variant, which is NaN if it has none.
+std::vector<double> pacePositions(const compare::PaceAxis& axis)
+{
+    const double factor = describeKey(axis.key).isPercent ? 100.0 : 1.0;
+    std::vector<double> positions;
+    for (const std::optional<double>& value : axis.values) {
+        const bool isUnlimited = axis.key == "network.bandwidth_mbps" && value == 0.0;
+        positions.push_back(value && !isUnlimited ? factor * *value : NAN);
+    }
+    return positions;
+}
+
+Axis paceHorizontalAxis(const std::string& key, const std::vector<double>& positions)
+{
+    const FieldInfo field = describeKey(key);
+    const std::string unit = field.isPercent ? "%" : field.unit;
+    Axis axis{.title = {unit.empty() ? "%1" : "%1 [%2]", {translatable(field.label), translatable(unit)}}};
+    if (std::ranges::count(positions, 0.0) == 0) {
+        axis.scale = Axis::Scale::logarithmic;
+    }
+    return axis;
+}
+
+}  // namespace
+
+Table paceTable(const ComparisonResult& result)
+{
+    Table table{
+        .title = {},
+        .columns = {{{GOSSIP_TEXT("Variant"), {}}},
+                    {{kIdleTimeTitle, {}}, true},
+                    {{GOSSIP_TEXT("Steps/s"), {}}, true},
+                    {{kStepsBetweenTitle, {}}, true},
+                    {{GOSSIP_TEXT("Traffic per hour"), {}}, true},
+                    {{GOSSIP_TEXT("Bandwidth needed"), {}}, true}},
+        .rows = {},
+        .note = {GOSSIP_TEXT("Assumed: %1. Steps are per worker, and traffic is that of all. With the bandwidth "
+                             "needed, the busiest link just carries the chosen exchange rate; workers that "
+                             "wait for each exchange are then still idle up to half of the time. Nothing was "
+                             "trained, because accuracy does not carry over to another model."),
+                 {paceAssumptions(result.plan)}}};
+    for (const VariantResult& variant : result.variants) {
+        const Pace& pace = variant.pace;
+        table.rows.push_back(
+            {{variant.name, paceCell(idleShareOf(variant), formatCompactPercent), paceCell(pace.stepsPerS, formatSteps),
+              paceCell(pace.stepsPerExchange, formatSteps), paceCell(pace.bytesPerS, formatBytesPerHour),
+              paceCell(pace.neededMbps, compare::formatBandwidth)}});
+    }
+    return table;
+}
+
+LineFigure paceFigure(const ComparisonResult& result)
+{
+    const compare::PaceAxis axis = compare::paceAxisOf(result);
+    const std::vector<double> positions = pacePositions(axis);
+    const auto waits = [](const VariantResult& variant) { return idleShareOf(variant) > 0.0; };
+    const bool showsIdleTime = std::ranges::any_of(result.variants, waits);
+    CurveSet series;
+    std::vector<std::vector<Point>> points;
+    for (std::size_t i = 0; i < result.variants.size(); ++i) {
+        const VariantResult& variant = result.variants[i];
+        const auto isOwn = [&](const CurveGroup& group) { return group.name.str() == axis.series[i].str(); };
+        const auto line = std::size_t(std::ranges::find_if(series.groups, isOwn) - series.groups.begin());
+        if (line == series.groups.size()) {
+            series.groups.push_back({axis.series[i], variant.variant.protocol, {}});
+            points.emplace_back();
+        }
+        const std::optional<double> y = showsIdleTime ? idleShareOf(variant) : variant.pace.stepsPerExchange;
+        if (y && std::isfinite(positions[i])) {
+            points[line].push_back({positions[i], *y});
+        }
+    }
+    LineFigure figure = curveFigure(series, CurveMetric::loss);  // Supplies the styles of the lines.
+    for (std::size_t i = 0; i < points.size(); ++i) {
+        std::ranges::sort(points[i], {}, &Point::x);
+        figure.lines[i].points = std::move(points[i]);
+    }
+    figure.x = paceHorizontalAxis(axis.key, positions);
+    figure.y = {.title = {kIdleTimeTitle, {}}, .isPercent = true};
+    if (!showsIdleTime) {
+        figure.y = {.title = {kStepsBetweenTitle, {}}, .scale = Axis::Scale::logarithmic};
+    }
+    figure.title = figure.y.title;
+    return figure;
+}
+
+}  // namespace gossip::report
