@@ -76,9 +76,11 @@ struct TrialResult {
     bool hasNotLearned = false;             ///< RunWarning::notLearned
     std::vector<LocalizedText> warnings;    ///< The other warnings of the summary.
     std::vector<LocalizedText> notes;       ///< See shortfallNotes().
-    std::string data;                       ///< Summary::data
-    double blockedShare = 0.0;              ///< The fraction of the attempts to send for which the link had no room.
-    std::string busiestReplica;             ///< The replica that handled the most bytes: a worker's index or "server".
+    std::uint64_t messagesDelivered = 0;
+    std::uint64_t messagesLost = 0;
+    std::string data;            ///< Summary::data
+    double blockedShare = 0.0;   ///< The fraction of the attempts to send for which the link had no room.
+    std::string busiestReplica;  ///< The replica that handled the most bytes: a worker's index or "server".
     std::optional<double> busiestReplicaBytes;
     /// The replica whose busiest resource (uplink, downlink or a server's message handling) was in use the longest.
     std::string bottleneckReplica;

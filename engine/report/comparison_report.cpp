@@ -3,6 +3,7 @@
 
 #include "engine/core/text/format.h"
 #include "engine/report/comparison_parts.h"
+#include "engine/report/pace_report.h"
 #include "engine/report/report_format.h"
 #include "engine/report/search_report.h"
 #include "engine/report/sweep_figure.h"
@@ -301,6 +302,9 @@ Table variantTable(const ComparisonResult& result)
     if (result.plan.searches) {
         return recommendationTable(result);
     }
+    if (result.plan.hasLargerModel) {
+        return paceTable(result);
+    }
     Table table{.title = {}, .columns = {{{GOSSIP_TEXT("Variant"), {}}}}, .rows = {}, .note = variantTableNote(result)};
     for (const VariantResult& variant : result.variants) {
         table.rows.push_back({{variant.name}});
@@ -342,6 +346,9 @@ std::vector<Figure> variantFigures(const ComparisonResult& result, const std::ve
 {
     if (result.plan.searches) {
         return {searchFigure(result)};
+    }
+    if (result.plan.hasLargerModel) {
+        return {paceFigure(result)};
     }
     const CurveMetric measure = curveMetricOf(result.quality());
     std::vector<Figure> figures;
